@@ -1,15 +1,15 @@
 import type { Anomaly } from './check.ts';
 import type { Operation } from './operation.ts';
 
-/** Anomalies of one type that are told one by one; of the others it is said how many there are. */
+/** Examples kept for each anomaly type. Further occurrences are only counted. */
 const TOLD = 3;
 
-/** Collects anomalies as they are found: all are counted, the first of each type kept. */
+/** Counts anomalies by type and keeps the first examples of each. */
 export class AnomalyList {
   readonly #byType = new Map<string, Anomaly[]>();
   readonly #counts = new Map<string, number>();
 
-  /** @param tell the summary, made only for those that are kept */
+  /** @param summarize called only for the examples that are kept */
   add(type: string, operations: readonly Operation[], tell: () => string): void {
     const kept = this.#byType.get(type) ?? [];
     this.#byType.set(type, kept);
@@ -21,7 +21,7 @@ export class AnomalyList {
     return [...this.#byType.keys()];
   }
 
-  /** Those of the types that are wanted, the first of each with the number of all. */
+  /** The examples of the selected types. The first example of each type carries the total count. */
   select(isWanted: (type: string) => boolean): Anomaly[] {
     return [...this.#byType].flatMap(([type, [first, ...others]]) => {
       if (first === undefined || !isWanted(type)) return [];

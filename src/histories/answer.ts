@@ -1,22 +1,21 @@
 import type { Verdict } from './check.ts';
 
-/** An operation as an answer shows it. */
 export interface OperationRow {
-  /** Where it begins and ends in the file. */
+  /** The lines of its invocation and completion. */
   line: number;
   end_line?: number;
   process?: string;
   operation: string;
-  /** Said where it did not end well: `fail` had no effect, of `info` nobody knows. */
+  /** Absent on success. `fail` had no effect; `info` may or may not have had one. */
   outcome?: 'fail' | 'info';
 }
 
 export interface AnomalyRow {
   type: string;
   summary: string;
-  /** How many of this type there are, where not all are shown. */
+  /** The total for this type, if it occurs more than once. */
   count?: number;
-  /** The pattern of the catalogue that tells of causes and cures. */
+  /** The catalog pattern that describes causes and fixes. */
   pattern?: string;
   operations: OperationRow[];
 }
@@ -31,20 +30,20 @@ export interface Omission {
 export interface HistoryAnswer {
   verdict: Verdict;
   summary: string;
-  /** Relative to `root`; absent where the history came with the call. */
+  /** Relative to `root`. Absent if the history was passed inline. */
   file?: string;
   root?: string;
   model: string;
-  /** Why this model, where none was named. */
+  /** Why the model was chosen, if the caller named none. */
   model_reason?: string;
-  /** Isolation levels that a history of transactions was held to, and those that it rules out. */
+  /** The isolation levels that were checked, and those that the history rules out. */
   consistency_models?: string[];
   ruled_out?: string[];
   operations: number;
   anomalies?: AnomalyRow[];
   smallest_counterexample?: OperationRow[];
   visualization?: string;
-  /** How far a check came that could not end. */
+  /** How far an unfinished check got. */
   progress?: string;
   elapsed_ms: number;
   warnings?: string[];

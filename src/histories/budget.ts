@@ -1,16 +1,16 @@
 import { setImmediate } from 'node:timers/promises';
 
-/** Longest time without letting others run, milliseconds. */
+/** Longest time between two yields to the event loop. */
 const SLICE_MS = 40;
 
-/** What bounds a check: time, memory, and the caller's patience. */
+/** The limits of a check: deadline, memory and cancellation. */
 export class Budget {
   readonly endMs: number;
   readonly maxBytes: number;
   readonly #signal: AbortSignal | undefined;
   #sliceEndMs = performance.now() + SLICE_MS;
 
-  /** @param endMs `performance.now()` value past which no more is looked for */
+  /** @param endMs the deadline, as a `performance.now()` value */
   constructor(endMs: number, maxBytes: number, signal?: AbortSignal) {
     this.endMs = endMs;
     this.maxBytes = maxBytes;
@@ -21,22 +21,21 @@ export class Budget {
     return performance.now() > this.endMs;
   }
 
-  /** Whether it is time for {@link pause}. */
+  /** Whether the time slice is over and {@link pause} should be called. */
   get isDue(): boolean {
     return performance.now() > this.#sliceEndMs;
   }
 
-  /** When the present slice of work is over. */
   get sliceEndMs(): number {
     return Math.min(this.#sliceEndMs, this.endMs);
   }
 
-  /** A part of the time that is left, at most `mostMs`. */
+  /** A budget that ends after `maxMs`, or with this one if that is sooner. */
   part(mostMs: number): Budget {
     return new Budget(Math.min(this.endMs, performance.now() + mostMs), this.maxBytes, this.#signal);
   }
 
-  /** Lets others run. @throws the reason of the signal when the call was cancelled */
+  /** Yields to the event loop. Throws the abort reason if the call was canceled. */
   async pause(): Promise<void> {
     await setImmediate();
     this.#signal?.throwIfAborted();

@@ -13,8 +13,8 @@ import type { HistoryRequest } from './request.ts';
 import { runCheck } from './run-check.ts';
 
 /**
- * Checks whether a history of operations could have come from a correct system.
- * @throws UserError for a history or a request that cannot be understood
+ * Checks whether a correct system could have produced a history of operations.
+ * @throws UserError if the history or the request is invalid
  */
 export async function checkHistory(request: HistoryRequest, context: HistoryContext): Promise<HistoryAnswer> {
   const startMs = performance.now();

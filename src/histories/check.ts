@@ -2,29 +2,27 @@ import type { Operation } from './operation.ts';
 
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 
-/** Something in a history that a correct system does not do. */
+/** Behavior that a correct system does not show. */
 export interface Anomaly {
   type: string;
-  /** What happened, in words of everyday. */
   summary: string;
-  /** The operations that prove it, in the order in which they began. */
+  /** The operations that demonstrate it, in invocation order. */
   operations: readonly Operation[];
-  /** How many of this type there are, where not all are told. */
+  /** The total for this type, if it occurs more than once. */
   count?: number;
 }
 
-/** What a checker found out. */
 export interface Check {
   verdict: Verdict;
-  /** The gravest first. */
+  /** Most severe first. */
   anomalies: Anomaly[];
-  /** The fewest operations known to contradict each other whatever the others did. */
+  /** The smallest known set of operations that is contradictory regardless of the others. */
   counterexample?: readonly Operation[];
-  /** Of a check that could not end: why, and how far it came. */
+  /** Why an unfinished check stopped, and how far it got. */
   progress?: string;
-  /** What was taken for granted. */
+  /** Assumptions and limits of the check. */
   notes: string[];
-  /** Of transactions: the isolation levels asked for, and the weakest that cannot hold. */
+  /** For transactions: the requested isolation levels, and the weakest ones that are violated. */
   levels?: string[];
   ruledOut?: string[];
 }

@@ -6,11 +6,10 @@ import { isList, isMap, textOf, type Value } from './value.ts';
 
 export interface Choice {
   model: ModelName;
-  /** What in the history speaks for it. */
   reason: string;
 }
 
-/** The model that the functions and values of a history speak for. Throws a `UserError` where none does. */
+/** Infers the model from the functions and values of a history. Throws a `UserError` if none fits. */
 export function chooseModel(operations: readonly Operation[]): Choice {
   const has = (name: string): boolean => operations.some(({ f }) => isCalled(f, name));
   const chosen = (model: ModelName, reason: string): Choice => ({ model, reason });

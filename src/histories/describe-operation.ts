@@ -3,10 +3,13 @@ import type { Operation } from './operation.ts';
 import { isList, textOf, type Value } from './value.ts';
 
 const MOST_CHARS = 140;
-/** Elements of a longer list that are shown: its end tells most. */
+/** A long list is shown by its last elements, which are the most recent. */
 const SHOWN = 4;
 
-/** An operation in short: `write 3`, `read -> 3`, `cas [1 2]`, `append x 1, r y [2 3]`, with its key where there are several. */
+/**
+ * Formats an operation as `write 3`, `read -> 3`, `cas [1 2]` or `append x 1, r y [2 3]`, plus its key if it has
+ * one.
+ */
 export function describeOperation({ f, key, input, output, outcome }: Operation): string {
   const value = outcome === 'ok' ? output : input;
   if (isList(value) && value.length > 0 && value.every((part) => isList(part) && part.length > 1)) {
@@ -20,7 +23,6 @@ export function describeOperation({ f, key, input, output, outcome }: Operation)
   return quoteLine(`${f}${asked}${answer}${key === undefined ? '' : ` (key ${textOf(key)})`}`, MOST_CHARS);
 }
 
-/** A value, of a long list its last elements. */
 function shortText(value: Value): string {
   if (!isList(value) || value.length <= SHOWN + 1) return textOf(value);
   return `[…${value.length - SHOWN} ${value.slice(-SHOWN).map(textOf).join(' ')}]`;

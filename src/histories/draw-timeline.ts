@@ -4,14 +4,14 @@ import { describeOperation } from './describe-operation.ts';
 import type { Operation } from './operation.ts';
 
 const MOST_OPERATIONS = 16;
-/** Longest labels, from the usual to what a wide picture has room for. */
+/** Label widths, tried in order until the diagram fits. */
 const LABELS = [32, 18, 10];
 const MOST_COLUMNS = 150;
 
 /**
- * Operations as bars over time, one line a process: bars that overlap were under way at the same time. Only the order of
- * beginnings and ends is to scale. An operation whose end nobody saw runs on to the right.
- * @param marked the operation that a pointer is set to
+ * Draws operations as bars, one row per process. Overlapping bars are concurrent. The axis shows the order of
+ * invocations and completions, not durations. An operation that never completed is open to the right.
+ * @param marked the operation to highlight
  */
 export function drawTimeline(operations: readonly Operation[], marked?: Operation): string | undefined {
   if (operations.length < 2 || operations.length > MOST_OPERATIONS) return undefined;

@@ -1,16 +1,16 @@
 import { jsonBytes } from '../safety/safe-output.ts';
 import type { AnomalyRow, HistoryAnswer, Omission } from './answer.ts';
 
-/** No answer is larger. */
+/** The upper limit of `max_bytes`. */
 const MOST_BYTES = 40_000;
-/** Operations shown of an anomaly, from the usual to what a small answer has room for. */
+/** Operations shown per anomaly, tried in order until the answer fits. */
 const MOST_OPERATIONS = [24, 12, 6, 3];
 const OMISSION_BYTES = 500;
 
 /**
- * The answer cut to `maxBytes`: of long anomalies the last operations, then fewer anomalies, and an omission that says
- * how much is missing.
- * @param call the arguments that made it
+ * Truncates an answer to `maxBytes`. Long anomalies lose their earlier operations first; then anomalies are
+ * dropped. Omissions report how much is missing.
+ * @param call the arguments of the call, for the follow-up call
  */
 export function fitHistoryAnswer(
   whole: HistoryAnswer,
@@ -53,13 +53,12 @@ function withOmissions(
   const omissions: Omission[] = counts.flatMap(([what, count]) => (count > 0 ? [{ what, count }] : []));
   const [first] = omissions;
   if (first === undefined) return fitted;
-  // A history that came with the call is not repeated.
+  // An inline history is too large to repeat in a follow-up call.
   if (maxBytes < MOST_BYTES && call.path !== undefined)
     first.see = { tool: 'check_history', arguments: { ...call, max_bytes: MOST_BYTES } };
   return { ...fitted, omissions };
 }
 
-/** Of the anomalies that both answers have. */
 function operationsOf({ anomalies = [], smallest_counterexample: smallest = [] }: HistoryAnswer): number {
   return anomalies.reduce((sum: number, row: AnomalyRow) => sum + row.operations.length, smallest.length);
 }

@@ -5,7 +5,7 @@ import { UserError } from '../logs/user-error.ts';
 import type { HistoryEvent } from './operation.ts';
 import { parseHistory } from './read/parse-history.ts';
 
-/** Larger histories are more than one process can hold; characters. */
+/** A larger history does not fit in the memory of one process. */
 const MOST_CHARS = 256 * 1024 * 1024;
 const LONGEST_LINE_BYTES = 64 * 1024 * 1024;
 
@@ -14,7 +14,7 @@ export interface HistoryContext {
   mayRead?: (realPath: string) => boolean;
   signal?: AbortSignal;
   onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** `performance.now()` value past which the check ends with what it knows. */
+  /** The `performance.now()` value at which the check stops and returns a partial result. */
   deadlineMs?: number;
 }
 
@@ -25,7 +25,7 @@ export interface LoadedHistory {
   warnings: string[];
 }
 
-/** The history of a file, or the one given. Throws a `UserError` where there is none. */
+/** Loads a history from a file or from the request. Throws a `UserError` if there is none. */
 export async function loadHistory(
   { path, history }: { path?: string; history?: unknown },
   context: HistoryContext,

@@ -1,36 +1,35 @@
 import type { Value } from './value.ts';
 
-/** How an operation ended: it took effect, it did not, or nobody knows. */
+/** Whether an operation took effect (`ok`), did not (`fail`), or may have (`info`). */
 export type Outcome = 'ok' | 'fail' | 'info';
 
-/** One line of a history: an operation begins or ends. */
+/** One record of a history: an invocation or a completion. */
 export interface HistoryEvent {
   process: string;
   type: 'invoke' | Outcome;
   f: string;
   key?: Value;
   value: Value;
-  /** In the file, from 1. */
+  /** 1-based. */
   line: number;
   index?: number;
-  /** In whatever unit the history has. */
+  /** In the unit of the history. */
   time?: number;
 }
 
-/** An operation from its invocation to its end. */
+/** An invocation paired with its completion. */
 export interface Operation {
   process: string;
   f: string;
   key?: Value;
-  /** What it was called with. */
   input: Value;
-  /** What it ended with; of an operation without an end, its input. */
+  /** The result. Equal to the input unless the outcome is `ok`. */
   output: Value;
   outcome: Outcome;
-  /** Places among all events; `Infinity` for the end of an operation that nobody saw end. */
+  /** Positions in the event sequence. `endedAt` is `Infinity` if the outcome is unknown. */
   calledAt: number;
   endedAt: number;
-  /** Whether its invocation is in the history: without one it is not known when it began. */
+  /** Whether the history has its invocation. Without one the start time is unknown. */
   invoked: boolean;
   line: number;
   endLine?: number;

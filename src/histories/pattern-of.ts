@@ -1,4 +1,4 @@
-/** The pattern of the catalogue that tells of the causes and cures of an anomaly. */
+/** The catalog pattern that describes the causes and fixes of each anomaly type. */
 export const PATTERN_OF: Readonly<Record<string, string>> = {
   'stale-read': 'stale-read',
   'cyclic-versions': 'stale-read',

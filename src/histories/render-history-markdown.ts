@@ -2,7 +2,7 @@ import { counted } from '../logs/plural.ts';
 import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 
-/** The answer of `check_history` as compact Markdown: the same facts as its JSON. */
+/** Renders the answer of `check_history` as compact Markdown with the same content as the JSON. */
 export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
   const {
     verdict,
@@ -53,7 +53,7 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
   return parts.join('\n\n');
 }
 
-/** Whether these operations stand above as the smallest counterexample. */
+/** Whether the rows repeat the smallest counterexample, which is already shown. */
 function isTold(rows: readonly OperationRow[], smallest: readonly OperationRow[]): boolean {
   return rows.length === smallest.length && rows.every(({ line }, i) => line === smallest[i]?.line);
 }

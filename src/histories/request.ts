@@ -1,6 +1,6 @@
 import type { Value } from './value.ts';
 
-/** What a history can be held to: objects that are linearizable, invariants, transactions. */
+/** The supported models: linearizable objects, invariants and transactions. */
 export const MODELS = [
   'register',
   'cas-register',
@@ -19,15 +19,15 @@ export const MODELS = [
 export type ModelName = (typeof MODELS)[number];
 
 export interface HistoryRequest {
-  /** A file; or the history itself, as text or as a list of records. */
+  /** Either a file, or the history itself as text or a list of records. */
   path?: string;
   history?: unknown;
   model: ModelName | 'auto';
-  /** What an object holds at first; where it is not said, nothing. */
+  /** The initial state of an object. Inferred or empty by default. */
   initialValue?: Value;
-  /** What a read of nil means: that there is no value (unless said, of one register), or that the answer is not known. */
+  /** Whether a read of nil means an absent value (the default for a single register) or an unknown result. */
   nilRead?: 'absent' | 'unknown';
-  /** Whether operations on different keys are on different objects. */
+  /** Whether each key is a separate object. */
   partition: boolean;
   consistencyModels?: readonly string[];
   anomalies?: readonly string[];

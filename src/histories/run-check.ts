@@ -12,7 +12,7 @@ import type { Operation } from './operation.ts';
 import type { HistoryRequest, ModelName } from './request.ts';
 import { checkTransactions } from './transactions/check-transactions.ts';
 
-/** Checks operations by the rules of a model. Throws a `UserError` for what the model does not know. */
+/** Dispatches to the checker of a model. Throws a `UserError` for operations or options that it does not support. */
 export async function runCheck(
   operations: readonly Operation[],
   model: ModelName,
@@ -36,7 +36,7 @@ export async function runCheck(
   return checkAsObject(operations, model, request, budget);
 }
 
-/** Checks what is on each key by itself and puts the answers together. */
+/** Checks each key separately and merges the results. */
 async function eachKey(
   operations: readonly Operation[],
   request: HistoryRequest,

@@ -1,6 +1,6 @@
 import { identityOf, type Value } from './value.ts';
 
-/** A value as the key of a map: equal values have the same. */
+/** A `Map` key that is the same for equal values. */
 export function sameAs(value: Value): string | number {
   return typeof value === 'number' ? value : identityOf(value);
 }

@@ -1,7 +1,7 @@
-/** A value as a history holds it, read from EDN or JSON. Keywords and symbols are strings; keys of maps are texts. */
+/** A value read from EDN or JSON. Keywords, symbols and map keys are strings. */
 export type Value = null | boolean | number | string | readonly Value[] | ReadonlyMap<string, Value>;
 
-/** A text that two values share where they are equal. */
+/** A string that is the same exactly for equal values. */
 export function identityOf(value: Value): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (value === null || typeof value !== 'object') return String(value);
@@ -10,7 +10,7 @@ export function identityOf(value: Value): string {
   return `{${members.sort().join(',')}}`;
 }
 
-/** A value as people write it: `3`, `abc`, `[1 2]`, `{x 1, y 2}`, `nil`. */
+/** Formats a value for messages: `3`, `abc`, `[1 2]`, `{x 1, y 2}`, `nil`. */
 export function textOf(value: Value): string {
   if (value === null) return 'nil';
   if (value === '') return '""';
@@ -27,7 +27,7 @@ export function isMap(value: Value | undefined): value is ReadonlyMap<string, Va
   return value instanceof Map;
 }
 
-/** A value given as JSON, such as a tool's parameter. What JSON cannot hold counts as null. */
+/** Converts parsed JSON, such as a tool argument. Anything that is not JSON becomes null. */
 export function valueOfJson(json: unknown): Value {
   if (typeof json === 'string' || typeof json === 'boolean' || typeof json === 'number') return json;
   if (typeof json !== 'object' || json === null) return null;

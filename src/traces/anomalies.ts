@@ -6,7 +6,7 @@ import { quantile, sorted, spread } from './statistics.ts';
 import { milliseconds } from './suspects/reason.ts';
 import type { TraceTree } from './tree.ts';
 
-/** Something odd about one trace. */
+/** Something unusual in one trace. */
 export interface Anomaly {
   type:
     | 'error-origin'
@@ -25,17 +25,17 @@ export interface Anomaly {
   evidence: string;
 }
 
-/** Ids named with one anomaly. */
+/** Span ids listed per anomaly. */
 const MOST_IDS = 5;
 const MOST_OF_A_TYPE = 4;
-/** Fewer values do not tell what is usual. */
+/** Samples needed for a baseline. */
 const MIN_USUAL = 10;
-/** Shorter delays concern nobody. */
+/** Shorter delays are not reported. */
 const MIN_SLOW_US = 5000;
 const MIN_REPEATS = 5;
 const MIN_FAN_OUT = 10;
 
-/** What is odd about a trace, gravest first; `profile` tells what is usual for its operations. */
+/** The anomalies of a trace, most severe first. `profile` is the baseline for its operations. */
 export function findAnomalies(tree: TraceTree, profile: Profile, path: readonly PathSection[]): Anomaly[] {
   const found = [
     ...errorOrigins(tree),
@@ -54,7 +54,7 @@ export function findAnomalies(tree: TraceTree, profile: Profile, path: readonly 
     });
 }
 
-/** How odd a trace is: the sum of its anomalies by severity, and how much longer than usual it took, 0..1. */
+/** A score in 0..1 that combines the anomalies, weighted by severity, with the slowdown relative to the median. */
 export function anomalyScore(anomalies: readonly Anomaly[], timesUsual: number): number {
   const weight = { high: 0.5, medium: 0.2, low: 0.05 };
   let calm = 1;
@@ -63,7 +63,9 @@ export function anomalyScore(anomalies: readonly Anomaly[], timesUsual: number):
   return Math.round((1 - calm) * 100) / 100;
 }
 
-/** Failures where they arise, alike ones together, and how many spans above only pass them on. */
+/**
+ * Errors of spans that have no failed child, grouped by operation and message. Propagated errors are only counted.
+ */
 function errorOrigins(tree: TraceTree): Anomaly[] {
   const found = new Map<string, { anomaly: Anomaly; ids: string[] }>();
   let echoes = 0;
@@ -155,7 +157,7 @@ function usualOf(
   };
 }
 
-/** What is odd between a span and its parent. */
+/** Anomalies between a span and its parent or callee. */
 function edges(tree: TraceTree, profile: Profile): Anomaly[] {
   const found: Anomaly[] = [];
   const { spans, parent, startUs, endUs } = tree;
@@ -228,7 +230,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
   return found;
 }
 
-/** Many alike beneath one parent: retries, one call for each item, a fan-out. */
+/** Repeated operations under one parent: retries, N+1 calls and fan-outs. */
 function repeats(tree: TraceTree): Anomaly[] {
   const found: Anomaly[] = [];
   for (const at of tree.order) {

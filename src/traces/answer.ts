@@ -25,13 +25,13 @@ export interface SpanRow {
   operation: string;
   kind: string;
   start?: string;
-  /** Set where clocks were adjusted: the start then. */
+  /** The corrected start, if clock skew adjustment moved the span. */
   adjusted_start?: string;
   duration_ms: number;
   self_ms: number;
   status: 'ok' | 'error';
   message?: string;
-  /** Spans it is linked to beside its parent; those of other traces as `trace:span`. */
+  /** Linked spans other than the parent. Those of other traces have the form `trace:span`. */
   links?: string[];
   depth: number;
 }
@@ -44,7 +44,6 @@ export interface PathRow {
   end_us: number;
 }
 
-/** One trace, reconstructed. */
 export interface TraceDetail {
   trace_id: string;
   start?: string;

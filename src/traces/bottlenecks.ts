@@ -1,26 +1,28 @@
 import type { PathSection } from './critical-path.ts';
 import type { TraceTree } from './tree.ts';
 
-/** Work that the critical path spends time in. */
+/** An operation on the critical path. */
 export interface Bottleneck {
   service: string;
   operation: string;
-  /** Time on the critical path, milliseconds. */
   critical_ms: number;
-  /** Its part of the whole path, 0..1. */
+  /** Its share of the critical path, 0..1. */
   share: number;
-  /** How much sooner the trace would end if this work took no time: less than `critical_ms` where other work runs beside it. */
+  /**
+   * How much sooner the trace would end if it took no time. Less than `critical_ms` if other work runs in
+   * parallel.
+   */
   saves_ms: number;
 }
 
 const MOST = 10;
-/** Looks at spans above and beside that what-if may cost in all. */
+/** Limit on the ancestors and siblings visited to compute all savings. */
 const MAX_STEPS = 2_000_000;
 
-/** The work on the critical path, by operation, the longest first. */
+/** The operations with the most time on the critical path, longest first. */
 export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): Bottleneck[] {
   const work: { first: number; us: number; sections: PathSection[] }[] = [];
-  /** By service, then by operation: joining names costs more than looking twice. */
+  /** Nested by service and operation, because two lookups are cheaper than building a joined key. */
   const places = new Map<string, Map<string, number>>();
   let total = 0;
   for (const section of path) {
@@ -53,9 +55,9 @@ export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): 
 }
 
 /**
- * What the trace gains if a section of the path took no time. Siblings, at each level up to the root, that end within it
- * hold back what comes next; those that outlast it hold back the end of their parent. (The idea of "drag" in
- * critical-path scheduling.)
+ * The time saved if a section of the path took no time ("drag" in critical-path scheduling). At each level up to
+ * the root, a sibling that ends within the section still delays what follows, and one that outlasts it still
+ * delays the end of the parent.
  */
 function saved(tree: TraceTree, section: PathSection, budget: { steps: number }): number {
   const { parent, childFrom, childList, startUs, endUs } = tree;

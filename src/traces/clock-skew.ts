@@ -2,41 +2,41 @@ import { isHandOver } from './critical-path.ts';
 import { median, Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
-/** How far the clock of a called service is from that of its caller, as calls between them bound it. */
+/** Bounds on the clock offset of a callee relative to its caller, derived from their calls. */
 export interface SkewRow {
   caller: string;
   callee: string;
   calls: number;
-  /** The callee's clock is ahead by at least this, milliseconds; below zero where it may be behind. */
+  /** Lower bound of the offset. Positive if the callee's clock is ahead. */
   min_ms: number;
-  /** And by at most this. */
+  /** Upper bound of the offset. */
   max_ms: number;
-  /** Best estimate where the bounds exclude that the clocks agree. */
+  /** The best estimate, if the bounds exclude zero. */
   skew_ms?: number;
-  /** Set where no single difference fits all calls: a clock was set, or drifts. */
+  /** No constant offset fits all calls: a clock was stepped or is drifting. */
   varies?: boolean;
 }
 
-/** Differences of less than this are how clocks are read, not how they go. */
+/** Smaller offsets are measurement noise. */
 const TOLERANCE_US = 1000;
-/** Servers close their spans a little after the answer has gone out. */
+/** Servers end their spans shortly after the response is sent. */
 const LATE_END_US = 10_000;
 
 interface Bounds {
   calls: number;
-  /** Largest lower and smallest upper bound, microseconds. */
+  /** The largest lower bound and the smallest upper bound, in microseconds. */
   low: number;
   high: number;
-  /** Smallest lower bound: every call ended later than its caller by this. */
+  /** The smallest lower bound: every callee span ended at least this long after its caller's. */
   lowest: number;
-  /** Middles of the calls that alone prove a difference. */
+  /** The midpoint estimates of the calls that each show skew on their own. */
   proven: Sample;
 }
 
 /**
- * Measures the skew between services from their calls: what a callee does lies within its caller's wait, so
- * `callee.end - caller.end <= skew <= callee.start - caller.start`. Work that outlasts its caller, or that nobody
- * waits for, gives the upper bound alone.
+ * Measures clock skew between services. A callee's span lies within its caller's, so
+ * `callee.end - caller.end <= skew <= callee.start - caller.start`. Asynchronous work, and work that outlasts its
+ * caller, gives only the upper bound.
  */
 export class SkewMeter {
   readonly #pairs = new Map<string, Bounds>();
@@ -49,7 +49,7 @@ export class SkewMeter {
       const caller = spans[above];
       if (span === undefined || caller === undefined || span.service === caller.service) continue;
       if (Number.isNaN(span.startUs) || Number.isNaN(caller.startUs)) continue;
-      // Lines of logs tell when something was written, not when it began.
+      // Log lines show when something was logged, not when it started.
       if (span.fromLog) continue;
       const high = (startUs[at] ?? 0) - (startUs[above] ?? 0);
       const low = (endUs[at] ?? 0) - (endUs[above] ?? 0);
@@ -75,11 +75,11 @@ export class SkewMeter {
     bounds.high = Math.min(bounds.high, high);
     bounds.lowest = Math.min(bounds.lowest, low);
     const middle = low === Number.NEGATIVE_INFINITY ? high : (low + high) / 2;
-    // A late end may be a late end; only an early start proves by itself that the clocks differ.
+    // A late end can be real. Only an early start shows skew on its own.
     if (high < -TOLERANCE_US) bounds.proven.add(middle);
   }
 
-  /** All pairs, those whose clocks differ first. */
+  /** All pairs, largest skew first. */
   rows(): SkewRow[] {
     const rows = [...this.#pairs].map(([key, bounds]) => rowOf(key, bounds));
     return rows.sort((a, b) => Math.abs(b.skew_ms ?? 0) - Math.abs(a.skew_ms ?? 0) || b.calls - a.calls);
@@ -111,11 +111,14 @@ function toMs(us: number): number {
   return Math.round(us) / 1000;
 }
 
-/** Fewer and smaller skews than these put no service under suspicion. */
+/** The skew and the number of calls needed to make a service a suspect. */
 const SUSPICIOUS_MS = 10;
 const SUSPICIOUS_CALLS = 3;
 
-/** Services whose clock is off against their neighbours', with words for it: of each pair the one that differs from more. */
+/**
+ * The services with a skewed clock. Of each skewed pair, it blames the one that disagrees with a larger share of
+ * its peers.
+ */
 export function skewedServices(rows: readonly SkewRow[]): { service: string; words: string }[] {
   const off = rows.filter(
     (row) => row.calls >= SUSPICIOUS_CALLS && Math.abs(row.skew_ms ?? 0) >= SUSPICIOUS_MS,
@@ -139,13 +142,13 @@ export function skewedServices(rows: readonly SkewRow[]): { service: string; wor
   return [...found].map(([service, words]) => ({ service, words }));
 }
 
-/** Starts of the spans as they would be with agreeing clocks, microseconds, or why they cannot be told. */
+/** Skew-corrected span starts in microseconds, or the reason why they cannot be computed. */
 export type AdjustedStarts = { startUs: Float64Array } | { refused: string };
 
 /**
- * Draws spans of other machines into their parents' time, as Jaeger and Zipkin do: a span that fits stays; one that is
- * longer than its parent starts with it at the earliest; any other is put in the middle. What a machine's
- * span is moved by, its descendants on the same machine are moved by as well. Refused where the trace's own structure is in doubt.
+ * Moves spans from other hosts into their parent's time range, as Jaeger and Zipkin do. A span that fits stays.
+ * One that is longer than its parent starts no earlier than the parent. Any other is centered. Descendants on the
+ * same host move by the same amount. Traces with a missing root or several roots are refused.
  */
 export function adjustSkew(tree: TraceTree): AdjustedStarts {
   const { spans, parent, order, roots, orphans } = tree;
@@ -168,17 +171,17 @@ function isSameMachine({ spans }: TraceTree, a: number, b: number): boolean {
   return one?.service === other?.service;
 }
 
-/** By how much a span must move to lie in its parent, whose start is adjusted already. */
+/** The shift that puts a span inside its parent, whose start is already adjusted. */
 function shiftOf(tree: TraceTree, adjusted: Float64Array, at: number, above: number): number {
   const start = tree.startUs[at] ?? 0;
   const length = (tree.endUs[at] ?? 0) - start;
   const from = adjusted[above] ?? 0;
   const room = (tree.endUs[above] ?? 0) - (tree.startUs[above] ?? 0);
   const isCall = tree.spans[above]?.kind === 'client' && tree.spans[at]?.kind === 'server';
-  // A caller that does not say how long it waited sent its message one way: it came a moment later.
+  // A client span without a duration is a one-way send, which arrives just afterward.
   if (length > room || (isCall && room === 0)) return start >= from ? 0 : from - start + (isCall ? 1 : 0);
   if (start >= from && start + length <= from + room) return 0;
-  // A server that ends late answered late; only its start proves its clock wrong.
+  // A server that ends late responded late. Only an early start shows skew.
   if (isCall && start >= from) return 0;
   return from + Math.floor((room - length) / 2) - start;
 }

@@ -1,6 +1,6 @@
 import type { TraceTree } from './tree.ts';
 
-/** A stretch of time that one span alone accounts for. */
+/** An interval of the critical path that is attributed to one span. */
 export interface PathSection {
   /** Index of the span in the tree. */
   span: number;
@@ -9,14 +9,16 @@ export interface PathSection {
 }
 
 /**
- * The critical path: at each moment, the span that the whole waited for, told backwards from the end of each root. Walk
- * to the child that finishes last, from its start on to the sibling that finished last before it, and so on; what no
- * child covers is the span's own. Siblings that touch follow each other. A child's time counts only within its
- * parent's; children that the parent did not wait for (follows-from, a consumer beneath a producer or another service)
- * are no part of it. Where a trace has roots, spans with missing parents are not on the path.
- * Sections of one root do not overlap and sum to its duration. In order of time.
+ * Computes the critical path, in time order: at each moment, the span that the trace was waiting for.
  *
- * After the last-returning-child walk of CRISP (Zhang et al., USENIX ATC '22) and the definition in Jaeger's documentation.
+ * The walk goes backward from the end of each root to the child that finishes last, then from that child's start
+ * to the sibling that finished last before it, and so on. Time that no child covers belongs to the span itself.
+ * Adjacent siblings count as sequential. Children are clipped to their parent, and asynchronous children are
+ * excluded. Orphans are excluded if the trace has a real root. The sections of a root do not overlap and sum to
+ * its duration.
+ *
+ * After the last-returning-child walk of CRISP (Zhang et al., USENIX ATC '22) and the definition in Jaeger's
+ * documentation.
  */
 export function criticalPath(tree: TraceTree): PathSection[] {
   const { roots, orphans, parent } = tree;
@@ -29,14 +31,14 @@ export function criticalPath(tree: TraceTree): PathSection[] {
   return parent.length === 0 ? [] : sections;
 }
 
-/** Children that are waited for, by their end within their parent. */
+/** The synchronous children of each span, clipped to their parent. */
 interface Clipped {
   startUs: Float64Array;
   endUs: Float64Array;
   /** Children of span `i`, latest end first. */
   childList: Int32Array;
   childFrom: Int32Array;
-  /** How many of them lie within their parent. */
+  /** For each span, how many of its children remain after clipping. */
   inside: Int32Array;
 }
 
@@ -68,7 +70,7 @@ function clip(tree: TraceTree): Clipped {
   return { startUs, endUs, childList, childFrom, inside };
 }
 
-/** Whether a span's parent went on without waiting for it. */
+/** Whether the parent did not wait for a span: follows-from, or a consumer under a producer or another service. */
 export function isHandOver(tree: TraceTree, child: number): boolean {
   const span = tree.spans[child];
   const above = tree.spans[tree.parent[child] ?? -1];
@@ -80,7 +82,7 @@ export function isHandOver(tree: TraceTree, child: number): boolean {
 function walk(clipped: Clipped, root: number, sections: PathSection[]): void {
   const { startUs, endUs, childList, childFrom, inside } = clipped;
   const stack = [root];
-  /** Up to where each span on the stack is accounted for, and its next child. */
+  /** For each span on the stack: how far back it has been walked, and its next child. */
   const until = [endUs[root] ?? 0];
   const next = [childFrom[root] ?? 0];
   while (stack.length > 0) {
@@ -109,7 +111,7 @@ function walk(clipped: Clipped, root: number, sections: PathSection[]): void {
   }
 }
 
-/** Time of each span that none of its children covers, microseconds. */
+/** The time of each span that no child covers, in microseconds. */
 export function selfTimes(tree: TraceTree): Float64Array {
   const { spans, startUs, endUs, childFrom, childList } = tree;
   const self = new Float64Array(spans.length);

@@ -8,17 +8,17 @@ import type { Profile } from './profile.ts';
 import { median } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
-/** Microseconds that a date can hold. */
+/** The range of `Date`. */
 const MOST_US = 8.64e18;
 
-/** ISO 8601, UTC, milliseconds; undefined for what is no time. */
+/** ISO 8601 in UTC with milliseconds. Undefined for an invalid time. */
 export function isoOfUs(us: number): string | undefined {
   return Number.isFinite(us) && Math.abs(us) < MOST_US
     ? new Date(Math.floor(us / 1000)).toISOString()
     : undefined;
 }
 
-/** When the trace began and ended, over all its spans; NaN where none carries a time. */
+/** The earliest start and the latest end of a trace. NaN if no span has a timestamp. */
 export function extentOf(tree: TraceTree): { startUs: number; endUs: number } {
   if (tree.spans.every((span) => Number.isNaN(span.startUs)))
     return { startUs: Number.NaN, endUs: Number.NaN };
@@ -31,7 +31,7 @@ export function extentOf(tree: TraceTree): { startUs: number; endUs: number } {
   return { startUs, endUs };
 }
 
-/** Services of a trace, by the number of their spans. */
+/** The services of a trace, most spans first. */
 function servicesOf(tree: TraceTree): string[] {
   const counts = new Map<string, number>();
   for (const { service } of tree.spans) counts.set(service, (counts.get(service) ?? 0) + 1);
@@ -43,7 +43,6 @@ const withStart = (us: number): { start?: string } => {
   return start === undefined ? {} : { start };
 };
 
-/** The row of a trace in the overview. */
 export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
   const { startUs, endUs } = extentOf(tree);
   const root = tree.spans[tree.roots[0] ?? 0];
@@ -59,25 +58,25 @@ export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
   };
 }
 
-/** A trace with all that was found out about it; nothing is cut yet. */
+/** The full analysis of a trace, before it is truncated to fit the answer. */
 export interface DescribedTrace {
   detail: TraceDetail;
   tree: TraceTree;
   path: PathSection[];
   warnings: string[];
-  /** Indexes into `tree.order`, most telling first. */
+  /** Indexes into `tree.order`, most important first. */
   spansByWeight: number[];
-  /** Indexes into `detail.spans` and `detail.critical_path`, most telling first. */
+  /** Indexes into `detail.spans` and `detail.critical_path`, most important first. */
   rowsByWeight: number[];
   sectionsByWeight: number[];
 }
 
 /** More rows than any answer has room for. */
 const MOST_ROWS = 500;
-/** A span that takes in a batch may be linked to thousands. */
+/** A batch consumer's span may have thousands of links. */
 const MOST_LINKS = 5;
 
-/** Describes one trace. With `adjust`, spans of skewed clocks are drawn into their parents' time beside the raw view. */
+/** Analyzes one trace. With `adjust`, skew-corrected start times are added next to the raw ones. */
 export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean): DescribedTrace {
   const { startUs, endUs } = extentOf(tree);
   const path = criticalPath(tree);
@@ -119,7 +118,7 @@ export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean
   };
 }
 
-/** The first of a list of indexes by weight in their own order, and where each of them went, by weight. */
+/** Takes the top of a ranking. Returns those indexes in ascending order, and their new positions in rank order. */
 function firstInOrder(indexes: readonly number[]): { chosen: number[]; byWeight: number[] } {
   const first = indexes.slice(0, MOST_ROWS);
   const chosen = [...first].sort((a, b) => a - b);
@@ -178,7 +177,7 @@ function skewByService(tree: TraceTree, startUs: Float64Array): { service: strin
   return [...shifts].map(([service, values]) => ({ service, skew_ms: median(values) }));
 }
 
-/** What a reader wants to see first: what the time went into, what failed, what is near the root. */
+/** The importance of each span: time on the critical path, anomalies, errors and closeness to the root. */
 function spanWeights(
   tree: TraceTree,
   path: readonly PathSection[],

@@ -8,7 +8,7 @@ import type { Survey } from './survey.ts';
 const MOST_NAMED = 5;
 const MOST_REASONS = 4;
 
-/** Why there is nothing to reconstruct, and what is read. */
+/** The error for input without spans. It lists the supported formats. */
 export function nothingFound(loaded: LoadedTraces): UserError {
   if (loaded.unread.length > 0)
     return new UserError(
@@ -22,7 +22,7 @@ export function nothingFound(loaded: LoadedTraces): UserError {
   );
 }
 
-/** That no trace lies in the time that was asked for, and when they are. */
+/** The error for a time range without traces. It gives the range that the input covers. */
 export function outsideTime({ outside }: Survey): UserError {
   let from = Number.POSITIVE_INFINITY;
   let to = Number.NEGATIVE_INFINITY;
@@ -35,7 +35,7 @@ export function outsideTime({ outside }: Survey): UserError {
   );
 }
 
-/** That a trace id is not there, with those that are most like it. */
+/** The error for an unknown trace id. It suggests similar ids. */
 export function unknownTrace(given: string, loaded: LoadedTraces): UserError {
   const ids = loaded.store.traceIds();
   const wanted = normalId(given);
@@ -49,7 +49,7 @@ export function unknownTrace(given: string, loaded: LoadedTraces): UserError {
   );
 }
 
-/** Ids that begin or end alike, hold the other, or differ in a few places. */
+/** Ids that contain each other or agree in at least half of their positions. */
 function nearestIds(wanted: string, ids: readonly string[]): string[] {
   const scored: { id: string; score: number }[] = [];
   for (const id of ids) {

@@ -4,15 +4,15 @@ import type { ExecutionAnswer } from './causality/answer.ts';
 import { type FittedList, fitLists } from './fit-lists.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
 
-/** Room for the words of omissions. */
+/** Bytes reserved for each omission. */
 const OMISSION_BYTES = 260;
-/** No answer is larger. */
+/** The upper limit of `max_bytes`. */
 const MOST_BYTES = 40_000;
 const MOST_WARNINGS = 12;
 
 /**
- * The answer cut to `maxBytes`: of each list what tells most, in its order, and an omission that says how much is missing
- * and which call shows it.
+ * Truncates an answer to `maxBytes`. Each list keeps its most important items in their original order. Omissions
+ * report how much is missing and the call that shows it.
  */
 export function fitAnswer(
   found: Pick<Reconstruction, 'answer' | 'described'>,
@@ -63,7 +63,7 @@ export function fitAnswer(
   }
 }
 
-/** Names of many services are told by their number. */
+/** Replaces the tail of long service lists with a count. */
 function withFewServices(answer: TraceAnswer, most: number): TraceAnswer {
   const few = (services: readonly string[]): string[] =>
     services.length <= most + 1
@@ -81,7 +81,7 @@ function executionsOf({ causality }: TraceAnswer): ExecutionAnswer[] {
   return 'executions' in causality ? causality.executions : [causality];
 }
 
-/** The answer with the chosen items of each list; a list that is not named stays as it is. */
+/** Keeps the chosen items of each list. Lists without an entry are unchanged. */
 function withLists(answer: TraceAnswer, chosen: ReadonlyMap<string, number[]>): TraceAnswer {
   const pick = <Item>(name: string, items: readonly Item[]): Item[] => {
     const indexes = chosen.get(name);
@@ -139,7 +139,7 @@ function withOmissions(
   const see = { tool: 'reconstruct_trace', arguments: fullerCall(maxBytes, call, whole) };
   let first = true;
   for (const [what, count] of left) {
-    // The same call shows them all: it is given once.
+    // One follow-up call covers all lists, so it is given once.
     omissions.push({ what, count, ...(first && { see }) });
     first = false;
   }
@@ -153,7 +153,7 @@ function fullerCall(
   whole: TraceAnswer,
 ): Record<string, unknown> {
   if (maxBytes < MOST_BYTES) return { ...call, max_bytes: MOST_BYTES };
-  // No answer is larger: a picture in a file holds the whole.
+  // The answer is already at its maximum size. Only a diagram file can hold everything.
   const id = whole.traces?.[0]?.trace_id;
   return { ...call, ...(id !== undefined && { trace_id: id }), visualize: 'html' };
 }

@@ -1,20 +1,20 @@
 import { jsonBytes } from '../safety/safe-output.ts';
 
-/** A list that may be shortened. */
+/** A list that may be truncated. */
 export interface FittedList {
   name: string;
   items: readonly unknown[];
-  /** How many there are in all, where `items` are but the most telling. */
+  /** The full count, if `items` is already truncated. */
   total?: number;
-  /** Indexes of the items, the most telling first; in their order where absent. */
+  /** Item indexes, most important first. Defaults to list order. */
   priority?: readonly number[];
-  /** Its part of the room, against the others'. */
+  /** Its relative share of the space. */
   weight: number;
 }
 
 /**
- * Which items of each list fit into `maxBytes` together, as indexes in their order. Each list may take room by its
- * weight; what one does not need goes to the others. At least one item of each list stays.
+ * Chooses the items that fit into `maxBytes`, as ascending indexes per list. Space is divided by weight, and what
+ * a list does not need goes to the others. Every list keeps at least one item.
  */
 export function fitLists(lists: readonly FittedList[], maxBytes: number): Map<string, number[]> {
   const needs = lists.map((list) => list.items.reduce((sum: number, item) => sum + jsonBytes(item) + 1, 0));

@@ -7,7 +7,7 @@ interface EdgeRow {
   to: string;
   count: number;
   errors: number;
-  /** How long callers waited, or messages were on their way; absent where no times tell. */
+  /** Call latency or message transit time. Absent without timestamps. */
   p50_ms?: number;
   p95_ms?: number;
   p99_ms?: number;
@@ -17,24 +17,24 @@ interface EdgeRow {
 export interface Flows {
   messages: number;
   edges: EdgeRow[];
-  /** Services that call each other in a circle within one trace. */
+  /** Services that call each other in a cycle within one trace. */
   loops: { services: string[]; traces: number }[];
-  /** One piece of work that sends out messages to many. */
+  /** Single spans that send very many messages. */
   broadcast_storms: { service: string; operation: string; messages: number; trace_id: string }[];
-  /** Calls and messages whose other side left no span, though it has spans elsewhere. */
+  /** Sends without a receiving span, although the receiver has spans elsewhere. */
   unmatched_sends: number;
-  /** Work that answers a call or message whose sender is missing. */
+  /** Receives whose sender is missing. */
   unmatched_receives: number;
-  /** Messages that one consumer took more than once. */
+  /** Repeated deliveries of a message to the same consumer. */
   duplicates: number;
-  /** Messages taken in another order than they were sent. */
+  /** Messages received in a different order than they were sent. */
   reordered: number;
 }
 
-/** Messages of one span that make a storm: so many in all, and so many times what is usual for its operation. */
+/** Messages sent by one span that count as a broadcast storm. */
 const STORM_MESSAGES = 50;
 const MOST_LOOPS = 10;
-/** Messages of one edge whose order is looked at. */
+/** Messages per edge that are checked for reordering. */
 const MOST_HANDED = 10_000;
 const MOST_STORMS = 10;
 
@@ -44,24 +44,24 @@ interface Edge {
   count: number;
   errors: number;
   ms: Sample;
-  /** Send and receive times of messages nobody waited for, microseconds. */
+  /** Send and receive times of asynchronous messages. */
   handed: { sentUs: number; takenUs: number }[];
 }
 
-/** Counts the messages of traces as they come. */
+/** Aggregates the messages of traces incrementally. */
 export class FlowCounter {
   #messages = 0;
   #unmatchedReceives = 0;
-  /** Messages that logs say were sent and nobody says were taken. */
+  /** Messages that were logged as sent but never as received. */
   #unmatchedSends = 0;
   #duplicates = 0;
   readonly #edges = new Map<string, Edge>();
   readonly #loops = new Map<string, { services: string[]; traces: number }>();
   readonly #storms: Flows['broadcast_storms'] = [];
   readonly #services = new Set<string>();
-  /** Sends without another side, by the service they name. */
+  /** Sends without a receiving span, by the peer that they name. */
   readonly #unanswered = new Map<string, number>();
-  /** Peers of operations, as told by traces where the other side has a span. */
+  /** The peer of each operation, learned from traces in which the receiver has a span. */
   readonly #peers = new Map<string, string>();
   readonly #peerless = new Map<string, number>();
 
@@ -89,7 +89,7 @@ export class FlowCounter {
         const edge = this.#edge(caller.service, span.service);
         edge.count += 1;
         if (span.error || caller.error) edge.errors += 1;
-        // The caller's view where it waited for this one alone, else the callee's.
+        // Use the caller's duration if it waited for this call alone, otherwise the callee's.
         const single = (childFrom[above + 1] ?? 0) - (childFrom[above] ?? 0) === 1;
         const seen = single && span.kind !== 'consumer' ? above : at;
         edge.ms.add(((endUs[seen] ?? 0) - (startUs[seen] ?? 0)) / 1000);
@@ -119,7 +119,7 @@ export class FlowCounter {
     }
   }
 
-  /** Counts messages that logs tell of, beside those of spans. */
+  /** Adds the messages found in log records. */
   addLogged(messages: Iterable<LoggedMessage>): void {
     for (const { from, to, sentMs, takenMs } of messages) {
       if (takenMs.length === 0) this.#unmatchedSends += 1;
@@ -147,7 +147,7 @@ export class FlowCounter {
     return edge;
   }
 
-  /** A service that is called while it is itself waiting further up. */
+  /** Finds calls to a service that is already on the call stack. */
   #findLoops(tree: TraceTree): void {
     const { spans, order, depth, parent } = tree;
     const path: string[] = [];
@@ -184,7 +184,7 @@ export class FlowCounter {
     else known.traces += 1;
   }
 
-  /** The sums, busiest edges first. */
+  /** The totals, busiest edges first. */
   flows(): Flows {
     const edges = [...this.#edges.values()].sort((a, b) => b.count - a.count);
     let unmatched = this.#unmatchedSends;
@@ -208,7 +208,7 @@ export class FlowCounter {
   }
 }
 
-/** Deliveries of one message to the same consumer beyond the first. */
+/** Counts the repeated deliveries of a producer's message to the same consumer. */
 function duplicatesBelow(tree: TraceTree, at: number, childList: Int32Array): number {
   const from = tree.childFrom[at] ?? 0;
   const to = tree.childFrom[at + 1] ?? 0;
@@ -225,7 +225,7 @@ function duplicatesBelow(tree: TraceTree, at: number, childList: Int32Array): nu
   return duplicates;
 }
 
-/** Messages that were taken before one that was sent earlier. */
+/** Counts the messages that were received before one that was sent earlier. */
 function inversions(handed: readonly { sentUs: number; takenUs: number }[]): number {
   let count = 0;
   let latest = Number.NEGATIVE_INFINITY;

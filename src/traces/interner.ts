@@ -1,4 +1,4 @@
-/** Gives each different string a small number, in the order in which they come; 0 is the empty string. */
+/** Interns strings as consecutive ids. 0 is the empty string. */
 export class Interner {
   readonly names: string[] = [''];
   readonly #numbers = new Map<string, number>([['', 0]]);
@@ -16,7 +16,7 @@ export class Interner {
     return this.names[number] ?? '';
   }
 
-  /** The number of a string that came before. */
+  /** Looks up a string without interning it. */
   find(name: string): number | undefined {
     return this.#numbers.get(name);
   }

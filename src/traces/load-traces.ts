@@ -14,51 +14,51 @@ import { detectSpanLayout, type SpanLayout } from './readers/span-layout.ts';
 import { normalId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
-/** What surrounds a run: where relative paths start, what may be read, how to stop it and tell progress. */
+/** The environment of a run: base for relative paths, read permission, cancellation and progress. */
 export interface TraceContext {
   baseFolder: string;
   mayRead?: (realPath: string) => boolean;
   signal?: AbortSignal;
   onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** `performance.now()` value past which the run stops and answers with what it has. */
+  /** The `performance.now()` value at which the run stops and returns a partial result. */
   deadlineMs?: number;
 }
 
-/** The spans of some files, and the log records that carry their ids. */
+/** The spans of the input files, and the log records with trace ids. */
 export interface LoadedTraces {
   root: string;
   files: LogFile[];
   store: SpanStore;
   logs: LogRecords;
-  /** Messages that log records tell of, where they are asked for. */
+  /** Messages found in log records, if requested. */
   messages: LogMessages | undefined;
-  /** Vector clocks of structured log records, where they are asked for. */
+  /** Vector clocks found in structured log records, if requested. */
   clocks: JsonClocks | undefined;
-  /** Spans read by format; `log` for those put together from log lines. */
+  /** Span counts by format. `log` stands for spans built from log lines. */
   formats: Map<string, number>;
-  /** Whether who called whom was inferred from the order of log lines, for some traces. */
+  /** The number of traces whose call structure was inferred from log lines. */
   guessedTraces: number;
   warnings: string[];
-  /** Files that the time budget left unread, or read in part. */
+  /** Files not read completely before the deadline. */
   unread: LogFile[];
 }
 
 export interface LoadOptions {
-  /** Id of the trace to keep whole, in its normal form. */
+  /** The normalized id of a trace that is exempt from sampling. */
   wanted?: string;
-  /** Kinds of messages that another load has found, so that both can be compared. */
+  /** The template miner of another load, so that template ids are comparable. */
   miner?: TemplateMiner;
-  /** Whether messages are followed that records tell of. */
+  /** Pair the sends and receives found in log records. */
   followMessages?: boolean;
-  /** Whether the vector clocks of structured log records are collected. */
+  /** Collect the vector clocks of structured log records. */
   collectClocks?: boolean;
-  /** Zone of logs that name none. */
+  /** The time zone of timestamps that have none. */
   timezone?: string;
-  /** Files that are read in another way. */
+  /** Files that another reader handles. */
   skip?: ReadonlySet<string>;
 }
 
-/** Reads the spans of files, each by its own format. One that cannot be read is a warning. */
+/** Reads the spans of all files, detecting the format of each. An unreadable file causes a warning. */
 export async function loadTraces(
   found: FoundFiles,
   context: TraceContext,
@@ -81,7 +81,7 @@ export async function loadTraces(
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const deadlineMs = context.deadlineMs ?? Number.POSITIVE_INFINITY;
   let stopped = false;
-  /** Whoever asks and hears that it is late stops reading. */
+  /** Latches, so that `stopped` is true exactly if a reader was told to stop. */
   const isLate = (): boolean => {
     stopped ||= performance.now() > deadlineMs;
     return stopped;
@@ -146,7 +146,7 @@ async function readSpans(
   return report;
 }
 
-/** @param amongSpans whether the file is a span export, in which text without a time is a piece of that export */
+/** @param amongSpans the file is a span export, so lines without a timestamp are fragments of that export */
 async function readLog(
   file: LogFile,
   loaded: LoadedTraces,
@@ -187,7 +187,7 @@ async function readLog(
   };
 }
 
-/** Traces that only logs tell of become spans; those that an export holds keep its spans alone. */
+/** Builds spans for the traces that appear only in logs. A trace with exported spans keeps just those. */
 function addLogSpans(loaded: LoadedTraces): void {
   const { store, logs } = loaded;
   const exported = new Set([...store.traceIds(), ...store.keptIds()].map(normalId));

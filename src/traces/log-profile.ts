@@ -1,24 +1,24 @@
 import type { TraceRecord } from './readers/log-records.ts';
 import { normalId } from './span.ts';
 
-/** How often a kind of message comes with the work that it belongs to. */
+/** The occurrences of a log template within one operation. */
 interface LogHabit {
   service: string;
   operation: string;
   template: number;
-  /** Pieces of work (spans) in which it came. */
+  /** The spans in which it was logged. */
   spans: Set<string>;
-  /** Whether it is logged as an error. */
+  /** Whether it is logged at error level. */
   error: boolean;
 }
 
-/** Which messages the work of each service usually logs. */
+/** The log templates that each operation of each service emits. */
 export class LogProfile {
   readonly habits = new Map<string, LogHabit>();
-  /** Pieces of work of each operation that logged anything. */
+  /** For each operation, the spans that logged anything. */
   readonly work = new Map<string, Set<string>>();
 
-  /** @param operationOf the operation of a span by its normal id; records of unknown spans are those of their service */
+  /** @param findOperation looks up a normalized span id; records of unknown spans are grouped by service */
   add(record: TraceRecord, template: number, operationOf: (spanId: string) => string | undefined): void {
     const spanId = record.spanId === undefined ? undefined : normalId(record.spanId);
     const operation = (spanId === undefined ? undefined : operationOf(spanId)) ?? '';
@@ -41,27 +41,28 @@ export class LogProfile {
   }
 }
 
-/** What the work of an operation logs otherwise than before. */
+/** A change in what an operation logs. */
 export interface LogFlip {
   service: string;
   operation: string;
-  /** Undefined where the work logs nothing at all any more. */
+  /** Undefined if the operation stopped logging altogether. */
   template: number | undefined;
-  /** Shares of the work that logged it. */
+  /** The share of spans that logged it. */
   before: number;
   during: number;
-  /** 0..1: how complete and how sure the change is. */
+  /** 0..1: how large and how certain the change is. */
   strength: number;
 }
 
 const MIN_WORK = 3;
-/** A habit is near always or near never. */
+/** A template must have been logged within this margin of never or always. */
 const HABIT = 0.05;
 const MIN_CHANGE = 0.4;
 
 /**
- * Messages that came as good as always and now as good as never, or the reverse, the strongest first. Counted per
- * operation, so that another mix of requests changes nothing. Operations that only stopped logging an error got well.
+ * Finds templates that were logged almost always or almost never and whose rate changed, highest score first.
+ * Rates are per operation, so a different request mix has no effect. Operations that stopped logging an error have
+ * recovered and are left out.
  */
 export function logFlips(
   before: LogProfile,
@@ -93,7 +94,7 @@ export function logFlips(
   return worse.sort((a, b) => b.strength - a.strength);
 }
 
-/** Operations whose work used to log something and now logs nothing in a good part of it. */
+/** Operations that almost always logged something and now often log nothing. */
 function* silences(
   before: LogProfile,
   during: LogProfile,
@@ -109,7 +110,7 @@ function* silences(
   }
 }
 
-/** Rates are drawn to the middle by half a case, so that few cases prove less. */
+/** Rates are smoothed with half an observation, so that small samples score lower. */
 function judge(
   seen: readonly [number, number],
   work: readonly [number, number],

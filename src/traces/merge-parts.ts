@@ -11,7 +11,7 @@ export function mergeParts(given: readonly Span[]): readonly Span[] {
   if (!given.some(({ isPart }) => isPart)) return given;
   const merged: (Span | undefined)[] = [...given];
   const byId = new Map<string, { span: Span; at: number }[]>();
-  // The most specific records come first, so that the result does not depend on the order of arrival.
+  // The most specific records come first, so that the result does not depend on arrival order.
   const ranked = given.map((span, at) => ({ span, at })).sort((a, b) => detailOf(b.span) - detailOf(a.span));
   for (const entry of ranked) {
     const { span, at } = entry;

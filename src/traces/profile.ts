@@ -2,58 +2,57 @@ import { selfTimes } from './critical-path.ts';
 import { Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
-/** What one kind of work (an operation of a service, or a call of one service to another) was like. */
+/** Statistics of one operation of a service, separately for each service that it calls. */
 export interface WorkProfile {
   service: string;
   operation: string;
-  /** The service called, where it is a call. */
+  /** Set if the operation is a call to another service. */
   callee: string | undefined;
   count: number;
   errors: number;
-  /** Milliseconds: the service's own time, or of a call the time that the callee does not account for. */
+  /** Self time in milliseconds. For a call, the time that the callee's span does not cover. */
   local: Sample;
-  /** How often each operation is called beneath it; absent where none is. */
+  /** Child span counts by operation. Absent if there are none. */
   children: Map<string, number> | undefined;
 }
 
-/** A failure where it arose: no span beneath it failed. */
+/** An error in a span that has no failed child. */
 interface ErrorOrigin {
   service: string;
   operation: string;
-  /** Traces in which it arose. */
+  /** The number of traces in which it occurred. */
   traces: number;
-  /** Of these, it was a call whose other side left no span. */
+  /** Of these, the calls whose callee recorded no span. */
   unanswered: number;
-  /** Of these, the other side came to an end after its caller had given up. */
+  /** Of these, the calls whose callee finished after the caller gave up. */
   cutShort: number;
   callee: string | undefined;
   message: string | undefined;
 }
 
-/** Where every span has a name of its own, kinds of work tell nothing; further ones are passed over. */
+/** Bounds memory if every span has a unique name. Further operations are ignored. */
 const MAX_KINDS = 20_000;
 const MAX_CHILD_KINDS = 1000;
 
-/** What many traces have in common. */
+/** Aggregate statistics over many traces. */
 export class Profile {
   traces = 0;
   failed = 0;
   readonly work = new Map<string, WorkProfile>();
   readonly origins = new Map<string, ErrorOrigin>();
-  /** Spans of each service. */
+  /** Span counts by service. */
   readonly services = new Map<string, number>();
-  /** Spans of each operation, `service\noperation`. */
+  /** Span counts by `service\noperation`. */
   readonly operations = new Map<string, number>();
-  /** Services that traces begin in. */
+  /** The services of root spans. */
   readonly entries = new Set<string>();
-  /** Operations that take what nobody waits for, `service\noperation`. */
+  /** Consumer operations, as `service\noperation`. */
   readonly consumers = new Set<string>();
-  /** How often an operation (`service\noperation`) called each service. */
+  /** Call counts by `service\noperation` and callee. */
   readonly callees = new Map<string, Map<string, number>>();
   /** Calls between services. */
   readonly calls = new Map<string, { caller: string; callee: string; count: number }>();
 
-  /** Takes a trace into account. */
   add(tree: TraceTree): void {
     this.traces += 1;
     const root = tree.spans[tree.roots[0] ?? 0];
@@ -145,18 +144,18 @@ export class Profile {
   }
 }
 
-/** What a span is as a call to another service. */
+/** A span viewed as a call to another service. */
 export interface Call {
   callee: string | undefined;
-  /** Time that the other side does not account for. */
+  /** The time that the callee's span does not cover. */
   gapMs: number | undefined;
-  /** Whether the other side left no span. */
+  /** The callee recorded no span. */
   unanswered: boolean;
-  /** Whether the other side was still at it when the caller went on. */
+  /** The callee was still working when the caller gave up. */
   cutShort: boolean;
 }
 
-/** A span is a call if its one child belongs to another service, or if it names its peer and has no child. */
+/** A span is a call if its only child is in another service, or if it is a client or producer without children. */
 export function callOf(tree: TraceTree, at: number): Call {
   const span = tree.spans[at];
   const from = tree.childFrom[at] ?? 0;
@@ -187,8 +186,8 @@ function hasFailedChild(tree: TraceTree, at: number): boolean {
 }
 
 /**
- * Own times of spans, microseconds. Instrumentation that loses its context puts what is beneath a span beside it: time
- * that a childless span shares with a later sibling of its service that has children counts as that sibling's.
+ * Self times in microseconds. Instrumentation that loses its context records a child as a sibling. So if a leaf
+ * overlaps the next sibling of its service and that sibling has children, the overlap counts as the sibling's.
  */
 function localTimes(tree: TraceTree): Float64Array {
   const own = selfTimes(tree);

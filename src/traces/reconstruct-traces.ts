@@ -16,7 +16,7 @@ import { ASKED, type Outline, type Survey, splitTraces, surveyTraces } from './s
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
 import { buildTree, type TraceTree } from './tree.ts';
 
-/** What a caller asks of `reconstruct_trace`. */
+/** The arguments of `reconstruct_trace`. */
 export interface TraceRequest {
   paths: readonly string[];
   traceId?: string;
@@ -25,33 +25,34 @@ export interface TraceRequest {
   /** A regular expression with the groups host, clock and event. */
   parser?: string;
   executionDelimiter?: string;
-  /** Traces of a healthy time. */
+  /** Traces from a healthy period. */
   baselinePaths?: readonly string[];
-  /** Traces of this time alone, whole ones that lie in it at least in part; an asked-for trace is shown all the same. */
+  /** Selects the traces that overlap this range. A trace requested by id is always shown. */
   sinceMs?: number;
   untilMs?: number;
-  /** Zone of logs that name none. */
+  /** The time zone of timestamps that have none. */
   timezone?: string;
-  /** Most rows of the overview. */
+  /** The maximum number of rows in the overview. */
   limit: number;
-  /** Whether one trace must be reconstructed to be drawn, even where none was asked for. */
+  /** Reconstruct the top trace for a diagram if no trace id is given. */
   pick: boolean;
 }
 
-/** An answer before it is cut to size, with what pictures are drawn from. */
+/** The untruncated answer, with the data needed for diagrams. */
 export interface Reconstruction {
   answer: TraceAnswer;
   described: DescribedTrace | undefined;
   orders: CausalOrder[];
 }
 
-/** Fewer affected or unaffected traces tell nothing of what differs between them. */
+/** Traces needed to compare affected with unaffected ones. */
 const MIN_TRACES = 3;
 
 /**
- * From span exports and logs to what happened: one trace as a tree with its critical path, bottlenecks and anomalies, or
- * an overview of many with the services most likely at fault; the flows between services; and the causal order that
- * vector clocks prove. Throws a `UserError` for what the caller can mend.
+ * Analyzes span exports and logs. Returns either one trace with its tree, critical path, bottlenecks and
+ * anomalies, or an overview of many. Adds suspect services, flows between services and the causal order of vector
+ * clocks.
+ * @throws UserError for problems that the caller can fix
  */
 export async function reconstructTraces(
   request: TraceRequest,
@@ -153,7 +154,7 @@ export async function reconstructTraces(
   return { answer, described, orders: causality?.orders ?? [] };
 }
 
-/** Warnings of several traces, those alike (numbers aside) told once. */
+/** Merges the warnings of several traces that differ only in numbers. */
 function groupTreeWarnings(rows: readonly { row: TraceRow; warnings: readonly string[] }[]): string[] {
   const groups = new Map<string, { first: string; traces: number }>();
   for (const { row, warnings } of rows) {
@@ -169,7 +170,6 @@ function groupTreeWarnings(rows: readonly { row: TraceRow; warnings: readonly st
   );
 }
 
-/** What to say of the load as a whole. */
 function warningsOf(loaded: LoadedTraces): string[] {
   const { logs, guessedTraces } = loaded;
   const warnings: string[] = [];
@@ -221,7 +221,7 @@ function omissionsOf(
   return omissions;
 }
 
-/** The most anomalous traces first: those that failed, then those that took many times as long as others of their kind. */
+/** Sorts traces by errors and by slowdown relative to others with the same root operation, most anomalous first. */
 function rank(outlines: readonly Outline[]): Outline[] {
   return [...outlines].sort(
     (a, b) => outlineScore(b) - outlineScore(a) || b.durationUs - a.durationUs || a.number - b.number,

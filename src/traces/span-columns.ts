@@ -1,4 +1,4 @@
-/** One row a span, in columns. */
+/** Columnar storage with one row per span. */
 export interface Columns {
   trace: Int32Array;
   service: Int32Array;
@@ -12,7 +12,6 @@ export interface Columns {
   durationUs: Float64Array;
 }
 
-/** Columns for so many rows. */
 export function createColumns(size: number): Columns {
   return {
     trace: new Int32Array(size),
@@ -28,7 +27,7 @@ export function createColumns(size: number): Columns {
   };
 }
 
-/** The same rows in columns twice as long. */
+/** A copy with twice the capacity. */
 export function grown(columns: Columns): Columns {
   const larger = createColumns(columns.trace.length * 2);
   larger.trace.set(columns.trace);

@@ -10,11 +10,11 @@ import {
 } from './span.ts';
 import { createColumns, grown } from './span-columns.ts';
 
-/** Spans held at a time; beyond it whole traces are left out, chosen by their ids, so that the rest is a fair sample. */
+/** Beyond this limit, entire traces are sampled by a hash of their id. */
 const MAX_SPANS = 1_000_000;
-/** Different texts of failures held. */
+/** Limit on distinct error messages. */
 const MAX_MESSAGES = 5000;
-/** A service that is not known yet stands as this mark and its key. */
+/** An unresolved service is stored as this prefix plus its process key. */
 const OPEN = '\u0000';
 
 const ERROR = 1;
@@ -24,15 +24,16 @@ const FROM_LOG = 8;
 const PART = 16;
 
 /**
- * Holds the spans of many traces compactly, grouped by trace on demand, and one asked-for trace whole. Memory is
- * bounded: past `maxSpans` it keeps a half, a quarter, ... of the traces, all spans of each.
+ * Stores the spans of many traces compactly and groups them by trace on demand. Memory is bounded: past `maxSpans`
+ * it samples a half, a quarter, ... of the traces, with all spans of each. The requested trace is stored
+ * separately and never sampled.
  */
 export class SpanStore implements SpanSink {
-  /** Spans that were given, kept or not. */
+  /** All spans added, including those dropped by sampling. */
   seen = 0;
-  /** One of how many traces is held. */
+  /** One in this many traces is stored. */
   sampling = 1;
-  /** Spans of the asked-for trace that were too many to keep. */
+  /** Spans of the requested trace dropped because of the limit. */
   keptOut = 0;
   readonly #kept: Span[] = [];
   readonly #wanted: string | undefined;
@@ -44,15 +45,15 @@ export class SpanStore implements SpanSink {
   #spanIds: string[] = [];
   #parentIds: (string | undefined)[] = [];
   #traces = new Interner();
-  /** As the traces were first written, by their number. */
+  /** Trace ids as first written, by trace number. */
   #traceNames: string[] = [''];
   readonly #names = new Interner();
   readonly #messages = new Interner();
-  /** Where the open parts of documents began: row, and index among the kept. */
+  /** Where each open part of a document began, in the columns and in the requested trace. */
   readonly #marks: { row: number; kept: number }[] = [];
   #byTrace: { rows: Int32Array; starts: Int32Array } | undefined;
 
-  /** @param wanted id of the trace that is kept whole, in its normal form */
+  /** @param requestedId the normalized id of the requested trace */
   constructor(wanted?: string, maxSpans = MAX_SPANS) {
     this.#wanted = wanted;
     this.#maxSpans = maxSpans;
@@ -76,7 +77,7 @@ export class SpanStore implements SpanSink {
     this.#push(span, trace);
   }
 
-  /** Spans of one trace mostly follow each other. */
+  /** Caches the last id, because the spans of a trace are usually adjacent. */
   #normal(traceId: string): string {
     if (traceId !== this.#lastId) {
       this.#lastId = traceId;
@@ -164,17 +165,16 @@ export class SpanStore implements SpanSink {
     }
   }
 
-  /** The spans of the asked-for trace, which is not among the numbered ones. */
+  /** The spans of the requested trace, which has no trace number. */
   keptSpans(): Span[] {
     return this.#kept.map((span) => (span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span));
   }
 
-  /** The id of the asked-for trace, where it is there. */
+  /** The id of the requested trace, if it was found. */
   keptIds(): string[] {
     return this.#kept.slice(0, 1).map(({ traceId }) => traceId);
   }
 
-  /** Numbers of the traces held. */
   traceNumbers(): number[] {
     const { starts } = this.#group();
     const numbers: number[] = [];
@@ -188,12 +188,12 @@ export class SpanStore implements SpanSink {
     return this.#traceNames[trace] ?? '';
   }
 
-  /** Ids of the traces held, as they were first written. */
+  /** The ids of the stored traces, as first written. */
   traceIds(): string[] {
     return this.#traceNames.slice(1);
   }
 
-  /** The spans of a trace, in the order in which they came. */
+  /** The spans of a trace, in input order. */
   spansOf(trace: number): Span[] {
     const { rows, starts } = this.#group();
     const spans: Span[] = [];
@@ -225,7 +225,7 @@ export class SpanStore implements SpanSink {
     });
   }
 
-  /** Rows by trace: a counting sort. */
+  /** Groups the rows by trace with a counting sort. */
   #group(): { rows: Int32Array; starts: Int32Array } {
     if (this.#byTrace !== undefined) return this.#byTrace;
     const starts = new Int32Array(this.#traces.names.length + 1);
@@ -247,7 +247,7 @@ export class SpanStore implements SpanSink {
     return this.#byTrace;
   }
 
-  /** Leaves out half of the traces that are held. */
+  /** Halves the sampling rate until there is room. */
   #halve(): void {
     while (this.#rows >= this.#maxSpans) {
       this.sampling *= 2;
@@ -290,7 +290,7 @@ export class SpanStore implements SpanSink {
   }
 }
 
-/** Whether a trace is among the one in `sampling` that are held; by a hash (FNV-1a) of its id, whatever the order. */
+/** Selects one in `sampling` traces by an FNV-1a hash of the id, so the result does not depend on input order. */
 function isSampled(trace: string, sampling: number): boolean {
   let hash = 0x811c9dc5;
   for (let i = 0; i < trace.length; i++) hash = Math.imul(hash ^ trace.charCodeAt(i), 0x01000193);

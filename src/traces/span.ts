@@ -1,44 +1,43 @@
-/** What a span does for its caller, as OpenTelemetry has it; `internal` where it is not said. */
+/** OpenTelemetry's span kinds. The default is `internal`. */
 export const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
 export type SpanKind = (typeof SPAN_KINDS)[number];
 
-/** Stands for a service that nothing names. */
 export const UNKNOWN_SERVICE = 'unknown';
 
-/** One timed operation of one service, whatever format it was read from. Times are whole microseconds. */
+/** One timed operation of one service, independent of the input format. Times are integer microseconds. */
 export interface Span {
   traceId: string;
   spanId: string;
   parentId: string | undefined;
   /** Whether the parent did not wait for it (a FOLLOWS_FROM reference). */
   follows: boolean;
-  /** Spans that it is linked to beside its parent: their ids, those of other traces as `trace:span`. */
+  /** The ids of linked spans other than the parent. Those of other traces have the form `trace:span`. */
   links: string[] | undefined;
   service: string;
-  /** Key of a table that comes later in the document (Jaeger's `processID`), as long as the service is not known. */
+  /** Jaeger's `processID`, set until a table later in the document resolves it to a service. */
   processKey: string | undefined;
   operation: string;
   kind: SpanKind;
-  /** Microseconds since the Unix epoch; NaN where the span carries no time. */
+  /** Microseconds since the Unix epoch. NaN if the span has no timestamp. */
   startUs: number;
-  /** Below zero where the span ends before it starts; NaN where it never ended. */
+  /** Negative if the span ends before it starts. NaN if it never ended. */
   durationUs: number;
   error: boolean;
-  /** What the span says of its failure. */
+  /** The error message. */
   message: string | undefined;
   /** Machine, pod or instance. */
   host: string | undefined;
-  /** Service that it calls, as it names it itself. */
+  /** The service that it calls, according to its own attributes. */
   peer: string | undefined;
   /** Whether Zipkin's client and server share the id of this span. */
   shared: boolean;
   /** Whether it is an incomplete Zipkin record, which another record with its id may complete. */
   isPart: boolean;
-  /** Whether it was put together from log lines. */
+  /** Whether it was built from log lines. */
   fromLog: boolean;
 }
 
-/** A span with everything unsaid left out. */
+/** Creates a span with defaults for the missing fields. */
 export function createSpan(traceId: string, spanId: string, parts: Partial<Span>): Span {
   return {
     traceId,
@@ -62,12 +61,12 @@ export function createSpan(traceId: string, spanId: string, parts: Partial<Span>
   };
 }
 
-/** Where readers put what they find. */
+/** Receives the spans that a reader finds. */
 export interface SpanSink {
   add(span: Span): void;
-  /** A part of a document begins, whose end may tell what its spans left open; returns its mark. */
+  /** Begins a part of a document whose envelope may name the services of its spans. Returns a mark for `close`. */
   open(): number;
-  /** It ended: spans since the mark whose service is open get it. */
+  /** Ends that part and resolves the missing services of the spans added since the mark. */
   close(mark: number, serviceOf: (processKey: string | undefined) => ServiceName | undefined): void;
 }
 
@@ -76,7 +75,7 @@ export interface ServiceName {
   host: string | undefined;
 }
 
-/** The form in which ids are compared: lower case, without dashes, `0x` and leading zeros. */
+/** Normalizes a hexadecimal id for comparison: lower case, without dashes, `0x` and leading zeros. */
 export function normalId(id: string): string {
   return /^[1-9a-f][0-9a-f]*$/.test(id) ? id : normalise(id);
 }

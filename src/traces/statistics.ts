@@ -1,6 +1,6 @@
 import { rankSum } from '../statistics/rank-sum.ts';
 
-/** A sample of numbers: all of them up to a limit, beyond it a fair choice (Vitter's algorithm R, with a fixed sequence). */
+/** A reservoir sample (Vitter's algorithm R) with a fixed seed. */
 export class Sample {
   count = 0;
   readonly values: number[] = [];
@@ -23,33 +23,32 @@ export class Sample {
   }
 }
 
-/** The value below which a share `p` of the sorted values lies; NaN for none. */
+/** The nearest-rank quantile of sorted values. NaN if there are none. */
 export function quantile(sorted: ArrayLike<number>, p: number): number {
   if (sorted.length === 0) return Number.NaN;
   return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(sorted.length * p) - 1))] ?? Number.NaN;
 }
 
-/** The values in ascending order, in a list of their own. */
+/** A sorted copy. */
 export function sorted(values: ArrayLike<number>): Float64Array {
   return Float64Array.from(values).sort();
 }
 
-/** Half of the values lie below it. */
 export function median(values: ArrayLike<number>): number {
   return quantile(sorted(values), 0.5);
 }
 
-/** How far values lie from their median, as a standard deviation: 1.4826 times the median of the distances. */
+/** A robust standard deviation: 1.4826 times the median absolute deviation. */
 export function spread(values: ArrayLike<number>, centre = median(values)): number {
   return 1.4826 * median(Float64Array.from(values, (value) => Math.abs(value - centre)));
 }
 
 export interface Shift {
-  /** Mean of the second less mean of the first, far outliers drawn in. */
+  /** The winsorized mean of the second sample minus that of the first. */
   difference: number;
-  /** Welch's t of it. */
+  /** Welch's t for that difference. */
   t: number;
-  /** Standard score of the Mann-Whitney test: whether the second tends to be larger. */
+  /** The z-score of the Mann-Whitney test. Positive if the second sample tends to be larger. */
   z: number;
   medians: [number, number];
   /** 90th percentiles. */
@@ -57,10 +56,10 @@ export interface Shift {
 }
 
 const MIN_VALUES = 3;
-/** Values beyond this quantile of both together count as lying on it, where there are enough to tell. */
+/** Values above this quantile of the pooled samples are clamped to it, if there are enough values. */
 const WINSOR = 0.98;
 
-/** How two samples differ; undefined where either is too small to tell. */
+/** Returns undefined if either sample is too small. */
 export function shiftOf(first: Sample, second: Sample): Shift | undefined {
   if (first.values.length < MIN_VALUES || second.values.length < MIN_VALUES) return undefined;
   const [a, b] = [sorted(first.values), sorted(second.values)];

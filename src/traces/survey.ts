@@ -8,27 +8,27 @@ import { normalId } from './span.ts';
 import { median, quantile, sorted, spread } from './statistics.ts';
 import { buildTree, type TraceTree } from './tree.ts';
 
-/** A trace as far as ranking needs it. */
+/** The properties of a trace that ranking uses. */
 export interface Outline {
-  /** Number in the store. */
+  /** Its trace number in the store. */
   number: number;
-  /** Service and operation of its root. */
+  /** The service and operation of its root span. */
   kind: string;
   startUs: number;
   durationUs: number;
   errors: number;
-  /** How many times as long as the median of its kind it took. */
+  /** Its duration divided by the median for its root operation. */
   timesUsual: number;
-  /** Whether it failed, or took longer than its kind does. */
+  /** Whether it failed or was slow for its root operation. */
   affected: boolean;
 }
 
-/** What all traces of a load have in common and which of them stand out. */
+/** Aggregates over all loaded traces, and a summary of each. */
 export interface Survey {
   /** Zipkin records that were merged into other spans. */
   mergedParts: number;
   outlines: Outline[];
-  /** Traces of another time than was asked for. */
+  /** Traces outside the requested time range. */
   outside: Outline[];
   all: Profile;
   logs: LogProfile;
@@ -36,16 +36,13 @@ export interface Survey {
   flows: Flows | undefined;
 }
 
-/** From when to when traces are looked at, milliseconds since the Unix epoch. */
+/** Milliseconds since the Unix epoch. */
 export interface TimeWindow {
   sinceMs?: number;
   untilMs?: number;
 }
 
-/**
- * Looks at every trace of a load once, those outside the time aside; `asked` is the tree of the trace that is kept apart,
- * which is looked at in any case.
- */
+/** Aggregates all traces in the time range in one pass. The `requested` trace is included regardless of its time. */
 export function surveyTraces(
   loaded: LoadedTraces,
   withFlows: boolean,
@@ -95,7 +92,7 @@ export function surveyTraces(
   };
 }
 
-/** The number of the trace that is kept apart. */
+/** The trace number that stands for the requested trace. */
 export const ASKED = 0;
 
 function treeOf({ store }: LoadedTraces, number: number, asked: TraceTree | undefined): TraceTree {
@@ -116,7 +113,10 @@ function outlineOf(number: number, tree: TraceTree): Outline {
   };
 }
 
-/** Slow is what lies beyond three deviations and half as much again as the median of its kind. */
+/**
+ * Marks failed and slow traces. A slow trace exceeds the median for its root operation by three deviations and by
+ * 50%.
+ */
 function judge(outlines: readonly Outline[], durations: ReadonlyMap<string, number[]>): void {
   const usual = new Map<string, { middle: number; limit: number }>();
   for (const [kind, list] of durations) {
@@ -136,11 +136,12 @@ const MIN_BINS = 5;
 const SLOW_TIME = 1.5;
 
 /**
- * Where many traces are slow, none stands out: so times are compared as well. Traces of one kind, in order of time, are taken
- * by eights; eights whose median is half as much again as that of the calm quarter of them are affected as a whole.
+ * If many traces are slow, none is an outlier, so periods are compared too. The traces of a root operation are
+ * binned in time order. All traces of a bin are affected if its median is 50% above the lower quartile of the bin
+ * medians.
  */
 function markSlowTimes(outlines: readonly Outline[]): void {
-  // What fails at once is fast, and no measure of calm.
+  // Fast failures would distort the baseline.
   const sound = outlines.filter(({ errors }) => errors === 0);
   const byKind = groupBy(sound, ({ kind }) => kind);
   for (const list of byKind.values()) {
@@ -157,7 +158,7 @@ function markSlowTimes(outlines: readonly Outline[]): void {
   }
 }
 
-/** Traces that failed or were slow, and the rest, each summed up. */
+/** Builds separate profiles of the affected traces (`during`) and the rest (`before`). */
 export function splitTraces(
   loaded: LoadedTraces,
   outlines: readonly Outline[],
@@ -182,7 +183,7 @@ export function splitTraces(
   };
 }
 
-/** Operations of the spans that log records name. */
+/** The operation names of the spans that log records refer to. */
 class OperationNames {
   readonly #wanted = new Set<string>();
   readonly #names = new Map<string, string>();

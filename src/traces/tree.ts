@@ -2,35 +2,35 @@ import { counted, plural } from '../logs/plural.ts';
 import { mergeParts } from './merge-parts.ts';
 import { normalId, type Span } from './span.ts';
 
-/** The spans of one trace as a tree, by index. Nothing of the spans themselves is changed. */
+/** The spans of one trace as an index-based tree. The spans themselves are not modified. */
 export interface TraceTree {
-  /** Each span once; exact duplicates are left out. */
+  /** Without exact duplicates. */
   spans: readonly Span[];
-  /** Times that calculations use: what is missing or below zero is filled in. */
+  /** The times used in calculations, with missing values filled in and negative durations set to zero. */
   startUs: Float64Array;
   endUs: Float64Array;
   /** -1 for roots. */
   parent: Int32Array;
-  /** Children of span `i`, by their start: `childList[childFrom[i]]` up to `childFrom[i + 1]`. */
+  /** The children of span `i`, by start time, run from `childList[childFrom[i]]` up to `childFrom[i + 1]`. */
   childFrom: Int32Array;
   childList: Int32Array;
-  /** Spans without a parent in the trace, earliest first; the ones that name no parent before the orphans. */
+  /** Spans without a parent in the trace: real roots, then orphans, each earliest first. */
   roots: number[];
-  /** Parents before their children, children by start. */
+  /** Preorder, with children by start time. */
   order: Int32Array;
   depth: Int32Array;
   /** Spans whose parent is named but missing. */
   orphans: number[];
   /** How many records were merged into other spans. */
   mergedParts: number;
-  /** What was wrong with the trace, in words. */
+  /** Defects found in the trace. */
   warnings: string[];
 }
 
 /**
- * Builds the tree of a trace. Every fault of the data has an answer: a missing parent or a reference cycle makes a root, an
- * id used by both sides of a call (Zipkin) puts the server's side under the client's, exact duplicates count once,
- * a span without times is put at its parent's start. No recursion: chains of any depth work.
+ * Builds the tree of a trace and tolerates bad data. A missing parent or a reference cycle creates a root. If both
+ * sides of a call share an id (Zipkin), the server goes under the client. Exact duplicates count once. A span
+ * without a timestamp starts with its parent. There is no recursion, so any depth works.
  */
 export function buildTree(given: readonly Span[]): TraceTree {
   const warnings: string[] = [];
@@ -87,7 +87,7 @@ export function buildTree(given: readonly Span[]): TraceTree {
 interface Indexed {
   spans: Span[];
   byId: Map<string, number>;
-  /** The client's half above a server's half that has the same id. */
+  /** Maps the server half of a shared span to its client half. */
   sharedParent: Map<number, number>;
 }
 
@@ -112,7 +112,7 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
     }
     const at = spans.push(span) - 1;
     if (isServerOf(span, other)) {
-      // What the server's side calls names this id as its parent: it belongs under the server.
+      // Spans that name this id as their parent belong under the server half.
       sharedParent.set(at, known);
       byId.set(id, at);
     } else if (isServerOf(other, span)) sharedParent.set(known, at);
@@ -141,7 +141,7 @@ function isServerOf(server: Span, client: Span): boolean {
   return answers && (client.kind === 'client' || client.kind === 'producer');
 }
 
-/** Cuts each circle of parents at the span that starts first. */
+/** Breaks each cycle of parents at its earliest span. */
 function breakCycles(spans: readonly Span[], parent: Int32Array, warnings: string[]): void {
   const UNSEEN = 0;
   const state = new Int32Array(spans.length);
@@ -202,7 +202,7 @@ function fillTimes(
   return { startUs, endUs };
 }
 
-/** Starts of all spans: one without a time begins with the nearest above it that has one. Each is walked over once. */
+/** The start of each span. One without a timestamp inherits that of its nearest ancestor. Takes linear time. */
 function startsFromAbove(spans: readonly Span[], parent: Int32Array, earliest: number): Float64Array {
   const starts = Float64Array.from(spans, ({ startUs }) => startUs);
   for (let i = 0; i < spans.length; i++) {

@@ -5,7 +5,7 @@ import { PATTERN_OF } from '../../src/histories/pattern-of.ts';
 import { renderHistoryMarkdown } from '../../src/histories/render-history-markdown.ts';
 import { checkText, oneByOne } from './check-text.ts';
 
-/** Many keys whose reads are stale, each with a long value. */
+/** Many keys with stale reads and long values. */
 const MANY = Array.from({ length: 40 }, (_, key) => {
   const row = (process: number, type: string, f: string, value: string | null) =>
     JSON.stringify({ process, type, f, key: `key-${key}`, value });
@@ -41,7 +41,7 @@ describe('an answer', () => {
   });
 
   describe('to a question that is too hard', () => {
-    /** Writes all at once and a read of what none of them wrote: every order has to be tried. */
+    /** Concurrent writes and a read of a value that none of them wrote, so every order has to be tried. */
     const hard = [
       ...Array.from({ length: 40 }, (_, process) => `${process} :invoke :write ${process}`),
       '99 :invoke :read nil',

@@ -7,14 +7,13 @@ const RUNS = 300;
 interface Step {
   process: number;
   f: 'read' | 'write' | 'cas';
-  /** What was read, written, or compared and set. */
   value: number | null | [number, number];
   calledAt: number;
-  /** `Infinity` where nobody saw the end. */
+  /** `Infinity` if it never completed. */
   endedAt: number;
 }
 
-/** Up to seven operations of three clients on one register, answers and ends by chance. */
+/** Up to seven operations of three clients on one register, with random results and completions. */
 const histories = fc
   .array(
     fc.record({
@@ -32,7 +31,7 @@ const histories = fc
     const steps: Step[] = [];
     const free = new Map<number, number>();
     for (const [i, { process, f, a, b, gap, length, ends }] of drafts.entries()) {
-      // A client whose operation has no end is not heard of again: the next goes on under another number.
+      // A client whose operation never completes is replaced by one with a new process number.
       const client =
         [0, 3, 6, 9].map((more) => process + more).find((name) => free.get(name) !== Infinity) ?? 12 + i;
       const calledAt = (free.get(client) ?? 0) + gap + (i + 1) / 100;

@@ -25,7 +25,7 @@ export function checkText(
   );
 }
 
-/** Log lines of operations that run one after the other: `0 write 1` begins and ends, `0 read 1` gives 1. */
+/** Log lines of sequential operations. Each step, such as `0 write 1`, becomes an invocation and a completion. */
 export function oneByOne(...steps: string[]): string {
   return steps
     .flatMap((step) => {

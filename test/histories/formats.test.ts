@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { checkText } from './check-text.ts';
 
-/** One write and one read of it, as different tests write them down. */
+/** One write and one read of it, in each supported format. */
 const FORMATS: [string, string][] = [
   [
     'EDN, one operation a line',

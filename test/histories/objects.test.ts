@@ -6,7 +6,7 @@ interface Case {
   name: string;
   history: string;
   request?: Partial<HistoryRequest>;
-  /** Of the first anomaly. */
+  /** The type of the first anomaly. */
   type?: string;
 }
 

@@ -8,7 +8,7 @@ const KEYS = ['x', 'y', 'z'];
 interface Draft {
   process: number;
   parts: { reads: boolean; key: number }[];
-  /** How many others begin before it takes effect, and end before it does. */
+  /** How many steps of the plan pass before it takes effect. */
   delay: number;
   fails: boolean;
 }
@@ -25,7 +25,7 @@ const drafts = fc.array(
 
 type Part = [string, string, unknown];
 
-/** What a store answers that does one transaction after the other, somewhere between its call and its end. */
+/** Simulates a serial store that executes each transaction between its invocation and its completion. */
 function run(plan: readonly Draft[], write: 'append' | 'w'): { lines: string[]; transactions: Part[][] } {
   const state = new Map<string, number[]>();
   const waiting: { due: number; process: number; asked: Part[]; fails: boolean }[] = [];
@@ -61,7 +61,7 @@ function run(plan: readonly Draft[], write: 'append' | 'w'): { lines: string[]; 
   return { lines, transactions };
 }
 
-/** Whether some order of the transactions, one after the other, gives these answers. */
+/** Whether some serial order of the transactions gives these results. */
 function isSerializable(
   transactions: readonly Part[][],
   state: ReadonlyMap<string, readonly unknown[]>,
@@ -103,7 +103,7 @@ describe('transactions of a store that does one after the other', () => {
       fc.asyncProperty(drafts, fc.nat(), fc.nat(), async (plan, which, cut) => {
         const { lines } = run(plan.slice(0, 9), 'append');
         const rows = lines.map((line): { type: string; value: Part[] } => JSON.parse(line));
-        // One read forgets the end of a list, as one served by a replica that lags does.
+        // One read loses the end of a list, as if a lagging replica had served it.
         const reads = rows.flatMap(({ type, value }) =>
           type === 'ok' ? value.filter(([f]) => f === 'r') : [],
         );

@@ -3,14 +3,14 @@ import type { HistoryRequest } from '../../src/histories/request.ts';
 import { checkText } from './check-text.ts';
 
 /**
- * Transactions one after the other: `ax1 ry` appends 1 to x and reads y as empty, `!` failed. Each has a process of its own
- * unless one is named, `7:ax1`.
+ * Sequential transactions. `ax1 ry` appends 1 to x and reads y as empty, and `!` marks a failure. Each has its own
+ * process unless one is given, as in `7:ax1`.
  */
 function transactions(...all: string[]): string {
   return all.map((text, process) => lines(text, process).join('\n')).join('\n');
 }
 
-/** The same, all under way at once. */
+/** The same, but all concurrent. */
 function atOnce(...all: string[]): string {
   const pairs = all.map(lines);
   return [...pairs.map(([call]) => call), ...pairs.map(([, end]) => end)].join('\n');

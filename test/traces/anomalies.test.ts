@@ -6,7 +6,7 @@ import { type ShortSpan, treeOf } from './trace-fixture.ts';
 
 const MS = 1000;
 
-/** What is found in a trace, when `usual` traces are known. */
+/** The anomalies of a trace, given the `usual` traces as a baseline. */
 function found(spans: ShortSpan[], usual: ShortSpan[][] = []): string[] {
   const profile = new Profile();
   for (const one of usual) profile.add(treeOf(...one));

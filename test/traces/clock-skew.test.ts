@@ -10,7 +10,7 @@ function measured(...traces: ShortSpan[][]): ReturnType<SkewMeter['rows']> {
   return meter.rows();
 }
 
-/** Starts after the adjustment, in the order given. */
+/** The adjusted starts, in input order. */
 function adjusted(...spans: ShortSpan[]): number[] | string {
   const found = adjustSkew(treeOf(...spans));
   return 'refused' in found ? found.refused : [...found.startUs];

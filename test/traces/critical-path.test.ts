@@ -4,13 +4,13 @@ import { criticalPath } from '../../src/traces/critical-path.ts';
 import { buildTree } from '../../src/traces/tree.ts';
 import { type ShortSpan, span, treeOf } from './trace-fixture.ts';
 
-/** The path as `id from-to`, in order of time. */
+/** The path as `id from-to`, in time order. */
 function pathOf(...spans: ShortSpan[]): string[] {
   const tree = treeOf(...spans);
   return criticalPath(tree).map((part) => `${tree.spans[part.span]?.spanId} ${part.startUs}-${part.endUs}`);
 }
 
-/** Each picture shows time from left to right; `#` is on the critical path. */
+/** In each diagram, time runs from left to right and `#` marks the critical path. */
 describe('the critical path', () => {
   const cases: { shows: string; spans: ShortSpan[]; path: string[] }[] = [
     {

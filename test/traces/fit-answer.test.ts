@@ -6,7 +6,7 @@ import { reconstruct } from './load-files.ts';
 
 const START_US = 1_700_000_000_000_000;
 
-/** Zipkin spans: a root and calls one after the other, the last by far the longest. */
+/** Zipkin spans: a root and sequential calls, of which the last is by far the longest. */
 function wide(count: number): unknown {
   const span = (i: number, from: number, us: number) => ({
     traceId: 'f1',

@@ -8,7 +8,7 @@ import {
 } from '../../src/traces/reconstruct-traces.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 
-/** Writes files and reconstructs what they hold; objects are written as JSON. */
+/** Writes the files to a temporary folder and reconstructs them. Objects are written as JSON. */
 export async function reconstruct(
   files: Record<string, unknown>,
   request: Partial<TraceRequest> = {},
@@ -32,7 +32,6 @@ export async function reconstruct(
   );
 }
 
-/** The answer alone. */
 export async function answerOf(
   files: Record<string, unknown>,
   request: Partial<TraceRequest> = {},

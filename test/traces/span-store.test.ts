@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { SpanStore } from '../../src/traces/span-store.ts';
 import { span } from './trace-fixture.ts';
 
-/** A store for at most 100 spans with so many traces of ten. */
+/** A store with a limit of 100 spans, filled with traces of ten spans each. */
 function filled(traces: number, wanted?: string): SpanStore {
   const store = new SpanStore(wanted, 100);
   for (let t = 0; t < traces; t++) {

@@ -3,7 +3,7 @@ import { answerOf } from './load-files.ts';
 
 const START_MS = Date.parse('2026-11-02T10:00:00Z');
 
-/** Ten traces, one a minute, each of ten seconds. */
+/** Ten traces of ten seconds, one per minute. */
 const TRACES = Array.from({ length: 10 }, (_, i) => ({
   traceId: `f${i}`,
   id: '1',

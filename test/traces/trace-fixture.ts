@@ -1,7 +1,7 @@
 import { createSpan, type Span } from '../../src/traces/span.ts';
 import { buildTree, type TraceTree } from '../../src/traces/tree.ts';
 
-/** A span in short: times in microseconds. */
+/** Shorthand for a span. Times are in microseconds. */
 export type ShortSpan = Partial<Omit<Span, 'startUs' | 'durationUs'>> & {
   id: string;
   parent?: string;

@@ -6,7 +6,7 @@ import type { HistoryRequest } from '../request.ts';
 import { isMap, textOf, type Value } from '../value.ts';
 import { conclude } from './conclude.ts';
 
-/** Money moves between accounts: each read must see the same total, and no debts unless they are allowed. */
+/** Transfers between accounts: every read must return the same total, and no negative balance unless allowed. */
 export function checkBank(operations: readonly Operation[], request: HistoryRequest): Check {
   const anomalies = new AnomalyList();
   const reads = operations.flatMap((operation) => {
@@ -45,7 +45,7 @@ export function checkBank(operations: readonly Operation[], request: HistoryRequ
   return conclude(anomalies, reads.length, notes);
 }
 
-/** The sum of all balances, or a number that is the total itself. */
+/** The sum of all balances. A plain number is the total itself. */
 function totalOf(value: Value | undefined): number | undefined {
   if (typeof value === 'number') return value;
   if (!isMap(value)) return undefined;
@@ -54,7 +54,7 @@ function totalOf(value: Value | undefined): number | undefined {
   return total;
 }
 
-/** Of equally common ones the first. */
+/** Ties go to the first value. */
 function mostCommon(totals: readonly number[]): number {
   const counts = new Map<number, number>();
   for (const total of totals) counts.set(total, (counts.get(total) ?? 0) + 1);

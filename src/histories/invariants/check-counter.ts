@@ -5,7 +5,7 @@ import type { Operation } from '../operation.ts';
 import type { HistoryRequest } from '../request.ts';
 import { conclude } from './conclude.ts';
 
-/** Sums of what was added and taken away: by operations that were called, and by those that had ended. */
+/** Running totals of increments and decrements, of the operations invoked and of those completed. */
 interface Sums {
   addedByCalled: number;
   addedByEnded: number;
@@ -13,10 +13,7 @@ interface Sums {
   takenByEnded: number;
 }
 
-/**
- * A counter that is added to and taken from: each read must lie between what was certainly there when it began and what
- * can have been there when it ended.
- */
+/** Every read of a counter must lie between the lowest and the highest value possible while it ran. */
 export function checkCounter(operations: readonly Operation[], request: HistoryRequest): Check {
   const moments: { at: number; operation: Operation; ends: boolean }[] = [];
   for (const operation of operations) {

@@ -11,13 +11,14 @@ import { conclude } from './conclude.ts';
 interface GroupRead {
   operation: Operation;
   values: ReadonlyMap<string, Value>;
-  /** Keys that had been written. */
+  /** How many of the keys had a value. */
   written: number;
 }
 
 /**
- * Keys that are each written once, and transactions that read groups of them: of two reads of a group, one must know all
- * that the other does. Where neither does, they saw two writes in different orders, which snapshot isolation forbids.
+ * Each key is written once, and transactions read groups of keys. Of two reads of a group, one must include every
+ * write that the other includes. Otherwise they observed two writes in different orders, which snapshot isolation
+ * forbids.
  */
 export function checkLongFork(operations: readonly Operation[], request: HistoryRequest): Check {
   const anomalies = new AnomalyList();

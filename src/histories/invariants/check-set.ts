@@ -10,17 +10,17 @@ import { conclude } from './conclude.ts';
 interface Element {
   value: Value;
   add: Operation;
-  /** Reads that have it and reads that should have had it: the last of each to begin. */
+  /** The last-invoked read that contains it, and the last-invoked read that should have but does not. */
   present?: Operation;
   absent?: Operation;
-  /** When it was first known to be there: its addition or a read of it had ended. */
+  /** When it was first known to exist: the completion of its add, or of a read that contains it. */
   knownAt: number;
 }
 
 /**
- * A set that only grows. Linearizable, each read holds what was added before it began, and nothing that was not yet
- * added; of two reads one holds all that the other does.
- * @param lateIsFine whether an element may be missing for a while, as long as it is there in the end
+ * Checks a grow-only set. If it is linearizable, a read contains everything added before its invocation and
+ * nothing added after its completion, and of any two reads one is a subset of the other.
+ * @param allowStale an element may be missing temporarily if it appears eventually
  */
 export async function checkSet(
   operations: readonly Operation[],
@@ -104,7 +104,7 @@ function tellMissing(
   else if (!lateIsFine) anomalies.add('stale-read', [add, absent], () => `${what}; a later read contains it`);
 }
 
-/** A read that holds an element, and not one whose addition had ended before the other's began. */
+/** Reports a read that contains an element but lacks one whose add completed before that element's add began. */
 function tellReversed(read: Operation, missing: Element, present: Element, anomalies: AnomalyList): void {
   if (missing.add.endedAt >= present.add.calledAt || missing.add.endedAt < read.calledAt) return;
   anomalies.add(
@@ -115,7 +115,7 @@ function tellReversed(read: Operation, missing: Element, present: Element, anoma
   );
 }
 
-/** Two reads of which each holds something that the other does not: no order of the additions gives both. */
+/** Finds two reads of which neither is a subset of the other. No order of the adds explains both. */
 function findDisagreement(
   reads: readonly { operation: Operation; names: ReadonlySet<string | number> }[],
   anomalies: AnomalyList,

@@ -1,7 +1,7 @@
 import type { AnomalyList } from '../anomaly-list.ts';
 import type { Check } from '../check.ts';
 
-/** The check of an invariant that all reads must keep. Without a read it is kept, and a note says how little that means. */
+/** The result of an invariant check. Without any read the invariant holds vacuously, and a note says so. */
 export function conclude(anomalies: AnomalyList, reads: number, notes: readonly string[] = []): Check {
   const found = anomalies.select(() => true);
   const smallest = [...found].sort((a, b) => a.operations.length - b.operations.length)[0];

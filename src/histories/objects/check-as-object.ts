@@ -17,7 +17,7 @@ export type ObjectName = Exclude<
   'set-full' | 'counter' | 'bank' | 'long-fork' | 'list-append' | 'rw-register'
 >;
 
-/** Checks a history of operations on objects that should be linearizable. */
+/** Checks linearizability against the sequential model with the given name. */
 export async function checkAsObject(
   operations: readonly Operation[],
   model: ObjectName,
@@ -45,7 +45,7 @@ export async function checkAsObject(
       emptyIsNil: model === 'kv',
     });
   };
-  // A store is the same whether its keys are looked at together or one by one: linearizability is local.
+  // Linearizability is local, so a key-value store can always be checked key by key.
   const check = await checkObjects(
     operations,
     { name: 'register', byKey: byKey || model === 'kv', modelOf },
@@ -54,7 +54,7 @@ export async function checkAsObject(
   return { ...check, notes: [...notes, ...check.notes] };
 }
 
-/** The one value that is read and that no operation writes, or nil. */
+/** Infers the initial value: the only value that is read but never written, or else nil. */
 function guessInitial(operations: readonly Operation[]): Value {
   const written = new Set<string>();
   const read = new Map<string, Value>();

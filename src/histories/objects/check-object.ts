@@ -7,35 +7,35 @@ import { Search, type SearchEnd } from './search.ts';
 import { shrink } from './shrink.ts';
 import { Transitions } from './transitions.ts';
 
-/** Longest time spent on making a counterexample smaller, milliseconds. */
+/** Time limit for shrinking a counterexample. */
 const SHRINK_MS = 1000;
 
-/** How the search for an order of the operations on one object ended. */
+/** The result of the search on one object. */
 export interface ObjectCheck {
   end: SearchEnd;
-  /** Operations that have an order up to where the search came, and all that need one. */
+  /** The length of the longest linearizable prefix found, and the number of operations to order. */
   ordered: number;
   total: number;
 }
 
-/** Why there is no order. */
+/** Why a history has no linearization. */
 export interface Contradiction {
-  /** The operation that no order gets past. */
+  /** The first operation that cannot be linearized. */
   stuck: Operation;
-  /** Some states that the object could have had there. */
+  /** Some of the states that the object could have at that point. */
   states: Value[];
-  /** The fewest operations found that contradict each other, `stuck` among them. */
+  /** The smallest contradictory set of operations found. It includes `stuck`. */
   operations: Operation[];
 }
 
-/** The operations on one object, ready to be ordered. */
+/** The operations on one object, prepared for the search. */
 export class ObjectHistory {
   readonly #steps: Step[];
   readonly #transitions: Transitions;
   readonly #initial: number;
   #search: Search | undefined;
 
-  /** @param operations those that may have taken effect */
+  /** @param operations the operations that may have taken effect */
   constructor(operations: readonly Operation[], model: ObjectModel) {
     this.#transitions = new Transitions(model);
     this.#initial = this.#transitions.stateOf(model.initial);
@@ -52,7 +52,7 @@ export class ObjectHistory {
     });
   }
 
-  /** Looks for an order that the object allows. */
+  /** Searches for a linearization. */
   async check(budget: Budget): Promise<ObjectCheck> {
     const schedule = layOut(this.#steps);
     if (schedule === undefined) return { end: 'full', ordered: 0, total: this.#steps.length };
@@ -67,7 +67,7 @@ export class ObjectHistory {
     return { end, ordered: search.reached, total: schedule.steps.length };
   }
 
-  /** What contradicts itself in a history that {@link check} found impossible. */
+  /** Builds a counterexample after {@link check} returned `impossible`. */
   async explain(budget: Budget): Promise<Contradiction | undefined> {
     const whole = this.#search;
     const stuck = whole?.schedule.steps[whole.reached];

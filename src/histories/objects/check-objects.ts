@@ -7,26 +7,29 @@ import { explainContradiction } from './explain-contradiction.ts';
 import type { ObjectModel } from './object-model.ts';
 import { type Part, partition } from './partition.ts';
 
-/** Keys whose contradictions are explained; of others it is said that there are more. */
+/** Keys whose violations are explained. Further ones are only counted. */
 const EXPLAINED = 5;
 
 export interface ObjectsRequest {
-  /** The model of one object, told all operations on it. */
+  /** Creates the model of one object from all operations on it. */
   modelOf(operations: readonly Operation[]): ObjectModel;
-  /** What to call the object in a sentence. */
+  /** The name of the object in messages. */
   name: string;
-  /** Whether operations on different keys are on different objects. */
+  /** Whether each key is a separate object. */
   byKey: boolean;
 }
 
-/** Checks that the operations on each object are linearizable: each seems to take effect at once, between its call and its end. */
+/**
+ * Checks that each object is linearizable: every operation appears to take effect atomically between its
+ * invocation and its completion.
+ */
 export async function checkObjects(
   operations: readonly Operation[],
   { modelOf, name, byKey }: ObjectsRequest,
   budget: Budget,
 ): Promise<Check> {
   const parts = byKey ? partition(operations) : [{ key: undefined, operations: [...operations] }];
-  // Small ones first: where time runs out, most is known.
+  // Small partitions first, so that as many as possible are decided before the deadline.
   parts.sort((a, b) => a.operations.length - b.operations.length);
   const anomalies: Anomaly[] = [];
   const unfinished: string[] = [];

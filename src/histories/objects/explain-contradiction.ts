@@ -5,13 +5,12 @@ import { identityOf, isList, textOf, type Value } from '../value.ts';
 import type { Contradiction } from './check-object.ts';
 import { isCalled } from './models/function-names.ts';
 
-/** Type and summary of an anomaly. */
 type Finding = readonly [type: string, summary: string];
 
 /**
- * Names what went wrong on an object whose operations have no order.
- * @param all the operations on it, those that failed included
- * @param object what to call it in a sentence
+ * Classifies and describes a linearizability violation.
+ * @param all all operations on the object, including failed ones
+ * @param object its name in messages
  */
 export function explainContradiction(
   contradiction: Contradiction,
@@ -60,7 +59,7 @@ function explainRead(
   then: string,
 ): Finding {
   const value = stuck.output;
-  // Where a value is made of several operations, none of them wrote it.
+  // A value built by appends or adds has no single writer.
   const isWhole = !all.some(({ f }) => isCalled(f, 'append') || isCalled(f, 'add'));
   const writers = isWhole ? all.filter((operation) => leaves(operation, value)) : [];
   if (value !== null && isWhole && writers.length === 0)
@@ -90,7 +89,7 @@ function explainRead(
   return ['stale-read', `${read}, although ${other}`];
 }
 
-/** Whether an operation leaves a value behind, or a part of it. */
+/** Whether an operation writes a value, or appends a part of it. */
 function leaves({ f, input }: Operation, value: Value): boolean {
   if (isCalled(f, 'append')) return value !== null && textOf(value).includes(textOf(input));
   const written =

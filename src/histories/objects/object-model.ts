@@ -1,21 +1,20 @@
 import type { Operation } from '../operation.ts';
 import type { Value } from '../value.ts';
 
-/** What an operation did to an object: its arguments, and its answer where that is known. */
+/** An operation as a model receives it: function, arguments and result. */
 export interface Action {
   f: string;
   input: Value;
-  /** Undefined where nobody saw the operation end. */
+  /** Undefined if the result is unknown. */
   output: Value | undefined;
 }
 
-/** How a correct object behaves that does one thing after the other. */
+/** The sequential specification of an object. */
 export interface ObjectModel {
   initial: Value;
-  /** The action of an operation, in the words of this model. Throws a `UserError` for one that it does not know. */
+  /** Translates an operation. Throws a `UserError` if the model does not support it. */
   actionOf(operation: Operation): Action;
-  /** Whether an action never changes the object. */
   reads(action: Action): boolean;
-  /** The object after an action, or undefined where it could not have gone so. */
+  /** The state after an action, or undefined if the action is illegal in this state. */
   apply(state: Value, action: Action): Value | undefined;
 }

@@ -2,16 +2,16 @@ import type { Operation } from '../operation.ts';
 import { isList, textOf, type Value } from '../value.ts';
 import { isCalled } from './models/function-names.ts';
 
-/** The operations on one key; the key is undefined where the history knows none. */
+/** The operations on one key. The key is undefined if the history has no keys. */
 export interface Part {
   key: string | undefined;
   operations: Operation[];
 }
 
 /**
- * The operations by the key that they are on: that of the record, or the first of a pair where all values are pairs and
- * reads begin as `[key nil]` (as Jepsen's independent keys are written) or with the key alone. A history has an order exactly where each key
- * has one: linearizability is local (Herlihy and Wing, 1990).
+ * Groups operations by key. The key comes from the record. If all values are pairs and reads are invoked with
+ * `[key nil]` (Jepsen's independent keys) or the bare key, it is the first element of the pair. A history is
+ * linearizable exactly if each key is (Herlihy and Wing, 1990).
  */
 export function partition(operations: readonly Operation[]): Part[] {
   const paired = havePairs(operations);

@@ -1,27 +1,27 @@
 import { groupBy } from '../../statistics/collections.ts';
 import type { Operation } from '../operation.ts';
 
-/** Steps under way, summed over all ends: more take more memory than a check is worth. */
+/** Memory limit on the number of pending steps, summed over all completions. */
 const MOST_PENDING = 20_000_000;
 
-/** An operation on one object, as the search sees it. */
+/** An operation on one object, encoded for the search. */
 export interface Step {
   operation: Operation;
-  /** Of {@link Transitions}. */
+  /** From {@link Transitions}. */
   kind: number;
-  /** Whether it never changes the object. */
   reads: boolean;
   calledAt: number;
-  /** `Infinity` for one that nobody saw end: it may take effect at any later time, or never. */
+  /** `Infinity` for an indeterminate step, which may take effect at any later time or never. */
   endedAt: number;
-  /** Whether it may have had no effect, though it ended. */
+  /** The step completed, but the search may skip it. */
   optional: boolean;
 }
 
 /**
- * Steps laid out in the order of their ends. At place k all that ended before are done, and `pending` from `from[k]`
- * to `from[k + 1]` lists those under way when step k ended, by their ends; from `readsFrom[k]` on those that only read.
- * Each has a lane that no other has at the same time, so that a set of pending steps is a few bits.
+ * Steps in completion order. At position k, all steps that completed earlier are linearized. `pending` from
+ * `from[k]` to `from[k + 1]` lists the steps in flight when step k completed, in completion order, with the
+ * read-only ones from `readsFrom[k]` on. Concurrent steps have distinct lanes, so a set of pending steps is a
+ * small bit set.
  */
 export interface Schedule {
   steps: readonly Step[];
@@ -30,11 +30,11 @@ export interface Schedule {
   from: Int32Array;
   readsFrom: Int32Array;
   pending: Int32Array;
-  /** Of each kind that was left without an end: when its steps were called, earliest first. */
+  /** For each action with indeterminate steps: their invocation times, ascending. */
   endless: readonly { kind: number; calls: readonly number[] }[];
 }
 
-/** Lays steps out; undefined where too many are under way at the same time. */
+/** Returns undefined if too many steps are concurrent. */
 export function layOut(all: readonly Step[]): Schedule | undefined {
   const needed = all.filter(({ reads, optional, endedAt }) => !(reads && (optional || endedAt === Infinity)));
   const steps = needed.filter(({ endedAt }) => endedAt !== Infinity).sort((a, b) => a.endedAt - b.endedAt);

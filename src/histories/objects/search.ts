@@ -5,34 +5,33 @@ import { grown, TupleSet } from './tuple-set.ts';
 
 export type SearchEnd = 'found' | 'impossible' | 'late' | 'full';
 
-/** Places in the description of a point of the search: the steps without an end that took effect stand last. */
+/** Offsets in a stack frame. The frame's last two slots follow the lanes. */
 const PLACE = 0;
 const STATE = 1;
 const LANES = 2;
-/** Points tried between two looks at the clock. */
 const POINTS_A_LOOK = 2048;
 const STATES_KEPT = 6;
 
 /**
- * Looks for an order of steps, one after the other, that keeps real time and that the object allows: the search of Wing
- * and Gong ("Testing and verifying concurrent objects", 1993) with Lowe's memory of points already tried ("Testing for
- * linearizability", 2017). A point is the first step not yet done, which of those under way are done, and the state;
- * reads are done as soon as they fit, which loses nothing.
+ * Searches for a sequential order of steps that respects real time and the model. This is the algorithm of Wing
+ * and Gong ("Testing and verifying concurrent objects", 1993) with Lowe's memoization ("Testing for
+ * linearizability", 2017). A point in the search is the first step not yet linearized, the set of pending steps
+ * that are, and the state. Reads are linearized as soon as they match the state, which excludes no solution.
  */
 export class Search {
   readonly schedule: Schedule;
   readonly #transitions: Transitions;
   readonly #spent: SpentSteps;
   readonly #seen: TupleSet;
-  /** For each point tried, the steps without an end that had taken effect: the least of them. */
+  /** For each visited point, the counts of indeterminate steps that it was visited with. */
   readonly #tried: number[][] = [];
-  /** Of a point: its description, the steps without an end that took effect, the next choice to try. */
+  /** Slots per stack frame: the point, the indeterminate steps used, and the next choice to try. */
   readonly #width: number;
   #stack: Int32Array;
   #depth = 0;
-  /** The furthest step that no order gets past, by its place in the schedule. */
+  /** The furthest position in the schedule that any order reached. */
   reached = 0;
-  /** Some states in which the object could be there. */
+  /** Some of the states possible at that position. */
   states: number[] = [];
 
   constructor(schedule: Schedule, transitions: Transitions, initial: number) {
@@ -48,7 +47,7 @@ export class Search {
     this.#depth = 1;
   }
 
-  /** Goes on until the answer is known, the time has come or the memory is used up. */
+  /** Runs until the result is known or the time or memory limit is reached. It can be resumed after a timeout. */
   run(untilMs: number, maxBytes: number): SearchEnd {
     const { steps } = this.schedule;
     for (let points = 1; this.#depth > 0; points++) {
@@ -70,7 +69,7 @@ export class Search {
     return this.#stack[depth * this.#width + part] ?? 0;
   }
 
-  /** Tries the choices at the topmost point from where they were left; none: goes back. */
+  /** Tries the remaining choices of the top frame, and backtracks if there are none. */
   #advance(): void {
     const { from, readsFrom, pending, steps, lanes, endless } = this.schedule;
     const top = this.#depth - 1;
@@ -95,7 +94,7 @@ export class Search {
         const index = choice - underway;
         if (!this.#spent.has(spent, index, step?.endedAt ?? 0)) continue;
         next = this.#transitions.next(state, endless[index]?.kind ?? 0);
-        // One that changes nothing might as well never have happened.
+        // An indeterminate step that changes nothing can be treated as never having happened.
         if (next === state) continue;
         if (next >= 0) spent = this.#spent.spend(spent, index);
       } else if (step?.optional === true) lane = lanes[place] ?? 0;
@@ -107,7 +106,7 @@ export class Search {
     this.#depth -= 1;
   }
 
-  /** Puts the point after a choice on top, unless it was tried before. */
+  /** Pushes the point that a choice leads to, unless it was already visited. */
   #push(state: number, spent: number, lane: number): boolean {
     const width = this.#width;
     const base = this.#depth * width;
@@ -123,7 +122,7 @@ export class Search {
     return true;
   }
 
-  /** Whether a point was not yet tried with as few steps without an end. */
+  /** False if the point was already visited with a subset of these indeterminate steps. */
   #isNew(base: number, spent: number): boolean {
     const { size } = this.#seen;
     const point = this.#seen.add(this.#stack, base);
@@ -135,7 +134,7 @@ export class Search {
     return true;
   }
 
-  /** Does the reads that fit the state, and passes over steps that are done. */
+  /** Linearizes the reads that match the state, and advances past linearized steps. */
   #settle(base: number): void {
     const { from, readsFrom, pending, steps, lanes } = this.schedule;
     const state = this.#stack[base + STATE] ?? 0;

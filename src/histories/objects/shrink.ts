@@ -3,14 +3,14 @@ import { layOut, type Step } from './schedule.ts';
 import { Search } from './search.ts';
 import type { Transitions } from './transitions.ts';
 
-/** Longest time for one smaller set, milliseconds. */
+/** Time limit for testing one subset. */
 const TRIAL_MS = 100;
 
 /**
- * Fewer steps that still allow no order. The others are not forgotten but made optional: each may have taken effect or
- * not, so that what remains contradicts itself whatever they did. Halves, quarters and so on are tried, as in delta
- * debugging (Zeller and Hildebrandt, 2002), the latest steps first; ends early where the budget does.
- * @param steps impossible up to the end of `stuck`
+ * Shrinks a non-linearizable set of steps by delta debugging (Zeller and Hildebrandt, 2002): the latest steps are
+ * tried first, then halves, quarters and so on are removed. A removed step becomes optional instead of
+ * disappearing, so the rest is contradictory whether or not it took effect. Stops early when the budget expires.
+ * @param steps not linearizable up to the completion of `stuck`
  */
 export async function shrink(
   steps: readonly Step[],
@@ -31,7 +31,7 @@ export async function shrink(
     if (schedule === undefined) return false;
     return new Search(schedule, transitions, initial).run(untilMs, budget.maxBytes) === 'impossible';
   };
-  // Reads are the first to go: what was written and acknowledged says more.
+  // Drop reads first: acknowledged writes make a clearer counterexample.
   const written = kept.filter((step) => !step.reads || step.operation === stuck.operation);
   if (fails(written)) kept = written;
   for (let last = 2; last < kept.length; last *= 4) {

@@ -1,8 +1,8 @@
 import type { Schedule } from './schedule.ts';
 
 /**
- * How many steps without an end took effect so far, of each kind. Equal ones are taken in the order of their calls, so
- * a count says it all; each set of counts has a number.
+ * Tracks how many indeterminate steps of each action have taken effect. Equal steps are used in invocation order,
+ * so a count identifies them. Each vector of counts is interned as an id.
  */
 export class SpentSteps {
   readonly #endless: Schedule['endless'];
@@ -20,13 +20,15 @@ export class SpentSteps {
     return this.#counts.length * (this.#endless.length * 24 + 120);
   }
 
-  /** Whether one more step of the kind at `index` was called before `time`. */
+  /** Whether an unused step of the action at `index` was invoked before `time`. */
   has(spent: number, index: number, time: number): boolean {
     const call = this.#endless[index]?.calls[this.#counts[spent]?.[index] ?? 0];
     return call !== undefined && call < time;
   }
 
-  /** Whether `few` has no more steps of any kind than `many`: whatever is possible after `many` is so after `few`. */
+  /**
+   * Whether no count of `few` exceeds that of `many`. Then anything possible after `many` is possible after `few`.
+   */
   isWithin(few: number, many: number): boolean {
     if (few === many) return true;
     const more = this.#counts[many] ?? [];
@@ -35,7 +37,7 @@ export class SpentSteps {
     return true;
   }
 
-  /** The counts after one more step of the kind at `index`. */
+  /** The id of the counts after one more step of the action at `index`. */
   spend(spent: number, index: number): number {
     const known = this.#more[spent]?.[index];
     if (known !== undefined) return known;

@@ -3,7 +3,7 @@ import type { Action, ObjectModel } from './object-model.ts';
 
 const IMPOSSIBLE = -1;
 
-/** The states of an object and the kinds of actions on it, as numbers; each step is computed once. */
+/** Interns the states and actions of an object as integers, and memoizes the transitions. */
 export class Transitions {
   readonly #model: ObjectModel;
   readonly #states: Value[] = [];
@@ -11,7 +11,7 @@ export class Transitions {
   readonly #kinds: Action[] = [];
   readonly #kindIds = new Map<string, number>();
   readonly #next: Map<number, number>[] = [];
-  /** About what the states take, for a limit. */
+  /** Estimated memory use of the states. */
   bytes = 0;
 
   constructor(model: ObjectModel) {
@@ -34,7 +34,7 @@ export class Transitions {
     return this.#states[state] ?? null;
   }
 
-  /** Equal actions are of one kind. */
+  /** Equal actions get the same id. */
   kindOf(action: Action): number {
     const { f, input, output } = action;
     const name = `${f} ${identityOf(input)} ${output === undefined ? '?' : identityOf(output)}`;
@@ -46,7 +46,7 @@ export class Transitions {
     return id;
   }
 
-  /** The state after an action of a kind, or -1 where it is impossible. */
+  /** The state after an action, or -1 if the action is illegal. */
   next(state: number, kind: number): number {
     const known = this.#next[state]?.get(kind);
     if (known !== undefined) return known;

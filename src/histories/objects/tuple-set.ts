@@ -1,8 +1,8 @@
-/** Tuples of whole numbers, all of the same width, each with a number of its own; flat arrays, so that millions cost little. */
+/** A hash set of fixed-width integer tuples that gives each an id. Flat arrays keep millions of them cheap. */
 export class TupleSet {
   readonly #width: number;
   #tuples: Int32Array;
-  /** Place of a tuple plus one; 0 is free. Its size is a power of two, at most half full. */
+  /** Tuple id plus one; 0 is empty. The length is a power of two, and the table is at most half full. */
   #slots = new Int32Array(1024);
   size = 0;
 
@@ -15,7 +15,7 @@ export class TupleSet {
     return this.#tuples.byteLength + this.#slots.byteLength;
   }
 
-  /** The number of the tuple that begins at `from` in `source`, in the order in which they first came. */
+  /** Adds the tuple at `from` in `source` and returns its id. Ids are assigned in insertion order. */
   add(source: Int32Array, from: number): number {
     const width = this.#width;
     const mask = this.#slots.length - 1;
@@ -49,7 +49,7 @@ export class TupleSet {
   }
 }
 
-/** The same numbers in an array of twice the length. */
+/** A copy with twice the capacity. */
 export function grown(numbers: Int32Array): Int32Array {
   const larger = new Int32Array(numbers.length * 2);
   larger.set(numbers);

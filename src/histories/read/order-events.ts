@@ -1,12 +1,12 @@
 import type { HistoryEvent } from '../operation.ts';
 
-/** The part of the whole time by which a history must jump back to be the work of several writers, one after the other. */
+/** A backward jump by this share of the total duration indicates concatenated per-client histories. */
 const LARGE_JUMP = 0.1;
 
 /**
- * Events in the order in which they took place: by their index where each has its own, else as they stand. Histories of
- * several clients put one behind the other are told by a time that jumps back, and sorted by it.
- * @returns a note where the order is not that of the lines
+ * Sorts events in place by index if all indexes are unique. Otherwise line order holds, unless a large backward
+ * jump in time shows that per-client histories were concatenated; those are sorted by time.
+ * @returns a warning if the events were sorted by time
  */
 export function orderEvents(events: HistoryEvent[]): string | undefined {
   const indexes = new Set(events.map(({ index }) => index));

@@ -2,9 +2,9 @@ import type { HistoryEvent, Operation } from '../operation.ts';
 import { isList, type Value } from '../value.ts';
 
 /**
- * Operations from their events: each end belongs to the open invocation of its process, of several to the first that
- * fits. What has no end has an unknown outcome; what has no invocation is an operation all the same. Named processes
- * (Jepsen's nemesis) are no clients where others have numbers.
+ * Pairs each completion with an open invocation of its process, the first matching one if there are several. An
+ * invocation without a completion has an unknown outcome. A completion without an invocation still counts.
+ * Jepsen's nemesis is skipped, as is any named process in a history with numbered clients.
  */
 export function pairEvents(events: readonly HistoryEvent[]): Operation[] {
   const numbered = events.some(({ process }) => isNumber(process));
@@ -51,7 +51,7 @@ function isNumber(process: string): boolean {
   return /^\d+$/.test(process);
 }
 
-/** Whether an end can be that of an operation: the same function with the same arguments, as far as they are known. */
+/** Whether a completion has the function and the known arguments of an invocation. */
 function fits({ f, input }: Operation, end: HistoryEvent): boolean {
   return f === end.f && agrees(input, end.value);
 }

@@ -16,8 +16,8 @@ const COMMENT_LINE = /^[ \t]{0,80}(?:```|\/\/|;|#+(?!\S)).*/gm;
 const RECORDS_START = /^[\s,]*(?:[({#]|\[[\s,]*[[({#;\]])/;
 
 /**
- * The events of a history in their order: EDN or JSON, one record a line or all in one list, or the lines of a log.
- * @throws UserError where the text holds no operations
+ * Parses a history into ordered events. Accepts EDN or JSON, one record per line or in one list, and log lines.
+ * @throws UserError if the text has no operations
  */
 export function parseHistory(given: string): { events: HistoryEvent[]; warnings: string[] } {
   const text = given

@@ -2,13 +2,9 @@ import type { HistoryEvent } from '../operation.ts';
 import { eventType } from './read-record.ts';
 import { ValueReader } from './value-reader.ts';
 
-/** Longer lines are no operation that a log tells of. */
 const LONGEST_LINE = 1_000_000;
 
-/**
- * Operations as Jepsen logs them, `4  :invoke  :cas  [2 4]`, whatever stands before the process. Other lines are passed
- * over.
- */
+/** Reads Jepsen's log format, `4  :invoke  :cas  [2 4]`, after any prefix. Other lines are skipped. */
 export function readLogLines(text: string): HistoryEvent[] {
   const events: HistoryEvent[] = [];
   let line = 0;

@@ -1,7 +1,7 @@
 import type { HistoryEvent, Outcome } from '../operation.ts';
 import { textOf, type Value } from '../value.ts';
 
-/** What a record calls each of its parts; the names of Jepsen first. Letter case, `_` and `-` do not matter. */
+/** The accepted names of each field, Jepsen's first. Case, `_` and `-` are ignored. */
 const NAMES = {
   process: ['process', 'client', 'clientid', 'processid', 'proc', 'worker', 'session', 'thread'],
   type: ['type', 'event', 'phase', 'status', 'outcome'],
@@ -38,8 +38,8 @@ const TYPES: Readonly<Record<string, HistoryEvent['type']>> = {
 } satisfies Record<string, 'invoke' | Outcome>;
 
 /**
- * The event that a record tells of, or the part of it that is missing. Operations of a test's own machinery (such as
- * Jepsen's nemesis, whose processes have names) are events too: whoever wants them not passes them over.
+ * The event of a record, or the name of a missing field. Nemesis events are included; {@link pairEvents} drops
+ * them.
  */
 export function readRecord(
   given: ReadonlyMap<string, Value>,
@@ -66,19 +66,18 @@ export function readRecord(
   };
 }
 
-/** A number as it is, an ISO time in milliseconds. */
+/** Numbers are kept as they are. ISO timestamps become milliseconds. */
 function timeOf(value: Value | undefined): number | undefined {
   const time = typeof value === 'string' ? Date.parse(value) : value;
   return typeof time === 'number' && Number.isFinite(time) ? time : undefined;
 }
 
-/** What a word such as `invoke`, `ok` or `timeout` says of an operation. */
 export function eventType(word: Value | undefined): HistoryEvent['type'] | undefined {
   const name = typeof word === 'string' ? word.trim().toLowerCase() : '';
   return Object.hasOwn(TYPES, name) ? TYPES[name] : undefined;
 }
 
-/** The record, with each key also in lower case and without `_` or `-` between words. */
+/** Adds each key in normalized form: lower case, without `_` or `-` between words. */
 function withPlainKeys(record: ReadonlyMap<string, Value>): ReadonlyMap<string, Value> {
   let plain: Map<string, Value> | undefined;
   for (const [key, value] of record) {

@@ -1,10 +1,9 @@
 import { UserError } from '../../logs/user-error.ts';
 import { textOf, type Value } from '../value.ts';
 
-/** Values within values beyond this depth are no history. */
 const MOST_DEPTH = 200;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
-/** By code, whether a character ends a word. */
+/** By character code: whether the character ends a token. */
 const WORD_ENDS = endsOfWords(',"();[]{}');
 const JSON_ENDS = endsOfWords(',":[]{}');
 
@@ -15,11 +14,12 @@ interface Open {
 }
 
 /**
- * Reads values of EDN (https://github.com/edn-format/edn) or JSON one after the other, without recursion. The two share
- * brackets, strings and numbers; in JSON a colon parts key and value, in EDN it begins a keyword. Tags are dropped.
+ * An iterative reader of consecutive EDN (https://github.com/edn-format/edn) or JSON values. The formats share
+ * brackets, strings and numbers. A colon separates key and value in JSON and starts a keyword in EDN. Tags are
+ * dropped.
  */
 export class ValueReader {
-  /** Line of what was read last, from 1. */
+  /** The current line, 1-based. */
   line = 1;
   #at = 0;
   readonly #text: string;
@@ -37,12 +37,12 @@ export class ValueReader {
     return this.#text[this.#at];
   }
 
-  /** Passes over one character, such as a bracket around all values. */
+  /** Skips one character, such as a bracket around all values. */
   skip(): void {
     this.#at += 1;
   }
 
-  /** The next value. @throws UserError where the text is no EDN or JSON */
+  /** Reads the next value. Throws a `UserError` on a syntax error. */
   read(): Value {
     const open: Open[] = [];
     for (;;) {
@@ -72,7 +72,7 @@ export class ValueReader {
     }
   }
 
-  /** Sets become lists; `#tag` before a value is passed over. Returns false for `##Inf` and the like, which are words. */
+  /** Opens a set, which is read as a list, or skips a `#tag`. Returns false for symbolic values such as `##Inf`. */
   #readHash(open: Open[]): boolean {
     const next = this.#text.charCodeAt(this.#at + 1);
     if (next === 0x23) return false;

@@ -7,15 +7,16 @@ import { inspectLists, nameOf } from './inspect-inside.ts';
 import type { Writer, Writers } from './inspect-transactions.ts';
 import type { Transaction } from './transaction.ts';
 
-/** A read of a list by a transaction that ended well. */
+/** A read of a list by a committed transaction. */
 interface ListRead {
   transaction: Transaction;
   list: readonly Value[];
 }
 
 /**
- * What transactions that append to lists and read them tell of their order: each read shows the order of the appends
- * before it (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", VLDB 2020).
+ * Infers dependencies and anomalies from list-append transactions. Each read reveals the order of the appends
+ * before it (Kingsbury and Alvaro, "Elle: inferring isolation anomalies from experimental observations", VLDB
+ * 2020).
  */
 export function inspectAppends(
   transactions: readonly Transaction[],
@@ -45,7 +46,7 @@ export function inspectAppends(
   }
 }
 
-/** The longest list read; others must be its beginnings. */
+/** The version order of a key is the longest list read. Every other read must be a prefix of it. */
 function orderOf(key: string, reads: readonly ListRead[], anomalies: AnomalyList): Value[] {
   let longest: ListRead | undefined;
   for (const read of reads) if (read.list.length > (longest?.list.length ?? 0)) longest = read;
@@ -107,7 +108,7 @@ function inspectRead(
   }
 }
 
-/** Dependencies from the order of the appends to one key; those that nobody read came after all that somebody did. */
+/** Adds the dependencies implied by the version order of a key. Appends that were never read follow all that were. */
 function link(
   key: string,
   order: readonly Value[],
@@ -123,7 +124,7 @@ function link(
   const unseen = [...appended.values()].flatMap(({ transaction, value }) =>
     places.has(sameAs(value)) || transaction.operation.outcome === 'fail' ? [] : [{ value, by: transaction }],
   );
-  /** For each place, the versions that come next after it; the last place is that of the empty list. */
+  /** `after[i + 1]` holds the versions that directly follow position i; `after[0]` follows the empty list. */
   let next: readonly { value: Value; by: Transaction }[] = unseen;
   const after: (typeof next)[] = [];
   for (let place = order.length - 1; place >= -1; place--) {
@@ -144,7 +145,7 @@ function link(
   }
 }
 
-/** Appends that ended well on top of one that was rolled back. */
+/** Finds committed appends on top of an aborted one. */
 function findDirtyUpdates(
   key: string,
   order: readonly Value[],

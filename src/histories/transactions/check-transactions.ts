@@ -14,10 +14,10 @@ import { inspectRegisterHistory } from './register-history.ts';
 import { readTransactions } from './transaction.ts';
 
 const EMPTY = 'empty-transaction-graph';
-/** Oddities that are named in a note. */
+/** Examples listed in a note. */
 const NAMED = 3;
 
-/** The gravest first: dirty writes and reads, then what only stricter levels forbid. */
+/** Most severe first: dirty writes and reads, then what only stricter levels forbid. */
 const GRAVITY = [
   'cyclic-versions',
   'duplicate-elements',
@@ -33,9 +33,9 @@ const GRAVITY = [
 ];
 
 /**
- * Checks the isolation of transactions as Elle does (Kingsbury and Alvaro, VLDB 2020): what they read tells which came
- * before which, and a circle of such dependencies tells what went wrong.
- * @throws UserError for values that are no transactions, and names of levels and anomalies that are not known
+ * Checks transaction isolation as Elle does (Kingsbury and Alvaro, VLDB 2020). Reads imply dependencies between
+ * transactions, and a cycle of dependencies is an anomaly.
+ * @throws UserError for a malformed transaction, or an unknown isolation level or anomaly name
  */
 export async function checkTransactions(
   operations: readonly Operation[],

@@ -1,15 +1,15 @@
 import type { Transaction } from './transaction.ts';
 
-/** A transaction and one that began after it had ended, with none that fits between them. */
+/** A transaction and an immediate successor, which began after it completed. */
 export type Pair = readonly [before: Transaction, after: Transaction];
 
-/** Transactions of one client in their order. */
+/** Consecutive transactions of each client. */
 export function processOrder(transactions: readonly Transaction[]): Pair[] {
   const latest = new Map<string, Transaction>();
   const pairs: Pair[] = [];
   for (const transaction of byCall(transactions)) {
     const { process, calledAt, outcome } = transaction.operation;
-    // Where no process is named, nothing is known of who did what.
+    // Without a process, the client is unknown.
     if (process === 'nil' || outcome === 'fail') continue;
     const before = latest.get(process);
     if (before !== undefined && before.operation.endedAt < calledAt) pairs.push([before, transaction]);
@@ -18,14 +18,14 @@ export function processOrder(transactions: readonly Transaction[]): Pair[] {
   return pairs;
 }
 
-/** Transactions in the order of time, as far as one had ended before the other began. */
+/** The transitive reduction of the real-time order. */
 export function realtimeOrder(transactions: readonly Transaction[]): Pair[] {
   const began = byCall(transactions.filter(({ operation }) => operation.outcome !== 'fail'));
   const ended = began
     .filter(({ operation }) => operation.outcome === 'ok')
     .sort((a, b) => a.operation.endedAt - b.operation.endedAt);
   const pairs: Pair[] = [];
-  /** Those that have ended, without those that came before others of them. */
+  /** The frontier: completed transactions that no other completed transaction follows. */
   let latest: Transaction[] = [];
   const before = new Map<Transaction, readonly Transaction[]>();
   let next = 0;

@@ -1,6 +1,9 @@
 import type { Value } from '../value.ts';
 
-/** Why one transaction comes before another. Bits, so that several fit into one number. */
+/**
+ * Dependency types, as bit flags: write-write, write-read, read-write (anti-dependency), process and real-time
+ * order.
+ */
 export const WW = 1;
 export const WR = 2;
 export const RW = 4;
@@ -10,20 +13,20 @@ export const REALTIME = 16;
 export interface Dependency {
   from: number;
   to: number;
-  /** One of the bits. */
+  /** One of the flags. */
   kind: number;
-  /** Of a dependency through data: the key, and the value that was written or missed. */
+  /** For a data dependency: the key, and the value that was written or not observed. */
   key?: string;
   value?: Value;
 }
 
-/** Dependencies between transactions, each pair and kind once. */
+/** Dependencies between transactions, deduplicated by pair and type. */
 export class Dependencies {
   readonly all: Dependency[] = [];
   readonly #known = new Set<number>();
   readonly #count: number;
 
-  /** @param count how many transactions there are */
+  /** @param count the number of transactions */
   constructor(count: number) {
     this.#count = count;
   }

@@ -6,7 +6,7 @@ import { type Dependency, PROCESS, REALTIME, RW, WR, WW } from './dependencies.t
 import type { Cycle } from './find-cycles.ts';
 import type { Transaction } from './transaction.ts';
 
-/** What each kind of circle comes to, in words of everyday. */
+/** A plain description of each cycle type. */
 const MEANING: Readonly<Record<string, string>> = {
   G0: 'transactions overwrote each other in a cycle (dirty write)',
   G1c: "transactions saw each other's writes in a cycle",
@@ -14,10 +14,9 @@ const MEANING: Readonly<Record<string, string>> = {
   'G-nonadjacent-item': 'transactions saw updates in different orders (long fork)',
   'G2-item': "transactions did not see each other's writes (write skew)",
 };
-/** Dependencies of a circle that are told one by one. */
 const TOLD = 6;
 
-/** The anomaly that a circle of dependencies is, each step with its reason. */
+/** Describes a dependency cycle as an anomaly, with the reason for each edge. */
 export function explainCycle(cycle: Cycle, transactions: readonly Transaction[]): Anomaly {
   const { type } = cycle;
   const dependencies = type.endsWith('-realtime') ? shorten(cycle, transactions) : cycle.dependencies;
@@ -40,7 +39,7 @@ export function explainCycle(cycle: Cycle, transactions: readonly Transaction[])
   };
 }
 
-/** The same circle with time as the shortest way between the dependencies that make it what it is. */
+/** Replaces runs of edges by one real-time edge where possible, keeping the edges that define the cycle's type. */
 function shorten({ type, dependencies }: Cycle, transactions: readonly Transaction[]): Dependency[] {
   const telling = type.startsWith('G0') ? WW : type.startsWith('G1c') ? WR : RW;
   const first = dependencies.findIndex(({ kind }) => kind === telling);

@@ -3,17 +3,17 @@ import type { Budget } from '../budget.ts';
 import { type Dependency, PROCESS, REALTIME, RW, WR, WW } from './dependencies.ts';
 import { type Edge, Graph } from './graph.ts';
 
-/** Kinds of circles of dependencies, after Adya ("Weak consistency", 1999), the gravest first. */
+/** Cycle types after Adya ("Weak consistency", 1999), most severe first. */
 export const CYCLES = ['G0', 'G1c', 'G-single-item', 'G-nonadjacent-item', 'G2-item'] as const;
-/** What orders transactions besides their data: nothing, the order within a process, or time. */
+/** Type suffixes for the order used besides data dependencies: none, process order or real-time order. */
 export const ORDERS = ['', '-process', '-realtime'] as const;
-/** The kinds that are a case of a graver one: where that is found, they are not looked for. */
+/** For each cycle type, the types that are no longer searched for once it is found. */
 const MILDER: readonly (readonly number[])[] = [[0, 1], [1], [2, 3, 4], [3, 4], [4]];
-/** Nodes from which the shortest circle is looked for. */
+/** Start nodes tried in the search for a short cycle. */
 const STARTS = 40;
 
 export interface Cycle {
-  /** One of {@link CYCLES} with one of {@link ORDERS}. */
+  /** One of {@link CYCLES} with a suffix from {@link ORDERS}. */
   type: string;
   dependencies: Dependency[];
 }
@@ -23,9 +23,9 @@ interface Link extends Edge {
 }
 
 /**
- * A circle of each kind in each group of transactions that all depend on each other. No circle is missed, unless the
- * budget ends: then `isComplete` is false.
- * @param orders how many of {@link ORDERS} count
+ * Finds a cycle of each type in each strongly connected component. The search is exhaustive unless the budget
+ * expires, in which case `isComplete` is false.
+ * @param orders how many of {@link ORDERS} to consider
  */
 export async function findCycles(
   size: number,
@@ -85,7 +85,8 @@ async function cycleOfKind(
   const missed = links.filter(({ by }) => by.kind === RW);
   if (kind === 2) return cycleThrough(size, solid, missed, budget);
   if (kind === 4) return cycleThrough(size, [...solid, ...missed], missed, budget);
-  // Each transaction twice, as reached by a missed write and otherwise: no missed write leads on from the first.
+  // Each transaction gets two nodes. The odd one is entered by anti-dependencies and has none leaving it, so no
+  // two are adjacent.
   const twice = solid.flatMap(({ from, to, by }): Link[] => [
     { from: from * 2, to: to * 2, by },
     { from: from * 2 + 1, to: to * 2, by },
@@ -94,7 +95,7 @@ async function cycleOfKind(
   return cycleThrough(size * 2, [...twice, ...apart], apart, budget);
 }
 
-/** A short circle, from the smallest group that has one. */
+/** A short cycle in the smallest component that has one. */
 function shortestCycle(size: number, links: readonly Link[]): Dependency[] | undefined {
   const graph = new Graph(size, links);
   const component = graph.components();
@@ -112,7 +113,7 @@ function shortestCycle(size: number, links: readonly Link[]): Dependency[] | und
   return best?.flatMap((index) => links[index]?.by ?? []);
 }
 
-/** A short circle of links that begins with one of `through`. */
+/** A short cycle that starts with one of the links in `through`. */
 async function cycleThrough(
   size: number,
   links: readonly Link[],
@@ -124,7 +125,7 @@ async function cycleThrough(
   const group = (node: number): number => component[node] ?? 0;
   const back = new Map<number, Map<number, Link>>();
   for (const link of through) {
-    // From a component only those with lower numbers are reached.
+    // A component reaches only components with lower numbers.
     if (group(link.to) < group(link.from)) continue;
     const sources = back.get(link.to) ?? new Map<number, Link>();
     sources.set(link.from, link);

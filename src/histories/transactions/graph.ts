@@ -1,13 +1,13 @@
-/** An edge of a graph, by its place in the list that the graph was made of. */
+/** An edge is identified by its index in the list that the graph was built from. */
 export interface Edge {
   from: number;
   to: number;
 }
 
-/** A directed graph in flat arrays. */
+/** A directed graph in compressed sparse row form. */
 export class Graph {
   readonly size: number;
-  /** Edges of node n are `edges[offsets[n]]` to `edges[offsets[n + 1]]`, as places in the list given. */
+  /** The edge indexes of node n run from `edges[offsets[n]]` up to `edges[offsets[n + 1]]`. */
   readonly offsets: Int32Array;
   readonly edges: Int32Array;
   readonly targets: Int32Array;
@@ -30,8 +30,8 @@ export class Graph {
   }
 
   /**
-   * The strongly connected component of each node (Tarjan, 1972, without recursion). A component has a higher number than
-   * all that can be reached from it.
+   * The strongly connected component of each node (Tarjan, 1972, iterative). A component has a higher number than
+   * every component that it reaches.
    */
   components(): Int32Array {
     const { size, offsets, targets } = this;
@@ -78,8 +78,8 @@ export class Graph {
   }
 
   /**
-   * The edges of a shortest path, at least one, as places in the list given; undefined where there is none.
-   * @param mayEnter whether a node may be on the way
+   * The edge indexes of a shortest non-empty path, or undefined if there is none.
+   * @param mayEnter whether the path may visit a node
    */
   path(
     from: number,

@@ -3,9 +3,12 @@ import { sameAs } from '../same-as.ts';
 import { isList, textOf, type Value } from '../value.ts';
 import type { Transaction } from './transaction.ts';
 
-/** Lists that a transaction read and appended to itself: it must see what it left there, and nothing that it does later. */
+/**
+ * Checks internal consistency for lists: a transaction must observe its earlier appends and none of its later
+ * ones.
+ */
 export function inspectLists({ operation, parts }: Transaction, anomalies: AnomalyList): void {
-  /** What must stand at the end of a list; all of it where it was read. */
+  /** The expected suffix of each list, or the entire list once it has been read. */
   const expected = new Map<string, { end: readonly Value[]; isWhole: boolean }>();
   for (const [i, { f, key, value }] of parts.entries()) {
     const known = expected.get(key);
@@ -30,7 +33,7 @@ export function inspectLists({ operation, parts }: Transaction, anomalies: Anoma
   }
 }
 
-/** Registers that a transaction read again, or after it wrote them: it must see what it knows of. */
+/** Checks internal consistency for registers: a read must return what the transaction last read or wrote. */
 export function inspectRegisters({ operation, parts }: Transaction, anomalies: AnomalyList): void {
   const expected = new Map<string, Value>();
   for (const { f, key, value } of parts) {
@@ -56,7 +59,6 @@ function tellInternal(
   );
 }
 
-/** A transaction in a sentence. */
 export function nameOf({ line }: Transaction['operation']): string {
   return `the transaction on line ${line}`;
 }

@@ -3,7 +3,7 @@ import { sameAs } from '../same-as.ts';
 import { textOf, type Value } from '../value.ts';
 import { externalReads, type Transaction } from './transaction.ts';
 
-/** Who wrote a value: of several the one that took effect. */
+/** The transaction that wrote a value. A failed writer gives way to one that did not fail. */
 export interface Writer {
   transaction: Transaction;
   value: Value;
@@ -15,7 +15,7 @@ export interface Writer {
 export type Writers = ReadonlyMap<string, ReadonlyMap<string | number, Writer>>;
 
 /**
- * Who wrote what. A value that several transactions wrote has no one writer: it is left out, and `twice` names it.
+ * Indexes writes. A value written by several transactions is ambiguous: it is left out and listed in `duplicates`.
  */
 export function indexWriters(transactions: readonly Transaction[]): { writers: Writers; twice: string[] } {
   const writers = new Map<string, Map<string | number, Writer>>();
@@ -46,8 +46,8 @@ export function indexWriters(transactions: readonly Transaction[]): { writers: W
 }
 
 /**
- * Updates that cannot both stand: transactions that read the same state of a key and then wrote it. After Adya's H-lost:
- * whatever the order of the two, one overwrote the other unseen.
+ * Finds transactions that read the same state of a key and then wrote it (Adya's H-lost). In either order, one
+ * overwrote the other without observing it.
  */
 export function findLostUpdates(transactions: readonly Transaction[], anomalies: AnomalyList): void {
   const byState = new Map<string, { key: string; state: Value; updates: Transaction[] }>();

@@ -2,11 +2,11 @@ import { unknownValue } from '../../logs/nearest-name.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { CYCLES, ORDERS } from './find-cycles.ts';
 
-/** Reads of what was never committed, and other contradictions within what a transaction saw. */
+/** Reads of uncommitted data, and other contradictory reads. */
 const UNCOMMITTED = ['G1a', 'G1b', 'dirty-update', 'incompatible-order', 'future-read'];
 
 interface Level {
-  /** How many of {@link CYCLES} it forbids; of the later ones those named in `also`. */
+  /** How many of {@link CYCLES} it forbids. `also` lists the other forbidden anomalies. */
   cycles: number;
   also: readonly string[];
 }
@@ -20,9 +20,9 @@ const SNAPSHOT: Level = { cycles: 4, also: [...CURSOR_STABILITY.also, 'internal'
 const SERIALIZABLE: Level = { ...SNAPSHOT, cycles: 5 };
 
 /**
- * What levels of isolation forbid, the weaker ones first. After Adya, Liskov and O'Neil ("Generalized isolation level
- * definitions", 2000), Bailis et al. ("Highly available transactions", 2013) and Cerone and Gotsman ("Analysing snapshot
- * isolation", 2016).
+ * What each isolation level forbids, weakest first. After Adya, Liskov and O'Neil ("Generalized isolation level
+ * definitions", 2000), Bailis et al. ("Highly available transactions", 2013) and Cerone and Gotsman ("Analysing
+ * snapshot isolation", 2016).
  */
 const LEVELS: Readonly<Record<string, Level>> = {
   'read-uncommitted': READ_UNCOMMITTED,
@@ -37,13 +37,13 @@ const LEVELS: Readonly<Record<string, Level>> = {
   'repeatable-read': SERIALIZABLE,
   serializable: SERIALIZABLE,
 };
-/** Levels that also keep the order of each client, or real time. */
+/** Prefixes of the levels that also preserve process order or real-time order. */
 const SESSION = 'strong-session-';
 const STRONG = 'strong-';
 const ORDERED = ['read-uncommitted', 'read-committed', 'snapshot-isolation', 'serializable'];
 export const STRICTEST = 'strict-serializable';
 
-/** Other names of levels: Adya's, and those that forbid the same as far as a history can tell. */
+/** Adya's names, and levels that a history cannot distinguish from a supported one. */
 const ALIASES: Readonly<Record<string, string>> = {
   'pl-1': 'read-uncommitted',
   'pl-2': 'read-committed',
@@ -61,7 +61,7 @@ const ALIASES: Readonly<Record<string, string>> = {
   linearizable: STRICTEST,
 };
 
-/** All levels by name, each with the anomalies that it forbids. */
+/** The forbidden anomaly types of every level. */
 const FORBIDDEN: ReadonlyMap<string, ReadonlySet<string>> = new Map([
   ...Object.keys(LEVELS).map((name) => [name, forbiddenBy(name, 1)] as const),
   ...ORDERED.map((name) => [SESSION + name, forbiddenBy(name, 2)] as const),
@@ -77,7 +77,7 @@ function forbiddenBy(name: string, orders: number): Set<string> {
   return new Set([...kinds, ...also]);
 }
 
-/** Names of anomalies that stand for several. */
+/** Expands an anomaly name to the types that it covers. */
 function groupOf(name: string): readonly string[] | undefined {
   const order = ORDERS.findLast((suffix) => name.endsWith(suffix)) ?? '';
   const plain = name.slice(0, name.length - order.length).replace(/-item$/, '');
@@ -95,8 +95,8 @@ function groupOf(name: string): readonly string[] | undefined {
 }
 
 /**
- * The anomalies that may not occur where these levels hold and these anomalies are absent.
- * @throws UserError for a name that is none
+ * The anomaly types that these levels forbid, plus the named anomalies.
+ * @throws UserError for an unknown name
  */
 export function forbidden(levels: readonly string[], anomalies: readonly string[]): Set<string> {
   const all = new Set<string>();
@@ -126,7 +126,7 @@ export function forbidden(levels: readonly string[], anomalies: readonly string[
   return all;
 }
 
-/** The weakest levels that anomalies rule out: whatever is stronger is ruled out as well. */
+/** The weakest levels that these anomaly types violate. All stronger levels are violated too. */
 export function ruledOut(types: readonly string[]): string[] {
   const broken = [...FORBIDDEN].filter(([, forbids]) => types.some((type) => forbids.has(type)));
   const isWeaker = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean =>

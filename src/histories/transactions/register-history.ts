@@ -8,9 +8,9 @@ import type { Transaction } from './transaction.ts';
 import { type KeyGuarantees, orderVersions } from './version-orders.ts';
 
 /**
- * What transactions that write and read registers tell of their order. Each value is written once, so that a read names
- * its writer; which value came later is known in part (Elle, as for lists).
- * @returns reads of values that nobody wrote
+ * Infers dependencies and anomalies from transactions on read-write registers, as Elle does. Each value is written
+ * once, so a read identifies its writer. The version order is only partly known.
+ * @returns the reads of values that were never written
  */
 export function inspectRegisterHistory(
   transactions: readonly Transaction[],
@@ -51,7 +51,7 @@ export function inspectRegisterHistory(
   }
   for (const [key, touching] of byKey) {
     const { versions, edges } = orderVersions(key, [...touching], guarantees, anomalies);
-    // Of a value that was written twice it is not known who read whose.
+    // Reads of a value that was written twice cannot be attributed to a writer.
     for (const version of versions) if (version.writers.length > 1) version.writers = version.readers = [];
     for (const { value, writers: by, readers } of versions)
       for (const writer of by)

@@ -2,28 +2,28 @@ import { UserError } from '../../logs/user-error.ts';
 import type { Operation } from '../operation.ts';
 import { isList, textOf, type Value } from '../value.ts';
 
-/** One read or write within a transaction. */
+/** A micro-operation: one read or write within a transaction. */
 interface Part {
   f: 'read' | 'write';
   key: string;
-  /** What was written or appended, or what a read gave. */
+  /** The value written, appended or read. */
   value: Value;
 }
 
 export interface Transaction {
-  /** Its place among all transactions. */
+  /** Its index among all transactions. */
   id: number;
   operation: Operation;
-  /** Of one that did not end well, its writes alone: what it read is not known. */
+  /** Only the writes if the outcome is not `ok`, because the results of its reads are unknown. */
   parts: Part[];
 }
 
 const READS = ['r', 'read'];
 
 /**
- * The transactions of a history, from values such as `[[:r :x nil] [:append :y 1]]`.
- * @param writes what a write is called
- * @throws UserError for a value that is none
+ * Parses transactions from values such as `[[:r :x nil] [:append :y 1]]`.
+ * @param writes the function names that count as writes
+ * @throws UserError for a value that is not a transaction
  */
 export function readTransactions(operations: readonly Operation[], writes: readonly string[]): Transaction[] {
   return operations.map((operation, id) => {
@@ -52,7 +52,7 @@ function notTransaction(line: number, value: Value, writes: readonly string[]): 
   );
 }
 
-/** The first value that a transaction read of each key before it wrote there. */
+/** The value that a transaction first read from each key, unless it had already written that key. */
 export function externalReads({ parts }: Transaction): Map<string, Value> {
   const reads = new Map<string, Value>();
   const touched = new Set<string>();

@@ -6,15 +6,14 @@ import { type Pair, processOrder, realtimeOrder } from './client-orders.ts';
 import { Graph } from './graph.ts';
 import { externalReads, externalWrites, type Transaction } from './transaction.ts';
 
-/** What may be taken for granted of each register by itself. */
+/** What may be assumed about each individual register. */
 export interface KeyGuarantees {
   linearizableKeys: boolean;
   sequentialKeys: boolean;
-  /** Within a transaction, a write comes after what it read. */
+  /** Writes follow reads: a transaction's write is a later version than the one that it read. */
   wfrKeys: boolean;
 }
 
-/** A value that a register had, and who touched it. */
 interface Version {
   value: Value;
   writers: Transaction[];
@@ -23,11 +22,11 @@ interface Version {
 
 export interface VersionOrder {
   versions: Version[];
-  /** Places of an earlier and a later version. */
+  /** Indexes of an earlier and a later version. */
   edges: { from: number; to: number }[];
 }
 
-/** What a transaction found in a register, and what it left there. */
+/** The first and the last version of a register within a transaction. */
 interface Touch {
   transaction: Transaction;
   first: number;
@@ -35,8 +34,8 @@ interface Touch {
 }
 
 /**
- * The order of the values of one register, as far as it is known: nil comes before all others, more follows from what is
- * guaranteed. A guarantee that makes a circle does not hold: that is an anomaly, and it is not counted on.
+ * The partial version order of a register. Nil precedes every version, and each guarantee adds edges. A guarantee
+ * that would create a cycle is violated: it is reported as an anomaly and its edges are dropped.
  */
 export function orderVersions(
   key: string,
@@ -94,7 +93,7 @@ export function orderVersions(
   return { versions, edges };
 }
 
-/** The members of a circle of versions. */
+/** The members of a cyclic component, if there is one. */
 function circleOf(size: number, edges: readonly { from: number; to: number }[]): number[] | undefined {
   const component = new Graph(size, edges).components();
   const groups = groupBy(component.keys(), (version) => component[version]);

@@ -3,28 +3,27 @@ import type { Execution } from './clock-event.ts';
 import { type Difference, differenceOf } from './compare-executions.ts';
 import { findMotifs, type Motifs } from './motifs.ts';
 
-/** One execution, analysed. */
 export interface ExecutionAnswer {
   label?: string;
   hosts: number;
   events: number;
   messages: number;
-  /** Pairs of events of which neither came before the other. */
+  /** Pairs of events that happens-before does not order. */
   concurrent_pairs: number;
-  /** Most events that each came before the next. */
+  /** The number of events in the longest happens-before chain. */
   longest_chain: number;
   by_host: { host: string; events: number }[];
   violations?: Violation[];
-  /** What the log lacks. */
+  /** Events that are missing from the log. */
   gaps?: string[];
   unreadable_clocks?: number;
   motifs: Motifs;
 }
 
-/** What logs with vector clocks tell. */
+/** The analysis of logs with vector clocks. */
 export type CausalityAnswer = ExecutionAnswer | { executions: ExecutionAnswer[]; differences?: Difference };
 
-/** Analyses executions; two and more are also compared, the first with the second. */
+/** Analyzes each execution. If there are several, the first two are also compared. */
 export function analyseExecutions(executions: readonly Execution[]): {
   answer: CausalityAnswer;
   orders: CausalOrder[];

@@ -1,15 +1,15 @@
 import { counted, plural } from '../../logs/plural.ts';
 import { type ClockEvent, type Execution, lostEntry } from './clock-event.ts';
 
-/** A fault of the clocks. */
+/** A violation of the vector clock rules. */
 export interface Violation {
   type: 'clock-backwards' | 'forgotten-merge' | 'duplicate-event' | 'unknown-host' | 'own-entry-missing';
-  /** As `host:number`. */
+  /** As `host:counter`. */
   events: string[];
   summary: string;
 }
 
-/** A message: the event that sent it and the one that took it, as indexes. */
+/** The indexes of a send event and its receive event. */
 interface Message {
   from: number;
   to: number;
@@ -19,24 +19,24 @@ interface Message {
 export interface CausalOrder {
   events: readonly ClockEvent[];
   hosts: string[];
-  /** Events of each host by their own number. */
+  /** The event indexes of each host, sorted by its own counter. */
   byHost: Map<string, number[]>;
   messages: Message[];
   happensBefore: number;
   concurrent: number;
   longestChain: number;
   violations: Violation[];
-  /** What the log lacks, in words. */
+  /** Descriptions of events that are missing from the log. */
   gaps: string[];
 }
 
-/** Violations of one type that are named; the rest is counted in the last. */
+/** Violations listed per type. The last one carries the count of the rest. */
 const MOST_NAMED = 20;
 
 /**
- * The order that vector clocks prove (Fidge; Mattern): `a` came before `b` where `b`'s clock knows of `a`. A message is
- * where a host first learns of an event of another that it could not have learnt of through a later one. What is missing
- * is named, and the rest analysed.
+ * Derives the happens-before order from vector clocks (Fidge; Mattern): `a` precedes `b` if the clock of `b`
+ * includes `a`. A message is inferred where a host's clock first includes a remote event that it did not learn of
+ * transitively. Gaps in the log are reported, and the rest is analyzed.
  */
 export function causalOrder({ events }: Execution): CausalOrder {
   const violations: Violation[] = [];
@@ -60,7 +60,7 @@ export function causalOrder({ events }: Execution): CausalOrder {
 
 const ownOf = (event: ClockEvent | undefined): number => event?.clock.get(event.host) ?? 0;
 
-/** How an event is named: by its host and its number there. */
+/** Names an event as `host:counter`. */
 export const nameOf = (event: ClockEvent | undefined): string => `${event?.host}:${ownOf(event)}`;
 
 function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Map<string, number[]> {
@@ -83,7 +83,7 @@ function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Ma
   return byHost;
 }
 
-/** A host's clock, in the order of the log, may only grow, in every entry. */
+/** In log order, no entry of a host's clock may decrease. */
 function checkOrder(events: readonly ClockEvent[], list: readonly number[], violations: Violation[]): void {
   for (let i = 1; i < list.length; i++) {
     const before = events[list[i - 1] ?? 0];
@@ -137,7 +137,7 @@ function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, num
   return gaps;
 }
 
-/** Who a host learnt from at each of its events. */
+/** Infers messages from the remote entries that increase at each event. */
 function findMessages(
   events: readonly ClockEvent[],
   byHost: ReadonlyMap<string, number[]>,
@@ -167,7 +167,7 @@ function findMessages(
         else learnt.push({ from, host: other, count });
       }
       for (const one of learnt) {
-        // Known through a later event of a third host: no message of its own.
+        // An event learned of through a third host is not a separate message.
         const through = learnt.some(
           (other) => other !== one && (events[other.from]?.clock.get(one.host) ?? 0) >= one.count,
         );
@@ -191,7 +191,7 @@ function findMessages(
   return messages;
 }
 
-/** Who takes a message knows all that its sender knew. */
+/** The receiver's clock must include the sender's clock. */
 function checkMerge(sender: ClockEvent | undefined, taker: ClockEvent, violations: Violation[]): void {
   for (const [host, count] of sender?.clock ?? []) {
     const known = taker.clock.get(host) ?? 0;
@@ -210,7 +210,7 @@ function eventWith(events: readonly ClockEvent[], list: readonly number[], own: 
   return at !== undefined && ownOf(events[at]) === own ? at : undefined;
 }
 
-/** How many events of a host have a number of at most `own`. */
+/** The number of a host's events with a counter of at most `own`. */
 function countUpTo(events: readonly ClockEvent[], list: readonly number[], own: number): number {
   let low = 0;
   let high = list.length;
@@ -222,7 +222,7 @@ function countUpTo(events: readonly ClockEvent[], list: readonly number[], own: 
   return low;
 }
 
-/** Pairs of which one came before the other. */
+/** The number of pairs ordered by happens-before. */
 function countOrdered(events: readonly ClockEvent[], byHost: ReadonlyMap<string, number[]>): number {
   let ordered = 0;
   for (const event of events) {
@@ -235,7 +235,7 @@ function countOrdered(events: readonly ClockEvent[], byHost: ReadonlyMap<string,
   return ordered;
 }
 
-/** Most events that each came before the next. */
+/** The number of events in the longest happens-before chain. */
 function longestChain(
   events: readonly ClockEvent[],
   byHost: ReadonlyMap<string, number[]>,
@@ -250,7 +250,6 @@ function longestChain(
   for (const list of byHost.values())
     for (let i = 1; i < list.length; i++) before[list[i] ?? 0]?.push(list[i - 1] ?? 0);
   for (const { from, to } of messages) before[to]?.push(from);
-  // A clock that knows more comes later.
   const order = events.map((_, i) => i).sort((a, b) => (sum[a] ?? 0) - (sum[b] ?? 0) || a - b);
   const length = new Int32Array(events.length);
   let longest = 0;

@@ -1,28 +1,27 @@
 import { parseJson } from '../readers/json-scan.ts';
 import { isObject, numberOf } from '../readers/json-value.ts';
 
-/** An event of a log that carries vector clocks. */
 export interface ClockEvent {
   host: string;
-  /** The clock after the event: entries above zero. */
+  /** The clock after the event, without zero entries. */
   clock: Map<string, number>;
   text: string;
-  /** Number of the line it begins in, from 1. */
+  /** Its first line, 1-based. */
   line: number;
   /** The clock of the host's preceding record, if that record is not an event of the execution. */
   previous?: Map<string, number>;
 }
 
-/** One run of a system, of which a log may hold several. */
+/** One run of a system. A log may contain several. */
 export interface Execution {
   label: string;
   events: ClockEvent[];
-  /** Events whose clock could not be read. */
+  /** The number of events whose clock could not be parsed. */
   unreadable: number;
 }
 
 /**
- * Reads a clock written as JSON, `{"a":1, "b":2}`, or as a string literal with escaped quotes, as TLC prints it.
+ * Parses a clock written as JSON, `{"a":1, "b":2}`, or as a string literal with escaped quotes, as TLC prints it.
  * Returns undefined for anything else.
  */
 export function readClock(text: string): Map<string, number> | undefined {
@@ -30,7 +29,7 @@ export function readClock(text: string): Map<string, number> | undefined {
   return clockOf(typeof value === 'string' ? parseJson(value) : value);
 }
 
-/** The entries above zero of an object whose values are all counters; undefined for any other value. */
+/** The non-zero entries of an object whose values are all counters. Undefined for any other value. */
 export function clockOf(value: unknown): Map<string, number> | undefined {
   if (!isObject(value)) return undefined;
   const clock = new Map<string, number>();

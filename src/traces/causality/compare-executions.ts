@@ -1,6 +1,5 @@
 import type { Execution } from './clock-event.ts';
 
-/** What one execution has and the other lacks. */
 export interface Difference {
   between: [string, string];
   hosts_only_in_first?: string[];
@@ -11,7 +10,7 @@ export interface Difference {
 
 const MOST = 15;
 
-/** Compares two executions by their hosts and by the words of their events, numbers aside, in the order of the first log. */
+/** Compares two executions by hosts and by event text, ignoring numbers. Results are in log order. */
 export function differenceOf(first: Execution, second: Execution): Difference {
   const [a, b] = [tally(first), tally(second)];
   const hostsOf = (execution: Execution): Set<string> => new Set(execution.events.map(({ host }) => host));

@@ -6,32 +6,33 @@ import { serviceOf } from '../readers/log-records.ts';
 import { type ClockEvent, clockOf, type Execution } from './clock-event.ts';
 import { withoutSnapshots } from './version-vectors.ts';
 
-/** Records with clocks that are held; further ones are counted. */
+/** Further records with clocks are only counted. */
 const MAX_RECORDS = 500_000;
 
 const CLOCK_KEY =
   /^(?:(?:vector|vec|v|logical)?[_. -]?clock|vc|version[_. -]?vector|vector[_. -]?time(?:stamp)?)$/i;
-/** Members that name the writer of a record, most specific first. */
+/** Fields that name the host of a record, most specific first. */
 const HOST_KEYS = ['host', 'node', 'pid', 'process'];
 const HOST_KEY =
   /host|node|process|pid|agent|actor|replica|instance|server|service|site|member|worker|^(?:id|name|self)$/i;
-/** Members that name the other end of a message. */
+/** Fields that name the other end of a message. */
 const PEER_KEY =
   /^(?:from|to|src|dst)(?![a-z])|^(?:From|To)(?![a-z])|[Pp]eer|[Rr]emote|[Ss]ender|[Rr]eceiver|[Tt]arget|[Dd]est|[Ll]eader/;
-/** Members in which loggers put the fields of a call. */
+/** Fields under which loggers nest the caller's fields. */
 const HOLDERS = ['fields', 'attributes', 'context', 'extra', 'data', 'meta', 'metadata', 'Properties'];
 
 interface ClockField {
   key: string;
-  /** The clock as it was written, with its zero entries. */
+  /** The clock as logged, including zero entries. */
   written: unknown;
-  /** The object that has the field. */
+  /** The object that contains the field. */
   holder: JsonObject;
 }
 
 /**
- * Collects the vector clocks of structured log records. A field counts if it has a usual name, maps names to counters,
- * and in most records of the file one of those names is the record's writer. That rules out `{"sec":1,"nsec":2}`.
+ * Collects vector clocks from structured log records. A field qualifies if it has a conventional name, maps names
+ * to counters, and in most records of the file one of those names is the record's host. That rules out
+ * `{"sec":1,"nsec":2}`.
  */
 export class JsonClocks {
   readonly #events: ClockEvent[] = [];
@@ -40,7 +41,6 @@ export class JsonClocks {
   #leftOut = 0;
   #file = { start: 0, records: 0, attributed: 0, key: '' };
 
-  /** Takes the next record of the current file. */
   add(event: LogEvent, file: LogFile): void {
     const { fields } = event;
     const found = fields && findClock(fields);
@@ -61,7 +61,7 @@ export class JsonClocks {
     if (host !== undefined) this.#events.push({ host, clock, text, line: event.line });
   }
 
-  /** Ends a file, and returns how many of its records count. */
+  /** Ends the current file and returns the number of its records that were kept. */
   endFile(file: LogFile): number {
     const { start, records, attributed, key } = this.#file;
     if (attributed * 2 >= records) this.#unreadable += records - (this.#events.length - start);
@@ -76,7 +76,7 @@ export class JsonClocks {
     return this.#events.length - start;
   }
 
-  /** The events of all files, as parts of one execution. */
+  /** The events of all files, as one execution. */
   finish(): Omit<Execution, 'label'> & { warnings: string[] } {
     const events = withoutSnapshots(this.#events);
     const warnings = [...this.#warnings];
@@ -111,7 +111,7 @@ function clockField(holder: JsonObject, key: string, value: unknown): ClockField
   return { key, holder, written: typeof value === 'string' ? parseJson(value) : value };
 }
 
-/** The entry of a clock that a record names as its writer, or that its service or file is named after. */
+/** The clock entry of the record's own host: named by a field, or equal to the service or file name. */
 function writerOf(members: JsonObject, clock: JsonObject, service: string): string | undefined {
   const isEntry = (name: string | undefined): boolean => name !== undefined && Object.hasOwn(clock, name);
   const keys = Object.keys(members)

@@ -1,20 +1,20 @@
 import { type ClockEvent, type Execution, readClock } from './clock-event.ts';
 
-/** A state of a TLC trace, and its variables that the module ShiViz adds. */
+/** A state of a TLC trace, and the two variables that the ShiViz module adds. */
 const TLC_STATE = /^(?:State )?(\d{1,9}): <(\w{1,200})/;
 const TLC_HOST = /^\s{0,9}(?:\/\\ )?Host = "?([^"]{1,200})"?$/;
 const TLC_CLOCK = /^\s{0,9}(?:\/\\ )?Clock = "?(\{.{1,65000}\})"?$/;
 
-/** The share of lines that must bear a clock for a text to count as such a log. */
+/** The share of lines that must have a clock for a file to count as a vector-clock log. */
 const MIN_SHARE = 0.15;
 const MIN_LINES = 2;
 
-/** Whether the beginning of a file looks like a log with vector clocks, in a shape that needs no parser. */
+/** Whether a file starts like a vector-clock log in one of the built-in formats. */
 export function looksLikeClockLog(head: string): boolean {
   const lines = linesOf(head).slice(0, 2000);
   // A TLC state has a line for each variable, so clocks may be a small share of the lines.
   if (lines.some((line) => TLC_STATE.test(line)) && lines.some((line) => TLC_CLOCK.test(line))) return true;
-  // The last line may be cut.
+  // The last line may be truncated.
   if (lines.length > 20) lines.pop();
   const full = lines.filter((line) => line.trim() !== '');
   let clocks = 0;
@@ -22,7 +22,7 @@ export function looksLikeClockLog(head: string): boolean {
   return clocks >= MIN_LINES && clocks >= full.length * MIN_SHARE;
 }
 
-/** Whether a file begins, as ShiViz takes it, with its own parser and, on the second line, its delimiter. */
+/** Reads ShiViz's file header: the parser on the first line and the execution delimiter on the second. */
 export function parserInFile(head: string): { parser: string; delimiter: string | undefined } | undefined {
   const [first = '', second = ''] = head.split(/\r?\n/, 2);
   if (!first.includes('(?<host>') || !first.includes('(?<clock>')) return undefined;
@@ -33,7 +33,6 @@ function hasClock(line: string): boolean {
   return eventOfHostLine(line) !== undefined || eventInline(line, 1) !== undefined;
 }
 
-/** Splits a text into lines without trailing white space. */
 function linesOf(text: string): string[] {
   return text.split('\n').map((line) => line.trimEnd());
 }
@@ -43,7 +42,7 @@ interface HostLine {
   clock: Map<string, number>;
 }
 
-/** `host {"host":1}`, perhaps with a time behind it, as GoVector and ShiViz's libraries write it. */
+/** Parses `host {"host":1}` with an optional trailing timestamp, as GoVector and the ShiViz libraries write it. */
 function eventOfHostLine(line: string): HostLine | undefined {
   const open = line.indexOf(' {');
   const close = line.lastIndexOf('}');
@@ -54,7 +53,7 @@ function eventOfHostLine(line: string): HostLine | undefined {
   return clock === undefined || !clock.has(host) ? undefined : { host, clock };
 }
 
-/** The one event of a line that holds all: the host somewhere before its clock, the words behind it or before. */
+/** Parses a single-line event. The host precedes the clock, and the text follows or precedes it. */
 function eventInline(text: string, line: number): ClockEvent | undefined {
   const open = text.indexOf('{');
   const close = text.indexOf('}', open);
@@ -63,7 +62,7 @@ function eventInline(text: string, line: number): ClockEvent | undefined {
   if (clock === undefined) return undefined;
   const before = text.slice(0, open).trim();
   const after = text.slice(close + 1).trim();
-  // The host is that entry of the clock that stands nearest before it.
+  // The host is the nearest preceding word that is an entry of the clock.
   const words = before.split(/[\s[\]/,;:()]/).reverse();
   const host = words.find((word) => word !== '' && clock.has(word));
   if (host === undefined) return undefined;
@@ -71,9 +70,8 @@ function eventInline(text: string, line: number): ClockEvent | undefined {
 }
 
 /**
- * The events of a text in one of the shapes that need no parser: host and clock on one line and the event on the next or
- * the one before (GoVector, ShiViz, TSViz), all on one line, or the states of a TLC trace with the
- * variables Host and Clock.
+ * Parses the built-in formats: a line with host and clock next to a line with the event (GoVector, ShiViz, TSViz),
+ * single-line events, or a TLC trace with the variables Host and Clock.
  */
 export function parseKnownShape(text: string): Execution {
   const lines = linesOf(text);
@@ -89,7 +87,7 @@ export function parseKnownShape(text: string): Execution {
   return execution;
 }
 
-/** Host lines with the event above or below, whichever the first of them has. */
+/** Parses two-line events. The first event decides whether the text is above or below the host line. */
 function parsePairs(lines: readonly string[], hostLines: readonly (HostLine | undefined)[]): Execution {
   const execution: Execution = { label: '', events: [], unreadable: 0 };
   const first = hostLines.findIndex((one) => one !== undefined);
@@ -104,7 +102,7 @@ function parsePairs(lines: readonly string[], hostLines: readonly (HostLine | un
       continue;
     }
     const at = eventAbove ? i - 1 : i + 1;
-    // TSViz puts the time before the words.
+    // TSViz puts a timestamp before the text.
     const words = hostLines[at] === undefined ? (lines[at] ?? '').trim().replace(/^\d{10,20} /, '') : '';
     execution.events.push({ ...hostLine, text: words, line: Math.min(i, at) + 1 });
   }

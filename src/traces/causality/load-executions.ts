@@ -7,11 +7,11 @@ import type { Execution } from './clock-event.ts';
 import { looksLikeClockLog, parseKnownShape, parserInFile } from './known-shapes.ts';
 import { type ClockParser, compileParser, parseWithRegex } from './parse-with-regex.ts';
 
-/** Clocks are compared all with all: a log beyond this is more than a person can look at. */
+/** Events are compared pairwise, and a larger log is too much to inspect. */
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 const HEAD_BYTES = 64 * 1024;
 
-/** The executions of all files with vector clocks, and the files that they stand in. */
+/** The executions found, and the names of the files that contain them. */
 export interface LoadedExecutions {
   executions: Execution[];
   files: Set<string>;
@@ -19,9 +19,10 @@ export interface LoadedExecutions {
 }
 
 /**
- * Reads the files that hold vector clocks: with a `parser` all that it matches, without one those of a known shape, or
- * that begin with a parser of their own. Files without a delimiter are parts (one a host) of one execution.
- * Throws a `UserError` where a parser is no regular expression, or matches nothing at all.
+ * Reads the files with vector clocks. With a `parser`, those are the files that it matches; without one, files in
+ * a built-in format or with a parser header. Files without a delimiter are parts of one execution, typically one
+ * per host.
+ * @throws UserError if the parser is invalid or matches nothing
  */
 export async function loadExecutions(
   files: readonly LogFile[],
@@ -68,7 +69,7 @@ async function readWhole(
   return text;
 }
 
-/** The start of a file as text, with line feeds for line ends. */
+/** The start of a file as text, with line endings normalized. */
 async function readStart(
   file: LogFile,
   maxBytes: number,
@@ -89,7 +90,7 @@ async function readStart(
   return { text, isCut: bytes > maxBytes, problem };
 }
 
-/** Adds events to the execution without a label, which comes first. */
+/** Adds events to the unlabeled execution, which is kept first. */
 export function addEvents(executions: Execution[], found: Omit<Execution, 'label'>): void {
   if (found.events.length === 0 && found.unreadable === 0) return;
   const whole = executions[0]?.label === '' ? executions[0] : { label: '', events: [], unreadable: 0 };

@@ -1,6 +1,6 @@
 import { type CausalOrder, nameOf } from './causal-order.ts';
 
-/** How often a pattern of communication occurs, with one example of events. */
+/** How often a communication pattern occurs, with the events of one example. */
 interface Motif {
   count: number;
   example?: string[];
@@ -8,17 +8,16 @@ interface Motif {
 
 /** The patterns that ShiViz searches for. */
 export interface Motifs {
-  /** A host asks another and hears from it again, neither having heard from the other in between. */
+  /** A host sends to a peer and gets a reply, with no other message from it reaching the peer in between. */
   request_response: Motif;
-  /** A host sends to all others, or to three and more, and hears from none in between. */
+  /** A host sends to all peers, or to at least three, and receives nothing in between. */
   broadcast: Motif;
-  /** A host hears from all others, or from three and more, and sends nothing in between. */
+  /** A host receives from all peers, or from at least three, and sends nothing in between. */
   gather: Motif;
 }
 
 const MANY = 3;
 
-/** Counts request-response, broadcast and gather. */
 export function findMotifs(order: CausalOrder): Motifs {
   const sends = new Map<number, number[]>();
   const receives = new Map<number, number[]>();
@@ -53,7 +52,7 @@ function requestResponse(
       const list = byHost.get(events[taken]?.host ?? '') ?? [];
       for (let i = position.get(taken) ?? 0; i < list.length; i++) {
         const at = list[i] ?? 0;
-        // Another word of the asker comes in between: the answer would be to that.
+        // A second request arrived first, so the response would belong to that one.
         if (at !== taken && receives.get(at)?.some((from) => events[from]?.host === asker)) break;
         const answer = sends.get(at)?.find((to) => events[to]?.host === asker);
         if (answer === undefined) continue;
@@ -66,7 +65,7 @@ function requestResponse(
   return motif;
 }
 
-/** Stretches of a host's events with messages of one direction, to or from many hosts, and none of the other. */
+/** Counts runs of a host's events that have messages in only one direction and involve enough distinct peers. */
 function runs(
   { events, byHost, hosts }: CausalOrder,
   wanted: ReadonlyMap<number, number[]>,
@@ -89,7 +88,7 @@ function runs(
       if (ending.has(at)) settle();
       for (const other of wanted.get(at) ?? []) {
         const partner = events[other]?.host ?? '';
-        // The same partner again begins another round.
+        // A repeated peer starts a new round.
         if (partners.has(partner)) settle();
         partners.add(partner);
         members.push(at);

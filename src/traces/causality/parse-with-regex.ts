@@ -2,7 +2,7 @@ import type { Matcher, RE2JS } from 're2js';
 import { UserError } from '../../logs/user-error.ts';
 import { type ClockEvent, type Execution, readClock } from './clock-event.ts';
 
-/** A caller's expression for events, and the one that stands between executions. */
+/** The user's regular expressions for an event and for the delimiter between executions. */
 export interface ClockParser {
   event: RE2JS;
   delimiter: RE2JS | undefined;
@@ -12,8 +12,8 @@ const EXAMPLE = String.raw`(?<host>\S*) (?<clock>{.*})\n(?<event>.*)`;
 const GROUPS = ['host', 'clock', 'event'];
 
 /**
- * Compiles a parser as ShiViz takes it: a regular expression with the named groups `host`, `clock` and `event`, in
- * RE2 syntax, which takes linear time. Throws a `UserError` that says what is wrong and shows one that works.
+ * Compiles a ShiViz-style parser: a regular expression with the named groups `host`, `clock` and `event`. RE2
+ * guarantees linear time. Throws a `UserError` with the reason and a working example.
  */
 export async function compileParser(parser: string, delimiter: string | undefined): Promise<ClockParser> {
   const event = await compile('parser', parser);
@@ -40,7 +40,7 @@ async function compile(parameter: string, source: string): Promise<RE2JS> {
   }
 }
 
-/** The executions of a text: what stands between two delimiters is one; without a delimiter the whole is. */
+/** Splits a text into executions at the delimiter, if there is one, and parses their events. */
 export function parseWithRegex(text: string, { event, delimiter }: ClockParser): Execution[] {
   if (delimiter === undefined) return [{ label: '', ...eventsOf(text, event, 1) }];
   const executions: Execution[] = [];
@@ -82,8 +82,9 @@ function eventsOf(text: string, event: RE2JS, firstLine: number): Pick<Execution
 }
 
 /**
- * All matches, leftmost first, none overlapping. Events mostly follow each other at once: so a match is tried where the last one
- * ended and at the next line, which costs half of a search. Where it matters what stands before (`^`, `\b`), only searches are made.
+ * All non-overlapping matches, leftmost first. Events are usually adjacent, so an anchored match is tried first at
+ * the end of the last one and on the next line, at half the cost of a search. Patterns that depend on preceding
+ * text (`^`, `\b`) always use a search.
  */
 function* matchesIn(text: string, event: RE2JS): Generator<{ matcher: Matcher; start: number }> {
   const looksBack = /\^|\\[bBA]/.test(event.pattern());

@@ -1,13 +1,13 @@
 import { type ClockEvent, lostEntry } from './clock-event.ts';
 
-/** Fewer records without progress than this are duplicates, and are reported as such. */
+/** Fewer records with an unchanged counter are reported as duplicates instead. */
 const MIN_SNAPSHOTS = 3;
 const MIN_SHARE = 0.2;
 
 /**
- * A version vector advances only on a local update, so a log of one also has snapshots: records of merges and reads
- * with an unchanged own counter. If such records are common, only the updates are returned; the order among those is
- * still exact. A record whose clock went backwards always stays.
+ * Drops the snapshots from a log of version vectors. A version vector advances only on a local update, so merges
+ * and reads are logged with an unchanged own counter. If such records are common, only the updates are returned;
+ * their order is still exact. A record whose clock went backward is always kept.
  */
 export function withoutSnapshots(records: ClockEvent[]): ClockEvent[] {
   const latest = new Map<string, Map<string, number>>();

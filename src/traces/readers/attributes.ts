@@ -1,7 +1,7 @@
 import type { SpanKind } from '../span.ts';
 import { isObject, type JsonObject, textOf } from './json-value.ts';
 
-/** The attributes that tell something of a span's part in the whole, by any of the names they go under. */
+/** The span attributes that the analysis uses, normalized across conventions. */
 export interface KnownAttributes {
   error: boolean;
   message: string | undefined;
@@ -20,7 +20,7 @@ export const noAttributes = (): KnownAttributes => ({
   kind: undefined,
 });
 
-/** Codes that gRPC's semantic conventions count as faults of a server. */
+/** The status codes that gRPC's semantic conventions count as server errors. */
 const GRPC_SERVER_FAULTS = new Set([2, 4, 12, 13, 14, 15]);
 
 type Note = (known: KnownAttributes, value: unknown) => void;
@@ -45,7 +45,7 @@ const noteHost: Note = (known, value) => {
   known.host ??= textOf(value);
 };
 
-/** What each attribute tells, by the names of OpenTelemetry's conventions, old and new, and of OpenTracing's. */
+/** A handler for each attribute name in OpenTelemetry's old and new conventions and in OpenTracing. */
 const NOTES = new Map<string, Note>([
   ['error', noteError],
   [
@@ -94,14 +94,14 @@ const NOTES = new Map<string, Note>([
   ['ip', noteHost],
 ]);
 
-/** Names of the attributes that are read, and of the members of a list of attributes. */
+/** The attribute names that are read, and the field names of an attribute list. */
 export const ATTRIBUTE_NAMES: readonly string[] = [
   ...NOTES.keys(),
   ...['key', 'value', 'stringValue', 'intValue', 'boolValue', 'doubleValue'],
   ...['string_value', 'int_value', 'bool_value', 'double_value'],
 ];
 
-/** Kinds by OTLP's numbers. */
+/** Indexed by OTLP's enum value. */
 const KINDS: readonly (SpanKind | undefined)[] = [
   undefined,
   'internal',
@@ -111,7 +111,7 @@ const KINDS: readonly (SpanKind | undefined)[] = [
   'consumer',
 ];
 
-/** A kind by OTLP's number or by any spelling of its name. */
+/** Parses a span kind from OTLP's enum value or any spelling of its name. */
 export function kindOf(value: unknown): SpanKind | undefined {
   if (typeof value === 'number') return KINDS[value];
   if (typeof value !== 'string') return undefined;
@@ -119,7 +119,9 @@ export function kindOf(value: unknown): SpanKind | undefined {
   return KINDS.find((kind) => kind === name) ?? KINDS[Number(value)];
 }
 
-/** Attributes of OTLP (`[{ key, value: { stringValue } }]`), of Jaeger (`[{ key, value }]`) or as a plain object. */
+/**
+ * Reads attributes from OTLP (`[{ key, value: { stringValue } }]`), Jaeger (`[{ key, value }]`) or a plain object.
+ */
 export function readAttributes(list: unknown, known: KnownAttributes = noAttributes()): KnownAttributes {
   if (isObject(list)) {
     for (const key in list) NOTES.get(key)?.(known, list[key]);

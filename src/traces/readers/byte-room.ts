@@ -1,16 +1,15 @@
 import { lastTokenBefore, NEWLINE } from './json-scan.ts';
 
-/** So that looking a little ahead stays within memory. */
+/** Zero bytes after the data keep a short lookahead within bounds. */
 const PADDING = 16;
 
-/** Bytes that come in pieces, joined in memory that is used again and again. */
+/** Joins input chunks in a reusable buffer. */
 export class ByteRoom {
   #room: Buffer = Buffer.alloc(PADDING);
-  /** What is held. */
   bytes: Buffer = this.#room.subarray(0, 0);
-  /** The same with zeros behind it. */
+  /** `bytes` followed by the padding. */
   padded: Buffer = this.#room;
-  /** The last byte that was dropped, and the last one that was not white space. */
+  /** The last dropped byte, and the last dropped byte that was not white space. */
   #lastByte = NEWLINE;
   #lastToken = 0;
 
@@ -24,7 +23,6 @@ export class ByteRoom {
     return lastTokenBefore(this.bytes, at) ?? this.#lastToken;
   }
 
-  /** Puts a piece behind what is held. */
   append(piece: Buffer): void {
     const length = this.bytes.length + piece.length;
     if (length + PADDING > this.#room.length) {
@@ -36,7 +34,7 @@ export class ByteRoom {
     this.#hold(length);
   }
 
-  /** Lets go of what stands before `from`; the rest moves to the front. */
+  /** Drops the bytes before `from` and moves the rest to the front. */
   drop(from: number): void {
     this.#lastByte = this.bytes[from - 1] ?? this.#lastByte;
     this.#lastToken = this.tokenBefore(from);

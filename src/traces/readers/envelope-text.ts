@@ -1,26 +1,26 @@
-/** What stands around the spans of one document; more is no trace export. */
+/** A document with more text around its spans is not a trace export. */
 const MAX_CHARS = 64 * 1024 * 1024;
-/** Stands where a part was that has been handed on. */
+/** Replaces a part that was already emitted. */
 const HANDED_ON = '0';
 
-/** The text of a document without its spans, as far as it has been read and not handed on. */
+/** The envelope of a document: its text without the spans, as far as it has been read and not yet emitted. */
 export class EnvelopeText {
   #pieces: string[] = [];
   #chars = 0;
 
-  /** How many pieces there are: where the next one will stand. */
+  /** The index that the next piece will get. */
   get pieces(): number {
     return this.#pieces.length;
   }
 
-  /** Adds a piece; false where there is more than a trace export has. */
+  /** Returns false if the envelope exceeds its size limit. */
   add(text: string): boolean {
     this.#pieces.push(text);
     this.#chars += text.length;
     return this.#chars <= MAX_CHARS;
   }
 
-  /** The text from a piece on, which is let go of. */
+  /** Removes and returns the text from piece `start` on. */
   take(start: number): string {
     const text = this.#pieces.slice(start).join('');
     this.#pieces.length = start;

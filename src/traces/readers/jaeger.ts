@@ -3,20 +3,19 @@ import { noAttributes, readAttributes } from './attributes.ts';
 import { isObject, type JsonObject, numberOf, objectsIn, textOf } from './json-value.ts';
 import { microsecondsPer } from './span-times.ts';
 
-/** Members that are read of a span of Jaeger; its tags aside. */
+/** The fields read from a Jaeger span, apart from tag names. */
 export const JAEGER_MEMBERS = [
   ...['traceID', 'spanID', 'parentSpanID', 'operationName', 'references', 'refType', 'startTime', 'duration'],
   ...['processID', 'process', 'serviceName', 'tags', 'tag', 'logs', 'fields', 'message'],
 ];
 
-/** Whether an object is a span of Jaeger. */
 export function isJaegerSpan(value: JsonObject): boolean {
   return 'spanID' in value && ('startTime' in value || 'operationName' in value);
 }
 
 /**
- * A span of Jaeger JSON. Its service stands in the `processes` of its trace, which come later in the document, or in
- * the span itself (as Elasticsearch stores it). `onUnit` is told of a time that is not in microseconds.
+ * Reads a Jaeger span. Its service is in the trace's `processes`, later in the document, or in the span itself (as
+ * Elasticsearch stores it). Calls `onUnit` if the times are not in microseconds.
  */
 export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void): Span | undefined {
   const spanId = textOf(value.spanID);
@@ -46,7 +45,7 @@ export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void
   });
 }
 
-/** The services of a trace by the keys of its `processes`. */
+/** The services of a trace, by process key. */
 export function servicesOfProcesses(processes: unknown): Map<string, ServiceName> {
   const services = new Map<string, ServiceName>();
   if (!isObject(processes)) return services;
@@ -68,7 +67,10 @@ interface Parent {
   links: string[] | undefined;
 }
 
-/** The first parent of the same trace that waited, else the first that did not; other references are links. */
+/**
+ * The parent is the first CHILD_OF reference within the trace, or else the first FOLLOWS_FROM. Other references
+ * are links.
+ */
 function parentOf(value: JsonObject, traceId: string): Parent {
   const parent: Parent = { id: undefined, follows: false, links: undefined };
   const { references } = value;

@@ -17,16 +17,16 @@ import {
 } from './json-scan.ts';
 import { ObjectScanner } from './object-scanner.ts';
 
-/** A single span, or a single text, longer than this is passed over. */
+/** A longer span or string is skipped. */
 const MAX_ELEMENT_BYTES = 8 * 1024 * 1024;
 /** Byte order marks also occur between documents, where files were concatenated. */
 const BYTE_ORDER_MARK = [0xef, 0xbb, 0xbf];
 
 /**
- * Cuts the spans out of JSON as its bytes come, without holding more than one span and what stands around the spans:
- * one document, documents one a line, or pretty-printed ones; a single line of any length. Lists named `spans` are cut;
- * with `bare`, the elements of the outermost lists, and documents, are spans themselves.
- * What is no JSON is passed over to the next line and counted; a document that breaks off ends where the next begins.
+ * A streaming splitter that extracts spans from JSON while holding only one span and the envelope around the
+ * spans. It accepts one document, JSON lines or pretty-printed documents, with lines of any length. Spans are the
+ * elements of arrays named `spans`; with `bare`, they are the top-level documents and array elements. Invalid JSON
+ * is counted and skipped up to the next line. A truncated document ends where the next one begins.
  */
 export class JsonCutter {
   /** Lines, documents and spans that could not be read. */
@@ -39,11 +39,10 @@ export class JsonCutter {
   }
   readonly #receiver: CutReceiver;
   readonly #bare: boolean;
-  /** Reads most spans; those that it leaves are cut out and parsed. */
+  /** The fast path for most spans. Those that it rejects go through `JSON.parse`. */
   readonly #scanner: ObjectScanner | undefined;
-  /** The unread rest of what came. */
   readonly #room = new ByteRoom();
-  /** Where scanning goes on in the buffer. */
+  /** The scan position in the buffer. */
   #at = 0;
   #frames: Frame[] = [];
   readonly #envelope = new EnvelopeText();
@@ -59,7 +58,7 @@ export class JsonCutter {
   #skipped = false;
   #inGarbage = false;
 
-  /** @param names of members and attributes that are wanted of spans; all where it is not said */
+  /** @param names the span fields and attributes to read; all by default */
   constructor(receiver: CutReceiver, bare: boolean, names?: Iterable<string>) {
     this.#receiver = receiver;
     this.#bare = bare;
@@ -67,7 +66,7 @@ export class JsonCutter {
     this.#cutting = bare;
   }
 
-  /** Takes the next bytes, which may be overwritten after the call. */
+  /** The caller may reuse the chunk after the call. */
   push(chunk: Buffer): void {
     this.#room.append(chunk);
     this.#scan();
@@ -89,7 +88,7 @@ export class JsonCutter {
     if (this.truncated) this.#closeAll();
   }
 
-  /** Moves the unread rest to the front, an unfinished span from its start. */
+  /** Drops the consumed bytes, except those of an unfinished span. */
   #keepRest(): void {
     let from = this.#inElement && !this.#skipped ? this.#elementStart : this.#at;
     if (this.#inElement && this.#room.bytes.length - from > MAX_ELEMENT_BYTES) {
@@ -103,7 +102,7 @@ export class JsonCutter {
     this.#elementStart -= from;
   }
 
-  /** Scans elements of a list of spans; false when more bytes are needed. */
+  /** Scans the elements of a span array. Returns false if more bytes are needed. */
   #cut(): boolean {
     const { bytes } = this.#room;
     const end = bytes.length;
@@ -120,7 +119,7 @@ export class JsonCutter {
         else if (byte === QUOTE) inString = false;
         else if (byte === BACKSLASH) escaped = true;
         else if (byte === NEWLINE) {
-          // No string holds a line feed: the document broke off, and another begins with this line.
+          // A string cannot contain a line feed: the document is truncated, and the next line starts another.
           this.#breakElement(at + 1);
           return true;
         }
@@ -186,7 +185,7 @@ export class JsonCutter {
     else this.#receiver.element(value);
   }
 
-  /** Scans what stands around the spans; false when more bytes are needed. */
+  /** Scans the envelope. Returns false if more bytes are needed. */
   #walk(): boolean {
     const bytes = this.#room.bytes;
     const end = bytes.length;
@@ -257,7 +256,7 @@ export class JsonCutter {
     return false;
   }
 
-  /** Opens an object or a list; true where a list of spans begins, which is cut from here on. */
+  /** Opens an object or array. Returns true if it is a span array. */
   #open(isObject: boolean): boolean {
     const parent = this.#frames.at(-1);
     const key = parent === undefined ? '' : parent.isObject ? this.#lastKey : parent.key;
@@ -271,7 +270,7 @@ export class JsonCutter {
     return hasSpans;
   }
 
-  /** Removes the innermost frame; its parent holds spans if it does. */
+  /** Removes the innermost frame and propagates `hasSpans` to its parent. */
   #pop(): Frame | undefined {
     const frame = this.#frames.pop();
     const parent = this.#frames.at(-1);
@@ -281,7 +280,7 @@ export class JsonCutter {
 
   #close(): void {
     const frame = this.#pop();
-    // An end without a beginning.
+    // An unmatched closing bracket.
     if (frame === undefined) this.#breakOff();
     if (frame?.isPart !== true) return;
     if (!frame.hasSpans && frame.inObject) {
@@ -298,7 +297,7 @@ export class JsonCutter {
     if (!this.#envelope.add(text)) this.#dropDocument(this.#at);
   }
 
-  /** A document broke off: what it held is handed on as it stands. */
+  /** Counts a truncated document and closes its open frames. */
   #breakOff(): void {
     this.broken += 1;
     this.#closeAll();

@@ -3,7 +3,7 @@ import { isJaegerSpan } from './jaeger.ts';
 import { isObject, type JsonObject, numberOf } from './json-value.ts';
 import { isZipkinSpan } from './zipkin.ts';
 
-/** Top-level members of a log record that no span format has. */
+/** Top-level fields of a log record that no span format has. */
 export const LOG_MEMBERS = ['message', 'msg', 'level', 'severity', 'body'];
 
 const OTLP_SPANS = ['resourceSpans', 'resource_spans'];
@@ -41,20 +41,20 @@ export function isSpanDocument(value: unknown): boolean {
   return isSpan && !isLogDocument(value);
 }
 
-/** Whether a line of a log is, as a whole, a span or an OTLP export of spans. */
+/** Whether an entire log line is a span or an OTLP export of spans. */
 export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
   if (fields === undefined || own !== undefined || !raw.startsWith('{')) return false;
   return hasList(fields, OTLP_SPANS) || isSpanDocument(fields);
 }
 
-/** Whether an object has the members that only a span of OTLP, Jaeger or Zipkin has. */
+/** Whether an object has fields that occur only in OTLP, Jaeger or Zipkin spans. */
 export function hasOwnSpanMembers(value: JsonObject): boolean {
   if ('localEndpoint' in value || 'binaryAnnotations' in value) return isZipkinSpan(value);
   if ('operationName' in value && 'startTime' in value) return isJaegerSpan(value);
   return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value;
 }
 
-/** The documents that Elasticsearch wraps in a dump or a search response; any other value as it is. */
+/** Unwraps the documents of an Elasticsearch dump or search response. Any other value is returned as it is. */
 export function unwrapHits(value: unknown): unknown[] {
   const hits = isObject(value) && isObject(value.hits) ? value.hits.hits : undefined;
   return (Array.isArray(hits) ? hits : [value]).map((hit: unknown) =>

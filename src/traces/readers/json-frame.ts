@@ -1,16 +1,16 @@
 import { precedesValue } from './json-scan.ts';
 
-/** What a cutter finds in a document, in order. */
+/** Receives the output of a {@link JsonSplitter}, in document order. */
 export interface CutReceiver {
-  /** A span: an element of a list named `spans`, or of the document itself. */
+  /** A span: an element of an array named `spans`, or a top-level one in bare mode. */
   element(value: unknown): void;
-  /** An object begins that may hold spans. */
+  /** An object that may contain spans begins. Returns a mark for `close`. */
   open(): number;
-  /** It ended. `envelope` is the object with its spans left out; `hadSpans` says whether there were any. */
+  /** That object ends. `envelope` is the object without its spans. */
   close(mark: number, envelope: unknown, hadSpans: boolean): void;
 }
 
-/** An object or a list that is open. */
+/** An open object or array. */
 export interface Frame {
   isObject: boolean;
   key: string;
@@ -18,7 +18,7 @@ export interface Frame {
   start: number;
   mark: number;
   hasSpans: boolean;
-  /** Whether its end is told: the document itself, or an element of a list. */
+  /** Whether the receiver is notified of it: true for a document or an object in an array. */
   isPart: boolean;
   /** Whether any of the enclosing frames is an object. */
   inObject: boolean;

@@ -8,7 +8,7 @@ export const NEWLINE = 10;
 export const COLON = 58;
 export const COMMA = 44;
 
-/** The index of the quote that ends a string, or of a line feed inside it; -1 when the bytes end before. */
+/** The index of the closing quote or of a line feed inside the string. -1 if the bytes end first. */
 export function endOfString(bytes: Buffer, from: number): number {
   for (let at = from; at < bytes.length; at++) {
     const byte = bytes[at];
@@ -30,7 +30,7 @@ export function precedesValue(token: number): boolean {
   return token === COLON || token === COMMA || token === OPEN_BRACKET;
 }
 
-/** The value of a JSON text; undefined where it is none. */
+/** Returns undefined for invalid JSON. */
 export function parseJson(text: string): unknown {
   try {
     return JSON.parse(text);
@@ -40,8 +40,8 @@ export function parseJson(text: string): unknown {
 }
 
 /**
- * The index of the next quote, backslash or line feed; the length where there is none. Most of a document is inside
- * strings: this loop is where the time goes.
+ * The index of the next quote, backslash or line feed, or else the length. This is the hot loop, because most of a
+ * document is inside strings.
  */
 export function skipPlain(bytes: Buffer, from: number): number {
   let at = from;

@@ -2,15 +2,15 @@ import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { textOf } from './json-value.ts';
 import { serviceOf } from './log-records.ts';
 
-/** Messages followed at a time; further ones are counted. */
+/** Records of further messages are only counted. */
 const MAX_MESSAGES = 200_000;
 
-/** Names of members that tell a message's id, which way it goes, and to or from whom; without `_`, `-` and `.`. */
+/** Field names for a message's id, direction, receiver and sender, in lower case without `_`, `-` and `.`. */
 const ID_KEYS = new Set(['messageid', 'msgid', 'mid', 'eventid', 'packetid', 'correlationid', 'deliveryid']);
 const WAY_KEYS = new Set(['direction', 'dir', 'action', 'event', 'op', 'type', 'kind']);
 const TO_KEYS = new Set(['to', 'dst', 'dest', 'destination', 'target', 'receiver', 'recipient']);
 const FROM_KEYS = new Set(['from', 'src', 'source', 'sender', 'origin']);
-/** Which way, by the verb in all its forms. */
+/** Words that give the direction. */
 const SENDS =
   /^(?:send|sends|sent|sending|publish|published|publishing|enqueued?|produced?|out|outgoing|outbound|tx)$/i;
 const TAKES =
@@ -19,28 +19,28 @@ const TAKES =
 interface Message {
   sender: string | undefined;
   sentMs: number;
-  /** Times at which each receiver took it. */
+  /** Receive times by receiver. */
   taken: Map<string, number[]>;
 }
 
-/** What became of a message. */
+/** The delivery of a message to one receiver. */
 export interface LoggedMessage {
   from: string | undefined;
   to: string | undefined;
   sentMs: number;
-  /** When it was taken, each time. */
+  /** The time of each delivery. */
   takenMs: number[];
 }
 
-/** The messages that log records tell of: one sent under an id, taken under the same id. */
+/** Pairs the sends and receives in log records by message id. */
 export class LogMessages {
-  /** Records of messages that were too many. */
+  /** Records dropped because of the limit. */
   leftOut = 0;
   readonly #messages = new Map<string, Message>();
-  /** Receivers that senders name, for messages that nobody took. */
+  /** The intended receiver of each message, used if it is never received. */
   readonly #meantFor = new Map<string, string>();
 
-  /** Takes a record into account if it has members that tell the id of a message and which way it goes. */
+  /** Ignores records without a message id and a direction. */
   add(event: LogEvent, file: LogFile): void {
     const found = event.fields === undefined ? undefined : readMessage(event.fields, event.message);
     if (found === undefined) return;
@@ -76,7 +76,7 @@ export class LogMessages {
     return this.#messages.size;
   }
 
-  /** One entry a message and receiver. */
+  /** One entry per message and receiver. */
   *list(): Generator<LoggedMessage> {
     for (const [id, { sender, sentMs, taken }] of this.#messages) {
       if (taken.size === 0) yield { from: sender, to: this.#meantFor.get(id), sentMs, takenMs: [] };

@@ -9,48 +9,48 @@ import { normalId } from '../span.ts';
 import { isObject, numberOf, textOf } from './json-value.ts';
 import { traceIdsOf } from './trace-ids.ts';
 
-/** Records with trace ids that are held; further ones are counted. */
+/** Further records with trace ids are only counted. */
 const MAX_RECORDS = 500_000;
 const MAX_MESSAGE_CHARS = 120;
 
-/** A record of a log that belongs to a trace. */
+/** A log record that belongs to a trace. */
 export interface TraceRecord {
-  /** The trace's id in its normal form, and as it is written. */
+  /** The trace id, normalized and as logged. */
   traceId: string;
   writtenId: string;
   spanId: string | undefined;
   parentId: string | undefined;
   service: string;
   host: string | undefined;
-  /** Milliseconds since the Unix epoch; NaN where it carries none. */
+  /** Milliseconds since the Unix epoch. NaN if the record has no timestamp. */
   timeMs: number;
-  /** How long the work took that ended with this record, where it says so. */
+  /** The logged duration of the work that ended with this record. */
   durationMs: number | undefined;
   operation: string | undefined;
   error: boolean;
   message: string;
-  /** Kind of message, by number. */
+  /** The id of the message template. */
   template: number;
   file: string;
   line: number;
 }
 
-/** The records of all logs that carry trace ids, as they come. */
+/** Collects the log records that have trace ids. */
 export class LogRecords {
   readonly records: TraceRecord[] = [];
-  /** Records that were too many. */
+  /** Records dropped because of the limit. */
   leftOut = 0;
-  /** Whether some are tied together by the id of a request alone. */
+  /** Records that have only a request or correlation id. */
   byRequest = 0;
   readonly #miner: TemplateMiner;
   readonly #names = new Interner();
 
-  /** @param miner shared by records that are to be compared, so that a kind of message has one number */
+  /** @param miner shared between loads that are compared, so that template ids match */
   constructor(miner = new TemplateMiner()) {
     this.#miner = miner;
   }
 
-  /** Takes a record; true where it belongs to a trace. */
+  /** Returns whether the record belongs to a trace. */
   add(event: LogEvent, file: LogFile): boolean {
     const ids = traceIdsOf(event);
     if (ids === undefined) return false;
@@ -80,31 +80,30 @@ export class LogRecords {
     return true;
   }
 
-  /** Kinds of messages by the numbers that the records hold. */
+  /** Resolves the template ids of the records to their final ids and texts. */
   templates(): { idOf: (template: number) => number; textOf: (id: number) => string } {
     const texts = new Map(this.#miner.templates().map(({ id, text }) => [id, text]));
     return { idOf: (template) => this.#miner.resolve(template), textOf: (id) => texts.get(id) ?? '' };
   }
 
-  /** The same string for the same text, so that each is held once. */
   #once(text: string): string {
     return this.#names.nameOf(this.#names.numberOf(text));
   }
 }
 
-/** A message that is a record itself, as a shipper of container logs puts it into one of its own. */
+/** Unwraps a message that is itself a JSON record, as container log shippers produce. */
 function unwrapped(event: LogEvent): { level: Level | undefined; message: string } {
   const inner = event.message.startsWith('{"') ? eventsOfText(event.message).events[0] : undefined;
   if (inner === undefined || inner.message === event.message) return event;
   return { level: event.level ?? inner.level, message: inner.message };
 }
 
-/** Names of members that tell the service; in lower case without `_`, `-` and `.`. */
+/** Field names for the service, in lower case without `_`, `-` and `.`. */
 const SERVICE_KEYS = new Set(['service', 'servicename', 'app', 'application', 'appname', 'ddservice']);
-/** Members that hold more about who writes. */
+/** Fields under which the service name may be nested. */
 const HOLDERS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'];
 
-/** Who writes a record: its service where it names one, else its node, else its file. */
+/** The service that a record names, or else its log stream, or else its file name. */
 export function serviceOf(event: LogEvent, file: Pick<LogFile, 'name' | 'source'>): string {
   const fields = event.fields ?? {};
   return namedService(fields) ?? streamName(event) ?? nameOfFile(file);
@@ -135,7 +134,7 @@ function serviceAmong(fields: Record<string, unknown>): string | undefined {
   return undefined;
 }
 
-/** Keys of the same spelling come again and again. */
+/** A cache, because the same keys occur in every record. */
 const spellings = new Map<string, boolean>();
 
 function isServiceKey(key: string): boolean {

@@ -1,35 +1,35 @@
 import { createSpan, normalId, type Span } from '../span.ts';
 import type { TraceRecord } from './log-records.ts';
 
-/** Spans of a trace put together from the records of logs, and what was inferred. */
+/** The spans of a trace, built from log records. */
 export interface LogSpans {
   spans: Span[];
-  /** Whether who called whom was inferred from the order of records. */
+  /** Whether the call structure was inferred. */
   guessed: boolean;
 }
 
 /**
- * The spans that the records of one trace tell of. Records with span ids give one span each id: from its first record to
- * its last, or as long as it says it took. Records with the trace's id alone give one span for each stay in a service:
- * a service that speaks next was called by the one before, one that speaks again got its answer.
+ * Builds spans from the log records of one trace. Records with span ids give one span per id, from the first
+ * record to the last or with the logged duration. Records with only a trace id give one span per visit to a
+ * service: a new service was called by the previous one, and a service that logs again has received its response.
  */
 export function spansOfRecords(records: readonly TraceRecord[]): LogSpans {
   const ordered = records
     .filter((record) => !Number.isNaN(record.timeMs))
     .sort((a, b) => a.timeMs - b.timeMs);
   const withIds = ordered.filter((record) => record.spanId !== undefined);
-  // Lines without a span id beside lines with one add nothing to the tree.
+  // Records without a span id add nothing to the tree if others have one.
   if (withIds.length === 0) return { spans: spansByOrder(ordered), guessed: ordered.length > 0 };
   const spans = spansById(withIds);
   return { spans, guessed: guessParents(spans) };
 }
 
-/** Spans of one trace for which comparing all with all is worth it. */
+/** Parent inference is quadratic, so larger traces skip it. */
 const MOST_COMPARED = 2000;
 
 /**
- * A parent that logged nothing (mostly the caller's side of the call) is stood in for by the shortest span of another
- * service that lasts around the span. True where one was.
+ * Replaces a parent that logged nothing (usually the client side of a call) with the shortest enclosing span of
+ * another service. Returns whether any parent was replaced.
  */
 function guessParents(spans: Span[]): boolean {
   if (spans.length > MOST_COMPARED) return false;
@@ -71,7 +71,7 @@ function draftOf(record: TraceRecord): Draft {
   };
 }
 
-/** A record that says how long the work took was written at its end. */
+/** A record with a duration was logged at the end of the work. */
 function startOf(record: TraceRecord): number {
   return record.timeMs - (record.durationMs ?? 0);
 }
@@ -96,19 +96,19 @@ function spansById(records: readonly TraceRecord[]): Span[] {
   return [...drafts.values()].map((draft) => spanOf(draft, draft.first.spanId ?? '', draft.parentId));
 }
 
-/** Services that can wait for each other in a row; more are no calls within calls. */
+/** A deeper chain of services is unlikely to be nested calls. */
 const MOST_WAITING = 50;
 
 function spansByOrder(records: readonly TraceRecord[]): Span[] {
   const drafts: { draft: Draft; parent: number }[] = [];
-  /** Indexes of the services that wait, outermost first. */
+  /** The call stack, as indexes into `drafts`, outermost first. */
   let waiting: number[] = [];
   for (const record of records) {
     const level = waiting.findIndex((at) => drafts[at]?.draft.first.service === record.service);
     if (level >= 0) waiting = waiting.slice(0, level + 1);
     else waiting.push(drafts.push({ draft: draftOf(record), parent: waiting.at(-1) ?? -1 }) - 1);
     if (waiting.length > MOST_WAITING) waiting.shift();
-    // Who waits is busy at least until the last word of those it called.
+    // A caller lasts at least until the last record of its callees.
     for (const at of waiting) {
       const draft = drafts[at]?.draft;
       if (draft === undefined) continue;

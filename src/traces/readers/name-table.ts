@@ -2,14 +2,14 @@ import { BACKSLASH, endOfString, QUOTE } from './json-scan.ts';
 
 const NONE = -1;
 
-/** Known names of members, found by their bytes without making a text of them: a hash table with open places. */
+/** An open-addressing hash table that looks up field names by their bytes, without allocating a string. */
 export class NameTable {
-  /** Behind the closing quote of the name that was looked for last. */
+  /** The position after the closing quote of the last name looked up. */
   end = 0;
   readonly #names: string[];
   readonly #bytes: Buffer[];
   readonly #hashes: Int32Array;
-  /** Number of the name at each place, plus one. */
+  /** The name's id plus one; 0 is empty. */
   readonly #places: Uint16Array;
   readonly #mask: number;
 
@@ -35,12 +35,12 @@ export class NameTable {
     return this.#names[number] ?? '';
   }
 
-  /** The number of the name that begins at `from`, behind its opening quote; -1 for one that is not known. */
+  /** The id of the name that starts at `from`, after its opening quote. -1 if it is unknown. */
   find(bytes: Buffer, from: number): number {
     let at = from;
     let byte = bytes[at] ?? 0;
     while (byte !== QUOTE && byte !== BACKSLASH && byte >= 32) byte = bytes[++at] ?? 0;
-    // A name with escapes is none of those known.
+    // No known name contains an escape.
     this.end = (byte === BACKSLASH ? Math.max(at, endOfString(bytes, at)) : at) + 1;
     if (byte !== QUOTE) return NONE;
     const hash = hashOf(bytes, from, at);
@@ -59,7 +59,7 @@ export class NameTable {
   }
 }
 
-/** By its length and three of its bytes, which tell nearly all names apart. */
+/** Hashes the length and three bytes, which distinguish nearly all names. */
 function hashOf(bytes: Buffer, from: number, to: number): number {
   const middle = bytes[(from + to) >> 1] ?? 0;
   return (to - from) * 7 + (bytes[from] ?? 0) * 31 + middle * 17 + (bytes[to - 1] ?? 0) * 113;

@@ -14,38 +14,38 @@ import {
 import type { JsonObject } from './json-value.ts';
 import { NameTable } from './name-table.ts';
 
-/** Spans are not nested deeper; what is deeper is left to a parser. */
+/** Deeper nesting is left to `JSON.parse`. */
 const MAX_DEPTH = 10;
-/** Stands for a place where what is read is no longer plain. */
+/** The position returned for input that the fast path cannot handle. */
 const FAILED = -1;
 const NAUGHT = 48;
 /** How an attribute begins in nearly every export. */
 const ENTRY_START = Buffer.from('"key":"');
 
 /**
- * Reads objects of JSON from bytes, members of given names alone: the rest is passed over without making values of it,
- * which is where a parser spends its time. Entries of lists that begin `"key":NAME` are kept where the name is given.
- * What is not plain (no JSON, not whole, a document that breaks off) is left to others.
+ * A fast path that reads only the given fields of a JSON object from bytes. Other fields are skipped without
+ * allocating values, which is where a parser spends its time. Array entries that start with `"key":NAME` are kept
+ * only if the name is given. Invalid, incomplete or truncated input is left to the caller.
  *
- * Its steps take the place where they begin, and return the place behind what they read, or `FAILED`.
+ * Each step takes a start position and returns the position after what it read, or `FAILED`.
  */
 export class ObjectScanner {
-  /** Behind the object that was read last. */
+  /** The position after the last object read. */
   end = 0;
   readonly #names: NameTable;
-  /** The last text of each name: the same services, operations and traces come again and again. */
+  /** The last string value of each field. Services, operations and trace ids repeat often. */
   readonly #last: string[];
   #value: unknown;
 
-  /** @param names of members and of attributes that are wanted, at any depth */
+  /** @param names the fields and attributes to read, at any depth */
   constructor(names: Iterable<string>) {
     this.#names = new NameTable(names);
     this.#last = new Array<string>(this.#names.size).fill('');
   }
 
   /**
-   * The object that begins with the brace at `start`; undefined where it must be read in another way.
-   * @param bytes with zeros at their end: reading beyond the end of memory makes a program slow
+   * Reads the object whose brace is at `start`. Returns undefined if the caller must fall back to a parser.
+   * @param bytes padded with zeros, because out-of-bounds reads are slow
    */
   read(bytes: Buffer, start: number): JsonObject | undefined {
     const found: JsonObject = {};
@@ -55,7 +55,7 @@ export class ObjectScanner {
     return found;
   }
 
-  /** The members of an object, from behind its brace. */
+  /** Reads the fields of an object, starting after its brace. */
   #members(bytes: Buffer, start: number, found: JsonObject, depth: number): number {
     let at = skipSpace(bytes, start);
     if (bytes[at] === CLOSE_BRACE) return at + 1;
@@ -76,7 +76,7 @@ export class ObjectScanner {
     }
   }
 
-  /** The value of a member, or an element of its list, into `#value`. */
+  /** Reads the value of a field, or an element of its array, into `#value`. */
   #read(bytes: Buffer, at: number, name: number, depth: number): number {
     const byte = bytes[at];
     if (byte === QUOTE) return this.#text(bytes, at, name);
@@ -114,7 +114,7 @@ export class ObjectScanner {
     }
   }
 
-  /** An attribute, from its brace on; undefined where it is not wanted. */
+  /** Reads an attribute, starting at its brace. `#value` stays undefined if it is skipped. */
   #entry(bytes: Buffer, start: number, depth: number): number {
     if (startsLine(bytes, start)) return FAILED;
     const key = this.#names.find(bytes, start + 1 + ENTRY_START.length);
@@ -129,7 +129,7 @@ export class ObjectScanner {
     return end;
   }
 
-  /** A string, from its quote on. */
+  /** Reads a string, starting at its quote. */
   #text(bytes: Buffer, start: number, name: number): number {
     const from = start + 1;
     const last = this.#last[name] ?? '';
@@ -147,7 +147,7 @@ export class ObjectScanner {
     return at + 1;
   }
 
-  /** A string with escapes, or of more than ASCII. */
+  /** Reads a string with escapes or non-ASCII characters. */
   #oddText(bytes: Buffer, start: number): number {
     const close = endOfString(bytes, start + 1);
     if (close < 0) return FAILED;
@@ -186,7 +186,6 @@ function startsLine(bytes: Buffer, at: number): boolean {
   return bytes[at - 1] === NEWLINE;
 }
 
-/** Passes over the value that begins here. */
 function skipValue(bytes: Buffer, at: number): number {
   const byte = bytes[at];
   if (byte === QUOTE) return skipString(bytes, at);
@@ -199,7 +198,7 @@ function skipString(bytes: Buffer, start: number): number {
   return close >= 0 && bytes[close] === QUOTE ? close + 1 : FAILED;
 }
 
-/** Passes over all up to the end of the object or list that `start` is inside of. */
+/** Skips to the end of the object or array that contains `start`. */
 function skipInside(bytes: Buffer, start: number): number {
   let depth = 1;
   for (let at = start; at < bytes.length; at++) {
@@ -219,10 +218,9 @@ function skipInside(bytes: Buffer, start: number): number {
   return FAILED;
 }
 
-/** Longest number or literal. */
 const MAX_SCALAR_CHARS = 64;
 
-/** Where a number or a literal ends; where the bytes end, it may go on. */
+/** The end of a number or literal. Fails at the end of the bytes, where it may be incomplete. */
 function endOfScalar(bytes: Buffer, start: number): number {
   let at = start;
   while (at < bytes.length && !endsScalar(bytes[at] ?? 0)) at++;
@@ -239,7 +237,7 @@ function stands(wanted: Buffer, bytes: Buffer, from: number): boolean {
   return true;
 }
 
-/** Whether the bytes from `from` on are those of an ASCII text, and a quote. */
+/** Whether the bytes at `from` are an ASCII string followed by a quote. */
 function standsText(text: string, bytes: Buffer, from: number): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) !== bytes[from + i]) return false;
   return bytes[from + text.length] === QUOTE;

@@ -3,7 +3,7 @@ import { kindOf, readAttributes } from './attributes.ts';
 import { isObject, type JsonObject, numberOf, objectsIn, textOf } from './json-value.ts';
 import { microsecondsOfNanos, microsecondsPer } from './span-times.ts';
 
-/** Members that are read of a span of OTLP; its attributes aside. */
+/** The fields read from an OTLP span, apart from attribute names. */
 export const OTLP_MEMBERS = [
   ...[
     'traceId',
@@ -20,10 +20,10 @@ export const OTLP_MEMBERS = [
   ...['attributes', 'status', 'code', 'message', 'events', 'links'],
 ];
 
-/** Times before the year 2000 are mostly times in another unit. */
+/** A time before the year 2000 is probably in another unit. */
 const PLAUSIBLE_US = 946_684_800e6;
 
-/** Whether an object is a span of OTLP, in either spelling of its members. */
+/** Accepts both camel case and snake case. */
 export function isOtlpSpan(value: JsonObject): boolean {
   return (
     'startTimeUnixNano' in value ||
@@ -33,8 +33,8 @@ export function isOtlpSpan(value: JsonObject): boolean {
 }
 
 /**
- * A span of OTLP JSON (an export, a Tempo answer); its service is that of the resource it stands under. `onUnit` is told of
- * a time that is not in nanoseconds.
+ * Reads a span of an OTLP export or a Tempo response. Its service comes from the enclosing resource. Calls
+ * `onUnit` if the times are not in nanoseconds.
  */
 export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void): Span | undefined {
   const traceId = idOf(value.traceId ?? value.trace_id);
@@ -73,7 +73,6 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
   });
 }
 
-/** The service and machine that a resource of OTLP names. */
 export function serviceOfResource(resource: unknown): ServiceName | undefined {
   if (!isObject(resource)) return undefined;
   const { service, host } = readAttributes(resource.attributes);
@@ -98,7 +97,7 @@ function linksOf(value: unknown, traceId: string): string[] | undefined {
   return ids.length > 0 ? ids : undefined;
 }
 
-/** An id as hexadecimal digits; protocol buffers write bytes as base64 (8 bytes take 12 characters, 16 take 24). */
+/** An id in hexadecimal. Protobuf JSON encodes bytes as base64: 12 characters for 8 bytes, 24 for 16. */
 function idOf(value: unknown): string | undefined {
   const id = textOf(value);
   if (id === undefined || /^0+$/.test(id)) return undefined;

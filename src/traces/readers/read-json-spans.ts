@@ -20,7 +20,7 @@ import { isZipkinSpan, readZipkinSpan, ZIPKIN_MEMBERS } from './zipkin.ts';
 
 export interface SpanFileReport {
   spans: number;
-  /** `otlp`, `jaeger`, `zipkin`: spans read of each. */
+  /** Span counts by format: `otlp`, `jaeger` or `zipkin`. */
   formats: Map<string, number>;
   /** Whether there was a list named `spans`, even an empty one. */
   hasSpanLists: boolean;
@@ -32,13 +32,13 @@ export interface SpanFileReport {
 export interface ReadOptions {
   signal?: AbortSignal;
   onBytes?: (bytes: number) => void;
-  /** Asked now and then; true ends the reading. */
+  /** Polled between chunks. Reading stops when it returns true. */
   isLate?: () => boolean;
 }
 
 const MAX_MESSAGE_CHARS = 200;
 
-/** What is read of spans, whatever their format; and where Elasticsearch puts a document. */
+/** The fields read in any span format, and those of Elasticsearch's wrapper. */
 const NAMES = new Set([
   ...OTLP_MEMBERS,
   ...JAEGER_MEMBERS,
@@ -50,8 +50,8 @@ const NAMES = new Set([
 ]);
 
 /**
- * Reads the spans of a file of JSON into the sink: OTLP, Jaeger and Zipkin exports, whole or one document a line.
- * Streams; memory holds one span and what stands around the spans. Faults are named in the warnings, the rest is read.
+ * Streams the spans of a JSON file into the sink. Reads OTLP, Jaeger and Zipkin exports, as one document or JSON
+ * lines. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest is read.
  */
 export async function readJsonSpans(
   file: LogFile,
@@ -166,7 +166,7 @@ function spanOf(
   return undefined;
 }
 
-/** What an object around spans says of their services. */
+/** Resolves services from the object that encloses the spans. */
 function servicesOf(envelope: JsonObject): (key: string | undefined) => ServiceName | undefined {
   const processes = servicesOfProcesses(envelope.processes);
   const resource = serviceOfResource(envelope.resource);

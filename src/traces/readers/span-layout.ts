@@ -16,12 +16,12 @@ const STEP_BYTES = 4096;
 /** A first document that is still open after this many bytes is left to the span reader to judge. */
 const MAX_PROBE_BYTES = 1024 * 1024;
 
-/** JSON, or a comment or Markdown fence that may stand above it. */
+/** JSON, or a comment or Markdown fence that may precede it. */
 const JSON_START = /^(?:[{[#]|\/\/|```)/;
 
 /**
- * Parses the start of a file and tells where its spans are; undefined for a log. Only the structure of the documents
- * counts. OTLP logs and metrics count as `nested`, because a collector writes all signals to one file.
+ * Detects the span layout from the structure of a file's first documents. Returns undefined for a log. OTLP logs
+ * and metrics count as `nested`, because a collector writes all signals to one file.
  */
 export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Promise<SpanLayout | undefined> {
   let layout: SpanLayout | undefined;

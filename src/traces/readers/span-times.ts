@@ -13,7 +13,10 @@ const UNITS = [
 
 export type TimeUnit = (typeof UNITS)[number]['unit'];
 
-/** Microseconds in the unit that a time is given in, by its size, where that is not the unit that is due. */
+/**
+ * Infers the unit of a timestamp from its magnitude. If it is not the expected one, returns it with its factor to
+ * microseconds.
+ */
 export function microsecondsPer(
   value: number,
   due: TimeUnit,
@@ -24,7 +27,7 @@ export function microsecondsPer(
   return undefined;
 }
 
-/** Whole microseconds of nanoseconds given as a number or, exactly, as digits. NaN where they are absent. */
+/** Converts nanoseconds to integer microseconds, exactly if they are given as a string. NaN if absent. */
 export function microsecondsOfNanos(value: unknown): number {
   if (typeof value === 'string' && value.length > 15 && value.length < 20) {
     const micros = digitsOf(value, value.length - 3);
@@ -36,7 +39,7 @@ export function microsecondsOfNanos(value: unknown): number {
 
 const NAUGHT = 48;
 
-/** The number that the first digits of a text make; NaN where there is anything else among them. */
+/** Parses the first `count` characters as an integer. NaN if any is not a digit. */
 function digitsOf(text: string, count: number): number {
   let number = 0;
   for (let i = 0; i < count; i++) {

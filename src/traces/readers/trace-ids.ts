@@ -1,18 +1,18 @@
 import type { LogEvent } from '../../logs/event.ts';
 import { isObject, textOf } from './json-value.ts';
 
-/** The ids by which a record belongs to a trace. */
+/** The ids that tie a log record to a trace. */
 export interface TraceIds {
   traceId: string;
   spanId: string | undefined;
   parentId: string | undefined;
-  /** Whether it is the id of a request or a correlation, not of a trace. */
+  /** `traceId` is a request or correlation id. */
   isRequest: boolean;
 }
 
 type Role = 'trace' | 'span' | 'parent' | 'request' | 'context';
 
-/** Keys in lower case without `_`, `-` and `.`, and what stands before a slash, so that all spellings of a name are one. */
+/** Keys are normalized: lower case, without `_`, `-` and `.`, and without any prefix up to a slash. */
 const ROLES: Readonly<Record<string, Role>> = {
   traceid: 'trace',
   trace: 'trace',
@@ -47,26 +47,25 @@ const ROLES: Readonly<Record<string, Role>> = {
 };
 
 const MAX_DEPTH = 2;
-/** Longest id; anything longer is no id. */
 const MAX_ID_CHARS = 128;
 const HEX_ID = /^[0-9a-f][0-9a-f-]{6,40}$/i;
 
 /** `trace_id=…`, `TraceID: …`, `"traceId":"…"` in text. */
 const IN_TEXT =
   /\b(otelTraceID|trace_?-?id|span_?-?id|parent_?-?(?:span_?-?)?id|request_?-?id|correlation_?-?id)["']?\s?[:=]\s?["']?([\w-]{4,64})/gi;
-/** Contexts as they travel between services: trace, span and parent, in this order. */
+/** Trace propagation formats. The groups are trace, span and parent id, in this order. */
 const CONTEXTS: readonly RegExp[] = [
   // W3C trace context.
   /\b[0-9a-f]{2}-([0-9a-f]{32})-([0-9a-f]{16})-[0-9a-f]{2}\b/i,
-  // B3 in one header; Spring writes the same without its flags. Not the name of a file, such as a segment of etcd's log.
+  // Single-header B3, which Spring logs without the flags. Excludes file names, such as etcd's WAL segments.
   /\b([0-9a-f]{16}(?:[0-9a-f]{16})?)-([0-9a-f]{16})(?:-[01d](?:-([0-9a-f]{16}))?)?\b(?!\.[a-z])/i,
-  // Jaeger's own.
+  // Jaeger.
   /\b([0-9a-f]{15,32}):([0-9a-f]{1,16}):([0-9a-f]{1,16}):[0-9a-f]{1,2}\b/i,
-  // X-Ray; its parent is the caller's span, which the record is not part of.
+  // X-Ray. Its parent is the caller's span, which the record does not belong to.
   /\bRoot=(1-[0-9a-f]{8}-[0-9a-f]{24})\b/i,
   // SkyWalking.
   /\bTID: ?(\w{8,64}\.\d{1,10}\.\d{1,20})\b/,
-  // `[service,trace,span]` or `[trace,span]`, as Spring wrote it before.
+  // `[service,trace,span]` or `[trace,span]`, as older Spring versions log it.
   /\[(?:[\w.-]{0,80},\s?)?([0-9a-f]{16,32}),\s?([0-9a-f]{16})(?:,|\])/i,
 ];
 
@@ -77,7 +76,7 @@ interface Found {
   request?: string;
 }
 
-/** The ids of a record: from its members where it has them, else from its text; undefined where it belongs to no trace. */
+/** The ids of a record, from its fields or else from its text. Undefined if it belongs to no trace. */
 export function traceIdsOf(event: LogEvent): TraceIds | undefined {
   const found: Found = {};
   if (event.fields !== undefined) collect(event.fields, '', found, 0);
@@ -87,7 +86,7 @@ export function traceIdsOf(event: LogEvent): TraceIds | undefined {
   return { traceId, spanId: found.span, parentId: found.parent, isRequest: found.trace === undefined };
 }
 
-/** The whole trace id that a quoted line shows; undefined where it shows none, or only part of one. */
+/** The trace id in a quoted line. Undefined if there is none or it is truncated. */
 export function traceIdInText(text: string): string | undefined {
   const found: Found = {};
   searchText(text, found);
@@ -105,13 +104,13 @@ function collect(fields: Record<string, unknown>, prefix: string, found: Found, 
     if (role === undefined) continue;
     const id = textOf(value)?.trim();
     if (id === undefined || id.length > MAX_ID_CHARS) continue;
-    // These two are often something else.
+    // These two keys often hold something other than an id.
     if ((key === 'span' || key === 'trace') && !HEX_ID.test(id) && !id.includes('/')) continue;
     note(found, role, id);
   }
 }
 
-/** Keys of the same spelling come again and again. */
+/** A cache, because the same keys occur in every record. */
 const known = new Map<string, Role | undefined>();
 
 function roleOf(key: string): Role | undefined {
@@ -138,7 +137,7 @@ function note(found: Found, role: Role, given: string): void {
   found[role] ??= id;
 }
 
-/** Takes the ids of a context; false where the text holds none. */
+/** Extracts the ids of a propagation context. Returns false if the text has none. */
 function noteContext(found: Found, text: string): boolean {
   for (const context of CONTEXTS) {
     const match = context.exec(text);
@@ -155,7 +154,7 @@ function noteContext(found: Found, text: string): boolean {
 function searchText(text: string, found: Found): void {
   if (!/id|[0-9a-f]{12}/i.test(text)) return;
   for (const [, key = '', value = ''] of text.matchAll(IN_TEXT)) {
-    // The beginning of a context is no id.
+    // The start of an X-Ray context, not an id.
     if (value === 'Root') continue;
     const role = roleOf(key);
     if (role !== undefined) note(found, role, value);

@@ -1,7 +1,7 @@
 import type { SpanKind } from '../span.ts';
 import { isObject, type JsonObject, numberOf, objectsIn, textOf } from './json-value.ts';
 
-/** Members that are read of a span of Zipkin's version 1, beside those of version 2. */
+/** The additional fields read from a Zipkin v1 span. */
 export const ZIPKIN_V1_MEMBERS = ['annotations', 'binaryAnnotations', 'endpoint'];
 
 /** Annotations that begin and end each side of a call. */
@@ -12,14 +12,14 @@ const SIDES: readonly { kind: SpanKind; begins: string; ends: string }[] = [
   { kind: 'producer', begins: 'ms', ends: 'ws' },
 ];
 
-/** Whether a span tells its side of a call by annotations, as version 1 does. */
+/** Version 1 gives the side of a call in annotations. */
 export function isZipkinV1(value: JsonObject): boolean {
   return (
     'binaryAnnotations' in value || objectsIn(value.annotations).some(({ endpoint }) => isObject(endpoint))
   );
 }
 
-/** A span of version 1 in the members of version 2: its side, service and tags are told by annotations. */
+/** Converts a v1 span to v2. Kind, service and tags come from its annotations. */
 export function asVersion2(value: JsonObject): JsonObject {
   const annotations = objectsIn(value.annotations);
   const find = (wanted: string): JsonObject | undefined => annotations.find((one) => one.value === wanted);
@@ -31,7 +31,7 @@ export function asVersion2(value: JsonObject): JsonObject {
   let remote: unknown;
   let local = (begins ?? annotations[0])?.endpoint;
   for (const { key, value: told, endpoint } of objectsIn(value.binaryAnnotations)) {
-    // The address of the server, or of the client, stands for the other side.
+    // The server, client or broker address is the remote endpoint.
     if (key === 'sa' || key === 'ca' || key === 'ma') remote = endpoint;
     else if (typeof key === 'string') {
       tags[key] = textOf(told) ?? told;

@@ -4,14 +4,14 @@ import { isObject, type JsonObject, numberOf, textOf } from './json-value.ts';
 import { microsecondsPer } from './span-times.ts';
 import { asVersion2, isZipkinV1, ZIPKIN_V1_MEMBERS } from './zipkin-v1.ts';
 
-/** Members that are read of a span of Zipkin; its tags aside. */
+/** The fields read from a Zipkin span, apart from tag names. */
 export const ZIPKIN_MEMBERS = [
   ...['traceId', 'id', 'parentId', 'name', 'kind', 'timestamp', 'duration', 'shared', 'tags'],
   ...['localEndpoint', 'remoteEndpoint', 'serviceName', 'ipv4', 'ipv6'],
   ...ZIPKIN_V1_MEMBERS,
 ];
 
-/** Whether an object is a span of Zipkin, of either version. */
+/** Accepts both v1 and v2. */
 export function isZipkinSpan(value: JsonObject): boolean {
   return (
     'traceId' in value &&
@@ -28,7 +28,7 @@ export function isZipkinSpan(value: JsonObject): boolean {
   );
 }
 
-/** A span of Zipkin JSON, of version 2 or 1. `onUnit` is told of a time that is not in microseconds. */
+/** Reads a Zipkin v1 or v2 span. Calls `onUnit` if the times are not in microseconds. */
 export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void): Span | undefined {
   const value = isZipkinV1(given) ? asVersion2(given) : given;
   const traceId = textOf(value.traceId);

@@ -1,14 +1,14 @@
 import type { DescribedTrace } from '../describe-trace.ts';
 
-/** A span that a picture shows. */
+/** A span in a diagram. */
 export interface ShownSpan {
   /** Index in the tree. */
   at: number;
-  /** Spans between the one before it and this one that are not shown. */
+  /** The number of hidden spans between the previous one and this one. */
   skipped: number;
 }
 
-/** The most telling spans, at most `most`, with those above them as far as there is room, in the order of the tree. */
+/** Chooses up to `max` spans, the most important ones and their ancestors, and returns them in tree order. */
 export function chooseSpans(described: DescribedTrace, most: number): ShownSpan[] {
   const { tree, spansByWeight } = described;
   const chosen = new Set<number>();
@@ -32,7 +32,7 @@ export function chooseSpans(described: DescribedTrace, most: number): ShownSpan[
   return shown;
 }
 
-/** Microseconds of the critical path in each span, with the sections. */
+/** The sections of the critical path, by span. */
 export function criticalSections(
   described: DescribedTrace,
 ): Map<number, { startUs: number; endUs: number }[]> {

@@ -8,15 +8,15 @@ import { drawSpaceTime, writeSpaceTime } from './space-time.ts';
 import { drawSequence, drawTimeline, drawTree } from './text-pictures.ts';
 import { drawWaterfall } from './waterfall-svg.ts';
 
-/** A picture as an answer shows it, and what belongs into the file where one is written. */
+/** A diagram: its form in the answer, and the file content if a file is written. */
 export interface Picture {
   shown: Visualization;
   file: string | undefined;
 }
 
 /**
- * Draws what was asked for; undefined where nothing was. Text pictures take at most `maxBytes`. A file gets the
- * waterfall of the trace, or where there is none the space-time diagram of the vector clocks.
+ * Draws the requested diagram, if any. Text diagrams take at most `maxBytes`. A file gets the waterfall of the
+ * trace, or the space-time diagram of the vector clocks if that was requested or there is no trace.
  */
 export function drawPicture(
   found: Reconstruction,

@@ -1,6 +1,6 @@
 import { quoteLine } from '../../safety/quote-line.ts';
 
-/** A name or a message as pictures may show it: cleaned, masked, on one line, short. */
+/** Makes text safe for a diagram: sanitized, redacted, on one line and truncated. */
 export function label(text: string, maxChars = 80): string {
   return quoteLine(text, maxChars).replaceAll('\t', ' ');
 }

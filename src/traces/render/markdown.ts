@@ -5,7 +5,7 @@ import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../a
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';
 
-/** The answer of `reconstruct_trace` as compact Markdown: the same facts as its JSON. */
+/** Renders the answer of `reconstruct_trace` as compact Markdown with the same content as the JSON. */
 export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): string {
   const { summary } = answer;
   const parts: string[] = [];

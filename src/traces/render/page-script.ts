@@ -1,8 +1,8 @@
 import { timeTicks } from './time-axis.ts';
 
 /**
- * What the page of a picture does: keeps its head in sight, hides what a filter leaves out, and of a waterfall zooms and
- * moves the line of time by wheel, drag and keys.
+ * The script of the page. It pins the header and applies the filter. In a waterfall it also zooms and pans the
+ * time axis by wheel, drag and keys.
  */
 export const PAGE_SCRIPT = `(() => {
   const timeTicks = ${timeTicks.toString()};

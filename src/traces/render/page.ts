@@ -12,14 +12,13 @@ table{border-collapse:collapse;font-size:.85rem}td,th{border-bottom:1px solid va
 
 const FILTER = '<label>Filter <input id="filter" type="search" autocomplete="off"></label>';
 
-/** What stands above a picture of each kind. */
+/** The toolbar of each diagram type. */
 const TOOLS = {
   waterfall: `${FILTER} <label><input id="critical" type="checkbox"> critical path only</label> <button id="all" type="button">Reset zoom</button>
 <span class="hint">Zoom: drag over a range, <kbd>Ctrl</kbd>+scroll, scroll on the axis, <kbd>+</kbd> <kbd>-</kbd>, or double-click a span. Pan: <kbd>Shift</kbd>+drag, <kbd>&larr;</kbd> <kbd>&rarr;</kbd>. Reset: <kbd>0</kbd>.</span>`,
   'space-time': `${FILTER} <span class="hint">Each column is a host, and time runs downward. A line connects the send and the receive of a message. Hover over an event to read it.</span>`,
 };
 
-/** A table of a page. */
 export interface PageTable {
   title: string;
   head: readonly string[];
@@ -30,14 +29,14 @@ export interface Page {
   kind: keyof typeof TOOLS;
   title: string;
   summary: string;
-  /** Drawn by this program, escaped already. */
+  /** Trusted markup whose text is already escaped. */
   svg: string;
   tables: readonly PageTable[];
 }
 
 /**
- * One HTML page that needs nothing else and loads nothing: all text escaped, and a policy that allows this page's own
- * script and style alone.
+ * Renders a self-contained HTML page. All text is escaped, and a content security policy allows only the page's
+ * own script and styles.
  */
 export function renderPage({ kind, title, summary, svg, tables }: Page): string {
   const hash = (text: string): string => `'sha256-${createHash('sha256').update(text).digest('base64')}'`;

@@ -9,18 +9,18 @@ const COLUMN = 170;
 const ROW = 22;
 const TOP = 40;
 
-/** Events in an order in which each comes after those it knows of. */
+/** Event indexes in an order consistent with happens-before. A causally later clock has a larger sum. */
 function inOrder({ events }: CausalOrder): number[] {
   const sum = events.map(({ clock }) => [...clock.values()].reduce((total, count) => total + count, 0));
   return events.map((_, i) => i).sort((a, b) => (sum[a] ?? 0) - (sum[b] ?? 0) || a - b);
 }
 
-/** Readable on white and on black. */
+/** Supports light and dark mode. */
 const STYLE = `
 text{font:11px ui-monospace,monospace;fill:#1b1f24}.event text{paint-order:stroke;stroke:#fff;stroke-width:3px}.ground{fill:#fff}.host{stroke:#b8c0c8}.message{stroke:#0969da;stroke-width:1.5;opacity:.7}circle{fill:#0969da}.name{font-size:12px;font-weight:600}.faint{fill:#57606a}
 @media (prefers-color-scheme:dark){text{fill:#e6edf3}.event text{stroke:#0d1117}.ground{fill:#0d1117}.host{stroke:#484f58}.message{stroke:#58a6ff}circle{fill:#58a6ff}.faint{fill:#9198a1}}`;
 
-/** A space-time diagram as SVG: a column a host, time downwards, a line a message. */
+/** A space-time diagram as SVG: one column per host, one line per message, and time running downward. */
 export function drawSpaceTime(order: CausalOrder): string {
   const shown = inOrder(order).slice(0, MOST_EVENTS);
   const row = new Map(shown.map((at, i) => [at, i]));
@@ -65,7 +65,7 @@ export function drawSpaceTime(order: CausalOrder): string {
   ].join('\n');
 }
 
-/** The same as text: a column a host, a row an event, and where it heard from. */
+/** A space-time diagram as text: one column per host, and one row per event with the senders of what it received. */
 export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
   const heard = new Map<number, string[]>();
   for (const { from, to } of order.messages)

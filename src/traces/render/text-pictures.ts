@@ -3,14 +3,14 @@ import { chooseSpans, criticalSections } from './choose-spans.ts';
 import { label } from './label.ts';
 
 const BAR = 48;
-/** Bytes that a line takes at the most, roughly. */
+/** A rough upper bound on the size of a line. */
 const LINE_BYTES = 130;
 const MAX_INDENT = 24;
 
 const linesFor = (maxBytes: number): number => Math.max(3, Math.floor(maxBytes / LINE_BYTES));
 const ms = (us: number): string => `${us / 1000} ms`;
 
-/** The span tree as text; `*` marks what is on the critical path, `!` what failed. */
+/** The span tree as text. `*` marks the critical path and `!` marks errors. */
 export function drawTree(described: DescribedTrace, maxBytes: number): string {
   const { tree } = described;
   const critical = criticalSections(described);
@@ -27,7 +27,7 @@ export function drawTree(described: DescribedTrace, maxBytes: number): string {
   return lines.join('\n');
 }
 
-/** The spans on a line of time; `#` is the critical path, `=` other work. */
+/** The spans on a time axis. `#` is the critical path and `=` is other work. */
 export function drawTimeline(described: DescribedTrace, maxBytes: number): string {
   const { tree } = described;
   const { startUs, endUs } = extentOf(tree);
@@ -98,7 +98,7 @@ export function drawSequence(described: DescribedTrace, maxBytes: number): strin
   return ['sequenceDiagram', ...participants, ...steps.map(({ text }) => `  ${text}`)].join('\n');
 }
 
-/** Text that means nothing to Mermaid. */
+/** Removes the characters that are syntax in Mermaid. */
 function plain(text: string): string {
   return (
     label(text, 60)

@@ -4,8 +4,8 @@ export interface Tick {
 }
 
 /**
- * Round places on a line of time, about `most` of them, with their unit. The page of a trace has this function's text in
- * its script: it uses nothing from outside.
+ * About `max` axis ticks at round values. The page script embeds the source of this function, so it must not refer
+ * to anything outside itself.
  */
 export function timeTicks(fromUs: number, toUs: number, most: number): Tick[] {
   const rough = Math.max((toUs - fromUs) / most, 1e-3);
@@ -18,7 +18,7 @@ export function timeTicks(fromUs: number, toUs: number, most: number): Tick[] {
   return ticks;
 }
 
-/** A length of time in the unit that suits it: `850 µs`, `61.2 ms`, `4.2 s`. */
+/** Formats a duration as `850 µs`, `61.2 ms` or `4.2 s`. */
 export function briefTime(us: number): string {
   const [factor, unit] = us >= 1e6 ? [1e6, 's'] : us >= 1e3 ? [1e3, 'ms'] : [1, 'µs'];
   return `${Number((us / factor).toPrecision(3))} ${unit}`;

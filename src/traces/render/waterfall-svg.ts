@@ -9,7 +9,7 @@ import { briefTime, timeTicks } from './time-axis.ts';
 const MOST_SPANS = 3000;
 const WIDTH = 1280;
 const LABELS = 380;
-/** Room right of the bars, for how long they took. */
+/** Space to the right of the bars for the duration. */
 const MARGIN = 60;
 const PLOT = WIDTH - LABELS - MARGIN;
 const ROW = 20;
@@ -18,7 +18,7 @@ const TICKS = 7;
 const CHAR = 7.3;
 const MOST_SERVICES = 24;
 
-/** Readable on white and on black; the critical path alone is red. */
+/** Supports light and dark mode. Red is reserved for the critical path and errors. */
 const STYLE = `
 text{font:12px ui-monospace,monospace;fill:#1b1f24}.ground{fill:#fff}.grid line{stroke:#e6e9ed}.rule{stroke:#8c959f}.faint,.ticks text{fill:#57606a}
 .service{font-weight:600}.bar{opacity:.6}.critical{fill:#d1242f}.error .bar{stroke:#d1242f;stroke-width:1.5;stroke-dasharray:3 2}.error .label{fill:#b3121d}.took{font-size:11px;paint-order:stroke;stroke:#fff;stroke-width:3px}
@@ -26,8 +26,8 @@ text{font:12px ui-monospace,monospace;fill:#1b1f24}.ground{fill:#fff}.grid line{
 @media (prefers-color-scheme:dark){text{fill:#e6edf3}.ground{fill:#0d1117}.grid line{stroke:#21262d}.faint,.ticks text{fill:#9198a1}.bar{opacity:.75}.critical{fill:#ff5c5c}.error .bar{stroke:#ff5c5c}.error .label{fill:#ff8f8f}.took{stroke:#0d1117}}`;
 
 /**
- * A waterfall of a trace as SVG: a legend, an axis, a bar a span coloured by its service, the critical path in red beneath
- * it, how long it took. Bars carry their place in time (`data-from`, `data-to`, 0..1), by which a script may zoom.
+ * A waterfall as SVG, with a legend, an axis and one bar per span. Bars are colored by service and underlined in
+ * red on the critical path. Their `data-from` and `data-to` attributes (0..1) let the page script zoom.
  */
 export function drawWaterfall(described: DescribedTrace): string {
   const { tree } = described;
@@ -78,7 +78,7 @@ interface Row {
   y: number;
   depth: number;
   colour: string;
-  /** Places in time, 0..1. */
+  /** Positions on the time axis, 0..1. */
   from: number;
   to: number;
   critical: (readonly [number, number])[];
@@ -103,7 +103,7 @@ function drawRow(span: Span, row: Row): string {
   ].join('');
 }
 
-/** How long it took: behind the bar, else before it, else in it. */
+/** Places the duration after the bar if it fits, or else before it, or else inside it. */
 function tookText({ from, to, took }: Row): string {
   const need = (took.length * CHAR) / PLOT;
   const [at, anchor] =
@@ -120,7 +120,7 @@ function titleOf(span: Span, afterUs: number, tookUs: number): string {
   return `${label(span.service)}: ${label(span.operation, 200)}\n${tookUs / 1000} ms${after}, ${span.kind}${failed}`;
 }
 
-/** Hues far apart from one to the next, none of them red. */
+/** Consecutive hues are far apart, and none is red. */
 const HUES = [212, 140, 275, 40, 185, 310, 85, 240, 160, 60];
 
 function coloursOf(services: readonly string[]): Map<string, string> {

@@ -1,7 +1,7 @@
 import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
 import type { TraceContext } from '../load-traces.ts';
 
-/** Where a picture goes: `output_path`, else for `html` a file of a fixed name; undefined where none is written. */
+/** Validates the output path: `output_path`, or a default name for `html`. Undefined if no file is written. */
 export async function checkPicturePath(
   asked: { output_path?: string | undefined; visualize: string },
   context: TraceContext,
@@ -16,7 +16,7 @@ export async function checkPicturePath(
   });
 }
 
-/** Writes a picture to a path that {@link checkPicturePath} gave. */
+/** Writes to a path returned by {@link checkDiagramPath}. */
 export async function writePicture(path: string, body: string): Promise<void> {
   await writeOutput(path, body, 'output_path');
 }

@@ -1,7 +1,7 @@
 import type { Profile } from '../profile.ts';
 import { type Reason, strongest } from './reason.ts';
 
-/** An operation, with what is beneath it or not: a call whose other side is missing is work of another kind. */
+/** The totals of an operation over all callees. A profile lists a call without a callee span separately. */
 interface Work {
   service: string;
   operation: string;
@@ -27,7 +27,7 @@ function byOperation(profile: Profile): Map<string, Work> {
   return works;
 }
 
-/** Calls to another service that belong to an operation's usual shape and stay away without an error. */
+/** Finds child operations that are nearly always present in the baseline and are now missing without an error. */
 export function missingCalls(before: Profile, during: Profile): Reason[] {
   const reasons: Reason[] = [];
   const works = byOperation(during);
@@ -53,14 +53,14 @@ export function missingCalls(before: Profile, during: Profile): Reason[] {
   return strongest(reasons);
 }
 
-/** Whether another call that was never made before is made about as often: the work was changed, nothing is missing. */
+/** Whether a new child operation occurs at a similar rate. Then the call was replaced and is not missing. */
 function isReplaced(usual: Work, now: Work, rate: number): boolean {
   for (const [child, count] of now.children)
     if (!usual.children.has(child) && count / now.count >= rate / 2) return true;
   return false;
 }
 
-/** Messages that nobody waits for, taken in most traces and not in all: some were lost. */
+/** Finds consumers that follow their producer in most traces but not all, which suggests lost messages. */
 export function lostMessages(during: Profile, before: Profile): Reason[] {
   const reasons: Reason[] = [];
   const works = byOperation(before);
@@ -68,7 +68,7 @@ export function lostMessages(during: Profile, before: Profile): Reason[] {
     const usual = works.get(key);
     for (const [child, count] of work.children) {
       if (!during.consumers.has(child)) continue;
-      // A time that knows no such messages tells nothing of them.
+      // A baseline without this consumer is left out of the rate.
       const takenBefore = usual?.children.get(child) ?? 0;
       const all = work.count + (takenBefore > 0 ? (usual?.count ?? 0) : 0);
       const taken = count + takenBefore;

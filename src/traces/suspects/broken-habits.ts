@@ -1,7 +1,7 @@
 import { type LogFlip, logFlips } from '../log-profile.ts';
 import type { Reason, SuspectInput } from './reason.ts';
 
-/** Work that logs otherwise than it did: a fault that changes no duration may show there alone. */
+/** Suspects services whose logging changed. A fault that affects no duration may show only there. */
 export function brokenHabits({
   before,
   during,
@@ -20,7 +20,7 @@ export function brokenHabits({
   const strength = (service: string): number => strongestOf.get(service)?.strength ?? 0;
   const reasons: Reason[] = [];
   for (const [service, best] of strongestOf) {
-    // Who calls a service that changed its ways changes its own in answer.
+    // Discount a caller whose callee also changed, because it is probably reacting to the callee.
     let below = 0;
     for (const profile of [before, during])
       for (const call of profile.calls.values())

@@ -2,7 +2,7 @@ import { countedOf } from '../../logs/plural.ts';
 import type { Profile } from '../profile.ts';
 import type { Reason } from './reason.ts';
 
-/** Failures where they arise, and calls that got no answer. */
+/** Suspects the services where errors originate, and callees that did not respond. */
 export function failures(before: Profile, during: Profile): Reason[] {
   const reasons: Reason[] = [];
   for (const [key, origin] of during.origins) {
@@ -27,7 +27,7 @@ export function failures(before: Profile, during: Profile): Reason[] {
       continue;
     }
     reasons.push({ service: origin.service, weight, why: words });
-    // It failed before a call that it usually makes: the call may have been what failed.
+    // If it failed without a call that it usually makes, that call may be what failed.
     const absent = absentCallee(origin, before, during);
     if (absent !== undefined)
       reasons.push({ service: absent, weight: weight * 0.6, why: `not reached when ${words}` });
@@ -35,7 +35,7 @@ export function failures(before: Profile, during: Profile): Reason[] {
   return reasons;
 }
 
-/** The service that an operation calls most, in the first of the profiles that knows. */
+/** The most frequent callee of an operation, from the first profile that has one. */
 function usualCallee(
   { service, operation }: { service: string; operation: string },
   ...profiles: Profile[]
@@ -48,7 +48,7 @@ function usualCallee(
   return undefined;
 }
 
-/** A service that an operation nearly always calls by way of its children, and calls less now that it fails. */
+/** A service that an operation nearly always calls through its children, and calls less often now that it fails. */
 function absentCallee(
   { service, operation }: { service: string; operation: string },
   before: Profile,

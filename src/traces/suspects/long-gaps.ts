@@ -2,10 +2,13 @@ import type { Profile, WorkProfile } from '../profile.ts';
 import { median } from '../statistics.ts';
 import { FLOOR_MS, milliseconds, type Reason, strongest } from './reason.ts';
 
-/** A gap between caller and callee this long, and this many times the callee's usual gap elsewhere, is odd by itself. */
+/** Transit time that is suspicious without a baseline, if it is also ten times that of other calls. */
 const LONG_GAP_MS = 100;
 
-/** Calls that lose far more time on the way than other calls do, be it as they did before: what is amiss may be older. */
+/**
+ * Finds calls with far more transit time than other calls. The baseline is ignored, because the fault may predate
+ * it.
+ */
 export function longGaps(during: Profile): Reason[] {
   const gaps: { work: WorkProfile; middle: number }[] = [];
   for (const work of during.work.values())

@@ -19,9 +19,9 @@ const MOST_SUSPECTS = 8;
 const MIN_SCORE = 0.05;
 
 /**
- * Which services are at fault, worst first. Each kind of evidence is judged by itself (time that work takes locally or
- * between caller and callee, failures where they arise, calls that stay away, messages whose habit broke, clocks)
- * and gives each service a share; shares of different kinds add up as independent probabilities.
+ * Ranks the services that may be at fault, most likely first. Each type of evidence (latency, error origins,
+ * missing calls, lost messages, log changes, clock skew) gives a service a weight, and the weights are combined as
+ * independent probabilities.
  */
 export function rankSuspects(input: SuspectInput): Suspect[] {
   const reasons = [
@@ -55,7 +55,10 @@ export function rankSuspects(input: SuspectInput): Suspect[] {
   return input.baseline ? withEntry(ranked, input.during) : ranked;
 }
 
-/** Where hardly anything speaks against the services that are seen, the fault may be in what no span shows: the entry. */
+/**
+ * Adds the entry service if the evidence against all others is weak, because the fault may be in uninstrumented
+ * work.
+ */
 function withEntry(ranked: readonly Suspect[], during: Profile): Suspect[] {
   const [entry] = during.entries;
   if (entry === undefined || (ranked[0]?.score ?? 0) > 0.3 || ranked.some(({ service }) => service === entry))

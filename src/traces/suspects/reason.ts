@@ -4,33 +4,34 @@ import type { Profile } from '../profile.ts';
 /** One reason to suspect a service. */
 export interface Reason {
   service: string;
-  /** 0..1: how much of the trouble it accounts for. */
+  /** 0..1: how much of the incident it explains. */
   weight: number;
   why: string;
 }
 
-/** What suspicion rests on. */
 export interface SuspectInput {
   before: Profile;
   during: Profile;
   logsBefore: LogProfile;
   logsDuring: LogProfile;
   templateText: (template: number) => string;
-  /** Services whose clock differs, and by how much. */
+  /** The services with a skewed clock. */
   skewed: readonly { service: string; words: string }[];
-  /** Whether `before` is a healthy time that the caller named, not just the calmer traces of the same time. */
+  /**
+   * Whether `before` is a healthy period given by the caller, rather than the unaffected traces of the same input.
+   */
   baseline: boolean;
 }
 
-/** Differences below it are no slowness to a person. */
+/** Smaller latencies are negligible. */
 export const FLOOR_MS = 1;
 
-/** Milliseconds for people: three digits at the most. */
+/** Formats milliseconds: rounded to an integer from 100 on, and to two significant digits below. */
 export function milliseconds(ms: number): string {
   return `${ms >= 100 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
 }
 
-/** Of each service's reasons of one kind the strongest alone. */
+/** Keeps the reason with the highest weight for each service. */
 export function strongest(reasons: readonly Reason[]): Reason[] {
   const best = new Map<string, Reason>();
   for (const reason of reasons)

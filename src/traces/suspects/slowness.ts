@@ -5,16 +5,16 @@ import { FLOOR_MS, milliseconds, type Reason, type SuspectInput } from './reason
 interface Slower {
   work: WorkProfile;
   shift: Shift;
-  /** Milliseconds a trace that it adds. */
+  /** The latency that it adds per trace. */
   extraMs: number;
-  /** 0..1: how surely and how many times slower it is. */
+  /** 0..1: combines the confidence and the factor of the slowdown. */
   relative: number;
 }
 
 /** A shift below this t or z is noise. */
 const MIN_T = 1.6;
 
-/** Work that takes longer than it did, and whose fault that is. */
+/** Finds operations that became slower and attributes them to services. */
 export function slowness({ before, during, baseline }: SuspectInput): Reason[] {
   const slower: Slower[] = [];
   for (const [key, work] of during.work) {
@@ -28,7 +28,7 @@ export function slowness({ before, during, baseline }: SuspectInput): Reason[] {
   const total = [...blamed.values()].reduce((sum, one) => sum + one.extraMs, 0);
   const best = Math.max(...[...blamed.values()].map((one) => one.relative), 0);
   if (total <= 0 || best <= 0) return [];
-  // A few slow traces among many are everyday life.
+  // A few slow traces among many are normal.
   const affected = during.traces / Math.max(1, during.traces + before.traces);
   const scale = Math.min(1, best) * (baseline ? 1 : Math.min(1, 5 * affected));
   return [...blamed].map(([service, one]) => ({
@@ -55,8 +55,8 @@ interface Blame {
 }
 
 /**
- * Shares out what became slower. Time of a service's own is its own. Time lost between two services is the fault of that
- * side whose other calls are slow as well: a caller all of whose callees are late, or a callee that is late for all its callers.
+ * Attributes slowdowns to services. Self time belongs to the service. Transit time goes to the side whose other
+ * calls are slow too: a caller with only slow callees, or a callee that is slow for all its callers.
  */
 function blame(slower: readonly Slower[], during: Profile): Map<string, Blame> {
   const blamed = new Map<string, Blame>();
@@ -67,7 +67,7 @@ function blame(slower: readonly Slower[], during: Profile): Map<string, Blame> {
     else {
       if (relative > known.relative) known.why = why;
       known.extraMs += extraMs;
-      // Several of its operations agree; each adds part of what is left.
+      // Further slow operations corroborate the first, at half their weight.
       known.relative += Math.max(0, relative) * 0.5;
     }
   };
@@ -87,13 +87,13 @@ function blame(slower: readonly Slower[], during: Profile): Map<string, Blame> {
   return blamed;
 }
 
-/** Calls that became slower, of all calls of a service. */
+/** How many of a service's call edges became slower. */
 interface Agreement {
   all: number;
   affected: number;
 }
 
-/** How much of the calls to each service, and of the calls by each, became slower; by kind of call. */
+/** Counts the slow call edges into and out of each service. */
 function agreements(
   slower: readonly Slower[],
   during: Profile,
@@ -116,7 +116,7 @@ function agreements(
   return { asCallee, asCaller };
 }
 
-/** The share of calls that became slower, drawn to the middle by one: a single call tells neither way. */
+/** The share of slow edges, smoothed toward one half so that a single edge decides nothing. */
 function shareOf({ all, affected }: Agreement = { all: 0, affected: 0 }): number {
   return (affected + 0.5) / (all + 1);
 }

@@ -4,7 +4,7 @@ import { looksLikeClockLog, parseKnownShape } from '../../../src/traces/causalit
 import { compileParser, parseWithRegex } from '../../../src/traces/causality/parse-with-regex.ts';
 import { answerOf } from '../load-files.ts';
 
-/** A log of lines `host {clock}` and words, from `host clock words` with a clock such as `a1,b2`. */
+/** Builds a GoVector log from events of the form `host clock text`, with clocks such as `a1,b2`. */
 function log(...events: string[]): string {
   return events
     .map((event) => {

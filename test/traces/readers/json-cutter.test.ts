@@ -7,7 +7,7 @@ interface Cut {
   broken: number;
 }
 
-/** What a cutter hands on when the text comes in pieces of a size. */
+/** The output of a splitter that receives the text in chunks of `size` bytes. */
 function cut(text: string, bare = false, size = 7, names?: readonly string[]): Cut {
   const found: Cut = { elements: [], envelopes: [], broken: 0 };
   let opened = 0;

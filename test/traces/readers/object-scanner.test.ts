@@ -10,7 +10,7 @@ function scan(text: string): unknown {
   return new ObjectScanner(NAMES).read(padded(text), 0);
 }
 
-/** What is wanted of a value, told plainly: known members; of lists no attribute whose name is not known. */
+/** The reference implementation: keeps known fields, and drops array entries with an unknown attribute name. */
 function wanted(value: unknown): unknown {
   if (Array.isArray(value)) return value.filter((entry) => !isStranger(entry)).map(wanted);
   if (typeof value !== 'object' || value === null) return value;
@@ -43,10 +43,10 @@ describe('reading wanted members of an object', () => {
     }));
     fc.assert(
       fc.property(object, fc.constantFrom(undefined, 1, '\t'), (value, indent) => {
-        // What JSON itself makes of it: no `__proto__`, no -0.
+        // A round trip through JSON removes `__proto__` and -0.
         const given: unknown = JSON.parse(JSON.stringify(value));
         const found = scan(JSON.stringify(given, null, indent));
-        // What it does not take on, a parser reads.
+        // The scanner may decline, in which case the caller falls back to a parser.
         if (found !== undefined) expect(wanted(found)).toEqual(wanted(given));
       }),
       { numRuns: 500 },

@@ -30,7 +30,7 @@ const SPANS = Array.from({ length: 40 }, (_, i) => ({
 
 let page: ChromiumPage | undefined;
 
-/** A picture of the files, in the browser. */
+/** Opens the diagram of the files in the browser. */
 async function show(files: Record<string, unknown>, name = 'page.html'): Promise<ChromiumPage> {
   const folder = temporaryFolder();
   const found = await reconstruct(files, { pick: true });
@@ -40,7 +40,7 @@ async function show(files: Record<string, unknown>, name = 'page.html'): Promise
   return page;
 }
 
-/** What the page complained of, and what it asked the network for. */
+/** The page's errors, console output and network requests. */
 function complaints({ events }: ChromiumPage): string[] {
   return events.flatMap(({ method, params }) => {
     if (method === 'Runtime.exceptionThrown' || method === 'Runtime.consoleAPICalled')

@@ -5,17 +5,17 @@ const START_US = 1_700_000_000_000_000;
 
 interface Call {
   service: string;
-  /** Own time, milliseconds. */
+  /** Self time. */
   ms: number;
-  /** Time lost on the way to it. */
+  /** Transit time of the call. */
   gapMs?: number;
   error?: string;
-  /** No span of the service; its caller failed. */
+  /** The service records no span, and its caller fails. */
   silent?: boolean;
   calls?: Call[];
 }
 
-/** A trace as Jaeger writes it: a client's and a server's span a call, one call after the other. */
+/** A Jaeger trace of sequential calls, each with a client span and a server span. */
 function jaegerTrace(number: number, root: Call): unknown {
   const spans: Record<string, unknown>[] = [];
   const processes: Record<string, { serviceName: string }> = {};

@@ -1,7 +1,7 @@
 import { UserError } from '../../../logs/user-error.ts';
 import type { Operation } from '../../operation.ts';
 
-/** What histories call the functions of objects, by the name that the models have for them. */
+/** The function names found in histories, by their canonical name. */
 const ALIASES: Readonly<Record<string, readonly string[]>> = {
   read: ['read', 'r', 'get', 'load', 'list', 'elements'],
   write: ['write', 'w', 'put', 'set', 'store'],
@@ -18,7 +18,7 @@ const ALIASES: Readonly<Record<string, readonly string[]>> = {
   transfer: ['transfer'],
 };
 
-/** The model's name for the function of an operation. Throws a `UserError` for one that the object does not have. */
+/** The canonical name of an operation's function. Throws a `UserError` if the model has no such function. */
 export function functionOf<Name extends string>(
   operation: Operation,
   known: readonly Name[],
@@ -31,7 +31,7 @@ export function functionOf<Name extends string>(
   );
 }
 
-/** Whether a history's word for a function means the one that models know under `name`. */
+/** Whether `f` is an alias of the canonical function `name`. */
 export function isCalled(f: string, name: string): boolean {
   return ALIASES[name]?.includes(f.toLowerCase().replaceAll('_', '-')) === true;
 }

@@ -4,7 +4,7 @@ import type { ObjectModel } from '../object-model.ts';
 import { isCalled } from './function-names.ts';
 
 /**
- * Several registers that one operation reads and writes together: `[[:read :x 1] [:write :y 2]]`, or `{:x 1, :y 2}` with
+ * Several registers that are read and written atomically: `[[:read :x 1] [:write :y 2]]`, or `{:x 1, :y 2}` with
  * the function read or write.
  */
 export function multiRegisterModel(initial: Value, nilIsUnknown: boolean): ObjectModel {

@@ -1,7 +1,7 @@
 import type { ObjectModel } from '../object-model.ts';
 import { functionOf } from './function-names.ts';
 
-/** A lock that is free at first: whoever acquires it must find it free, whoever releases it must find it held. */
+/** A lock, initially free. An acquire requires it to be free, and a release requires it to be held. */
 export const mutexModel: ObjectModel = {
   initial: 'free',
   actionOf: (operation) => ({

@@ -2,7 +2,7 @@ import { identityOf, isList } from '../../value.ts';
 import type { ObjectModel } from '../object-model.ts';
 import { functionOf } from './function-names.ts';
 
-/** First in, first out. A dequeue that gives nil found the queue empty; a drain takes all that there is. */
+/** A FIFO queue. A dequeue of nil means that it was empty. A drain removes all elements. */
 export const queueModel: ObjectModel = {
   initial: [],
   actionOf(operation) {

@@ -8,13 +8,13 @@ const FUNCTIONS = ['read', 'write', 'cas', 'append', 'delete'] as const;
 
 export interface RegisterOptions {
   initial: Value;
-  /** Whether a read of nil says nothing, rather than that there is no value. */
+  /** A read of nil means an unknown result instead of an absent value. */
   nilIsUnknown: boolean;
-  /** Whether an empty text is no value, as in many key-value stores. */
+  /** An empty string means an absent value, as in many key-value stores. */
   emptyIsNil: boolean;
 }
 
-/** One value that is read, written, compared and set, appended to or deleted: a register, or one key of a store. */
+/** A register, or one key of a store, with read, write, compare-and-set, append and delete. */
 export function registerModel({ initial, nilIsUnknown, emptyIsNil }: RegisterOptions): ObjectModel {
   const plain = (value: Value): Value => (value === '' && emptyIsNil ? null : value);
   return {
@@ -47,7 +47,7 @@ function appended(state: Value, more: Value): Value {
   return `${state === null ? '' : textOf(state)}${textOf(more)}`;
 }
 
-/** `[old new]`, or a map with both under their usual names. */
+/** The arguments of a compare-and-set: `[old new]`, or a map with the usual names for the two. */
 function expectedAndNew({ input, line }: Operation): Value {
   if (isList(input) && input.length === 2) return input;
   if (isMap(input)) {

@@ -2,7 +2,7 @@ import { identityOf, isList, isMap, type Value } from '../../value.ts';
 import type { ObjectModel } from '../object-model.ts';
 import { functionOf } from './function-names.ts';
 
-/** A set that is added to, removed from and read whole. */
+/** A set with add, remove and a read of all members. */
 export const setModel: ObjectModel = {
   initial: new Map(),
   actionOf(operation) {
