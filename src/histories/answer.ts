@@ -1,3 +1,4 @@
+import { jsonBytes } from '../safety/safe-output.ts';
 import type { Verdict } from './check.ts';
 
 export interface OperationRow {
@@ -48,4 +49,91 @@ export interface HistoryAnswer {
   elapsed_ms: number;
   warnings?: string[];
   omissions?: Omission[];
+}
+
+/** The catalog pattern that describes the causes and fixes of each anomaly type. */
+export const ANOMALY_PATTERNS: Readonly<Record<string, string>> = {
+  'stale-read': 'stale-read',
+  'cyclic-versions': 'stale-read',
+  'G-single-item-process': 'stale-read',
+  'G-single-item-realtime': 'stale-read',
+  'lost-update': 'lost-update',
+  'aborted-read': 'dirty-read',
+  'wrong-total': 'dirty-read',
+  'dirty-update': 'dirty-read',
+  G1a: 'dirty-read',
+  G1b: 'dirty-read',
+  G1c: 'dirty-read',
+  G0: 'concurrent-update-conflict',
+  'G2-item': 'concurrent-update-conflict',
+  'incompatible-order': 'state-divergence',
+  'long-fork': 'causal-order-violation',
+  'causal-order-violation': 'causal-order-violation',
+  'G-nonadjacent-item': 'causal-order-violation',
+  'duplicate-elements': 'message-duplication',
+  'counted-twice': 'message-duplication',
+  'delivered-twice': 'message-duplication',
+  'out-of-order': 'message-reordering',
+};
+
+/** The upper limit of `max_bytes`. */
+const MAX_BYTES = 40_000;
+/** Operations shown per anomaly, tried in order until the answer fits. */
+const OPERATION_LIMITS = [24, 12, 6, 3];
+const OMISSION_BYTES = 500;
+
+/**
+ * Truncates an answer to `maxBytes`. Long anomalies lose their earlier operations first; then anomalies are
+ * dropped. Omissions report how much is missing.
+ * @param call the arguments of the call, for the follow-up call
+ */
+export function fitHistoryAnswer(
+  full: HistoryAnswer,
+  maxBytes: number,
+  call: Record<string, unknown>,
+): HistoryAnswer {
+  const room = maxBytes - OMISSION_BYTES - (maxBytes < MAX_BYTES ? jsonBytes(call) : 0);
+  let fitted = full;
+  for (const max of OPERATION_LIMITS) {
+    fitted = limitOperations(full, max);
+    if (jsonBytes(fitted) <= room) return addOmissions(fitted, full, maxBytes, call);
+  }
+  delete fitted.visualization;
+  const anomalies = [...(fitted.anomalies ?? [])];
+  while (anomalies.length > 1 && jsonBytes({ ...fitted, anomalies }) > room) anomalies.pop();
+  return addOmissions({ ...fitted, anomalies }, full, maxBytes, call);
+}
+
+function limitOperations(answer: HistoryAnswer, max: number): HistoryAnswer {
+  const { anomalies, smallest_counterexample: smallest } = answer;
+  return {
+    ...answer,
+    ...(anomalies && {
+      anomalies: anomalies.map((row) => ({ ...row, operations: row.operations.slice(-max) })),
+    }),
+    ...(smallest && { smallest_counterexample: smallest.slice(-max) }),
+  };
+}
+
+function addOmissions(
+  fitted: HistoryAnswer,
+  full: HistoryAnswer,
+  maxBytes: number,
+  call: Record<string, unknown>,
+): HistoryAnswer {
+  const counts: [string, number][] = [
+    ['anomalies', (full.anomalies?.length ?? 0) - (fitted.anomalies?.length ?? 0)],
+    ['earlier operations of anomalies', countOperations(full) - countOperations(fitted)],
+  ];
+  const omissions: Omission[] = counts.flatMap(([what, count]) => (count > 0 ? [{ what, count }] : []));
+  const [first] = omissions;
+  if (first === undefined) return fitted;
+  // An inline history is too large to repeat in a follow-up call.
+  if (maxBytes < MAX_BYTES && call.path !== undefined)
+    first.see = { tool: 'check_history', arguments: { ...call, max_bytes: MAX_BYTES } };
+  return { ...fitted, omissions };
+}
+
+function countOperations({ anomalies = [], smallest_counterexample: smallest = [] }: HistoryAnswer): number {
+  return anomalies.reduce((sum: number, row: AnomalyRow) => sum + row.operations.length, smallest.length);
 }

@@ -1,4 +1,46 @@
+import { setImmediate } from 'node:timers/promises';
 import type { Operation } from './operation.ts';
+import type { Value } from './value.ts';
+
+/** The supported models: linearizable objects, invariants and transactions. */
+export const MODELS = [
+  'register',
+  'cas-register',
+  'multi-register',
+  'mutex',
+  'kv',
+  'set',
+  'set-full',
+  'queue',
+  'counter',
+  'bank',
+  'long-fork',
+  'list-append',
+  'rw-register',
+] as const;
+export type ModelName = (typeof MODELS)[number];
+
+export interface HistoryRequest {
+  /** Either a file, or the history itself as text or a list of records. */
+  path?: string;
+  history?: unknown;
+  model: ModelName | 'auto';
+  /** The initial state of an object. Inferred or empty by default. */
+  initialValue?: Value;
+  /** Whether a read of nil means an absent value (the default for a single register) or an unknown result. */
+  nilRead?: 'absent' | 'unknown';
+  /** Whether each key is a separate object. */
+  partition: boolean;
+  consistencyModels?: readonly string[];
+  anomalies?: readonly string[];
+  linearizableKeys: boolean;
+  sequentialKeys: boolean;
+  wfrKeys: boolean;
+  allowNegative: boolean;
+  groupSize?: number;
+  timeoutMs: number;
+  maxMemoryMb: number;
+}
 
 export type Verdict = 'valid' | 'invalid' | 'unknown';
 
@@ -12,7 +54,7 @@ export interface Anomaly {
   count?: number;
 }
 
-export interface Check {
+export interface CheckResult {
   verdict: Verdict;
   /** Most severe first. */
   anomalies: Anomaly[];
@@ -25,4 +67,77 @@ export interface Check {
   /** For transactions: the requested isolation levels, and the weakest ones that are violated. */
   levels?: string[];
   ruledOut?: string[];
+}
+
+/** Examples kept for each anomaly type. Further occurrences are only counted. */
+const MAX_EXAMPLES = 3;
+
+/** Counts anomalies by type and keeps the first examples of each. */
+export class AnomalyList {
+  readonly #byType = new Map<string, Anomaly[]>();
+  readonly #counts = new Map<string, number>();
+
+  /** @param summarize called only for the examples that are kept */
+  add(type: string, operations: readonly Operation[], summarize: () => string): void {
+    const kept = this.#byType.get(type) ?? [];
+    this.#byType.set(type, kept);
+    this.#counts.set(type, (this.#counts.get(type) ?? 0) + 1);
+    if (kept.length < MAX_EXAMPLES) kept.push({ type, summary: summarize(), operations });
+  }
+
+  get types(): string[] {
+    return [...this.#byType.keys()];
+  }
+
+  /** The examples of the selected types. The first example of each type carries the total count. */
+  select(includes: (type: string) => boolean): Anomaly[] {
+    return [...this.#byType].flatMap(([type, [first, ...others]]) => {
+      if (first === undefined || !includes(type)) return [];
+      const count = this.#counts.get(type) ?? 1;
+      return [count > 1 ? { ...first, count } : first, ...others];
+    });
+  }
+}
+
+/** Longest time between two yields to the event loop. */
+const SLICE_MS = 40;
+
+/** The limits of a check: deadline, memory and cancellation. */
+export class Budget {
+  readonly endMs: number;
+  readonly maxBytes: number;
+  readonly #signal: AbortSignal | undefined;
+  #sliceEndMs = performance.now() + SLICE_MS;
+
+  /** @param endMs the deadline, as a `performance.now()` value */
+  constructor(endMs: number, maxBytes: number, signal?: AbortSignal) {
+    this.endMs = endMs;
+    this.maxBytes = maxBytes;
+    this.#signal = signal;
+  }
+
+  get isExpired(): boolean {
+    return performance.now() > this.endMs;
+  }
+
+  /** Whether the time slice is over and {@link pause} should be called. */
+  get shouldYield(): boolean {
+    return performance.now() > this.#sliceEndMs;
+  }
+
+  get sliceEndMs(): number {
+    return Math.min(this.#sliceEndMs, this.endMs);
+  }
+
+  /** A budget that ends after `maxMs`, or with this one if that is sooner. */
+  limitTo(maxMs: number): Budget {
+    return new Budget(Math.min(this.endMs, performance.now() + maxMs), this.maxBytes, this.#signal);
+  }
+
+  /** Yields to the event loop. Throws the abort reason if the call was canceled. */
+  async pause(): Promise<void> {
+    await setImmediate();
+    this.#signal?.throwIfAborted();
+    this.#sliceEndMs = performance.now() + SLICE_MS;
+  }
 }

@@ -2,21 +2,21 @@
 export type Value = null | boolean | number | string | readonly Value[] | ReadonlyMap<string, Value>;
 
 /** A string that is the same exactly for equal values. */
-export function identityOf(value: Value): string {
+export function canonicalize(value: Value): string {
   if (typeof value === 'string') return JSON.stringify(value);
   if (value === null || typeof value !== 'object') return String(value);
-  if (isList(value)) return `[${value.map(identityOf).join(',')}]`;
-  const members = [...value].map(([key, member]) => `${JSON.stringify(key)}:${identityOf(member)}`);
+  if (isList(value)) return `[${value.map(canonicalize).join(',')}]`;
+  const members = [...value].map(([key, member]) => `${JSON.stringify(key)}:${canonicalize(member)}`);
   return `{${members.sort().join(',')}}`;
 }
 
 /** Formats a value for messages: `3`, `abc`, `[1 2]`, `{x 1, y 2}`, `nil`. */
-export function textOf(value: Value): string {
+export function formatValue(value: Value): string {
   if (value === null) return 'nil';
   if (value === '') return '""';
   if (typeof value !== 'object') return String(value);
-  if (isList(value)) return `[${value.map(textOf).join(' ')}]`;
-  return `{${[...value].map(([key, member]) => `${key} ${textOf(member)}`).join(', ')}}`;
+  if (isList(value)) return `[${value.map(formatValue).join(' ')}]`;
+  return `{${[...value].map(([key, member]) => `${key} ${formatValue(member)}`).join(', ')}}`;
 }
 
 export function isList(value: Value | undefined): value is readonly Value[] {
@@ -28,9 +28,14 @@ export function isMap(value: Value | undefined): value is ReadonlyMap<string, Va
 }
 
 /** Converts parsed JSON, such as a tool argument. Anything that is not JSON becomes null. */
-export function valueOfJson(json: unknown): Value {
+export function jsonToValue(json: unknown): Value {
   if (typeof json === 'string' || typeof json === 'boolean' || typeof json === 'number') return json;
   if (typeof json !== 'object' || json === null) return null;
-  if (Array.isArray(json)) return json.map(valueOfJson);
-  return new Map(Object.entries(json).map(([key, member]) => [key, valueOfJson(member)]));
+  if (Array.isArray(json)) return json.map(jsonToValue);
+  return new Map(Object.entries(json).map(([key, member]) => [key, jsonToValue(member)]));
+}
+
+/** A `Map` key that is the same for equal values. */
+export function valueKey(value: Value): string | number {
+  return typeof value === 'number' ? value : canonicalize(value);
 }

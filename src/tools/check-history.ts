@@ -15,15 +15,15 @@ export const checkHistoryTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { checkHistory } = await import('../histories/check-history.ts');
-    const { fitHistoryAnswer } = await import('../histories/fit-history-answer.ts');
-    const { renderHistoryMarkdown } = await import('../histories/render-history-markdown.ts');
-    const { valueOfJson } = await import('../histories/value.ts');
+    const { fitHistoryAnswer } = await import('../histories/answer.ts');
+    const { renderHistoryMarkdown } = await import('../histories/render.ts');
+    const { jsonToValue } = await import('../histories/value.ts');
     const found = await checkHistory(
       {
         ...(args.path !== undefined && { path: args.path }),
         ...(args.history !== undefined && { history: args.history }),
         model: args.model,
-        ...(args.initial_value !== undefined && { initialValue: valueOfJson(args.initial_value) }),
+        ...(args.initial_value !== undefined && { initialValue: jsonToValue(args.initial_value) }),
         ...(args.nil_read && { nilRead: args.nil_read }),
         partition: args.partition,
         ...(args.consistency_models && { consistencyModels: args.consistency_models }),

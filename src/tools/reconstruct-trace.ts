@@ -25,17 +25,16 @@ export const reconstructTraceTool = defineTool({
   ].join('\n'),
   input: reconstructTraceInput,
   output: reconstructTraceOutput,
-  // With output_path or html it writes a file; it overwrites nothing but its own earlier picture.
+  // With output_path or html it writes a file; it overwrites nothing but its own earlier diagram.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { parseAskedRange, parseTimeRange } = await import('../analysis/query/parse-time.ts');
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const { reconstructTraces } = await import('../traces/reconstruct-traces.ts');
     const { fitAnswer } = await import('../traces/fit-answer.ts');
-    const { drawPicture } = await import('../traces/render/draw-picture.ts');
+    const { checkDiagramPath, drawDiagram, writeDiagram } = await import('../traces/render/diagram.ts');
     const { renderTraceMarkdown } = await import('../traces/render/markdown.ts');
-    const { checkPicturePath, writePicture } = await import('../traces/render/write-picture.ts');
-    const path = await checkPicturePath(args, context);
+    const path = await checkDiagramPath(args, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
     const range = parseTimeRange(args.since, args.until);
     const isRelative = parseAskedRange(args.since, args.until).isRelative === true;
@@ -55,9 +54,9 @@ export const reconstructTraceTool = defineTool({
       },
       context,
     );
-    const picture = drawPicture(found, args.visualize, path, maxBytes / 3);
-    if (picture?.file !== undefined && path !== undefined) await writePicture(path, picture.file);
-    if (picture !== undefined) found.answer.visualization = picture.shown;
+    const diagram = drawDiagram(found, args.visualize, path, maxBytes / 3);
+    if (diagram?.file !== undefined && path !== undefined) await writeDiagram(path, diagram.file);
+    if (diagram !== undefined) found.answer.visualization = diagram.shown;
     const answer = fitAnswer(
       found,
       maxBytes,

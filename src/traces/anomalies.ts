@@ -1,10 +1,11 @@
 import { counted } from '../logs/plural.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { isHandOver, type PathSection } from './critical-path.ts';
-import { callOf, type Profile } from './profile.ts';
-import { quantile, sorted, spread } from './statistics.ts';
-import { milliseconds } from './suspects/reason.ts';
+import { isAsyncChild, type PathSection } from './critical-path.ts';
+import { classifyCall, hasFailedChild, type Profile } from './profile.ts';
+import { quantile, robustDeviation, sorted } from './statistics.ts';
+import { formatMs } from './suspects/reason.ts';
 import type { TraceTree } from './tree.ts';
+import { children } from './tree.ts';
 
 /** Something unusual in one trace. */
 export interface Anomaly {
@@ -26,10 +27,10 @@ export interface Anomaly {
 }
 
 /** Span ids listed per anomaly. */
-const MOST_IDS = 5;
-const MOST_OF_A_TYPE = 4;
+const MAX_IDS = 5;
+const MAX_PER_TYPE = 4;
 /** Samples needed for a baseline. */
-const MIN_USUAL = 10;
+const MIN_BASELINE_SAMPLES = 10;
 /** Shorter delays are not reported. */
 const MIN_SLOW_US = 5000;
 const MIN_REPEATS = 5;
@@ -40,8 +41,8 @@ export function findAnomalies(tree: TraceTree, profile: Profile, path: readonly 
   const found = [
     ...errorOrigins(tree),
     ...slowSpans(tree, profile, path),
-    ...edges(tree, profile),
-    ...repeats(tree),
+    ...edgeAnomalies(tree, profile),
+    ...repeatedCalls(tree),
   ];
   const order = { high: 0, medium: 1, low: 2 };
   const counts = new Map<string, number>();
@@ -50,17 +51,17 @@ export function findAnomalies(tree: TraceTree, profile: Profile, path: readonly 
     .filter(({ type }) => {
       const count = (counts.get(type) ?? 0) + 1;
       counts.set(type, count);
-      return count <= MOST_OF_A_TYPE;
+      return count <= MAX_PER_TYPE;
     });
 }
 
 /** A score in 0..1 that combines the anomalies, weighted by severity, with the slowdown relative to the median. */
-export function anomalyScore(anomalies: readonly Anomaly[], timesUsual: number): number {
+export function anomalyScore(anomalies: readonly Anomaly[], slowdown: number): number {
   const weight = { high: 0.5, medium: 0.2, low: 0.05 };
-  let calm = 1;
-  for (const { severity } of anomalies) calm *= 1 - weight[severity];
-  calm *= 1 / (1 + Math.max(0, Math.log2(Math.max(1, timesUsual)) / 3));
-  return Math.round((1 - calm) * 100) / 100;
+  let normal = 1;
+  for (const { severity } of anomalies) normal *= 1 - weight[severity];
+  normal *= 1 / (1 + Math.max(0, Math.log2(Math.max(1, slowdown)) / 3));
+  return Math.round((1 - normal) * 100) / 100;
 }
 
 /**
@@ -68,15 +69,15 @@ export function anomalyScore(anomalies: readonly Anomaly[], timesUsual: number):
  */
 function errorOrigins(tree: TraceTree): Anomaly[] {
   const found = new Map<string, { anomaly: Anomaly; ids: string[] }>();
-  let echoes = 0;
+  let propagated = 0;
   for (const at of tree.order) {
     const span = tree.spans[at];
     if (span?.error !== true) continue;
-    if (children(tree, at).some((child) => tree.spans[child]?.error === true)) {
-      echoes += 1;
+    if (hasFailedChild(tree, at)) {
+      propagated += 1;
       continue;
     }
-    const call = callOf(tree, at);
+    const call = classifyCall(tree, at);
     const where = call.unanswered && call.callee !== undefined ? `, calling ${call.callee}` : '';
     const summary = `${span.service} ${span.operation} failed${where}; none of its child spans failed`;
     const evidence = span.message ?? 'the span has error status but no message';
@@ -99,11 +100,11 @@ function errorOrigins(tree: TraceTree): Anomaly[] {
   const anomalies = [...found.values()].map(({ anomaly, ids }) => ({
     ...anomaly,
     ...(ids.length > 1 && { summary: `${anomaly.summary} (${ids.length} times)` }),
-    span_ids: ids.slice(0, MOST_IDS),
+    span_ids: ids.slice(0, MAX_IDS),
   }));
   const first = anomalies[0];
-  if (first !== undefined && echoes > 0)
-    first.evidence += ` (propagated by ${counted(echoes, 'ancestor span')})`;
+  if (first !== undefined && propagated > 0)
+    first.evidence += ` (propagated by ${counted(propagated, 'ancestor span')})`;
   return anomalies;
 }
 
@@ -112,15 +113,15 @@ function slowSpans(tree: TraceTree, profile: Profile, path: readonly PathSection
   for (const { span, startUs, endUs } of path)
     critical.set(span, (critical.get(span) ?? 0) + endUs - startUs);
   const total = path.reduce((sum, section) => sum + section.endUs - section.startUs, 0);
-  const usual = new Map<string, { limit: number; middle: number; count: number } | undefined>();
+  const baselines = new Map<string, { limit: number; median: number; count: number } | undefined>();
   const found: (Anomaly & { us: number })[] = [];
   for (const [at, us] of critical) {
     const span = tree.spans[at];
     if (span === undefined || us < total * 0.05 || us < MIN_SLOW_US) continue;
-    const { callee, gapMs, unanswered } = callOf(tree, at);
+    const { callee, gapMs, unanswered } = classifyCall(tree, at);
     const key = `${span.service}\n${span.operation}\n${callee ?? ''}`;
-    if (!usual.has(key)) usual.set(key, usualOf(profile, key));
-    const known = usual.get(key);
+    if (!baselines.has(key)) baselines.set(key, baselineLatency(profile, key));
+    const known = baselines.get(key);
     const ownMs = gapMs ?? us / 1000;
     if (known === undefined || ownMs <= known.limit) continue;
     const between =
@@ -134,31 +135,31 @@ function slowSpans(tree: TraceTree, profile: Profile, path: readonly PathSection
       severity: us > total * 0.25 ? 'high' : 'medium',
       span_ids: [span.spanId],
       service: span.service,
-      summary: `${span.service} ${span.operation} spent ${milliseconds(ownMs)} of self time${between}, ${Math.round((us / total) * 100)}% of the trace`,
-      evidence: `usually ${milliseconds(known.middle)} (median of ${known.count}), at most ${milliseconds(known.limit)}`,
+      summary: `${span.service} ${span.operation} spent ${formatMs(ownMs)} of self time${between}, ${Math.round((us / total) * 100)}% of the trace`,
+      evidence: `usually ${formatMs(known.median)} (median of ${known.count}), at most ${formatMs(known.limit)}`,
       us,
     });
   }
   return found.sort((a, b) => b.us - a.us).map(({ us, ...anomaly }) => anomaly);
 }
 
-function usualOf(
+function baselineLatency(
   profile: Profile,
   key: string,
-): { limit: number; middle: number; count: number } | undefined {
+): { limit: number; median: number; count: number } | undefined {
   const values = profile.work.get(key)?.local.values;
-  if (values === undefined || values.length < MIN_USUAL) return undefined;
+  if (values === undefined || values.length < MIN_BASELINE_SAMPLES) return undefined;
   const ordered = sorted(values);
-  const middle = quantile(ordered, 0.5);
+  const median = quantile(ordered, 0.5);
   return {
-    middle,
-    limit: Math.max(quantile(ordered, 0.95), middle + 4 * spread(ordered, middle)),
+    median,
+    limit: Math.max(quantile(ordered, 0.95), median + 4 * robustDeviation(ordered, median)),
     count: values.length,
   };
 }
 
 /** Anomalies between a span and its parent or callee. */
-function edges(tree: TraceTree, profile: Profile): Anomaly[] {
+function edgeAnomalies(tree: TraceTree, profile: Profile): Anomaly[] {
   const found: Anomaly[] = [];
   const { spans, parent, startUs, endUs } = tree;
   if (tree.orphans.length > 0) {
@@ -166,7 +167,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
     found.push({
       type: 'missing-span',
       severity: 'medium',
-      span_ids: tree.orphans.slice(0, MOST_IDS).map((at) => spans[at]?.spanId ?? ''),
+      span_ids: tree.orphans.slice(0, MAX_IDS).map((at) => spans[at]?.spanId ?? ''),
       service: first?.service ?? '',
       summary: `${counted(tree.orphans.length, 'span has', 'spans have')} a parent that is not in the trace`,
       evidence: `parent ${first?.parentId} of ${first?.service} ${first?.operation} was not exported, not sampled, or is in a file that was not provided`,
@@ -176,7 +177,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
     const span = spans[at];
     const above = spans[parent[at] ?? -1];
     if (span === undefined) continue;
-    const call = callOf(tree, at);
+    const call = classifyCall(tree, at);
     if (call.unanswered && !span.error) {
       const answered = call.callee !== undefined && profile.services.has(call.callee);
       if (answered) {
@@ -200,28 +201,28 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
         severity: 'low',
         span_ids: [span.spanId],
         service: span.service,
-        summary: `${names} starts ${milliseconds((from - start) / 1000)} before its caller ${above.service}`,
+        summary: `${names} starts ${formatMs((from - start) / 1000)} before its caller ${above.service}`,
         evidence: 'a span cannot start before its caller, so the clocks differ',
       });
-    } else if (above.error && !span.error && end > to + 1000 && !isHandOver(tree, at)) {
+    } else if (above.error && !span.error && end > to + 1000 && !isAsyncChild(tree, at)) {
       found.push({
         type: 'cut-short',
         severity: 'high',
         span_ids: [above.spanId, span.spanId],
         service: span.service,
-        summary: `${above.service} gave up on ${names} after ${milliseconds((to - from) / 1000)}; the callee finished ${milliseconds((end - to) / 1000)} later`,
+        summary: `${above.service} gave up on ${names} after ${formatMs((to - from) / 1000)}; the callee finished ${formatMs((end - to) / 1000)} later`,
         evidence: above.message ?? 'the caller failed, the callee did not',
       });
     } else if (end > to + 1000) {
       const when = start >= to ? 'starts after' : 'outlasts';
-      const ms = milliseconds((start >= to ? start - to : end - to) / 1000);
+      const ms = formatMs((start >= to ? start - to : end - to) / 1000);
       found.push({
         type: 'late-async',
         severity: 'low',
         span_ids: [span.spanId],
         service: span.service,
         summary: `${names} ${when} its parent ${above.operation} by ${ms}: the parent did not wait for it, so the time after the parent ends is not on the critical path`,
-        evidence: isHandOver(tree, at)
+        evidence: isAsyncChild(tree, at)
           ? 'asynchronous handoff (consumer or follows-from)'
           : "it runs outside its parent's time range",
       });
@@ -231,7 +232,7 @@ function edges(tree: TraceTree, profile: Profile): Anomaly[] {
 }
 
 /** Repeated operations under one parent: retries, N+1 calls and fan-outs. */
-function repeats(tree: TraceTree): Anomaly[] {
+function repeatedCalls(tree: TraceTree): Anomaly[] {
   const found: Anomaly[] = [];
   for (const at of tree.order) {
     const from = tree.childFrom[at] ?? 0;
@@ -241,14 +242,14 @@ function repeats(tree: TraceTree): Anomaly[] {
       return `${span?.service}\n${span?.operation}`;
     });
     for (const group of groups.values()) {
-      const anomaly = judgeGroup(tree, at, group);
+      const anomaly = classifyRepeats(tree, at, group);
       if (anomaly !== undefined) found.push(anomaly);
     }
   }
   return found;
 }
 
-function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): Anomaly | undefined {
+function classifyRepeats(tree: TraceTree, parent: number, group: readonly number[]): Anomaly | undefined {
   const above = tree.spans[parent];
   const first = tree.spans[group[0] ?? 0];
   if (group.length < 2 || above === undefined || first === undefined) return undefined;
@@ -262,7 +263,7 @@ function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): 
   }
   const took = group.reduce((sum, at) => sum + (tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0), 0) / 1000;
   const base = {
-    span_ids: group.slice(0, MOST_IDS).map((at) => tree.spans[at]?.spanId ?? ''),
+    span_ids: group.slice(0, MAX_IDS).map((at) => tree.spans[at]?.spanId ?? ''),
     service: above.service,
   };
   const name = `${first.service} ${first.operation}`;
@@ -273,7 +274,7 @@ function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): 
       type: 'retry',
       severity: 'medium',
       summary: `${above.operation} tried ${name} ${group.length} times; the last attempt ${last?.error === true ? 'failed' : 'succeeded'}`,
-      evidence: `${counted(retried, 'retry')} after a failure; all attempts together took ${milliseconds(took)}`,
+      evidence: `${counted(retried, 'retry')} after a failure; all attempts together took ${formatMs(took)}`,
     };
   }
   if (group.length >= MIN_REPEATS && serial >= (group.length - 1) * 0.8)
@@ -282,7 +283,7 @@ function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): 
       type: 'n-plus-1',
       severity: group.length >= 4 * MIN_REPEATS ? 'medium' : 'low',
       summary: `${above.operation} calls ${name} ${group.length} times sequentially`,
-      evidence: `${milliseconds(took)} in total; batching or parallelizing the calls would save most of it`,
+      evidence: `${formatMs(took)} in total; batching or parallelizing the calls would save most of it`,
     };
   if (group.length < MIN_FAN_OUT) return undefined;
   return {
@@ -290,10 +291,6 @@ function judgeGroup(tree: TraceTree, parent: number, group: readonly number[]): 
     type: 'fan-out',
     severity: 'low',
     summary: `${above.operation} calls ${name} ${group.length} times in parallel`,
-    evidence: `${milliseconds(took)} in total; the caller waits for the slowest`,
+    evidence: `${formatMs(took)} in total; the caller waits for the slowest`,
   };
-}
-
-function children(tree: TraceTree, at: number): Int32Array {
-  return tree.childList.subarray(tree.childFrom[at] ?? 0, tree.childFrom[at + 1] ?? 0);
 }

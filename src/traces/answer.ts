@@ -1,7 +1,7 @@
 import type { Anomaly } from './anomalies.ts';
-import type { Bottleneck } from './bottlenecks.ts';
 import type { CausalityAnswer } from './causality/answer.ts';
 import type { SkewRow } from './clock-skew.ts';
+import type { Bottleneck } from './critical-path.ts';
 import type { Flows } from './flows.ts';
 import type { Suspect } from './suspects/rank-suspects.ts';
 

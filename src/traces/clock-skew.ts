@@ -1,4 +1,4 @@
-import { isHandOver } from './critical-path.ts';
+import { isAsyncChild } from './critical-path.ts';
 import { median, Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
@@ -30,7 +30,7 @@ interface Bounds {
   /** The smallest lower bound: every callee span ended at least this long after its caller's. */
   lowest: number;
   /** The midpoint estimates of the calls that each show skew on their own. */
-  proven: Sample;
+  estimates: Sample;
 }
 
 /**
@@ -53,12 +53,12 @@ export class SkewMeter {
       if (span.fromLog) continue;
       const high = (startUs[at] ?? 0) - (startUs[above] ?? 0);
       const low = (endUs[at] ?? 0) - (endUs[above] ?? 0);
-      const fits = low <= high && !isHandOver(tree, at) && !(caller.error && !span.error);
-      this.#note(`${caller.service}\n${span.service}`, fits ? low : Number.NEGATIVE_INFINITY, high);
+      const fits = low <= high && !isAsyncChild(tree, at) && !(caller.error && !span.error);
+      this.#addBounds(`${caller.service}\n${span.service}`, fits ? low : Number.NEGATIVE_INFINITY, high);
     }
   }
 
-  #note(key: string, low: number, high: number): void {
+  #addBounds(key: string, low: number, high: number): void {
     let bounds = this.#pairs.get(key);
     if (bounds === undefined) {
       bounds = {
@@ -66,7 +66,7 @@ export class SkewMeter {
         low: Number.NEGATIVE_INFINITY,
         high: Number.POSITIVE_INFINITY,
         lowest: Number.POSITIVE_INFINITY,
-        proven: new Sample(),
+        estimates: new Sample(),
       };
       this.#pairs.set(key, bounds);
     }
@@ -76,17 +76,17 @@ export class SkewMeter {
     bounds.lowest = Math.min(bounds.lowest, low);
     const middle = low === Number.NEGATIVE_INFINITY ? high : (low + high) / 2;
     // A late end can be real. Only an early start shows skew on its own.
-    if (high < -TOLERANCE_US) bounds.proven.add(middle);
+    if (high < -TOLERANCE_US) bounds.estimates.add(middle);
   }
 
   /** All pairs, largest skew first. */
   rows(): SkewRow[] {
-    const rows = [...this.#pairs].map(([key, bounds]) => rowOf(key, bounds));
+    const rows = [...this.#pairs].map(([key, bounds]) => toSkewRow(key, bounds));
     return rows.sort((a, b) => Math.abs(b.skew_ms ?? 0) - Math.abs(a.skew_ms ?? 0) || b.calls - a.calls);
   }
 }
 
-function rowOf(key: string, bounds: Bounds): SkewRow {
+function toSkewRow(key: string, bounds: Bounds): SkewRow {
   const [caller = '', callee = ''] = key.split('\n');
   const low = Number.isFinite(bounds.low) ? bounds.low : bounds.high;
   const row: SkewRow = {
@@ -100,9 +100,9 @@ function rowOf(key: string, bounds: Bounds): SkewRow {
     const differ = bounds.high < -TOLERANCE_US || bounds.lowest > LATE_END_US;
     if (differ)
       row.skew_ms = toMs(Number.isFinite(bounds.low) ? (bounds.low + bounds.high) / 2 : bounds.high);
-  } else if (bounds.proven.count > 0) {
+  } else if (bounds.estimates.count > 0) {
     row.varies = true;
-    row.skew_ms = toMs(median(bounds.proven.values));
+    row.skew_ms = toMs(median(bounds.estimates.values));
   }
   return row;
 }
@@ -119,7 +119,7 @@ const SUSPICIOUS_CALLS = 3;
  * The services with a skewed clock. Of each skewed pair, it blames the one that disagrees with a larger share of
  * its peers.
  */
-export function skewedServices(rows: readonly SkewRow[]): { service: string; words: string }[] {
+export function skewedServices(rows: readonly SkewRow[]): { service: string; description: string }[] {
   const off = rows.filter(
     (row) => row.calls >= SUSPICIOUS_CALLS && Math.abs(row.skew_ms ?? 0) >= SUSPICIOUS_MS,
   );
@@ -139,7 +139,7 @@ export function skewedServices(rows: readonly SkewRow[]): { service: string; wor
         `its clock is ${Math.abs(skewMs)} ms ${way} ${other}${row.varies === true ? ' (not constant)' : ''}`,
       );
   }
-  return [...found].map(([service, words]) => ({ service, words }));
+  return [...found].map(([service, description]) => ({ service, description }));
 }
 
 /** Skew-corrected span starts in microseconds, or the reason why they cannot be computed. */
@@ -159,7 +159,9 @@ export function adjustSkew(tree: TraceTree): AdjustedStarts {
   for (const at of order) {
     const above = parent[at] ?? -1;
     if (above === -1) continue;
-    delta[at] = isSameMachine(tree, at, above) ? (delta[above] ?? 0) : shiftOf(tree, startUs, at, above);
+    delta[at] = isSameMachine(tree, at, above)
+      ? (delta[above] ?? 0)
+      : requiredShift(tree, startUs, at, above);
     startUs[at] = (tree.startUs[at] ?? 0) + (delta[at] ?? 0);
   }
   return { startUs };
@@ -172,16 +174,17 @@ function isSameMachine({ spans }: TraceTree, a: number, b: number): boolean {
 }
 
 /** The shift that puts a span inside its parent, whose start is already adjusted. */
-function shiftOf(tree: TraceTree, adjusted: Float64Array, at: number, above: number): number {
+function requiredShift(tree: TraceTree, adjusted: Float64Array, at: number, above: number): number {
   const start = tree.startUs[at] ?? 0;
   const length = (tree.endUs[at] ?? 0) - start;
   const from = adjusted[above] ?? 0;
-  const room = (tree.endUs[above] ?? 0) - (tree.startUs[above] ?? 0);
+  const parentLength = (tree.endUs[above] ?? 0) - (tree.startUs[above] ?? 0);
   const isCall = tree.spans[above]?.kind === 'client' && tree.spans[at]?.kind === 'server';
   // A client span without a duration is a one-way send, which arrives just afterward.
-  if (length > room || (isCall && room === 0)) return start >= from ? 0 : from - start + (isCall ? 1 : 0);
-  if (start >= from && start + length <= from + room) return 0;
+  if (length > parentLength || (isCall && parentLength === 0))
+    return start >= from ? 0 : from - start + (isCall ? 1 : 0);
+  if (start >= from && start + length <= from + parentLength) return 0;
   // A server that ends late responded late. Only an early start shows skew.
   if (isCall && start >= from) return 0;
-  return from + Math.floor((room - length) / 2) - start;
+  return from + Math.floor((parentLength - length) / 2) - start;
 }

@@ -24,9 +24,9 @@ export function criticalPath(tree: TraceTree): PathSection[] {
   const { roots, orphans, parent } = tree;
   const clipped = clip(tree);
   const missing = new Set(orphans);
-  const whole = roots.filter((root) => !missing.has(root));
+  const realRoots = roots.filter((root) => !missing.has(root));
   const sections: PathSection[] = [];
-  for (const root of whole.length > 0 ? whole : roots) walk(clipped, root, sections);
+  for (const root of realRoots.length > 0 ? realRoots : roots) walk(clipped, root, sections);
   sections.sort((a, b) => a.startUs - b.startUs || a.endUs - b.endUs);
   return parent.length === 0 ? [] : sections;
 }
@@ -55,7 +55,7 @@ function clip(tree: TraceTree): Clipped {
     for (let c = from; c < (childFrom[at + 1] ?? 0); c++) {
       const child = childList[c] ?? 0;
       const [start, end] = [startUs[child] ?? 0, endUs[child] ?? 0];
-      if (isHandOver(tree, child) || start >= stop || end <= begin) continue;
+      if (isAsyncChild(tree, child) || start >= stop || end <= begin) continue;
       startUs[child] = Math.max(start, begin);
       endUs[child] = Math.min(end, stop);
       childList[to] = child;
@@ -71,7 +71,7 @@ function clip(tree: TraceTree): Clipped {
 }
 
 /** Whether the parent did not wait for a span: follows-from, or a consumer under a producer or another service. */
-export function isHandOver(tree: TraceTree, child: number): boolean {
+export function isAsyncChild(tree: TraceTree, child: number): boolean {
   const span = tree.spans[child];
   const above = tree.spans[tree.parent[child] ?? -1];
   if (span === undefined || above === undefined) return false;
@@ -128,4 +128,81 @@ export function selfTimes(tree: TraceTree): Float64Array {
     self[at] = own + Math.max(0, stop - covered);
   }
   return self;
+}
+
+/** An operation on the critical path. */
+export interface Bottleneck {
+  service: string;
+  operation: string;
+  critical_ms: number;
+  /** Its share of the critical path, 0..1. */
+  share: number;
+  /**
+   * How much sooner the trace would end if it took no time. Less than `critical_ms` if other work runs in
+   * parallel.
+   */
+  saves_ms: number;
+}
+
+const MAX_BOTTLENECKS = 10;
+/** Limit on the ancestors and siblings visited to compute all savings. */
+const MAX_STEPS = 2_000_000;
+
+/** The operations with the most time on the critical path, longest first. */
+export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): Bottleneck[] {
+  const work: { first: number; us: number; sections: PathSection[] }[] = [];
+  /** Nested by service and operation, because two lookups are cheaper than building a joined key. */
+  const indexes = new Map<string, Map<string, number>>();
+  let total = 0;
+  for (const section of path) {
+    const span = tree.spans[section.span];
+    if (span === undefined) continue;
+    let operations = indexes.get(span.service);
+    if (operations === undefined) {
+      operations = new Map();
+      indexes.set(span.service, operations);
+    }
+    const us = section.endUs - section.startUs;
+    total += us;
+    const known = work[operations.get(span.operation) ?? -1];
+    if (known === undefined)
+      operations.set(span.operation, work.push({ first: section.span, us, sections: [section] }) - 1);
+    else {
+      known.us += us;
+      known.sections.push(section);
+    }
+  }
+  const longest = work.sort((a, b) => b.us - a.us).slice(0, MAX_BOTTLENECKS);
+  const budget = { steps: MAX_STEPS };
+  return longest.map(({ first, us, sections }) => ({
+    service: tree.spans[first]?.service ?? '',
+    operation: tree.spans[first]?.operation ?? '',
+    critical_ms: us / 1000,
+    share: Math.round((us / Math.max(1, total)) * 1000) / 1000,
+    saves_ms: sections.reduce((sum, section) => sum + computeDrag(tree, section, budget), 0) / 1000,
+  }));
+}
+
+/**
+ * The time saved if a section of the path took no time ("drag" in critical-path scheduling). At each level up to
+ * the root, a sibling that ends within the section still delays what follows, and one that outlasts it still
+ * delays the end of the parent.
+ */
+function computeDrag(tree: TraceTree, section: PathSection, budget: { steps: number }): number {
+  const { parent, childFrom, childList, startUs, endUs } = tree;
+  let gain = section.endUs - section.startUs;
+  let at = section.span;
+  for (let above = parent[at] ?? -1; above !== -1 && gain > 0; above = parent[at] ?? -1) {
+    if (budget.steps-- <= 0) return gain;
+    for (let c = childFrom[above] ?? 0; c < (childFrom[above + 1] ?? 0); c++) {
+      const sibling = childList[c] ?? 0;
+      if (sibling === at || (startUs[sibling] ?? 0) >= section.endUs) continue;
+      if (budget.steps-- <= 0) return gain;
+      const end = Math.min(endUs[sibling] ?? 0, endUs[above] ?? 0);
+      if (end <= section.startUs) continue;
+      gain = Math.min(gain, end < section.endUs ? section.endUs - end : (endUs[above] ?? 0) - end);
+    }
+    at = above;
+  }
+  return Math.max(0, gain);
 }

@@ -1,25 +1,24 @@
 import { quoteLine } from '../safety/quote-line.ts';
 import { type Anomaly, findAnomalies } from './anomalies.ts';
 import type { PathRow, SpanRow, TraceDetail, TraceRow } from './answer.ts';
-import { findBottlenecks } from './bottlenecks.ts';
 import { type AdjustedStarts, adjustSkew } from './clock-skew.ts';
-import { criticalPath, type PathSection, selfTimes } from './critical-path.ts';
+import { criticalPath, findBottlenecks, type PathSection, selfTimes } from './critical-path.ts';
 import type { Profile } from './profile.ts';
 import { median } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
 /** The range of `Date`. */
-const MOST_US = 8.64e18;
+const MAX_US = 8.64e18;
 
 /** ISO 8601 in UTC with milliseconds. Undefined for an invalid time. */
-export function isoOfUs(us: number): string | undefined {
-  return Number.isFinite(us) && Math.abs(us) < MOST_US
+export function formatTimestamp(us: number): string | undefined {
+  return Number.isFinite(us) && Math.abs(us) < MAX_US
     ? new Date(Math.floor(us / 1000)).toISOString()
     : undefined;
 }
 
 /** The earliest start and the latest end of a trace. NaN if no span has a timestamp. */
-export function extentOf(tree: TraceTree): { startUs: number; endUs: number } {
+export function timeExtent(tree: TraceTree): { startUs: number; endUs: number } {
   if (tree.spans.every((span) => Number.isNaN(span.startUs)))
     return { startUs: Number.NaN, endUs: Number.NaN };
   let startUs = Number.POSITIVE_INFINITY;
@@ -32,26 +31,26 @@ export function extentOf(tree: TraceTree): { startUs: number; endUs: number } {
 }
 
 /** The services of a trace, most spans first. */
-function servicesOf(tree: TraceTree): string[] {
+function rankServices(tree: TraceTree): string[] {
   const counts = new Map<string, number>();
   for (const { service } of tree.spans) counts.set(service, (counts.get(service) ?? 0) + 1);
   return [...counts].sort((a, b) => b[1] - a[1]).map(([service]) => service);
 }
 
-const withStart = (us: number): { start?: string } => {
-  const start = isoOfUs(us);
+const startField = (us: number): { start?: string } => {
+  const start = formatTimestamp(us);
   return start === undefined ? {} : { start };
 };
 
 export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
-  const { startUs, endUs } = extentOf(tree);
+  const { startUs, endUs } = timeExtent(tree);
   const root = tree.spans[tree.roots[0] ?? 0];
   return {
     trace_id: root?.traceId ?? '',
-    ...withStart(startUs),
+    ...startField(startUs),
     duration_ms: (endUs - startUs) / 1000 || 0,
     spans: tree.spans.length,
-    services: servicesOf(tree),
+    services: rankServices(tree),
     errors: tree.spans.filter(({ error }) => error).length,
     anomaly_score: anomalyScore,
     root: { service: root?.service ?? '', operation: root?.operation ?? '' },
@@ -72,13 +71,13 @@ export interface DescribedTrace {
 }
 
 /** More rows than any answer has room for. */
-const MOST_ROWS = 500;
+const MAX_ROWS = 500;
 /** A batch consumer's span may have thousands of links. */
-const MOST_LINKS = 5;
+const MAX_LINKS = 5;
 
 /** Analyzes one trace. With `adjust`, skew-corrected start times are added next to the raw ones. */
 export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean): DescribedTrace {
-  const { startUs, endUs } = extentOf(tree);
+  const { startUs, endUs } = timeExtent(tree);
   const path = criticalPath(tree);
   const anomalies = findAnomalies(tree, profile, path);
   const adjusted = adjust ? adjustSkew(tree) : undefined;
@@ -87,15 +86,15 @@ export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean
     warnings.push(`clock skew was not adjusted: ${adjusted.refused}`);
   const self = selfTimes(tree);
   const spansByWeight = byWeight(spanWeights(tree, path, anomalies));
-  const rows = firstInOrder(spansByWeight);
-  const sections = firstInOrder(byWeight(path.map((section) => section.endUs - section.startUs)));
+  const rows = takeTop(spansByWeight);
+  const sections = takeTop(byWeight(path.map((section) => section.endUs - section.startUs)));
   const root = tree.spans[tree.roots[0] ?? 0];
   const detail: TraceDetail = {
     trace_id: root?.traceId ?? '',
-    ...withStart(startUs),
+    ...startField(startUs),
     duration_ms: (endUs - startUs) / 1000 || 0,
     span_count: tree.spans.length,
-    services: servicesOf(tree),
+    services: rankServices(tree),
     orphans: tree.orphans.length,
     ...(adjusted !== undefined &&
       'startUs' in adjusted && { adjusted_skew: skewByService(tree, adjusted.startUs) }),
@@ -119,8 +118,8 @@ export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean
 }
 
 /** Takes the top of a ranking. Returns those indexes in ascending order, and their new positions in rank order. */
-function firstInOrder(indexes: readonly number[]): { chosen: number[]; byWeight: number[] } {
-  const first = indexes.slice(0, MOST_ROWS);
+function takeTop(indexes: readonly number[]): { chosen: number[]; byWeight: number[] } {
+  const first = indexes.slice(0, MAX_ROWS);
   const chosen = [...first].sort((a, b) => a - b);
   const place = new Map(chosen.map((index, i) => [index, i]));
   return { chosen, byWeight: first.map((index) => place.get(index) ?? 0) };
@@ -135,20 +134,21 @@ function spanRow(
   const span = tree.spans[at];
   const above = tree.spans[tree.parent[at] ?? -1]?.spanId ?? span?.parentId;
   const moved = adjusted !== undefined && 'startUs' in adjusted ? (adjusted.startUs[at] ?? 0) : undefined;
-  const adjustedStart = moved === undefined || moved === tree.startUs[at] ? undefined : isoOfUs(moved);
+  const adjustedStart =
+    moved === undefined || moved === tree.startUs[at] ? undefined : formatTimestamp(moved);
   return {
     span_id: span?.spanId ?? '',
     ...(above !== undefined && { parent_span_id: above }),
     service: span?.service ?? '',
     operation: span?.operation ?? '',
     kind: span?.kind ?? 'internal',
-    ...withStart(span === undefined || Number.isNaN(span.startUs) ? Number.NaN : (tree.startUs[at] ?? 0)),
+    ...startField(span === undefined || Number.isNaN(span.startUs) ? Number.NaN : (tree.startUs[at] ?? 0)),
     ...(adjustedStart !== undefined && { adjusted_start: adjustedStart }),
     duration_ms: ((tree.endUs[at] ?? 0) - (tree.startUs[at] ?? 0)) / 1000,
     self_ms: (self[at] ?? 0) / 1000,
     status: span?.error === true ? 'error' : 'ok',
     ...(span?.message !== undefined && span.error && { message: quoteLine(span.message, 160) }),
-    ...(span?.links && { links: span.links.slice(0, MOST_LINKS) }),
+    ...(span?.links && { links: span.links.slice(0, MAX_LINKS) }),
     depth: tree.depth[at] ?? 0,
   };
 }

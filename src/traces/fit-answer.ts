@@ -1,14 +1,13 @@
 import { jsonBytes } from '../safety/safe-output.ts';
 import type { Omission, TraceAnswer } from './answer.ts';
 import type { ExecutionAnswer } from './causality/answer.ts';
-import { type FittedList, fitLists } from './fit-lists.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
 
 /** Bytes reserved for each omission. */
 const OMISSION_BYTES = 260;
 /** The upper limit of `max_bytes`. */
-const MOST_BYTES = 40_000;
-const MOST_WARNINGS = 12;
+const MAX_BYTES = 40_000;
+const MAX_WARNINGS = 12;
 
 /**
  * Truncates an answer to `maxBytes`. Each list keeps its most important items in their original order. Omissions
@@ -20,7 +19,7 @@ export function fitAnswer(
   call: Record<string, unknown>,
 ): TraceAnswer {
   const { described } = found;
-  const answer = withFewServices(found.answer, Math.max(3, Math.floor(maxBytes / 600)));
+  const answer = limitServices(found.answer, Math.max(3, Math.floor(maxBytes / 600)));
   const { trace, flows } = answer;
   const lists: FittedList[] = [];
   const add = (name: string, items: readonly unknown[] | undefined, weight: number): void => {
@@ -45,18 +44,18 @@ export function fitAnswer(
   add('suspects', answer.suspects, 3);
   add('pairs of services and their clock skew', answer.clock_skew, 1.5);
   add('edges between services', flows?.edges, 4);
-  add('warnings', answer.warnings?.slice(0, MOST_WARNINGS), 1.5);
-  for (const [i, execution] of executionsOf(answer).entries()) {
+  add('warnings', answer.warnings?.slice(0, MAX_WARNINGS), 1.5);
+  for (const [i, execution] of listExecutions(answer).entries()) {
     add(`hosts ${i}`, execution.by_host, 1);
     add(`violations ${i}`, execution.violations, 3);
     add(`gaps ${i}`, execution.gaps, 2);
   }
-  const bare = withLists(answer, new Map(lists.map(({ name }) => [name, []])));
+  const bare = applySelection(answer, new Map(lists.map(({ name }) => [name, []])));
   const margin = lists.length * OMISSION_BYTES + jsonBytes(call) * 2;
   let room = maxBytes - jsonBytes(bare) - margin;
   for (;;) {
     const chosen = fitLists(lists, Math.max(room, 1));
-    const fitted = withOmissions(withLists(answer, chosen), lists, chosen, answer, maxBytes, call);
+    const fitted = addOmissions(applySelection(answer, chosen), lists, chosen, answer, maxBytes, call);
     const excess = jsonBytes(fitted) - maxBytes;
     if (excess <= 0 || room <= 1) return fitted;
     room = Math.max(1, room - excess - 50);
@@ -64,25 +63,25 @@ export function fitAnswer(
 }
 
 /** Replaces the tail of long service lists with a count. */
-function withFewServices(answer: TraceAnswer, most: number): TraceAnswer {
-  const few = (services: readonly string[]): string[] =>
-    services.length <= most + 1
+function limitServices(answer: TraceAnswer, max: number): TraceAnswer {
+  const limit = (services: readonly string[]): string[] =>
+    services.length <= max + 1
       ? [...services]
-      : [...services.slice(0, most), `and ${services.length - most} more`];
+      : [...services.slice(0, max), `and ${services.length - max} more`];
   return {
     ...answer,
-    trace: answer.trace && { ...answer.trace, services: few(answer.trace.services) },
-    ...(answer.traces && { traces: answer.traces.map((row) => ({ ...row, services: few(row.services) })) }),
+    trace: answer.trace && { ...answer.trace, services: limit(answer.trace.services) },
+    ...(answer.traces && { traces: answer.traces.map((row) => ({ ...row, services: limit(row.services) })) }),
   };
 }
 
-function executionsOf({ causality }: TraceAnswer): ExecutionAnswer[] {
+function listExecutions({ causality }: TraceAnswer): ExecutionAnswer[] {
   if (causality === undefined) return [];
   return 'executions' in causality ? causality.executions : [causality];
 }
 
 /** Keeps the chosen items of each list. Lists without an entry are unchanged. */
-function withLists(answer: TraceAnswer, chosen: ReadonlyMap<string, number[]>): TraceAnswer {
+function applySelection(answer: TraceAnswer, chosen: ReadonlyMap<string, number[]>): TraceAnswer {
   const pick = <Item>(name: string, items: readonly Item[]): Item[] => {
     const indexes = chosen.get(name);
     if (indexes === undefined) return [...items];
@@ -105,7 +104,7 @@ function withLists(answer: TraceAnswer, chosen: ReadonlyMap<string, number[]>): 
   if (answer.warnings) fitted.warnings = pick('warnings', answer.warnings);
   if (flows) fitted.flows = { ...flows, edges: pick('edges between services', flows.edges) };
   if (causality !== undefined) {
-    const cut = (execution: ExecutionAnswer, i: number): ExecutionAnswer => ({
+    const truncate = (execution: ExecutionAnswer, i: number): ExecutionAnswer => ({
       ...execution,
       by_host: pick(`hosts ${i}`, execution.by_host),
       ...(execution.violations && { violations: pick(`violations ${i}`, execution.violations) }),
@@ -113,30 +112,30 @@ function withLists(answer: TraceAnswer, chosen: ReadonlyMap<string, number[]>): 
     });
     fitted.causality =
       'executions' in causality
-        ? { ...causality, executions: causality.executions.map(cut) }
-        : cut(causality, 0);
+        ? { ...causality, executions: causality.executions.map(truncate) }
+        : truncate(causality, 0);
   }
   return fitted;
 }
 
-function withOmissions(
+function addOmissions(
   fitted: TraceAnswer,
   lists: readonly FittedList[],
   chosen: ReadonlyMap<string, number[]>,
-  whole: TraceAnswer,
+  full: TraceAnswer,
   maxBytes: number,
   call: Record<string, unknown>,
 ): TraceAnswer {
-  const omissions: Omission[] = [...(whole.omissions ?? [])];
+  const omissions: Omission[] = [...(full.omissions ?? [])];
   const left = new Map<string, number>();
   for (const { name, items, total } of lists) {
     const plain = name.replace(/ \d+$/, '');
     const count = (total ?? items.length) - (chosen.get(name)?.length ?? 0);
     if (count > 0) left.set(plain, (left.get(plain) ?? 0) + count);
   }
-  const more = (whole.warnings?.length ?? 0) - MOST_WARNINGS;
+  const more = (full.warnings?.length ?? 0) - MAX_WARNINGS;
   if (more > 0) left.set('warnings', (left.get('warnings') ?? 0) + more);
-  const see = { tool: 'reconstruct_trace', arguments: fullerCall(maxBytes, call, whole) };
+  const see = { tool: 'reconstruct_trace', arguments: followUpCall(maxBytes, call, full) };
   let first = true;
   for (const [what, count] of left) {
     // One follow-up call covers all lists, so it is given once.
@@ -147,13 +146,76 @@ function withOmissions(
   return { ...fitted, omissions };
 }
 
-function fullerCall(
+function followUpCall(
   maxBytes: number,
   call: Record<string, unknown>,
-  whole: TraceAnswer,
+  full: TraceAnswer,
 ): Record<string, unknown> {
-  if (maxBytes < MOST_BYTES) return { ...call, max_bytes: MOST_BYTES };
+  if (maxBytes < MAX_BYTES) return { ...call, max_bytes: MAX_BYTES };
   // The answer is already at its maximum size. Only a diagram file can hold everything.
-  const id = whole.traces?.[0]?.trace_id;
+  const id = full.traces?.[0]?.trace_id;
   return { ...call, ...(id !== undefined && { trace_id: id }), visualize: 'html' };
+}
+
+/** A list that may be truncated. */
+interface FittedList {
+  name: string;
+  items: readonly unknown[];
+  /** The full count, if `items` is already truncated. */
+  total?: number;
+  /** Item indexes, most important first. Defaults to list order. */
+  priority?: readonly number[];
+  /** Its relative share of the space. */
+  weight: number;
+}
+
+/**
+ * Chooses the items that fit into `maxBytes`, as ascending indexes per list. Space is divided by weight, and what
+ * a list does not need goes to the others. Every list keeps at least one item.
+ */
+export function fitLists(lists: readonly FittedList[], maxBytes: number): Map<string, number[]> {
+  const needs = lists.map((list) => list.items.reduce((sum: number, item) => sum + jsonBytes(item) + 1, 0));
+  const shares = allocateBytes(
+    needs,
+    lists.map((list) => list.weight),
+    maxBytes,
+  );
+  return new Map(lists.map((list, i) => [list.name, chooseItems(list, shares[i] ?? 0, needs[i] ?? 0)]));
+}
+
+function allocateBytes(needs: readonly number[], weights: readonly number[], room: number): number[] {
+  const shares = needs.map(() => 0);
+  const open = new Set(needs.keys());
+  let left = room;
+  for (;;) {
+    const total = [...open].reduce((sum, i) => sum + (weights[i] ?? 0), 0);
+    const satisfied = [...open].filter((i) => (needs[i] ?? 0) <= (left * (weights[i] ?? 0)) / total);
+    if (satisfied.length === 0) {
+      for (const i of open) shares[i] = (left * (weights[i] ?? 0)) / total;
+      return shares;
+    }
+    for (const i of satisfied) {
+      shares[i] = needs[i] ?? 0;
+      open.delete(i);
+    }
+    left = room - shares.reduce((sum, one, i) => sum + (open.has(i) ? 0 : one), 0);
+    if (open.size === 0) return shares;
+  }
+}
+
+function chooseItems(list: FittedList, room: number, need: number): number[] {
+  const all = list.items.map((_, i) => i);
+  if (need <= room) return all;
+  const chosen: number[] = [];
+  let left = room;
+  for (const i of list.priority ?? all) {
+    const bytes = jsonBytes(list.items[i]) + 1;
+    if (bytes > left && chosen.length > 0) {
+      if (left < 80) break;
+      continue;
+    }
+    chosen.push(i);
+    left -= bytes;
+  }
+  return chosen.sort((a, b) => a - b);
 }

@@ -33,10 +33,10 @@ export interface Flows {
 
 /** Messages sent by one span that count as a broadcast storm. */
 const STORM_MESSAGES = 50;
-const MOST_LOOPS = 10;
+const MAX_LOOPS = 10;
 /** Messages per edge that are checked for reordering. */
-const MOST_HANDED = 10_000;
-const MOST_STORMS = 10;
+const MAX_ORDERED_MESSAGES = 10_000;
+const MAX_STORMS = 10;
 
 interface Edge {
   from: string;
@@ -45,7 +45,7 @@ interface Edge {
   errors: number;
   ms: Sample;
   /** Send and receive times of asynchronous messages. */
-  handed: { sentUs: number; takenUs: number }[];
+  deliveries: { sentUs: number; receivedUs: number }[];
 }
 
 /** Aggregates the messages of traces incrementally. */
@@ -91,10 +91,10 @@ export class FlowCounter {
         if (span.error || caller.error) edge.errors += 1;
         // Use the caller's duration if it waited for this call alone, otherwise the callee's.
         const single = (childFrom[above + 1] ?? 0) - (childFrom[above] ?? 0) === 1;
-        const seen = single && span.kind !== 'consumer' ? above : at;
-        edge.ms.add(((endUs[seen] ?? 0) - (startUs[seen] ?? 0)) / 1000);
-        if (span.kind === 'consumer' && edge.handed.length < MOST_HANDED)
-          edge.handed.push({ sentUs: startUs[above] ?? 0, takenUs: startUs[at] ?? 0 });
+        const timed = single && span.kind !== 'consumer' ? above : at;
+        edge.ms.add(((endUs[timed] ?? 0) - (startUs[timed] ?? 0)) / 1000);
+        if (span.kind === 'consumer' && edge.deliveries.length < MAX_ORDERED_MESSAGES)
+          edge.deliveries.push({ sentUs: startUs[above] ?? 0, receivedUs: startUs[at] ?? 0 });
       }
       if (orphans.has(at) && (span.kind === 'server' || span.kind === 'consumer'))
         this.#unmatchedReceives += 1;
@@ -105,11 +105,11 @@ export class FlowCounter {
           this.#unanswered.set(span.peer, (this.#unanswered.get(span.peer) ?? 0) + 1);
         else this.#peerless.set(key, (this.#peerless.get(key) ?? 0) + 1);
       }
-      this.#duplicates += duplicatesBelow(tree, at, childList);
+      this.#duplicates += countDuplicates(tree, at, childList);
     }
     for (const [at, messages] of sent) {
       const span = spans[at];
-      if (messages < STORM_MESSAGES || span === undefined || this.#storms.length >= MOST_STORMS) continue;
+      if (messages < STORM_MESSAGES || span === undefined || this.#storms.length >= MAX_STORMS) continue;
       this.#storms.push({
         service: span.service,
         operation: span.operation,
@@ -121,19 +121,19 @@ export class FlowCounter {
 
   /** Adds the messages found in log records. */
   addLogged(messages: Iterable<LoggedMessage>): void {
-    for (const { from, to, sentMs, takenMs } of messages) {
-      if (takenMs.length === 0) this.#unmatchedSends += 1;
+    for (const { from, to, sentMs, receivedMs } of messages) {
+      if (receivedMs.length === 0) this.#unmatchedSends += 1;
       else if (Number.isNaN(sentMs)) this.#unmatchedReceives += 1;
-      this.#duplicates += Math.max(0, takenMs.length - 1);
-      const [first] = takenMs;
+      this.#duplicates += Math.max(0, receivedMs.length - 1);
+      const [first] = receivedMs;
       if (from === undefined || to === undefined || first === undefined) continue;
       this.#messages += 1;
       const edge = this.#edge(from, to);
       edge.count += 1;
       if (Number.isNaN(sentMs) || Number.isNaN(first)) continue;
       edge.ms.add(first - sentMs);
-      if (edge.handed.length < MOST_HANDED)
-        edge.handed.push({ sentUs: sentMs * 1000, takenUs: first * 1000 });
+      if (edge.deliveries.length < MAX_ORDERED_MESSAGES)
+        edge.deliveries.push({ sentUs: sentMs * 1000, receivedUs: first * 1000 });
     }
   }
 
@@ -141,7 +141,7 @@ export class FlowCounter {
     const key = `${from}\n${to}`;
     let edge = this.#edges.get(key);
     if (edge === undefined) {
-      edge = { from, to, count: 0, errors: 0, ms: new Sample(), handed: [] };
+      edge = { from, to, count: 0, errors: 0, ms: new Sample(), deliveries: [] };
       this.#edges.set(key, edge);
     }
     return edge;
@@ -152,7 +152,7 @@ export class FlowCounter {
     const { spans, order, depth, parent } = tree;
     const path: string[] = [];
     const onPath = new Map<string, number>();
-    const seen = new Set<string>();
+    const reported = new Set<string>();
     for (const at of order) {
       const level = depth[at] ?? 0;
       while (path.length > level) {
@@ -163,9 +163,9 @@ export class FlowCounter {
       const from = spans[parent[at] ?? -1]?.service;
       if (from !== undefined && from !== service && (onPath.get(service) ?? 0) > 0) {
         const key = `${from}\n${service}`;
-        if (!seen.has(key)) {
-          seen.add(key);
-          this.#noteLoop(path, service);
+        if (!reported.has(key)) {
+          reported.add(key);
+          this.#addLoop(path, service);
         }
       }
       path.push(service);
@@ -173,11 +173,11 @@ export class FlowCounter {
     }
   }
 
-  #noteLoop(path: readonly string[], service: string): void {
-    const circle: string[] = [];
+  #addLoop(path: readonly string[], service: string): void {
+    const cycle: string[] = [];
     for (let i = path.length - 1; i >= 0 && path[i] !== service; i--)
-      if (circle.at(-1) !== path[i]) circle.push(path[i] ?? '');
-    const services = [service, ...circle.reverse(), service].slice(0, 20);
+      if (cycle.at(-1) !== path[i]) cycle.push(path[i] ?? '');
+    const services = [service, ...cycle.reverse(), service].slice(0, 20);
     const key = services.join('\n');
     const known = this.#loops.get(key);
     if (known === undefined) this.#loops.set(key, { services, traces: 1 });
@@ -198,40 +198,40 @@ export class FlowCounter {
         const times = values.length === 0 ? {} : { p50_ms: at(0.5), p95_ms: at(0.95), p99_ms: at(0.99) };
         return { from, to, count, errors, ...times };
       }),
-      loops: [...this.#loops.values()].sort((a, b) => b.traces - a.traces).slice(0, MOST_LOOPS),
+      loops: [...this.#loops.values()].sort((a, b) => b.traces - a.traces).slice(0, MAX_LOOPS),
       broadcast_storms: this.#storms.sort((a, b) => b.messages - a.messages),
       unmatched_sends: unmatched,
       unmatched_receives: this.#unmatchedReceives,
       duplicates: this.#duplicates,
-      reordered: edges.reduce((sum, { handed }) => sum + inversions(handed), 0),
+      reordered: edges.reduce((sum, { deliveries }) => sum + inversions(deliveries), 0),
     };
   }
 }
 
 /** Counts the repeated deliveries of a producer's message to the same consumer. */
-function duplicatesBelow(tree: TraceTree, at: number, childList: Int32Array): number {
+function countDuplicates(tree: TraceTree, at: number, childList: Int32Array): number {
   const from = tree.childFrom[at] ?? 0;
   const to = tree.childFrom[at + 1] ?? 0;
   if (to - from < 2 || tree.spans[at]?.kind !== 'producer') return 0;
-  const taken = new Map<string, number>();
+  const received = new Map<string, number>();
   for (let c = from; c < to; c++) {
     const child = tree.spans[childList[c] ?? 0];
     if (child?.kind !== 'consumer') continue;
     const key = `${child.service}\n${child.operation}`;
-    taken.set(key, (taken.get(key) ?? 0) + 1);
+    received.set(key, (received.get(key) ?? 0) + 1);
   }
   let duplicates = 0;
-  for (const count of taken.values()) duplicates += count - 1;
+  for (const count of received.values()) duplicates += count - 1;
   return duplicates;
 }
 
 /** Counts the messages that were received before one that was sent earlier. */
-function inversions(handed: readonly { sentUs: number; takenUs: number }[]): number {
+function inversions(deliveries: readonly { sentUs: number; receivedUs: number }[]): number {
   let count = 0;
   let latest = Number.NEGATIVE_INFINITY;
-  for (const { takenUs } of [...handed].sort((a, b) => a.sentUs - b.sentUs)) {
-    if (takenUs < latest) count += 1;
-    else latest = takenUs;
+  for (const { receivedUs } of [...deliveries].sort((a, b) => a.sentUs - b.sentUs)) {
+    if (receivedUs < latest) count += 1;
+    else latest = receivedUs;
   }
   return count;
 }

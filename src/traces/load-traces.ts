@@ -5,13 +5,12 @@ import { readEvents } from '../logs/read-events.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
-import { isSpanLine } from './readers/json-documents.ts';
 import { LogMessages } from './readers/log-messages.ts';
 import { LogRecords } from './readers/log-records.ts';
-import { spansOfRecords } from './readers/log-spans.ts';
+import { buildLogSpans } from './readers/log-spans.ts';
 import { readJsonSpans, type SpanFileReport } from './readers/read-json-spans.ts';
-import { detectSpanLayout, type SpanLayout } from './readers/span-layout.ts';
-import { normalId, type Span } from './span.ts';
+import { detectSpanLayout, isSpanLine, type SpanLayout } from './readers/span-layout.ts';
+import { normalizeId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
 /** The environment of a run: base for relative paths, read permission, cancellation and progress. */
@@ -37,15 +36,15 @@ export interface LoadedTraces {
   /** Span counts by format. `log` stands for spans built from log lines. */
   formats: Map<string, number>;
   /** The number of traces whose call structure was inferred from log lines. */
-  guessedTraces: number;
+  inferredTraces: number;
   warnings: string[];
   /** Files not read completely before the deadline. */
   unread: LogFile[];
 }
 
-export interface LoadOptions {
+interface LoadOptions {
   /** The normalized id of a trace that is exempt from sampling. */
-  wanted?: string;
+  requestedId?: string;
   /** The template miner of another load, so that template ids are comparable. */
   miner?: TemplateMiner;
   /** Pair the sends and receives found in log records. */
@@ -65,7 +64,7 @@ export async function loadTraces(
   options: LoadOptions = {},
 ): Promise<LoadedTraces> {
   const { root, files } = found;
-  const store = new SpanStore(options.wanted);
+  const store = new SpanStore(options.requestedId);
   const loaded: LoadedTraces = {
     root,
     files,
@@ -74,7 +73,7 @@ export async function loadTraces(
     messages: options.followMessages === true ? new LogMessages() : undefined,
     clocks: options.collectClocks === true ? new JsonClocks() : undefined,
     formats: new Map(),
-    guessedTraces: 0,
+    inferredTraces: 0,
     warnings: [...found.warnings],
     unread: [],
   };
@@ -82,7 +81,7 @@ export async function loadTraces(
   const deadlineMs = context.deadlineMs ?? Number.POSITIVE_INFINITY;
   let stopped = false;
   /** Latches, so that `stopped` is true exactly if a reader was told to stop. */
-  const isLate = (): boolean => {
+  const shouldStop = (): boolean => {
     stopped ||= performance.now() > deadlineMs;
     return stopped;
   };
@@ -93,13 +92,13 @@ export async function loadTraces(
       doneBytes += bytes;
       context.onProgress?.(doneBytes, totalBytes);
     },
-    isLate,
+    shouldStop,
     ...(options.timezone !== undefined && { timezone: options.timezone }),
   };
   for (const [index, file] of files.entries()) {
     context.signal?.throwIfAborted();
     if (options.skip?.has(file.name) === true || file.bytes === 0) continue;
-    if (!isLate()) await readOne(file, loaded, reading);
+    if (!shouldStop()) await readOne(file, loaded, reading);
     if (stopped) {
       loaded.unread = files.slice(index);
       break;
@@ -112,7 +111,7 @@ export async function loadTraces(
 interface Reading {
   signal?: AbortSignal;
   onBytes: (bytes: number) => void;
-  isLate: () => boolean;
+  shouldStop: () => boolean;
   timezone?: string;
 }
 
@@ -170,7 +169,7 @@ async function readLog(
         loaded.messages?.add(event, file);
         loaded.clocks?.add(event, file);
       }
-      return (events & 1023) === 0 && reading.isLate() ? false : undefined;
+      return (events & 1023) === 0 && reading.shouldStop() ? false : undefined;
     },
     reading,
   );
@@ -190,13 +189,13 @@ async function readLog(
 /** Builds spans for the traces that appear only in logs. A trace with exported spans keeps just those. */
 function addLogSpans(loaded: LoadedTraces): void {
   const { store, logs } = loaded;
-  const exported = new Set([...store.traceIds(), ...store.keptIds()].map(normalId));
-  const ofLogsAlone = logs.records.filter(({ traceId }) => !exported.has(traceId));
-  const byTrace = groupBy(ofLogsAlone, ({ traceId }) => traceId);
+  const exported = new Set([...store.traceIds(), ...store.requestedIds()].map(normalizeId));
+  const logOnly = logs.records.filter(({ traceId }) => !exported.has(traceId));
+  const byTrace = groupBy(logOnly, ({ traceId }) => traceId);
   let spans = 0;
   for (const records of byTrace.values()) {
-    const found: { spans: Span[]; guessed: boolean } = spansOfRecords(records);
-    if (found.guessed) loaded.guessedTraces += 1;
+    const found: { spans: Span[]; inferred: boolean } = buildLogSpans(records);
+    if (found.inferred) loaded.inferredTraces += 1;
     for (const span of found.spans) store.add(span);
     spans += found.spans.length;
   }

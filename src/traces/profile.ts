@@ -1,4 +1,6 @@
 import { selfTimes } from './critical-path.ts';
+import type { TraceRecord } from './readers/log-records.ts';
+import { normalizeId } from './span.ts';
 import { Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
@@ -25,14 +27,14 @@ interface ErrorOrigin {
   /** Of these, the calls whose callee recorded no span. */
   unanswered: number;
   /** Of these, the calls whose callee finished after the caller gave up. */
-  cutShort: number;
+  abandoned: number;
   callee: string | undefined;
   message: string | undefined;
 }
 
 /** Bounds memory if every span has a unique name. Further operations are ignored. */
-const MAX_KINDS = 20_000;
-const MAX_CHILD_KINDS = 1000;
+const MAX_OPERATIONS = 20_000;
+const MAX_CHILD_OPERATIONS = 1000;
 
 /** Aggregate statistics over many traces. */
 export class Profile {
@@ -64,11 +66,11 @@ export class Profile {
       if (span === undefined) continue;
       this.services.set(span.service, (this.services.get(span.service) ?? 0) + 1);
       const operation = `${span.service}\n${span.operation}`;
-      if (this.operations.size < MAX_KINDS || this.operations.has(operation))
+      if (this.operations.size < MAX_OPERATIONS || this.operations.has(operation))
         this.operations.set(operation, (this.operations.get(operation) ?? 0) + 1);
       if (span.kind === 'consumer') this.consumers.add(operation);
-      const call = callOf(tree, at);
-      const work = this.#workOf(span.service, span.operation, call.callee);
+      const call = classifyCall(tree, at);
+      const work = this.#getWork(span.service, span.operation, call.callee);
       if (call.callee !== undefined) this.#countCall(span.service, operation, call.callee);
       if (work === undefined) continue;
       work.count += 1;
@@ -78,7 +80,7 @@ export class Profile {
         if (child === undefined) continue;
         const key = `${child.service}\n${child.operation}`;
         work.children ??= new Map();
-        if (work.children.size < MAX_CHILD_KINDS || work.children.has(key))
+        if (work.children.size < MAX_CHILD_OPERATIONS || work.children.has(key))
           work.children.set(key, (work.children.get(key) ?? 0) + 1);
       }
       if (!span.error) continue;
@@ -88,11 +90,11 @@ export class Profile {
     if (tree.spans.some((span) => span.error)) this.failed += 1;
   }
 
-  #workOf(service: string, operation: string, callee: string | undefined): WorkProfile | undefined {
+  #getWork(service: string, operation: string, callee: string | undefined): WorkProfile | undefined {
     const key = `${service}\n${operation}\n${callee ?? ''}`;
     let work = this.work.get(key);
     if (work === undefined) {
-      if (this.work.size >= MAX_KINDS) return undefined;
+      if (this.work.size >= MAX_OPERATIONS) return undefined;
       work = {
         service,
         operation,
@@ -110,20 +112,20 @@ export class Profile {
   #countCall(caller: string, operation: string, callee: string): void {
     const known = this.callees.get(operation);
     if (known !== undefined) known.set(callee, (known.get(callee) ?? 0) + 1);
-    else if (this.callees.size < MAX_KINDS) this.callees.set(operation, new Map([[callee, 1]]));
+    else if (this.callees.size < MAX_OPERATIONS) this.callees.set(operation, new Map([[callee, 1]]));
     const key = `${caller}\n${callee}`;
     const call = this.calls.get(key);
     if (call === undefined) this.calls.set(key, { caller, callee, count: 1 });
     else call.count += 1;
   }
 
-  #addOrigin(tree: TraceTree, at: number, call: Call, seen: Set<string>): void {
+  #addOrigin(tree: TraceTree, at: number, call: Call, counted: Set<string>): void {
     const span = tree.spans[at];
     if (span === undefined) return;
     const key = `${span.service}\n${span.operation}\n${call.callee ?? ''}`;
     let origin = this.origins.get(key);
     if (origin === undefined) {
-      if (this.origins.size >= MAX_KINDS) return;
+      if (this.origins.size >= MAX_OPERATIONS) return;
       const { service, operation } = span;
       origin = {
         service,
@@ -131,36 +133,36 @@ export class Profile {
         callee: call.callee,
         traces: 0,
         unanswered: 0,
-        cutShort: 0,
+        abandoned: 0,
         message: span.message,
       };
       this.origins.set(key, origin);
     }
-    if (seen.has(key)) return;
-    seen.add(key);
+    if (counted.has(key)) return;
+    counted.add(key);
     origin.traces += 1;
     if (call.unanswered) origin.unanswered += 1;
-    if (call.cutShort) origin.cutShort += 1;
+    if (call.abandoned) origin.abandoned += 1;
   }
 }
 
 /** A span viewed as a call to another service. */
-export interface Call {
+interface Call {
   callee: string | undefined;
   /** The time that the callee's span does not cover. */
   gapMs: number | undefined;
   /** The callee recorded no span. */
   unanswered: boolean;
   /** The callee was still working when the caller gave up. */
-  cutShort: boolean;
+  abandoned: boolean;
 }
 
 /** A span is a call if its only child is in another service, or if it is a client or producer without children. */
-export function callOf(tree: TraceTree, at: number): Call {
+export function classifyCall(tree: TraceTree, at: number): Call {
   const span = tree.spans[at];
   const from = tree.childFrom[at] ?? 0;
   const count = (tree.childFrom[at + 1] ?? 0) - from;
-  const none: Call = { callee: undefined, gapMs: undefined, unanswered: false, cutShort: false };
+  const none: Call = { callee: undefined, gapMs: undefined, unanswered: false, abandoned: false };
   if (span === undefined) return none;
   if (count === 0) {
     const calls = span.kind === 'client' || span.kind === 'producer';
@@ -175,11 +177,11 @@ export function callOf(tree: TraceTree, at: number): Call {
     callee: other.service,
     gapMs: Math.max(0, gapUs / 1000),
     unanswered: false,
-    cutShort: span.error && !other.error && gapUs < 0,
+    abandoned: span.error && !other.error && gapUs < 0,
   };
 }
 
-function hasFailedChild(tree: TraceTree, at: number): boolean {
+export function hasFailedChild(tree: TraceTree, at: number): boolean {
   for (let c = tree.childFrom[at] ?? 0; c < (tree.childFrom[at + 1] ?? 0); c++)
     if (tree.spans[tree.childList[c] ?? 0]?.error === true) return true;
   return false;
@@ -206,4 +208,44 @@ function localTimes(tree: TraceTree): Float64Array {
     }
   }
   return own;
+}
+
+/** The occurrences of a log template within one operation. */
+interface TemplateUsage {
+  service: string;
+  operation: string;
+  template: number;
+  /** The spans in which it was logged. */
+  spans: Set<string>;
+  /** Whether it is logged at error level. */
+  error: boolean;
+}
+
+/** The log templates that each operation of each service emits. */
+export class LogProfile {
+  readonly templates = new Map<string, TemplateUsage>();
+  /** For each operation, the spans that logged anything. */
+  readonly work = new Map<string, Set<string>>();
+
+  /** @param findOperation looks up a normalized span id; records of unknown spans are grouped by service */
+  add(record: TraceRecord, template: number, findOperation: (spanId: string) => string | undefined): void {
+    const spanId = record.spanId === undefined ? undefined : normalizeId(record.spanId);
+    const operation = (spanId === undefined ? undefined : findOperation(spanId)) ?? '';
+    const unit = spanId ?? record.traceId;
+    const workKey = `${record.service}\n${operation}`;
+    const known = this.work.get(workKey);
+    if (known === undefined) this.work.set(workKey, new Set([unit]));
+    else known.add(unit);
+    const key = `${workKey}\n${template}`;
+    const usage = this.templates.get(key);
+    if (usage === undefined)
+      this.templates.set(key, {
+        service: record.service,
+        operation,
+        template,
+        spans: new Set([unit]),
+        error: record.error,
+      });
+    else usage.spans.add(unit);
+  }
 }

@@ -1,18 +1,18 @@
 import { findFiles } from '../logs/files/find-files.ts';
-import { counted } from '../logs/plural.ts';
+import { counted, countedOf } from '../logs/plural.ts';
+import { UserError } from '../logs/user-error.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
-import { analyseExecutions } from './causality/answer.ts';
+import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
 import { addEvents, loadExecutions } from './causality/load-executions.ts';
 import { skewedServices } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
-import { type DescribedTrace, describeTrace, traceRow } from './describe-trace.ts';
-import { nothingFound, outsideTime, unknownTrace } from './explain-empty.ts';
+import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
 import { type LoadedTraces, loadTraces, type TraceContext } from './load-traces.ts';
-import { normalId } from './span.ts';
-import { ASKED, type Outline, type Survey, splitTraces, surveyTraces } from './survey.ts';
+import { normalizeId } from './span.ts';
+import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSummary } from './survey.ts';
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
 import { buildTree, type TraceTree } from './tree.ts';
 
@@ -68,14 +68,14 @@ export async function reconstructTraces(
     context.signal,
   );
   const miner = new TemplateMiner();
-  const wanted = request.traceId === undefined ? undefined : normalId(request.traceId);
+  const requestedId = request.traceId === undefined ? undefined : normalizeId(request.traceId);
   const loaded = await loadTraces(found, context, {
     miner,
     followMessages: request.analyzeFlow,
     collectClocks: request.parser === undefined,
     skip: clocks.files,
     ...(request.timezone !== undefined && { timezone: request.timezone }),
-    ...(wanted !== undefined && { wanted }),
+    ...(requestedId !== undefined && { requestedId }),
   });
   loaded.warnings.push(...clocks.warnings);
   if (loaded.clocks !== undefined) {
@@ -83,8 +83,8 @@ export async function reconstructTraces(
     addEvents(clocks.executions, found);
     loaded.warnings.push(...warnings);
   }
-  const nothing = loaded.store.seen === 0 && clocks.executions.length === 0;
-  if (nothing && (loaded.messages?.size ?? 0) === 0) throw nothingFound(loaded);
+  const nothing = loaded.store.added === 0 && clocks.executions.length === 0;
+  if (nothing && (loaded.messages?.size ?? 0) === 0) throw noSpansError(loaded);
   const baseline =
     request.baselinePaths === undefined
       ? undefined
@@ -93,34 +93,34 @@ export async function reconstructTraces(
           ...(request.timezone !== undefined && { timezone: request.timezone }),
         });
   context.signal?.throwIfAborted();
-  const spans = loaded.store.keptSpans();
-  if (wanted !== undefined && spans.length === 0) throw unknownTrace(request.traceId ?? '', loaded);
-  const asked = wanted === undefined ? undefined : buildTree(spans);
-  const survey = surveyTraces(loaded, request.analyzeFlow, asked, request);
-  if (loaded.store.rows > 0 && survey.outlines.length === 0) throw outsideTime(survey);
-  const omissions = omissionsOf(loaded, baseline, request);
+  const spans = loaded.store.requestedSpans();
+  if (requestedId !== undefined && spans.length === 0) throw unknownTraceError(request.traceId ?? '', loaded);
+  const requested = requestedId === undefined ? undefined : buildTree(spans);
+  const survey = surveyTraces(loaded, request.analyzeFlow, requested, request);
+  if (loaded.store.rows > 0 && survey.summaries.length === 0) throw emptyRangeError(survey);
+  const omissions = loadOmissions(loaded, baseline, request);
   const answer: TraceAnswer = {
     root: loaded.root,
     summary: {
       files: loaded.files.length,
-      traces: survey.outlines.length,
-      spans: loaded.store.seen - survey.mergedParts,
+      traces: survey.summaries.length,
+      spans: loaded.store.added - survey.mergedRecords,
       formats: [...loaded.formats].map(([format, spans]) => ({
         format,
-        spans: format === 'zipkin' ? spans - survey.mergedParts : spans,
+        spans: format === 'zipkin' ? spans - survey.mergedRecords : spans,
       })),
     },
     trace: null,
   };
-  const suspects = suspectsOf(loaded, survey, baseline, asked);
+  const suspects = findSuspects(loaded, survey, baseline, requested);
   if (suspects.length > 0) answer.suspects = suspects;
-  const ranked = rank(survey.outlines);
+  const ranked = rank(survey.summaries);
   let described: DescribedTrace | undefined;
   const treeWarnings: string[] = [];
-  if (asked !== undefined) {
-    described = describeTrace(asked, survey.all, request.adjustClockSkew);
+  if (requested !== undefined) {
+    described = describeTrace(requested, survey.all, request.adjustClockSkew);
     answer.trace = described.detail;
-    answer.traces = [traceRow(asked, scoreOf(described, survey))];
+    answer.traces = [traceRow(requested, requestedScore(described, survey))];
   } else {
     const rows = overview(loaded, survey, ranked.slice(0, request.limit));
     answer.traces = rows.map(({ row }) => row);
@@ -133,7 +133,7 @@ export async function reconstructTraces(
     const first = ranked[0];
     if (request.pick && first !== undefined) {
       described = describeTrace(
-        buildTree(loaded.store.spansOf(first.number)),
+        buildTree(loaded.store.getSpans(first.number)),
         survey.all,
         request.adjustClockSkew,
       );
@@ -141,11 +141,11 @@ export async function reconstructTraces(
   }
   if (survey.skew.length > 0) answer.clock_skew = survey.skew;
   if (survey.flows !== undefined) answer.flows = survey.flows;
-  const causality = clocks.executions.length === 0 ? undefined : analyseExecutions(clocks.executions);
+  const causality = clocks.executions.length === 0 ? undefined : analyzeExecutions(clocks.executions);
   if (causality !== undefined) answer.causality = causality.answer;
   const warnings = [
-    ...(wanted === undefined ? treeWarnings : (described?.warnings ?? [])),
-    ...warningsOf(loaded),
+    ...(requestedId === undefined ? treeWarnings : (described?.warnings ?? [])),
+    ...loadWarnings(loaded),
     ...loaded.warnings,
     ...(baseline?.warnings ?? []).map((warning) => `baseline: ${warning}`),
   ];
@@ -170,12 +170,12 @@ function groupTreeWarnings(rows: readonly { row: TraceRow; warnings: readonly st
   );
 }
 
-function warningsOf(loaded: LoadedTraces): string[] {
-  const { logs, guessedTraces } = loaded;
+function loadWarnings(loaded: LoadedTraces): string[] {
+  const { logs, inferredTraces } = loaded;
   const warnings: string[] = [];
-  if (guessedTraces > 0)
+  if (inferredTraces > 0)
     warnings.push(
-      `${counted(guessedTraces, 'trace was', 'traces were')} built from log lines with missing parent ids; the call structure was inferred from line order and span timing`,
+      `${counted(inferredTraces, 'trace was', 'traces were')} built from log lines with missing parent ids; the call structure was inferred from line order and span timing`,
     );
   if (logs.byRequest > 0)
     warnings.push(
@@ -184,7 +184,7 @@ function warningsOf(loaded: LoadedTraces): string[] {
   return warnings;
 }
 
-function omissionsOf(
+function loadOmissions(
   loaded: LoadedTraces,
   baseline: LoadedTraces | undefined,
   request: TraceRequest,
@@ -195,14 +195,14 @@ function omissionsOf(
     omissions.push({
       what: `unsampled traces: the overview, suspects and flows use a uniform sample of 1 in ${store.sampling} trace ids${request.traceId === undefined ? '; "trace_id" still finds any trace' : ''}`,
     });
-  if (store.keptOut > 0)
-    omissions.push({ what: 'spans of the trace beyond the first million', count: store.keptOut });
-  if (logs.leftOut > 0)
-    omissions.push({ what: 'log records with trace ids beyond the first 500,000', count: logs.leftOut });
-  if (messages !== undefined && messages.leftOut > 0)
+  if (store.requestedDropped > 0)
+    omissions.push({ what: 'spans of the trace beyond the first million', count: store.requestedDropped });
+  if (logs.dropped > 0)
+    omissions.push({ what: 'log records with trace ids beyond the first 500,000', count: logs.dropped });
+  if (messages !== undefined && messages.dropped > 0)
     omissions.push({
       what: 'records of messages beyond the first 200,000 (not counted in flows)',
-      count: messages.leftOut,
+      count: messages.dropped,
     });
   if (unread.length > 0)
     omissions.push({
@@ -222,40 +222,40 @@ function omissionsOf(
 }
 
 /** Sorts traces by errors and by slowdown relative to others with the same root operation, most anomalous first. */
-function rank(outlines: readonly Outline[]): Outline[] {
-  return [...outlines].sort(
-    (a, b) => outlineScore(b) - outlineScore(a) || b.durationUs - a.durationUs || a.number - b.number,
+function rank(summaries: readonly TraceSummary[]): TraceSummary[] {
+  return [...summaries].sort(
+    (a, b) => rankScore(b) - rankScore(a) || b.durationUs - a.durationUs || a.number - b.number,
   );
 }
 
-function outlineScore({ errors, timesUsual }: Outline): number {
-  return (errors > 0 ? 1 : 0) + Math.min(3, Math.log2(Math.max(1, timesUsual)) / 3);
+function rankScore({ errors, slowdown }: TraceSummary): number {
+  return (errors > 0 ? 1 : 0) + Math.min(3, Math.log2(Math.max(1, slowdown)) / 3);
 }
 
 function overview(
   loaded: LoadedTraces,
   survey: Survey,
-  chosen: readonly Outline[],
+  chosen: readonly TraceSummary[],
 ): { row: TraceRow; warnings: string[] }[] {
-  return chosen.map((outline) => {
-    const tree = buildTree(loaded.store.spansOf(outline.number));
+  return chosen.map((traceSummary) => {
+    const tree = buildTree(loaded.store.getSpans(traceSummary.number));
     const anomalies = findAnomalies(tree, survey.all, criticalPath(tree));
-    return { row: traceRow(tree, anomalyScore(anomalies, outline.timesUsual)), warnings: tree.warnings };
+    return { row: traceRow(tree, anomalyScore(anomalies, traceSummary.slowdown)), warnings: tree.warnings };
   });
 }
 
-function scoreOf(described: DescribedTrace, survey: Survey): number {
-  const outline = survey.outlines.find(({ number }) => number === ASKED);
-  return anomalyScore(described.detail.anomalies, outline?.timesUsual ?? 1);
+function requestedScore(described: DescribedTrace, survey: Survey): number {
+  const traceSummary = survey.summaries.find(({ number }) => number === REQUESTED_TRACE);
+  return anomalyScore(described.detail.anomalies, traceSummary?.slowdown ?? 1);
 }
 
-function suspectsOf(
+function findSuspects(
   loaded: LoadedTraces,
   survey: Survey,
   baseline: LoadedTraces | undefined,
-  asked: TraceTree | undefined,
+  requested: TraceTree | undefined,
 ): Suspect[] {
-  const templateText = (template: number): string => loaded.logs.templates().textOf(template);
+  const templateText = (template: number): string => loaded.logs.templates().text(template);
   const skewed = skewedServices(survey.skew);
   if (baseline !== undefined && baseline.store.rows > 0) {
     const before = surveyTraces(baseline, false, undefined, {});
@@ -269,12 +269,78 @@ function suspectsOf(
       baseline: true,
     });
   }
-  const affected = survey.outlines.filter((outline) => outline.affected).length;
-  if (affected < 1 || survey.outlines.length < MIN_TRACES) return [];
+  const affected = survey.summaries.filter((traceSummary) => traceSummary.affected).length;
+  if (affected < 1 || survey.summaries.length < MIN_TRACES) return [];
   return rankSuspects({
-    ...splitTraces(loaded, survey.outlines, asked),
+    ...splitTraces(loaded, survey.summaries, requested),
     templateText,
     skewed,
     baseline: false,
   });
+}
+
+const MAX_SUGGESTED_IDS = 5;
+const MAX_REASONS = 4;
+
+/** The error for input without spans. It lists the supported formats. */
+function noSpansError(loaded: LoadedTraces): UserError {
+  if (loaded.unread.length > 0)
+    return new UserError(
+      `The time budget ran out before any span was read: ${countedOf(loaded.unread.length, loaded.files.length, 'file')} not read completely. Pass fewer paths, or raise DSDEBUG_BUDGET_MS.`,
+    );
+  const reasons = loaded.warnings.slice(0, MAX_REASONS).map((reason) => reason.slice(0, 200));
+  return new UserError(
+    `No spans and no records with trace ids in ${counted(loaded.files.length, 'file')}. ` +
+      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
+      `For other logs use analyze_logs. ${reasons.join(' ')}`,
+  );
+}
+
+/** The error for a time range without traces. It gives the range that the input covers. */
+function emptyRangeError({ outside }: Survey): UserError {
+  let from = Number.POSITIVE_INFINITY;
+  let to = Number.NEGATIVE_INFINITY;
+  for (const { startUs, durationUs } of outside) {
+    from = Math.min(from, startUs);
+    to = Math.max(to, startUs + durationUs);
+  }
+  return new UserError(
+    `No trace is between "since" and "until". The input has ${counted(outside.length, 'trace')}, from ${formatTimestamp(from) ?? 'an unknown time'} to ${formatTimestamp(to) ?? 'an unknown time'}. Widen the time range or omit it.`,
+  );
+}
+
+/** The error for an unknown trace id. It suggests similar ids. */
+function unknownTraceError(given: string, loaded: LoadedTraces): UserError {
+  const ids = loaded.store.traceIds();
+  const wanted = normalizeId(given);
+  const near = nearestIds(wanted, ids);
+  const known =
+    near.length > 0
+      ? `Similar ids: ${near.join(', ')}.`
+      : `Example ids: ${ids.slice(0, MAX_SUGGESTED_IDS).join(', ')}.`;
+  return new UserError(
+    `No trace "${given.slice(0, 80)}" in ${loaded.store.sampling > 1 ? `the input (suggestions come from a sample of ${counted(ids.length, 'trace')})` : counted(ids.length, 'trace')}. ${known} Omit "trace_id" to list the most anomalous traces.`,
+  );
+}
+
+/** Ids that contain each other or agree in at least half of their positions. */
+function nearestIds(wanted: string, ids: readonly string[]): string[] {
+  const scored: { id: string; score: number }[] = [];
+  for (const id of ids) {
+    const score = similarity(wanted, normalizeId(id));
+    if (score >= 0.5) scored.push({ id, score });
+  }
+  return scored
+    .sort((a, b) => b.score - a.score)
+    .slice(0, MAX_SUGGESTED_IDS)
+    .map(({ id }) => id);
+}
+
+function similarity(a: string, b: string): number {
+  if (a === '' || b === '') return 0;
+  if (a.length >= 4 && (b.includes(a) || a.includes(b))) return 1;
+  const max = Math.min(a.length, b.length);
+  let same = 0;
+  for (let i = 0; i < max; i++) if (a.charCodeAt(i) === b.charCodeAt(i)) same += 1;
+  return same / Math.max(a.length, b.length);
 }

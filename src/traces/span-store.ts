@@ -1,27 +1,25 @@
-import { Interner } from './interner.ts';
 import {
   createSpan,
-  normalId,
+  normalizeId,
   type ServiceName,
   SPAN_KINDS,
   type Span,
   type SpanSink,
   UNKNOWN_SERVICE,
 } from './span.ts';
-import { createColumns, grown } from './span-columns.ts';
 
 /** Beyond this limit, entire traces are sampled by a hash of their id. */
 const MAX_SPANS = 1_000_000;
 /** Limit on distinct error messages. */
 const MAX_MESSAGES = 5000;
 /** An unresolved service is stored as this prefix plus its process key. */
-const OPEN = '\u0000';
+const UNRESOLVED = '\u0000';
 
 const ERROR = 1;
 const FOLLOWS = 2;
 const SHARED = 4;
 const FROM_LOG = 8;
-const PART = 16;
+const PARTIAL = 16;
 
 /**
  * Stores the spans of many traces compactly and groups them by trace on demand. Memory is bounded: past `maxSpans`
@@ -30,17 +28,17 @@ const PART = 16;
  */
 export class SpanStore implements SpanSink {
   /** All spans added, including those dropped by sampling. */
-  seen = 0;
+  added = 0;
   /** One in this many traces is stored. */
   sampling = 1;
   /** Spans of the requested trace dropped because of the limit. */
-  keptOut = 0;
-  readonly #kept: Span[] = [];
-  readonly #wanted: string | undefined;
+  requestedDropped = 0;
+  readonly #requested: Span[] = [];
+  readonly #requestedId: string | undefined;
   readonly #maxSpans: number;
   #rows = 0;
   #lastId = '';
-  #lastNormal = '';
+  #lastNormalized = '';
   #columns = createColumns(1024);
   #spanIds: string[] = [];
   #parentIds: (string | undefined)[] = [];
@@ -50,12 +48,12 @@ export class SpanStore implements SpanSink {
   readonly #names = new Interner();
   readonly #messages = new Interner();
   /** Where each open part of a document began, in the columns and in the requested trace. */
-  readonly #marks: { row: number; kept: number }[] = [];
+  readonly #marks: { row: number; requested: number }[] = [];
   #byTrace: { rows: Int32Array; starts: Int32Array } | undefined;
 
   /** @param requestedId the normalized id of the requested trace */
-  constructor(wanted?: string, maxSpans = MAX_SPANS) {
-    this.#wanted = wanted;
+  constructor(requestedId?: string, maxSpans = MAX_SPANS) {
+    this.#requestedId = requestedId;
     this.#maxSpans = maxSpans;
   }
 
@@ -64,11 +62,11 @@ export class SpanStore implements SpanSink {
   }
 
   add(span: Span): void {
-    this.seen += 1;
-    const trace = this.#normal(span.traceId);
-    if (trace === this.#wanted) {
-      if (this.#kept.length < this.#maxSpans) this.#kept.push(span);
-      else this.keptOut += 1;
+    this.added += 1;
+    const trace = this.#normalize(span.traceId);
+    if (trace === this.#requestedId) {
+      if (this.#requested.length < this.#maxSpans) this.#requested.push(span);
+      else this.requestedDropped += 1;
       return;
     }
     if (this.sampling > 1 && !isSampled(trace, this.sampling)) return;
@@ -78,35 +76,35 @@ export class SpanStore implements SpanSink {
   }
 
   /** Caches the last id, because the spans of a trace are usually adjacent. */
-  #normal(traceId: string): string {
+  #normalize(traceId: string): string {
     if (traceId !== this.#lastId) {
       this.#lastId = traceId;
-      this.#lastNormal = normalId(traceId);
+      this.#lastNormalized = normalizeId(traceId);
     }
-    return this.#lastNormal;
+    return this.#lastNormalized;
   }
 
   #push(span: Span, trace: string): void {
     const row = this.#rows;
-    if (row >= this.#columns.trace.length) this.#columns = grown(this.#columns);
+    if (row >= this.#columns.trace.length) this.#columns = growColumns(this.#columns);
     const columns = this.#columns;
     const traces = this.#traces.names.length;
-    const number = this.#traces.numberOf(trace);
+    const number = this.#traces.intern(trace);
     if (number === traces) this.#traceNames.push(span.traceId);
     columns.trace[row] = number;
-    columns.service[row] = this.#names.numberOf(
-      span.service === '' ? OPEN + (span.processKey ?? '') : span.service,
+    columns.service[row] = this.#names.intern(
+      span.service === '' ? UNRESOLVED + (span.processKey ?? '') : span.service,
     );
-    columns.operation[row] = this.#names.numberOf(span.operation);
-    columns.host[row] = this.#names.numberOf(span.host ?? '');
-    columns.peer[row] = this.#names.numberOf(span.peer ?? '');
+    columns.operation[row] = this.#names.intern(span.operation);
+    columns.host[row] = this.#names.intern(span.host ?? '');
+    columns.peer[row] = this.#names.intern(span.peer ?? '');
     columns.message[row] = this.#messageNumber(span.message);
     columns.kind[row] = SPAN_KINDS.indexOf(span.kind);
     columns.flags[row] =
       (span.error ? ERROR : 0) |
       (span.follows ? FOLLOWS : 0) |
       (span.shared ? SHARED : 0) |
-      (span.isPart ? PART : 0) |
+      (span.isPartial ? PARTIAL : 0) |
       (span.fromLog ? FROM_LOG : 0);
     columns.startUs[row] = span.startUs;
     columns.durationUs[row] = span.durationUs;
@@ -120,22 +118,22 @@ export class SpanStore implements SpanSink {
     if (message === undefined) return 0;
     const short = message.slice(0, 300);
     if (this.#messages.names.length >= MAX_MESSAGES && this.#messages.find(short) === undefined) return 0;
-    return this.#messages.numberOf(short);
+    return this.#messages.intern(short);
   }
 
   open(): number {
-    return this.#marks.push({ row: this.#rows, kept: this.#kept.length }) - 1;
+    return this.#marks.push({ row: this.#rows, requested: this.#requested.length }) - 1;
   }
 
-  close(mark: number, serviceOf: (processKey: string | undefined) => ServiceName | undefined): void {
+  close(mark: number, resolveService: (processKey: string | undefined) => ServiceName | undefined): void {
     const from = this.#marks[mark];
     this.#marks.length = Math.min(this.#marks.length, mark);
     if (from === undefined) return;
-    for (let i = from.kept; i < this.#kept.length; i++) {
-      const span = this.#kept[i];
-      const found = span?.service === '' ? serviceOf(span.processKey) : undefined;
+    for (let i = from.requested; i < this.#requested.length; i++) {
+      const span = this.#requested[i];
+      const found = span?.service === '' ? resolveService(span.processKey) : undefined;
       if (span === undefined || found === undefined) continue;
-      this.#kept[i] = {
+      this.#requested[i] = {
         ...span,
         service: found.service,
         host: found.host ?? span.host,
@@ -146,15 +144,15 @@ export class SpanStore implements SpanSink {
     const found = new Map<number, { service: number; host: number } | undefined>();
     for (let row = from.row; row < this.#rows; row++) {
       const number = service[row] ?? 0;
-      const name = this.#names.nameOf(number);
-      if (!name.startsWith(OPEN)) continue;
+      const name = this.#names.lookup(number);
+      if (!name.startsWith(UNRESOLVED)) continue;
       if (!found.has(number)) {
-        const given = serviceOf(name === OPEN ? undefined : name.slice(1));
+        const given = resolveService(name === UNRESOLVED ? undefined : name.slice(1));
         found.set(
           number,
           given && {
-            service: this.#names.numberOf(given.service),
-            host: this.#names.numberOf(given.host ?? ''),
+            service: this.#names.intern(given.service),
+            host: this.#names.intern(given.host ?? ''),
           },
         );
       }
@@ -166,13 +164,15 @@ export class SpanStore implements SpanSink {
   }
 
   /** The spans of the requested trace, which has no trace number. */
-  keptSpans(): Span[] {
-    return this.#kept.map((span) => (span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span));
+  requestedSpans(): Span[] {
+    return this.#requested.map((span) =>
+      span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span,
+    );
   }
 
   /** The id of the requested trace, if it was found. */
-  keptIds(): string[] {
-    return this.#kept.slice(0, 1).map(({ traceId }) => traceId);
+  requestedIds(): string[] {
+    return this.#requested.slice(0, 1).map(({ traceId }) => traceId);
   }
 
   traceNumbers(): number[] {
@@ -184,7 +184,7 @@ export class SpanStore implements SpanSink {
   }
 
   /** The id of a trace as it was first written. */
-  traceIdOf(trace: number): string {
+  getTraceId(trace: number): string {
     return this.#traceNames[trace] ?? '';
   }
 
@@ -194,7 +194,7 @@ export class SpanStore implements SpanSink {
   }
 
   /** The spans of a trace, in input order. */
-  spansOf(trace: number): Span[] {
+  getSpans(trace: number): Span[] {
     const { rows, starts } = this.#group();
     const spans: Span[] = [];
     for (let at = starts[trace] ?? 0; at < (starts[trace + 1] ?? 0); at++)
@@ -205,20 +205,20 @@ export class SpanStore implements SpanSink {
   #span(row: number): Span {
     const columns = this.#columns;
     const flags = columns.flags[row] ?? 0;
-    const service = this.#names.nameOf(columns.service[row] ?? 0);
+    const service = this.#names.lookup(columns.service[row] ?? 0);
     const message = columns.message[row] ?? 0;
     return createSpan(this.#traceNames[columns.trace[row] ?? 0] ?? '', this.#spanIds[row] ?? '', {
       parentId: this.#parentIds[row],
-      service: service === '' || service.startsWith(OPEN) ? UNKNOWN_SERVICE : service,
-      operation: this.#names.nameOf(columns.operation[row] ?? 0),
-      host: this.#names.nameOf(columns.host[row] ?? 0) || undefined,
-      peer: this.#names.nameOf(columns.peer[row] ?? 0) || undefined,
-      message: message === 0 ? undefined : this.#messages.nameOf(message),
+      service: service === '' || service.startsWith(UNRESOLVED) ? UNKNOWN_SERVICE : service,
+      operation: this.#names.lookup(columns.operation[row] ?? 0),
+      host: this.#names.lookup(columns.host[row] ?? 0) || undefined,
+      peer: this.#names.lookup(columns.peer[row] ?? 0) || undefined,
+      message: message === 0 ? undefined : this.#messages.lookup(message),
       kind: SPAN_KINDS[columns.kind[row] ?? 0] ?? 'internal',
       follows: (flags & FOLLOWS) !== 0,
       error: (flags & ERROR) !== 0,
       shared: (flags & SHARED) !== 0,
-      isPart: (flags & PART) !== 0,
+      isPartial: (flags & PARTIAL) !== 0,
       fromLog: (flags & FROM_LOG) !== 0,
       startUs: columns.startUs[row] ?? Number.NaN,
       durationUs: columns.durationUs[row] ?? Number.NaN,
@@ -264,13 +264,13 @@ export class SpanStore implements SpanSink {
     const renumbered = this.#traces.names.map((id, i) => {
       if (i === 0 || stays[i] !== true) return 0;
       names.push(this.#traceNames[i] ?? '');
-      return traces.numberOf(id);
+      return traces.intern(id);
     });
     let to = 0;
     let mark = 0;
     for (let row = 0; row < this.#rows; row++) {
       for (; mark < this.#marks.length && (this.#marks[mark]?.row ?? 0) <= row; mark++)
-        this.#marks[mark] = { row: to, kept: this.#marks[mark]?.kept ?? 0 };
+        this.#marks[mark] = { row: to, requested: this.#marks[mark]?.requested ?? 0 };
       const trace = renumbered[columns.trace[row] ?? 0] ?? 0;
       if (trace === 0) continue;
       for (const column of Object.values(columns)) column.copyWithin(to, row, row + 1);
@@ -280,7 +280,7 @@ export class SpanStore implements SpanSink {
       to += 1;
     }
     for (; mark < this.#marks.length; mark++)
-      this.#marks[mark] = { row: to, kept: this.#marks[mark]?.kept ?? 0 };
+      this.#marks[mark] = { row: to, requested: this.#marks[mark]?.requested ?? 0 };
     this.#rows = to;
     this.#spanIds.length = to;
     this.#parentIds.length = to;
@@ -295,4 +295,73 @@ function isSampled(trace: string, sampling: number): boolean {
   let hash = 0x811c9dc5;
   for (let i = 0; i < trace.length; i++) hash = Math.imul(hash ^ trace.charCodeAt(i), 0x01000193);
   return ((hash >>> 4) & (sampling - 1)) === 0;
+}
+
+/** Columnar storage with one row per span. */
+interface Columns {
+  trace: Int32Array;
+  service: Int32Array;
+  operation: Int32Array;
+  host: Int32Array;
+  peer: Int32Array;
+  message: Int32Array;
+  kind: Uint8Array;
+  flags: Uint8Array;
+  startUs: Float64Array;
+  durationUs: Float64Array;
+}
+
+function createColumns(size: number): Columns {
+  return {
+    trace: new Int32Array(size),
+    service: new Int32Array(size),
+    operation: new Int32Array(size),
+    host: new Int32Array(size),
+    peer: new Int32Array(size),
+    message: new Int32Array(size),
+    kind: new Uint8Array(size),
+    flags: new Uint8Array(size),
+    startUs: new Float64Array(size),
+    durationUs: new Float64Array(size),
+  };
+}
+
+/** A copy with twice the capacity. */
+function growColumns(columns: Columns): Columns {
+  const larger = createColumns(columns.trace.length * 2);
+  larger.trace.set(columns.trace);
+  larger.service.set(columns.service);
+  larger.operation.set(columns.operation);
+  larger.host.set(columns.host);
+  larger.peer.set(columns.peer);
+  larger.message.set(columns.message);
+  larger.kind.set(columns.kind);
+  larger.flags.set(columns.flags);
+  larger.startUs.set(columns.startUs);
+  larger.durationUs.set(columns.durationUs);
+  return larger;
+}
+
+/** Interns strings as consecutive ids. 0 is the empty string. */
+export class Interner {
+  readonly names: string[] = [''];
+  readonly #ids = new Map<string, number>([['', 0]]);
+
+  intern(name: string): number {
+    const known = this.#ids.get(name);
+    if (known !== undefined) return known;
+    const number = this.names.length;
+    this.names.push(name);
+    this.#ids.set(name, number);
+    return number;
+  }
+
+  lookup(number: number): string {
+    return this.names[number] ?? '';
+  }
+
+  /** Looks up a string without interning it. */
+  find(name: string): number | undefined {
+    return this.#ids.get(name);
+  }
 }

@@ -32,7 +32,7 @@ export interface Span {
   /** Whether Zipkin's client and server share the id of this span. */
   shared: boolean;
   /** Whether it is an incomplete Zipkin record, which another record with its id may complete. */
-  isPart: boolean;
+  isPartial: boolean;
   /** Whether it was built from log lines. */
   fromLog: boolean;
 }
@@ -56,7 +56,7 @@ export function createSpan(traceId: string, spanId: string, parts: Partial<Span>
     host: parts.host,
     peer: parts.peer,
     shared: parts.shared ?? false,
-    isPart: parts.isPart ?? false,
+    isPartial: parts.isPartial ?? false,
     fromLog: parts.fromLog ?? false,
   };
 }
@@ -67,7 +67,7 @@ export interface SpanSink {
   /** Begins a part of a document whose envelope may name the services of its spans. Returns a mark for `close`. */
   open(): number;
   /** Ends that part and resolves the missing services of the spans added since the mark. */
-  close(mark: number, serviceOf: (processKey: string | undefined) => ServiceName | undefined): void;
+  close(mark: number, resolveService: (processKey: string | undefined) => ServiceName | undefined): void;
 }
 
 export interface ServiceName {
@@ -76,12 +76,83 @@ export interface ServiceName {
 }
 
 /** Normalizes a hexadecimal id for comparison: lower case, without dashes, `0x` and leading zeros. */
-export function normalId(id: string): string {
-  return /^[1-9a-f][0-9a-f]*$/.test(id) ? id : normalise(id);
+export function normalizeId(id: string): string {
+  return /^[1-9a-f][0-9a-f]*$/.test(id) ? id : normalizeSlowPath(id);
 }
 
-function normalise(id: string): string {
+function normalizeSlowPath(id: string): string {
   if (/[g-wyz]/i.test(id)) return id.trim();
   const plain = id.trim().toLowerCase().replace(/^0x/, '').replaceAll('-', '');
   return /^[0-9a-f]+$/.test(plain) ? plain.replace(/^0+(?=.)/, '') : id.trim();
+}
+
+/** How many spans with one id a part is compared with; this keeps merging linear. */
+const MAX_CANDIDATES = 32;
+
+/**
+ * Merges the records of one trace that Zipkin clients send for a single span, such as a late tag or a duration after a
+ * flush. Records with one id stay apart if they differ in service, host, start or side of the call.
+ */
+export function mergePartialSpans(given: readonly Span[]): readonly Span[] {
+  if (!given.some(({ isPartial }) => isPartial)) return given;
+  const merged: (Span | undefined)[] = [...given];
+  const byId = new Map<string, { span: Span; at: number }[]>();
+  // The most specific records come first, so that the result does not depend on arrival order.
+  const ranked = given
+    .map((span, at) => ({ span, at }))
+    .sort((a, b) => specificity(b.span) - specificity(a.span));
+  for (const entry of ranked) {
+    const { span, at } = entry;
+    const id = normalizeId(span.spanId);
+    const known = byId.get(id) ?? [];
+    byId.set(id, known);
+    const fitting = span.isPartial ? known.filter((other) => isSameSpan(other.span, span)) : [];
+    const base = fitting.find((other) => other.span.shared === span.shared) ?? fitting[0];
+    if (base === undefined) {
+      if (known.length < MAX_CANDIDATES) known.push(entry);
+      continue;
+    }
+    base.span = combine(base.span, span);
+    merged[base.at] = base.span;
+    merged[at] = undefined;
+  }
+  return merged.filter((span) => span !== undefined);
+}
+
+function specificity({ isPartial, kind, service }: Span): number {
+  return (isPartial ? 0 : 4) + (kind === 'internal' ? 0 : 2) + (service === UNKNOWN_SERVICE ? 0 : 1);
+}
+
+function isSameSpan(a: Span, b: Span): boolean {
+  const agree = <T>(x: T, y: T, absent: T): boolean =>
+    x === y || Object.is(x, absent) || Object.is(y, absent);
+  return (
+    agree(a.service, b.service, UNKNOWN_SERVICE) &&
+    agree(a.host, b.host, undefined) &&
+    agree(a.startUs, b.startUs, Number.NaN) &&
+    // Zipkin has no kind for internal spans, so `internal` means that none was given.
+    agree(a.kind, b.kind, 'internal') &&
+    !((a.shared || b.shared) && isCaller(a) !== isCaller(b))
+  );
+}
+
+function isCaller({ kind }: Span): boolean {
+  return kind === 'client' || kind === 'producer';
+}
+
+function combine(base: Span, part: Span): Span {
+  return {
+    ...base,
+    parentId: base.parentId ?? part.parentId,
+    service: base.service === UNKNOWN_SERVICE ? part.service : base.service,
+    operation: base.operation || part.operation,
+    kind: base.kind === 'internal' ? part.kind : base.kind,
+    startUs: Number.isNaN(base.startUs) ? part.startUs : base.startUs,
+    durationUs: Number.isNaN(base.durationUs) ? part.durationUs : base.durationUs,
+    error: base.error || part.error,
+    message: base.message ?? part.message,
+    host: base.host ?? part.host,
+    peer: base.peer ?? part.peer,
+    shared: base.shared || part.shared,
+  };
 }

@@ -39,8 +39,8 @@ export function median(values: ArrayLike<number>): number {
 }
 
 /** A robust standard deviation: 1.4826 times the median absolute deviation. */
-export function spread(values: ArrayLike<number>, centre = median(values)): number {
-  return 1.4826 * median(Float64Array.from(values, (value) => Math.abs(value - centre)));
+export function robustDeviation(values: ArrayLike<number>, center = median(values)): number {
+  return 1.4826 * median(Float64Array.from(values, (value) => Math.abs(value - center)));
 }
 
 export interface Shift {
@@ -60,12 +60,12 @@ const MIN_VALUES = 3;
 const WINSOR = 0.98;
 
 /** Returns undefined if either sample is too small. */
-export function shiftOf(first: Sample, second: Sample): Shift | undefined {
+export function compareSamples(first: Sample, second: Sample): Shift | undefined {
   if (first.values.length < MIN_VALUES || second.values.length < MIN_VALUES) return undefined;
   const [a, b] = [sorted(first.values), sorted(second.values)];
   const all = sorted([...a, ...b]);
-  const most = all.length >= 50 ? quantile(all, WINSOR) : Number.POSITIVE_INFINITY;
-  const [ma, mb] = [moments(a, most), moments(b, most)];
+  const max = all.length >= 50 ? quantile(all, WINSOR) : Number.POSITIVE_INFINITY;
+  const [ma, mb] = [moments(a, max), moments(b, max)];
   const difference = mb.mean - ma.mean;
   const error = Math.sqrt(ma.variance / a.length + mb.variance / b.length) + 1e-9;
   return {
@@ -77,11 +77,11 @@ export function shiftOf(first: Sample, second: Sample): Shift | undefined {
   };
 }
 
-function moments(values: Float64Array, most: number): { mean: number; variance: number } {
+function moments(values: Float64Array, max: number): { mean: number; variance: number } {
   let sum = 0;
-  for (const value of values) sum += Math.min(value, most);
+  for (const value of values) sum += Math.min(value, max);
   const mean = sum / values.length;
   let squares = 0;
-  for (const value of values) squares += (Math.min(value, most) - mean) ** 2;
+  for (const value of values) squares += (Math.min(value, max) - mean) ** 2;
   return { mean, variance: squares / Math.max(1, values.length - 1) };
 }

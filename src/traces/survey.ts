@@ -2,23 +2,22 @@ import { groupBy } from '../statistics/collections.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
-import { LogProfile } from './log-profile.ts';
-import { Profile } from './profile.ts';
-import { normalId } from './span.ts';
-import { median, quantile, sorted, spread } from './statistics.ts';
+import { LogProfile, Profile } from './profile.ts';
+import { normalizeId } from './span.ts';
+import { median, quantile, robustDeviation, sorted } from './statistics.ts';
 import { buildTree, type TraceTree } from './tree.ts';
 
 /** The properties of a trace that ranking uses. */
-export interface Outline {
+export interface TraceSummary {
   /** Its trace number in the store. */
   number: number;
   /** The service and operation of its root span. */
-  kind: string;
+  rootOperation: string;
   startUs: number;
   durationUs: number;
   errors: number;
   /** Its duration divided by the median for its root operation. */
-  timesUsual: number;
+  slowdown: number;
   /** Whether it failed or was slow for its root operation. */
   affected: boolean;
 }
@@ -26,10 +25,10 @@ export interface Outline {
 /** Aggregates over all loaded traces, and a summary of each. */
 export interface Survey {
   /** Zipkin records that were merged into other spans. */
-  mergedParts: number;
-  outlines: Outline[];
+  mergedRecords: number;
+  summaries: TraceSummary[];
   /** Traces outside the requested time range. */
-  outside: Outline[];
+  outside: TraceSummary[];
   all: Profile;
   logs: LogProfile;
   skew: SkewRow[];
@@ -37,7 +36,7 @@ export interface Survey {
 }
 
 /** Milliseconds since the Unix epoch. */
-export interface TimeWindow {
+interface TimeWindow {
   sinceMs?: number;
   untilMs?: number;
 }
@@ -45,70 +44,72 @@ export interface TimeWindow {
 /** Aggregates all traces in the time range in one pass. The `requested` trace is included regardless of its time. */
 export function surveyTraces(
   loaded: LoadedTraces,
-  withFlows: boolean,
-  asked: TraceTree | undefined,
+  analyzeFlow: boolean,
+  requested: TraceTree | undefined,
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY }: TimeWindow,
 ): Survey {
   const { store } = loaded;
   const all = new Profile();
   const skew = new SkewMeter();
-  const flows = withFlows ? new FlowCounter() : undefined;
+  const flows = analyzeFlow ? new FlowCounter() : undefined;
   const names = new OperationNames(loaded);
-  const outlines: Outline[] = [];
-  const outside: Outline[] = [];
+  const summaries: TraceSummary[] = [];
+  const outside: TraceSummary[] = [];
   const durations = new Map<string, number[]>();
-  let mergedParts = 0;
-  const numbers = asked === undefined ? store.traceNumbers() : [ASKED, ...store.traceNumbers()];
+  let mergedRecords = 0;
+  const numbers = requested === undefined ? store.traceNumbers() : [REQUESTED_TRACE, ...store.traceNumbers()];
   for (const number of numbers) {
-    const tree = treeOf(loaded, number, asked);
-    mergedParts += tree.mergedParts;
-    const outline = outlineOf(number, tree);
+    const tree = loadTree(loaded, number, requested);
+    mergedRecords += tree.mergedRecords;
+    const summary = summarizeTrace(number, tree);
     const isOutside =
-      outline.startUs / 1000 > untilMs || (outline.startUs + outline.durationUs) / 1000 < sinceMs;
-    if (isOutside && number !== ASKED) {
-      outside.push(outline);
+      summary.startUs / 1000 > untilMs || (summary.startUs + summary.durationUs) / 1000 < sinceMs;
+    if (isOutside && number !== REQUESTED_TRACE) {
+      outside.push(summary);
       continue;
     }
     all.add(tree);
     skew.add(tree);
     flows?.add(tree);
-    names.note(tree);
-    outlines.push(outline);
-    const list = durations.get(outline.kind);
-    if (list === undefined) durations.set(outline.kind, [outline.durationUs]);
-    else list.push(outline.durationUs);
+    names.add(tree);
+    summaries.push(summary);
+    const list = durations.get(summary.rootOperation);
+    if (list === undefined) durations.set(summary.rootOperation, [summary.durationUs]);
+    else list.push(summary.durationUs);
   }
-  judge(outlines, durations);
-  const left = new Set(outside.map(({ number }) => normalId(store.traceIdOf(number))));
+  markAffected(summaries, durations);
+  const left = new Set(outside.map(({ number }) => normalizeId(store.getTraceId(number))));
   if (loaded.messages !== undefined) flows?.addLogged(loaded.messages.list());
   return {
-    outlines,
+    summaries,
     outside,
-    mergedParts,
+    mergedRecords,
     all,
-    logs: logProfileOf(loaded, names, (traceId) => !left.has(traceId)),
+    logs: buildLogProfile(loaded, names, (traceId) => !left.has(traceId)),
     skew: skew.rows(),
     flows: flows?.flows(),
   };
 }
 
 /** The trace number that stands for the requested trace. */
-export const ASKED = 0;
+export const REQUESTED_TRACE = 0;
 
-function treeOf({ store }: LoadedTraces, number: number, asked: TraceTree | undefined): TraceTree {
-  return number === ASKED && asked !== undefined ? asked : buildTree(store.spansOf(number));
+function loadTree({ store }: LoadedTraces, number: number, requested: TraceTree | undefined): TraceTree {
+  return number === REQUESTED_TRACE && requested !== undefined
+    ? requested
+    : buildTree(store.getSpans(number));
 }
 
-function outlineOf(number: number, tree: TraceTree): Outline {
+function summarizeTrace(number: number, tree: TraceTree): TraceSummary {
   const root = tree.roots[0] ?? 0;
   const span = tree.spans[root];
   return {
     number,
-    kind: `${span?.service}\n${span?.operation}`,
+    rootOperation: `${span?.service}\n${span?.operation}`,
     startUs: tree.startUs[root] ?? 0,
     durationUs: (tree.endUs[root] ?? 0) - (tree.startUs[root] ?? 0),
     errors: tree.spans.reduce((sum, one) => sum + (one.error ? 1 : 0), 0),
-    timesUsual: 1,
+    slowdown: 1,
     affected: false,
   };
 }
@@ -117,69 +118,72 @@ function outlineOf(number: number, tree: TraceTree): Outline {
  * Marks failed and slow traces. A slow trace exceeds the median for its root operation by three deviations and by
  * 50%.
  */
-function judge(outlines: readonly Outline[], durations: ReadonlyMap<string, number[]>): void {
-  const usual = new Map<string, { middle: number; limit: number }>();
-  for (const [kind, list] of durations) {
-    const middle = median(list);
-    usual.set(kind, { middle, limit: middle + Math.max(3 * spread(list, middle), 0.5 * middle) });
+function markAffected(summaries: readonly TraceSummary[], durations: ReadonlyMap<string, number[]>): void {
+  const usual = new Map<string, { medianUs: number; limit: number }>();
+  for (const [rootOperation, list] of durations) {
+    const medianUs = median(list);
+    usual.set(rootOperation, {
+      medianUs,
+      limit: medianUs + Math.max(3 * robustDeviation(list, medianUs), 0.5 * medianUs),
+    });
   }
-  for (const outline of outlines) {
-    const { middle, limit } = usual.get(outline.kind) ?? { middle: 0, limit: 0 };
-    outline.timesUsual = middle > 0 ? outline.durationUs / middle : 1;
-    outline.affected = outline.errors > 0 || outline.durationUs > limit;
+  for (const summary of summaries) {
+    const { medianUs, limit } = usual.get(summary.rootOperation) ?? { medianUs: 0, limit: 0 };
+    summary.slowdown = medianUs > 0 ? summary.durationUs / medianUs : 1;
+    summary.affected = summary.errors > 0 || summary.durationUs > limit;
   }
-  markSlowTimes(outlines);
+  markSlowPeriods(summaries);
 }
 
 const BIN_TRACES = 8;
 const MIN_BINS = 5;
-const SLOW_TIME = 1.5;
+const SLOW_PERIOD_FACTOR = 1.5;
 
 /**
  * If many traces are slow, none is an outlier, so periods are compared too. The traces of a root operation are
  * binned in time order. All traces of a bin are affected if its median is 50% above the lower quartile of the bin
  * medians.
  */
-function markSlowTimes(outlines: readonly Outline[]): void {
+function markSlowPeriods(summaries: readonly TraceSummary[]): void {
   // Fast failures would distort the baseline.
-  const sound = outlines.filter(({ errors }) => errors === 0);
-  const byKind = groupBy(sound, ({ kind }) => kind);
-  for (const list of byKind.values()) {
+  const successful = summaries.filter(({ errors }) => errors === 0);
+  const byRoot = groupBy(successful, ({ rootOperation }) => rootOperation);
+  for (const list of byRoot.values()) {
     if (list.length < BIN_TRACES * MIN_BINS) continue;
     list.sort((a, b) => a.startUs - b.startUs);
-    const bins: { traces: Outline[]; middle: number }[] = [];
+    const bins: { traces: TraceSummary[]; medianUs: number }[] = [];
     for (let i = 0; i + BIN_TRACES <= list.length; i += BIN_TRACES) {
       const traces = list.slice(i, i + BIN_TRACES);
-      bins.push({ traces, middle: median(traces.map(({ durationUs }) => durationUs)) });
+      bins.push({ traces, medianUs: median(traces.map(({ durationUs }) => durationUs)) });
     }
-    const calm = quantile(sorted(bins.map(({ middle }) => middle)), 0.25);
-    for (const { traces, middle } of bins)
-      if (middle > calm * SLOW_TIME) for (const outline of traces) outline.affected = true;
+    const normal = quantile(sorted(bins.map(({ medianUs }) => medianUs)), 0.25);
+    for (const { traces, medianUs } of bins)
+      if (medianUs > normal * SLOW_PERIOD_FACTOR) for (const summary of traces) summary.affected = true;
   }
 }
 
 /** Builds separate profiles of the affected traces (`during`) and the rest (`before`). */
 export function splitTraces(
   loaded: LoadedTraces,
-  outlines: readonly Outline[],
-  asked: TraceTree | undefined,
+  summaries: readonly TraceSummary[],
+  requested: TraceTree | undefined,
 ): { before: Profile; during: Profile; logsBefore: LogProfile; logsDuring: LogProfile } {
   const before = new Profile();
   const during = new Profile();
   const affected = new Set<string>();
-  const calm = new Set<string>();
+  const normal = new Set<string>();
   const names = new OperationNames(loaded);
-  for (const outline of outlines) {
-    const tree = treeOf(loaded, outline.number, asked);
-    names.note(tree);
-    (outline.affected ? during : before).add(tree);
-    (outline.affected ? affected : calm).add(normalId(tree.spans[0]?.traceId ?? ''));
+  for (const summary of summaries) {
+    const tree = loadTree(loaded, summary.number, requested);
+    names.add(tree);
+    (summary.affected ? during : before).add(tree);
+    (summary.affected ? affected : normal).add(normalizeId(tree.spans[0]?.traceId ?? ''));
   }
   return {
     before,
     during,
-    logsBefore: logProfileOf(loaded, names, (traceId) => calm.has(traceId)),
-    logsDuring: logProfileOf(loaded, names, (traceId) => affected.has(traceId)),
+    logsBefore: buildLogProfile(loaded, names, (traceId) => normal.has(traceId)),
+    logsDuring: buildLogProfile(loaded, names, (traceId) => affected.has(traceId)),
   };
 }
 
@@ -189,23 +193,23 @@ class OperationNames {
   readonly #names = new Map<string, string>();
 
   constructor({ logs }: LoadedTraces) {
-    for (const { spanId } of logs.records) if (spanId !== undefined) this.#wanted.add(normalId(spanId));
+    for (const { spanId } of logs.records) if (spanId !== undefined) this.#wanted.add(normalizeId(spanId));
   }
 
-  note(tree: TraceTree): void {
+  add(tree: TraceTree): void {
     if (this.#wanted.size === 0) return;
     for (const span of tree.spans) {
-      const id = normalId(span.spanId);
+      const id = normalizeId(span.spanId);
       if (this.#wanted.has(id)) this.#names.set(id, span.operation);
     }
   }
 
-  nameOf(spanId: string): string | undefined {
+  lookup(spanId: string): string | undefined {
     return this.#names.get(spanId);
   }
 }
 
-function logProfileOf(
+function buildLogProfile(
   { logs }: LoadedTraces,
   names: OperationNames,
   chosen: (traceId: string) => boolean,
@@ -214,6 +218,6 @@ function logProfileOf(
   const templates = logs.templates();
   for (const record of logs.records)
     if (chosen(record.traceId))
-      profile.add(record, templates.idOf(record.template), (id) => names.nameOf(id));
+      profile.add(record, templates.resolve(record.template), (id) => names.lookup(id));
   return profile;
 }

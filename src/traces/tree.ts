@@ -1,6 +1,5 @@
 import { counted, plural } from '../logs/plural.ts';
-import { mergeParts } from './merge-parts.ts';
-import { normalId, type Span } from './span.ts';
+import { mergePartialSpans, normalizeId, type Span } from './span.ts';
 
 /** The spans of one trace as an index-based tree. The spans themselves are not modified. */
 export interface TraceTree {
@@ -22,7 +21,7 @@ export interface TraceTree {
   /** Spans whose parent is named but missing. */
   orphans: number[];
   /** How many records were merged into other spans. */
-  mergedParts: number;
+  mergedRecords: number;
   /** Defects found in the trace. */
   warnings: string[];
 }
@@ -34,8 +33,8 @@ export interface TraceTree {
  */
 export function buildTree(given: readonly Span[]): TraceTree {
   const warnings: string[] = [];
-  const merged = mergeParts(given);
-  const mergedParts = given.length - merged.length;
+  const merged = mergePartialSpans(given);
+  const mergedRecords = given.length - merged.length;
   const { spans, byId, sharedParent } = index(merged, warnings);
   const count = spans.length;
   const parent = new Int32Array(count).fill(-1);
@@ -49,7 +48,7 @@ export function buildTree(given: readonly Span[]): TraceTree {
       continue;
     }
     if (span.parentId === undefined) continue;
-    const found = byId.get(normalId(span.parentId));
+    const found = byId.get(normalizeId(span.parentId));
     if (found === undefined) orphans.push(i);
     else if (found !== i) parent[i] = found;
     else warnings.push(`span ${span.spanId} is its own parent; it is treated as a root`);
@@ -79,7 +78,7 @@ export function buildTree(given: readonly Span[]): TraceTree {
     order,
     depth,
     orphans,
-    mergedParts,
+    mergedRecords,
     warnings,
   };
 }
@@ -98,24 +97,24 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
   let copies = 0;
   let clashes = 0;
   for (const span of given) {
-    const id = normalId(span.spanId);
+    const id = normalizeId(span.spanId);
     const known = byId.get(id);
     const other = known === undefined ? undefined : spans[known];
     if (known === undefined || other === undefined) {
       byId.set(id, spans.push(span) - 1);
       continue;
     }
-    if (isSame(span, other)) {
+    if (isDuplicate(span, other)) {
       copies += 1;
       if (span.error && !other.error) spans[known] = span;
       continue;
     }
     const at = spans.push(span) - 1;
-    if (isServerOf(span, other)) {
+    if (isServerHalf(span, other)) {
       // Spans that name this id as their parent belong under the server half.
       sharedParent.set(at, known);
       byId.set(id, at);
-    } else if (isServerOf(other, span)) sharedParent.set(known, at);
+    } else if (isServerHalf(other, span)) sharedParent.set(known, at);
     else clashes += 1;
   }
   if (copies > 0) warnings.push(`${counted(copies, 'duplicate span was', 'duplicate spans were')} ignored`);
@@ -126,7 +125,7 @@ function index(given: readonly Span[], warnings: string[]): Indexed {
   return { spans, byId, sharedParent };
 }
 
-function isSame(a: Span, b: Span): boolean {
+function isDuplicate(a: Span, b: Span): boolean {
   return (
     a.startUs === b.startUs &&
     a.durationUs === b.durationUs &&
@@ -136,20 +135,20 @@ function isSame(a: Span, b: Span): boolean {
   );
 }
 
-function isServerOf(server: Span, client: Span): boolean {
+function isServerHalf(server: Span, client: Span): boolean {
   const answers = server.kind === 'server' || server.kind === 'consumer' || server.shared;
   return answers && (client.kind === 'client' || client.kind === 'producer');
 }
 
 /** Breaks each cycle of parents at its earliest span. */
 function breakCycles(spans: readonly Span[], parent: Int32Array, warnings: string[]): void {
-  const UNSEEN = 0;
+  const UNVISITED = 0;
   const state = new Int32Array(spans.length);
   for (let i = 0; i < spans.length; i++) {
-    if (state[i] !== UNSEEN) continue;
+    if (state[i] !== UNVISITED) continue;
     const walk = i + 1;
     let at = i;
-    while (at !== -1 && state[at] === UNSEEN) {
+    while (at !== -1 && state[at] === UNVISITED) {
       state[at] = walk;
       at = parent[at] ?? -1;
     }
@@ -183,7 +182,7 @@ function fillTimes(
   let open = 0;
   for (const span of spans) if (span.startUs < earliest) earliest = span.startUs;
   if (earliest === Number.POSITIVE_INFINITY) earliest = 0;
-  const starts = startsFromAbove(spans, parent, earliest);
+  const starts = inheritStarts(spans, parent, earliest);
   for (let i = 0; i < count; i++) {
     const span = spans[i];
     if (span === undefined) continue;
@@ -203,7 +202,7 @@ function fillTimes(
 }
 
 /** The start of each span. One without a timestamp inherits that of its nearest ancestor. Takes linear time. */
-function startsFromAbove(spans: readonly Span[], parent: Int32Array, earliest: number): Float64Array {
+function inheritStarts(spans: readonly Span[], parent: Int32Array, earliest: number): Float64Array {
   const starts = Float64Array.from(spans, ({ startUs }) => startUs);
   for (let i = 0; i < spans.length; i++) {
     if (!Number.isNaN(starts[i])) continue;
@@ -264,4 +263,9 @@ function walkOrder(
     }
   }
   return { order, depth };
+}
+
+/** The children of a span, by start time. */
+export function children(tree: TraceTree, at: number): Int32Array {
+  return tree.childList.subarray(tree.childFrom[at] ?? 0, tree.childFrom[at + 1] ?? 0);
 }

@@ -28,7 +28,7 @@ async function measure(file) {
   const startMs = performance.now();
   const { store } = await loadTraces(await findFiles([file], context), context);
   const readMs = performance.now() - startMs;
-  const traces = store.traceNumbers().map((number) => store.spansOf(number));
+  const traces = store.traceNumbers().map((number) => store.getSpans(number));
   const builtMs = performance.now();
   let sections = 0;
   for (const spans of traces) {
@@ -38,7 +38,7 @@ async function measure(file) {
   const pathMs = performance.now() - builtMs;
   const rssMb = process.resourceUsage().maxRSS / 1024;
   process.stdout.write(
-    JSON.stringify({ spans: store.seen, traces: traces.length, sections, readMs, pathMs, rssMb }),
+    JSON.stringify({ spans: store.added, traces: traces.length, sections, readMs, pathMs, rssMb }),
   );
 }
 

@@ -1,6 +1,6 @@
 import type { HistoryAnswer } from '../../src/histories/answer.ts';
+import type { HistoryRequest } from '../../src/histories/check.ts';
 import { checkHistory } from '../../src/histories/check-history.ts';
-import type { HistoryRequest } from '../../src/histories/request.ts';
 
 /** Checks a history given as text; a step such as `0 :ok :read 1` is one line. */
 export function checkText(
@@ -26,7 +26,7 @@ export function checkText(
 }
 
 /** Log lines of sequential operations. Each step, such as `0 write 1`, becomes an invocation and a completion. */
-export function oneByOne(...steps: string[]): string {
+export function sequential(...steps: string[]): string {
   return steps
     .flatMap((step) => {
       const [process, f = '', ...value] = step.split(' ');

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import type { HistoryRequest } from '../../src/histories/request.ts';
-import { checkText, oneByOne } from './check-text.ts';
+import type { HistoryRequest } from '../../src/histories/check.ts';
+import { checkText, sequential } from './check-text.ts';
 
 interface Case {
   name: string;
@@ -9,86 +9,86 @@ interface Case {
   type?: string;
 }
 
-const ADDED = oneByOne('0 add 1', '0 add 2');
-const FORK = `${oneByOne('0 txn [[:w 1 1]]', '0 txn [[:w 2 1]]')}\n`;
+const ADDED = sequential('0 add 1', '0 add 2');
+const FORK = `${sequential('0 txn [[:w 1 1]]', '0 txn [[:w 2 1]]')}\n`;
 
 const VALID: Case[] = [
-  { name: 'accounts keep their total', history: oneByOne('0 read {a 5 b 5}', '1 read {a 2 b 8}') },
+  { name: 'accounts keep their total', history: sequential('0 read {a 5 b 5}', '1 read {a 2 b 8}') },
   {
-    name: 'debts are allowed',
-    history: oneByOne('0 read {a 5 b 5}', '1 read {a -2 b 12}'),
+    name: 'negative balances are allowed',
+    history: sequential('0 read {a 5 b 5}', '1 read {a -2 b 12}'),
     request: { allowNegative: true },
   },
   {
-    name: 'a counter is read beside an addition',
-    history: `${ADDED}\n2 :invoke :add 5\n${oneByOne('1 read 3', '1 read 8')}`,
+    name: 'a counter is read concurrently with an increment',
+    history: `${ADDED}\n2 :invoke :add 5\n${sequential('1 read 3', '1 read 8')}`,
     request: { model: 'counter' },
   },
   {
     name: 'a counter goes down',
-    history: oneByOne('0 add 5', '0 add -2', '1 read 3'),
+    history: sequential('0 add 5', '0 add -2', '1 read 3'),
     request: { model: 'counter' },
   },
-  { name: 'a set holds what was added', history: `${ADDED}\n${oneByOne('1 read #{1 2}')}` },
+  { name: 'a set holds what was added', history: `${ADDED}\n${sequential('1 read #{1 2}')}` },
   {
-    name: 'a set shows an addition late, where it may',
-    history: `${ADDED}\n${oneByOne('1 read #{1}', '1 read #{1 2}')}`,
+    name: 'set-full shows an element late',
+    history: `${ADDED}\n${sequential('1 read #{1}', '1 read #{1 2}')}`,
     request: { model: 'set-full' },
   },
-  { name: 'a set shrinks by what is removed', history: oneByOne('0 add 1', '0 remove 1', '1 read #{}') },
+  { name: 'a set shrinks by what is removed', history: sequential('0 add 1', '0 remove 1', '1 read #{}') },
   {
     name: 'a queue keeps its order',
-    history: oneByOne('0 enqueue 1', '0 enqueue 2', '1 dequeue 1', '1 dequeue 2'),
+    history: sequential('0 enqueue 1', '0 enqueue 2', '1 dequeue 1', '1 dequeue 2'),
   },
   {
     name: 'registers are read together as they were written together',
-    history: oneByOne('0 txn [[:write :x 1] [:write :y 2]]', '1 txn [[:read :x 1] [:read :y 2]]'),
+    history: sequential('0 txn [[:write :x 1] [:write :y 2]]', '1 txn [[:read :x 1] [:read :y 2]]'),
   },
   {
     name: 'reads see writes in one order',
-    history: `${FORK}${oneByOne('1 txn [[:r 1 1] [:r 2 nil]]', '2 txn [[:r 1 1] [:r 2 1]]')}`,
+    history: `${FORK}${sequential('1 txn [[:r 1 1] [:r 2 nil]]', '2 txn [[:r 1 1] [:r 2 1]]')}`,
     request: { model: 'long-fork' },
   },
 ];
 
 const INVALID: Case[] = [
   {
-    name: 'money is made',
-    history: oneByOne('0 read {a 5 b 5}', '1 read {a 5 b 5}', '1 read {a 5 b 6}'),
+    name: 'money is created',
+    history: sequential('0 read {a 5 b 5}', '1 read {a 5 b 5}', '1 read {a 5 b 6}'),
     type: 'wrong-total',
   },
   {
-    name: 'there are debts',
-    history: oneByOne('0 read {a 5 b 5}', '1 read {a -2 b 12}'),
+    name: 'a balance is negative',
+    history: sequential('0 read {a 5 b 5}', '1 read {a -2 b 12}'),
     type: 'negative-value',
   },
   {
     name: 'the total is not the one given',
-    history: oneByOne('0 read {a 5 b 5}'),
+    history: sequential('0 read {a 5 b 5}'),
     request: { initialValue: 11 },
     type: 'wrong-total',
   },
   {
     name: 'additions are lost',
-    history: `${ADDED}\n${oneByOne('1 read 2')}`,
+    history: `${ADDED}\n${sequential('1 read 2')}`,
     request: { model: 'counter' },
     type: 'lost-update',
   },
   {
     name: 'additions count twice',
-    history: `${ADDED}\n${oneByOne('1 read 5')}`,
+    history: `${ADDED}\n${sequential('1 read 5')}`,
     request: { model: 'counter' },
     type: 'counted-twice',
   },
-  { name: 'an element is lost', history: `${ADDED}\n${oneByOne('1 read #{1}')}`, type: 'lost-update' },
+  { name: 'an element is lost', history: `${ADDED}\n${sequential('1 read #{1}')}`, type: 'lost-update' },
   {
     name: 'an element is missing for a while',
-    history: `${ADDED}\n${oneByOne('1 read #{1}', '1 read #{1 2}')}`,
+    history: `${ADDED}\n${sequential('1 read #{1}', '1 read #{1 2}')}`,
     type: 'stale-read',
   },
   {
-    name: 'an element comes from nowhere',
-    history: `${ADDED}\n${oneByOne('1 read #{1 2 3}')}`,
+    name: 'an element was never added',
+    history: `${ADDED}\n${sequential('1 read #{1 2 3}')}`,
     type: 'unwritten-read',
   },
   {
@@ -98,51 +98,51 @@ const INVALID: Case[] = [
     type: 'long-fork',
   },
   {
-    name: 'an element is lost from a list that may be late',
-    history: `${ADDED}\n${oneByOne('1 read [1 2]', '1 read [1]')}`,
+    name: 'set-full loses an element',
+    history: `${ADDED}\n${sequential('1 read [1 2]', '1 read [1]')}`,
     request: { model: 'set-full' },
     type: 'lost-update',
   },
   {
     name: 'a removed element comes back',
-    history: oneByOne('0 add 1', '0 remove 1', '1 read #{1}'),
+    history: sequential('0 add 1', '0 remove 1', '1 read #{1}'),
     type: 'stale-read',
   },
   {
-    name: 'a queue gives the second first',
-    history: oneByOne('0 enqueue 1', '0 enqueue 2', '1 dequeue 2'),
+    name: 'a queue delivers out of order',
+    history: sequential('0 enqueue 1', '0 enqueue 2', '1 dequeue 2'),
     type: 'out-of-order',
   },
   {
-    name: 'a queue gives an element twice',
-    history: oneByOne('0 enqueue 1', '1 dequeue 1', '2 dequeue 1'),
+    name: 'a queue delivers an element twice',
+    history: sequential('0 enqueue 1', '1 dequeue 1', '2 dequeue 1'),
     type: 'delivered-twice',
   },
   {
     name: 'half of a write to two registers is read',
-    history: oneByOne('0 txn [[:write :x 1] [:write :y 2]]', '1 txn [[:read :x 1] [:read :y 3]]'),
+    history: sequential('0 txn [[:write :x 1] [:write :y 2]]', '1 txn [[:read :x 1] [:read :y 3]]'),
     type: 'not-linearizable',
   },
   {
     name: 'two reads see two writes in different orders',
-    history: `${FORK}${oneByOne('1 txn [[:r 1 1] [:r 2 nil]]', '2 txn [[:r 1 nil] [:r 2 1]]')}`,
+    history: `${FORK}${sequential('1 txn [[:r 1 1] [:r 2 nil]]', '2 txn [[:r 1 nil] [:r 2 1]]')}`,
     request: { model: 'long-fork' },
     type: 'long-fork',
   },
 ];
 
-describe('rules of objects', () => {
-  it.each(VALID)('are kept where $name', async ({ history, request }) => {
+describe('invariants and collection models', () => {
+  it.each(VALID)('report valid when $name', async ({ history, request }) => {
     expect(await checkText(history, request)).toMatchObject({ verdict: 'valid', anomalies: [] });
   });
 
-  it.each(INVALID)('are broken where $name', async ({ history, request, type }) => {
+  it.each(INVALID)('report invalid when $name', async ({ history, request, type }) => {
     const { verdict, anomalies = [] } = await checkText(history, request);
     expect(verdict).toBe('invalid');
     expect(anomalies[0]?.type).toBe(type);
   });
 
-  it('say nothing of a set that nobody read, and little of a counter', async () => {
+  it('return unknown for an unread set, and warn about an unread counter', async () => {
     expect(await checkText(ADDED, { model: 'set' })).toMatchObject({ verdict: 'unknown' });
     expect(await checkText(ADDED, { model: 'counter' })).toMatchObject({
       verdict: 'valid',

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { type Anomaly, anomalyScore, findAnomalies } from '../../src/traces/anomalies.ts';
 import { criticalPath } from '../../src/traces/critical-path.ts';
 import { Profile } from '../../src/traces/profile.ts';
-import { type ShortSpan, treeOf } from './trace-fixture.ts';
+import { type ShortSpan, treeOf } from './fixtures.ts';
 
 const MS = 1000;
 
@@ -21,7 +21,7 @@ const times = (count: number, spanOf: (i: number) => ShortSpan): ShortSpan[] =>
   Array.from({ length: count }, (_, i) => spanOf(i));
 
 describe('anomalies of a trace', () => {
-  it('name the deepest failure and not those that pass it on', () => {
+  it('name the deepest error and not the spans that propagate it', () => {
     expect(
       found([
         { ...root, error: true },
@@ -32,7 +32,7 @@ describe('anomalies of a trace', () => {
     ).toEqual(['error-origin c']);
   });
 
-  it('put failures alike together', () => {
+  it('group equal errors', () => {
     const failed = times(3, (i) => ({
       id: `f${i}`,
       parent: 'a',
@@ -45,7 +45,7 @@ describe('anomalies of a trace', () => {
     expect(found([root, ...failed])).toEqual(['error-origin f0,f1,f2']);
   });
 
-  it('report work that is slow against its own kind, and stay quiet where it always is', () => {
+  it('report a span that is slow relative to its baseline only', () => {
     const trace = (us: number): ShortSpan[] => [
       { id: 'a', operation: 'get', at: 0, for: us + 10 * MS },
       { id: 'b', parent: 'a', operation: 'load', service: 'db', at: 5 * MS, for: us },
@@ -57,7 +57,7 @@ describe('anomalies of a trace', () => {
     expect(found(trace(10 * MS), usual)).toEqual([]);
   });
 
-  it('report a callee that went on after its caller had given up', () => {
+  it('report a callee that continued after its caller gave up', () => {
     expect(
       found([
         { ...root, for: 100 * MS, kind: 'client', error: true },
@@ -66,7 +66,7 @@ describe('anomalies of a trace', () => {
     ).toEqual(['cut-short a,b', 'error-origin a']);
   });
 
-  it('report retries, one call an item, and a fan-out', () => {
+  it('report retries, N+1 calls and fan-outs', () => {
     const tries = times(3, (i) => ({
       id: `t${i}`,
       parent: 'a',
@@ -94,7 +94,7 @@ describe('anomalies of a trace', () => {
     expect(found([root, ...wide])).toEqual(['fan-out w0,w1,w2,w3,w4']);
   });
 
-  it('stay quiet over a few calls alike', () => {
+  it('ignore a few repeated calls', () => {
     expect(
       found([
         root,
@@ -103,14 +103,14 @@ describe('anomalies of a trace', () => {
     ).toEqual([]);
   });
 
-  it('report spans whose parent is missing, and calls that left no span where the other side is known', () => {
+  it('report orphans, and calls to a traced service that recorded no span', () => {
     expect(found([root, { id: 'o', parent: 'gone', at: 0, for: 5 }])).toEqual(['missing-span o']);
     const call: ShortSpan[] = [root, { id: 'c', parent: 'a', kind: 'client', peer: 'bank', at: 0, for: 9 }];
     expect(found(call)).toEqual([]);
     expect(found(call, [[{ id: 'x', service: 'bank', at: 0, for: 1 }]])).toEqual(['missing-span c']);
   });
 
-  it('explain work that nobody waited for, and effects before their cause', () => {
+  it('report asynchronous work, and a callee that starts before its caller', () => {
     const late: ShortSpan = {
       id: 'm',
       parent: 'a',

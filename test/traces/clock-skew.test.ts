@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { adjustSkew, SkewMeter, skewedServices } from '../../src/traces/clock-skew.ts';
-import { type ShortSpan, treeOf } from './trace-fixture.ts';
+import { type ShortSpan, treeOf } from './fixtures.ts';
 
 const caller = { id: 'a', kind: 'client', at: 10_000, for: 100_000 } as const;
 
@@ -17,7 +17,7 @@ function adjusted(...spans: ShortSpan[]): number[] | string {
 }
 
 describe('clock skew', () => {
-  it('is bounded by the wait of the caller, and proven where the bounds exclude that clocks agree', () => {
+  it('is bounded by the span of the caller, and reported if the bounds exclude zero', () => {
     const behind: ShortSpan = {
       id: 'b',
       parent: 'a',
@@ -39,7 +39,7 @@ describe('clock skew', () => {
     ]);
   });
 
-  it('is said to vary where no one difference fits all calls', () => {
+  it('is marked as varying if no constant offset fits all calls', () => {
     const right: ShortSpan = { id: 'b', parent: 'a', service: 'db', at: 20_000, for: 60_000 };
     expect(measured([caller, right], [caller, { ...right, at: -900_000 }])[0]).toMatchObject({
       varies: true,
@@ -57,17 +57,19 @@ describe('clock skew', () => {
     ['work that ends late', [caller, { id: 'b', parent: 'a', service: 'db', at: 10_000, for: 200_000 }]],
     ['a child of the same service', [caller, { id: 'b', parent: 'a', at: 0, for: 5 }]],
     ['log lines', [caller, { id: 'b', parent: 'a', service: 'db', fromLog: true, at: 0, for: 5 }]],
-  ] as [string, ShortSpan[]][])('is not proven by %s', (_name, spans) => {
+  ] as [string, ShortSpan[]][])('is not inferred from %s', (_name, spans) => {
     expect(measured(spans).every((row) => row.skew_ms === undefined)).toBe(true);
   });
 
-  it('puts the service under suspicion that differs from its neighbours', () => {
+  it('blames the service that disagrees with its peers', () => {
     const row = { calls: 9, min_ms: 0, max_ms: 0 };
     const rows = [
       { ...row, caller: 'orders', callee: 'bank', skew_ms: -47_000 },
       { ...row, caller: 'orders', callee: 'stock' },
     ];
-    expect(skewedServices(rows)).toEqual([{ service: 'bank', words: 'its clock is 47000 ms behind orders' }]);
+    expect(skewedServices(rows)).toEqual([
+      { service: 'bank', description: expect.stringContaining('47000 ms behind orders') },
+    ]);
     expect(skewedServices([{ ...row, caller: 'a', callee: 'b', skew_ms: 2 }])).toEqual([]);
   });
 });
@@ -80,7 +82,7 @@ describe('adjusting clocks', () => {
     expect(adjusted(caller, { id: 'b', parent: 'a', at: 0, for: 50_000 })).toEqual([10_000, 0]);
   });
 
-  it('puts a span that starts before its parent into the middle, its descendants with it', () => {
+  it('centers a span that starts before its parent, and moves its descendants too', () => {
     expect(
       adjusted(
         caller,

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { criticalPath } from '../../src/traces/critical-path.ts';
-import { buildTree } from '../../src/traces/tree.ts';
-import { type ShortSpan, span, treeOf } from './trace-fixture.ts';
+import { criticalPath, findBottlenecks } from '../../src/traces/critical-path.ts';
+import { buildTree, type TraceTree } from '../../src/traces/tree.ts';
+import { type ShortSpan, span, treeOf } from './fixtures.ts';
 
 /** The path as `id from-to`, in time order. */
 function pathOf(...spans: ShortSpan[]): string[] {
@@ -17,7 +17,7 @@ describe('the critical path', () => {
       // a ##------##----##
       // b   ######
       // c           ####
-      shows: 'children one after the other, and the parent between them',
+      shows: 'sequential children, and the parent between them',
       spans: [
         { id: 'a', at: 0, for: 16 },
         { id: 'b', parent: 'a', at: 2, for: 6 },
@@ -29,7 +29,7 @@ describe('the critical path', () => {
       // a #---------#
       // b  ----
       // c  #########
-      shows: 'of parallel children the one that ends last',
+      shows: 'the parallel child that ends last',
       spans: [
         { id: 'a', at: 0, for: 11 },
         { id: 'b', parent: 'a', at: 1, for: 4 },
@@ -53,7 +53,7 @@ describe('the critical path', () => {
       //      a --------
       // b ---###
       //             c ##----
-      shows: 'of children that begin before or outlast their parent what lies within it',
+      shows: 'children clipped to their parent',
       spans: [
         { id: 'a', at: 10, for: 8 },
         { id: 'b', parent: 'a', at: 7, for: 6 },
@@ -62,7 +62,7 @@ describe('the critical path', () => {
       path: ['b 10-13', 'a 13-16', 'c 16-18'],
     },
     {
-      shows: 'nothing of children outside their parent, nor of theirs',
+      shows: 'no children outside their parent, nor their descendants',
       spans: [
         { id: 'a', at: 10, for: 8 },
         { id: 'b', parent: 'a', at: 1, for: 9 },
@@ -72,7 +72,7 @@ describe('the critical path', () => {
       path: ['a 10-18'],
     },
     {
-      shows: 'nothing of what the parent did not wait for',
+      shows: 'no asynchronous children',
       spans: [
         { id: 'a', at: 0, for: 8 },
         { id: 'b', parent: 'a', follows: true, at: 2, for: 3 },
@@ -90,7 +90,7 @@ describe('the critical path', () => {
       path: ['a 0-8', 'b 12-15'],
     },
     {
-      shows: 'the path of a span whose parent is missing where there is no root',
+      shows: 'the path of an orphan if there is no root',
       spans: [
         { id: 'b', parent: 'gone', at: 4, for: 8 },
         { id: 'c', parent: 'b', at: 6, for: 2 },
@@ -98,7 +98,7 @@ describe('the critical path', () => {
       path: ['b 4-6', 'c 6-8', 'b 8-12'],
     },
     {
-      shows: 'the root alone where a span with a missing parent stands beside it',
+      shows: 'only the root if there is also an orphan',
       spans: [
         { id: 'a', at: 0, for: 8 },
         { id: 'b', parent: 'gone', at: 2, for: 4 },
@@ -144,7 +144,7 @@ describe('the critical path', () => {
     );
   });
 
-  it('holds 100,000 spans in a chain, in a row and side by side', () => {
+  it('handles 100,000 nested, sequential and parallel spans', () => {
     const count = 100_000;
     const root = span({ id: 'r', at: 0, for: count * 10 });
     const row = Array.from({ length: count }, (_, i) =>
@@ -159,5 +159,58 @@ describe('the critical path', () => {
       span({ id: `n${i}`, ...(i > 0 && { parent: `n${i - 1}` }), at: i, for: 2 * (count - i) }),
     );
     expect(criticalPath(buildTree(chain))).toHaveLength(2 * count - 1);
+  });
+});
+
+const bottlenecks = (tree: TraceTree): string[] =>
+  findBottlenecks(tree, criticalPath(tree)).map(
+    ({ operation, critical_ms, share, saves_ms }) => `${operation}: ${critical_ms} ${share} ${saves_ms}`,
+  );
+
+describe('bottlenecks', () => {
+  it('are the operations on the critical path, longest first, with their savings', () => {
+    const tree = treeOf(
+      { id: 'root', at: 0, for: 10_000 },
+      { id: 'a', parent: 'root', at: 1000, for: 6000 },
+      { id: 'b', parent: 'root', at: 7000, for: 2000 },
+    );
+    expect(bottlenecks(tree)).toEqual(['op a: 6 0.6 6', 'op root: 2 0.2 2', 'op b: 2 0.2 2']);
+  });
+
+  it('save no more than parallel work allows', () => {
+    const tree = treeOf(
+      { id: 'root', at: 0, for: 10_000 },
+      { id: 'long', parent: 'root', at: 0, for: 10_000 },
+      { id: 'other', parent: 'root', at: 0, for: 9000 },
+    );
+    expect(bottlenecks(tree)).toEqual(['op long: 10 1 1']);
+  });
+
+  it('group spans by operation', () => {
+    const tree = treeOf(
+      { id: 'root', operation: 'get', at: 0, for: 4000 },
+      { id: 'a', parent: 'root', operation: 'query', at: 0, for: 2000 },
+      { id: 'b', parent: 'root', operation: 'query', at: 2000, for: 2000 },
+    );
+    expect(bottlenecks(tree)).toEqual(['query: 4 1 4']);
+  });
+
+  it('are found in a chain of 100,000 calls of one operation', { timeout: 30_000 }, () => {
+    const count = 100_000;
+    const chain = Array.from({ length: count }, (_, i) =>
+      span({
+        id: `n${i}`,
+        operation: 'again',
+        ...(i > 0 && { parent: `n${i - 1}` }),
+        at: i,
+        for: 2 * (count - i),
+      }),
+    );
+    const tree = buildTree(chain);
+    expect(findBottlenecks(tree, criticalPath(tree))[0]?.critical_ms).toBe(200);
+  });
+
+  it('are empty for a trace of zero duration', () => {
+    expect(bottlenecks(treeOf({ id: 'root', at: 5, for: 0 }))).toEqual([]);
   });
 });

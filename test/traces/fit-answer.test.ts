@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { jsonBytes } from '../../src/safety/safe-output.ts';
-import { fitAnswer } from '../../src/traces/fit-answer.ts';
-import { fitLists } from '../../src/traces/fit-lists.ts';
-import { reconstruct } from './load-files.ts';
+import { fitAnswer, fitLists } from '../../src/traces/fit-answer.ts';
+import { reconstruct } from './fixtures.ts';
 
 const START_US = 1_700_000_000_000_000;
 
@@ -23,8 +22,8 @@ function wide(count: number): unknown {
   return [span(0, 0, count * 100 + 900_000), ...calls];
 }
 
-describe('an answer cut to size', () => {
-  it.each([2000, 6000, 16_000, 40_000])('is at most %d bytes and says what is missing', async (maxBytes) => {
+describe('a truncated trace answer', () => {
+  it.each([2000, 6000, 16_000, 40_000])('is at most %d bytes and reports omissions', async (maxBytes) => {
     const found = await reconstruct({ 'a.json': wide(5000) }, { traceId: 'f1', analyzeFlow: true });
     const answer = fitAnswer(found, maxBytes, { paths: ['a.json'], trace_id: 'f1' });
     expect(jsonBytes(answer)).toBeLessThanOrEqual(maxBytes);
@@ -43,7 +42,7 @@ describe('an answer cut to size', () => {
     expect(starts).toEqual([...starts].sort((a, b) => a - b));
   });
 
-  it('is whole, without omissions, where it fits', async () => {
+  it('has no omissions if it fits', async () => {
     const found = await reconstruct({ 'a.json': wide(5) }, { traceId: 'f1' });
     const answer = fitAnswer(found, 16_000, {});
     expect(answer.trace?.spans).toHaveLength(5);
@@ -51,7 +50,7 @@ describe('an answer cut to size', () => {
   });
 });
 
-describe('lists that share room', () => {
+describe('lists that share a byte budget', () => {
   const items = (count: number): string[] => Array.from({ length: count }, () => 'x'.repeat(8));
 
   it('give what one does not need to the others', () => {
@@ -66,7 +65,7 @@ describe('lists that share room', () => {
     expect(chosen.get('long')).toHaveLength(10);
   });
 
-  it('keep the most telling items, and one at the least', () => {
+  it('keep the most important items, and at least one', () => {
     const list = { name: 'a', items: items(5), weight: 1, priority: [3, 1, 0, 2, 4] };
     expect(fitLists([list], 22).get('a')).toEqual([1, 3]);
     expect(fitLists([list], 1).get('a')).toEqual([3]);

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { FlowCounter, type Flows } from '../../src/traces/flows.ts';
-import { answerOf } from './load-files.ts';
-import { type ShortSpan, treeOf } from './trace-fixture.ts';
+import { answerOf, type ShortSpan, treeOf } from './fixtures.ts';
 
 function flowsOf(...traces: ShortSpan[][]): Flows {
   const counter = new FlowCounter();
@@ -36,7 +35,7 @@ describe('flows between services', () => {
     ]);
   });
 
-  it('find services that call each other in a circle, not those called twice', () => {
+  it('find call cycles between services, but not repeated calls', () => {
     const back: ShortSpan[] = [
       ...call('x', 'r', 'db'),
       { id: 'z', parent: 'xs', service: 'shop', at: 1100, for: 100 },
@@ -55,10 +54,10 @@ describe('flows between services', () => {
     expect(flowsOf([{ id: 's', parent: 'gone', kind: 'server', at: 0, for: 5 }]).unmatched_receives).toBe(1);
   });
 
-  it('count messages taken twice and taken out of order', () => {
-    const message = (id: string, sentUs: number, takenUs: readonly number[]): ShortSpan[] => [
+  it('count duplicate and reordered messages', () => {
+    const message = (id: string, sentUs: number, receivedUs: readonly number[]): ShortSpan[] => [
       { id, parent: 'r', kind: 'producer', at: sentUs, for: 5 },
-      ...takenUs.map(
+      ...receivedUs.map(
         (at, i): ShortSpan => ({
           id: `${id}${i}`,
           parent: id,
@@ -77,7 +76,7 @@ describe('flows between services', () => {
     });
   });
 
-  it('report a piece of work that sends to very many', () => {
+  it('report a broadcast storm', () => {
     const many = Array.from({ length: 60 }, (_, i) => call(`x${i}`, 'r', `shard${i % 9}`)).flat();
     expect(flowsOf([root, ...many]).broadcast_storms).toMatchObject([
       { service: 'shop', operation: 'op r', messages: 60, trace_id: 't1' },
@@ -90,7 +89,7 @@ describe('flows in logs', () => {
   const record = (second: number, service: string, fields: Record<string, unknown>): string =>
     JSON.stringify({ time: `2026-11-02T10:00:0${second}.000Z`, level: 'info', service, ...fields });
 
-  it('pair what was sent and taken under one id', async () => {
+  it('pair sends and receives by message id', async () => {
     const { flows } = await answerOf(
       {
         'a.log': [
@@ -120,7 +119,7 @@ describe('flows in logs', () => {
     ]);
   });
 
-  it('are none where records have ids and no direction', async () => {
+  it('are empty if records have ids but no direction', async () => {
     const files = { 'a.log': record(1, 'a', { message_id: 'm1', msg: 'saved', traceId: 'abcdef01' }) };
     expect((await answerOf(files, { analyzeFlow: true })).flows).toMatchObject({
       messages: 0,

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { selfTimes } from '../../src/traces/critical-path.ts';
 import { buildTree } from '../../src/traces/tree.ts';
-import { span, treeOf } from './trace-fixture.ts';
+import { answerOf, span, treeOf } from './fixtures.ts';
 
 describe('the tree of a trace', () => {
   it('puts parents before their children, children by their start, without a warning', () => {
@@ -21,14 +21,14 @@ describe('the tree of a trace', () => {
     expect(tree.roots).toHaveLength(1);
   });
 
-  it('makes roots of spans whose parent is missing, after the true root, and says so', () => {
+  it('treats orphans as roots after the real root, with a warning', () => {
     const tree = treeOf({ id: 'b', parent: 'gone', at: 0, for: 5 }, { id: 'a', at: 10, for: 9 });
     expect(tree.roots.map((at) => tree.spans[at]?.spanId)).toEqual(['a', 'b']);
     expect(tree.orphans).toEqual([0]);
     expect(tree.warnings.join()).toContain('not in the trace');
   });
 
-  it('cuts a circle of parents at the earliest span', () => {
+  it('breaks a cycle of parents at the earliest span', () => {
     const tree = treeOf(
       { id: 'x', parent: 'z', at: 30, for: 5 },
       { id: 'y', parent: 'x', at: 10, for: 5 },
@@ -39,7 +39,7 @@ describe('the tree of a trace', () => {
     expect(tree.warnings.join()).toContain('reference cycle');
   });
 
-  it('takes a span that is its own parent for a root', () => {
+  it('treats a span that is its own parent as a root', () => {
     const tree = treeOf({ id: 'x', parent: 'x', at: 1, for: 5 });
     expect(tree.roots).toEqual([0]);
     expect(tree.warnings).toHaveLength(1);
@@ -66,7 +66,7 @@ describe('the tree of a trace', () => {
     ]);
   });
 
-  it('puts spans without a time at their parent and lets none end before it starts', () => {
+  it('starts untimed spans with their parent and clamps negative durations', () => {
     const tree = treeOf(
       { id: 'a', at: 40, for: 9 },
       { id: 'b', parent: 'a' },
@@ -77,14 +77,14 @@ describe('the tree of a trace', () => {
     expect(tree.warnings).toHaveLength(2);
   });
 
-  it('changes nothing of the spans it is given', () => {
+  it('does not modify its input', () => {
     const spans = [span({ id: 'a', parent: 'b' }), span({ id: 'b', parent: 'a', at: 3, for: -1 })];
     const before = structuredClone(spans);
     buildTree(spans);
     expect(spans).toEqual(before);
   });
 
-  it('holds a chain of 100,000 spans', () => {
+  it('handles a chain of 100,000 spans', () => {
     const count = 100_000;
     const chain = Array.from({ length: count }, (_, i) =>
       span({ id: `n${i}`, ...(i > 0 && { parent: `n${i - 1}` }), at: i, for: 2 * (count - i) }),
@@ -92,7 +92,7 @@ describe('the tree of a trace', () => {
     expect(buildTree(chain).depth.at(-1)).toBe(count - 1);
   });
 
-  it('holds a chain of 100,000 spans without times', { timeout: 30_000 }, () => {
+  it('handles a chain of 100,000 spans without timestamps', { timeout: 30_000 }, () => {
     const chain = Array.from({ length: 100_000 }, (_, i) =>
       span({ id: `c${i}`, ...(i > 0 && { parent: `c${i - 1}` }), ...(i === 0 && { at: 70, for: 9 }) }),
     );
@@ -105,7 +105,7 @@ describe('the tree of a trace', () => {
   });
 });
 
-describe('own time', () => {
+describe('self time', () => {
   it('is what no child covers, overlapping children counted once', () => {
     const tree = treeOf(
       { id: 'a', at: 0, for: 100 },
@@ -114,5 +114,63 @@ describe('own time', () => {
       { id: 'd', parent: 'a', at: 90, for: 50 },
     );
     expect([...selfTimes(tree)]).toEqual([50, 30, 30, 50]);
+  });
+});
+
+const timestamp = 1_700_000_000_000_000;
+const part = (service: string | undefined, members: object): object => ({
+  traceId: 'ab',
+  id: '1',
+  ...(service !== undefined && { localEndpoint: { serviceName: service } }),
+  ...members,
+});
+const base = (service: string, members: object = {}): object =>
+  part(service, { name: 'get', kind: 'CLIENT', timestamp, duration: 9000, ...members });
+const LATE_ERROR = { tags: { error: 'refused' } };
+const SHARED = { kind: 'SERVER', shared: true, timestamp: timestamp + 1000, duration: 5000 };
+
+async function spanRows(spans: object[]): Promise<string[] | undefined> {
+  const { trace } = await answerOf({ 'a.json': spans }, { traceId: 'ab' });
+  return trace?.spans.map((row) => `${row.service} ${row.kind} ${row.duration_ms} ${row.status}`);
+}
+
+describe('Zipkin records with one id', () => {
+  it.each([
+    ['a late tag', [base('web'), part('web', LATE_ERROR)], ['web client 9 error']],
+    ['a late tag without an endpoint', [base('web'), part(undefined, LATE_ERROR)], ['web client 9 error']],
+    [
+      'a flushed start and a duration',
+      [part('web', { name: 'get', kind: 'CLIENT', timestamp }), part('web', { duration: 9000 })],
+      ['web client 9 ok'],
+    ],
+    ['a copy with an error', [base('web'), base('web', LATE_ERROR)], ['web client 9 error']],
+    [
+      "a late tag for the server's side",
+      [base('web'), base('db', SHARED), part('db', LATE_ERROR)],
+      ['web client 9 ok', 'db server 5 error'],
+    ],
+    [
+      'a late tag for a service that called itself',
+      [base('web'), base('web', SHARED), part('web', { ...LATE_ERROR, shared: true })],
+      ['web client 9 ok', 'web server 5 error'],
+    ],
+  ])('are merged in either order: %s', async (_name, spans, rows) => {
+    expect(await spanRows(spans)).toEqual(rows);
+    expect(await spanRows([...spans].reverse())).toEqual(rows);
+  });
+
+  it.each([
+    ['another service', part('db', LATE_ERROR)],
+    ['another start', part('web', { timestamp: timestamp + 5 })],
+    ['the other side of the call', part('web', { shared: true })],
+  ])('stay apart with %s', async (_name, other) => {
+    expect(await spanRows([base('web'), other])).toHaveLength(2);
+  });
+
+  it('count as one span, also across files', async () => {
+    const answer = await answerOf({ 'a.json': [base('web')], 'b.json': [part('web', LATE_ERROR)] });
+    expect(answer.summary).toMatchObject({ spans: 1, formats: [{ format: 'zipkin', spans: 1 }] });
+    expect(answer.traces).toMatchObject([{ spans: 1, errors: 1 }]);
+    expect(answer.warnings).toBeUndefined();
   });
 });

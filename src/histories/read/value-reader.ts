@@ -1,11 +1,11 @@
 import { UserError } from '../../logs/user-error.ts';
-import { textOf, type Value } from '../value.ts';
+import { formatValue, type Value } from '../value.ts';
 
-const MOST_DEPTH = 200;
+const MAX_DEPTH = 200;
 const ESCAPES: Readonly<Record<string, string>> = { n: '\n', t: '\t', r: '\r', b: '\b', f: '\f' };
 /** By character code: whether the character ends a token. */
-const WORD_ENDS = endsOfWords(',"();[]{}');
-const JSON_ENDS = endsOfWords(',":[]{}');
+const EDN_DELIMITERS = delimiterTable(',"();[]{}');
+const JSON_DELIMITERS = delimiterTable(',":[]{}');
 
 interface Open {
   close: number;
@@ -48,20 +48,21 @@ export class ValueReader {
     for (;;) {
       this.#skipBlank();
       const code = this.#text.charCodeAt(this.#at);
-      if (Number.isNaN(code)) throw this.#fault('the text ends in the middle of a value');
+      if (Number.isNaN(code)) throw this.#syntaxError('the text ends in the middle of a value');
       let value: Value;
       const inner = open.at(-1);
       if (code === 0x5b || code === 0x28 || code === 0x7b) {
         this.#at += 1;
-        if (open.length >= MOST_DEPTH) throw this.#fault(`brackets are nested more than ${MOST_DEPTH} deep`);
+        if (open.length >= MAX_DEPTH)
+          throw this.#syntaxError(`brackets are nested more than ${MAX_DEPTH} deep`);
         open.push({ close: code === 0x28 ? 0x29 : code + 2, items: [] });
         continue;
       }
       if (code === 0x5d || code === 0x29 || code === 0x7d) {
-        if (inner?.close !== code) throw this.#fault(`unmatched "${this.#text[this.#at]}"`);
+        if (inner?.close !== code) throw this.#syntaxError(`unmatched "${this.#text[this.#at]}"`);
         this.#at += 1;
         open.pop();
-        value = code === 0x7d && inner.set === undefined ? this.#mapOf(inner.items) : inner.items;
+        value = code === 0x7d && inner.set === undefined ? this.#toMap(inner.items) : inner.items;
       } else if (code === 0x23) {
         if (this.#readHash(open)) continue;
         value = this.#word();
@@ -84,10 +85,10 @@ export class ValueReader {
     return true;
   }
 
-  #mapOf(items: Value[]): Value {
-    if (items.length % 2 === 1) throw this.#fault('a map has a key without a value');
+  #toMap(items: Value[]): Value {
+    if (items.length % 2 === 1) throw this.#syntaxError('a map has a key without a value');
     const map = new Map<string, Value>();
-    for (let i = 0; i < items.length; i += 2) map.set(textOf(items[i] ?? null), items[i + 1] ?? null);
+    for (let i = 0; i < items.length; i += 2) map.set(formatValue(items[i] ?? null), items[i + 1] ?? null);
     return map;
   }
 
@@ -112,7 +113,7 @@ export class ValueReader {
     let plain = true;
     for (; ; at++) {
       const code = text.charCodeAt(at);
-      if (Number.isNaN(code)) throw this.#fault('a string is not terminated');
+      if (Number.isNaN(code)) throw this.#syntaxError('a string is not terminated');
       if (code === 0x22) break;
       if (code === 0x0a) this.line += 1;
       if (code !== 0x5c) continue;
@@ -124,7 +125,7 @@ export class ValueReader {
     if (plain) return raw;
     return raw.replace(
       /\\(?:u([0-9a-fA-F]{4})|([\s\S]))/g,
-      (_whole, hex: string | undefined, char: string) =>
+      (_match, hex: string | undefined, char: string) =>
         hex === undefined ? (ESCAPES[char] ?? char) : String.fromCharCode(Number.parseInt(hex, 16)),
     );
   }
@@ -132,7 +133,7 @@ export class ValueReader {
   /** A number, keyword, symbol, character, or one of `nil`, `null`, `true`, `false`. */
   #word(): Value {
     const text = this.#text;
-    const ends = this.#json ? JSON_ENDS : WORD_ENDS;
+    const ends = this.#json ? JSON_DELIMITERS : EDN_DELIMITERS;
     const start = this.#at;
     let at = start + 1;
     while (at < text.length && !ends[text.charCodeAt(at)]) at += 1;
@@ -150,13 +151,13 @@ export class ValueReader {
     return word === 'true' ? true : word === 'false' ? false : word;
   }
 
-  #fault(what: string): UserError {
+  #syntaxError(what: string): UserError {
     return new UserError(
       `Line ${this.line} is neither EDN nor JSON: ${what}. Expected operations such as {:process 0, :type :invoke, :f :read, :value nil} or {"process": 0, "type": "invoke", "f": "read", "value": null}, one per line or all in one list.`,
     );
   }
 }
 
-function endsOfWords(marks: string): boolean[] {
+function delimiterTable(marks: string): boolean[] {
   return Array.from({ length: 128 }, (_, code) => code <= 0x20 || marks.includes(String.fromCharCode(code)));
 }

@@ -1,4 +1,5 @@
 import type { Value } from '../value.ts';
+import type { Transaction } from './transaction.ts';
 
 /**
  * Dependency types, as bit flags: write-write, write-read, read-write (anti-dependency), process and real-time
@@ -44,4 +45,51 @@ export class Dependencies {
       ...(value !== undefined && { value }),
     });
   }
+}
+
+/** A transaction and an immediate successor, which began after it completed. */
+export type Pair = readonly [before: Transaction, after: Transaction];
+
+/** Consecutive transactions of each client. */
+export function processOrder(transactions: readonly Transaction[]): Pair[] {
+  const frontier = new Map<string, Transaction>();
+  const pairs: Pair[] = [];
+  for (const transaction of byCall(transactions)) {
+    const { process, calledAt, outcome } = transaction.operation;
+    // Without a process, the client is unknown.
+    if (process === 'nil' || outcome === 'fail') continue;
+    const before = frontier.get(process);
+    if (before !== undefined && before.operation.endedAt < calledAt) pairs.push([before, transaction]);
+    frontier.set(process, transaction);
+  }
+  return pairs;
+}
+
+/** The transitive reduction of the real-time order. */
+export function realtimeOrder(transactions: readonly Transaction[]): Pair[] {
+  const began = byCall(transactions.filter(({ operation }) => operation.outcome !== 'fail'));
+  const ended = began
+    .filter(({ operation }) => operation.outcome === 'ok')
+    .sort((a, b) => a.operation.endedAt - b.operation.endedAt);
+  const pairs: Pair[] = [];
+  /** The frontier: completed transactions that no other completed transaction follows. */
+  let frontier: Transaction[] = [];
+  const before = new Map<Transaction, readonly Transaction[]>();
+  let next = 0;
+  for (const transaction of began) {
+    for (; next < ended.length; next++) {
+      const done = ended[next];
+      if (done === undefined || done.operation.endedAt >= transaction.operation.calledAt) break;
+      const older = new Set(before.get(done));
+      frontier = [...frontier.filter((other) => !older.has(other)), done];
+    }
+    if (!transaction.operation.invoked) continue;
+    before.set(transaction, frontier);
+    for (const done of frontier) pairs.push([done, transaction]);
+  }
+  return pairs;
+}
+
+function byCall(transactions: readonly Transaction[]): Transaction[] {
+  return [...transactions].sort((a, b) => a.operation.calledAt - b.operation.calledAt);
 }

@@ -41,7 +41,7 @@ export class Graph {
     const next = offsets.slice(0, size);
     const open: number[] = [];
     const path: number[] = [];
-    let seen = 0;
+    let visited = 0;
     let components = 0;
     for (let root = 0; root < size; root++) {
       if (order[root] !== 0) continue;
@@ -49,9 +49,9 @@ export class Graph {
       while (path.length > 0) {
         const node = path[path.length - 1] ?? 0;
         if (order[node] === 0) {
-          seen += 1;
-          order[node] = seen;
-          lowest[node] = seen;
+          visited += 1;
+          order[node] = visited;
+          lowest[node] = visited;
           open.push(node);
         }
         const at = next[node] ?? 0;
@@ -89,28 +89,28 @@ export class Graph {
     const { offsets, edges, targets } = this;
     const cameFrom = new Map<number, number>();
     const cameBy = new Map<number, number>();
-    let front = [from];
-    while (front.length > 0) {
+    let frontier = [from];
+    while (frontier.length > 0) {
       const reached: number[] = [];
-      for (const node of front) {
+      for (const node of frontier) {
         for (let at = offsets[node] ?? 0; at < (offsets[node + 1] ?? 0); at++) {
           const target = targets[at] ?? 0;
           if (cameFrom.has(target) || !mayEnter(target)) continue;
           cameFrom.set(target, node);
           cameBy.set(target, edges[at] ?? 0);
           if (isGoal(target)) {
-            const way: number[] = [];
+            const path: number[] = [];
             let back = target;
             do {
-              way.push(cameBy.get(back) ?? 0);
+              path.push(cameBy.get(back) ?? 0);
               back = cameFrom.get(back) ?? from;
             } while (back !== from);
-            return way.reverse();
+            return path.reverse();
           }
           reached.push(target);
         }
       }
-      front = reached;
+      frontier = reached;
     }
     return undefined;
   }

@@ -1,6 +1,6 @@
 import { unknownValue } from '../../logs/nearest-name.ts';
 import { UserError } from '../../logs/user-error.ts';
-import { CYCLES, ORDERS } from './find-cycles.ts';
+import { CYCLES, ORDERS } from './cycles.ts';
 
 /** Reads of uncommitted data, and other contradictory reads. */
 const UNCOMMITTED = ['G1a', 'G1b', 'dirty-update', 'incompatible-order', 'future-read'];
@@ -71,26 +71,26 @@ const FORBIDDEN: ReadonlyMap<string, ReadonlySet<string>> = new Map([
 
 function forbiddenBy(name: string, orders: number): Set<string> {
   const { cycles = 0, also = [] } = LEVELS[name] ?? {};
-  const kinds = ORDERS.slice(0, orders).flatMap((order) =>
+  const cycleTypes = ORDERS.slice(0, orders).flatMap((order) =>
     CYCLES.slice(0, cycles).map((kind) => kind + order),
   );
-  return new Set([...kinds, ...also]);
+  return new Set([...cycleTypes, ...also]);
 }
 
 /** Expands an anomaly name to the types that it covers. */
-function groupOf(name: string): readonly string[] | undefined {
+function expandAnomaly(name: string): readonly string[] | undefined {
   const order = ORDERS.findLast((suffix) => name.endsWith(suffix)) ?? '';
   const plain = name.slice(0, name.length - order.length).replace(/-item$/, '');
   const orders = ORDERS.slice(0, ORDERS.indexOf(order) + 1);
-  const kinds = (from: number, to: number): string[] =>
+  const cycleTypes = (from: number, to: number): string[] =>
     orders.flatMap((suffix) => CYCLES.slice(from, to).map((kind) => kind + suffix));
-  if (plain === 'G0') return kinds(0, 1);
-  if (plain === 'G1c') return [...kinds(0, 2), 'future-read'];
-  if (plain === 'G1') return [...kinds(0, 2), ...UNCOMMITTED];
+  if (plain === 'G0') return cycleTypes(0, 1);
+  if (plain === 'G1c') return [...cycleTypes(0, 2), 'future-read'];
+  if (plain === 'G1') return [...cycleTypes(0, 2), ...UNCOMMITTED];
   if (plain === 'G1a') return ['G1a', 'incompatible-order', 'dirty-update'];
-  if (plain === 'G-single') return kinds(2, 3);
-  if (plain === 'G-nonadjacent') return kinds(2, 4);
-  if (plain === 'G2') return [...kinds(2, 5), 'lost-update'];
+  if (plain === 'G-single') return cycleTypes(2, 3);
+  if (plain === 'G-nonadjacent') return cycleTypes(2, 4);
+  if (plain === 'G2') return [...cycleTypes(2, 5), 'lost-update'];
   return FORBIDDEN.get(STRICTEST)?.has(name) === true ? [name] : undefined;
 }
 
@@ -106,7 +106,7 @@ export function forbidden(levels: readonly string[], anomalies: readonly string[
     for (const type of types) all.add(type);
   }
   for (const anomaly of anomalies) {
-    const types = groupOf(anomaly);
+    const types = expandAnomaly(anomaly);
     if (types === undefined) {
       const known = [
         'G0',
@@ -128,11 +128,11 @@ export function forbidden(levels: readonly string[], anomalies: readonly string[
 
 /** The weakest levels that these anomaly types violate. All stronger levels are violated too. */
 export function ruledOut(types: readonly string[]): string[] {
-  const broken = [...FORBIDDEN].filter(([, forbids]) => types.some((type) => forbids.has(type)));
+  const violated = [...FORBIDDEN].filter(([, forbids]) => types.some((type) => forbids.has(type)));
   const isWeaker = (a: ReadonlySet<string>, b: ReadonlySet<string>): boolean =>
     a.size < b.size && [...a].every((type) => b.has(type));
-  return broken
-    .filter(([, forbids]) => !broken.some(([, others]) => isWeaker(others, forbids)))
+  return violated
+    .filter(([, forbids]) => !violated.some(([, others]) => isWeaker(others, forbids)))
     .map(([name]) => name);
 }
 

@@ -1,9 +1,10 @@
 import { UserError } from '../../logs/user-error.ts';
+import type { AnomalyList } from '../check.ts';
 import type { Operation } from '../operation.ts';
-import { isList, textOf, type Value } from '../value.ts';
+import { formatValue, isList, type Value, valueKey } from '../value.ts';
 
 /** A micro-operation: one read or write within a transaction. */
-interface Part {
+interface MicroOp {
   f: 'read' | 'write';
   key: string;
   /** The value written, appended or read. */
@@ -15,7 +16,7 @@ export interface Transaction {
   id: number;
   operation: Operation;
   /** Only the writes if the outcome is not `ok`, because the results of its reads are unknown. */
-  parts: Part[];
+  ops: MicroOp[];
 }
 
 const READS = ['r', 'read'];
@@ -30,33 +31,33 @@ export function readTransactions(operations: readonly Operation[], writes: reado
     const { input, output, outcome, line } = operation;
     const value = outcome === 'ok' ? output : input;
     if (!isList(value)) {
-      if (value === null && outcome !== 'ok') return { id, operation, parts: [] };
-      throw notTransaction(line, value, writes);
+      if (value === null && outcome !== 'ok') return { id, operation, ops: [] };
+      throw invalidTransaction(line, value, writes);
     }
-    const parts: Part[] = [];
+    const ops: MicroOp[] = [];
     for (const part of value) {
       const [f, key, result = null] = isList(part) ? part : [];
       const reads = READS.includes(String(f));
       if (key === undefined || !(reads || writes.includes(String(f))))
-        throw notTransaction(line, part, writes);
+        throw invalidTransaction(line, part, writes);
       if (reads && outcome !== 'ok') continue;
-      parts.push({ f: reads ? 'read' : 'write', key: textOf(key), value: result });
+      ops.push({ f: reads ? 'read' : 'write', key: formatValue(key), value: result });
     }
-    return { id, operation, parts };
+    return { id, operation, ops };
   });
 }
 
-function notTransaction(line: number, value: Value, writes: readonly string[]): UserError {
+function invalidTransaction(line: number, value: Value, writes: readonly string[]): UserError {
   return new UserError(
-    `Line ${line}: ${textOf(value).slice(0, 100)} is not a valid transaction step; expected a list such as [[:r :x nil] [:${writes[0]} :y 1]].`,
+    `Line ${line}: ${formatValue(value).slice(0, 100)} is not a valid transaction step; expected a list such as [[:r :x nil] [:${writes[0]} :y 1]].`,
   );
 }
 
 /** The value that a transaction first read from each key, unless it had already written that key. */
-export function externalReads({ parts }: Transaction): Map<string, Value> {
+export function externalReads({ ops }: Transaction): Map<string, Value> {
   const reads = new Map<string, Value>();
   const touched = new Set<string>();
-  for (const { f, key, value } of parts) {
+  for (const { f, key, value } of ops) {
     if (f === 'read' && !touched.has(key)) reads.set(key, value);
     touched.add(key);
   }
@@ -64,6 +65,143 @@ export function externalReads({ parts }: Transaction): Map<string, Value> {
 }
 
 /** The last value that a transaction wrote to each key. */
-export function externalWrites({ parts }: Transaction): Map<string, Value> {
-  return new Map(parts.flatMap(({ f, key, value }) => (f === 'write' ? [[key, value] as const] : [])));
+export function externalWrites({ ops }: Transaction): Map<string, Value> {
+  return new Map(ops.flatMap(({ f, key, value }) => (f === 'write' ? [[key, value] as const] : [])));
+}
+
+/** The transaction that wrote a value. A failed writer gives way to one that did not fail. */
+export interface Writer {
+  transaction: Transaction;
+  value: Value;
+  /** Whether the same transaction wrote the key again later. */
+  isOverwritten: boolean;
+}
+
+/** Writers by key and value. */
+export type Writers = ReadonlyMap<string, ReadonlyMap<string | number, Writer>>;
+
+/**
+ * Indexes writes. A value written by several transactions is ambiguous: it is left out and listed in `duplicates`.
+ */
+export function indexWriters(transactions: readonly Transaction[]): {
+  writers: Writers;
+  duplicates: string[];
+} {
+  const writers = new Map<string, Map<string | number, Writer>>();
+  const duplicates: string[] = [];
+  const ambiguous: [Map<string | number, Writer>, string | number][] = [];
+  for (const transaction of transactions) {
+    const latest = new Map<string, Writer>();
+    for (const { f, key, value } of transaction.ops) {
+      if (f === 'read') continue;
+      const before = latest.get(key);
+      if (before !== undefined) before.isOverwritten = true;
+      const writer: Writer = { transaction, value, isOverwritten: false };
+      latest.set(key, writer);
+      const forKey = writers.get(key) ?? new Map<string | number, Writer>();
+      writers.set(key, forKey);
+      const other = forKey.get(valueKey(value));
+      const failed = transaction.operation.outcome === 'fail';
+      if (other !== undefined && !failed && other.transaction.operation.outcome !== 'fail') {
+        const lines = `lines ${other.transaction.operation.line} and ${transaction.operation.line}`;
+        duplicates.push(`${key} = ${formatValue(value)} (${lines})`);
+        ambiguous.push([forKey, valueKey(value)]);
+      }
+      if (other === undefined || !failed) forKey.set(valueKey(value), writer);
+    }
+  }
+  for (const [forKey, name] of ambiguous) forKey.delete(name);
+  return { writers, duplicates };
+}
+
+/**
+ * Finds transactions that read the same state of a key and then wrote it (Adya's H-lost). In either order, one
+ * overwrote the other without observing it.
+ */
+export function findLostUpdates(transactions: readonly Transaction[], anomalies: AnomalyList): void {
+  const byState = new Map<string, { key: string; state: Value; updates: Transaction[] }>();
+  for (const transaction of transactions) {
+    if (transaction.operation.outcome !== 'ok') continue;
+    const written = new Set(transaction.ops.flatMap(({ f, key }) => (f === 'write' ? [key] : [])));
+    for (const [key, state] of written.size === 0 ? [] : externalReads(transaction)) {
+      if (!written.has(key)) continue;
+      const name = `${key} ${formatValue(state)}`;
+      const same = byState.get(name) ?? { key, state, updates: [] };
+      same.updates.push(transaction);
+      byState.set(name, same);
+    }
+  }
+  for (const { key, state, updates } of byState.values()) {
+    if (updates.length < 2) continue;
+    const operations = updates.map(({ operation }) => operation);
+    const lines = operations.slice(0, 4).map(({ line }) => line);
+    anomalies.add(
+      'lost-update',
+      operations,
+      () =>
+        `${updates.length} transactions (lines ${lines.join(', ')}) read ${key} as ${formatValue(state)} and then wrote it: all but one update were lost`,
+    );
+  }
+}
+
+/**
+ * Checks internal consistency for lists: a transaction must observe its earlier appends and none of its later
+ * ones.
+ */
+export function checkInternalLists({ operation, ops }: Transaction, anomalies: AnomalyList): void {
+  /** The expected suffix of each list, or the entire list once it has been read. */
+  const expected = new Map<string, { end: readonly Value[]; isComplete: boolean }>();
+  for (const [i, { f, key, value }] of ops.entries()) {
+    const known = expected.get(key);
+    if (f === 'write') {
+      expected.set(key, { end: [...(known?.end ?? []), value], isComplete: known?.isComplete === true });
+      const contains = (list: Value): boolean =>
+        isList(list) && list.some((element) => valueKey(element) === valueKey(value));
+      if (ops.slice(0, i).some((part) => part.f === 'read' && part.key === key && contains(part.value)))
+        anomalies.add(
+          'future-read',
+          [operation],
+          () =>
+            `${describeTransaction(operation)} read ${formatValue(value)} in ${key} before it appended it`,
+        );
+      continue;
+    }
+    const list = isList(value) ? value : [];
+    if (known !== undefined) {
+      const end = known.isComplete ? list : list.slice(-known.end.length);
+      if (formatValue(end) !== formatValue(known.end))
+        reportInternal(operation, key, list, known.end, anomalies);
+    }
+    expected.set(key, { end: list, isComplete: true });
+  }
+}
+
+/** Checks internal consistency for registers: a read must return what the transaction last read or wrote. */
+export function checkInternalRegisters({ operation, ops }: Transaction, anomalies: AnomalyList): void {
+  const expected = new Map<string, Value>();
+  for (const { f, key, value } of ops) {
+    const known = expected.get(key);
+    if (f === 'read' && known !== undefined && valueKey(known) !== valueKey(value))
+      reportInternal(operation, key, value, known, anomalies);
+    expected.set(key, value);
+  }
+}
+
+function reportInternal(
+  operation: Transaction['operation'],
+  key: string,
+  got: Value,
+  known: Value,
+  anomalies: AnomalyList,
+): void {
+  anomalies.add(
+    'internal',
+    [operation],
+    () =>
+      `${describeTransaction(operation)} read ${key} as ${formatValue(got)}, although it had already read or written ${formatValue(known)} there`,
+  );
+}
+
+export function describeTransaction({ line }: Transaction['operation']): string {
+  return `the transaction on line ${line}`;
 }

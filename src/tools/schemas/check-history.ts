@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MODELS } from '../../histories/request.ts';
+import { MODELS } from '../../histories/check.ts';
 import { anyOfParam, maxBytesParam, OBJECT } from '../schema.ts';
 import {
   number,

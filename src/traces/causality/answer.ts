@@ -1,7 +1,5 @@
-import { type CausalOrder, causalOrder, type Violation } from './causal-order.ts';
-import type { Execution } from './clock-event.ts';
-import { type Difference, differenceOf } from './compare-executions.ts';
-import { findMotifs, type Motifs } from './motifs.ts';
+import { type CausalOrder, causalOrder, eventName, type Violation } from './causal-order.ts';
+import type { Execution } from './vector-clock.ts';
 
 export interface ExecutionAnswer {
   label?: string;
@@ -24,25 +22,25 @@ export interface ExecutionAnswer {
 export type CausalityAnswer = ExecutionAnswer | { executions: ExecutionAnswer[]; differences?: Difference };
 
 /** Analyzes each execution. If there are several, the first two are also compared. */
-export function analyseExecutions(executions: readonly Execution[]): {
+export function analyzeExecutions(executions: readonly Execution[]): {
   answer: CausalityAnswer;
   orders: CausalOrder[];
 } {
   const orders = executions.map(causalOrder);
-  const answers = orders.map((order, i) => answerOf(order, executions[i]));
+  const answers = orders.map((order, i) => summarizeExecution(order, executions[i]));
   const [only, second] = answers;
   if (only !== undefined && second === undefined) return { answer: only, orders };
   const [a, b] = executions;
   return {
     answer: {
       executions: answers,
-      ...(a !== undefined && b !== undefined && { differences: differenceOf(a, b) }),
+      ...(a !== undefined && b !== undefined && { differences: compareExecutions(a, b) }),
     },
     orders,
   };
 }
 
-function answerOf(order: CausalOrder, execution: Execution | undefined): ExecutionAnswer {
+function summarizeExecution(order: CausalOrder, execution: Execution | undefined): ExecutionAnswer {
   return {
     ...(execution !== undefined && execution.label !== '' && { label: execution.label }),
     hosts: order.hosts.length,
@@ -56,4 +54,153 @@ function answerOf(order: CausalOrder, execution: Execution | undefined): Executi
     ...(execution !== undefined && execution.unreadable > 0 && { unreadable_clocks: execution.unreadable }),
     motifs: findMotifs(order),
   };
+}
+
+interface Difference {
+  between: [string, string];
+  hosts_only_in_first?: string[];
+  hosts_only_in_second?: string[];
+  events_only_in_first?: { host: string; event: string; count: number }[];
+  events_only_in_second?: { host: string; event: string; count: number }[];
+}
+
+const MAX_DIFFERENCES = 15;
+
+/** Compares two executions by hosts and by event text, ignoring numbers. Results are in log order. */
+function compareExecutions(first: Execution, second: Execution): Difference {
+  const [a, b] = [tally(first), tally(second)];
+  const hostSet = (execution: Execution): Set<string> => new Set(execution.events.map(({ host }) => host));
+  const [hostsA, hostsB] = [hostSet(first), hostSet(second)];
+  return {
+    between: [first.label || 'first', second.label || 'second'],
+    hosts_only_in_first: [...hostsA].filter((host) => !hostsB.has(host)),
+    hosts_only_in_second: [...hostsB].filter((host) => !hostsA.has(host)),
+    events_only_in_first: surplus(a, b),
+    events_only_in_second: surplus(b, a),
+  };
+}
+
+interface Tally {
+  host: string;
+  event: string;
+  count: number;
+}
+
+function tally(execution: Execution): Map<string, Tally> {
+  const counts = new Map<string, Tally>();
+  for (const { host, text } of execution.events) {
+    const key = `${host}\n${text.replace(/\d+/g, '#')}`;
+    const known = counts.get(key);
+    if (known === undefined) counts.set(key, { host, event: text.slice(0, 200), count: 1 });
+    else known.count += 1;
+  }
+  return counts;
+}
+
+function surplus(these: ReadonlyMap<string, Tally>, those: ReadonlyMap<string, Tally>): Tally[] {
+  const more: Tally[] = [];
+  for (const [key, one] of these) {
+    const count = one.count - (those.get(key)?.count ?? 0);
+    if (count > 0) more.push({ ...one, count });
+  }
+  return more.slice(0, MAX_DIFFERENCES);
+}
+
+/** How often a communication pattern occurs, with the events of one example. */
+interface Motif {
+  count: number;
+  example?: string[];
+}
+
+/** The patterns that ShiViz searches for. */
+interface Motifs {
+  /** A host sends to a peer and gets a reply, with no other message from it reaching the peer in between. */
+  request_response: Motif;
+  /** A host sends to all peers, or to at least three, and receives nothing in between. */
+  broadcast: Motif;
+  /** A host receives from all peers, or from at least three, and sends nothing in between. */
+  gather: Motif;
+}
+
+const MIN_PEERS = 3;
+
+function findMotifs(order: CausalOrder): Motifs {
+  const sends = new Map<number, number[]>();
+  const receives = new Map<number, number[]>();
+  for (const { from, to } of order.messages) {
+    push(sends, from, to);
+    push(receives, to, from);
+  }
+  return {
+    request_response: requestResponse(order, sends, receives),
+    broadcast: countRuns(order, sends, receives),
+    gather: countRuns(order, receives, sends),
+  };
+}
+
+function push(map: Map<number, number[]>, key: number, value: number): void {
+  const list = map.get(key);
+  if (list === undefined) map.set(key, [value]);
+  else list.push(value);
+}
+
+function requestResponse(
+  { events, byHost }: CausalOrder,
+  sends: ReadonlyMap<number, number[]>,
+  receives: ReadonlyMap<number, number[]>,
+): Motif {
+  const motif: Motif = { count: 0 };
+  const position = new Map<number, number>();
+  for (const list of byHost.values()) for (const [i, at] of list.entries()) position.set(at, i);
+  for (const [request, receivers] of sends) {
+    const client = events[request]?.host ?? '';
+    for (const received of receivers) {
+      const list = byHost.get(events[received]?.host ?? '') ?? [];
+      for (let i = position.get(received) ?? 0; i < list.length; i++) {
+        const at = list[i] ?? 0;
+        // A second request arrived first, so the response would belong to that one.
+        if (at !== received && receives.get(at)?.some((from) => events[from]?.host === client)) break;
+        const response = sends.get(at)?.find((to) => events[to]?.host === client);
+        if (response === undefined) continue;
+        motif.count += 1;
+        motif.example ??= [request, received, at, response].map((event) => eventName(events[event]));
+        break;
+      }
+    }
+  }
+  return motif;
+}
+
+/** Counts runs of a host's events that have messages in only one direction and involve enough distinct peers. */
+function countRuns(
+  { events, byHost, hosts }: CausalOrder,
+  wanted: ReadonlyMap<number, number[]>,
+  ending: ReadonlyMap<number, number[]>,
+): Motif {
+  const motif: Motif = { count: 0 };
+  const enough = Math.max(2, Math.min(MIN_PEERS, hosts.length - 1));
+  for (const list of byHost.values()) {
+    let peers = new Set<string>();
+    let members: number[] = [];
+    const endRun = (): void => {
+      if (peers.size >= enough) {
+        motif.count += 1;
+        motif.example ??= members.slice(0, 6).map((at) => eventName(events[at]));
+      }
+      peers = new Set();
+      members = [];
+    };
+    for (const at of list) {
+      if (ending.has(at)) endRun();
+      for (const other of wanted.get(at) ?? []) {
+        const peer = events[other]?.host ?? '';
+        // A repeated peer starts a new round.
+        if (peers.has(peer)) endRun();
+        peers.add(peer);
+        members.push(at);
+      }
+    }
+    endRun();
+  }
+  return motif;
 }

@@ -1,5 +1,5 @@
 import { counted, plural } from '../../logs/plural.ts';
-import { type ClockEvent, type Execution, lostEntry } from './clock-event.ts';
+import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
 
 /** A violation of the vector clock rules. */
 export interface Violation {
@@ -31,7 +31,7 @@ export interface CausalOrder {
 }
 
 /** Violations listed per type. The last one carries the count of the rest. */
-const MOST_NAMED = 20;
+const MAX_VIOLATIONS_PER_TYPE = 20;
 
 /**
  * Derives the happens-before order from vector clocks (Fidge; Mattern): `a` precedes `b` if the clock of `b`
@@ -53,15 +53,15 @@ export function causalOrder({ events }: Execution): CausalOrder {
     happensBefore,
     concurrent: Math.max(0, pairs - happensBefore),
     longestChain: longestChain(events, byHost, messages),
-    violations: limit(violations),
+    violations: limitViolations(violations),
     gaps,
   };
 }
 
-const ownOf = (event: ClockEvent | undefined): number => event?.clock.get(event.host) ?? 0;
+const ownCounter = (event: ClockEvent | undefined): number => event?.clock.get(event.host) ?? 0;
 
 /** Names an event as `host:counter`. */
-export const nameOf = (event: ClockEvent | undefined): string => `${event?.host}:${ownOf(event)}`;
+export const eventName = (event: ClockEvent | undefined): string => `${event?.host}:${ownCounter(event)}`;
 
 function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Map<string, number[]> {
   const byHost = new Map<string, number[]>();
@@ -78,7 +78,7 @@ function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Ma
   }
   for (const list of byHost.values()) {
     checkOrder(events, list, violations);
-    list.sort((a, b) => ownOf(events[a]) - ownOf(events[b]) || a - b);
+    list.sort((a, b) => ownCounter(events[a]) - ownCounter(events[b]) || a - b);
   }
   return byHost;
 }
@@ -89,19 +89,19 @@ function checkOrder(events: readonly ClockEvent[], list: readonly number[], viol
     const before = events[list[i - 1] ?? 0];
     const now = events[list[i] ?? 0];
     if (before === undefined || now === undefined) continue;
-    const lost = lostEntry(now.previous ?? before.clock, now.clock);
+    const lost = findDecrease(now.previous ?? before.clock, now.clock);
     if (lost !== undefined) {
       const [host, count] = lost;
       violations.push({
         type: 'clock-backwards',
-        events: [nameOf(before), nameOf(now)],
+        events: [eventName(before), eventName(now)],
         summary: `line ${now.line}: the clock of ${now.host} went backward from ${host}:${count} to ${host}:${now.clock.get(host) ?? 0}`,
       });
-    } else if (ownOf(now) === ownOf(before))
+    } else if (ownCounter(now) === ownCounter(before))
       violations.push({
         type: 'duplicate-event',
-        events: [nameOf(now)],
-        summary: `${nameOf(now)} appears on lines ${before.line} and ${now.line}`,
+        events: [eventName(now)],
+        summary: `${eventName(now)} appears on lines ${before.line} and ${now.line}`,
       });
   }
 }
@@ -112,8 +112,8 @@ function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, num
   for (const { clock } of events)
     for (const [host, count] of clock) highest.set(host, Math.max(highest.get(host) ?? 0, count));
   for (const [host, list] of byHost) {
-    const first = ownOf(events[list[0] ?? 0]);
-    const last = ownOf(events[list.at(-1) ?? 0]);
+    const first = ownCounter(events[list[0] ?? 0]);
+    const last = ownCounter(events[list.at(-1) ?? 0]);
     if (first > 1)
       gaps.push(
         `${host}: the start of the log is missing (${first === 2 ? 'event 1' : `events 1 to ${first - 1}`})`,
@@ -121,10 +121,10 @@ function findGaps(events: readonly ClockEvent[], byHost: ReadonlyMap<string, num
     let missing = 0;
     const examples: string[] = [];
     for (let i = 1; i < list.length; i++) {
-      const jump = ownOf(events[list[i] ?? 0]) - ownOf(events[list[i - 1] ?? 0]);
+      const jump = ownCounter(events[list[i] ?? 0]) - ownCounter(events[list[i - 1] ?? 0]);
       if (jump <= 1) continue;
       missing += jump - 1;
-      const from = ownOf(events[list[i - 1] ?? 0]) + 1;
+      const from = ownCounter(events[list[i - 1] ?? 0]) + 1;
       if (examples.length < 3) examples.push(jump === 2 ? `${from}` : `${from} to ${from + jump - 2}`);
     }
     if (missing > 0)
@@ -152,23 +152,23 @@ function findMessages(
     for (const at of list) {
       const event = events[at];
       if (event === undefined) continue;
-      const learnt: { from: number; host: string; count: number }[] = [];
+      const learned: { from: number; host: string; count: number }[] = [];
       for (const [other, count] of event.clock) {
         if (other === host || count <= (before.get(other) ?? 0)) continue;
         const theirs = byHost.get(other);
         if (theirs === undefined) {
           const known = unknown.get(other);
-          if (known === undefined) unknown.set(other, [nameOf(event)]);
-          else known.push(nameOf(event));
+          if (known === undefined) unknown.set(other, [eventName(event)]);
+          else known.push(eventName(event));
           continue;
         }
-        const from = eventWith(events, theirs, count);
+        const from = findByCounter(events, theirs, count);
         if (from === undefined) unsent.set(other, (unsent.get(other) ?? 0) + 1);
-        else learnt.push({ from, host: other, count });
+        else learned.push({ from, host: other, count });
       }
-      for (const one of learnt) {
+      for (const one of learned) {
         // An event learned of through a third host is not a separate message.
-        const through = learnt.some(
+        const through = learned.some(
           (other) => other !== one && (events[other.from]?.clock.get(one.host) ?? 0) >= one.count,
         );
         if (through) continue;
@@ -192,22 +192,26 @@ function findMessages(
 }
 
 /** The receiver's clock must include the sender's clock. */
-function checkMerge(sender: ClockEvent | undefined, taker: ClockEvent, violations: Violation[]): void {
+function checkMerge(sender: ClockEvent | undefined, receiver: ClockEvent, violations: Violation[]): void {
   for (const [host, count] of sender?.clock ?? []) {
-    const known = taker.clock.get(host) ?? 0;
+    const known = receiver.clock.get(host) ?? 0;
     if (known >= count) continue;
     violations.push({
       type: 'forgotten-merge',
-      events: [nameOf(sender), nameOf(taker)],
-      summary: `line ${taker.line}: ${nameOf(taker)} received a message from ${nameOf(sender)}, whose clock had ${host}:${count}, but its own clock has only ${host}:${known}`,
+      events: [eventName(sender), eventName(receiver)],
+      summary: `line ${receiver.line}: ${eventName(receiver)} received a message from ${eventName(sender)}, whose clock had ${host}:${count}, but its own clock has only ${host}:${known}`,
     });
     return;
   }
 }
 
-function eventWith(events: readonly ClockEvent[], list: readonly number[], own: number): number | undefined {
+function findByCounter(
+  events: readonly ClockEvent[],
+  list: readonly number[],
+  own: number,
+): number | undefined {
   const at = list[countUpTo(events, list, own) - 1];
-  return at !== undefined && ownOf(events[at]) === own ? at : undefined;
+  return at !== undefined && ownCounter(events[at]) === own ? at : undefined;
 }
 
 /** The number of a host's events with a counter of at most `own`. */
@@ -216,7 +220,7 @@ function countUpTo(events: readonly ClockEvent[], list: readonly number[], own: 
   let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
-    if (ownOf(events[list[middle] ?? 0]) <= own) low = middle + 1;
+    if (ownCounter(events[list[middle] ?? 0]) <= own) low = middle + 1;
     else high = middle;
   }
   return low;
@@ -241,16 +245,11 @@ function longestChain(
   byHost: ReadonlyMap<string, number[]>,
   messages: readonly Message[],
 ): number {
-  const sum = events.map(({ clock }) => {
-    let total = 0;
-    for (const count of clock.values()) total += count;
-    return total;
-  });
   const before: number[][] = events.map(() => []);
   for (const list of byHost.values())
     for (let i = 1; i < list.length; i++) before[list[i] ?? 0]?.push(list[i - 1] ?? 0);
   for (const { from, to } of messages) before[to]?.push(from);
-  const order = events.map((_, i) => i).sort((a, b) => (sum[a] ?? 0) - (sum[b] ?? 0) || a - b);
+  const order = topologicalOrder(events);
   const length = new Int32Array(events.length);
   let longest = 0;
   for (const at of order) {
@@ -262,18 +261,24 @@ function longestChain(
   return longest;
 }
 
-function limit(violations: readonly Violation[]): Violation[] {
+function limitViolations(violations: readonly Violation[]): Violation[] {
   const counts = new Map<string, number>();
   const kept: Violation[] = [];
   for (const violation of violations) {
     const count = (counts.get(violation.type) ?? 0) + 1;
     counts.set(violation.type, count);
-    if (count <= MOST_NAMED) kept.push(violation);
+    if (count <= MAX_VIOLATIONS_PER_TYPE) kept.push(violation);
   }
   for (const [type, count] of counts) {
     const last = kept.findLast((violation) => violation.type === type);
-    if (count > MOST_NAMED && last !== undefined)
-      last.summary += ` (and ${count - MOST_NAMED} more of this type)`;
+    if (count > MAX_VIOLATIONS_PER_TYPE && last !== undefined)
+      last.summary += ` (and ${count - MAX_VIOLATIONS_PER_TYPE} more of this type)`;
   }
   return kept;
+}
+
+/** Event indexes in an order consistent with happens-before. A causally later clock has a larger sum. */
+export function topologicalOrder(events: readonly ClockEvent[]): number[] {
+  const sum = events.map(({ clock }) => [...clock.values()].reduce((total, count) => total + count, 0));
+  return events.map((_, i) => i).sort((a, b) => (sum[a] ?? 0) - (sum[b] ?? 0) || a - b);
 }

@@ -1,10 +1,8 @@
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { counted, countedOf, plural } from '../../logs/plural.ts';
-import { parseJson } from '../readers/json-scan.ts';
-import { isObject, type JsonObject, textOf } from '../readers/json-value.ts';
-import { serviceOf } from '../readers/log-records.ts';
-import { type ClockEvent, clockOf, type Execution } from './clock-event.ts';
-import { withoutSnapshots } from './version-vectors.ts';
+import { asString, isObject, type JsonObject, parseJson } from '../readers/json.ts';
+import { resolveService } from '../readers/log-records.ts';
+import { type ClockEvent, dropSnapshots, type Execution, toClock } from './vector-clock.ts';
 
 /** Further records with clocks are only counted. */
 const MAX_RECORDS = 500_000;
@@ -19,14 +17,14 @@ const HOST_KEY =
 const PEER_KEY =
   /^(?:from|to|src|dst)(?![a-z])|^(?:From|To)(?![a-z])|[Pp]eer|[Rr]emote|[Ss]ender|[Rr]eceiver|[Tt]arget|[Dd]est|[Ll]eader/;
 /** Fields under which loggers nest the caller's fields. */
-const HOLDERS = ['fields', 'attributes', 'context', 'extra', 'data', 'meta', 'metadata', 'Properties'];
+const NESTING_FIELDS = ['fields', 'attributes', 'context', 'extra', 'data', 'meta', 'metadata', 'Properties'];
 
 interface ClockField {
   key: string;
   /** The clock as logged, including zero entries. */
   written: unknown;
   /** The object that contains the field. */
-  holder: JsonObject;
+  container: JsonObject;
 }
 
 /**
@@ -38,7 +36,7 @@ export class JsonClocks {
   readonly #events: ClockEvent[] = [];
   readonly #warnings: string[] = [];
   #unreadable = 0;
-  #leftOut = 0;
+  #dropped = 0;
   #file = { start: 0, records: 0, attributed: 0, key: '' };
 
   add(event: LogEvent, file: LogFile): void {
@@ -46,18 +44,18 @@ export class JsonClocks {
     const found = fields && findClock(fields);
     if (fields === undefined || found === undefined) return;
     if (this.#events.length >= MAX_RECORDS) {
-      this.#leftOut += 1;
+      this.#dropped += 1;
       return;
     }
     this.#file.records += 1;
     this.#file.key = found.key;
-    const clock = clockOf(found.written);
+    const clock = toClock(found.written);
     if (clock === undefined || !isObject(found.written)) return;
-    const members = found.holder === fields ? fields : { ...fields, ...found.holder };
-    const writer = writerOf(members, found.written, serviceOf(event, file));
+    const members = found.container === fields ? fields : { ...fields, ...found.container };
+    const writer = findHost(members, found.written, resolveService(event, file));
     if (writer !== undefined) this.#file.attributed += 1;
-    const host = writer ?? HOST_KEYS.map((key) => textOf(members[key])).find(Boolean);
-    const text = textOf(members.event) ?? (event.message === event.raw ? '' : event.message);
+    const host = writer ?? HOST_KEYS.map((key) => asString(members[key])).find(Boolean);
+    const text = asString(members.event) ?? (event.message === event.raw ? '' : event.message);
     if (host !== undefined) this.#events.push({ host, clock, text, line: event.line });
   }
 
@@ -78,16 +76,16 @@ export class JsonClocks {
 
   /** The events of all files, as one execution. */
   finish(): Omit<Execution, 'label'> & { warnings: string[] } {
-    const events = withoutSnapshots(this.#events);
+    const events = dropSnapshots(this.#events);
     const warnings = [...this.#warnings];
     const snapshots = this.#events.length - events.length;
     if (snapshots > 0)
       warnings.push(
         `${countedOf(snapshots, this.#events.length, 'record')} with a clock ${plural(snapshots, 'does', 'do')} not advance the local node's counter, as in a version vector; only the others count as events in the causal order`,
       );
-    if (this.#leftOut > 0)
+    if (this.#dropped > 0)
       warnings.push(
-        `${counted(this.#leftOut, 'record')} with a vector clock beyond the first 500,000 ${plural(this.#leftOut, 'was', 'were')} omitted from the causal order; pass fewer paths`,
+        `${counted(this.#dropped, 'record')} with a vector clock beyond the first 500,000 ${plural(this.#dropped, 'was', 'were')} omitted from the causal order; pass fewer paths`,
       );
     return { events, unreadable: this.#unreadable, warnings };
   }
@@ -99,28 +97,28 @@ function findClock(fields: JsonObject): ClockField | undefined {
     const value = fields[key];
     const found = clockField(fields, key, value);
     if (found !== undefined) return found;
-    if (isObject(value) && HOLDERS.includes(key))
+    if (isObject(value) && NESTING_FIELDS.includes(key))
       for (const inner in value) nested ??= clockField(value, inner, value[inner]);
   }
   return nested;
 }
 
-function clockField(holder: JsonObject, key: string, value: unknown): ClockField | undefined {
+function clockField(container: JsonObject, key: string, value: unknown): ClockField | undefined {
   const isStructure = typeof value === 'string' ? value.startsWith('{') : typeof value === 'object';
   if (!isStructure || value === null || !CLOCK_KEY.test(key)) return undefined;
-  return { key, holder, written: typeof value === 'string' ? parseJson(value) : value };
+  return { key, container, written: typeof value === 'string' ? parseJson(value) : value };
 }
 
 /** The clock entry of the record's own host: named by a field, or equal to the service or file name. */
-function writerOf(members: JsonObject, clock: JsonObject, service: string): string | undefined {
+function findHost(members: JsonObject, clock: JsonObject, service: string): string | undefined {
   const isEntry = (name: string | undefined): boolean => name !== undefined && Object.hasOwn(clock, name);
   const keys = Object.keys(members)
-    .filter((key) => isEntry(textOf(members[key])) && !PEER_KEY.test(key))
+    .filter((key) => isEntry(asString(members[key])) && !PEER_KEY.test(key))
     .sort((a, b) => a.length - b.length || (a < b ? -1 : 1));
   const key =
     HOST_KEYS.find((one) => keys.includes(one)) ??
     keys.find((one) => HOST_KEY.test(one)) ??
     (isEntry(service) || keys.length > 1 ? undefined : keys[0]);
-  if (key !== undefined) return textOf(members[key]);
+  if (key !== undefined) return asString(members[key]);
   return isEntry(service) ? service : undefined;
 }

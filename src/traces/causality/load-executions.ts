@@ -3,16 +3,16 @@ import { readText } from '../../logs/files/read-bytes.ts';
 import { counted } from '../../logs/plural.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { detectSpanLayout } from '../readers/span-layout.ts';
-import type { Execution } from './clock-event.ts';
-import { looksLikeClockLog, parseKnownShape, parserInFile } from './known-shapes.ts';
-import { type ClockParser, compileParser, parseWithRegex } from './parse-with-regex.ts';
+import { type ClockParser, compileParser, parseWithRegex } from './regex-parser.ts';
+import { looksLikeClockLog, parseBuiltInFormat, readParserHeader } from './text-formats.ts';
+import type { Execution } from './vector-clock.ts';
 
 /** Events are compared pairwise, and a larger log is too much to inspect. */
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 const HEAD_BYTES = 64 * 1024;
 
 /** The executions found, and the names of the files that contain them. */
-export interface LoadedExecutions {
+interface LoadedExecutions {
   executions: Execution[];
   files: Set<string>;
   warnings: string[];
@@ -30,42 +30,43 @@ export async function loadExecutions(
   signal?: AbortSignal,
 ): Promise<LoadedExecutions> {
   const loaded: LoadedExecutions = { executions: [], files: new Set(), warnings: [] };
-  const asked = given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
+  const requested =
+    given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
   for (const file of files) {
     if (file.bytes === 0) continue;
     const { text: head } = await readStart(file, HEAD_BYTES, signal);
-    const own = asked === undefined ? parserInFile(head) : undefined;
-    if (asked === undefined && own === undefined && !looksLikeClockLog(head)) continue;
+    const own = requested === undefined ? readParserHeader(head) : undefined;
+    if (requested === undefined && own === undefined && !looksLikeClockLog(head)) continue;
     const layout = await detectSpanLayout(file, signal);
     if (layout === 'nested' || layout === 'bare') continue;
-    const text = await readWhole(file, loaded.warnings, signal);
-    const parser = asked ?? (own && (await compileParser(own.parser, given.delimiter ?? own.delimiter)));
-    for (const found of executionsOf(text, parser)) {
+    const text = await readLimited(file, loaded.warnings, signal);
+    const parser = requested ?? (own && (await compileParser(own.parser, given.delimiter ?? own.delimiter)));
+    for (const found of parseExecutions(text, parser)) {
       if (found.events.length === 0 && found.unreadable === 0) continue;
       loaded.files.add(file.name);
       if (found.label !== '') loaded.executions.push(found);
       else addEvents(loaded.executions, found);
     }
   }
-  if (asked !== undefined && loaded.executions.every(({ events }) => events.length === 0))
+  if (requested !== undefined && loaded.executions.every(({ events }) => events.length === 0))
     throw new UserError(
       `"parser" matches no event with a clock in ${counted(files.length, 'file')}. It is applied to the entire text: ^ and $ match at line boundaries, and . does not match a newline. The clock group must match JSON such as {"a":1,"b":2}.`,
     );
   return loaded;
 }
 
-function executionsOf(text: string, parser: ClockParser | undefined): Execution[] {
-  return parser === undefined ? [parseKnownShape(text)] : parseWithRegex(text, parser);
+function parseExecutions(text: string, parser: ClockParser | undefined): Execution[] {
+  return parser === undefined ? [parseBuiltInFormat(text)] : parseWithRegex(text, parser);
 }
 
-async function readWhole(
+async function readLimited(
   file: LogFile,
   warnings: string[],
   signal: AbortSignal | undefined,
 ): Promise<string> {
-  const { text, isCut, problem } = await readStart(file, MAX_TEXT_BYTES, signal);
+  const { text, isTruncated, problem } = await readStart(file, MAX_TEXT_BYTES, signal);
   if (problem !== undefined) warnings.push(`${file.name}: ${problem}`);
-  if (isCut) warnings.push(`${file.name}: only its first 64 MiB were read`);
+  if (isTruncated) warnings.push(`${file.name}: only its first 64 MiB were read`);
   return text;
 }
 
@@ -74,7 +75,7 @@ async function readStart(
   file: LogFile,
   maxBytes: number,
   signal: AbortSignal | undefined,
-): Promise<{ text: string; isCut: boolean; problem: string | undefined }> {
+): Promise<{ text: string; isTruncated: boolean; problem: string | undefined }> {
   const parts: Buffer[] = [];
   let bytes = 0;
   const problem = await readText(
@@ -87,14 +88,14 @@ async function readStart(
     signal ? { signal } : {},
   );
   const text = new TextDecoder().decode(Buffer.concat(parts)).replace(/\r\n?/g, '\n');
-  return { text, isCut: bytes > maxBytes, problem };
+  return { text, isTruncated: bytes > maxBytes, problem };
 }
 
 /** Adds events to the unlabeled execution, which is kept first. */
 export function addEvents(executions: Execution[], found: Omit<Execution, 'label'>): void {
   if (found.events.length === 0 && found.unreadable === 0) return;
-  const whole = executions[0]?.label === '' ? executions[0] : { label: '', events: [], unreadable: 0 };
-  if (whole !== executions[0]) executions.unshift(whole);
-  for (const event of found.events) whole.events.push(event);
-  whole.unreadable += found.unreadable;
+  const unlabeled = executions[0]?.label === '' ? executions[0] : { label: '', events: [], unreadable: 0 };
+  if (unlabeled !== executions[0]) executions.unshift(unlabeled);
+  for (const event of found.events) unlabeled.events.push(event);
+  unlabeled.unreadable += found.unreadable;
 }

@@ -1,10 +1,9 @@
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { noAttributes, readAttributes } from './attributes.ts';
-import { isObject, type JsonObject, numberOf, objectsIn, textOf } from './json-value.ts';
-import { microsecondsPer } from './span-times.ts';
+import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
+import { detectOtherUnit, noAttributes, readAttributes } from './span-fields.ts';
 
 /** The fields read from a Jaeger span, apart from tag names. */
-export const JAEGER_MEMBERS = [
+export const JAEGER_FIELDS = [
   ...['traceID', 'spanID', 'parentSpanID', 'operationName', 'references', 'refType', 'startTime', 'duration'],
   ...['processID', 'process', 'serviceName', 'tags', 'tag', 'logs', 'fields', 'message'],
 ];
@@ -18,26 +17,26 @@ export function isJaegerSpan(value: JsonObject): boolean {
  * Elasticsearch stores it). Calls `onUnit` if the times are not in microseconds.
  */
 export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void): Span | undefined {
-  const spanId = textOf(value.spanID);
-  const traceId = textOf(value.traceID);
+  const spanId = asString(value.spanID);
+  const traceId = asString(value.traceID);
   if (spanId === undefined || traceId === undefined) return undefined;
-  const given = numberOf(value.startTime);
-  const unit = given === undefined ? undefined : microsecondsPer(given, 'microseconds');
+  const given = asNumber(value.startTime);
+  const unit = given === undefined ? undefined : detectOtherUnit(given, 'microseconds');
   if (unit !== undefined) onUnit(unit.unit);
   const factor = unit?.factor ?? 1;
   const known = readAttributes(value.tags, readAttributes(value.tag, noAttributes()));
-  const parent = parentOf(value, traceId);
-  const process = isObject(value.process) ? serviceOfProcess(value.process) : undefined;
+  const parent = findParent(value, traceId);
+  const process = isObject(value.process) ? readProcess(value.process) : undefined;
   return createSpan(traceId, spanId, {
     parentId: parent.id,
     follows: parent.follows,
     links: parent.links,
     service: process?.service ?? '',
-    processKey: process === undefined ? textOf(value.processID) : undefined,
-    operation: textOf(value.operationName) ?? '',
+    processKey: process === undefined ? asString(value.processID) : undefined,
+    operation: asString(value.operationName) ?? '',
     kind: known.kind ?? 'internal',
     startUs: given === undefined ? Number.NaN : Math.round(given * factor),
-    durationUs: Math.round((numberOf(value.duration) ?? Number.NaN) * factor),
+    durationUs: Math.round((asNumber(value.duration) ?? Number.NaN) * factor),
     error: known.error,
     message: known.message ?? (known.error ? loggedError(value.logs) : undefined),
     host: process?.host ?? known.host,
@@ -46,18 +45,18 @@ export function readJaegerSpan(value: JsonObject, onUnit: (unit: string) => void
 }
 
 /** The services of a trace, by process key. */
-export function servicesOfProcesses(processes: unknown): Map<string, ServiceName> {
+export function readProcesses(processes: unknown): Map<string, ServiceName> {
   const services = new Map<string, ServiceName>();
   if (!isObject(processes)) return services;
   for (const [key, process] of Object.entries(processes)) {
-    const service = isObject(process) ? serviceOfProcess(process) : undefined;
+    const service = isObject(process) ? readProcess(process) : undefined;
     if (service !== undefined) services.set(key, service);
   }
   return services;
 }
 
-function serviceOfProcess(process: JsonObject): ServiceName | undefined {
-  const service = textOf(process.serviceName);
+function readProcess(process: JsonObject): ServiceName | undefined {
+  const service = asString(process.serviceName);
   return service === undefined ? undefined : { service, host: readAttributes(process.tags).host };
 }
 
@@ -71,21 +70,20 @@ interface Parent {
  * The parent is the first CHILD_OF reference within the trace, or else the first FOLLOWS_FROM. Other references
  * are links.
  */
-function parentOf(value: JsonObject, traceId: string): Parent {
+function findParent(value: JsonObject, traceId: string): Parent {
   const parent: Parent = { id: undefined, follows: false, links: undefined };
   const { references } = value;
-  if (Array.isArray(references))
-    for (const reference of references) takeReference(parent, reference, traceId);
+  if (Array.isArray(references)) for (const reference of references) addReference(parent, reference, traceId);
   if (parent.id !== undefined) return parent;
-  const id = textOf(value.parentSpanID);
+  const id = asString(value.parentSpanID);
   return { ...parent, id: id === '0' ? undefined : id };
 }
 
-function takeReference(parent: Parent, reference: unknown, traceId: string): void {
+function addReference(parent: Parent, reference: unknown, traceId: string): void {
   if (!isObject(reference)) return;
-  const id = textOf(reference.spanID);
+  const id = asString(reference.spanID);
   if (id === undefined) return;
-  const trace = textOf(reference.traceID) ?? traceId;
+  const trace = asString(reference.traceID) ?? traceId;
   if (trace !== traceId) {
     parent.links = [...(parent.links ?? []), `${trace}:${id}`];
     return;
@@ -103,6 +101,6 @@ function takeReference(parent: Parent, reference: unknown, traceId: string): voi
 function loggedError(logs: unknown): string | undefined {
   for (const log of objectsIn(logs))
     for (const { key, value } of objectsIn(log.fields))
-      if (key === 'message' || key === 'error.object' || key === 'error') return textOf(value);
+      if (key === 'message' || key === 'error.object' || key === 'error') return asString(value);
   return undefined;
 }

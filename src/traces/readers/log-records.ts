@@ -4,10 +4,10 @@ import { parseDurationMs } from '../../logs/quantity.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { TemplateMiner } from '../../templates/template-miner.ts';
-import { Interner } from '../interner.ts';
-import { normalId } from '../span.ts';
-import { isObject, numberOf, textOf } from './json-value.ts';
-import { traceIdsOf } from './trace-ids.ts';
+import { normalizeId } from '../span.ts';
+import { Interner } from '../span-store.ts';
+import { asNumber, asString, isObject } from './json.ts';
+import { findTraceIds } from './trace-ids.ts';
 
 /** Further records with trace ids are only counted. */
 const MAX_RECORDS = 500_000;
@@ -39,7 +39,7 @@ export interface TraceRecord {
 export class LogRecords {
   readonly records: TraceRecord[] = [];
   /** Records dropped because of the limit. */
-  leftOut = 0;
+  dropped = 0;
   /** Records that have only a request or correlation id. */
   byRequest = 0;
   readonly #miner: TemplateMiner;
@@ -52,10 +52,10 @@ export class LogRecords {
 
   /** Returns whether the record belongs to a trace. */
   add(event: LogEvent, file: LogFile): boolean {
-    const ids = traceIdsOf(event);
+    const ids = findTraceIds(event);
     if (ids === undefined) return false;
     if (this.records.length >= MAX_RECORDS) {
-      this.leftOut += 1;
+      this.dropped += 1;
       return true;
     }
     if (ids.isRequest) this.byRequest += 1;
@@ -64,30 +64,30 @@ export class LogRecords {
     this.records.push({
       spanId: ids.spanId,
       parentId: ids.parentId,
-      traceId: normalId(ids.traceId),
+      traceId: normalizeId(ids.traceId),
       writtenId: ids.traceId,
-      service: this.#once(serviceOf(event, file)),
+      service: this.#intern(resolveService(event, file)),
       host: streamName(event),
       timeMs: event.timeMs ?? Number.NaN,
-      durationMs: durationOf(fields),
-      operation: operationOf(fields),
+      durationMs: readDuration(fields),
+      operation: readOperation(fields),
       error: level === 'error' || level === 'fatal',
       message: quoteLine(message, MAX_MESSAGE_CHARS),
       template: this.#miner.add(message).id,
-      file: this.#once(file.name),
+      file: this.#intern(file.name),
       line: event.line,
     });
     return true;
   }
 
   /** Resolves the template ids of the records to their final ids and texts. */
-  templates(): { idOf: (template: number) => number; textOf: (id: number) => string } {
+  templates(): { resolve: (template: number) => number; text: (id: number) => string } {
     const texts = new Map(this.#miner.templates().map(({ id, text }) => [id, text]));
-    return { idOf: (template) => this.#miner.resolve(template), textOf: (id) => texts.get(id) ?? '' };
+    return { resolve: (template) => this.#miner.resolve(template), text: (id) => texts.get(id) ?? '' };
   }
 
-  #once(text: string): string {
-    return this.#names.nameOf(this.#names.numberOf(text));
+  #intern(text: string): string {
+    return this.#names.lookup(this.#names.intern(text));
   }
 }
 
@@ -101,51 +101,51 @@ function unwrapped(event: LogEvent): { level: Level | undefined; message: string
 /** Field names for the service, in lower case without `_`, `-` and `.`. */
 const SERVICE_KEYS = new Set(['service', 'servicename', 'app', 'application', 'appname', 'ddservice']);
 /** Fields under which the service name may be nested. */
-const HOLDERS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'];
+const NESTING_FIELDS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'];
 
 /** The service that a record names, or else its log stream, or else its file name. */
-export function serviceOf(event: LogEvent, file: Pick<LogFile, 'name' | 'source'>): string {
+export function resolveService(event: LogEvent, file: Pick<LogFile, 'name' | 'source'>): string {
   const fields = event.fields ?? {};
-  return namedService(fields) ?? streamName(event) ?? nameOfFile(file);
+  return namedService(fields) ?? streamName(event) ?? serviceFromFileName(file);
 }
 
 function namedService(fields: Record<string, unknown>): string | undefined {
-  const named = serviceAmong(fields);
+  const named = findServiceField(fields);
   if (named !== undefined) return named;
-  for (const holder of HOLDERS) {
+  for (const holder of NESTING_FIELDS) {
     const held = fields[holder];
     const inner = isObject(held)
-      ? serviceAmong(isObject(held.attributes) ? held.attributes : held)
+      ? findServiceField(isObject(held.attributes) ? held.attributes : held)
       : undefined;
     if (inner !== undefined) return inner;
   }
   // Bunyan and pino call the program `name`.
   const isBunyan = 'pid' in fields && 'hostname' in fields;
-  return isBunyan ? textOf(fields.name) : undefined;
+  return isBunyan ? asString(fields.name) : undefined;
 }
 
-function serviceAmong(fields: Record<string, unknown>): string | undefined {
+function findServiceField(fields: Record<string, unknown>): string | undefined {
   for (const key in fields) {
     if (!isServiceKey(key)) continue;
     const value = fields[key];
-    const name = isObject(value) ? textOf(value.name) : textOf(value);
+    const name = isObject(value) ? asString(value.name) : asString(value);
     if (name !== undefined) return name;
   }
   return undefined;
 }
 
 /** A cache, because the same keys occur in every record. */
-const spellings = new Map<string, boolean>();
+const serviceKeyCache = new Map<string, boolean>();
 
 function isServiceKey(key: string): boolean {
-  const known = spellings.get(key);
+  const known = serviceKeyCache.get(key);
   if (known !== undefined) return known;
-  const isOne = SERVICE_KEYS.has(key.toLowerCase().replace(/[_.-]/g, ''));
-  if (spellings.size < 10_000) spellings.set(key, isOne);
-  return isOne;
+  const matches = SERVICE_KEYS.has(key.toLowerCase().replace(/[_.-]/g, ''));
+  if (serviceKeyCache.size < 10_000) serviceKeyCache.set(key, matches);
+  return matches;
 }
 
-function nameOfFile(file: Pick<LogFile, 'name' | 'source'>): string {
+function serviceFromFileName(file: Pick<LogFile, 'name' | 'source'>): string {
   const name = (file.source ?? file.name).split('/').at(-1) ?? file.name;
   return name.replace(/\.(?:log|jsonl?|txt|out|ndjson)(?:#[^#]{0,80})?$/i, '');
 }
@@ -163,18 +163,20 @@ const DURATION_KEYS: readonly [string, number][] = [
   ['duration_ns', 1e-6],
 ];
 
-function durationOf(fields: Record<string, unknown>): number | undefined {
+function readDuration(fields: Record<string, unknown>): number | undefined {
   for (const [key, factor] of DURATION_KEYS) {
-    const value = numberOf(fields[key]);
+    const value = asNumber(fields[key]);
     if (value !== undefined && value >= 0) return value * factor;
   }
   const text = fields.duration ?? fields.elapsed ?? fields.latency;
   return typeof text === 'string' ? parseDurationMs(text) : undefined;
 }
 
-function operationOf(fields: Record<string, unknown>): string | undefined {
-  const path = textOf(fields.path ?? fields.route ?? fields.url ?? fields.uri);
-  const method = textOf(fields.method);
+function readOperation(fields: Record<string, unknown>): string | undefined {
+  const path = asString(fields.path ?? fields.route ?? fields.url ?? fields.uri);
+  const method = asString(fields.method);
   if (path !== undefined) return method === undefined ? path : `${method} ${path}`;
-  return textOf(fields.operation ?? fields.span_name ?? fields.spanName ?? fields['span.name'] ?? fields.rpc);
+  return asString(
+    fields.operation ?? fields.span_name ?? fields.spanName ?? fields['span.name'] ?? fields.rpc,
+  );
 }

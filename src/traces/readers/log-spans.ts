@@ -1,11 +1,11 @@
-import { createSpan, normalId, type Span } from '../span.ts';
+import { createSpan, normalizeId, type Span } from '../span.ts';
 import type { TraceRecord } from './log-records.ts';
 
 /** The spans of a trace, built from log records. */
-export interface LogSpans {
+interface LogSpans {
   spans: Span[];
   /** Whether the call structure was inferred. */
-  guessed: boolean;
+  inferred: boolean;
 }
 
 /**
@@ -13,42 +13,42 @@ export interface LogSpans {
  * record to the last or with the logged duration. Records with only a trace id give one span per visit to a
  * service: a new service was called by the previous one, and a service that logs again has received its response.
  */
-export function spansOfRecords(records: readonly TraceRecord[]): LogSpans {
+export function buildLogSpans(records: readonly TraceRecord[]): LogSpans {
   const ordered = records
     .filter((record) => !Number.isNaN(record.timeMs))
     .sort((a, b) => a.timeMs - b.timeMs);
   const withIds = ordered.filter((record) => record.spanId !== undefined);
   // Records without a span id add nothing to the tree if others have one.
-  if (withIds.length === 0) return { spans: spansByOrder(ordered), guessed: ordered.length > 0 };
+  if (withIds.length === 0) return { spans: spansByOrder(ordered), inferred: ordered.length > 0 };
   const spans = spansById(withIds);
-  return { spans, guessed: guessParents(spans) };
+  return { spans, inferred: inferParents(spans) };
 }
 
 /** Parent inference is quadratic, so larger traces skip it. */
-const MOST_COMPARED = 2000;
+const MAX_INFERENCE_SPANS = 2000;
 
 /**
  * Replaces a parent that logged nothing (usually the client side of a call) with the shortest enclosing span of
  * another service. Returns whether any parent was replaced.
  */
-function guessParents(spans: Span[]): boolean {
-  if (spans.length > MOST_COMPARED) return false;
-  const ids = new Set(spans.map(({ spanId }) => normalId(spanId)));
-  let guessed = false;
+function inferParents(spans: Span[]): boolean {
+  if (spans.length > MAX_INFERENCE_SPANS) return false;
+  const ids = new Set(spans.map(({ spanId }) => normalizeId(spanId)));
+  let inferred = false;
   for (const span of spans) {
-    if (span.parentId === undefined || ids.has(normalId(span.parentId))) continue;
+    if (span.parentId === undefined || ids.has(normalizeId(span.parentId))) continue;
     let best: Span | undefined;
     for (const other of spans) {
       if (other.service === span.service || other.durationUs <= span.durationUs) continue;
-      const around =
+      const encloses =
         other.startUs <= span.startUs && other.startUs + other.durationUs >= span.startUs + span.durationUs;
-      if (around && (best === undefined || other.durationUs < best.durationUs)) best = other;
+      if (encloses && (best === undefined || other.durationUs < best.durationUs)) best = other;
     }
     if (best === undefined) continue;
     span.parentId = best.spanId;
-    guessed = true;
+    inferred = true;
   }
-  return guessed;
+  return inferred;
 }
 
 interface Draft {
@@ -60,10 +60,10 @@ interface Draft {
   error: TraceRecord | undefined;
 }
 
-function draftOf(record: TraceRecord): Draft {
+function createDraft(record: TraceRecord): Draft {
   return {
     first: record,
-    startMs: startOf(record),
+    startMs: startTime(record),
     endMs: record.timeMs,
     parentId: record.parentId,
     operation: record.operation,
@@ -72,12 +72,12 @@ function draftOf(record: TraceRecord): Draft {
 }
 
 /** A record with a duration was logged at the end of the work. */
-function startOf(record: TraceRecord): number {
+function startTime(record: TraceRecord): number {
   return record.timeMs - (record.durationMs ?? 0);
 }
 
 function extend(draft: Draft, record: TraceRecord): void {
-  draft.startMs = Math.min(draft.startMs, startOf(record));
+  draft.startMs = Math.min(draft.startMs, startTime(record));
   draft.endMs = Math.max(draft.endMs, record.timeMs);
   draft.parentId ??= record.parentId;
   draft.operation ??= record.operation;
@@ -88,40 +88,40 @@ function spansById(records: readonly TraceRecord[]): Span[] {
   const drafts = new Map<string, Draft>();
   for (const record of records) {
     // Both sides of a call may log the same span id.
-    const key = `${normalId(record.spanId ?? '')} ${record.service}`;
+    const key = `${normalizeId(record.spanId ?? '')} ${record.service}`;
     const draft = drafts.get(key);
-    if (draft === undefined) drafts.set(key, draftOf(record));
+    if (draft === undefined) drafts.set(key, createDraft(record));
     else extend(draft, record);
   }
-  return [...drafts.values()].map((draft) => spanOf(draft, draft.first.spanId ?? '', draft.parentId));
+  return [...drafts.values()].map((draft) => toSpan(draft, draft.first.spanId ?? '', draft.parentId));
 }
 
 /** A deeper chain of services is unlikely to be nested calls. */
-const MOST_WAITING = 50;
+const MAX_CALL_DEPTH = 50;
 
 function spansByOrder(records: readonly TraceRecord[]): Span[] {
   const drafts: { draft: Draft; parent: number }[] = [];
   /** The call stack, as indexes into `drafts`, outermost first. */
-  let waiting: number[] = [];
+  let stack: number[] = [];
   for (const record of records) {
-    const level = waiting.findIndex((at) => drafts[at]?.draft.first.service === record.service);
-    if (level >= 0) waiting = waiting.slice(0, level + 1);
-    else waiting.push(drafts.push({ draft: draftOf(record), parent: waiting.at(-1) ?? -1 }) - 1);
-    if (waiting.length > MOST_WAITING) waiting.shift();
+    const level = stack.findIndex((at) => drafts[at]?.draft.first.service === record.service);
+    if (level >= 0) stack = stack.slice(0, level + 1);
+    else stack.push(drafts.push({ draft: createDraft(record), parent: stack.at(-1) ?? -1 }) - 1);
+    if (stack.length > MAX_CALL_DEPTH) stack.shift();
     // A caller lasts at least until the last record of its callees.
-    for (const at of waiting) {
+    for (const at of stack) {
       const draft = drafts[at]?.draft;
       if (draft === undefined) continue;
-      if (at === waiting.at(-1)) extend(draft, record);
+      if (at === stack.at(-1)) extend(draft, record);
       else draft.endMs = Math.max(draft.endMs, record.timeMs);
     }
   }
   return drafts.map(({ draft, parent }, i) =>
-    spanOf(draft, `line-${i + 1}`, parent < 0 ? undefined : `line-${parent + 1}`),
+    toSpan(draft, `line-${i + 1}`, parent < 0 ? undefined : `line-${parent + 1}`),
   );
 }
 
-function spanOf(draft: Draft, spanId: string, parentId: string | undefined): Span {
+function toSpan(draft: Draft, spanId: string, parentId: string | undefined): Span {
   const { first, error } = draft;
   const startUs = Math.round(draft.startMs * 1000);
   return createSpan(first.writtenId, spanId, {

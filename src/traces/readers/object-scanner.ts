@@ -5,20 +5,19 @@ import {
   COLON,
   COMMA,
   endOfString,
+  type JsonObject,
   NEWLINE,
   OPEN_BRACE,
   OPEN_BRACKET,
   parseJson,
   QUOTE,
-} from './json-scan.ts';
-import type { JsonObject } from './json-value.ts';
-import { NameTable } from './name-table.ts';
+} from './json.ts';
 
 /** Deeper nesting is left to `JSON.parse`. */
 const MAX_DEPTH = 10;
 /** The position returned for input that the fast path cannot handle. */
 const FAILED = -1;
-const NAUGHT = 48;
+const DIGIT_ZERO = 48;
 /** How an attribute begins in nearly every export. */
 const ENTRY_START = Buffer.from('"key":"');
 
@@ -65,9 +64,9 @@ export class ObjectScanner {
       at = skipSpace(bytes, this.#names.end);
       if (bytes[at] !== COLON) return FAILED;
       at = skipSpace(bytes, at + 1);
-      at = name === FAILED ? skipValue(bytes, at) : this.#read(bytes, at, name, depth + 1);
+      at = name === NOT_FOUND ? skipValue(bytes, at) : this.#read(bytes, at, name, depth + 1);
       if (at === FAILED) return FAILED;
-      if (name !== FAILED) found[this.#names.nameOf(name)] = this.#value;
+      if (name !== NOT_FOUND) found[this.#names.lookup(name)] = this.#value;
       at = skipSpace(bytes, at);
       const after = bytes[at];
       if (after === CLOSE_BRACE) return at + 1;
@@ -99,7 +98,7 @@ export class ObjectScanner {
     }
     for (;;) {
       this.#value = undefined;
-      const isEntry = bytes[at] === OPEN_BRACE && stands(ENTRY_START, bytes, at + 1);
+      const isEntry = bytes[at] === OPEN_BRACE && matchesBytes(ENTRY_START, bytes, at + 1);
       at = isEntry ? this.#entry(bytes, at, depth + 1) : this.#read(bytes, at, name, depth + 1);
       if (at === FAILED) return FAILED;
       if (this.#value !== undefined) found.push(this.#value);
@@ -118,8 +117,8 @@ export class ObjectScanner {
   #entry(bytes: Buffer, start: number, depth: number): number {
     if (startsLine(bytes, start)) return FAILED;
     const key = this.#names.find(bytes, start + 1 + ENTRY_START.length);
-    if (key === FAILED) return skipInside(bytes, this.#names.end);
-    const found: JsonObject = { key: this.#names.nameOf(key), value: undefined };
+    if (key === NOT_FOUND) return skipInside(bytes, this.#names.end);
+    const found: JsonObject = { key: this.#names.lookup(key), value: undefined };
     const next = skipSpace(bytes, this.#names.end);
     this.#value = found;
     if (bytes[next] === CLOSE_BRACE) return next + 1;
@@ -133,14 +132,14 @@ export class ObjectScanner {
   #text(bytes: Buffer, start: number, name: number): number {
     const from = start + 1;
     const last = this.#last[name] ?? '';
-    if (from + last.length < bytes.length && standsText(last, bytes, from)) {
+    if (from + last.length < bytes.length && matchesString(last, bytes, from)) {
       this.#value = last;
       return from + last.length + 1;
     }
     let at = from;
     let byte = bytes[at] ?? 0;
     while (byte !== QUOTE && byte !== BACKSLASH && byte >= 32 && byte < 127) byte = bytes[++at] ?? 0;
-    if (byte !== QUOTE) return this.#oddText(bytes, start);
+    if (byte !== QUOTE) return this.#escapedText(bytes, start);
     const text = bytes.toString('latin1', from, at);
     this.#last[name] = text;
     this.#value = text;
@@ -148,7 +147,7 @@ export class ObjectScanner {
   }
 
   /** Reads a string with escapes or non-ASCII characters. */
-  #oddText(bytes: Buffer, start: number): number {
+  #escapedText(bytes: Buffer, start: number): number {
     const close = endOfString(bytes, start + 1);
     if (close < 0) return FAILED;
     this.#value = parseJson(bytes.toString('utf8', start, close + 1));
@@ -160,9 +159,9 @@ export class ObjectScanner {
     let digits = 0;
     let at = start;
     let byte = bytes[at] ?? 0;
-    for (; byte >= NAUGHT && byte < NAUGHT + 10; byte = bytes[++at] ?? 0)
-      digits = digits * 10 + byte - NAUGHT;
-    const isPlain = at > start && (bytes[start] !== NAUGHT || at === start + 1);
+    for (; byte >= DIGIT_ZERO && byte < DIGIT_ZERO + 10; byte = bytes[++at] ?? 0)
+      digits = digits * 10 + byte - DIGIT_ZERO;
+    const isPlain = at > start && (bytes[start] !== DIGIT_ZERO || at === start + 1);
     if (isPlain && digits <= Number.MAX_SAFE_INTEGER && endsScalar(byte)) {
       this.#value = digits;
       return at;
@@ -232,13 +231,78 @@ function endsScalar(byte: number): boolean {
   return byte === COMMA || byte === CLOSE_BRACE || byte === CLOSE_BRACKET || (byte <= 32 && byte > 0);
 }
 
-function stands(wanted: Buffer, bytes: Buffer, from: number): boolean {
+function matchesBytes(wanted: Buffer, bytes: Buffer, from: number): boolean {
   for (let i = 0; i < wanted.length; i++) if (wanted[i] !== bytes[from + i]) return false;
   return true;
 }
 
 /** Whether the bytes at `from` are an ASCII string followed by a quote. */
-function standsText(text: string, bytes: Buffer, from: number): boolean {
+function matchesString(text: string, bytes: Buffer, from: number): boolean {
   for (let i = 0; i < text.length; i++) if (text.charCodeAt(i) !== bytes[from + i]) return false;
   return bytes[from + text.length] === QUOTE;
+}
+
+const NOT_FOUND = -1;
+
+/** An open-addressing hash table that looks up field names by their bytes, without allocating a string. */
+class NameTable {
+  /** The position after the closing quote of the last name looked up. */
+  end = 0;
+  readonly #names: string[];
+  readonly #bytes: Buffer[];
+  readonly #hashes: Int32Array;
+  /** The name's id plus one; 0 is empty. */
+  readonly #slots: Uint16Array;
+  readonly #mask: number;
+
+  constructor(names: Iterable<string>) {
+    this.#names = [...new Set(names)];
+    this.#bytes = this.#names.map((name) => Buffer.from(name));
+    this.#hashes = Int32Array.from(this.#bytes, (bytes) => hashName(bytes, 0, bytes.length));
+    const size = 2 ** Math.ceil(Math.log2(this.#names.length * 4 + 1));
+    this.#mask = size - 1;
+    this.#slots = new Uint16Array(size);
+    for (let i = 0; i < this.#names.length; i++) {
+      let slot = (this.#hashes[i] ?? 0) & this.#mask;
+      while (this.#slots[slot] !== 0) slot = (slot + 1) & this.#mask;
+      this.#slots[slot] = i + 1;
+    }
+  }
+
+  get size(): number {
+    return this.#names.length;
+  }
+
+  lookup(number: number): string {
+    return this.#names[number] ?? '';
+  }
+
+  /** The id of the name that starts at `from`, after its opening quote. -1 if it is unknown. */
+  find(bytes: Buffer, from: number): number {
+    let at = from;
+    let byte = bytes[at] ?? 0;
+    while (byte !== QUOTE && byte !== BACKSLASH && byte >= 32) byte = bytes[++at] ?? 0;
+    // No known name contains an escape.
+    this.end = (byte === BACKSLASH ? Math.max(at, endOfString(bytes, at)) : at) + 1;
+    if (byte !== QUOTE) return NOT_FOUND;
+    const hash = hashName(bytes, from, at);
+    for (let slot = hash & this.#mask; ; slot = (slot + 1) & this.#mask) {
+      const number = (this.#slots[slot] ?? 0) - 1;
+      if (number === NOT_FOUND) return NOT_FOUND;
+      if (this.#hashes[number] === hash && this.#isAt(bytes, from, at, number)) return number;
+    }
+  }
+
+  #isAt(bytes: Buffer, from: number, to: number, number: number): boolean {
+    const name = this.#bytes[number];
+    if (name === undefined || name.length !== to - from) return false;
+    for (let i = 0; i < name.length; i++) if (name[i] !== bytes[from + i]) return false;
+    return true;
+  }
+}
+
+/** Hashes the length and three bytes, which distinguish nearly all names. */
+function hashName(bytes: Buffer, from: number, to: number): number {
+  const middle = bytes[(from + to) >> 1] ?? 0;
+  return (to - from) * 7 + (bytes[from] ?? 0) * 31 + middle * 17 + (bytes[to - 1] ?? 0) * 113;
 }

@@ -1,10 +1,9 @@
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { kindOf, readAttributes } from './attributes.ts';
-import { isObject, type JsonObject, numberOf, objectsIn, textOf } from './json-value.ts';
-import { microsecondsOfNanos, microsecondsPer } from './span-times.ts';
+import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
+import { detectOtherUnit, nanosToMicros, parseSpanKind, readAttributes } from './span-fields.ts';
 
 /** The fields read from an OTLP span, apart from attribute names. */
-export const OTLP_MEMBERS = [
+export const OTLP_FIELDS = [
   ...[
     'traceId',
     'trace_id',
@@ -37,49 +36,49 @@ export function isOtlpSpan(value: JsonObject): boolean {
  * `onUnit` if the times are not in nanoseconds.
  */
 export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void): Span | undefined {
-  const traceId = idOf(value.traceId ?? value.trace_id);
-  const spanId = idOf(value.spanId ?? value.span_id);
+  const traceId = readId(value.traceId ?? value.trace_id);
+  const spanId = readId(value.spanId ?? value.span_id);
   if (traceId === undefined || spanId === undefined) return undefined;
   const start = value.startTimeUnixNano ?? value.start_time_unix_nano;
   const end = value.endTimeUnixNano ?? value.end_time_unix_nano;
-  let startUs = microsecondsOfNanos(start);
-  let endUs = microsecondsOfNanos(end);
+  let startUs = nanosToMicros(start);
+  let endUs = nanosToMicros(end);
   if (startUs > 0 && startUs < PLAUSIBLE_US) {
-    const unit = microsecondsPer(numberOf(start) ?? 0, 'nanoseconds');
+    const unit = detectOtherUnit(asNumber(start) ?? 0, 'nanoseconds');
     if (unit !== undefined) {
       onUnit(unit.unit);
-      startUs = Math.round((numberOf(start) ?? Number.NaN) * unit.factor);
-      endUs = Math.round((numberOf(end) ?? Number.NaN) * unit.factor);
+      startUs = Math.round((asNumber(start) ?? Number.NaN) * unit.factor);
+      endUs = Math.round((asNumber(end) ?? Number.NaN) * unit.factor);
     }
   }
   const known = readAttributes(value.attributes);
   const status = isObject(value.status) ? value.status : {};
   const failed = hasStatus(status.code, 2, 'error');
-  const message = failed ? (textOf(status.message) ?? known.message) : known.message;
-  const links = linksOf(value.links, traceId);
+  const message = failed ? (asString(status.message) ?? known.message) : known.message;
+  const links = readLinks(value.links, traceId);
   return createSpan(traceId, spanId, {
-    parentId: idOf(value.parentSpanId ?? value.parent_span_id),
+    parentId: readId(value.parentSpanId ?? value.parent_span_id),
     service: known.service ?? '',
-    operation: textOf(value.name) ?? '',
-    kind: kindOf(value.kind) ?? 'internal',
+    operation: asString(value.name) ?? '',
+    kind: parseSpanKind(value.kind) ?? 'internal',
     startUs,
     durationUs: endUs - startUs,
     // An explicit "ok" outweighs the attributes.
     error: failed || (known.error && !hasStatus(status.code, 1, 'ok')),
-    message: message ?? (failed ? exceptionOf(value.events) : undefined),
+    message: message ?? (failed ? exceptionMessage(value.events) : undefined),
     host: known.host,
     peer: known.peer,
     links,
   });
 }
 
-export function serviceOfResource(resource: unknown): ServiceName | undefined {
+export function readResource(resource: unknown): ServiceName | undefined {
   if (!isObject(resource)) return undefined;
   const { service, host } = readAttributes(resource.attributes);
   return service === undefined ? undefined : { service, host };
 }
 
-function exceptionOf(events: unknown): string | undefined {
+function exceptionMessage(events: unknown): string | undefined {
   for (const event of objectsIn(events)) {
     const { message } = readAttributes(event.attributes);
     if (message !== undefined) return message;
@@ -87,19 +86,19 @@ function exceptionOf(events: unknown): string | undefined {
   return undefined;
 }
 
-function linksOf(value: unknown, traceId: string): string[] | undefined {
+function readLinks(value: unknown, traceId: string): string[] | undefined {
   if (!Array.isArray(value) || value.length === 0) return undefined;
   const ids = objectsIn(value).flatMap((link) => {
-    const id = idOf(link.spanId ?? link.span_id);
-    const trace = idOf(link.traceId ?? link.trace_id) ?? traceId;
+    const id = readId(link.spanId ?? link.span_id);
+    const trace = readId(link.traceId ?? link.trace_id) ?? traceId;
     return id === undefined ? [] : [trace === traceId ? id : `${trace}:${id}`];
   });
   return ids.length > 0 ? ids : undefined;
 }
 
 /** An id in hexadecimal. Protobuf JSON encodes bytes as base64: 12 characters for 8 bytes, 24 for 16. */
-function idOf(value: unknown): string | undefined {
-  const id = textOf(value);
+function readId(value: unknown): string | undefined {
+  const id = asString(value);
   if (id === undefined || /^0+$/.test(id)) return undefined;
   const isBase64 = (id.length === 12 && id.endsWith('=')) || (id.length === 24 && id.endsWith('=='));
   return isBase64 ? Buffer.from(id, 'base64').toString('hex') : id;

@@ -3,20 +3,14 @@ import { readText } from '../../logs/files/read-bytes.ts';
 import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
-import { ATTRIBUTE_NAMES } from './attributes.ts';
-import { isJaegerSpan, JAEGER_MEMBERS, readJaegerSpan, servicesOfProcesses } from './jaeger.ts';
-import { JsonCutter } from './json-cutter.ts';
-import {
-  hasOwnSpanMembers,
-  isLogDocument,
-  isSpanDocument,
-  LOG_MEMBERS,
-  unwrapHits,
-} from './json-documents.ts';
-import { isObject, type JsonObject, textOf } from './json-value.ts';
-import { isOtlpSpan, OTLP_MEMBERS, readOtlpSpan, serviceOfResource } from './otlp.ts';
+import { isJaegerSpan, JAEGER_FIELDS, readJaegerSpan, readProcesses } from './jaeger.ts';
+import { asString, isObject, type JsonObject } from './json.ts';
+import { JsonSplitter } from './json-splitter.ts';
+import { isOtlpSpan, OTLP_FIELDS, readOtlpSpan, readResource } from './otlp.ts';
+import { ATTRIBUTE_NAMES } from './span-fields.ts';
 import type { SpanLayout } from './span-layout.ts';
-import { isZipkinSpan, readZipkinSpan, ZIPKIN_MEMBERS } from './zipkin.ts';
+import { hasSpanOnlyFields, isLogDocument, isSpanDocument, LOG_FIELDS, unwrapHits } from './span-layout.ts';
+import { isZipkinSpan, readZipkinSpan, ZIPKIN_FIELDS } from './zipkin.ts';
 
 export interface SpanFileReport {
   spans: number;
@@ -29,22 +23,22 @@ export interface SpanFileReport {
   warnings: string[];
 }
 
-export interface ReadOptions {
+interface ReadOptions {
   signal?: AbortSignal;
   onBytes?: (bytes: number) => void;
   /** Polled between chunks. Reading stops when it returns true. */
-  isLate?: () => boolean;
+  shouldStop?: () => boolean;
 }
 
 const MAX_MESSAGE_CHARS = 200;
 
 /** The fields read in any span format, and those of Elasticsearch's wrapper. */
 const NAMES = new Set([
-  ...OTLP_MEMBERS,
-  ...JAEGER_MEMBERS,
-  ...ZIPKIN_MEMBERS,
+  ...OTLP_FIELDS,
+  ...JAEGER_FIELDS,
+  ...ZIPKIN_FIELDS,
   ...ATTRIBUTE_NAMES,
-  ...LOG_MEMBERS,
+  ...LOG_FIELDS,
   '_source',
   'hits',
 ]);
@@ -73,8 +67,8 @@ export async function readJsonSpans(
   let depth = 0;
   let partial: string | undefined;
 
-  const take = (value: unknown): void => {
-    const found = isObject(value) ? spanOf(value, onUnit) : undefined;
+  const addSpan = (value: unknown): void => {
+    const found = isObject(value) ? readSpan(value, onUnit) : undefined;
     if (found?.span === undefined) {
       unknown += 1;
       return;
@@ -83,35 +77,35 @@ export async function readJsonSpans(
     report.spans += 1;
     report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
   };
-  const takeDocument = (document: unknown): void => {
-    if (isObject(document) && hasOwnSpanMembers(document)) {
-      take(document);
+  const addDocument = (document: unknown): void => {
+    if (isObject(document) && hasSpanOnlyFields(document)) {
+      addSpan(document);
       return;
     }
     for (const one of unwrapHits(document)) {
       if (isLogDocument(one)) report.hasLogs = true;
-      else if (layout === 'bare' || isSpanDocument(one)) take(one);
+      else if (layout === 'bare' || isSpanDocument(one)) addSpan(one);
       else documents += 1;
     }
   };
-  const endDocument = (whole: JsonObject, hadSpans: boolean): void => {
-    if (isPartialTrace(whole)) partial ??= textOf(whole.message) ?? '';
-    else if (hadSpans) report.hasLogs ||= isLogDocument(whole);
-    else takeDocument(whole);
+  const endDocument = (document: JsonObject, hadSpans: boolean): void => {
+    if (isPartialTrace(document)) partial ??= asString(document.message) ?? '';
+    else if (hadSpans) report.hasLogs ||= isLogDocument(document);
+    else addDocument(document);
   };
-  const cutter = new JsonCutter(
+  const splitter = new JsonSplitter(
     {
-      element: layout === 'bare' ? takeDocument : take,
+      element: layout === 'bare' ? addDocument : addSpan,
       open: () => {
         depth += 1;
         return sink.open();
       },
       close: (mark, envelope, hadSpans) => {
-        const whole = isObject(envelope) ? envelope : {};
+        const document = isObject(envelope) ? envelope : {};
         depth -= 1;
         report.hasSpanLists ||= hadSpans;
-        if (depth === 0 && envelope !== undefined) endDocument(whole, hadSpans);
-        sink.close(mark, servicesOf(whole));
+        if (depth === 0 && envelope !== undefined) endDocument(document, hadSpans);
+        sink.close(mark, serviceResolver(document));
       },
     },
     layout === 'bare',
@@ -120,32 +114,32 @@ export async function readJsonSpans(
   const problem = await readText(
     file,
     (chunk) => {
-      cutter.push(chunk);
-      return options.isLate?.() !== true;
+      splitter.push(chunk);
+      return options.shouldStop?.() !== true;
     },
     options,
   );
-  cutter.end();
-  const say = (words: string): void => void report.warnings.push(`${file.name}: ${words}`);
-  if (problem !== undefined) say(problem);
+  splitter.end();
+  const warn = (message: string): void => void report.warnings.push(`${file.name}: ${message}`);
+  if (problem !== undefined) warn(problem);
   if (partial !== undefined)
-    say(
+    warn(
       `Tempo marked the trace PARTIAL, so spans are missing${partial && `: ${quoteLine(partial, MAX_MESSAGE_CHARS)}`}`,
     );
   if (layout !== 'in-log') {
-    const { broken, truncated } = cutter;
-    if (truncated && options.isLate?.() !== true)
-      say('the JSON is truncated; the part before the truncation was read');
-    if (broken > 0) say(`${counted(broken, 'part is', 'parts are')} not valid JSON (skipped)`);
+    const { broken, truncated } = splitter;
+    if (truncated && options.shouldStop?.() !== true)
+      warn('the JSON is truncated; the part before the truncation was read');
+    if (broken > 0) warn(`${counted(broken, 'part is', 'parts are')} not valid JSON (skipped)`);
     if (documents > 0 && report.spans > 0)
-      say(`${counted(documents, 'JSON document contains', 'JSON documents contain')} no spans`);
+      warn(`${counted(documents, 'JSON document contains', 'JSON documents contain')} no spans`);
   }
   if (unknown > 0)
-    say(
+    warn(
       `${counted(unknown, 'span list entry has', 'span list entries have')} no trace id or span id (skipped)`,
     );
   for (const [unit, count] of units)
-    say(
+    warn(
       `${counted(count, 'span has', 'spans have')} times in ${unit}, which is not the unit of the format; the times were converted`,
     );
   return report;
@@ -153,10 +147,10 @@ export async function readJsonSpans(
 
 /** Whether a document is a Tempo response with the status PARTIAL, by name or by enum number. */
 function isPartialTrace({ trace, status }: JsonObject): boolean {
-  return isObject(trace) && /^(?:partial|1)$/i.test(textOf(status)?.trim() ?? '');
+  return isObject(trace) && /^(?:partial|1)$/i.test(asString(status)?.trim() ?? '');
 }
 
-function spanOf(
+function readSpan(
   value: JsonObject,
   onUnit: (unit: string) => void,
 ): { span: Span | undefined; format: string } | undefined {
@@ -167,8 +161,8 @@ function spanOf(
 }
 
 /** Resolves services from the object that encloses the spans. */
-function servicesOf(envelope: JsonObject): (key: string | undefined) => ServiceName | undefined {
-  const processes = servicesOfProcesses(envelope.processes);
-  const resource = serviceOfResource(envelope.resource);
+function serviceResolver(envelope: JsonObject): (key: string | undefined) => ServiceName | undefined {
+  const processes = readProcesses(envelope.processes);
+  const resource = readResource(envelope.resource);
   return (key) => (key === undefined ? resource : processes.get(key));
 }

@@ -1,8 +1,9 @@
-import type { LogFile } from '../../logs/event.ts';
+import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { readText } from '../../logs/files/read-bytes.ts';
-import { JsonCutter } from './json-cutter.ts';
-import { isOtlpExport, isSpanDocument, isTimedSpan, unwrapHits } from './json-documents.ts';
-import { isObject } from './json-value.ts';
+import { isJaegerSpan } from './jaeger.ts';
+import { asNumber, isObject, type JsonObject } from './json.ts';
+import { JsonSplitter } from './json-splitter.ts';
+import { isZipkinSpan } from './zipkin.ts';
 
 /**
  * Where the spans of a file are: `nested` in lists named `spans`, `bare` as documents or elements of the outermost
@@ -27,7 +28,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
   let layout: SpanLayout | undefined;
   let documents = 0;
   let depth = 0;
-  const cutter = new JsonCutter(
+  const splitter = new JsonSplitter(
     {
       element: (value) => {
         if (isObject(value) && isTimedSpan(value)) layout = 'nested';
@@ -44,7 +45,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
     },
     false,
   );
-  const isUndecided = (): boolean => layout === undefined && documents === 0 && cutter.broken === 0;
+  const isUndecided = (): boolean => layout === undefined && documents === 0 && splitter.broken === 0;
   let bytes = 0;
   let start = '';
   const probe = (chunk: Buffer): boolean => {
@@ -52,7 +53,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
       const piece = chunk.subarray(at, at + STEP_BYTES);
       start ||= piece.toString().trimStart();
       if (start !== '' && !JSON_START.test(start)) return false;
-      cutter.push(piece);
+      splitter.push(piece);
       bytes += piece.length;
       if (layout === 'nested' || bytes >= (isUndecided() ? MAX_PROBE_BYTES : HEAD_BYTES)) return false;
     }
@@ -60,4 +61,63 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
   };
   await readText(file, probe, signal ? { signal } : {});
   return isUndecided() && depth > 0 ? 'unknown' : layout;
+}
+
+/** Top-level fields of a log record that no span format has. */
+export const LOG_FIELDS = ['message', 'msg', 'level', 'severity', 'body'];
+
+const OTLP_SPANS = ['resourceSpans', 'resource_spans'];
+const OTLP_LOGS = ['resourceLogs', 'resource_logs'];
+const OTLP_METRICS = ['resourceMetrics', 'resource_metrics'];
+
+const hasList = (value: JsonObject, keys: readonly string[]): boolean =>
+  keys.some((key) => Array.isArray(value[key]));
+
+/** Whether a document is an OTLP export of spans, logs or metrics. */
+function isOtlpExport(value: JsonObject): boolean {
+  return hasList(value, OTLP_SPANS) || hasList(value, OTLP_LOGS) || hasList(value, OTLP_METRICS);
+}
+
+/** Whether a document is a log record or an OTLP export of logs. */
+export function isLogDocument(value: unknown): boolean {
+  if (!isObject(value) || hasSpanOnlyFields(value)) return false;
+  return LOG_FIELDS.some((key) => Boolean(value[key])) || hasList(value, OTLP_LOGS);
+}
+
+/**
+ * Whether an element of a list named `spans` is a span of an export. Some loggers list the enclosing spans of a record
+ * under the same name, but without times.
+ */
+function isTimedSpan(value: JsonObject): boolean {
+  if (hasSpanOnlyFields(value) || isJaegerSpan(value)) return true;
+  return isZipkinSpan(value) && asNumber(value.timestamp ?? value.duration) !== undefined;
+}
+
+/** Whether a document is itself a span, and not a log record that carries ids. */
+export function isSpanDocument(value: unknown): boolean {
+  if (!isObject(value)) return false;
+  if (hasSpanOnlyFields(value)) return true;
+  const isSpan = isJaegerSpan(value) || (isTimedSpan(value) && ('duration' in value || 'kind' in value));
+  return isSpan && !isLogDocument(value);
+}
+
+/** Whether an entire log line is a span or an OTLP export of spans. */
+export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
+  if (fields === undefined || own !== undefined || !raw.startsWith('{')) return false;
+  return hasList(fields, OTLP_SPANS) || isSpanDocument(fields);
+}
+
+/** Whether an object has fields that occur only in OTLP, Jaeger or Zipkin spans. */
+export function hasSpanOnlyFields(value: JsonObject): boolean {
+  if ('localEndpoint' in value || 'binaryAnnotations' in value) return isZipkinSpan(value);
+  if ('operationName' in value && 'startTime' in value) return isJaegerSpan(value);
+  return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value;
+}
+
+/** Unwraps the documents of an Elasticsearch dump or search response. Any other value is returned as it is. */
+export function unwrapHits(value: unknown): unknown[] {
+  const hits = isObject(value) && isObject(value.hits) ? value.hits.hits : undefined;
+  return (Array.isArray(hits) ? hits : [value]).map((hit: unknown) =>
+    isObject(hit) && isObject(hit._source) ? hit._source : hit,
+  );
 }

@@ -1,8 +1,8 @@
 import type { LogEvent } from '../../logs/event.ts';
-import { isObject, textOf } from './json-value.ts';
+import { asString, isObject } from './json.ts';
 
 /** The ids that tie a log record to a trace. */
-export interface TraceIds {
+interface TraceIds {
   traceId: string;
   spanId: string | undefined;
   parentId: string | undefined;
@@ -77,7 +77,7 @@ interface Found {
 }
 
 /** The ids of a record, from its fields or else from its text. Undefined if it belongs to no trace. */
-export function traceIdsOf(event: LogEvent): TraceIds | undefined {
+export function findTraceIds(event: LogEvent): TraceIds | undefined {
   const found: Found = {};
   if (event.fields !== undefined) collect(event.fields, '', found, 0);
   if (found.trace === undefined) searchText(event.raw, found);
@@ -100,21 +100,21 @@ function collect(fields: Record<string, unknown>, prefix: string, found: Found, 
       if (depth < MAX_DEPTH) collect(value, key, found, depth + 1);
       continue;
     }
-    const role = roleOf(key) ?? (key === 'id' ? roleOf(prefix + key) : undefined);
+    const role = keyRole(key) ?? (key === 'id' ? keyRole(prefix + key) : undefined);
     if (role === undefined) continue;
-    const id = textOf(value)?.trim();
+    const id = asString(value)?.trim();
     if (id === undefined || id.length > MAX_ID_CHARS) continue;
     // These two keys often hold something other than an id.
     if ((key === 'span' || key === 'trace') && !HEX_ID.test(id) && !id.includes('/')) continue;
-    note(found, role, id);
+    recordId(found, role, id);
   }
 }
 
 /** A cache, because the same keys occur in every record. */
-const known = new Map<string, Role | undefined>();
+const roleCache = new Map<string, Role | undefined>();
 
-function roleOf(key: string): Role | undefined {
-  if (known.has(key)) return known.get(key);
+function keyRole(key: string): Role | undefined {
+  if (roleCache.has(key)) return roleCache.get(key);
   const role =
     ROLES[
       key
@@ -122,13 +122,13 @@ function roleOf(key: string): Role | undefined {
         .toLowerCase()
         .replace(/[_.-]/g, '')
     ];
-  if (known.size < 10_000) known.set(key, role);
+  if (roleCache.size < 10_000) roleCache.set(key, role);
   return role;
 }
 
-function note(found: Found, role: Role, given: string): void {
+function recordId(found: Found, role: Role, given: string): void {
   if (role === 'context' || (role === 'trace' && /[:=]/.test(given))) {
-    if (noteContext(found, given) || role === 'context') return;
+    if (recordContext(found, given) || role === 'context') return;
   }
   // `projects/x/traces/ID` and `ID:span:parent:flags`.
   const id = given.includes('/') ? (given.split('/').at(-1) ?? '') : (given.split(':')[0] ?? '');
@@ -138,7 +138,7 @@ function note(found: Found, role: Role, given: string): void {
 }
 
 /** Extracts the ids of a propagation context. Returns false if the text has none. */
-function noteContext(found: Found, text: string): boolean {
+function recordContext(found: Found, text: string): boolean {
   for (const context of CONTEXTS) {
     const match = context.exec(text);
     if (match === null) continue;
@@ -156,8 +156,8 @@ function searchText(text: string, found: Found): void {
   for (const [, key = '', value = ''] of text.matchAll(IN_TEXT)) {
     // The start of an X-Ray context, not an id.
     if (value === 'Root') continue;
-    const role = roleOf(key);
-    if (role !== undefined) note(found, role, value);
+    const role = keyRole(key);
+    if (role !== undefined) recordId(found, role, value);
   }
-  if (found.trace === undefined || found.span === undefined) noteContext(found, text);
+  if (found.trace === undefined || found.span === undefined) recordContext(found, text);
 }

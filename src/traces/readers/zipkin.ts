@@ -1,14 +1,60 @@
-import { createSpan, type Span } from '../span.ts';
-import { kindOf, readAttributes } from './attributes.ts';
-import { isObject, type JsonObject, numberOf, textOf } from './json-value.ts';
-import { microsecondsPer } from './span-times.ts';
-import { asVersion2, isZipkinV1, ZIPKIN_V1_MEMBERS } from './zipkin-v1.ts';
+import { createSpan, type Span, type SpanKind } from '../span.ts';
+import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
+import { detectOtherUnit, parseSpanKind, readAttributes } from './span-fields.ts';
+
+/** The additional fields read from a Zipkin v1 span. */
+const ZIPKIN_V1_FIELDS = ['annotations', 'binaryAnnotations', 'endpoint'];
+
+/** Annotations that begin and end each side of a call. */
+const SIDES: readonly { kind: SpanKind; begins: string; ends: string }[] = [
+  { kind: 'server', begins: 'sr', ends: 'ss' },
+  { kind: 'client', begins: 'cs', ends: 'cr' },
+  { kind: 'consumer', begins: 'mr', ends: 'wr' },
+  { kind: 'producer', begins: 'ms', ends: 'ws' },
+];
+
+/** Version 1 gives the side of a call in annotations. */
+function isZipkinV1(value: JsonObject): boolean {
+  return (
+    'binaryAnnotations' in value || objectsIn(value.annotations).some(({ endpoint }) => isObject(endpoint))
+  );
+}
+
+/** Converts a v1 span to v2. Kind, service and tags come from its annotations. */
+function asVersion2(value: JsonObject): JsonObject {
+  const annotations = objectsIn(value.annotations);
+  const find = (wanted: string): JsonObject | undefined => annotations.find((one) => one.value === wanted);
+  const side = SIDES.find(({ begins, ends }) => find(begins) !== undefined || find(ends) !== undefined);
+  const begins = side && find(side.begins);
+  const startUs = asNumber(begins?.timestamp);
+  const endUs = side && asNumber(find(side.ends)?.timestamp);
+  const tags: JsonObject = {};
+  let remote: unknown;
+  let local = (begins ?? annotations[0])?.endpoint;
+  for (const { key, value: tagValue, endpoint } of objectsIn(value.binaryAnnotations)) {
+    // The server, client or broker address is the remote endpoint.
+    if (key === 'sa' || key === 'ca' || key === 'ma') remote = endpoint;
+    else if (typeof key === 'string') {
+      tags[key] = asString(tagValue) ?? tagValue;
+      local ??= endpoint;
+    }
+  }
+  return {
+    ...value,
+    kind: side?.kind,
+    timestamp: value.timestamp ?? startUs,
+    duration: value.duration ?? (startUs !== undefined && endUs !== undefined ? endUs - startUs : undefined),
+    localEndpoint: local,
+    remoteEndpoint: remote,
+    tags,
+  };
+}
 
 /** The fields read from a Zipkin span, apart from tag names. */
-export const ZIPKIN_MEMBERS = [
+export const ZIPKIN_FIELDS = [
   ...['traceId', 'id', 'parentId', 'name', 'kind', 'timestamp', 'duration', 'shared', 'tags'],
   ...['localEndpoint', 'remoteEndpoint', 'serviceName', 'ipv4', 'ipv6'],
-  ...ZIPKIN_V1_MEMBERS,
+  ...ZIPKIN_V1_FIELDS,
 ];
 
 /** Accepts both v1 and v2. */
@@ -31,11 +77,11 @@ export function isZipkinSpan(value: JsonObject): boolean {
 /** Reads a Zipkin v1 or v2 span. Calls `onUnit` if the times are not in microseconds. */
 export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void): Span | undefined {
   const value = isZipkinV1(given) ? asVersion2(given) : given;
-  const traceId = textOf(value.traceId);
-  const spanId = textOf(value.id);
+  const traceId = asString(value.traceId);
+  const spanId = asString(value.id);
   if (traceId === undefined || spanId === undefined) return undefined;
-  const timestamp = numberOf(value.timestamp);
-  const unit = timestamp === undefined ? undefined : microsecondsPer(timestamp, 'microseconds');
+  const timestamp = asNumber(value.timestamp);
+  const unit = timestamp === undefined ? undefined : detectOtherUnit(timestamp, 'microseconds');
   if (unit !== undefined) onUnit(unit.unit);
   const factor = unit?.factor ?? 1;
   const local = isObject(value.localEndpoint) ? value.localEndpoint : {};
@@ -43,18 +89,18 @@ export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void
   const known = readAttributes(value.tags);
   const tags = isObject(value.tags) ? value.tags : {};
   return createSpan(traceId, spanId, {
-    parentId: textOf(value.parentId),
-    service: textOf(local.serviceName) ?? '',
-    operation: textOf(value.name) ?? '',
-    kind: kindOf(value.kind) ?? 'internal',
+    parentId: asString(value.parentId),
+    service: asString(local.serviceName) ?? '',
+    operation: asString(value.name) ?? '',
+    kind: parseSpanKind(value.kind) ?? 'internal',
     startUs: timestamp === undefined ? Number.NaN : Math.round(timestamp * factor),
-    durationUs: Math.round((numberOf(value.duration) ?? Number.NaN) * factor),
+    durationUs: Math.round((asNumber(value.duration) ?? Number.NaN) * factor),
     // In Zipkin the presence of the tag is the error, whatever its value.
     error: known.error || 'error' in tags,
     message: known.message,
-    host: textOf(local.ipv4) ?? textOf(local.ipv6),
-    peer: textOf(remote.serviceName) ?? known.peer,
+    host: asString(local.ipv4) ?? asString(local.ipv6),
+    peer: asString(remote.serviceName) ?? known.peer,
     shared: value.shared === true,
-    isPart: !(timestamp && value.duration && value.name && local.serviceName),
+    isPartial: !(timestamp && value.duration && value.name && local.serviceName),
   });
 }

@@ -1,19 +1,13 @@
 import { counted } from '../../logs/plural.ts';
 import { escapeMarkup } from '../../safety/markup.ts';
-import { type CausalOrder, nameOf } from '../causality/causal-order.ts';
-import { label } from './label.ts';
+import { type CausalOrder, eventName, topologicalOrder } from '../causality/causal-order.ts';
+import { label } from './layout.ts';
 
-const MOST_EVENTS = 2000;
+const MAX_EVENTS = 2000;
 const LEFT = 80;
 const COLUMN = 170;
 const ROW = 22;
 const TOP = 40;
-
-/** Event indexes in an order consistent with happens-before. A causally later clock has a larger sum. */
-function inOrder({ events }: CausalOrder): number[] {
-  const sum = events.map(({ clock }) => [...clock.values()].reduce((total, count) => total + count, 0));
-  return events.map((_, i) => i).sort((a, b) => (sum[a] ?? 0) - (sum[b] ?? 0) || a - b);
-}
 
 /** Supports light and dark mode. */
 const STYLE = `
@@ -22,7 +16,7 @@ text{font:11px ui-monospace,monospace;fill:#1b1f24}.event text{paint-order:strok
 
 /** A space-time diagram as SVG: one column per host, one line per message, and time running downward. */
 export function drawSpaceTime(order: CausalOrder): string {
-  const shown = inOrder(order).slice(0, MOST_EVENTS);
+  const shown = topologicalOrder(order.events).slice(0, MAX_EVENTS);
   const row = new Map(shown.map((at, i) => [at, i]));
   const column = new Map(order.hosts.map((host, i) => [host, i]));
   const x = (at: number): number => LEFT + (column.get(order.events[at]?.host ?? '') ?? 0) * COLUMN;
@@ -45,7 +39,7 @@ export function drawSpaceTime(order: CausalOrder): string {
   const events = shown.map((at) => {
     const event = order.events[at];
     const title = escapeMarkup(
-      `${label(nameOf(event))} line ${event?.line}: ${label(event?.text ?? '', 200)}`,
+      `${label(eventName(event))} line ${event?.line}: ${label(event?.text ?? '', 200)}`,
     );
     const text = escapeMarkup(label(event?.text ?? '', 20));
     return `<g class="event"><title>${title}</title><circle cx="${x(at)}" cy="${y(at)}" r="5"/><text x="${x(at) + 9}" y="${y(at) + 4}">${text}</text></g>`;
@@ -67,19 +61,19 @@ export function drawSpaceTime(order: CausalOrder): string {
 
 /** A space-time diagram as text: one column per host, and one row per event with the senders of what it received. */
 export function writeSpaceTime(order: CausalOrder, maxBytes: number): string {
-  const heard = new Map<number, string[]>();
+  const senders = new Map<number, string[]>();
   for (const { from, to } of order.messages)
-    heard.set(to, [...(heard.get(to) ?? []), nameOf(order.events[from])]);
+    senders.set(to, [...(senders.get(to) ?? []), eventName(order.events[from])]);
   const width = Math.max(3, Math.min(12, Math.floor(100 / Math.max(1, order.hosts.length))));
   const cell = (text: string): string => text.slice(0, width - 1).padEnd(width);
   const lines = [order.hosts.map((host) => cell(label(host))).join('')];
   let bytes = lines[0]?.length ?? 0;
-  const all = inOrder(order);
+  const all = topologicalOrder(order.events);
   for (const [i, at] of all.entries()) {
     const event = order.events[at];
     const own = `${event?.clock.get(event.host) ?? '?'}`;
     const cells = order.hosts.map((host) => cell(host === event?.host ? own : '|')).join('');
-    const from = heard
+    const from = senders
       .get(at)
       ?.map((name) => label(name, 30))
       .join(', ');

@@ -1,12 +1,10 @@
 import { counted } from '../../logs/plural.ts';
 import { escapeMarkup } from '../../safety/markup.ts';
-import { type DescribedTrace, extentOf } from '../describe-trace.ts';
+import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import type { Span } from '../span.ts';
-import { chooseSpans, criticalSections } from './choose-spans.ts';
-import { label } from './label.ts';
-import { briefTime, timeTicks } from './time-axis.ts';
+import { chooseSpans, criticalSections, formatDuration, label, timeTicks } from './layout.ts';
 
-const MOST_SPANS = 3000;
+const MAX_SPANS = 3000;
 const WIDTH = 1280;
 const LABELS = 380;
 /** Space to the right of the bars for the duration. */
@@ -16,7 +14,7 @@ const ROW = 20;
 const BAR = 12;
 const TICKS = 7;
 const CHAR = 7.3;
-const MOST_SERVICES = 24;
+const MAX_SERVICES = 24;
 
 /** Supports light and dark mode. Red is reserved for the critical path and errors. */
 const STYLE = `
@@ -31,13 +29,13 @@ text{font:12px ui-monospace,monospace;fill:#1b1f24}.ground{fill:#fff}.grid line{
  */
 export function drawWaterfall(described: DescribedTrace): string {
   const { tree } = described;
-  const { startUs, endUs } = extentOf(tree);
+  const { startUs, endUs } = timeExtent(tree);
   const totalUs = Math.max(1, endUs - startUs || 1);
   const share = (us: number): number => Math.min(1, Math.max(0, (us - startUs) / totalUs || 0));
   const critical = criticalSections(described);
-  const shown = chooseSpans(described, MOST_SPANS);
-  const colours = coloursOf(shown.flatMap(({ at }) => tree.spans[at]?.service ?? []));
-  const legend = drawLegend(colours);
+  const shown = chooseSpans(described, MAX_SPANS);
+  const colors = assignColors(shown.flatMap(({ at }) => tree.spans[at]?.service ?? []));
+  const legend = drawLegend(colors);
   const top = legend.height + 24;
   const rows = shown.map(({ at }, i) => {
     const span = tree.spans[at];
@@ -46,12 +44,12 @@ export function drawWaterfall(described: DescribedTrace): string {
     return drawRow(span, {
       y: top + i * ROW,
       depth: tree.depth[at] ?? 0,
-      colour: colours.get(span.service) ?? 'gray',
+      color: colors.get(span.service) ?? 'gray',
       from: share(start),
       to: share(end),
       critical: (critical.get(at) ?? []).map((one) => [share(one.startUs), share(one.endUs)] as const),
-      title: titleOf(span, start - startUs, end - start),
-      took: briefTime(end - start),
+      title: tooltip(span, start - startUs, end - start),
+      took: formatDuration(end - start),
     });
   });
   const left = tree.spans.length - shown.length;
@@ -77,7 +75,7 @@ export function drawWaterfall(described: DescribedTrace): string {
 interface Row {
   y: number;
   depth: number;
-  colour: string;
+  color: string;
   /** Positions on the time axis, 0..1. */
   from: number;
   to: number;
@@ -92,19 +90,19 @@ function drawRow(span: Span, row: Row): string {
   const service = label(span.service, Math.max(8, Math.min(room, 24)));
   const operation = label(span.operation, Math.max(6, room - service.length - 1));
   const bars = [
-    bar(row.from, row.to, 3, BAR, `class="bar" fill="${row.colour}"`),
+    bar(row.from, row.to, 3, BAR, `class="bar" fill="${row.color}"`),
     ...row.critical.map(([from, to]) => bar(from, to, 3 + BAR - 4, 5, 'class="critical"')),
   ];
   const name = `<tspan class="service">${escapeMarkup(service)}</tspan> ${escapeMarkup(operation)}`;
   return [
     `<g class="span${span.error ? ' error' : ''}" transform="translate(0 ${row.y})" data-from="${round(row.from, 7)}" data-to="${round(row.to, 7)}"><title>${escapeMarkup(row.title)}</title>`,
     `<rect class="row" width="${WIDTH}" height="${ROW}"/><text class="label" x="${indent + 4}" y="14">${name}</text>`,
-    `${bars.join('')}${tookText(row)}</g>`,
+    `${bars.join('')}${durationText(row)}</g>`,
   ].join('');
 }
 
 /** Places the duration after the bar if it fits, or else before it, or else inside it. */
-function tookText({ from, to, took }: Row): string {
+function durationText({ from, to, took }: Row): string {
   const need = (took.length * CHAR) / PLOT;
   const [at, anchor] =
     (to + need) * PLOT < PLOT + MARGIN - 4 ? [to, 'start'] : from - need > 0 ? [from, 'end'] : [to, 'end'];
@@ -112,7 +110,7 @@ function tookText({ from, to, took }: Row): string {
   return `<text class="took" x="${round(LABELS + at * PLOT + gap)}" y="13" text-anchor="${anchor}">${took}</text>`;
 }
 
-function titleOf(span: Span, afterUs: number, tookUs: number): string {
+function tooltip(span: Span, afterUs: number, tookUs: number): string {
   const failed = span.error
     ? `\nfailed${span.message === undefined ? '' : `: ${label(span.message, 300)}`}`
     : '';
@@ -123,41 +121,41 @@ function titleOf(span: Span, afterUs: number, tookUs: number): string {
 /** Consecutive hues are far apart, and none is red. */
 const HUES = [212, 140, 275, 40, 185, 310, 85, 240, 160, 60];
 
-function coloursOf(services: readonly string[]): Map<string, string> {
-  const colours = new Map<string, string>();
+function assignColors(services: readonly string[]): Map<string, string> {
+  const colors = new Map<string, string>();
   for (const service of services) {
-    if (colours.has(service)) continue;
-    const round = Math.floor(colours.size / HUES.length);
+    if (colors.has(service)) continue;
+    const round = Math.floor(colors.size / HUES.length);
     const lightness = [42, 58, 32, 68][round % 4];
-    colours.set(service, `hsl(${HUES[colours.size % HUES.length]},60%,${lightness}%)`);
+    colors.set(service, `hsl(${HUES[colors.size % HUES.length]},60%,${lightness}%)`);
   }
-  return colours;
+  return colors;
 }
 
-function drawLegend(colours: ReadonlyMap<string, string>): { svg: string; height: number } {
+function drawLegend(colors: ReadonlyMap<string, string>): { svg: string; height: number } {
   const parts: string[] = [];
   let x = 4;
   let y = 14;
-  const place = (swatch: string, words: string): void => {
-    const width = words.length * CHAR + 34;
+  const place = (swatch: string, caption: string): void => {
+    const width = caption.length * CHAR + 34;
     if (x + width > WIDTH) {
       x = 4;
       y += 18;
     }
     parts.push(
-      `<g transform="translate(${round(x)} ${y})">${swatch}<text x="20">${escapeMarkup(words)}</text></g>`,
+      `<g transform="translate(${round(x)} ${y})">${swatch}<text x="20">${escapeMarkup(caption)}</text></g>`,
     );
     x += width;
   };
   place('<rect class="critical" y="-6" width="14" height="5"/>', 'critical path');
   place('<g class="error"><rect class="bar" y="-9" width="14" height="9" fill="none"/></g>', 'failed');
   let count = 0;
-  for (const [service, colour] of colours) {
+  for (const [service, color] of colors) {
     count += 1;
-    if (count > MOST_SERVICES) break;
-    place(`<rect class="bar" y="-9" width="14" height="9" fill="${colour}"/>`, label(service, 28));
+    if (count > MAX_SERVICES) break;
+    place(`<rect class="bar" y="-9" width="14" height="9" fill="${color}"/>`, label(service, 28));
   }
-  if (colours.size > MOST_SERVICES) place('', `and ${colours.size - MOST_SERVICES} more`);
+  if (colors.size > MAX_SERVICES) place('', `and ${colors.size - MAX_SERVICES} more`);
   return { svg: parts.join(''), height: y + 8 };
 }
 

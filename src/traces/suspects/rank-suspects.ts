@@ -1,11 +1,9 @@
 import { groupBy } from '../../statistics/collections.ts';
 import type { Profile } from '../profile.ts';
-import { lostMessages, missingCalls } from './absences.ts';
-import { brokenHabits } from './broken-habits.ts';
-import { failures } from './failures.ts';
-import { longGaps } from './long-gaps.ts';
+import { failures, lostMessages, missingCalls } from './failures.ts';
+import { longGaps, slowness } from './latency.ts';
+import { logChanges } from './log-changes.ts';
 import type { Reason, SuspectInput } from './reason.ts';
-import { slowness } from './slowness.ts';
 
 /** A service that may be at fault, and why. */
 export interface Suspect {
@@ -15,7 +13,7 @@ export interface Suspect {
   why: string;
 }
 
-const MOST_SUSPECTS = 8;
+const MAX_SUSPECTS = 8;
 const MIN_SCORE = 0.05;
 
 /**
@@ -30,18 +28,18 @@ export function rankSuspects(input: SuspectInput): Suspect[] {
     ...lostMessages(input.during, input.before),
     ...failures(input.before, input.during),
     ...missingCalls(input.before, input.during),
-    ...brokenHabits(input),
-    ...input.skewed.map(({ service, words }): Reason => ({ service, weight: 0.4, why: words })),
+    ...logChanges(input),
+    ...input.skewed.map(({ service, description }): Reason => ({ service, weight: 0.4, why: description })),
   ];
-  const telling = reasons.filter(({ service, weight }) => service !== '' && weight > 0);
-  const byService = groupBy(telling, ({ service }) => service);
+  const relevant = reasons.filter(({ service, weight }) => service !== '' && weight > 0);
+  const byService = groupBy(relevant, ({ service }) => service);
   const suspects = [...byService].map(([service, list]): Suspect => {
     list.sort((a, b) => b.weight - a.weight);
-    let innocent = 1;
-    for (const { weight } of list) innocent *= 1 - Math.min(0.95, weight);
+    let notAtFault = 1;
+    for (const { weight } of list) notAtFault *= 1 - Math.min(0.95, weight);
     return {
       service,
-      score: Math.round((1 - innocent) * 100) / 100,
+      score: Math.round((1 - notAtFault) * 100) / 100,
       why: list
         .slice(0, 3)
         .map(({ why }) => why)
@@ -51,15 +49,15 @@ export function rankSuspects(input: SuspectInput): Suspect[] {
   const ranked = suspects
     .filter(({ score }) => score >= MIN_SCORE)
     .sort((a, b) => b.score - a.score)
-    .slice(0, MOST_SUSPECTS);
-  return input.baseline ? withEntry(ranked, input.during) : ranked;
+    .slice(0, MAX_SUSPECTS);
+  return input.baseline ? addEntryService(ranked, input.during) : ranked;
 }
 
 /**
  * Adds the entry service if the evidence against all others is weak, because the fault may be in uninstrumented
  * work.
  */
-function withEntry(ranked: readonly Suspect[], during: Profile): Suspect[] {
+function addEntryService(ranked: readonly Suspect[], during: Profile): Suspect[] {
   const [entry] = during.entries;
   if (entry === undefined || (ranked[0]?.score ?? 0) > 0.3 || ranked.some(({ service }) => service === entry))
     return [...ranked];

@@ -1,5 +1,4 @@
-import type { LogProfile } from '../log-profile.ts';
-import type { Profile } from '../profile.ts';
+import type { LogProfile, Profile } from '../profile.ts';
 
 /** One reason to suspect a service. */
 export interface Reason {
@@ -16,7 +15,7 @@ export interface SuspectInput {
   logsDuring: LogProfile;
   templateText: (template: number) => string;
   /** The services with a skewed clock. */
-  skewed: readonly { service: string; words: string }[];
+  skewed: readonly { service: string; description: string }[];
   /**
    * Whether `before` is a healthy period given by the caller, rather than the unaffected traces of the same input.
    */
@@ -27,12 +26,12 @@ export interface SuspectInput {
 export const FLOOR_MS = 1;
 
 /** Formats milliseconds: rounded to an integer from 100 on, and to two significant digits below. */
-export function milliseconds(ms: number): string {
+export function formatMs(ms: number): string {
   return `${ms >= 100 ? Math.round(ms) : Number(ms.toPrecision(2))} ms`;
 }
 
 /** Keeps the reason with the highest weight for each service. */
-export function strongest(reasons: readonly Reason[]): Reason[] {
+export function bestPerService(reasons: readonly Reason[]): Reason[] {
   const best = new Map<string, Reason>();
   for (const reason of reasons)
     if (reason.weight > (best.get(reason.service)?.weight ?? 0)) best.set(reason.service, reason);

@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { analyseExecutions, type ExecutionAnswer } from '../../../src/traces/causality/answer.ts';
-import { looksLikeClockLog, parseKnownShape } from '../../../src/traces/causality/known-shapes.ts';
-import { compileParser, parseWithRegex } from '../../../src/traces/causality/parse-with-regex.ts';
-import { answerOf } from '../load-files.ts';
+import { analyzeExecutions, type ExecutionAnswer } from '../../../src/traces/causality/answer.ts';
+import { compileParser, parseWithRegex } from '../../../src/traces/causality/regex-parser.ts';
+import { looksLikeClockLog, parseBuiltInFormat } from '../../../src/traces/causality/text-formats.ts';
+import { answerOf } from '../fixtures.ts';
 
 /** Builds a GoVector log from events of the form `host clock text`, with clocks such as `a1,b2`. */
 function log(...events: string[]): string {
@@ -15,15 +15,15 @@ function log(...events: string[]): string {
     .join('');
 }
 
-function analysed(...events: string[]): ExecutionAnswer {
-  const { answer } = analyseExecutions([parseKnownShape(log(...events))]);
+function analyze(...events: string[]): ExecutionAnswer {
+  const { answer } = analyzeExecutions([parseBuiltInFormat(log(...events))]);
   if ('executions' in answer) throw new Error('one execution is expected');
   return answer;
 }
 
 describe('causal order', () => {
   it('counts hosts, messages, concurrent pairs and the longest chain', () => {
-    expect(analysed('a a1', 'a a2', 'b b1', 'b a2,b2', 'b a2,b3')).toMatchObject({
+    expect(analyze('a a1', 'a a2', 'b b1', 'b a2,b2', 'b a2,b3')).toMatchObject({
       hosts: 2,
       events: 5,
       messages: 1,
@@ -32,13 +32,13 @@ describe('causal order', () => {
     });
   });
 
-  it('sees no message where knowledge came through a third host', () => {
-    expect(analysed('a a1', 'b a1,b1', 'c a1,b1,c1').messages).toBe(2);
-    expect(analysed('a a1', 'b b1', 'c a1,b1,c1').messages).toBe(2);
+  it('infers no message from transitive knowledge', () => {
+    expect(analyze('a a1', 'b a1,b1', 'c a1,b1,c1').messages).toBe(2);
+    expect(analyze('a a1', 'b b1', 'c a1,b1,c1').messages).toBe(2);
   });
 
-  it('finds no fault in a sound log', () => {
-    const { violations, gaps } = analysed('a a1', 'b a1,b1', 'a a2,b1');
+  it('reports nothing for a consistent log', () => {
+    const { violations, gaps } = analyze('a a1', 'b a1,b1', 'a a2,b1');
     expect([violations, gaps]).toEqual([undefined, undefined]);
   });
 
@@ -49,39 +49,39 @@ describe('causal order', () => {
     ['forgotten-merge', ['c c1', 'a a1,c1', 'b a1,b1']],
     ['unknown-host', ['a a1,z4']],
   ] as [string, string[]][])('reports %s', (type, events) => {
-    expect(analysed(...events).violations?.map((one) => one.type)).toContain(type);
+    expect(analyze(...events).violations?.map((one) => one.type)).toContain(type);
   });
 
   it.each([
-    ['a cut-off start', ['a a4', 'a a5'], 'the start of the log is missing (events 1 to 3)'],
-    ['a hole', ['a a1', 'a a5'], '3 events are missing from the middle of the log (2 to 4)'],
-    ['a cut-off end', ['a a1', 'b a7,b1'], 'its log ends at 1'],
-    ['a message whose sending is missing', ['a a1', 'a a3', 'b a2,b1'], 'not in the log'],
-  ] as [string, string[], string][])('analyses a log with %s and names it', (_name, events, words) => {
-    const answer = analysed(...events);
+    ['a truncated start', ['a a4', 'a a5'], 'the start of the log is missing (events 1 to 3)'],
+    ['a gap', ['a a1', 'a a5'], '3 events are missing from the middle of the log (2 to 4)'],
+    ['a truncated end', ['a a1', 'b a7,b1'], 'its log ends at 1'],
+    ['a missing send event', ['a a1', 'a a3', 'b a2,b1'], 'not in the log'],
+  ] as [string, string[], string][])('analyzes a log with %s and reports it', (_name, events, words) => {
+    const answer = analyze(...events);
     expect(answer.events).toBe(events.length);
     expect(answer.gaps?.join()).toContain(words);
   });
 
   it('counts requests and their responses, broadcasts and gathers', () => {
-    const { motifs } = analysed('a a1', 'b a1,b1', 'b a1,b2', 'a a2,b2');
+    const { motifs } = analyze('a a1', 'b a1,b1', 'b a1,b2', 'a a2,b2');
     expect(motifs).toMatchObject({
       request_response: { count: 1 },
       broadcast: { count: 0 },
       gather: { count: 0 },
     });
-    const spread = analysed('a a1', 'a a2', 'a a3', 'b a1,b1', 'c a2,c1', 'd a3,d1');
-    expect(spread.motifs).toMatchObject({
+    const robustDeviation = analyze('a a1', 'a a2', 'a a3', 'b a1,b1', 'c a2,c1', 'd a3,d1');
+    expect(robustDeviation.motifs).toMatchObject({
       request_response: { count: 0 },
       broadcast: { count: 1 },
       gather: { count: 0 },
     });
-    const collected = analysed('b b1', 'c c1', 'd d1', 'a a1,b1', 'a a2,b1,c1', 'a a3,b1,c1,d1');
+    const collected = analyze('b b1', 'c c1', 'd d1', 'a a1,b1', 'a a2,b1,c1', 'a a3,b1,c1,d1');
     expect(collected.motifs).toMatchObject({ broadcast: { count: 0 }, gather: { count: 1 } });
   });
 });
 
-describe('shapes of vector-clock logs', () => {
+describe('vector-clock log formats', () => {
   const shapes: Record<string, string> = {
     'the event below its clock': 'a {"a":1}\nstart\nb {"a":1, "b":1}\ngot it\n',
     'the event above its clock': 'start\na {"a":1}\ngot it\nb {"a":1, "b":1}\n',
@@ -101,9 +101,9 @@ State 3: <got line 3, col 4 of module M>
 /\ Clock = "{\"a\":1,\"b\":1}"
 `,
   };
-  it.each(Object.entries(shapes))('are known without a parser: %s', (_name, text) => {
+  it.each(Object.entries(shapes))('are recognized without a parser: %s', (_name, text) => {
     expect(looksLikeClockLog(text)).toBe(true);
-    const { events } = parseKnownShape(text);
+    const { events } = parseBuiltInFormat(text);
     expect(events.map(({ host, clock }) => [host, Object.fromEntries(clock)])).toEqual([
       ['a', { a: 1 }],
       ['b', { a: 1, b: 1 }],
@@ -116,7 +116,7 @@ State 3: <got line 3, col 4 of module M>
     '{"level":"info","msg":"x","n":1}\n{"level":"info","msg":"y","n":2}\n',
     'INFO set {"a":1}\nINFO set {"b":2}\n',
     '',
-  ])('are not seen in other logs: %j', (text) => {
+  ])('are not detected in other logs: %j', (text) => {
     expect(looksLikeClockLog(text)).toBe(false);
   });
 
@@ -138,18 +138,18 @@ State 3: <got line 3, col 4 of module M>
     ['(?<host>x', 'not a valid RE2 regular expression'],
     ['(?<host>x)(?<event>y)', 'no group named clock'],
     ['(?<host>x)(?=y)(?<clock>z)(?<event>q)', 'does not support lookaround'],
-  ])('are refused with words where the parser is %s', async (parser, words) => {
+  ])('reject the invalid parser %s with a reason', async (parser, words) => {
     await expect(compileParser(parser, undefined)).rejects.toThrow(words);
   });
 });
 
 describe('executions in files', () => {
-  it('are put together from a file a host', async () => {
+  it('are assembled from one file per host', async () => {
     const { causality } = await answerOf({ 'a.log': log('a a1', 'a a2'), 'b.log': log('b b1', 'b a2,b2') });
     expect(causality).toMatchObject({ hosts: 2, events: 4, messages: 1 });
   });
 
-  it('are compared where a file holds two, by a parser the file begins with', async () => {
+  it('are compared if a file with a parser header contains two', async () => {
     const text = `(?<host>\\S*) (?<clock>{.*})\\n(?<event>.*)\n^--- (?<trace>.*)$\n--- good\n${log('a a1 start', 'a a2 stop')}--- bad\n${log('a a1 start', 'z z1 crash')}`;
     const { causality } = await answerOf({ 'a.log': text });
     expect(causality).toMatchObject({

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerOf } from '../load-files.ts';
+import { answerOf } from '../fixtures.ts';
 import { jsonLines, logRecords } from '../readers/sample-exports.ts';
 
 type Clock = Record<string, number>;
@@ -43,7 +43,7 @@ describe('a JSON log with vector clocks', () => {
   });
 
   it.each([{ clock: { sec: 1, nsec: 2 } }, { clock: 17 }, { vc: { name: 'x' } }, { counts: { gateway: 1 } }])(
-    'is not seen in %j',
+    'is not detected in %j',
     async (extra) => {
       const { causality, warnings } = await answerOf({
         'x.log': jsonLines(logRecords({ host: 'h', ...extra })),

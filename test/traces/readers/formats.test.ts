@@ -1,6 +1,6 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { answerOf } from '../load-files.ts';
+import { answerOf } from '../fixtures.ts';
 
 const nanos = (us: number): string => `${1_700_000_000_000_000 + us}000`;
 const attribute = (key: string, stringValue: string) => ({ key, value: { stringValue } });
@@ -33,7 +33,7 @@ describe('span formats', () => {
   it.each([
     ['OTLP', { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }] }],
     [
-      'OTLP whose resource stands behind its spans',
+      'OTLP whose resource follows its spans',
       { resourceSpans: [{ scopeSpans: [{ spans: OTLP_SPANS }], resource: RESOURCE }] },
     ],
     [
@@ -41,7 +41,7 @@ describe('span formats', () => {
       { batches: [{ resource: RESOURCE, instrumentationLibrarySpans: [{ spans: OTLP_SPANS }] }] },
     ],
     [
-      "Tempo's answer with a trace around",
+      'a Tempo response that wraps the trace',
       { trace: { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }] } },
     ],
   ])('reads %s', async (_name, document) => {
@@ -71,7 +71,7 @@ describe('span formats', () => {
     ]);
   });
 
-  it('reads OTLP one export a line, compressed, and ids written as base64', async () => {
+  it('reads compressed OTLP JSON lines with base64 ids', async () => {
     const base64 = (hex: string): string => Buffer.from(hex, 'hex').toString('base64');
     const spans = [
       {
@@ -86,7 +86,7 @@ describe('span formats', () => {
     expect(traces?.map((row) => row.trace_id).sort()).toEqual(['0123456789abcdef0123456789abcdef', 'ab12']);
   });
 
-  it('reads Jaeger, whose services stand behind the spans', async () => {
+  it('reads Jaeger, whose processes follow the spans', async () => {
     const spans = [
       {
         traceID: 'j1',
@@ -141,7 +141,7 @@ describe('span formats', () => {
     expect(trace?.critical_path.map((row) => row.span_id)).toEqual(['a', 'b', 'a']);
   });
 
-  it('shows what a span is linked to beside its parent, in this trace and in others', async () => {
+  it('shows span links within and across traces', async () => {
     const reference = (refType: string, traceID: string, spanID: string) => ({ refType, traceID, spanID });
     const references = [
       reference('FOLLOWS_FROM', 'j1', 'b'),
@@ -207,7 +207,7 @@ describe('span formats', () => {
     ]);
   });
 
-  it("reads Zipkin's first version, whose annotations tell the side, the service and the tags", async () => {
+  it('reads kind, service and tags from Zipkin v1 annotations', async () => {
     const web = { serviceName: 'web', ipv4: '10.0.0.1' };
     const spans = [
       {
@@ -239,8 +239,14 @@ describe('span formats', () => {
   });
 
   it.each([
-    ['one a line', (sources: object[]) => sources.map((_source) => JSON.stringify({ _source })).join('\n')],
-    ['as an answer', (sources: object[]) => ({ hits: { hits: sources.map((_source) => ({ _source })) } })],
+    [
+      'as JSON lines',
+      (sources: object[]) => sources.map((_source) => JSON.stringify({ _source })).join('\n'),
+    ],
+    [
+      'as a search response',
+      (sources: object[]) => ({ hits: { hits: sources.map((_source) => ({ _source })) } }),
+    ],
     ['unwrapped', (sources: object[]) => sources],
   ])("reads Jaeger's spans as Elasticsearch keeps them, %s", async (_name, wrap) => {
     const spans = ['1', '2'].map((spanID) => ({
@@ -257,7 +263,7 @@ describe('span formats', () => {
     expect(traces).toMatchObject([{ spans: 2, errors: 2, services: ['web'] }]);
   });
 
-  it('reads OTLP whose members are all in snake case', async () => {
+  it('reads OTLP with snake case fields', async () => {
     const span = {
       trace_id: 'ab12',
       span_id: '01',
@@ -274,7 +280,7 @@ describe('span formats', () => {
     expect(traces).toMatchObject([{ services: ['web'], errors: 1, duration_ms: 5 }]);
   });
 
-  it('takes ids for the same in upper and lower case, and with leading zeros', async () => {
+  it('ignores case and leading zeros in ids', async () => {
     const span = {
       traceID: 'A3CE929D0E0E4736',
       spanID: '00F0',
@@ -314,7 +320,7 @@ describe('span formats', () => {
 });
 
 describe('faulty span files', () => {
-  it('reads the good part of half a document and says so', async () => {
+  it('reads a truncated document up to the truncation, with a warning', async () => {
     const whole = JSON.stringify({
       resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }],
     });
@@ -325,7 +331,7 @@ describe('faulty span files', () => {
     expect(warnings?.join()).toContain('is truncated');
   });
 
-  it('converts times in another unit than their format has, and leaves small numbers as they are', async () => {
+  it('converts times in the wrong unit, and leaves small numbers unchanged', async () => {
     const jaeger = (startTime: number, duration: number) => ({
       data: [
         {
@@ -343,7 +349,7 @@ describe('faulty span files', () => {
       const spans = [{ traceId: 'o', spanId: 'a', name: 'x', startTimeUnixNano, endTimeUnixNano }];
       return { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans }] }] };
     };
-    for (const [unit, words] of [
+    for (const [unit, message] of [
       [1, 'in seconds'],
       [1e3, 'in milliseconds'],
       [1e6, 'in microseconds'],
@@ -351,15 +357,15 @@ describe('faulty span files', () => {
     ] as const) {
       const read = await answerOf({ 'a.json': otlp(unit) });
       expect(read.traces?.[0]).toMatchObject({ start: '2023-11-14T22:13:20.000Z', duration_ms: 2000 });
-      if (words === undefined) expect(read.warnings).toBeUndefined();
-      else expect(read.warnings?.join()).toContain(words);
+      if (message === undefined) expect(read.warnings).toBeUndefined();
+      else expect(read.warnings?.join()).toContain(message);
     }
     const small = await answerOf({ 'a.json': jaeger(100, 40) });
     expect(small.traces?.[0]?.duration_ms).toBe(0.04);
     expect(small.warnings).toBeUndefined();
   });
 
-  it('takes ids that are numbers, leaves out spans without ids, and names both', async () => {
+  it('accepts numeric ids, and skips spans without ids with a warning', async () => {
     const { traces, warnings } = await answerOf({
       'a.json': {
         data: [
@@ -378,14 +384,14 @@ describe('faulty span files', () => {
   });
 
   it.each([
-    ['a document of another kind', { version: 3, list: [1, 2] }],
+    ['an unrelated document', { version: 3, list: [1, 2] }],
     ['no JSON', 'hello { world'],
     ['an empty export', { resourceSpans: [] }],
-  ])('says what is read where all there is, is %s', async (_name, body) => {
+  ])('lists the supported formats if the only input is %s', async (_name, body) => {
     await expect(answerOf({ 'a.json': body })).rejects.toThrow(/No spans .* OTLP, Jaeger, Zipkin/);
   });
 
-  it('names the nearest ids for one that is not there', async () => {
+  it('suggests similar ids for an unknown one', async () => {
     const document = { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }] };
     await expect(answerOf({ 'a.json': document }, { traceId: 'ab13' })).rejects.toThrow('Similar ids: ab12');
     await expect(answerOf({ 'a.json': document }, { traceId: 'ffff' })).rejects.toThrow('Example ids: ab12');

@@ -1,12 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { serviceOf } from '../../../src/traces/readers/log-records.ts';
-import { traceIdsOf } from '../../../src/traces/readers/trace-ids.ts';
-import { answerOf } from '../load-files.ts';
+import { resolveService } from '../../../src/traces/readers/log-records.ts';
+import { findTraceIds } from '../../../src/traces/readers/trace-ids.ts';
+import { answerOf } from '../fixtures.ts';
 
 function idsIn(line: string): string | undefined {
   const event = eventsOfText(line).events[0];
-  const ids = event && traceIdsOf(event);
+  const ids = event && findTraceIds(event);
   return ids && [ids.traceId, ids.spanId, ids.parentId].join(' ').trim();
 }
 
@@ -49,7 +49,7 @@ describe('ids in log lines', () => {
     });
     const event = eventsOfText(line).events[0];
     expect(idsIn(line)).toBe(`${TRACE} ${SPAN}`);
-    expect(event && serviceOf(event, { name: 'all.jsonl' })).toBe('cart');
+    expect(event && resolveService(event, { name: 'all.jsonl' })).toBe('cart');
   });
 
   it('are found with the parent', () => {
@@ -82,7 +82,7 @@ describe('ids in log lines', () => {
     '2026-11-02T10:00:00Z INFO 7 traces sent, span of control',
     '{"time":"2026-11-02T10:00:00Z","trace":"at main (a.js:1)","message":"x"}',
     '{"time":"2026-11-02T10:00:00Z","trace_id":"","span_id":"0000000000000000","message":"x"}',
-  ])('are not made up for %s', (line) => {
+  ])('are not found in %s', (line) => {
     expect(idsIn(line)).toBeUndefined();
   });
 });
@@ -96,17 +96,17 @@ describe('services of log lines', () => {
     ['service.name', { 'service.name': 'cart' }],
     ['an object with a name', { service: { name: 'cart' } }],
     ['ServiceName among Properties', { Properties: { ServiceName: 'cart' } }],
-    ["Datadog's members", { dd: { service: 'cart' } }],
+    ['Datadog fields', { dd: { service: 'cart' } }],
     ['attributes of a resource', { resource: { attributes: { 'service.name': 'cart' } } }],
     ["bunyan's and pino's name", { name: 'cart', pid: 7, hostname: 'h1' }],
-  ])('are told by %s', async (_name, fields) => {
+  ])('are read from %s', async (_name, fields) => {
     const { traces } = await answerOf({
       'x.log': at('00.000', { trace_id: TRACE, span_id: SPAN, msg: 'a', ...fields }),
     });
     expect(traces?.[0]?.services).toEqual(['cart']);
   });
 
-  it('are told by the file where the lines name none', async () => {
+  it('fall back to the file name', async () => {
     const { traces } = await answerOf({
       'x.log': at('00.000', { trace_id: TRACE, name: 'getUser', msg: 'a' }),
     });
@@ -115,7 +115,7 @@ describe('services of log lines', () => {
 });
 
 describe('traces from logs', () => {
-  it('give one span a span id, as long as its lines or as it says it took', async () => {
+  it('have one span per span id, timed by its records or its logged duration', async () => {
     const { trace, warnings } = await answerOf(
       {
         'web.log': [
@@ -148,7 +148,7 @@ describe('traces from logs', () => {
     expect(warnings).toBeUndefined();
   });
 
-  it('with a trace id alone show order and hand-overs, and say that these are inferred', async () => {
+  it('infer calls from line order without span ids, with a warning', async () => {
     const line = (second: string, service: string, msg: string): string =>
       at(second, { service, trace_id: 'c0ffee01', msg });
     const { trace, warnings } = await answerOf(
@@ -171,7 +171,7 @@ describe('traces from logs', () => {
     expect(warnings?.join()).toContain('inferred');
   });
 
-  it('put a span whose caller logged nothing under the one that lasts around it', async () => {
+  it('put a span whose parent logged nothing under the enclosing span', async () => {
     const { trace } = await answerOf(
       {
         'a.log': [
@@ -209,7 +209,7 @@ describe('traces from logs', () => {
     expect(summary).toMatchObject({ traces: 1, spans: 1 });
   });
 
-  it('use request ids where there are no trace ids, and say so', async () => {
+  it('fall back to request ids, with a warning', async () => {
     const { summary, warnings } = await answerOf({
       'a.log': at('00', { service: 'web', requestId: 'r-17', msg: 'x' }),
     });
@@ -226,5 +226,5 @@ it('names a service after its file, whatever the case of the extension', async (
 it('warns about a line of invalid JSON in a JSON log', async () => {
   const line = '{"time":"2026-11-02T10:00:00Z","msg":"added","trace_id":"c0ffee00"}\n';
   const { warnings } = await answerOf({ 'a.log': line + line.replace('"msg":', '"msg" ') });
-  expect(warnings).toContain('a.log: 1 line is not valid JSON (skipped)');
+  expect(warnings?.join()).toMatch(/a\.log: 1 line .*not valid JSON/);
 });

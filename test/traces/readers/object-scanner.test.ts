@@ -12,7 +12,7 @@ function scan(text: string): unknown {
 
 /** The reference implementation: keeps known fields, and drops array entries with an unknown attribute name. */
 function wanted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.filter((entry) => !isStranger(entry)).map(wanted);
+  if (Array.isArray(value)) return value.filter((entry) => !isUnknownAttribute(entry)).map(wanted);
   if (typeof value !== 'object' || value === null) return value;
   return Object.fromEntries(
     Object.entries(value).flatMap(([name, inner]) =>
@@ -21,13 +21,13 @@ function wanted(value: unknown): unknown {
   );
 }
 
-function isStranger(entry: unknown): boolean {
+function isUnknownAttribute(entry: unknown): boolean {
   if (typeof entry !== 'object' || entry === null || !('key' in entry)) return false;
   return typeof entry.key === 'string' && !NAMES.includes(entry.key);
 }
 
-describe('reading wanted members of an object', () => {
-  it('gives what a parser gives, without the rest', () => {
+describe('the object scanner', () => {
+  it('agrees with JSON.parse on the requested fields', () => {
     const text = fc.oneof(fc.constantFrom(...NAMES, 'other', 'a"b\\c', 'é😀', ''), fc.string());
     const { object } = fc.letrec<{ value: unknown; object: Record<string, unknown> }>((tie) => ({
       value: fc.oneof(
@@ -53,7 +53,7 @@ describe('reading wanted members of an object', () => {
     );
   });
 
-  it('takes on spans of every exporter', () => {
+  it('handles escapes, nesting and indentation without a fallback', () => {
     const span = {
       name: 'é "x"',
       tags: [
@@ -71,31 +71,31 @@ describe('reading wanted members of an object', () => {
       });
   });
 
-  it('makes nothing of attributes that are not wanted', () => {
+  it('skips unknown attributes', () => {
     expect(scan('{"tags":[{"key":"other","value":1},{"key":"name","value":2},{"key":"x"}]}')).toEqual({
       tags: [{ key: 'name', value: 2 }],
     });
   });
 
-  it('says where the object ends', () => {
+  it('reports where the object ends', () => {
     const scanner = new ObjectScanner(NAMES);
     scanner.read(padded('[{"name":1,"x":[{}]},{"name":2}]'), 1);
     expect(scanner.end).toBe(20);
   });
 
   it.each([
-    ['is not whole', '{"name":"x"'],
-    ['breaks off in a name', '{"na'],
-    ['breaks off in a number', '{"name":12'],
-    ['breaks off before another document', '{"name":\n{"name":1}'],
-    ['breaks off in what is passed over', '{"x":[1,\n{"name":1}]}'],
-    ['has a line feed in a text', '{"name":"a\nb"}'],
-    ['has a line feed in a text that is passed over', '{"x":"a\nb"}'],
-    ['is no JSON', '{"name":1,,"key":2}'],
+    ['is incomplete', '{"name":"x"'],
+    ['is truncated in a name', '{"na'],
+    ['is truncated in a number', '{"name":12'],
+    ['is truncated before another document', '{"name":\n{"name":1}'],
+    ['is truncated in a skipped value', '{"x":[1,\n{"name":1}]}'],
+    ['has a line feed in a string', '{"name":"a\nb"}'],
+    ['has a line feed in a skipped string', '{"x":"a\nb"}'],
+    ['is invalid JSON', '{"name":1,,"key":2}'],
     ['has words without quotes', '{"name":yes}'],
     ['has no value', '{"name":}'],
     ['is nested too deep', `${'{"deep":'.repeat(30)}1${'}'.repeat(30)}`],
-  ])('leaves to others what %s', (_, text) => {
+  ])('declines input that %s', (_, text) => {
     expect(scan(text)).toBeUndefined();
   });
 });

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../../src/logs/user-error.ts';
-import { JsonCutter } from '../../../src/traces/readers/json-cutter.ts';
-import { answerOf } from '../load-files.ts';
+import { JsonSplitter } from '../../../src/traces/readers/json-splitter.ts';
+import { answerOf } from '../fixtures.ts';
 import { jaeger, jsonLines, logRecords, otlp, otlpLog, tempo, zipkin } from './sample-exports.ts';
 
 const SEED = 20_261_103;
@@ -45,7 +45,7 @@ async function resultOf(body: unknown): Promise<unknown> {
   return { summary, traces, causality, warnings };
 }
 
-describe('harmless changes of form', { timeout: TIMEOUT_MS }, () => {
+describe('changes of white space, key order and encoding', { timeout: TIMEOUT_MS }, () => {
   it.each(Object.entries({ otlp, jaeger, zipkin, tempo }))('leave %s the same', async (_name, sample) => {
     const clean = await resultOf(sample());
     const tags = tagsNamed(...STRUCTURAL, 'message', 'msg', 'level', 'traceId', 'status');
@@ -125,27 +125,27 @@ describe('any input', { timeout: TIMEOUT_MS }, () => {
     (piece) => readOrRefuse(piece.repeat(20_000)),
   );
 
-  it('is cut in the same way wherever its chunks end', () => {
-    const cut = (bytes: Buffer, bare: boolean, sizes: readonly number[]): unknown[] => {
+  it('is split the same way regardless of chunk boundaries', () => {
+    const split = (bytes: Buffer, bare: boolean, sizes: readonly number[]): unknown[] => {
       const found: unknown[] = [];
       const receiver = {
         element: (value: unknown) => void found.push(value),
         open: () => 0,
         close: (_mark: number, envelope: unknown, hadSpans: boolean) => void found.push([envelope, hadSpans]),
       };
-      const cutter = new JsonCutter(receiver, bare);
+      const splitter = new JsonSplitter(receiver, bare);
       for (let at = 0, i = 0; at < bytes.length; i++) {
         const end = at + 1 + (sizes[i % sizes.length] ?? 0);
-        cutter.push(bytes.subarray(at, end));
+        splitter.push(bytes.subarray(at, end));
         at = end;
       }
-      cutter.end();
-      return [found, cutter.broken, cutter.truncated];
+      splitter.end();
+      return [found, splitter.broken, splitter.truncated];
     };
     fc.assert(
       fc.property(damaged, fc.boolean(), fc.array(fc.nat(40)), (text, bare, sizes) => {
         const bytes = Buffer.from(text);
-        expect(cut(bytes, bare, sizes)).toEqual(cut(bytes, bare, [bytes.length]));
+        expect(split(bytes, bare, sizes)).toEqual(split(bytes, bare, [bytes.length]));
       }),
       { seed: SEED, numRuns: 500 },
     );

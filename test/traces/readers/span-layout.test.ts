@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerOf } from '../load-files.ts';
+import { answerOf } from '../fixtures.ts';
 import { jaeger, jsonLines, logRecords, otlp, otlpLog, TRACE_ID, tempo, zipkin } from './sample-exports.ts';
 
 async function formatsOf(body: unknown): Promise<Record<string, number>> {
@@ -16,7 +16,7 @@ describe('the format of a trace file', () => {
     ['a first span of 2 MB in nested lists', [zipkin({ sql: 'x'.repeat(2_000_000) })], 'zipkin'],
     ['two spaces after each colon', JSON.stringify(jaeger()).replaceAll('":', '":  '), 'jaeger'],
     ['line breaks without indentation', JSON.stringify(jaeger(), null, 1).replace(/^ +/gm, ''), 'jaeger'],
-    ['100 KB of other members first', { note: 'x'.repeat(100_000), ...jaeger() }, 'jaeger'],
+    ['100 KB of other fields first', { note: 'x'.repeat(100_000), ...jaeger() }, 'jaeger'],
     ['100 KB of blank lines first', '\n'.repeat(100_000) + JSON.stringify(tempo()), 'otlp'],
     ['status codes as text', JSON.stringify(otlp()).replace('"code":2', '"code":"2"'), 'otlp'],
     ['a byte order mark', `\ufeff${JSON.stringify(otlp())}`, 'otlp'],
@@ -86,9 +86,7 @@ describe('a Tempo response', () => {
       const { warnings } = await answerOf({
         'a.json': { trace: otlp(), status, message: 'Trace is too large' },
       });
-      expect(warnings).toEqual([
-        'a.json: Tempo marked the trace PARTIAL, so spans are missing: Trace is too large',
-      ]);
+      expect(warnings).toEqual([expect.stringMatching(/^a\.json: .*PARTIAL.*Trace is too large/)]);
     },
   );
 

@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { afterEach, describe, expect, it } from 'vitest';
-import { drawPicture } from '../../../src/traces/render/draw-picture.ts';
+import { drawDiagram } from '../../../src/traces/render/diagram.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
-import { reconstruct } from '../load-files.ts';
+import { reconstruct } from '../fixtures.ts';
 import { ChromiumPage } from './chromium.ts';
 
 const hasChromium = spawnSync('chromium', ['--version']).status === 0;
@@ -35,13 +35,13 @@ async function show(files: Record<string, unknown>, name = 'page.html'): Promise
   const folder = temporaryFolder();
   const found = await reconstruct(files, { pick: true });
   const path = join(folder, name);
-  writeFileSync(path, drawPicture(found, 'html', path, 5000)?.file ?? '');
+  writeFileSync(path, drawDiagram(found, 'html', path, 5000)?.file ?? '');
   page = await ChromiumPage.open(pathToFileURL(path).href, temporaryFolder());
   return page;
 }
 
 /** The page's errors, console output and network requests. */
-function complaints({ events }: ChromiumPage): string[] {
+function pageErrors({ events }: ChromiumPage): string[] {
   return events.flatMap(({ method, params }) => {
     if (method === 'Runtime.exceptionThrown' || method === 'Runtime.consoleAPICalled')
       return JSON.stringify(params);
@@ -52,7 +52,7 @@ function complaints({ events }: ChromiumPage): string[] {
   });
 }
 
-describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skipped})`}`, () => {
+describe(`diagrams in a browser${skipped === undefined ? '' : ` (skipped: ${skipped})`}`, () => {
   afterEach(async () => {
     await page?.close();
     page = undefined;
@@ -60,9 +60,9 @@ describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skip
   const run = it.skipIf(skipped !== undefined);
   const timeout = 90_000;
 
-  run('load without network and complaint, names as text alone', { timeout }, async () => {
+  run('load without network requests or errors, and show names as plain text', { timeout }, async () => {
     const shown = await show({ 'a.json': [SPANS] });
-    expect(complaints(shown)).toEqual([]);
+    expect(pageErrors(shown)).toEqual([]);
     expect(await shown.ask('document.title')).toBe('Trace f1');
     expect(await shown.ask('document.querySelectorAll("script, img").length')).toBe(1);
     expect(await shown.ask('document.body.textContent.includes("<img src=x onerror=")')).toBe(true);
@@ -75,7 +75,7 @@ describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skip
     async () => {
       const shown = await show({ 'a.json': [SPANS] });
       const box = 'const box = (one) => one.getBoundingClientRect();';
-      const seen = await shown.ask(`(() => { ${box}
+      const layout = await shown.ask(`(() => { ${box}
       const rows = [...document.querySelectorAll('.span')];
       const plot = box(document.querySelector('.bar[data-from="0"]'));
       return {
@@ -86,7 +86,7 @@ describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skip
         last: [...document.querySelectorAll('.ticks text')].at(-1).textContent,
         width: Math.round(plot.width) > 500,
       }; })()`);
-      expect(seen).toEqual({
+      expect(layout).toEqual({
         rows: 40,
         overlaps: 0,
         above: true,
@@ -97,7 +97,7 @@ describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skip
     },
   );
 
-  run('zoom and move by wheel, drag and keys', { timeout }, async () => {
+  run('zoom and pan by wheel, drag and keys', { timeout }, async () => {
     const shown = await show({ 'a.json': [SPANS] });
     const zoom = async (): Promise<number> =>
       Number(await shown.ask('document.querySelector("svg").dataset.zoom'));
@@ -123,10 +123,10 @@ describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skip
     expect(await firstTick()).not.toBe('0 ms');
     await shown.press('-');
     expect(await zoom()).toBe(1);
-    expect(complaints(shown)).toEqual([]);
+    expect(pageErrors(shown)).toEqual([]);
   });
 
-  run('leave out what a filter or the critical path does not hold', { timeout }, async () => {
+  run('filter rows by text and by critical path', { timeout }, async () => {
     const shown = await show({ 'a.json': [SPANS] });
     const rows = (): Promise<unknown> =>
       shown.ask(
@@ -146,7 +146,7 @@ describe(`pictures in a browser${skipped === undefined ? '' : ` (skipped: ${skip
   run('draw vector clocks', { timeout }, async () => {
     const log = `a {"a":1}\nstart\nb {"a":1, "b":1}\n${EVIL.replace('\u202e', '')}\n`;
     const shown = await show({ 'a.log': log });
-    expect(complaints(shown)).toEqual([]);
+    expect(pageErrors(shown)).toEqual([]);
     expect(await shown.ask('document.querySelectorAll(".message").length')).toBe(1);
     expect(await shown.ask('document.title')).toBe('Space-time diagram');
   });

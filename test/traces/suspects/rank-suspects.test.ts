@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { answerOf } from '../load-files.ts';
+import { answerOf } from '../fixtures.ts';
 
 const START_US = 1_700_000_000_000_000;
 
@@ -103,8 +103,8 @@ async function suspectsOf(during: unknown, before?: unknown): Promise<string[]> 
   return (suspects ?? []).filter(({ score }) => score >= 0.1).map(({ service }) => service);
 }
 
-describe('the suspects against a healthy time', () => {
-  it('begin with the service whose own time grew', async () => {
+describe('suspects against a baseline', () => {
+  it('begin with the service whose self time grew', async () => {
     expect(
       (
         await suspectsOf(
@@ -123,7 +123,7 @@ describe('the suspects against a healthy time', () => {
     ).toBe('cart');
   });
 
-  it('begin with the callee whose calls lose time on the way', async () => {
+  it('begin with the callee whose transit time grew', async () => {
     expect(
       (
         await suspectsOf(
@@ -134,12 +134,12 @@ describe('the suspects against a healthy time', () => {
     ).toBe('bank');
   });
 
-  it('begin with the caller all of whose calls lose time on the way', async () => {
+  it('begin with the caller if transit time grew for all its calls', async () => {
     const slowWeb = shop(30, () => ({ cart: { gapMs: 150 }, bank: { gapMs: 150 } }));
     expect((await suspectsOf(slowWeb, shop(30)))[0]).toBe('web');
   });
 
-  it('begin with the service in which failures arise', async () => {
+  it('begin with the service in which errors originate', async () => {
     const failing = shop(30, (i) =>
       i % 3 === 0
         ? { stock: { error: 'no such row' }, cart: { error: 'stock failed' }, web: { error: 'cart failed' } }
@@ -159,7 +159,7 @@ describe('the suspects against a healthy time', () => {
     ).toBe('bank');
   });
 
-  it('begin with the service whose logging habits broke, where times are as ever', async () => {
+  it('begin with the service whose logging changed, if latencies did not', async () => {
     const logs = (message: string): string =>
       Array.from({ length: 30 }, (_, i) =>
         ['web', 'cart', 'stock', 'bank']
@@ -183,7 +183,7 @@ describe('the suspects against a healthy time', () => {
     expect(suspects?.[0]?.why).toContain('nothing there');
   });
 
-  it('begin with the consumer that messages do not reach, even where the healthy time sent none', async () => {
+  it('begin with the consumer that loses messages, even if the baseline has none', async () => {
     const orders = (lost: (i: number) => boolean, child: string, kind: string): unknown => ({
       data: Array.from({ length: 100 }, (_, i) => {
         const span = (spanID: string, operationName: string, processID: string, parent?: string) => ({
@@ -227,24 +227,24 @@ describe('the suspects against a healthy time', () => {
     ).toEqual([]);
   });
 
-  it('are none where nothing differs', async () => {
+  it('are empty if nothing differs', async () => {
     expect(await suspectsOf(shop(30), shop(30))).toEqual([]);
   });
 });
 
-describe('the suspects among the traces of one time', () => {
-  it('are found by what slow and failed traces have that others lack', async () => {
+describe('suspects without a baseline', () => {
+  it('are found by comparing slow and failed traces with the rest', async () => {
     expect((await suspectsOf(shop(60, (i) => (i % 6 === 0 ? { stock: { ms: 90 } } : {}))))[0]).toBe('stock');
     expect((await suspectsOf(shop(60, (i) => (i % 6 === 0 ? { bank: { silent: true } } : {}))))[0]).toBe(
       'bank',
     );
   });
 
-  it('are found by when most traces were slow', async () => {
+  it('are found by comparing periods if most traces are slow', async () => {
     expect((await suspectsOf(shop(80, (i) => (i > 30 ? { cart: { ms: 60 } } : {}))))[0]).toBe('cart');
   });
 
-  it('are none where all traces are alike, or one alone is there', async () => {
+  it('are empty for uniform traces or a single trace', async () => {
     expect(await suspectsOf(shop(60))).toEqual([]);
     expect(await suspectsOf(shop(1))).toEqual([]);
   });

@@ -1,0 +1,156 @@
+import type { Anomaly, Budget } from '../check.ts';
+import { describeClient, describeOperation, isFunction, type Operation } from '../operation.ts';
+import { canonicalize, formatValue, isList, type Value } from '../value.ts';
+import { buildSchedule, type Step, type Transitions } from './schedule.ts';
+import { Search } from './search.ts';
+
+/** Time limit for testing one subset. */
+const TRIAL_MS = 100;
+
+/**
+ * Shrinks a non-linearizable set of steps by delta debugging (Zeller and Hildebrandt, 2002): the latest steps are
+ * tried first, then halves, quarters and so on are removed. A removed step becomes optional instead of
+ * disappearing, so the rest is contradictory whether or not it took effect. Stops early when the budget expires.
+ * @param steps not linearizable up to the completion of `stuck`
+ */
+export async function shrink(
+  steps: readonly Step[],
+  stuck: Step,
+  transitions: Transitions,
+  initial: number,
+  budget: Budget,
+): Promise<Step[]> {
+  const relevant = steps
+    .filter(({ calledAt }) => calledAt < stuck.endedAt)
+    .map((step) => (step.endedAt > stuck.endedAt ? { ...step, endedAt: Infinity } : step));
+  let kept = relevant.filter(({ endedAt }) => endedAt !== Infinity).sort((a, b) => a.endedAt - b.endedAt);
+  const fails = (some: readonly Step[]): boolean => {
+    const needed = new Set(some);
+    const trial = relevant.map((step) => (needed.has(step) ? step : { ...step, optional: true }));
+    const untilMs = Math.min(budget.endMs, performance.now() + TRIAL_MS);
+    const schedule = buildSchedule(trial);
+    if (schedule === undefined) return false;
+    return new Search(schedule, transitions, initial).run(untilMs, budget.maxBytes) === 'impossible';
+  };
+  // Drop reads first: acknowledged writes make a clearer counterexample.
+  const written = kept.filter((step) => !step.isReadOnly || step.operation === stuck.operation);
+  if (fails(written)) kept = written;
+  for (let last = 2; last < kept.length; last *= 4) {
+    if (budget.shouldYield) await budget.pause();
+    const tail = kept.slice(-last);
+    if (!fails(tail)) continue;
+    kept = tail;
+    break;
+  }
+  for (let size = Math.ceil(kept.length / 2); ; size = Math.ceil(size / 2)) {
+    for (let from = 0; from < kept.length && kept.length > 1 && !budget.isExpired; ) {
+      if (budget.shouldYield) await budget.pause();
+      const fewer = [...kept.slice(0, from), ...kept.slice(from + size)];
+      if (fewer.length > 0 && fails(fewer)) kept = fewer;
+      else from += size;
+    }
+    if (size === 1 || budget.isExpired) return kept.sort((a, b) => a.calledAt - b.calledAt);
+  }
+}
+
+/** Why a history has no linearization. */
+export interface Contradiction {
+  /** The first operation that cannot be linearized. */
+  stuck: Operation;
+  /** Some of the states that the object could have at that point. */
+  states: Value[];
+  /** The smallest contradictory set of operations found. It includes `stuck`. */
+  operations: Operation[];
+}
+
+type Finding = readonly [type: string, summary: string];
+
+/**
+ * Classifies and describes a linearizability violation.
+ * @param all all operations on the object, including failed ones
+ * @param object its name in messages
+ */
+export function explainContradiction(
+  contradiction: Contradiction,
+  all: readonly Operation[],
+  object: string,
+): Anomaly {
+  const { stuck, operations } = contradiction;
+  const who = describeClient(stuck);
+  const states = contradiction.states.map(formatValue).join(' or ');
+  const then = states === '' ? '' : `; ${object} was ${states} at that point`;
+  let finding: Finding = [
+    'not-linearizable',
+    `${who} did ${describeOperation(stuck)}, which fits no valid order${then}`,
+  ];
+  if (isFunction(stuck.f, 'acquire'))
+    finding = ['double-acquire', `${who} acquired ${object} while it was still held`];
+  else if (isFunction(stuck.f, 'dequeue'))
+    finding = explainDequeue(stuck, all, `${who} dequeued ${formatValue(stuck.output)} from ${object}`);
+  else if (isFunction(stuck.f, 'read'))
+    finding = explainRead(stuck, operations, all, `${who} read ${formatValue(stuck.output)}`, then);
+  const [type, summary] = finding;
+  return { type, summary, operations };
+}
+
+function explainDequeue(stuck: Operation, all: readonly Operation[], dequeued: string): Finding {
+  const has = (name: string, value: (operation: Operation) => Value): Operation | undefined =>
+    all.find(
+      (operation) =>
+        operation !== stuck &&
+        isFunction(operation.f, name) &&
+        canonicalize(value(operation)) === canonicalize(stuck.output),
+    );
+  if (has('enqueue', ({ input }) => input) === undefined)
+    return ['unwritten-read', `${dequeued}, but it was never enqueued`];
+  const other = has('dequeue', ({ output }) => output);
+  return other === undefined
+    ? ['out-of-order', `${dequeued} before elements that were enqueued earlier`]
+    : ['delivered-twice', `${dequeued}, and so did process ${other.process} (line ${other.line})`];
+}
+
+function explainRead(
+  stuck: Operation,
+  operations: readonly Operation[],
+  all: readonly Operation[],
+  read: string,
+  then: string,
+): Finding {
+  const value = stuck.output;
+  // A value built by appends or adds has no single writer.
+  const hasSingleWriter = !all.some(({ f }) => isFunction(f, 'append') || isFunction(f, 'add'));
+  const writers = hasSingleWriter ? all.filter((operation) => writesValue(operation, value)) : [];
+  if (value !== null && hasSingleWriter && writers.length === 0)
+    return ['unwritten-read', `${read}, which was never written${then}`];
+  if (writers.length > 0 && writers.every(({ outcome }) => outcome === 'fail'))
+    return ['aborted-read', `${read}, which only failed operations had written${then}`];
+  if (writers.length > 0 && writers.every(({ calledAt }) => calledAt > stuck.endedAt))
+    return ['future-read', `${read} before it was written${then}`];
+  const before = operations.filter(({ endedAt }) => endedAt < stuck.calledAt);
+  const lastWrite = before.findLast(({ f }) => !isFunction(f, 'read'));
+  if (lastWrite !== undefined) {
+    const newer = `although ${describeOperation(lastWrite)} by process ${lastWrite.process} (line ${lastWrite.line}) had already completed`;
+    const later = all.filter(
+      ({ f, calledAt, outcome }) => outcome === 'ok' && isFunction(f, 'read') && calledAt > lastWrite.endedAt,
+    );
+    const isLost =
+      !isFunction(lastWrite.f, 'delete') &&
+      later.length > 1 &&
+      !later.some(({ output }) => writesValue(lastWrite, output));
+    return isLost
+      ? ['lost-update', `${read}, ${newer}; none of the ${later.length} later reads returned that write`]
+      : ['stale-read', `${read}, ${newer}`];
+  }
+  const earlier = before.at(-1);
+  if (earlier === undefined) return ['not-linearizable', `${read}, which fits no valid order${then}`];
+  const other = `process ${earlier.process} (line ${earlier.endLine}) had already read ${formatValue(earlier.output)}`;
+  return ['stale-read', `${read}, although ${other}`];
+}
+
+/** Whether an operation writes a value, or appends a part of it. */
+function writesValue({ f, input }: Operation, value: Value): boolean {
+  if (isFunction(f, 'append')) return value !== null && formatValue(value).includes(formatValue(input));
+  const written =
+    isFunction(f, 'cas') && isList(input) ? (input[1] ?? null) : isFunction(f, 'write') ? input : undefined;
+  return written !== undefined && canonicalize(written) === canonicalize(value);
+}

@@ -1,0 +1,120 @@
+import { counted } from '../logs/plural.ts';
+import { cleanName } from '../safety/clean-text.ts';
+import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
+import { truncateText } from '../safety/quote-line.ts';
+import type { HistoryAnswer, OperationRow } from './answer.ts';
+import { describeOperation, type Operation } from './operation.ts';
+
+/** Renders the answer of `check_history` as compact Markdown with the same content as the JSON. */
+export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
+  const {
+    verdict,
+    summary,
+    model,
+    model_reason: reason,
+    operations,
+    elapsed_ms: elapsed,
+    file,
+    root,
+  } = answer;
+  const where = file === undefined ? '' : ` in ${root}/${file}`;
+  const parts = [
+    `**${verdict}: ${summary}**`,
+    `${counted(operations, 'operation')}${where}, model ${model}${reason === undefined ? '' : ` (${reason})`}, ${elapsed} ms`,
+  ];
+  const levels = [
+    answer.consistency_models && `Checked against: ${answer.consistency_models.join(', ')}`,
+    answer.ruled_out && `Ruled out: ${answer.ruled_out.join(', ')}`,
+  ].filter((line) => line !== undefined);
+  if (levels.length > 0) parts.push(levels.join('\n'));
+  if (answer.progress !== undefined) parts.push(`Progress: ${answer.progress}`);
+  const smallest = answer.smallest_counterexample ?? [];
+  if (smallest.length > 0) parts.push(section('Smallest counterexample', smallest.map(operationLine)));
+  if (answer.visualization !== undefined) parts.push(codeBlock(answer.visualization, 'text'));
+  const anomalies = answer.anomalies ?? [];
+  if (anomalies.length > 0) {
+    const lines = anomalies.flatMap(({ type, summary: description, pattern, count, operations: rows }) => [
+      `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${description}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
+      ...(isSameRows(rows, smallest) ? [] : rows.map((row) => `  ${operationLine(row)}`)),
+    ]);
+    parts.push(section('Anomalies', lines));
+  }
+  if (answer.warnings)
+    parts.push(
+      section(
+        'Warnings',
+        answer.warnings.map((warning) => `- ${warning}`),
+      ),
+    );
+  if (answer.omissions) {
+    const lines = answer.omissions.map(({ what, count, see }) => {
+      const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
+      return `- ${what}${count === undefined ? '' : `: ${count}`}${call}`;
+    });
+    parts.push(section('Left out', lines));
+  }
+  return parts.join('\n\n');
+}
+
+/** Whether the rows repeat the smallest counterexample, which is already shown. */
+function isSameRows(rows: readonly OperationRow[], smallest: readonly OperationRow[]): boolean {
+  return rows.length === smallest.length && rows.every(({ line }, i) => line === smallest[i]?.line);
+}
+
+function section(title: string, lines: readonly string[]): string {
+  return [`## ${title}`, ...lines].join('\n');
+}
+
+function operationLine({ line, end_line: end, process, operation, outcome }: OperationRow): string {
+  const lines = end === undefined || end === line ? `line ${line}` : `lines ${line} to ${end}`;
+  const how = outcome === undefined ? '' : outcome === 'fail' ? ', failed' : ', outcome unknown';
+  return `- ${lines}: ${process === undefined ? '' : `process ${process} `}${operation}${how}`;
+}
+
+const MAX_OPERATIONS = 16;
+/** Label widths, tried in order until the diagram fits. */
+const LABEL_WIDTHS = [32, 18, 10];
+const MAX_COLUMNS = 150;
+
+/**
+ * Draws operations as bars, one row per process. Overlapping bars are concurrent. The axis shows the order of
+ * invocations and completions, not durations. An operation that never completed is open to the right.
+ * @param marked the operation to highlight
+ */
+export function drawTimeline(operations: readonly Operation[], marked?: Operation): string | undefined {
+  if (operations.length < 2 || operations.length > MAX_OPERATIONS) return undefined;
+  const diagrams = LABEL_WIDTHS.map((chars) => draw(operations, marked, chars));
+  return diagrams.find((rows) => rows.every((row) => row.length <= MAX_COLUMNS))?.join('\n');
+}
+
+function draw(operations: readonly Operation[], marked: Operation | undefined, chars: number): string[] {
+  const label = (operation: Operation): string =>
+    ` ${truncateText(describeOperation(operation), chars)}${operation === marked ? ' <!>' : ''} `;
+  const events = operations.flatMap((operation) => [
+    { operation, at: operation.calledAt, ends: false },
+    { operation, at: operation.endedAt, ends: true },
+  ]);
+  events.sort((a, b) => (a.at === b.at ? Number(a.ends) - Number(b.ends) : a.at - b.at));
+  const starts = new Map<Operation, number>();
+  const ends = new Map<Operation, number>();
+  let column = 0;
+  for (const { operation, ends: isEnd } of events) {
+    const start = starts.get(operation);
+    if (isEnd && start !== undefined) column = Math.max(column, start + label(operation).length + 1);
+    (isEnd ? ends : starts).set(operation, column);
+    column += 1;
+  }
+  const names = [...new Set(operations.map(({ process }) => process))];
+  const width = Math.max(...names.map((name) => cleanName(name).length));
+  return names.map((name) => {
+    let row = `${name === 'nil' ? '' : 'process '}${(name === 'nil' ? '' : cleanName(name)).padEnd(width)}  `;
+    const offset = row.length;
+    for (const operation of operations.filter(({ process }) => process === name)) {
+      const length = (ends.get(operation) ?? 0) - (starts.get(operation) ?? 0) - 1;
+      const open = operation.endedAt === Number.POSITIVE_INFINITY;
+      row = row.padEnd(offset + (starts.get(operation) ?? 0));
+      row += `|${label(operation).padEnd(length, '-')}${open ? '...' : '|'}`;
+    }
+    return row;
+  });
+}

@@ -1,0 +1,200 @@
+import type { SpanKind } from '../span.ts';
+import { asNumber, asString, isObject, type JsonObject } from './json.ts';
+
+/** The span attributes that the analysis uses, normalized across conventions. */
+interface KnownAttributes {
+  error: boolean;
+  message: string | undefined;
+  peer: string | undefined;
+  host: string | undefined;
+  service: string | undefined;
+  kind: SpanKind | undefined;
+}
+
+export const noAttributes = (): KnownAttributes => ({
+  error: false,
+  message: undefined,
+  peer: undefined,
+  host: undefined,
+  service: undefined,
+  kind: undefined,
+});
+
+/** The status codes that gRPC's semantic conventions count as server errors. */
+const GRPC_SERVER_ERRORS = new Set([2, 4, 12, 13, 14, 15]);
+
+type Handler = (known: KnownAttributes, value: unknown) => void;
+
+const readError: Handler = (known, value) => {
+  if (value === true || value === 'true') known.error = true;
+  else if (typeof value === 'string' && value !== 'false' && value !== '') {
+    known.error = true;
+    known.message ??= value;
+  }
+};
+const readMessage: Handler = (known, value) => {
+  known.message ??= asString(value);
+};
+const readHttpStatus: Handler = (known, value) => {
+  if (Number(value) >= 500) known.error = true;
+};
+const readPeerSystem: Handler = (known, value) => {
+  known.peer ??= asString(value);
+};
+const readHost: Handler = (known, value) => {
+  known.host ??= asString(value);
+};
+
+/** A handler for each attribute name in OpenTelemetry's old and new conventions and in OpenTracing. */
+const HANDLERS = new Map<string, Handler>([
+  ['error', readError],
+  [
+    'otel.status_code',
+    (known, value) => {
+      if (value === 'ERROR') known.error = true;
+    },
+  ],
+  ['otel.status_description', readMessage],
+  ['error.message', readMessage],
+  ['exception.message', readMessage],
+  ['error.object', readMessage],
+  ['http.status_code', readHttpStatus],
+  ['http.response.status_code', readHttpStatus],
+  [
+    'rpc.grpc.status_code',
+    (known, value) => {
+      if (GRPC_SERVER_ERRORS.has(Number(value))) known.error = true;
+    },
+  ],
+  [
+    'peer.service',
+    (known, value) => {
+      known.peer = asString(value) ?? known.peer;
+    },
+  ],
+  ['db.system', readPeerSystem],
+  ['db.system.name', readPeerSystem],
+  ['messaging.system', readPeerSystem],
+  [
+    'service.name',
+    (known, value) => {
+      known.service = asString(value);
+    },
+  ],
+  [
+    'span.kind',
+    (known, value) => {
+      known.kind = parseSpanKind(value);
+    },
+  ],
+  ['host.name', readHost],
+  ['k8s.pod.name', readHost],
+  ['service.instance.id', readHost],
+  ['hostname', readHost],
+  ['ip', readHost],
+]);
+
+/** The attribute names that are read, and the field names of an attribute list. */
+export const ATTRIBUTE_NAMES: readonly string[] = [
+  ...HANDLERS.keys(),
+  ...['key', 'value', 'stringValue', 'intValue', 'boolValue', 'doubleValue'],
+  ...['string_value', 'int_value', 'bool_value', 'double_value'],
+];
+
+/** Indexed by OTLP's enum value. */
+const KINDS: readonly (SpanKind | undefined)[] = [
+  undefined,
+  'internal',
+  'server',
+  'client',
+  'producer',
+  'consumer',
+];
+
+/** Parses a span kind from OTLP's enum value or any spelling of its name. */
+export function parseSpanKind(value: unknown): SpanKind | undefined {
+  if (typeof value === 'number') return KINDS[value];
+  if (typeof value !== 'string') return undefined;
+  const name = value.toLowerCase().replace('span_kind_', '');
+  return KINDS.find((kind) => kind === name) ?? KINDS[Number(value)];
+}
+
+/**
+ * Reads attributes from OTLP (`[{ key, value: { stringValue } }]`), Jaeger (`[{ key, value }]`) or a plain object.
+ */
+export function readAttributes(list: unknown, known: KnownAttributes = noAttributes()): KnownAttributes {
+  if (isObject(list)) {
+    for (const key in list) HANDLERS.get(key)?.(known, list[key]);
+    return known;
+  }
+  if (!Array.isArray(list)) return known;
+  for (const entry of list) {
+    if (!isObject(entry) || typeof entry.key !== 'string') continue;
+    const { value } = entry;
+    HANDLERS.get(entry.key)?.(known, isObject(value) ? unwrapAnyValue(value) : value);
+  }
+  return known;
+}
+
+function unwrapAnyValue(value: JsonObject): unknown {
+  return (
+    value.stringValue ??
+    value.intValue ??
+    value.boolValue ??
+    value.doubleValue ??
+    value.string_value ??
+    value.int_value ??
+    value.bool_value ??
+    value.double_value
+  );
+}
+
+/** 2000-01-01 and 2100-01-01 in seconds. */
+const EARLIEST_S = 946_684_800;
+const LATEST_S = 4_102_444_800;
+
+const UNITS = [
+  { unit: 'seconds', perSecond: 1 },
+  { unit: 'milliseconds', perSecond: 1e3 },
+  { unit: 'microseconds', perSecond: 1e6 },
+  { unit: 'nanoseconds', perSecond: 1e9 },
+] as const;
+
+type TimeUnit = (typeof UNITS)[number]['unit'];
+
+/**
+ * Infers the unit of a timestamp from its magnitude. If it is not the expected one, returns it with its factor to
+ * microseconds.
+ */
+export function detectOtherUnit(
+  value: number,
+  expected: TimeUnit,
+): { factor: number; unit: TimeUnit } | undefined {
+  for (const { unit, perSecond } of UNITS)
+    if (value >= EARLIEST_S * perSecond && value < LATEST_S * perSecond)
+      return unit === expected ? undefined : { factor: 1e6 / perSecond, unit };
+  return undefined;
+}
+
+/** Converts nanoseconds to integer microseconds, exactly if they are given as a string. NaN if absent. */
+export function nanosToMicros(value: unknown): number {
+  if (typeof value === 'string' && value.length > 15 && value.length < 20) {
+    const micros = parseDigits(value, value.length - 3);
+    if (micros > 0) return micros;
+  }
+  const nanos = asNumber(value);
+  return nanos === undefined || nanos === 0 ? Number.NaN : Math.floor(nanos / 1000);
+}
+
+const DIGIT_ZERO = 48;
+
+/** Parses the first `count` characters as an integer. NaN if any is not a digit. */
+function parseDigits(text: string, count: number): number {
+  let number = 0;
+  for (let i = 0; i < count; i++) {
+    const digit = text.charCodeAt(i) - DIGIT_ZERO;
+    if (digit < 0 || digit > 9) return Number.NaN;
+    number = number * 10 + digit;
+  }
+  return number;
+}

@@ -1,0 +1,78 @@
+import { quoteLine } from '../../safety/quote-line.ts';
+import type { DescribedTrace } from '../describe-trace.ts';
+
+/** A span in a diagram. */
+interface ShownSpan {
+  /** Index in the tree. */
+  at: number;
+  /** The number of hidden spans between the previous one and this one. */
+  skipped: number;
+}
+
+/** Chooses up to `max` spans, the most important ones and their ancestors, and returns them in tree order. */
+export function chooseSpans(described: DescribedTrace, max: number): ShownSpan[] {
+  const { tree, spansByWeight } = described;
+  const chosen = new Set<number>();
+  for (const row of spansByWeight) {
+    if (chosen.size >= max) break;
+    for (let at = tree.order[row] ?? -1; at !== -1 && !chosen.has(at); at = tree.parent[at] ?? -1) {
+      if (chosen.size >= max) break;
+      chosen.add(at);
+    }
+  }
+  const shown: ShownSpan[] = [];
+  let skipped = 0;
+  for (const at of tree.order) {
+    if (!chosen.has(at)) {
+      skipped += 1;
+      continue;
+    }
+    shown.push({ at, skipped });
+    skipped = 0;
+  }
+  return shown;
+}
+
+/** The sections of the critical path, by span. */
+export function criticalSections(
+  described: DescribedTrace,
+): Map<number, { startUs: number; endUs: number }[]> {
+  const sections = new Map<number, { startUs: number; endUs: number }[]>();
+  for (const { span, startUs, endUs } of described.path) {
+    const known = sections.get(span);
+    if (known === undefined) sections.set(span, [{ startUs, endUs }]);
+    else known.push({ startUs, endUs });
+  }
+  return sections;
+}
+
+/** Makes text safe for a diagram: sanitized, redacted, on one line and truncated. */
+export function label(text: string, maxChars = 80): string {
+  return quoteLine(text, maxChars).replaceAll('\t', ' ');
+}
+
+interface Tick {
+  us: number;
+  label: string;
+}
+
+/**
+ * About `max` axis ticks at round values. The page script embeds the source of this function, so it must not refer
+ * to anything outside itself.
+ */
+export function timeTicks(fromUs: number, toUs: number, max: number): Tick[] {
+  const rough = Math.max((toUs - fromUs) / max, 1e-3);
+  const power = 10 ** Math.floor(Math.log10(rough));
+  const step = power * ([1, 2, 5].find((times) => times * power >= rough) ?? 10);
+  const [factor, unit] = toUs >= 1e6 ? [1e6, 's'] : toUs >= 1e3 ? [1e3, 'ms'] : [1, 'µs'];
+  const ticks: Tick[] = [];
+  for (let i = Math.ceil(fromUs / step); i * step <= toUs; i++)
+    ticks.push({ us: i * step, label: `${Number(((i * step) / factor).toPrecision(9))} ${unit}` });
+  return ticks;
+}
+
+/** Formats a duration as `850 µs`, `61.2 ms` or `4.2 s`. */
+export function formatDuration(us: number): string {
+  const [factor, unit] = us >= 1e6 ? [1e6, 's'] : us >= 1e3 ? [1e3, 'ms'] : [1, 'µs'];
+  return `${Number((us / factor).toPrecision(3))} ${unit}`;
+}

@@ -1,0 +1,176 @@
+import fc from 'fast-check';
+import { describe, expect, it } from 'vitest';
+import { parseHistory } from '../../src/histories/read/parse.ts';
+import { UserError } from '../../src/logs/user-error.ts';
+import { checkText } from './check-text.ts';
+
+/** One write and one read of it, in each supported format. */
+const FORMATS: [string, string][] = [
+  [
+    'EDN with one operation per line',
+    `; a comment
+{:process 0, :type :invoke, :f :write, :value 1, :time 10}
+{:process 0, :type :ok, :f :write, :value 1, :time 20}
+{:process 1, :type :invoke, :f :read, :value nil}
+{:process 1, :type :ok, :f :read, :value 1}`,
+  ],
+  [
+    'EDN, one vector of records with tags',
+    `[#jepsen.history.Op{:index 0, :process 0, :type :invoke, :f :write, :value 1}
+ #jepsen.history.Op{:index 1, :process 0, :type :ok, :f :write, :value 1}
+ {:index 2 :process 1 :type :invoke :f :read} {:index 3 :process 1 :type :ok :f :read :value 1}]`,
+  ],
+  [
+    'log lines mixed with other lines',
+    `2026-11-02 10:00:00,000 INFO [jepsen worker 0] jepsen.util: 0	:invoke	:write	1
+2026-11-02 10:00:00,001 INFO [main] nothing: of interest
+INFO  jepsen.util - 0	:ok	:write	1
+INFO  jepsen.util - :nemesis	:info	:start	nil
+INFO  jepsen.util - 1	:invoke	:read	nil
+INFO  jepsen.util - 1	:ok	:read	1`,
+  ],
+  [
+    'JSON in one list',
+    `[{"process":0,"type":"invoke","f":"write","value":1},{"process":0,"type":"ok","f":"write","value":1},
+{"process":1,"type":"invoke","f":"read","value":null},{"process":1,"type":"ok","f":"read","value":1}]`,
+  ],
+  [
+    'JSON lines with other field names',
+    `{"client": "a", "event": "call", "op": "put", "args": 1}
+{"client": "a", "event": "return", "op": "put", "args": 1}
+{"client": "b", "event": "call", "op": "get"}
+{"client": "b", "event": "return", "op": "get", "result": 1}`,
+  ],
+];
+
+describe('a history', () => {
+  it.each(FORMATS)('is read from %s', async (_name, text) => {
+    expect(await checkText(text)).toMatchObject({ verdict: 'valid', operations: 2 });
+    const stale = text.replace(/(read.*|get.*)\b1(\D*)$/, '$12$2');
+    expect(await checkText(stale, { initialValue: 0 })).toMatchObject({ verdict: 'invalid' });
+  });
+
+  it('is sorted by time if per-client histories were concatenated', async () => {
+    const row = (process: number, type: string, f: string, value: number | null, second: number) =>
+      JSON.stringify({ process, type, f, value, time: `2026-11-02T10:00:0${second}Z` });
+    const writer = [
+      row(0, 'invoke', 'write', 1, 0),
+      row(0, 'ok', 'write', 1, 1),
+      row(0, 'invoke', 'write', 2, 6),
+    ];
+    const reader = [row(1, 'invoke', 'read', null, 2), row(1, 'ok', 'read', 1, 3)];
+    const answer = await checkText([...writer, row(0, 'ok', 'write', 2, 7), ...reader].join('\n'));
+    expect(answer).toMatchObject({
+      verdict: 'valid',
+      warnings: [expect.stringContaining('not in time order')],
+    });
+    const sorted = await checkText([...writer.slice(0, 2), ...reader].join('\n'));
+    expect(sorted.warnings).toBeUndefined();
+  });
+
+  it('can be passed as records', async () => {
+    const history = [
+      { process: 0, type: 'ok', f: 'write', value: 1 },
+      { process: 0, type: 'ok', f: 'read', value: 1 },
+    ];
+    expect(await checkText('', { history })).toMatchObject({ verdict: 'valid', operations: 2 });
+  });
+
+  it.each([
+    ['', /contains no operations/],
+    ['some words', /contains no operations/],
+    ['{:process 0, :type :invoke', /Line 1 .*ends in the middle of a value/],
+    ['{"process": 0, "type": "ok"}', /Line 1 has no valid 'f'/],
+    ['\n{:process 0, :f :read, :value 1}', /Line 2 has no valid 'type'/],
+    ['{:process 0, :type :ok, :f :read, :value ]}', /unmatched/],
+    [`${'['.repeat(3)}{:a ${'['.repeat(100_000)}`, /nested more than 200 deep/],
+    ['0 :invoke :dance 1', /No model fits.*dance/],
+  ])('is rejected with the reason if invalid: %.40s', async (text, message) => {
+    await expect(checkText(text)).rejects.toThrow(message);
+  });
+});
+
+const SEED = 20_261_103;
+
+const event = fc.record({
+  process: fc.nat(3),
+  type: fc.constantFrom('invoke', 'ok', 'fail', 'info'),
+  f: fc.constantFrom('read', 'write'),
+  value: fc.option(fc.nat(5)),
+});
+type Event = typeof event extends fc.Arbitrary<infer T> ? T : never;
+const events = fc.array(event, { minLength: 1, maxLength: 8 });
+
+const form = fc.record({
+  syntax: fc.constantFrom('edn', 'json', 'log'),
+  keys: fc.shuffledSubarray<keyof Event>(['process', 'type', 'f', 'value'], { minLength: 4 }),
+  capitals: fc.boolean(),
+  space: fc.constantFrom(' ', '  ', '\t'),
+  lineEnd: fc.constantFrom('\n', '\r\n', '\r', ' \n\n'),
+  prefix: fc.constantFrom('', 'INFO  jepsen.util - ', '[2026-11-02 10:00:00] INFO '),
+  header: fc.constantFrom('', '\ufeff', '# run 7\n', '// run 7\n', '; run 7\n', '```json\n'),
+});
+type Form = typeof form extends fc.Arbitrary<infer T> ? T : never;
+
+function write(
+  history: readonly Event[],
+  { syntax, keys, capitals, space, lineEnd, prefix, header }: Form,
+): string {
+  const edn = (value: unknown): string => (typeof value === 'string' ? `:${value}` : String(value ?? 'nil'));
+  const lines = history.map((one) => {
+    if (syntax === 'log') return prefix + [one.process, one.type, one.f, one.value].map(edn).join(space);
+    const members = keys.map((key) =>
+      syntax === 'edn'
+        ? `:${key}${space}${edn(one[key])}`
+        : `"${capitals ? key.toUpperCase() : key}":${space}${JSON.stringify(one[key])}`,
+    );
+    return `{${members.join(`,${space}`)}}`;
+  });
+  return header + lines.join(lineEnd) + (header.startsWith('`') ? '\n```' : '');
+}
+
+describe('reading a history', { timeout: 60_000 }, () => {
+  it('gives the same events in every form', () => {
+    fc.assert(
+      fc.property(events, form, (history, chosen) => {
+        const read = parseHistory(write(history, chosen));
+        expect(read.events).toMatchObject(history.map((one) => ({ ...one, process: String(one.process) })));
+        expect(read.warnings).toEqual([]);
+      }),
+      { seed: SEED, numRuns: 300 },
+    );
+  });
+
+  it('gives a verdict or a UserError for damaged text', async () => {
+    const fragment = fc.oneof(
+      fc.constantFrom(...'{}[]()#";:\\\n', '#{', '[[:r 1 nil]]'),
+      fc.string({ maxLength: 3 }),
+    );
+    const edits = fc.array(fc.tuple(fc.nat(), fc.nat(4), fragment), { maxLength: 3 });
+    await fc.assert(
+      fc.asyncProperty(events, form, edits, async (history, chosen, changes) => {
+        let text = write(history, chosen);
+        for (const [place, length, added] of changes) {
+          const at = place % (text.length + 1);
+          text = text.slice(0, at) + added + text.slice(at + length);
+        }
+        await checkText(text).catch((error: unknown) => {
+          if (!(error instanceof UserError)) throw error;
+        });
+      }),
+      { seed: SEED, numRuns: 300 },
+    );
+  });
+
+  it('keeps line numbers below comments', () => {
+    expect(parseHistory('# a\n\n{:process 0, :type :ok, :f :read}').events).toMatchObject([{ line: 3 }]);
+  });
+
+  it('warns when only some events have a process', () => {
+    const anonymous = '{"type":"ok","f":"read"}\n';
+    expect(parseHistory(anonymous.repeat(2)).warnings).toEqual([]);
+    expect(parseHistory(`{"process":0,"type":"invoke","f":"read"}\n${anonymous}`).warnings).toEqual([
+      expect.stringContaining('1 of 2 events has no process (first: line 2)'),
+    ]);
+  });
+});
