@@ -100,7 +100,7 @@ function namedAlongside(failures: readonly Observation[]): Node | undefined {
 
 /** The only candidate whose own connections time out while those to an alias do: a partition cuts both ways. */
 function isolatedDuring(
-  { observations }: Observed,
+  { observations, nodes }: Observed,
   failures: readonly Observation[],
   isCandidate: (node: Node) => boolean,
 ): Node | undefined {
@@ -108,10 +108,10 @@ function isolatedDuring(
   if (toMs - fromMs < MIN_OUTAGE_MS || !failures.some(({ signal }) => NO_ANSWER.includes(signal)))
     return undefined;
   const observers = new Set(failures.map(({ observer }) => observer));
-  const others = observations
-    .find(NO_ANSWER, { fromMs, toMs: toMs + TIMEOUT_MS })
-    .map(({ observer }) => observer)
-    .filter((node) => !observers.has(node) && isCandidate(node));
+  const others = nodes.filter(
+    (observer) =>
+      !observers.has(observer) && isCandidate(observer) && observations.has(NO_ANSWER, { observer, fromMs, toMs: toMs + TIMEOUT_MS }),
+  );
   return soleItem(others);
 }
 

@@ -8,7 +8,7 @@ import {
   REACTION_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { distinct, groupBy } from '../statistics/collections.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Incarnations } from './incarnations.ts';
 import type { Observed } from './observed.ts';
@@ -18,7 +18,7 @@ export interface LogGap {
   readonly node: Node;
   readonly startMs: number;
   readonly endMs: number;
-  /** `exit`: the process ended. `silence`: it logged nothing for unusually long and then continued. */
+  /** `exit`: the process or its log ended. `silence`: it logged nothing for unusually long and then continued. */
   readonly kind: 'exit' | 'silence';
 }
 
@@ -56,21 +56,6 @@ export function logGapsOf(observed: Observed, incarnations: Incarnations): LogGa
   return groupBy([...exits, ...silences], ({ node }) => node);
 }
 
-/** The gaps of one node in which some failures lie; none if too many of the failures lie outside them. */
-function gapsAround(gaps: readonly LogGap[], failures: readonly Observation[]): LogGap[] {
-  const step = Math.ceil(failures.length / SAMPLE_SIZE);
-  const sample = Array.from(
-    { length: Math.ceil(failures.length / step) },
-    (_, i) => failures[i * step] ?? [],
-  ).flat();
-  const around = sample.flatMap(({ timeMs }) => gaps.find((gap) => isWithin(gap, timeMs)) ?? []);
-  return around.length >= sample.length * MIN_COVERAGE ? distinct(around) : [];
-}
-
-function isWithin({ startMs, endMs }: LogGap, timeMs: number): boolean {
-  return timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS;
-}
-
 /**
  * The one of some candidates whose log stopped when some failures began and resumed when they ended. Nodes also fall
  * silent because they wait for the one that failed, so an exit outranks a silence, and of several silent nodes the one
@@ -82,25 +67,29 @@ export function unavailableDuring(
   isCandidate: (node: Node) => boolean,
 ): Node | undefined {
   const observers = new Set(failures.map(({ observer }) => observer));
-  // A paused process leaves its sockets open.
-  const isClosed =
-    failures.filter(({ signal }) => CONNECTION_CLOSED.includes(signal)).length > failures.length / 2;
-  const [firstMs = 0, lastMs = 0] = [failures[0]?.timeMs, failures.at(-1)?.timeMs];
+  const step = Math.ceil(failures.length / SAMPLE_SIZE);
+  const times = failures.filter((_, i) => i % step === 0 || i === failures.length - 1).map(({ timeMs }) => timeMs);
   const matches = [...gaps]
-    .flatMap(([node, own]) => {
-      if (observers.has(node)) return [];
-      const around = gapsAround(own, failures);
-      const [first, last] = [around[0], around.at(-1)];
-      if (first === undefined || last === undefined || firstMs - first.startMs > LONG_TIMEOUT_MS) return [];
-      // One burst of failures can fall into a gap by chance, unless the gap begins with it.
-      if (lastMs - firstMs < REACTION_MS && firstMs - first.startMs > TIMEOUT_MS) return [];
-      if (first.kind === 'exit') return last;
-      return around.length === 1 && !isClosed && last.endMs - lastMs <= LONG_TIMEOUT_MS ? last : [];
-    })
+    .flatMap(([node, own]) => (observers.has(node) ? [] : (matchingGap(own, times) ?? [])))
     .filter(({ node }) => isCandidate(node));
   const exits = matches.filter(({ kind }) => kind === 'exit');
-  const [first, second] = (exits.length > 0 ? exits : matches).toSorted((a, b) => a.endMs - b.endMs);
-  return first && (second === undefined || second.endMs - first.endMs >= MIN_LEAD_MS)
-    ? first.node
-    : undefined;
+  // A paused process leaves its sockets open.
+  const isClosed = failures.filter(({ signal }) => CONNECTION_CLOSED.includes(signal)).length > failures.length / 2;
+  const [first, second] = (exits.length > 0 || isClosed ? exits : matches).toSorted((a, b) => a.endMs - b.endMs);
+  const isClear = first !== undefined && (second?.endMs ?? Infinity) - first.endMs >= MIN_LEAD_MS;
+  return isClear ? first.node : undefined;
+}
+
+/** The one silence, or the last of the exits, of a node that accounts for failures at some times. */
+function matchingGap(gaps: readonly LogGap[], times: readonly number[]): LogGap | undefined {
+  const around = times
+    .map((timeMs) => gaps.find(({ startMs, endMs }) => timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS))
+    .filter((gap) => gap !== undefined);
+  const [first, last] = [around[0], around.at(-1)];
+  if (first === undefined || last === undefined || around.length < times.length * MIN_COVERAGE) return undefined;
+  const [firstMs = 0, lastMs = 0] = [times[0], times.at(-1)];
+  // A single burst can fall anywhere into a gap by chance, so it must follow the start of the gap more closely.
+  const maxDelayMs = lastMs - firstMs < REACTION_MS ? TIMEOUT_MS : LONG_TIMEOUT_MS;
+  if (firstMs - first.startMs > maxDelayMs) return undefined;
+  return first.kind === 'exit' || (first === last && last.endMs - lastMs <= LONG_TIMEOUT_MS) ? last : undefined;
 }

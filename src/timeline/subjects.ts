@@ -24,7 +24,7 @@ const CONNECT_FAILURES = ['connection-refused', 'connection-timeout', 'no-route'
 const MIN_FAILURES = 3;
 
 /** From the most direct evidence to the most circumstantial. */
-export const RULES: readonly Rule[] = [
+const RULES: readonly Rule[] = [
   sameRecord,
   precedingAttempt,
   replicationSource,
@@ -75,7 +75,7 @@ function precedingAttempt({ observations }: Observed): Inference {
   };
 }
 
-/** A replica that loses or resumes its stream means the peer that it last named, or else the only peer that is no replica. */
+/** A replica that loses or resumes its stream means the peer that it last named, or else its cluster's primary. */
 function replicationSource({ observations, nodes }: Observed): Inference {
   const lines = new Set(observations.find(REPLICATION).map(placeOf));
   const replicas = new Set(observations.find(['role-replica']).map(({ observer }) => observer));
@@ -120,10 +120,12 @@ function sameMoment({ observations }: Observed): Inference {
 
 /** Both ends of a broken link time out together, and the other end names the observer. */
 function otherEnd({ observations }: Observed): Inference {
+  const bySubject = groupBy(observations.find(['connection-timeout']), ({ subjects }) => subjects[0]);
   return ({ signal, observer, timeMs, untimed }) => {
     if (signal !== 'connection-timeout' || untimed) return undefined;
-    const moment = { subject: observer, fromMs: timeMs - SAME_MOMENT_MS, toMs: timeMs + SAME_MOMENT_MS };
-    const other = soleItem(observations.find([signal], moment).map((line) => line.observer));
+    const reports = bySubject.get(observer) ?? [];
+    const [from, to] = [-SAME_MOMENT_MS, SAME_MOMENT_MS + 1].map((ms) => firstFrom(reports, timeMs + ms));
+    const other = soleItem(reports.slice(from, to).map((report) => report.observer));
     return other && arePeers(other, observer) ? other : undefined;
   };
 }
