@@ -110,7 +110,9 @@ function isolatedDuring(
   const observers = new Set(failures.map(({ observer }) => observer));
   const others = nodes.filter(
     (observer) =>
-      !observers.has(observer) && isCandidate(observer) && observations.has(NO_ANSWER, { observer, fromMs, toMs: toMs + TIMEOUT_MS }),
+      !observers.has(observer) &&
+      isCandidate(observer) &&
+      observations.has(NO_ANSWER, { observer, fromMs, toMs: toMs + TIMEOUT_MS }),
   );
   return soleItem(others);
 }

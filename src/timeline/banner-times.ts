@@ -1,33 +1,56 @@
 import type { ClusterEvidence, NodeActivity } from '../evidence/evidence.ts';
 import { byTime, type Observation } from '../evidence/observation.ts';
-import { SAME_MOMENT_MS } from '../evidence/time.ts';
+import { MIN_OUTAGE_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import { FIRST_LINES_AGAIN } from '../scan/excerpts.ts';
 import { groupBy } from '../statistics/collections.ts';
 
 const START_SIGNALS = ['process-started', 'process-ready', FIRST_LINES_AGAIN];
 /** A banner belongs to a timestamped start line at most this many lines further down. */
 const MAX_LINES_APART = 3;
+/** Records closer than this to a start line belong to that start. */
+const MIN_RESTART_MS = 500;
 
 /**
- * Moves start banners without a timestamp to the start that follows them. Such a line inherits the time of the record
- * before it, which after a crash is the last record of the previous process.
+ * Moves start and shutdown banners without a timestamp to the records that follow them. Such a line inherits the time of
+ * the record before it, which can be long ago: after a crash it is the last record of the previous process.
  */
 export function placeBanners({ observations, activity }: ClusterEvidence): Observation[] {
-  const startLines = observations.filter(
-    ({ signal, match }) => match === 'phrase' && START_SIGNALS.includes(signal),
+  const lifecycle = observations.filter(
+    ({ signal, match }) =>
+      match === 'phrase' && (signal === 'process-stopping' || START_SIGNALS.includes(signal)),
   );
-  const moved = new Map<Observation, Observation>();
-  for (const lines of groupBy(startLines, ({ file }) => file).values()) {
-    let next: Observation | undefined;
+  const moved = new Map<Observation, Observation | undefined>();
+  for (const lines of groupBy(lifecycle, ({ file }) => file).values()) {
+    let nextStart: Observation | undefined;
     for (const line of lines.toSorted((a, b) => b.position - a.position)) {
-      if (hasOwnTimestamp(line)) next = line;
-      if (next === undefined || next.timeMs <= line.timeMs) continue;
-      if (isAdjacent(line, next)) moved.set(line, { ...line, timeMs: next.timeMs, previous: next.previous });
-      else if (isSilentBetween(activity.get(line.observer), line.timeMs, next.timeMs))
-        moved.set(line, { ...line, timeMs: next.timeMs });
+      const isStop = line.signal === 'process-stopping';
+      if (hasOwnTimestamp(line)) nextStart = isStop ? nextStart : line;
+      else if (nextStart && nextStart.timeMs > line.timeMs)
+        moved.set(line, (isStop ? atShutdown : atStart)(line, nextStart, activity.get(line.observer)));
     }
   }
   return observations.map((observation) => moved.get(observation) ?? observation).sort(byTime);
+}
+
+function atStart(
+  banner: Observation,
+  start: Observation,
+  activity: NodeActivity | undefined,
+): Observation | undefined {
+  const { timeMs, previous } = start;
+  if (isAdjacent(banner, start)) return { ...banner, timeMs, previous };
+  return isSilentBetween(activity, banner.timeMs, timeMs) ? { ...banner, timeMs } : undefined;
+}
+
+/** A shutdown banner after a long gap belongs to the records that end the gap, unless those are of the next start. */
+function atShutdown(
+  banner: Observation,
+  start: Observation,
+  activity: NodeActivity | undefined,
+): Observation | undefined {
+  const timeMs = activity?.firstAfter(banner.timeMs + SAME_MOMENT_MS) ?? banner.timeMs;
+  const isTeardown = timeMs - banner.timeMs >= MIN_OUTAGE_MS && start.timeMs - timeMs >= MIN_RESTART_MS;
+  return isTeardown ? { ...banner, timeMs } : undefined;
 }
 
 /** A line without a timestamp may have been read as a continuation of the record before it. */

@@ -68,14 +68,19 @@ export function unavailableDuring(
 ): Node | undefined {
   const observers = new Set(failures.map(({ observer }) => observer));
   const step = Math.ceil(failures.length / SAMPLE_SIZE);
-  const times = failures.filter((_, i) => i % step === 0 || i === failures.length - 1).map(({ timeMs }) => timeMs);
+  const times = failures
+    .filter((_, i) => i % step === 0 || i === failures.length - 1)
+    .map(({ timeMs }) => timeMs);
   const matches = [...gaps]
     .flatMap(([node, own]) => (observers.has(node) ? [] : (matchingGap(own, times) ?? [])))
     .filter(({ node }) => isCandidate(node));
   const exits = matches.filter(({ kind }) => kind === 'exit');
   // A paused process leaves its sockets open.
-  const isClosed = failures.filter(({ signal }) => CONNECTION_CLOSED.includes(signal)).length > failures.length / 2;
-  const [first, second] = (exits.length > 0 || isClosed ? exits : matches).toSorted((a, b) => a.endMs - b.endMs);
+  const isClosed =
+    failures.filter(({ signal }) => CONNECTION_CLOSED.includes(signal)).length > failures.length / 2;
+  const [first, second] = (exits.length > 0 || isClosed ? exits : matches).toSorted(
+    (a, b) => a.endMs - b.endMs,
+  );
   const isClear = first !== undefined && (second?.endMs ?? Infinity) - first.endMs >= MIN_LEAD_MS;
   return isClear ? first.node : undefined;
 }
@@ -83,13 +88,20 @@ export function unavailableDuring(
 /** The one silence, or the last of the exits, of a node that accounts for failures at some times. */
 function matchingGap(gaps: readonly LogGap[], times: readonly number[]): LogGap | undefined {
   const around = times
-    .map((timeMs) => gaps.find(({ startMs, endMs }) => timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS))
+    .map((timeMs) =>
+      gaps.find(
+        ({ startMs, endMs }) => timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS,
+      ),
+    )
     .filter((gap) => gap !== undefined);
   const [first, last] = [around[0], around.at(-1)];
-  if (first === undefined || last === undefined || around.length < times.length * MIN_COVERAGE) return undefined;
+  if (first === undefined || last === undefined || around.length < times.length * MIN_COVERAGE)
+    return undefined;
   const [firstMs = 0, lastMs = 0] = [times[0], times.at(-1)];
   // A single burst can fall anywhere into a gap by chance, so it must follow the start of the gap more closely.
   const maxDelayMs = lastMs - firstMs < REACTION_MS ? TIMEOUT_MS : LONG_TIMEOUT_MS;
   if (firstMs - first.startMs > maxDelayMs) return undefined;
-  return first.kind === 'exit' || (first === last && last.endMs - lastMs <= LONG_TIMEOUT_MS) ? last : undefined;
+  return first.kind === 'exit' || (first === last && last.endMs - lastMs <= LONG_TIMEOUT_MS)
+    ? last
+    : undefined;
 }

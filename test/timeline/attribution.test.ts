@@ -199,4 +199,10 @@ describe('a banner without a timestamp', () => {
   it('does not move past other records', () => {
     expect(timeOf(requests(0) + banner + requests(20) + ready)).toBeLessThan(atSecond(90));
   });
+
+  it('has the time of the teardown that follows it, if it announces a shutdown', () => {
+    const log = `${requests(0)}==> Vault shutdown triggered\n${hashicorp('80 [INFO]  raft: index=9')}${banner}${ready}`;
+    const [stop] = timelineOf({ 'vault1.log': log }).observations.find(['process-stopping']);
+    expect(stop?.timeMs).toBeCloseTo(atSecond(80), -4);
+  });
 });
