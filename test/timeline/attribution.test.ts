@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Logs, timelineOf } from '../synthetic/diagnose-logs.ts';
-import { atSecond, every, hashicorp, log4j, postgres } from '../synthetic/write-log.ts';
+import { atSecond, every, hashicorp, log4j, postgres, redis } from '../synthetic/write-log.ts';
 
 const start = (second: number): string => `
   ${second} INFO Starting server version 3.1.0
@@ -71,6 +71,17 @@ describe('a failure that names no node', () => {
       ),
     };
     expect(subjectsOf(logs, 'replication-broken')).toEqual(['db2>db1']);
+  });
+
+  it('is about the only server of the protocol whose client library timed out', () => {
+    const logs = {
+      'app.log': running('50 ERROR redis.exceptions.TimeoutError: Timeout reading from socket'),
+      'cache.log': redis(1)(
+        '0 C # oO0OoO0OoO0Oo Redis is starting oO0OoO0OoO0Oo',
+        '1 M * Ready to accept connections',
+      ),
+    };
+    expect(subjectsOf(logs, 'request-timeout')).toEqual(['app>cache']);
   });
 
   describe('while another log is silent', () => {
@@ -153,6 +164,16 @@ describe('a failed lookup', () => {
   it('is a refused connection while the node is down', () => {
     const logs = { 'app.log': app, 'rates.log': restarted };
     expect(subjectsOf(logs, 'connection-refused')).toEqual(['app>rates']);
+    expect(subjectsOf(logs, 'dns-failure')).toEqual([]);
+  });
+
+  it('is a loss of contact if the node timed out before its name disappeared', () => {
+    const caller = running(
+      '45 ERROR rates:8000: connection timed out',
+      during('ERROR getaddrinfo ENOTFOUND rates'),
+    );
+    const logs = { 'app.log': caller, 'rates.log': running() };
+    expect(subjectsOf(logs, 'peer-unreachable')).toEqual(['app>rates']);
     expect(subjectsOf(logs, 'dns-failure')).toEqual([]);
   });
 
