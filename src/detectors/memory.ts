@@ -1,5 +1,7 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
-import { AFTERMATH_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
+import { isStatusReport, type Observation } from '../evidence/observation.ts';
+import { AFTERMATH_MS, contains, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { isProblem } from '../logs/is-problem.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, cite, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
 import { exitsDuring, type StatedFault, statedFaults } from './stated-fault.ts';
@@ -13,6 +15,7 @@ const EXHAUSTED: StatedFault = {
   recovery: ['memory-relieved'],
   culprit: 'origin',
   gapMs: AFTERMATH_MS,
+  accepts: (line, timeline) => !isAboutAnotherProcess(line, timeline),
   features: (stated, timeline) => ({
     allocationFailed: stated.episode.some(({ signal }) => signal !== 'memory-pressure'),
     exited: exitsDuring(stated, timeline),
@@ -43,6 +46,21 @@ export const memory: Detector = {
       .map((growth) => leakOf(growth, timeline)),
   ],
 };
+
+/** An application that notes a kill at info level and keeps running reports on a worker or a task, often one that it stopped. */
+function isAboutAnotherProcess(line: Observation, { downtime }: ClusterTimeline): boolean {
+  const { signal, level, program, observer, timeMs } = line;
+  return (
+    signal === 'oom-killed' &&
+    level !== undefined &&
+    !isProblem(level) &&
+    program === undefined &&
+    !isStatusReport(line) &&
+    !downtime.some(
+      (down) => down.kind === 'exit' && down.node === observer && contains(down, timeMs, TIMEOUT_MS),
+    )
+  );
+}
 
 /** A runtime's last message has no timestamp, and the record before it may be old. The first peer to lose contact dates it. */
 function datedByPeers(candidate: Candidate, { outages }: ClusterTimeline): Candidate {

@@ -1,3 +1,4 @@
+import { MIN_OUTAGE_MS, overlap, REACTION_MS } from '../evidence/time.ts';
 import { SEVERITIES, type Severity } from '../patterns/categories.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import type { Impact } from './impact.ts';
@@ -13,9 +14,9 @@ export interface ConfidenceFeatures {
   readonly signals: number;
   /** How many nodes wrote its evidence. */
   readonly observers: number;
-  /** The share of its culprits that have a log. */
-  readonly hasLog: number;
   readonly consequence: number;
+  /** The score of the best unrelated fault that began shortly before it, and so may be its real cause. */
+  readonly preceded: number;
   /** The number of supporting records, on a log scale. */
   readonly support: number;
 }
@@ -39,23 +40,34 @@ const UNLIKELY = 0.25;
 /** A candidate with a lower score is one step less severe than its pattern. */
 const CLEAR_SCORE = 0.6;
 
-/** The features of a finding. `rivalScore` is that of the best other explanation of the same time. */
+/** The features of a finding. `unrelated`: the selected candidates that are neither its cause nor its consequence. */
 export function featuresOf(
-  { candidate, score }: Selected,
-  rivalScore: number,
+  one: Selected,
+  unrelated: readonly Scored[],
   isConsequence: boolean,
 ): ConfidenceFeatures {
-  const { evidence, culprits, support = 0 } = candidate;
+  const { candidate, score, alternatives, pattern } = one;
+  const { evidence, interval, support = 0 } = candidate;
+  const bestOf = (others: readonly Scored[]): number => Math.max(0, ...others.map((other) => other.score));
+  const concurrent = (others: readonly Scored[]): Scored[] =>
+    others.filter(
+      (other) =>
+        other.pattern !== pattern &&
+        !other.isChronic &&
+        overlap(other.candidate.interval, interval, MIN_OUTAGE_MS),
+    );
+  const isEarlier = (other: Scored): boolean =>
+    other.candidate.interval.startMs < interval.startMs - REACTION_MS;
   const saturating = (count: number): number => 1 - 1 / (1 + count);
   const signals = new Set(
     evidence.flatMap(({ observation }) => (observation?.match === 'phrase' ? observation.signal : [])),
   );
   return {
     score,
-    margin: score - rivalScore,
+    margin: score - bestOf(concurrent([...alternatives, ...unrelated])),
+    preceded: bestOf(concurrent(unrelated).filter(isEarlier)),
     signals: saturating(signals.size),
     observers: saturating(new Set(evidence.map(({ node }) => node)).size),
-    hasLog: culprits.filter(({ streams }) => streams.length > 0).length / Math.max(1, culprits.length),
     consequence: Number(isConsequence),
     support: Math.min(1, Math.log10(1 + Math.max(support, evidence.length)) / 3),
   };

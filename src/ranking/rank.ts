@@ -1,6 +1,6 @@
 import type { Change } from '../changes/change.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
-import { type Interval, MIN_OUTAGE_MS, overlap } from '../evidence/time.ts';
+import { type Interval, overlap } from '../evidence/time.ts';
 import type { Severity } from '../patterns/categories.ts';
 import { maxBy } from '../statistics/collections.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -142,8 +142,11 @@ function judgeSystem(
         related.filter((one) => causes.has(one)),
         changes,
       );
-    const rivals = [...best.alternatives, ...selected.filter((one) => !related.includes(one))];
-    const features = featuresOf(best, rivalScore(best, rivals), cause !== undefined);
+    const features = featuresOf(
+      best,
+      selected.filter((one) => !related.includes(one)),
+      cause !== undefined,
+    );
     const limit = limitOf(root, impact);
     const doubt = cause ? 1 : doubtFrom(unexplained, lead.candidate);
     const confidence = Math.min(confidenceOf(features, best), limit.confidence) * doubt;
@@ -154,15 +157,6 @@ function judgeSystem(
     return ranked;
   };
   return groups.flatMap((group) => judge(group) ?? []);
-}
-
-/** The best score among other patterns at the same time. */
-function rivalScore({ candidate }: Scored, others: readonly Scored[]): number {
-  const scores = others
-    .filter((other) => other.candidate.pattern !== candidate.pattern && !other.isChronic)
-    .filter((other) => overlap(other.candidate.interval, candidate.interval, MIN_OUTAGE_MS))
-    .map(({ score }) => score);
-  return Math.max(0, ...scores);
 }
 
 function doubtFrom(unexplained: readonly Change[], { interval }: Candidate): number {

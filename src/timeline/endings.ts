@@ -61,7 +61,10 @@ function fatalLine(run: Run): Observation | undefined {
 /** What fails to start in a process that has been serving is one of its components, unless the process ends with it. */
 function startupFailure(run: Run): Observation | undefined {
   const [ready] = linesOf(run, ['process-ready']);
-  return lastLines(run, ['startup-failed']).find(({ timeMs, subjects }) => {
+  return lastLines(run, ['startup-failed']).find(({ timeMs, subjects, level, head }) => {
+    // A process that is about to exit does not say so at info level and then go on.
+    const isInfo = level !== undefined && !isProblem(level) && head === undefined;
+    if (isInfo && run.log.activity.count(timeMs + SAME_MOMENT_MS / 2, run.endMs + 1) > 0) return false;
     const isLast = run.endMs - timeMs <= REACTION_MS;
     const hadServed = ready !== undefined && timeMs - ready.timeMs > MIN_OUTAGE_MS;
     if (subjects.length > 0) return isLast && run.nextStart !== undefined;

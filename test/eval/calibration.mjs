@@ -15,7 +15,7 @@ import { reliability, tableOf } from './reliability.mjs';
 import { variantsOf } from './variants.mjs';
 
 /** The sign that each feature's weight must have. */
-const SIGNS = { score: 1, margin: 1, signals: 1, observers: 1, hasLog: 1, consequence: -1, support: 1 };
+const SIGNS = { score: 1, margin: 1, signals: 1, observers: 1, preceded: -1, consequence: -1, support: 1 };
 const SURE = 0.8;
 const FOLDS = 10;
 /** Fewer findings or systems would only spoil what stands in the catalogue. */
