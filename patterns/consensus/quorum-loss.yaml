@@ -203,7 +203,7 @@ advice:
 findings:
   members-down:
     score: { base: 0, majority: 0.3, stated: 0.25, leaderless: 0.15, votes: 0.15, sustained: 0.15, leaderElected: -0.4, planned: -0.2, duringStartup: -0.4 }
-    includes: [node-crash, process-pause, network-partition, asymmetric-partition]
+    includes: [node-crash, crash-loop, process-pause, network-partition, asymmetric-partition]
     title:
       - 'quorum lost: <absent> unavailable, <left> of <total> left'
       - 'quorum lost: <absent> unavailable'

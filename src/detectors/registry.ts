@@ -15,11 +15,11 @@ import { limits } from './limits.ts';
 import { memory } from './memory.ts';
 import { release } from './release.ts';
 import { replication } from './replication.ts';
-import { storage } from './storage.ts';
 import { cascade } from './requests/cascade.ts';
 import { latency } from './requests/latency.ts';
 import { load } from './requests/load.ts';
 import { upstreams } from './requests/upstreams.ts';
+import { storage } from './storage.ts';
 import { supervisor } from './supervisor.ts';
 import { tasks } from './tasks/tasks.ts';
 

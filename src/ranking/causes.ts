@@ -85,14 +85,19 @@ function fitsInTime(cause: Scored, effect: Scored): boolean {
   const [from, to] = [cause.candidate.interval, effect.candidate.interval];
   // Peers often log the effects of a fault before the node itself names it.
   if (to.startMs < from.startMs - SETTLE_MS) return false;
-  const delayMs =
-    cause.pattern.role === 'local' && sharesCulprit(cause, effect) ? AFTERMATH_MS : QUIET_GAP_MS;
+  const delayMs = longestDelayMs(cause, effect);
   const causeEndMs = from.endMs ?? Infinity;
   if (to.startMs > causeEndMs) return to.startMs <= causeEndMs + delayMs;
   // A crash is an event: its downtime need not end with its cause.
   if (effect.pattern.id === 'node-crash' || to.endMs === undefined) return true;
   const sharedMs = Math.min(causeEndMs + TIMEOUT_MS, to.endMs) - Math.max(from.startMs, to.startMs);
   return sharedMs >= (to.endMs - to.startMs) * COVERED_SHARE;
+}
+
+/** How long after its end a fault can have an effect. Damage to a node lingers; another node that fails later has its own reason. */
+function longestDelayMs(cause: Scored, effect: Scored): number {
+  if (sharesCulprit(cause, effect)) return cause.pattern.role === 'local' ? AFTERMATH_MS : QUIET_GAP_MS;
+  return isSymptom(effect) ? QUIET_GAP_MS : TIMEOUT_MS;
 }
 
 /** Whether the fault can reach the nodes of the effect. */

@@ -37,8 +37,10 @@ const LIMITS = {
   routine: { confidence: 0.25, severity: 'low' },
 } as const satisfies Record<string, Limit>;
 const UNLIKELY = 0.25;
-/** A candidate with a lower score is one step less severe than its pattern. */
-const CLEAR_SCORE = 0.6;
+/** A consequence or a weak candidate needs this confidence to be more than `low`. */
+const DOUBTFUL = 0.4;
+/** A candidate needs this score to be `high` or `critical`. */
+const ALARM_SCORE = 0.6;
 
 /** The features of a finding. `unrelated`: the selected candidates that are neither its cause nor its consequence. */
 export function featuresOf(
@@ -89,20 +91,18 @@ export function limitOf({ candidate, isKeywordOnly, isChronic }: Scored, impact:
   return impact.isCorroborated && !candidate.caveats?.ambiguous ? LIMITS.none : LIMITS.uncorroborated;
 }
 
-/** The pattern's severity, lowered for a consequence, a low score, a low confidence and a limit. */
+/** The pattern's severity, one step lower for a consequence, and capped where the finding is doubtful. */
 export function severityOf(
   pattern: PatternEntry,
   { score, consequence }: ConfidenceFeatures,
   confidence: number,
   limit: Limit,
 ): Severity {
-  const rankOf = (severity: Severity): number => SEVERITIES.indexOf(severity);
-  const lowered = rankOf(pattern.severity) + consequence + (score < CLEAR_SCORE ? 1 : 0);
-  const floor = !consequence && confidence >= UNLIKELY ? 'medium' : 'low';
-  const isWeak = confidence < LIKELY || score < LIKELY;
-  const ceiling =
-    confidence < UNLIKELY || (confidence < LIKELY && score < LIKELY) ? 'low' : isWeak ? 'medium' : 'critical';
-  return (
-    SEVERITIES[Math.max(Math.min(lowered, rankOf(floor)), rankOf(ceiling), rankOf(limit.severity))] ?? 'low'
-  );
+  const caps: Severity[] = [
+    SEVERITIES[SEVERITIES.indexOf(pattern.severity) + consequence] ?? 'low',
+    limit.severity,
+  ];
+  if (confidence < LIKELY || score < ALARM_SCORE) caps.push('medium');
+  if (confidence < (score < LIKELY || consequence ? DOUBTFUL : UNLIKELY)) caps.push('low');
+  return SEVERITIES.findLast((severity) => caps.includes(severity)) ?? 'low';
 }

@@ -1,5 +1,5 @@
 import { isStatusReport } from '../../evidence/observation.ts';
-import { AFTERMATH_MS, MAX_BACKOFF_MS, SETTLE_MS } from '../../evidence/time.ts';
+import { AFTERMATH_MS, MAX_BACKOFF_MS, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { CRASH_REPORT } from '../../scan/excerpts.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
@@ -36,16 +36,16 @@ export function seriesOf(exits: readonly Exit[]): Series[] {
 }
 
 function continues(series: Series, { downtime: { incarnation }, timeMs }: Exit): boolean {
-  const { startMs, readyMs, ending } = incarnation;
+  const { startMs, ending, next } = incarnation;
   const last = series.at(-1) ?? series[0];
-  const hasRecovered =
-    series.length >= MIN_LOOP_EXITS &&
-    last.downtime.incarnation.readyMs === undefined &&
-    readyMs !== undefined &&
-    timeMs - readyMs >= SETTLE_MS;
+  // A process that served for a while separates a loop of failed starts from the crashes before and after it.
+  const neighbors = [series.length > 1 ? last.downtime.incarnation : undefined, next];
+  const hasServed = timeMs - startMs >= QUIET_GAP_MS;
+  if (hasServed && neighbors.some((other) => other && other.ending !== 'running' && isShortLived(other)))
+    return false;
   // A supervisor waits longer each time before it restarts a process that fails at once.
   const failsAtOnce = ending !== 'abrupt' && timeMs - startMs < SETTLE_MS;
-  return !hasRecovered && timeMs - last.timeMs < (failsAtOnce ? MAX_BACKOFF_MS : AFTERMATH_MS);
+  return timeMs - last.timeMs < (failsAtOnce ? MAX_BACKOFF_MS : AFTERMATH_MS);
 }
 
 /** A series of exits as a crash loop. */
