@@ -77,7 +77,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
   scan: ['facts', 'topology', 'signals', 'templates', 'logs'],
   facts: ['statistics', 'logs'],
-  topology: ['statistics', 'safety', 'logs'],
+  topology: ['patterns', 'statistics', 'safety', 'logs'],
   signals: ['patterns', 'logs'],
   templates: ['safety', 'logs'],
   memory: ['store', 'patterns', 'safety', 'logs'],

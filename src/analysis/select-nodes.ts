@@ -1,6 +1,6 @@
 import { UserError } from '../logs/user-error.ts';
 import type { Node } from '../topology/node.ts';
-import type { NodeDirectory } from '../topology/node-directory.ts';
+import type { FrozenDirectory } from '../topology/node-directory.ts';
 
 /**
  * The names under which an analysis knows the nodes that a caller means: by name in any case, host name, member id,
@@ -9,7 +9,7 @@ import type { NodeDirectory } from '../topology/node-directory.ts';
  */
 export function selectNodes(
   given: readonly string[],
-  directory: NodeDirectory,
+  directory: FrozenDirectory,
 ): { names: string[]; unknown: string[] } {
   const names = new Set<string>();
   const unknown: string[] = [];
@@ -23,7 +23,7 @@ export function selectNodes(
 }
 
 /** The names in the analysis of what a caller calls by some name; none where that is unknown. */
-export function nodesNamed(given: string, directory: NodeDirectory): string[] {
+export function nodesNamed(given: string, directory: FrozenDirectory): string[] {
   const asked = given.trim();
   const lower = asked.toLowerCase();
   const exact = directory.nodes.filter(
@@ -34,10 +34,8 @@ export function nodesNamed(given: string, directory: NodeDirectory): string[] {
   if (exact.length > 0) return exact.map((node) => node.name);
   const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
   if (atSites.length > 0) return atSites.map((node) => node.name);
-  // Looking up an address that nobody has adds it as a node: what was there before is what counts.
-  const known = new Set(directory.nodes);
   const resolved = directory.resolve(asked);
-  return resolved !== undefined && known.has(resolved) ? [resolved.name] : [];
+  return resolved !== undefined ? [resolved.name] : [];
 }
 
 /** Whether a node's records come from a file: streams are named by their file, and by a name within it. */
@@ -46,7 +44,7 @@ function speaksIn(node: Node, file: string): boolean {
 }
 
 /** Says that names stand for no node, and which nodes there are. */
-export function unknownNodes(unknown: readonly string[], directory: NodeDirectory): string {
+export function unknownNodes(unknown: readonly string[], directory: FrozenDirectory): string {
   const names = directory.nodes.filter((node) => node.streams.length > 0).map((node) => node.name);
   const more = names.length > 12 ? `, ${names.length - 12} more` : '';
   const asked = unknown.slice(0, 6).map((name) => `"${name.slice(0, 60)}"`);

@@ -1,58 +1,64 @@
 import type { TimeBins } from '../facts/time-bins.ts';
+import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
+import type { StreamScan } from '../scan/stream-scan.ts';
 
 const BINS = 24;
-/** Fewer records say nothing of a rate. */
+/** Fewer records do not establish a rate. */
 const MIN_RECORDS = 16;
-/** Of the bins that an even rate would fill, so many must be filled for it to be this system's calm. */
+/** Noise fills at least this share of the bins that a uniform rate would fill. */
 const MIN_FILLED_SHARE = 0.75;
-/** A bin so many times above the usual one, and by so many records, is trouble all the same. */
+/** A bin is a surge if it exceeds the median by this factor and by `SURGE_RECORDS`. */
 const SURGE_FACTOR = 4;
 const SURGE_RECORDS = 8;
-/** What is always there is there in the first and in the last so many bins. */
+/** Noise occurs within this many bins of both ends of the log. */
 const EDGE_BINS = 3;
-/** What is there all the time in so short a log may as well be why somebody kept it. */
+/** In a shorter log, a constant error may be the reason why it was collected. */
 const MIN_SPAN_MS = 600_000;
 
-/** A time range, ms since the epoch. */
+/** Constant leader changes are normal for some software, such as locks and leases. */
+const LEADERSHIP = new Set(['leader-elected', 'role-primary', 'role-replica']);
+
+/** A time range in milliseconds since the epoch. */
 interface Span {
   startMs: number;
   endMs: number;
 }
 
 /**
- * Parts one node's excerpts of signals into what belongs to the calm of this very system, stated all the time at
- * an even rate (failed logins from the internet, a probe that is always refused), and what stands out. `rates`: all
- * records of each signal over time, of which the excerpts are a sample.
+ * Separates a node's baseline noise from its notable excerpts. Noise is a signal that occurs all the time at an even
+ * rate, such as failed logins from the internet or a probe that is always refused.
+ * @param streams their histograms count all records of each signal; the excerpts are only a sample
  */
 export function splitBaseline(
   excerpts: readonly SignalExcerpt[],
-  rates: ReadonlyMap<string, readonly TimeBins[]>,
-  canBeBaseline: (signal: string) => boolean,
+  streams: readonly StreamScan[],
+  { signals }: Catalogue,
   span: Span,
 ): { baseline: SignalExcerpt[]; notable: SignalExcerpt[] } {
   const baseline: SignalExcerpt[] = [];
   const notable: SignalExcerpt[] = [];
-  const baselineBySignal = new Map<string, boolean[] | undefined>();
-  for (const excerpt of excerpts) {
-    if (!baselineBySignal.has(excerpt.signal)) {
-      baselineBySignal.set(
-        excerpt.signal,
-        canBeBaseline(excerpt.signal) && !beginsLate(excerpts, excerpt.signal, span)
-          ? baselineBins(rates.get(excerpt.signal) ?? [], span)
-          : undefined,
-      );
-    }
-    (baselineBySignal.get(excerpt.signal)?.[binOf(excerpt.timeMs, span)] ? baseline : notable).push(excerpt);
-  }
+  const binsOf = (signal: string): boolean[] | undefined => {
+    const canBeNoise = signals.get(signal)?.tone === 'bad' || LEADERSHIP.has(signal);
+    if (!canBeNoise || beginsLate(excerpts, signal, span)) return undefined;
+    const histograms = streams.flatMap(({ rates }) => rates.get(signal) ?? []);
+    return baselineBins(histograms, span);
+  };
+  const bins = new Map(
+    [...new Set(excerpts.map(({ signal }) => signal))].map((signal) => [signal, binsOf(signal)]),
+  );
+  for (const excerpt of excerpts)
+    (bins.get(excerpt.signal)?.[binOf(excerpt.timeMs, span)] ? baseline : notable).push(excerpt);
   return { baseline, notable };
 }
 
-/** What a system always says it says so soon after its start. */
+/** Noise begins within this time from the start of the log. */
 const STARTED_MS = 90_000;
 const LATE_FACTOR = 3;
 
-/** Whether a signal comes only after a calm far longer than any later one: an incident may fill most of a log. */
+/**
+ * Whether the gap before a signal's first record is far longer than any later one. An incident may fill most of a log.
+ */
 function beginsLate(excerpts: readonly SignalExcerpt[], signal: string, { startMs }: Span): boolean {
   const times = excerpts
     .flatMap((excerpt) => (excerpt.signal === signal ? (excerpt.timeMs ?? []) : []))
@@ -61,7 +67,7 @@ function beginsLate(excerpts: readonly SignalExcerpt[], signal: string, { startM
   return (times[0] ?? startMs) - startMs > Math.max(STARTED_MS, longestMs * LATE_FACTOR);
 }
 
-/** Which bins hold no more than usual; undefined where the rate over the whole time is not even. */
+/** For each bin, whether its count is normal. Undefined if the rate is not even over the span. */
 function baselineBins(rates: readonly TimeBins[], span: Span): boolean[] | undefined {
   if (span.endMs - span.startMs < MIN_SPAN_MS) return undefined;
   const counts = new Array<number>(BINS).fill(0);

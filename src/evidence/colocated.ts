@@ -4,17 +4,17 @@ import type { StreamScan } from '../scan/stream-scan.ts';
 import type { Node } from '../topology/node.ts';
 import { serverNamed } from '../topology/products.ts';
 
-/** The other servers of a node's machine. */
+/** The other servers on a node's machine. */
 export interface ColocatedServers {
-  /** Their logs: what systemd and the kernel say of the node may stand in any. */
+  /** Their logs. Any of them may hold what systemd and the kernel report about the node. */
   logs: readonly StreamScan[];
-  /** Whose a unit or a process is by its name; undefined where that tells nothing. */
+  /** Which server a unit or process belongs to by its name. Undefined if the name does not show it. */
   ownerOf(name: string): 'own' | 'other' | undefined;
 }
 
 export const ALONE: ColocatedServers = { logs: [], ownerOf: () => undefined };
 
-/** What runs beside a node on its machine. */
+/** Finds the other servers on a node's machine. */
 export function colocatedServers(
   node: Node,
   streamsOf: ReadonlyMap<Node, readonly StreamScan[]>,
@@ -32,17 +32,17 @@ export function colocatedServers(
   };
 }
 
-/** The programs of a node's machine that are not its service, in whichever of its logs they write. */
+/** The programs in a node's logs that are not its service, such as cron or a metrics agent. */
 export interface Neighbors {
-  /** Whether nobody else writes in a log, but the machine's own programs. */
+  /** Whether only neighbors write to a log. */
   isNeighborLog(log: StreamScan): boolean;
-  /** The name of the neighbour that wrote a record; undefined where it is none's. */
+  /** The name of the neighbor that wrote a record, if one did. */
   writerOf(excerpt: SignalExcerpt): string | undefined;
 }
 
 const NONE: Neighbors = { isNeighborLog: () => false, writerOf: () => undefined };
 
-/** The neighbours among the logs of a node; unless one of these is of a whole machine, only those that are known by name. */
+/** Finds the neighbors in a node's logs. Without a system log of the entire machine, only well-known programs count. */
 export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
   const isMachineLog = logs.some(({ programs }) => programs.isHostLog);
   if (!isMachineLog && logs.length < 2) return NONE;
@@ -50,7 +50,7 @@ export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
   const programsByLog = new Map(logs.map((log) => [log, writersIn(log, folder)]));
   const all = [...programsByLog.values()].flat();
   const minor = new Set(all.filter((writer) => (isMachineLog ? isAuxiliary : isKnownAuxiliary)(writer, all)));
-  // The console and the launcher of a service say little too; they bear its name. All logs bear the machine's.
+  // A service's console and launcher also log little, but share its name. A word in all paths is the machine's name.
   const wordsOf = ({ name }: ProgramStats): string[] =>
     serviceWords(name).filter((word) => !logs.every(({ source }) => source.toLowerCase().includes(word)));
   const words = new Set(all.flatMap((writer) => (minor.has(writer) ? [] : wordsOf(writer))));
@@ -86,18 +86,18 @@ function writersIn(
     : [{ name: source.slice(folder.length), records, signals: new Set(rates.keys()) }];
 }
 
-/** The folder that holds all logs of a node, with its slash: it names the machine (`kafka1/`), and none of its programs. */
+/** The folder that holds all logs of a node, with a trailing slash. It names the machine (`kafka1/`), not a program. */
 function sharedFolder(logs: readonly StreamScan[]): string {
   const parts = logs[0]?.source.split('/').slice(0, -1) ?? [];
   const folders = parts.map((_, i) => `${parts.slice(0, i + 1).join('/')}/`);
   return folders.findLast((folder) => logs.every(({ source }) => source.startsWith(folder))) ?? '';
 }
 
-/** Words in the names of programs and logs that say nothing of which service they are. */
+/** Words in program and log names that do not identify a service. */
 const GENERIC_WORD =
   /^(?:server|service|daemon|java|python|node|bash|main|system|syslog|messages|journal|current|error|access|stdout|stderr|json|start|logs|prod)$/;
 
-/** The words in the name of a program or the path of a log by which a service is known. */
+/** The words in a program name or log path that can identify a service. */
 export function serviceWords(name: string): string[] {
   return (name.toLowerCase().match(/[a-z]{4,40}/g) ?? []).filter((word) => !GENERIC_WORD.test(word));
 }

@@ -21,7 +21,7 @@ import type { NodeExcerpts } from './observe.ts';
 import { GENERIC_FAILURE, UNREACHABLE } from './signal-groups.ts';
 
 const HARMLESS = ['connection-probe', 'not-ready-yet'];
-/** They say that something failed, and leave it to other words why. */
+/** These signals report a failure but not its cause, which keywords can add. */
 const CAUSE_UNSTATED = [
   ...UNREACHABLE,
   'write-failed',
@@ -33,9 +33,8 @@ const CAUSE_UNSTATED = [
 const MAX_RECORDS = 2_000;
 
 /**
- * The records of each node that no phrase knows, as excerpts of what their single words hint at; warnings and errors
- * without a hint as `PROBLEM`; long durations of timers as `TIME_TOLD`; words of a start as `START_TOLD` and `START_LIKE`.
- * The rarest kinds first, up to a limit.
+ * Matches keywords in the records that no phrase explains, rarest templates first and up to a limit. Other warnings and
+ * errors become `PROBLEM`, long timer durations `TIME_TOLD`, and startup words `START_TOLD` or `START_LIKE`.
  */
 export function keywordExcerpts(
   collectors: ReadonlyMap<Node, FactCollector>,
@@ -69,7 +68,10 @@ export function keywordExcerpts(
   }));
 }
 
-/** A test of whether a meaning adds to what phrases say of its line. A line that tells a failure, and a later line of a record, can only add why. */
+/**
+ * Tests whether a keyword match adds to the phrase matches of its line. On a line that already reports a failure, and
+ * on a continuation line, only a cause does.
+ */
 function noveltyTest(
   phrases: readonly Observation[],
   signals: Catalogue['signals'],
@@ -81,7 +83,7 @@ function noveltyTest(
   const known = placesOf(specific);
   const explained = placesOf(specific.filter(({ signal }) => !CAUSE_UNSTATED.includes(signal)));
   const ends = placesOf(specific.filter(({ signal }) => signal === 'startup-failed' || signal === 'panic'));
-  // What a later line of a record tells to be harmless is its reason.
+  // A harmless reason on a continuation line applies to the entire record.
   const harmless = new Set(
     phrases.filter(({ head, signal }) => head !== undefined && HARMLESS.includes(signal)).map(momentOf),
   );
@@ -94,10 +96,13 @@ function noveltyTest(
   };
 }
 
-/** A frame of a stack trace that stands in a JSON string. */
+/** A stack frame inside a JSON string. */
 const FRAME = /\\n(?: {2,8}|\\t)(?:at |File )/;
 
-/** A mere word of failure is not said of the server whose library stands in the stack: that also decodes what was received. */
+/**
+ * Drops the stack trace from a vague match. A client library in the stack does not implicate its server: it also
+ * decodes replies.
+ */
 function trimStack(text: string, { signal }: KeywordMatch): string {
   const end = signal === 'peer-unreachable' || signal === PROBLEM ? text.search(FRAME) : -1;
   return end < 0 ? text : text.slice(0, end);
@@ -121,23 +126,23 @@ function rarestTemplates(kinds: ReadonlyMap<number, Kind>): [number, Kind][] {
     });
 }
 
-/** Records that were written to one file at once share this. */
+/** The lines of one record share this key. */
 function momentOf({ file, timeMs }: { file: string; timeMs?: number | undefined }): string {
   return `${file}:${timeMs}`;
 }
 
-/** A line, and what of it is to be read as words. */
+/** A line and the text in which to look for keywords. */
 export interface SampledLine {
   excerpt: Excerpt | FurtherLine;
   words: string;
 }
 
-/** At most so many records of a kind are read. */
+/** At most this many records of a template are read. */
 export const MAX_PER_TEMPLATE = 100;
-/** Read as words, names of exceptions mislead. */
+/** Exception class names give false keyword matches. */
 const EXCEPTION_CLASS = /^\s{0,8}[\w.:]{1,140}: /;
 
-/** The words of the lines that were kept of a kind of record, first lines and later ones. `template`: what all of them say. */
+/** A sample of a template's first lines and continuation lines. `template` is its text. */
 export function sampleLines(kind: Kind, template: string): SampledLine[] {
   return [
     ...sampleRecords(kind, template),
@@ -145,7 +150,10 @@ export function sampleLines(kind: Kind, template: string): SampledLine[] {
   ];
 }
 
-/** Records of a kind, evenly taken, with their own words where all were kept; else those after its pauses, with the words that all share. */
+/**
+ * Evenly spaced records with their own text, if all were kept. Otherwise the first record after each gap, with the
+ * template's text.
+ */
 function sampleRecords({ kept, count, openings }: Kind, template: string): SampledLine[] {
   if (kept.length < count) return openings.map((excerpt) => ({ excerpt, words: template }));
   const stride = Math.ceil(count / MAX_PER_TEMPLATE);
@@ -162,13 +170,13 @@ function sampleRecords({ kept, count, openings }: Kind, template: string): Sampl
   });
 }
 
-/** An application throws at its users' mistakes too, in words of any kind: a single error says nothing. */
+/** Applications also throw on user errors, in arbitrary words, so an exception counts only if it repeats. */
 const MIN_REPEATS = 3;
 const shapeOf = (words: string): string => words.replace(/\d+/g, '');
 
 const REASONS = ['err', 'error', 'reason', 'cause'];
 
-/** The message, and what the members of a structured record give as its reason; not the names of loggers and threads. */
+/** The message and the reason fields of a record, without logger and thread names. */
 function wordsOf({ message, fields }: Row): string {
   return [
     message,
@@ -176,30 +184,33 @@ function wordsOf({ message, fields }: Row): string {
   ].join(' ');
 }
 
-/** The message of an error that a structured record holds as an object; empty where it has none. */
+/** The message of the error object in a structured record, or an empty string. */
 function thrownWords({ fields }: Row): string {
   const error = fields?.err ?? fields?.error ?? fields?.exception;
   const hasMessage = typeof error === 'object' && error !== null && 'message' in error;
   return hasMessage && typeof error.message === 'string' ? error.message : '';
 }
 
-/** What the single words of a line may state. */
+/** A signal that the keywords of a line suggest. */
 export type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
 
-/** Shorter times are those of everyday work. */
+/** Shorter durations occur in normal operation. */
 const MIN_DURATION_MS = 5_000;
-/** Its hint says nothing without a duration. */
+/** Its keywords count only with a duration. */
 const TIMER_SIGNAL = 'pause-noted';
-/** Their hints say nothing without a silence before them, and only in a kind of record that is rare. */
+/** Their keywords count only in a rare template, and only after a gap in the log. */
 const START_SIGNALS = new Map([
   ['process-started', START_KEYWORD],
   ['process-ready', WEAK_START_KEYWORD],
 ]);
 const MAX_START_RECORDS = 40;
-/** Its hint says the more, the longer the wait. */
+/** Its match carries the duration, because a longer wait is stronger evidence. */
 const LOCK_SIGNAL = 'lock-wait';
 
-/** A function that says what the words of a record may mean, unless its whole line rules that out; most mean nothing. */
+/**
+ * Returns a function that matches keywords in the words of a record. An `unless` phrase anywhere in the line cancels a
+ * match.
+ */
 export function keywordMatcher(
   hints: Catalogue['hints'],
   matcher: SignalMatcher,
@@ -213,7 +224,7 @@ export function keywordMatcher(
     const hinted = hintIn(words)?.signal;
     const isValid = hinted !== undefined && ![words, line].some((text) => matcher.rulesOut(hinted, text));
     const signal = isValid ? hinted : isProblem(level) ? PROBLEM : undefined;
-    // Some tell of their start as a warning, so that it is written at any setting.
+    // Some programs log their startup as a warning, so that it appears at any log level.
     const mayBeStart = !isProblem(level) || (level === 'warn' && !isValid);
     const hint = count <= MAX_START_RECORDS && mayBeStart ? startIn(words) : undefined;
     const start = hint && START_SIGNALS.get(hint.signal);

@@ -8,7 +8,7 @@ import type { Node } from '../topology/node.ts';
 import type { EmptyLog, NodeActivity } from './evidence.ts';
 import { STARTUP_MS } from './time.ts';
 
-/** When a node wrote, as diagnosis asks for it; none for a node without times. `startMs`: when all logs begin. */
+/** The map entry with a node's activity, or none if it has no timestamps. `startMs` is the start of all logs. */
 export function activityOf(
   node: Node,
   activity: Activity,
@@ -49,7 +49,9 @@ export type Coverage = Pick<NodeActivity, 'keptFromMs' | 'isTailed'>;
 const MIN_ROUTINE_RECORDS = 20;
 const MIN_ROUTINE_SHARE = 0.1;
 
-/** From when on what a node wrote is at hand, and whether that is sure. Of several logs that were cut, the shortest counts. */
+/**
+ * From when a node's logs are complete, and whether they were truncated. Of several truncated logs the shortest counts.
+ */
 export function logCoverage(
   activity: Activity,
   streams: readonly StreamScan[],
@@ -63,8 +65,8 @@ export function logCoverage(
 }
 
 /**
- * `startMs`, when all logs begin, unless a log opens later, amid a life and with everyday records: then the older part was
- * rotated away, and what it says from its first line on is no news. A log of errors alone may well begin with the trouble.
+ * The time of a log's first record if older records were rotated away, otherwise `startMs`, the start of all logs. A
+ * rotated log has routine records and no startup. A log with only errors may really begin with the incident.
  */
 function rotatedAtMs(activity: Activity, streams: readonly StreamScan[], startMs: number): number {
   const { firstMs, total, warnings, errors } = activity;
@@ -82,30 +84,32 @@ function rotatedAtMs(activity: Activity, streams: readonly StreamScan[], startMs
   return hasStartup ? startMs : firstMs;
 }
 
-/** Logs of which only the last lines were fetched. */
+/** Logs of which only the last lines were collected. */
 export interface TailedLogs {
-  /** How many of each. */
+  /** The number of lines in each. */
   lines: number;
-  /** From when on each who speaks in them is at hand, ms since the epoch. */
+  /** The time from which each of their streams is complete. */
   fromMs: ReadonlyMap<StreamScan, number>;
 }
 
-/** What people ask for is a multiple of this; of one log alone, where chance is greater, of the second. */
+/**
+ * People ask for a multiple of this many lines. A single log needs `ROUND_ALONE`, because coincidence is more likely.
+ */
 const ROUND = 10;
 const ROUND_ALONE = 100;
-/** A whole log tells of its start within so many lines. */
+/** A complete log has its startup within this many lines. */
 const OPENING_LINES = 10;
 
 interface Log {
   streams: StreamScan[];
   lines: number;
-  /** Whether its first line lies in the time asked for: else nothing of that time was cut off. */
+  /** Whether its first line is in the requested time range. If not, nothing in that range was truncated. */
   isFromTop: boolean;
 }
 
 /**
- * The logs that were cut to a number of lines (`tail -n 200`, `kubectl logs --tail`, the limit of an export): the longest
- * have one round length. Each then begins at a time of its own, the busiest last.
+ * Finds logs that were truncated to a number of lines (`tail -n 200`, `kubectl logs --tail`, an export limit): the
+ * longest ones have the same round length. Each then begins at a different time, the busiest last.
  */
 export function tailedLogs(scan: LogScan): TailedLogs | undefined {
   const logs = logsOf(scan);
@@ -121,7 +125,9 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
   return fromMs.size > 0 ? { lines, fromMs } : undefined;
 }
 
-/** A file is one log, unless it holds as many lines of each of several: `docker compose logs --tail` gives that. */
+/**
+ * A file is one log, unless several of its streams have the same round length, as with `docker compose logs --tail`.
+ */
 function logsOf({ streams: all, lengths }: LogScan): Log[] {
   return [...groupBy(all.values(), ({ file }) => file)].flatMap(([file, streams]): Log | Log[] => {
     const { lines = 0, events } = lengths.get(file) ?? {};
@@ -134,7 +140,7 @@ function logsOf({ streams: all, lengths }: LogScan): Log[] {
   });
 }
 
-/** 250 or 1500, not 14400: so many lines has a log of one a second. */
+/** 250 or 1500, but not 14400, which is four hours at one line per second. */
 function isRound(lines: number, multiple: number): boolean {
   return lines > 0 && lines % multiple === 0 && lines === Number(lines.toPrecision(2));
 }
@@ -146,8 +152,8 @@ function opensWithStart({ excerpts }: StreamScan): boolean {
 const MAX_NAMED = 4;
 
 /**
- * Logs that are empty, where nothing else can be their node's: `db1.log` beside `db2.log`, or all in and below `db1/`, but not
- * `db1.err` beside `db1.log`.
+ * The empty logs of nodes that have no other log: `db1.log` next to `db2.log`, or everything under `db1/`, but not
+ * `db1.err` next to `db1.log`.
  */
 export function emptyLogs(files: readonly Pick<LogFile, 'name' | 'bytes'>[]): EmptyLog[] {
   const written = files.filter(({ bytes }) => bytes > 0);
@@ -159,7 +165,7 @@ export function emptyLogs(files: readonly Pick<LogFile, 'name' | 'bytes'>[]): Em
   });
 }
 
-/** A warning of them: such a node may be in no other part of the answer. */
+/** A warning about empty logs, because their nodes may appear nowhere else in the answer. */
 export function emptyLogWarnings(empty: readonly EmptyLog[]): string[] {
   if (empty.length === 0) return [];
   const named = empty.slice(0, MAX_NAMED).map(({ file }) => file);
@@ -169,7 +175,7 @@ export function emptyLogWarnings(empty: readonly EmptyLog[]): string[] {
   ];
 }
 
-/** Its folder; at the top, its name up to the first dot. */
+/** A file's folder, or for a top-level file its name up to the first dot. */
 function ownerPath(name: string): string {
   const slash = name.lastIndexOf('/');
   return slash > 0 ? name.slice(0, slash + 1) : (name.split('.')[0] ?? name);

@@ -11,7 +11,7 @@ import { baseName, instancesCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeFact } from './evidence.ts';
 
-/** What the records of each node show between two times, and those of several together. */
+/** The structural facts between two times, of each node and across nodes. */
 export function nodeFacts(
   collectors: ReadonlyMap<Node, FactCollector>,
   startMs: number,
@@ -34,8 +34,8 @@ export function nodeFacts(
 }
 
 /**
- * Whom each node calls, by the logs of requests: all instances of the services whose requests lie within its own, in the order
- * of its calls, and of those that it names as a client or as a proxy.
+ * The callees of each node according to request logs: all instances of the services whose requests are nested in its
+ * own, in call order, and of those that it names as a client or proxy.
  */
 export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>): Map<Node, Node[]> {
   const nodes = [...written.keys()];
@@ -65,14 +65,16 @@ function spansOf(logs: readonly RequestLog[]): Map<number, Span[]> {
 }
 
 const MIN_RECORDS = 10;
-/** A client may write nothing but `ok=10 failed=0`. */
+/** A client's only template may be `ok=10 failed=0`. */
 const MIN_TEMPLATES = 3;
-/** A banner, or what a runtime prints, has no level and stays in a log at any. */
+/** Banners and runtime output have no level and pass any level filter. */
 const MAX_LEVELLESS_SHARE = 0.25;
-/** What people give to `grep -i`. It is not sought before the message: `failover` may be the name of the program. */
+/**
+ * Typical arguments of `grep -i`. They are not matched against the header, where `failover` may be the program's name.
+ */
 const GREP_TERMS = /error|warn|fail|fatal|exception|panic|crit/i;
 
-/** Whether somebody has kept only the trouble of what these nodes wrote: by the level of records, or by their words. */
+/** Whether the logs were filtered to warnings and errors, by level or with grep. */
 export function hasOnlyErrors(nodes: readonly FactCollector[]): boolean {
   const count = (of: (node: FactCollector) => number): number =>
     nodes.reduce((sum, node) => sum + of(node), 0);

@@ -19,27 +19,27 @@ import type { NodeDirectory } from '../topology/node-directory.ts';
 import { chooseServer } from '../topology/node-directory.ts';
 import { byTime, type Observation } from './observation.ts';
 
-/** Excerpts with the node that made them, and when it first spoke. */
+/** A node's excerpts and the time of its first record. */
 export interface NodeExcerpts {
   observer: Node;
   firstMs: number | undefined;
   excerpts: SignalExcerpt[];
 }
-/** What naming the nodes of a record needs. */
+/** What is needed to resolve the names in a record. */
 export interface ObserveContext {
   directory: NodeDirectory;
   catalogue: Catalogue;
-  /** The node that a text speaks of by its kind. */
+  /** The node that a text refers to by its kind ("the database"). */
   nodeOfKind: (text: string) => Node | undefined;
   /** The leader that a node follows at a time. */
   upstreamOf: (node: Node, timeMs: number | undefined) => Node | undefined;
   startMs: number;
-  /** Names of the files that stand newest first. */
-  turnedFiles: ReadonlySet<string>;
+  /** The files that are sorted newest first. */
+  reversedFiles: ReadonlySet<string>;
   finalId: (templateId: number) => number;
 }
 
-/** Makes observations of excerpts: who says what of whom, in order of time. */
+/** Turns excerpts into observations, in time order. Hosts that have no log are added to the directory. */
 export function observe(
   context: ObserveContext,
   told: readonly NodeExcerpts[],
@@ -54,13 +54,13 @@ export function observe(
       if (excerpt.isColocated && !named.some((node) => node !== observer && namesLoggedNode(excerpt, node)))
         continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
-      // An object that begins with a spread and gains members gets a hidden class of its own, which slows every rule.
+      // An object that begins with a spread and gains members gets its own hidden class, which slows every detector.
       observations.push({
         observer,
         ...excerpt,
         templateId: context.finalId(excerpt.templateId),
         timeMs: excerpt.placedMs ?? firstMs ?? context.startMs,
-        position: context.turnedFiles.has(excerpt.file) ? -excerpt.line : excerpt.line,
+        position: context.reversedFiles.has(excerpt.file) ? -excerpt.line : excerpt.line,
         untimed: excerpt.timeMs === undefined,
         tone: context.catalogue.signals.get(excerpt.signal)?.tone ?? 'neutral',
         subjects: named.filter((node) => node !== observer),
@@ -78,12 +78,12 @@ export function observe(
   return observations.sort(byTime);
 }
 
-/** Whether a record calls a node that has a log by its name: whose an address is, is often a guess. */
+/** Whether a record has the name of a node with logs. An address is not enough, because its owner is often inferred. */
 function namesLoggedNode({ text }: SignalExcerpt, { name, streams }: Node): boolean {
   return streams.length > 0 && text.includes(name);
 }
 
-/** `nats3:4222`: a host name with a port is a node, if only by name. */
+/** `nats3:4222`: a host name with a port is a node even without a log. */
 const HOST_PORT = /^[a-z][\w.-]{1,80}:\d{2,5}$/i;
 /** `rabbit@rmq2`, `node-2`, `f8cb90cb11127542`: a name with more than letters in it. */
 const NODE_NAME = /^(?=.{3,64}$)(?=[^a-z]*[a-z])\w+(?:[@.-]\w+)*$/i;
@@ -91,8 +91,8 @@ const NO_NODE =
   /^[a-z]+$|\.(?:go|java|py|rs|c|cc|js|ts|xml|conf|cfg|log|db|sock)$|^v?\d+(?:\.\d+)*[a-z]*$|^(?:true|false|null|none)$|^[0-9a-f-]{6,}$/i;
 
 /**
- * Of whom a record speaks: the peer that its wording names, else every node it mentions, else a kind of node. Whoever asked
- * for what failed is not spoken of.
+ * The nodes that a record is about: the peer that its phrase captures, or else all nodes that it mentions, or else the
+ * node that it implies by role or kind. The client of a failed request is not among them.
  */
 function resolveSubjects(
   context: ObserveContext,
@@ -100,11 +100,11 @@ function resolveSubjects(
   observer: Node,
   client: string | undefined,
 ): Node[] {
-  // An access log names callers, hosts and its own addresses too.
+  // An access log also has clients, virtual hosts and its own addresses.
   const tried = findLayout(excerpt.text)?.(excerpt.text)?.upstream;
   const server = tried === undefined ? undefined : context.directory.resolve(tried, observer);
   if (server !== undefined) return [server];
-  // A line behind a JSON record, or behind one of an access log, is no part of it: a library has printed it in between.
+  // A line after a complete JSON or access log record is not a continuation. A library printed it in between.
   const { head = '{}' } = excerpt;
   const isSeparate =
     (head.startsWith('{') && (head.endsWith('}') || head.length >= MAX_SIGNAL_TEXT)) ||
@@ -120,7 +120,7 @@ function resolveSubjects(
     const named = context.directory.resolve(address, observer);
     const upstream = named?.streams.length === 0 ? context.directory.upstreamIn(text, observer) : undefined;
     if (upstream?.hosts.size === 0) return [upstream];
-    // `a: connected to b`, written by a, speaks of b.
+    // `a: connected to b`, written by a, is about b.
     if (named && (named !== observer || !text.includes(`${address}: `))) return [named];
     if (
       HOST_PORT.test(peer) ||
@@ -131,7 +131,7 @@ function resolveSubjects(
     const id = isAboutPeer(context, excerpt) ? numberedName(peer, text) : undefined;
     if (id !== undefined && hasSingleLog(context.directory)) return [context.directory.addHost(id)];
   }
-  // Where the wording tells the id of the peer, no other id stands in for it.
+  // If the phrase captured an unknown id, no other id in the line may replace it.
   const isUnknownId = peer !== undefined && isOpaqueId(peer);
   const named = context.directory.mentionedIn(isUnknownId ? text.replace(OPAQUE_IDS, '') : text, observer);
   const callee =
@@ -154,16 +154,16 @@ function resolveSubjects(
     : [...named, chooseServer(context.directory.addHost(called), '', observer)];
 }
 
-/** Where a program was when its memory ran out says nothing of a server: `/Database/Connection.php:373`. */
+/** The source file in which memory ran out does not implicate a server: `/Database/Connection.php:373`. */
 const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 
-/** The host that a complaint tells of, where it is none of the nodes. */
+/** The host that an error is about, when it mentions no known node. */
 function unloggedHostIn(context: ObserveContext, excerpt: SignalExcerpt, text: string): string | undefined {
   const { directory } = context;
   const isPeerSignal = isAboutPeer(context, excerpt);
   const told = hostInPrefix(text) ?? (isPeerSignal ? hostInField(text) : undefined);
   if (told !== undefined || !(isPeerSignal || excerpt.signal === 'request-timeout')) return told;
-  // The name of a site is one of its proxy's.
+  // The host in an HTTP error may be a virtual host of the proxy.
   const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
   return mayBeProxy ? undefined : hostInMessage(text);
 }
@@ -171,13 +171,13 @@ function unloggedHostIn(context: ObserveContext, excerpt: SignalExcerpt, text: s
 const HTTP = /http/i;
 const SENT_TO = /(?:message|connection|request|call) to (\S{2,120})/i;
 
-/** Of several that a record names, the one to which something was sent: `a: message to b failed`. */
+/** The recipient among several mentioned nodes: b in `a: message to b failed`. */
 function calleeIn({ directory }: ObserveContext, text: string, observer: Node): Node | undefined {
   const [callee, ...more] = directory.mentionedIn(SENT_TO.exec(text)?.[1] ?? '', observer);
   return more.length === 0 && callee !== observer && callee?.streams.length ? callee : undefined;
 }
 
-/** `broker 2` of `Fencing broker 2`; undefined for a bare id, which may be that of a node known by its address. */
+/** `broker 2` for `Fencing broker 2`. Undefined for a bare id, which may belong to a node known by its address. */
 function numberedName(peer: string, text: string): string | undefined {
   if (!/^\d{1,5}$/.test(peer)) return undefined;
   return new RegExp(`(?<![a-z])(?:broker|node|server|member|replica|peer|store) ${peer}(?![\\w.:])`, 'i')
@@ -185,14 +185,14 @@ function numberedName(peer: string, text: string): string | undefined {
     .toLowerCase();
 }
 
-/** Whether all logs are one node's: an id in them that is not its own stands for another. */
+/** Whether only one node has logs. Any id that is not its own then belongs to a node without logs. */
 function hasSingleLog({ nodes }: NodeDirectory): boolean {
   return nodes.filter(({ streams }) => streams.length > 0).length === 1;
 }
 
 /**
- * A record without the name that says who writes it (`web-1  | ...`, `Jan 15 10:30:45 web-1 ...`): it speaks of nobody by
- * that. Beside the name of an instance often stands that of its service: `[pod/web-7f9c8d6b5-x2k4q/web] ...`.
+ * Removes the writer's label (`web-1  | ...`, `Jan 15 10:30:45 web-1 ...`), which is not a mention. The service name
+ * often accompanies it: `[pod/web-7f9c8d6b5-x2k4q/web] ...`.
  */
 function withoutLabel(text: string, stream: string, { service }: Node): string {
   const label = stream.slice(stream.indexOf('\0') + 1);
@@ -201,16 +201,22 @@ function withoutLabel(text: string, stream: string, { service }: Node): string {
   return service === undefined ? rest : withoutWord(rest, service);
 }
 
-/** A path inside a query (RFC 3986, 2.1), and what JSON may escape: `endpoint=%2Freplicas%2Fdb1` and `a-\u003edb1` name db1. */
+/**
+ * Undoes percent-encoded slashes (RFC 3986, 2.1) and JSON escapes: `endpoint=%2Freplicas%2Fdb1` and `a-\u003edb1`
+ * mention db1.
+ */
 function unescaped(text: string): string {
   return text.replace(/%2f|\\\//gi, '/').replace(/\\u003e/g, '>');
 }
 
 const LEADER_WORD = /(?<![a-z])(?:master|primary|leader|wal)(?![a-z])/i;
-/** `last-leader= `, `"leader":null`: a record that says that there is none. */
+/** `last-leader= `, `"leader":null`: there is no leader. */
 const NO_LEADER = /(?:master|primary|leader)(?:=|":\s?)(?:""|null|nil|none)?(?=[\s,;)}\]]|$)/i;
 
-/** Whom a node follows at a time: the leader that it named last before it (one that is lost is named no later than its successor), or, before the first, the one it names first. */
+/**
+ * Returns a function for the leader that a node follows at a time: the last one that it logged strictly earlier, or
+ * else the first. A lost leader can be logged at the same moment as its successor.
+ */
 export function upstreamResolver(
   directory: NodeDirectory,
   streamsOf: ReadonlyMap<Node, StreamScan[]>,

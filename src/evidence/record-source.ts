@@ -3,14 +3,14 @@ import type { LogEvent, LogFile } from '../logs/event.ts';
 import { readRotation } from '../logs/files/rotation.ts';
 import { substreamKey } from '../scan/stream-scan.ts';
 import type { Node } from '../topology/node.ts';
-import type { NodeDirectory } from '../topology/node-directory.ts';
+import type { FrozenDirectory } from '../topology/node-directory.ts';
 import { serverNamed } from '../topology/products.ts';
 
 const EXTENSION = /(?=\.[^./]*$|$)/;
 
 /**
- * The log that a record of a file belongs to: `app.log`, or `app(2).log` for the second one of several in it. A file that
- * tells where its records were gathered from stands for a folder that holds those logs: `host1/var/log/app.log`.
+ * The log that a record belongs to: `app.log`, or `app(2).log` for the second of several concatenated logs. A file that
+ * names the origin of its records acts as a folder of those logs: `host1/var/log/app.log`.
  */
 export function sourceOf(
   { name, source = name, joins }: LogFile,
@@ -22,7 +22,10 @@ export function sourceOf(
   return source.replace(EXTENSION, `(${log})`);
 }
 
-/** `app.log#app.log.1`: a rotated piece is its node's, and a log apart, since a shell lists the older piece last. */
+/**
+ * `app.log#app.log.1`: a rotated part belongs to the same node but is a separate log, because a shell lists older parts
+ * last.
+ */
 function rotatedPath(origin: string): string {
   const path = posix.join('/', origin);
   const { source } = readRotation(path, () => false);
@@ -30,7 +33,7 @@ function rotatedPath(origin: string): string {
 }
 
 /** The node that wrote a record of a file. */
-export function writerOf(directory: NodeDirectory, file: LogFile, event: LogEvent): Node | undefined {
+export function writerOf(directory: FrozenDirectory, file: LogFile, event: LogEvent): Node | undefined {
   const source = sourceOf(file, event);
   const named = `${source}\0${event.node}`;
   const key = directory.ofStream(named) ? named : source;

@@ -7,9 +7,9 @@ import type { SystemdUnits } from '../scan/systemd-units.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { ALONE, type ColocatedServers, findNeighbors, serviceWords } from './colocated.ts';
 
-// Which of a node's logs and records are those of its service, where its machine or pod runs other programs too.
+// Separates a service's logs and records from those of the other programs on its machine or in its pod.
 
-/** What befalls all programs of a machine alike, whichever of them tells it. */
+/** These affect every program on a machine, whichever one logs them. */
 const MACHINE_WIDE = new Set([
   'no-space',
   'disk-error',
@@ -23,12 +23,14 @@ const MACHINE_WIDE = new Set([
   'clock-difference',
 ]);
 const MIN_RECORDS = 8;
-/** So many mean gaps without a record are a silence. */
+/** A gap of this many mean intervals is a silence. */
 const SILENCE_GAPS = 3;
-/** Logs are fetched one after the other. */
+/** Logs are collected one after another, so their ends differ by up to this much. */
 const FETCH_DELAY_MS = 10_000;
 
-/** Those of a node's logs that are its service's; all where it has only the machine's. `allEndMs`: when the logs of all nodes end. */
+/**
+ * The logs of a node's service, or all its logs if it has only system logs. `allEndMs` is the end of all nodes' logs.
+ */
 export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): readonly StreamScan[] {
   const neighbors = findNeighbors(streams);
   const own = streams.filter((log) => !log.programs.isSystemOnly && !neighbors.isNeighborLog(log));
@@ -44,8 +46,8 @@ export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): r
 }
 
 /**
- * Whether a log has no gap until the logs end, no complaint and no address: an agent or a sidecar writes so, whatever
- * becomes of the service.
+ * Whether a log runs to the end with no gap, error or address. Agents and sidecars log like that whatever happens to
+ * the service.
  */
 function isHeartbeatLog({ facts: { activity }, hints }: StreamScan, endMs: number): boolean {
   const { firstMs = 0, lastMs = 0, timed, errors, warnings } = activity;
@@ -55,8 +57,8 @@ function isHeartbeatLog({ facts: { activity }, hints }: StreamScan, endMs: numbe
 }
 
 /**
- * What the logs of a node state, without what the other programs of its machine say of themselves: that sshd starts, or
- * loses a caller, is nothing that the service did.
+ * A node's excerpts, without what other programs on its machine log about themselves. That sshd starts or loses a
+ * client is not an event of the service.
  */
 export function serviceExcerpts(
   streams: readonly StreamScan[],
@@ -83,11 +85,11 @@ export function serviceExcerpts(
   const planned = kept.filter(
     ({ signal, program }) => signal === 'planned-maintenance' && program === SYSTEMD,
   );
-  // A machine that is shut down stops whatever it runs.
+  // A machine shutdown stops every unit.
   const isShutdown = ({ file, line }: SignalExcerpt): boolean =>
     planned.some((excerpt) => excerpt.file === file && excerpt.line === line);
   return kept.filter((excerpt) => {
-    // Logins and timers come again all day, each with a process of its own.
+    // Logins and timers start new processes all day.
     if (isStructuralSignal(excerpt.signal))
       return excerpt.program === 'kernel' || !isSystemProgram(excerpt.program);
     return (
@@ -99,7 +101,7 @@ export function serviceExcerpts(
   });
 }
 
-/** Whether a record that is no neighbour's is the service's. Its launcher may write in the log of the machine. */
+/** Tests whether a record that is not a neighbor's belongs to the service. Its launcher may write to the system log. */
 function serviceRecordTest(
   { programs, colocatedFacts }: StreamScan,
   isService: boolean,
@@ -113,7 +115,7 @@ function serviceRecordTest(
     !isStructuralSignal(signal) && residents.some((resident) => resident === programs.statsFor(program));
 }
 
-/** The kernel and systemd tell what becomes of it. */
+/** Whether a record is a signal from the kernel or systemd, which report what happens to the service. */
 function isSystemReport({ signal, program }: SignalExcerpt): boolean {
   return isSupervisor(program) && !isStructuralSignal(signal);
 }
@@ -122,26 +124,28 @@ function isSystemReport({ signal, program }: SignalExcerpt): boolean {
 const PROCESS =
   /process \d{1,8} \(([^)]{1,40})\)|(?:kernel|systemd\[1\]): (?:\[[ \d.]{3,20}\] )?([\w@.-]{1,80})[[:]/;
 
-/** The process or unit that the kernel or systemd speaks of; empty for any other record. */
+/** The process or unit that a kernel or systemd record is about. Empty for other records. */
 function processIn(excerpt: SignalExcerpt): string {
   const [, killed, first] = (isSystemReport(excerpt) && PROCESS.exec(excerpt.text)) || [];
   return killed ?? first ?? '';
 }
 
-/** Units that come with a distribution; some fail every day. */
+/** Units that ship with a distribution. Some fail every day. */
 const STOCK_UNITS =
   /fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/;
 const MIN_LETTERS = 4;
 const ROUTINE_EVENTS = new Set<UnitEvent | undefined>(['started', 'stopping']);
 const START_SIGNALS = new Set(['process-started', NEW_PROCESS]);
-/** Times to the second, and last words that come after the report of an end. */
+/** Allows for timestamps to the second, and for last lines that are written after systemd reports the exit. */
 const MOMENT_MS = 1_000;
-/** A unit that is restarted by itself is mostly back so soon. */
+/** An automatic restart usually takes less than this. */
 const RESTART_MS = 5_000;
 
 /**
- * A test of whether what systemd says of a unit is said of a node's service, and not of another one on its machine.
- * `all`: the logs of the node; `logs`: those that are the service's; `stated`: what all of its logs state; `endMs`: when they end.
+ * Tests whether a systemd record is about a node's service and not about another unit on its machine.
+ * @param all all logs of the machine
+ * @param logs those of the service
+ * @param endMs the end of all logs of the machine
  */
 export function serviceUnitTest(
   all: readonly StreamScan[],
@@ -164,30 +168,30 @@ export function serviceUnitTest(
   const ending = unitsEndingWith(logs, excerpts, endMs, unitOf);
   return (excerpt) => {
     const reported = messageOf(excerpt).toLowerCase();
-    // It listens on sockets of its own.
+    // systemd's `process-ready` lines are about its own sockets.
     if (STOCK_UNITS.test(reported) || excerpt.signal === 'process-ready') return false;
-    // What follows the name of a unit is the same for all: `Main process exited, code=exited, status=1`.
+    // Match only the unit's name. The rest is the same for all units: `Main process exited, code=exited, status=1`.
     const unit = unitOf(excerpt);
     const named = unit.toLowerCase() || reported;
     if (beside.ownerOf(unit) === 'other') return false;
     const units = unitsOf(excerpt);
     const event = readUnitMessage(messageOf(excerpt))?.event;
-    // Some workers end after so many jobs, and systemd counts their restarts like those after a crash.
+    // Some workers exit after a number of jobs, and systemd counts those restarts like restarts after a crash.
     if (event === 'restarting' && units?.alwaysSucceeds(unit)) return false;
     if (singleUnitLogs.has(excerpt.stream)) return true;
     const onlyFails = units?.onlyFails(unit) === true;
     const isJob = units?.isJob(unit) === true;
-    // A daemon is called like its unit, with a letter more.
+    // A daemon is often named like its unit plus `d`.
     const isInUnitName = (word: string): boolean =>
       named.includes(word.length > MIN_LETTERS ? word.replace(/d$/, '') : word);
     if (beside.ownerOf(unit) === 'own' || words.some(isInUnitName)) return onlyFails || !isJob;
     if (isJob || (hasService && onlyFails)) return false;
-    // Some unit or other is started and stopped every day; one that fails is worth telling where no service has a log.
+    // Unrelated units start and stop every day. A failing one matters if no service has a log.
     return !ROUTINE_EVENTS.has(event) && (!hasService || ending.has(unit));
   };
 }
 
-/** The units of which most ends are those of the service, whatever they are called. */
+/** The units whose exits mostly coincide with those of the service, whatever their names. */
 function unitsEndingWith(
   logs: readonly StreamScan[],
   excerpts: readonly SignalExcerpt[],
@@ -196,7 +200,7 @@ function unitsEndingWith(
 ): Set<string> {
   const starts = excerpts.filter(({ signal, program }) => START_SIGNALS.has(signal) && program !== SYSTEMD);
   const lastMs = Math.max(...logs.map(({ facts }) => facts.activity.lastMs ?? 0));
-  // The service would have written again.
+  // If this unit were the service, it would have logged again after the start.
   const isStartedAfter = (end: SignalExcerpt): boolean =>
     excerpts.some(
       (excerpt) =>
@@ -204,7 +208,7 @@ function unitsEndingWith(
         (excerpt.timeMs ?? 0) >= (end.timeMs ?? 0) &&
         unitOf(excerpt) === unitOf(end),
     );
-  // Logs that are fetched end at one time, too.
+  // A log also ends when it is collected, so the other logs must go on.
   const endsLog = (excerpt: SignalExcerpt): boolean => {
     const { timeMs = 0 } = excerpt;
     return Math.abs(timeMs - lastMs) <= MOMENT_MS && endMs > timeMs + RESTART_MS && !isStartedAfter(excerpt);
@@ -221,12 +225,12 @@ function unitsEndingWith(
   );
 }
 
-/** Without the header of syslog, which names the machine. */
+/** The message without the syslog header, which has the machine's name. */
 function messageOf({ text }: SignalExcerpt): string {
   return text.split(/ systemd(?:\[\d{1,8}\])?: /).at(-1) ?? text;
 }
 
-/** Whether the service wrote nothing from a record on until it started anew, and either came close to it. */
+/** Whether a record falls in the gap before a start of the service, close to either end of that gap. */
 function isJustBefore({ timeMs = 0 }: SignalExcerpt, start: SignalExcerpt): boolean {
   const sinceLastMs = timeMs - (start.previous?.timeMs ?? Number.POSITIVE_INFINITY);
   const untilStartMs = (start.timeMs ?? 0) - timeMs;

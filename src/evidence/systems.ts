@@ -1,24 +1,25 @@
 import { basename, dirname } from 'node:path/posix';
 import type { StreamScan } from '../scan/stream-scan.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { componentsOf } from '../statistics/components-of.ts';
 import { referToEachOther } from '../topology/clusters.ts';
 import type { Node } from '../topology/node.ts';
 import { protocolCalledIn } from '../topology/products.ts';
 import type { ClusterEvidence } from './evidence.ts';
-import { type Observation, ObservationIndex } from './observation.ts';
+import type { Observation } from './observation.ts';
 
-/** Logs that end so close to each other were taken at one moment. */
+/** Logs that end this close together were collected at the same time. */
 const SAME_END_MS = 2_000;
 const SAME_START_MS = 20_000;
 const MAX_GAP_MS = 60_000;
-/** Who wrote for so long, and so many records in the last quarter of that time, would have gone on: its log ends there. */
+/** A group that logs this long, with `MIN_LATE_RECORDS` in the last quarter, was still active when its logs ended. */
 const MIN_ACTIVE_MS = 20_000;
 const MIN_LATE_RECORDS = 5;
 
-/** A name that may as well be a thing's: `queue 'orders'`, `serving peer/client/metrics`. */
+/** A name that may also be an ordinary word: `queue 'orders'`, `serving peer/client/metrics`. */
 const PLAIN_WORD = /^[a-z]+$/i;
 
-/** Nodes that belong together, and when their logs begin and end. */
+/** Related nodes and the time range of their logs. */
 interface Group {
   nodes: readonly Node[];
   startMs: number;
@@ -28,15 +29,14 @@ interface Group {
 type StreamsOf = ReadonlyMap<Node, readonly StreamScan[]>;
 
 /**
- * Parts the nodes of a case into systems that have nothing to do with each other: nobody in one names anybody in another,
- * they run different software, and their logs were taken at different times, or they are clusters of their own. Where the
- * logs of one system end, no node of it fell silent, though another system's go on. Who hardly writes, or knows nobody,
- * stays with those whose logs lie beside its own, or began with it.
+ * Splits nodes into independent systems. Two systems do not mention each other, run different software, and either were
+ * collected at different times or are separate clusters. The end of one system's logs is then no outage, although the
+ * logs of another go on. Quiet or unrelated nodes join the system that shares their folder or starts closest to them.
  */
 export function splitSystems(input: ClusterEvidence, streamsOf: StreamsOf): (readonly Node[])[] {
   const all = relatedGroups(input, streamsOf);
   const clusters = independentClusters(input, streamsOf, all);
-  // That a whole cluster falls silent shows only beside those who go on.
+  // An outage of an entire cluster shows only next to nodes that keep logging.
   const independent = clusters.some((nodes) => endsEarly(input, nodes)) ? [] : clusters;
   const apart = new Set(independent.flat());
   const groups = all
@@ -58,7 +58,9 @@ export function splitSystems(input: ClusterEvidence, streamsOf: StreamsOf): (rea
   return [...systems.map(({ nodes }) => nodes), ...independent];
 }
 
-/** Nodes that know each other, over others where need be: one names the other, both name a third, or they run one software. */
+/**
+ * Connected groups of nodes. Two nodes are linked if one mentions the other, both mention a third, or they are peers.
+ */
 function relatedGroups(input: ClusterEvidence, streamsOf: StreamsOf): Node[][] {
   const links: Node[][] = [];
   for (const sharers of nodesByFeature(input, streamsOf).values()) {
@@ -66,7 +68,7 @@ function relatedGroups(input: ClusterEvidence, streamsOf: StreamsOf): Node[][] {
     for (const one of [...sharers]
       .map((node) => groupOf(input, [node]))
       .sort((a, b) => a.startMs - b.startMs)) {
-      // What nodes share that never wrote within a minute of each other is shared by chance.
+      // A shared feature is a coincidence if the logs are more than a minute apart.
       const [node] = one.nodes;
       const [other] = before && one.startMs <= before.endMs + MAX_GAP_MS ? before.nodes : [];
       if (node && other) links.push([node, other]);
@@ -76,7 +78,7 @@ function relatedGroups(input: ClusterEvidence, streamsOf: StreamsOf): Node[][] {
   return componentsOf(input.nodes, links);
 }
 
-/** What nodes have in common (a kind of software, an address, one whom they name) → those that do. */
+/** The nodes that share each feature: a cluster, a machine, an address or a mentioned node. */
 function nodesByFeature(
   { nodes, observations }: ClusterEvidence,
   streamsOf: StreamsOf,
@@ -100,7 +102,7 @@ function nodesByFeature(
   return sharers;
 }
 
-/** Applications whose errors are those of a client library → the protocol that it speaks. */
+/** The protocol of each application whose errors come from a known client library. */
 function protocolsCalled(observations: ClusterEvidence['observations']): Map<Node, string> {
   const called = new Map<Node, string>();
   for (const excerpt of observations) {
@@ -143,7 +145,7 @@ function mergeByEnd(groups: readonly Group[]): Group[] {
   return taken;
 }
 
-/** Logs of one folder that begin together are of one system, even if a part of it stops early: that may be the incident. */
+/** Logs in one folder that start together are one system, even if some stop early. That may be the incident. */
 function mergeByStart(streamsOf: StreamsOf, groups: readonly Group[]): Group[] {
   const begun: Group[] = [];
   for (const group of groups) {
@@ -170,7 +172,7 @@ function overlap(a: Group, b: Group): boolean {
 }
 
 function shareFolder(streamsOf: StreamsOf, a: Group, b: Group): boolean {
-  // Two that know nobody are no system for lying side by side.
+  // Two lone nodes are not a system just because their folders are siblings.
   const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
   const foldersOf = ({ nodes }: Group): string[] =>
     nodes.flatMap((node) =>
@@ -182,7 +184,7 @@ function shareFolder(streamsOf: StreamsOf, a: Group, b: Group): boolean {
   return foldersOf(b).some((folder) => folders.has(folder));
 }
 
-/** Where each node has a folder of its own, its logs lie beside those in the folders next to it. */
+/** The folder of a log, or its parent if the folder is named after the node. */
 function parentFolder(source: string, { name, colocated }: Node): string {
   const folder = dirname(source);
   return basename(folder) === (colocated?.machine.name ?? name) ? dirname(folder) : folder;
@@ -198,27 +200,27 @@ function nearest(systems: readonly Group[], { startMs }: Group): Group | undefin
 
 type Nodes = readonly Node[];
 
-/** Troubles are compared in slots of this length, and with those beside them. */
+/** Error times are compared in slots of this length. Adjacent slots also match. */
 const SLOT_MS = 2_000;
-/** Who has so many of its troubles while a cluster has its own may well depend on it. */
+/** Nodes that share this much of their error slots with a cluster may depend on it. */
 const MIN_SHARED_SHARE = 0.5;
-/** Fewer slots are shared by chance. */
+/** Fewer shared slots may be a coincidence. */
 const MIN_SHARED_SLOTS = 3;
 
 /**
- * The replicated clusters among the logs of a platform that have nothing to do with anybody else, each with the nodes whose
- * logs lie in a folder of its own. Taken for one system, their elections add up to churn, the planned stop of one excuses
- * the crash of another, and a record that names nobody is laid at a stranger. None where there is but one cluster: whoever
- * else logs then is likely to use it.
- * @param groups nodes that know each other, and nobody in another group
+ * The replicated clusters that are unrelated to all other nodes, each with the nodes in its folder. As one system,
+ * their elections would add up to churn, a planned stop in one would explain a crash in another, and errors without a
+ * subject would be attributed to the wrong cluster. Empty if there is only one cluster, because the other nodes then
+ * probably use it.
+ * @param groups the connected groups of nodes
  */
 export function independentClusters(
   input: ClusterEvidence,
   streamsOf: StreamsOf,
   groups: readonly Nodes[],
 ): Nodes[] {
-  const observations = new ObservationIndex(input.observations);
-  const clusters = groups.filter((nodes) => referToEachOther(nodes, { observations, streamsOf }));
+  const statementsOf = groupBy(input.observations, ({ observer }) => observer);
+  const clusters = groups.filter((nodes) => referToEachOther(nodes, { statementsOf, streamsOf }));
   if (clusters.length < 2) return [];
   const loose = groups.filter((nodes) => !clusters.includes(nodes));
   const systems = clusters.map((nodes) => {
@@ -232,7 +234,7 @@ export function independentClusters(
   return systems.filter((nodes) => !others.some((other) => mayUse(input, other, nodes)));
 }
 
-/** The deepest folder that holds all logs of some nodes, with a closing slash; empty for the top. */
+/** The deepest folder that holds all logs of some nodes, with a trailing slash. Empty for the root. */
 function commonFolder(streamsOf: StreamsOf, nodes: Nodes): string {
   const sources = nodes.flatMap((node) => (streamsOf.get(node) ?? []).map(({ source }) => source));
   const above = (path: string): string => path.slice(0, path.slice(0, -1).lastIndexOf('/') + 1);
@@ -241,7 +243,10 @@ function commonFolder(streamsOf: StreamsOf, nodes: Nodes): string {
   return folder;
 }
 
-/** Whether some nodes and a cluster complain of each other, if only by a word that may mean something else, or are troubled together. */
+/**
+ * Whether some nodes and a cluster report errors about each other, even by an ambiguous name, or fail at the same
+ * times.
+ */
 function mayUse(input: ClusterEvidence, nodes: Nodes, cluster: Nodes): boolean {
   const own = input.observations.filter(({ observer }) => nodes.includes(observer));
   const theirs = input.observations.filter(({ observer }) => cluster.includes(observer));

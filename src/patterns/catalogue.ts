@@ -1,6 +1,7 @@
 import type { Calibration } from './calibration-schema.ts';
 import type { HintEntry } from './hint-schema.ts';
 import type { PatternEntry } from './pattern-schema.ts';
+import type { ProductsEntry } from './product-schema.ts';
 import type { SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
@@ -11,6 +12,7 @@ export interface Catalogue {
   hints: readonly HintEntry[];
   patterns: ReadonlyMap<string, PatternEntry>;
   words: WordsEntry;
+  products: ProductsEntry;
   /** What people write that is no failure. */
   ordinary: readonly OrdinaryEntry[];
   /** How the traits of a finding become its confidence; without it the strength that its rule states is taken. */
@@ -24,6 +26,7 @@ interface CompiledCatalogue {
   hints: readonly HintEntry[];
   patterns: PatternEntry[];
   words: WordsEntry;
+  products: ProductsEntry;
   ordinary: readonly OrdinaryEntry[];
   calibration?: Calibration | undefined;
 }
@@ -38,6 +41,7 @@ export function catalogueToJson(catalogue: Catalogue): string {
     hints: catalogue.hints,
     patterns: [...catalogue.patterns.values()],
     words: catalogue.words,
+    products: catalogue.products,
     ordinary: catalogue.ordinary,
     calibration: catalogue.calibration,
   };
@@ -57,6 +61,7 @@ export function catalogueFromJson(json: string): Catalogue {
     hints: compiled.hints,
     patterns: new Map(compiled.patterns.map((entry) => [entry.id, entry])),
     words: compiled.words,
+    products: compiled.products,
     ordinary: compiled.ordinary,
     calibration: compiled.calibration,
   };
@@ -73,6 +78,7 @@ function isCompiledCatalogue(value: unknown): value is CompiledCatalogue {
     'patterns' in value &&
     Array.isArray(value.patterns) &&
     'words' in value &&
+    'products' in value &&
     'ordinary' in value &&
     Array.isArray(value.ordinary)
   );

@@ -7,6 +7,7 @@ import type { Catalogue } from './catalogue.ts';
 import { CATEGORIES } from './categories.ts';
 import { hintsFile } from './hint-schema.ts';
 import { type PatternEntry, patternFile } from './pattern-schema.ts';
+import { productsFile } from './product-schema.ts';
 import { readYaml } from './read-yaml.ts';
 import { type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
@@ -24,7 +25,7 @@ export class CatalogueError extends Error {
 
 /**
  * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
- * `words.yaml`, `ordinary.yaml` and `calibration.yaml`; the last four may be missing.
+ * `words.yaml`, `products.yaml`, `ordinary.yaml` and `calibration.yaml`; the last five may be missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogueError that names file, line, entry and key of each problem
  */
@@ -38,6 +39,7 @@ export function readCatalogue(folder: string): Catalogue {
   const patterns = readPatterns(folder, problems);
   const hints = readOne(folder, 'hints.yaml', hintsFile, problems);
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
+  const products = readOne(folder, 'products.yaml', productsFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
   const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
   if (problems.length > 0) throw new CatalogueError(problems);
@@ -46,6 +48,7 @@ export function readCatalogue(folder: string): Catalogue {
     hints: hints ?? [],
     patterns,
     words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
+    products: products ?? productsFile.parse({}),
     ordinary: ordinary ?? [],
     calibration,
   };

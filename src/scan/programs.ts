@@ -1,7 +1,7 @@
 import type { LogEvent } from '../logs/event.ts';
 import { START_SIGNALS } from '../signals/signal.ts';
 import { hasMembershipSignals } from '../topology/machines.ts';
-import { KNOWN_SERVERS, type KnownServer, serverNamed } from '../topology/products.ts';
+import { type KnownServer, products, serverNamed } from '../topology/products.ts';
 import { SystemdUnits } from './systemd-units.ts';
 
 /** What runs on every machine, and talks there whatever becomes of the service that the machine is for. */
@@ -124,7 +124,8 @@ export class Programs {
       const server = applications.includes(program) ? serverNamed(program.name) : undefined;
       return server ? [[tag, server] as const] : [];
     });
-    return new Map(all.sort(([, a], [, b]) => KNOWN_SERVERS.indexOf(a) - KNOWN_SERVERS.indexOf(b)));
+    const { servers } = products();
+    return new Map(all.sort(([, a], [, b]) => servers.indexOf(a) - servers.indexOf(b)));
   }
 
   /** Who else writes beside the service; undefined where nobody does. */

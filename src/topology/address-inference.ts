@@ -3,13 +3,14 @@ import { hostOf, isAddress, networkOf } from './address.ts';
 import { ACCEPTING, type IdentityHints } from './identity-hints.ts';
 import { baseName } from './names.ts';
 import type { Node } from './node.ts';
-import { COMPANIONS, type NodeDirectory } from './node-directory.ts';
+import type { NodeDirectory } from './node-directory.ts';
+import { products } from './products.ts';
 import type { HintedStream } from './streams.ts';
 
 /**
- * An address that nobody claims, named with a port, is that of the node that says it serves this port and has no
- * address yet. Several such nodes and as many addresses go by their numbers; so do the members of a family where no node
- * says that it serves the port. A node does not speak of its own address as another's.
+ * Assigns an unclaimed `address:port` to the node that listens on that port and has no address yet. Several such nodes
+ * are paired with as many addresses by their numbers. If no node reports the port, the members of a cluster are paired
+ * that way. A node does not get an address that its own log mentions.
  */
 export function addServedAddresses(
   directory: NodeDirectory,
@@ -39,7 +40,9 @@ export function addServedAddresses(
   }
 }
 
-/** Of the machines at which its port is called, that of the one node that is named after it: `sentinel-ash` runs beside `ash`. */
+/**
+ * The only one of the `called` hosts that belongs to a node named after this one: `sentinel-ash` runs next to `ash`.
+ */
 function companionHost(
   { nodes }: NodeDirectory,
   { name }: Node,
@@ -51,24 +54,25 @@ function companionHost(
   return more.length === 0 ? host : undefined;
 }
 
-/** Whether each of its fellows says that it serves other ports: the port tells them apart, and it may call itself as it does them. */
+/**
+ * Whether all of a node's peers listen on other ports. The port then identifies it, even if it logs its own address.
+ */
 function isOwnPort({ nodes }: NodeDirectory, node: Node, port: number): boolean {
   const peers = nodes.filter((other) => other !== node && other.cluster === node.cluster);
   return peers.length > 0 && peers.every(({ ports }) => ports.size > 0 && !ports.has(port));
 }
 
-/** Whether one of its kind has neither a log nor an address: that one serves the same port. */
+/** Whether a peer has neither a log nor an address. Such a peer listens on the same port. */
 function hasUnloggedPeer({ nodes }: NodeDirectory, { cluster }: Node): boolean {
   return nodes.some((node) => node.cluster === cluster && node.streams.length === 0 && node.hosts.size === 0);
 }
 
-/** So many servers of one port are seldom anything else than a family of as many members. */
+/** This many servers on one port are almost always one cluster. */
 const MIN_CLUSTER_SIZE = 3;
 
 /**
- * Whether a port may be that of more nodes than say so: where each service has a machine for itself, most serve the same
- * one. That is likely where others without an address, of more than one kind, name no port of theirs, unless those who
- * do are a whole family.
+ * Whether more nodes may listen on a port than report it. Services that each have their own machine often use the same
+ * port. That is likely if several other clusters report neither address nor port, unless `servers` is one cluster.
  */
 function isCommonPort(members: ReadonlyMap<Node, unknown>, servers: readonly Node[]): boolean {
   const clusters = new Set(servers.map(({ cluster }) => cluster));
@@ -79,7 +83,9 @@ function isCommonPort(members: ReadonlyMap<Node, unknown>, servers: readonly Nod
   return new Set(others.map(({ cluster }) => cluster)).size > 1;
 }
 
-/** The members without an address of the only family that has so many of them; none where there is no such family or several. */
+/**
+ * The nodes without an address in the only cluster that has exactly `size` of them. Empty if there is no such cluster.
+ */
 function onlyClusterOfSize(nodes: Iterable<Node>, size: number): Node[] {
   if (size < MIN_CLUSTER_SIZE) return [];
   const lacking = [...nodes].filter(({ hosts }) => hosts.size === 0);
@@ -88,7 +94,7 @@ function onlyClusterOfSize(nodes: Iterable<Node>, size: number): Node[] {
   return only !== undefined && others.length === 0 ? only : [];
 }
 
-/** Each node with its address: where there are several, both must be numbered with the same steps between them. */
+/** Pairs nodes with addresses. If there are several, their numbers must all differ from the addresses by one offset. */
 function pairByNumber(nodes: readonly Node[], hosts: readonly string[]): [Node, string][] {
   const byNumber = [...nodes].sort((a, b) => trailingNumber(a.name) - trailingNumber(b.name));
   const byAddress = [...hosts].sort((a, b) => trailingNumber(a) - trailingNumber(b));
@@ -99,12 +105,12 @@ function pairByNumber(nodes: readonly Node[], hosts: readonly string[]): [Node, 
   return byNumber.map((node, i) => [node, byAddress[i] ?? '']);
 }
 
-/** The number at the end of a name; not a number where there is none. */
+/** The number at the end of a name, or `NaN`. */
 function trailingNumber(name: string): number {
   return Number.parseInt(/\d+$/.exec(name)?.[0] ?? '', 10);
 }
 
-/** The hosts that lines name with each port. */
+/** The hosts that the logs mention with each port. */
 function hostsByPort(
   members: ReadonlyMap<Node, readonly { hints: IdentityHints }[]>,
 ): Map<number, Set<string>> {
@@ -124,10 +130,7 @@ function namesAddress(streams: readonly { hints: IdentityHints }[], host: string
   return streams.some(({ hints }) => hints.addresses.has(host));
 }
 
-/**
- * The one address that the other members of a kind name and a member itself never does is its own. An inference, made
- * only where exactly one address is left.
- */
+/** Assigns to a member the address that all its peers mention and it never does, if there is exactly one. */
 export function addAddressesByElimination(
   directory: NodeDirectory,
   members: ReadonlyMap<Node, HintedStream[]>,
@@ -139,7 +142,7 @@ export function addAddressesByElimination(
   for (const [node, own] of named) {
     const others = [...named].filter(([other]) => other !== node && other.cluster === node.cluster);
     if (node.hosts.size > 0 || others.length < 2) continue;
-    // Servers that tell of the connections they accept name their clients; one that has no client names none.
+    // Servers that log accepted connections mention their clients, and one that has no client does not.
     if (others.some(([other]) => members.get(other)?.some(({ hints }) => hints.self.has(ACCEPTING))))
       continue;
     const unmentionedOf = (addresses: Set<string> | undefined): string[] =>
@@ -154,12 +157,12 @@ export function addAddressesByElimination(
   for (const [node, address] of solveMesh(directory, named)) directory.addAlias(node, address);
 }
 
-/** Two servers that name themselves and their client, which names both, look like a mesh of three. */
+/** Two servers that mention themselves and a client that mentions both look like a mesh of three. */
 const MIN_MESH_SIZE = 4;
 
 /**
- * The same for members under any names: as many nodes as there are free addresses each name most of these, and just one way
- * is left to give each an address that it does not name.
+ * Elimination for a full mesh, regardless of clusters. There must be as many nodes as unclaimed addresses, each node
+ * must mention most of them, and there must be just one way to give each node an address that it does not mention.
  */
 function solveMesh(
   { nodes }: NodeDirectory,
@@ -194,8 +197,8 @@ function solveMesh(
 }
 
 /**
- * Members numbered 1..n whose own address no line gives, and n addresses that lines name and nobody claims: numbered
- * in the same order. An inference, made only where the counts agree exactly.
+ * Assigns addresses by number (`db2` gets `10.0.0.2`) to numbered members that never log their own. This is a
+ * heuristic, used only if the numbers of members and addresses agree.
  */
 export function addNumberedAddresses(directory: NodeDirectory, streams: readonly HintedStream[]): void {
   const addresses = new Map<string, number>();
@@ -215,7 +218,7 @@ export function addNumberedAddresses(directory: NodeDirectory, streams: readonly
     alignByNumber(directory, group, candidateAddresses(free, networksNamedBy(group, streams), claimed));
 }
 
-/** The addresses that may be a family's: in the networks that it names itself; where it names none, those that are nobody's yet. */
+/** The addresses in the networks that a group mentions, or the unclaimed addresses if it mentions none. */
 function candidateAddresses(
   addresses: readonly string[],
   networks: ReadonlySet<string>,
@@ -238,10 +241,10 @@ function note(addresses: Map<string, number>, name: string): void {
   if (isAddress(name)) addresses.set(name, 1);
 }
 
-/** An address beside those of the members, a client's; where there are more, the numbers may be others'. */
+/** One address may be a client's. With more, the numbers may belong to other machines. */
 const MAX_SPARE_ADDRESSES = 1;
 
-/** Whether the addresses can be those of a family alone: as many as it has members, and no family of another size lacks its own. */
+/** Whether only this group fits the addresses: the counts agree, and no group of another size lacks addresses. */
 function isOnlyCandidate(directory: NodeDirectory, group: readonly Node[], addresses: number): boolean {
   if (addresses > group.length + MAX_SPARE_ADDRESSES) return false;
   const sizes = new Map<string, number>();
@@ -269,7 +272,7 @@ function alignByNumber(directory: NodeDirectory, group: readonly Node[], address
     const wantedBy = (by: number): string[] => lacking.map((node) => `${network}${memberNumber(node) + by}`);
     const fits = (by: number): boolean => wantedBy(by).every((address) => here.has(address));
     const wanted = wantedBy(offset);
-    // Where each may as well have the address after its own, the numbers tell nothing.
+    // The numbers prove nothing if they also fit when shifted by one.
     if (!fits(offset) || (offsets.size === 0 && (fits(offset - 1) || fits(offset + 1)))) continue;
     if (
       offsets.size === 0 &&
@@ -285,7 +288,9 @@ function alignByNumber(directory: NodeDirectory, group: readonly Node[], address
 
 const memberNumber = (node: Node): number => Number(/\d+$/.exec(shortName(node))?.[0]);
 
-/** Members of one software that are named alike and bear one number (`shard-a1`, `shard-b1`) are not numbered by machine. */
+/**
+ * Whether a similarly named peer has the same number (`shard-a1`, `shard-b1`). Such numbers are not those of machines.
+ */
 function sharesNumber({ nodes }: NodeDirectory, node: Node): boolean {
   return nodes.some(
     (other) =>
@@ -298,7 +303,7 @@ function sharesNumber({ nodes }: NodeDirectory, node: Node): boolean {
 
 const namePrefix = (node: Node): string => shortName(node).split('-', 1)[0] ?? '';
 
-/** Programs that share a machine share its number: `redis2` and `sentinel2`. */
+/** Programs on one machine have the same number: `redis2` and `sentinel2`. */
 function belongsToOtherNumber({ nodes }: NodeDirectory, address: string, node: Node): boolean {
   return nodes.some(
     (other) =>
@@ -319,10 +324,13 @@ function lastOctet(address: string): number {
   return Number(address.slice(networkOf(address).length));
 }
 
-/** A server whose address no line tells has that of the companion that is named after it: `cache1`, `sentinel-cache1`. */
+/** Gives a server without an address that of the companion named after it: `cache1` and `sentinel-cache1`. */
 export function addCompanionAddresses(directory: NodeDirectory): void {
   for (const server of directory.nodes.filter(({ hosts }) => hosts.size === 0)) {
-    const names = COMPANIONS.flatMap(([word]) => [`${word}-${server.name}`, `${server.name}-${word}`]);
+    const names = products().companions.flatMap(([word]) => [
+      `${word}-${server.name}`,
+      `${server.name}-${word}`,
+    ]);
     const companion = directory.nodes.find(({ name }) => names.includes(name));
     for (const host of companion?.hosts ?? []) directory.addAlias(server, host);
   }

@@ -1,7 +1,7 @@
 import { isIP, isIPv6, SocketAddress } from 'node:net';
 import { allMatches } from '../logs/text-search.ts';
 
-/** An address with an optional port behind a colon, a comma or a space, each perhaps in quotes, as it stands in a text. */
+/** An address in a text, with the port that follows it after a colon, a comma or a space. Either may be quoted. */
 export interface AddressMention {
   host: string;
   port: number | undefined;
@@ -10,13 +10,14 @@ export interface AddressMention {
 }
 
 /**
- * No part of a word (`task_3ukm3.1.0.0`), of an id (`BP-1027272848-10.0.0.1-17982`), of a reverse name
- * (`1.0.0.10.in-addr.arpa`) or of a network (`10.0.1.0/24`), and no version (`java.version=17.0.4.1`), but perhaps behind an escaped line break.
+ * Skips parts of words (`task_3ukm3.1.0.0`), ids (`BP-1027272848-10.0.0.1-17982`), reverse names
+ * (`1.0.0.10.in-addr.arpa`), networks (`10.0.1.0/24`) and versions (`java.version=17.0.4.1`). An escaped line break may
+ * precede the address.
  */
 const IPV4 =
   /(?<![\d.]|(?<!\\)[a-z]|\d{6}-|version"?[=: ] ?"?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.(?!0\/\d\d)\d{1,3})(?:(?:[: ]|\]:|":"|['")]{1,2}, (?:port[= ])?)(\d{2,5})(?!\d|\.\d))?(?![\d.]*\d|\.in-addr)/gi;
 
-/** `tcp://{10, 90, 1, -2}:4000`: the bytes of an address, as Tomcat's cluster writes its members. */
+/** `tcp://{10, 90, 1, -2}:4000`: Tomcat's cluster logs addresses as signed bytes. */
 const BYTES = /:\/\/\{(-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3}), (-?\d{1,3})\}:(\d{2,5})/g;
 
 function byteAddressesIn(text: string): AddressMention[] {
@@ -30,7 +31,7 @@ function byteAddressesIn(text: string): AddressMention[] {
   }));
 }
 
-/** All addresses of a text that can name a node: not a wildcard, not loopback, each part at most 255. */
+/** The addresses in a text that can identify a node. See `isNodeAddress`. */
 export function addressesIn(text: string): AddressMention[] {
   const found = text.includes('://{') ? byteAddressesIn(text) : [];
   for (const match of allMatches(text, IPV4)) {
@@ -52,29 +53,31 @@ export function networkOf(address: string): string {
   return address.slice(0, Math.max(address.lastIndexOf('.'), address.lastIndexOf(':')) + 1);
 }
 
-/** `ip-10-0-3-17.ec2.internal`, `10-0-3-17.shop.pod`: how clouds and Kubernetes name what has no name. */
+/** `ip-10-0-3-17.ec2.internal`, `10-0-3-17.shop.pod`: default host names in clouds and Kubernetes. */
 const ENCODED_ADDRESS = /^(?:ip-)?((?:10|100|172|192)(?:-\d{1,3}){3})(?:\.|$)/;
 
-/** The address that a host name spells. */
+/** The address that is encoded in a host name. */
 export function addressInHostName(name: string): string | undefined {
   return ENCODED_ADDRESS.exec(name)?.[1]?.replaceAll('-', '.');
 }
 
-/** This machine itself, by its usual addresses (127.0.0.6 is Istio's sidecar); others of 127.* tell apart the nodes of a cluster on one machine. */
+/**
+ * The usual loopback addresses; 127.0.0.6 is Istio's sidecar. Others in 127/8 identify the nodes of a local cluster.
+ */
 const LOOPBACK = /^127\.0\.(?:0\.(?:[016]|11|5[34])|1\.1)$/;
 
-/** Whether an address names one node: not 0.0.0.0, 127.0.0.1, a network, a broadcast or a version number that looks like one. */
+/** Whether an address identifies one node. Wildcards, loopback, networks, broadcasts and octets above 255 do not. */
 export function isNodeAddress(host: string): boolean {
   if (LOOPBACK.test(host) || host.startsWith('0.') || host.startsWith('255.') || host.endsWith('.0.0'))
     return false;
   return host.split('.').every((part) => Number(part) <= 255);
 }
 
-/** Of private use (RFC 1918), of carriers (RFC 6598), of one link (RFC 3927), of the machine itself. */
+/** Private (RFC 1918), carrier-grade NAT (RFC 6598), link-local (RFC 3927) and loopback ranges. */
 const NON_PUBLIC =
   /^(?:10|127|192\.168|169\.254|172\.(?:1[6-9]|2\d|3[01])|100\.(?:6[4-9]|[7-9]\d|1[01]\d|12[0-7]))\./;
 
-/** Whether a host is an address of the open internet. */
+/** Whether a host is a public IPv4 address. */
 export function isPublicAddress(host: string): boolean {
   return /^\d{1,3}(?:\.\d{1,3}){3}$/.test(host) && !NON_PUBLIC.test(host);
 }
@@ -95,17 +98,17 @@ export function hostOf(text: string): string {
 }
 
 /**
- * What may be a global, unique local or link-local address (RFC 4291, RFC 4193), bare or in brackets with its port. No time,
- * fingerprint or name of C++ begins with such a group; the year in Erlang's `1-Jan-2027::18:45:46.7` does.
+ * A possible global, unique local or link-local address (RFC 4291, RFC 4193), bare or in brackets with a port. Times,
+ * fingerprints and C++ names do not start with such a group. The year in Erlang's `1-Jan-2027::18:45:46.7` does.
  */
 const IPV6 =
   /(\[)?(?<![\w.]|[\da-f]:|\d-[a-z]{3}-)((?:[23][\da-f]{3}|f[cd][\da-f]{2}|fe80)(?::[\da-f]{0,4}){1,6}:[\da-f]{1,4})(?![\w]|\.\d)(?:%\w{1,16})?(\])?(?:(?:[: ]|":"|['"], )(\d{2,5})(?!\d|\.\d))?/gi;
-/** `fd00::7:6379`: some servers leave the brackets out. Few addresses end like that. */
+/** `fd00::7:6379`: some servers omit the brackets. Few real addresses end like that. */
 const BARE_PORT = /^(.+::[\da-f]{1,4}):([1-9]\d{3})$/i;
-/** Soon looked for, and in each address. */
+/** A fast test that every IPv6 address passes. */
 const IPV6_PREFILTER = /::[\da-f]|(?::[\da-f]{1,4}){7}/i;
 
-/** An IPv6 address in a text, with where it ends: behind its bracket, before its port. */
+/** An IPv6 address in a text. `end` is the offset after the closing bracket, before the port. */
 interface Ipv6Mention {
   host: string;
   port: number | undefined;
@@ -113,7 +116,7 @@ interface Ipv6Mention {
   end: number;
 }
 
-/** All IPv6 addresses of a text that can name a node, each in its one canonical form (RFC 5952). */
+/** The IPv6 addresses in a text that can identify a node, in canonical form (RFC 5952). */
 export function ipv6In(text: string): Ipv6Mention[] {
   if (!IPV6_PREFILTER.test(text)) return [];
   return allMatches(text, IPV6).flatMap((match) => {
@@ -132,20 +135,20 @@ export function ipv6In(text: string): Ipv6Mention[] {
   });
 }
 
-/** `[::ffff:10.0.0.1]`: how a socket of both families tells an IPv4 peer (RFC 4291, 2.5.5.2). */
+/** `[::ffff:10.0.0.1]`: an IPv4 peer of a dual-stack socket (RFC 4291, 2.5.5.2). */
 const MAPPED = /\[::ffff:(\d{1,3}(?:\.\d{1,3}){3})\]|::ffff:(?=\d{1,3}\.)/gi;
 
-/** A text with each IPv4 address as itself, where it stands in the form of an IPv6 one. */
+/** Rewrites the IPv4-mapped addresses in a text as plain IPv4. */
 export function unmapped(text: string): string {
   return text.includes('::') ? text.replace(MAPPED, '$1') : text;
 }
 
-/** Reserved (RFC 1112), and so nobody's. */
+/** A reserved range (RFC 1112), so it cannot collide with a real address. */
 const PLACEHOLDER = /240\.0\.1\.(\d{1,3})/g;
 
 /**
- * A text with an IPv4 address in the place of each IPv6 one, and what puts them back into any part of it: all that is known
- * of how logs write addresses then holds for both. Undefined where it has none.
+ * Replaces each IPv6 address with an IPv4 placeholder, so that patterns written for IPv4 match both. `restore` puts the
+ * addresses back into any part of the text. Undefined if the text has no IPv6 address.
  */
 export function maskIpv6(text: string): { text: string; restore: (part: string) => string } | undefined {
   const found = ipv6In(text);

@@ -9,7 +9,9 @@ import { type HintedStream, ownNames } from './streams.ts';
 
 const ANY_ID = /^#|^(?:0x)?[0-9a-f-]{8,}$/;
 
-/** Calls the nodes whose logs share a file by what they call themselves: a name, else an address. */
+/**
+ * Renames the nodes of concatenated logs (`pods(2)`) to the name, or else the address, that they log for themselves.
+ */
 export function nameJoinedLogs(
   directory: NodeDirectory,
   members: ReadonlyMap<Node, readonly HintedStream[]>,
@@ -26,10 +28,10 @@ export function nameJoinedLogs(
   }
 }
 
-/** Compose numbers the instances of a service, Prometheus and Loki label them with a port: `orders-1`, `orders:9100`. */
+/** Compose numbers the instances of a service, and Prometheus and Loki add a port: `orders-1`, `orders:9100`. */
 const INSTANCE = /^(.{2,}?)(?:[-_]\d{1,3}|:\d{2,5})$/;
 
-/** Others call a service by its name, not by that of its instance: where only one instance speaks, both are one node. */
+/** Makes the name of a service an alias of its only instance, because callers use that name. */
 export function addServiceNames(directory: NodeDirectory): void {
   const instances = new Map<string, number>();
   const found = directory.nodes.flatMap((node) => {
@@ -47,16 +49,16 @@ export function addServiceNames(directory: NodeDirectory): void {
   }
 }
 
-/** The parts of a name, and between them what parts them. */
+/** Splitting at this keeps the separators. */
 const SEPARATOR = /([-_])/;
-/** `db1`, `etcd-a`: a name that is no word of a sentence. */
+/** `db1`, `etcd-a`: a name that cannot be an ordinary word. */
 const HOST_LIKE = /^[a-z]{2}[a-z]{0,60}(?:\d|[-_.][a-z\d])/;
-/** What says of a file only how it was got. */
+/** Parts of a file name that only describe how the log was collected. */
 const COLLECTION_LABEL = /^(?:logs?|journal(?:ctl)?|syslog|docker|kubectl|dump|export|output)$/;
 
 /**
- * Whoever collects logs adds the same to the name of each (`journal-db1.txt`, `db1_patroni.log`), and the nodes know
- * nothing of that: each also goes by its name without what all names begin or end with.
+ * Adds each name without the prefix and suffix that all names share. Log collection adds these (`journal-db1.txt`,
+ * `db1_patroni.log`), and the nodes do not use them.
  */
 export function addCoreNames(directory: NodeDirectory): void {
   const names = directory.nodes.map(({ name }) => name.toLowerCase().split(SEPARATOR));
@@ -81,7 +83,7 @@ export function addCoreNames(directory: NodeDirectory): void {
   }
 }
 
-/** How many parts, with the mark behind each, all names begin with. */
+/** The number of leading parts that all names share, counting the separator after each. */
 function commonPrefixLength([first = [], ...others]: readonly string[][]): number {
   let count = 0;
   while (
@@ -93,8 +95,8 @@ function commonPrefixLength([first = [], ...others]: readonly string[][]): numbe
 }
 
 /**
- * A process that keeps its logs in a folder called after its id (`node2/832405f0bf85/manager.log`) goes by that id in the
- * logs of others. An id in the folders of several nodes is that of a run or a job.
+ * Adds the id in a log's path (`node2/832405f0bf85/manager.log`) as an alias, because other nodes refer to the process
+ * by it. An id in the paths of several nodes belongs to a run or a job.
  */
 export function addFolderIds(directory: NodeDirectory, members: ReadonlyMap<Node, readonly Stream[]>): void {
   const claims = [...members].flatMap(([node, streams]) =>

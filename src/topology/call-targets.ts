@@ -5,7 +5,7 @@ import { clientIn, withoutWord } from './mentions.ts';
 import type { Node } from './node.ts';
 import type { NodeDirectory } from './node-directory.ts';
 
-/** A line of one stream that may name others. */
+/** A line that may mention other nodes, and the node that wrote it. */
 export interface ObservedLine {
   observer: Node;
   text: string;
@@ -15,15 +15,15 @@ const MIN_VOTES = 2;
 const MIN_VOTE_SHARE = 0.8;
 
 /**
- * Finds whose an address is that no log claims: lines that name exactly one known node and exactly that one unknown
- * address (`payment: connect ECONNREFUSED 10.0.0.4:8080`) agree on it. Nodes that have an address already are left out, and those that
- * speak of the address as another's.
+ * Finds the owners of unclaimed addresses. Each line that mentions exactly one known node and one unclaimed address
+ * (`payment: connect ECONNREFUSED 10.0.0.4:8080`) is a vote. A node cannot win if it already has an address or mentions
+ * this one in its own log.
  */
 export function assignAddressesByMention(directory: NodeDirectory, lines: Iterable<ObservedLine>): void {
   const votes = new Map<Node, Map<Node, number>>();
   const mentionedBy = new Map<Node, Set<Node>>();
   for (const { observer, text } of lines) {
-    // Who asked is named beside whom the answer came from, and is not that one.
+    // An access log has the client next to the upstream, and they are different nodes.
     const client = clientIn(text);
     const rest = client === undefined ? text : withoutWord(text, client);
     const named = directory.mentionedIn(rest, observer).filter((node) => node !== observer);
@@ -49,15 +49,16 @@ function isBareAddress({ name, streams }: Node): boolean {
   return streams.length === 0 && isAddress(hostOf(name));
 }
 
-/** Ids of requests and traces: long enough not to meet by chance. */
+/** Request and trace ids that are long enough not to collide. */
 const REQUEST_ID = /(?<![\w-])(?=[\d-]{0,35}[a-f])[\da-f][\da-f-]{9,35}(?![\w-])/g;
 const MIN_REQUESTS = 4;
-/** A request that was tried at two upstreams stands in the logs of both. */
+/** A request that was retried at another upstream is in the logs of both. */
 const MIN_REQUEST_SHARE = 0.9;
 
 /**
- * Finds whose the addresses are that a proxy spreads requests over: that of the one node which logs the ids of the requests
- * sent there, and not of those sent elsewhere. `linesOf`: some lines of each node, of about the same time.
+ * Finds the owners of a load balancer's upstream addresses. The owner is the only node that logs the ids of the
+ * requests sent to that address and not those sent elsewhere.
+ * @param linesByNode a sample of each node's lines, from about the same time
  */
 export function assignUpstreams(
   directory: NodeDirectory,
@@ -87,7 +88,7 @@ export function assignUpstreams(
 
 const PORT = /(?:[\w\]]:|port[= ])(\d{4,5})(?!\d)/g;
 
-/** Notes of each client and proxy which of the servers that share machines it calls: the one whose ports it names most. */
+/** Sets `calls` of each client and proxy to the co-located server whose ports it mentions most often. */
 export function assignCalledServers(nodes: readonly Node[], lines: Iterable<ObservedLine>): void {
   const colocated = nodes.filter((node) => node.colocated && node.server?.role !== 'proxy');
   if (colocated.length === 0) return;

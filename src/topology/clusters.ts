@@ -1,13 +1,12 @@
 import { dirname } from 'node:path/posix';
-import { detectServer } from '../evidence/node-identity.ts';
-import type { ObservationIndex } from '../evidence/observation.ts';
-import type { StreamScan } from '../scan/stream-scan.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { componentsOf } from '../statistics/components-of.ts';
 import { baseName } from './names.ts';
 import type { Node } from './node.ts';
+import { products } from './products.ts';
+import type { HintedStream } from './streams.ts';
 
-/** The templates of the records of a stream, by its key; in the order in which they first came. */
+/** The template ids of a stream, in order of first appearance. */
 export type TemplatesOf = (stream: string) => readonly number[];
 
 const MIN_SIMILARITY = 0.5;
@@ -15,7 +14,7 @@ const MIN_TEMPLATES = 6;
 const STARTUP_TEMPLATES = 3;
 const MAX_COMPARED = 300;
 
-/** Nodes whose kinds of records are mostly the same run one software: they get one family. */
+/** Puts nodes whose templates are mostly the same into one cluster, because they run the same software. */
 export function clusterByTemplates(nodes: readonly Node[], templatesOf: TemplatesOf): void {
   const profiles = nodes
     .slice(0, MAX_COMPARED)
@@ -23,7 +22,8 @@ export function clusterByTemplates(nodes: readonly Node[], templatesOf: Template
   profiles.forEach(({ node, stem, ids }, i) => {
     const similar = profiles.slice(0, i).find((other) => areSimilar(ids, other.ids));
     if (similar === undefined) return;
-    // Services on one framework start and stop in the same words: the one that was restarted stays with its namesakes.
+    // Services on one framework log the same startup and shutdown lines. A restarted instance stays with its own
+    // service.
     const isCloserSibling = (other: (typeof profiles)[number]): boolean =>
       other.stem === stem &&
       !areSimilar(other.ids, similar.ids) &&
@@ -34,7 +34,7 @@ export function clusterByTemplates(nodes: readonly Node[], templatesOf: Template
   for (const { node, stem, ids } of profiles) {
     const others = profiles.filter((other) => other.node !== node);
     if (others.some((other) => other.node.cluster === node.cluster)) continue;
-    // One in trouble says other things than its namesakes, and goes where they have gone.
+    // A failing node logs other templates than its siblings, so it follows them by startup or by name.
     const similar =
       others.find((other) => haveSameStartup([...ids], [...other.ids])) ??
       others.find((other) => other.stem === stem);
@@ -46,14 +46,14 @@ function areSimilar(own: ReadonlySet<number>, others: ReadonlySet<number>): bool
   return Math.min(own.size, others.size) >= MIN_TEMPLATES && similarity(own, others) >= MIN_SIMILARITY;
 }
 
-/** The share of the smaller set that is in the other as well (overlap coefficient). */
+/** The overlap coefficient: the share of the smaller set that is also in the other. */
 function similarity(own: ReadonlySet<number>, others: ReadonlySet<number>): number {
   let shared = 0;
   for (const id of own) if (others.has(id)) shared++;
   return shared / Math.max(1, Math.min(own.size, others.size));
 }
 
-/** A primary and its standby have little to say in common but their start. */
+/** A primary and its standby share little except their first lines. */
 function haveSameStartup(own: readonly number[], others: readonly number[]): boolean {
   return (
     Math.min(own.length, others.length) >= MIN_TEMPLATES &&
@@ -62,39 +62,64 @@ function haveSameStartup(own: readonly number[], others: readonly number[]): boo
 }
 
 /**
- * Gives one family to the nodes that run one known server. Without their starts a primary and its standby have no record in
- * common, and their names need not be alike.
+ * Merges the clusters of nodes that run the same known server. Without their startup lines a primary and its standby
+ * share no template, and their names may differ.
  */
-export function mergeByServer(
-  nodes: readonly Node[],
-  streamsOf: ReadonlyMap<Node, readonly StreamScan[]>,
-): void {
-  const dedicated = [...streamsOf].filter(([{ colocated }]) => colocated === undefined);
-  const byServer = groupBy(dedicated, ([, own]) => detectServer(own));
-  for (const [server, members] of byServer) {
-    // Most of Consul's agents are clients, and have no vote.
-    if (server === undefined || server === 'consul') continue;
+export function mergeByServer(nodes: readonly Node[], servers: ReadonlyMap<Node, string | undefined>): void {
+  const dedicated = [...servers].filter(([{ colocated }]) => colocated === undefined);
+  for (const [server, members] of groupBy(dedicated, ([, name]) => name)) {
+    if (server === undefined || products().mostlyClients.has(server)) continue;
     const clusters = members.map(([{ cluster }]) => cluster);
     for (const node of nodes) if (clusters.includes(node.cluster)) node.cluster = clusters[0] ?? node.cluster;
   }
 }
 
-/** A record that states something of nodes, as far as it matters here. */
+/** The part of an observation that clustering needs. */
 interface Statement {
-  signal: string;
-  observer: Node;
-  /** All nodes that it names, the stream included. */
-  named: readonly Node[];
+  readonly signal: string;
+  readonly text: string;
+  readonly timeMs: number;
+  readonly attrs: { readonly peer?: string | undefined };
+  readonly observer: Node;
+  /** The other nodes that it is about. */
+  readonly subjects: readonly Node[];
+  /** All nodes that it names, including the observer. */
+  readonly named: readonly Node[];
+}
+
+/** The logs and statements from which references between nodes are read. */
+interface References {
+  streamsOf: ReadonlyMap<Node, readonly HintedStream[]>;
+  /** The statements of each observer. */
+  statementsOf: ReadonlyMap<Node, readonly Statement[]>;
+}
+
+/**
+ * Corrects the clusters by what the nodes log about each other.
+ * @param statements in time order
+ * @returns whether any cluster was split, which can change the node that a name or a numeric id refers to
+ */
+export function refineClusters(
+  nodes: readonly Node[],
+  streamsOf: References['streamsOf'],
+  statements: readonly Statement[],
+): boolean {
+  mergeListedPeers(nodes, statements);
+  const hasSplitServices = splitServices(statements);
+  return splitClusters(nodes, streamsOf, statements) || hasSplitServices;
 }
 
 const MIN_LISTED = 2;
 const VOTES = ['vote-granted', 'vote-refused', 'higher-term-seen'];
 
 /**
- * Gives one family to those whom a member of a group lists beside itself, or votes on: they run one software, whatever
- * their names, and however little their logs have in common while one of them is in trouble.
+ * Merges the clusters of nodes that are in one membership list or take part in one vote. They are peers even if their
+ * names differ and a failure makes their logs look different.
  */
-export function mergeListedPeers(nodes: readonly Node[], statements: readonly Statement[]): void {
+export function mergeListedPeers(
+  nodes: readonly Node[],
+  statements: readonly Pick<Statement, 'signal' | 'observer' | 'named'>[],
+): void {
   const isAlone = (node: Node): boolean =>
     !nodes.some((other) => other !== node && other.cluster === node.cluster);
   for (const { signal, observer, named } of statements) {
@@ -111,16 +136,16 @@ export function mergeListedPeers(nodes: readonly Node[], statements: readonly St
 }
 
 /**
- * Gives each of several services on one framework a family of its own, by their names. Most of what they write is the
- * framework's, so that they pass for instances of one, and a gateway for a fellow of its backends. Where no two bear one name,
- * the names may be those of machines, and say nothing, unless one tells of another's errors.
- * @returns whether any family was parted
+ * Splits services that share a framework into one cluster per base name. Most of their lines come from the framework,
+ * so they look like instances of one service, and a gateway like a peer of its backends. If all base names differ, they
+ * may be host names, and count only if one node reports the errors of another.
+ * @returns whether any cluster was split
  */
-export function splitServices(testimony: Pick<Testimony, 'observations'>): boolean {
+function splitServices(statements: readonly Statement[]): boolean {
   const applications = new Set(
-    testimony.observations.find(['application-framework']).map(({ observer }) => observer),
+    statements.filter(({ signal }) => signal === 'application-framework').map(({ observer }) => observer),
   );
-  const calls = testimony.observations.find(['upstream-failed']);
+  const calls = statements.filter(({ signal }) => signal === 'upstream-failed');
   const callEachOther = (nodes: readonly Node[]): boolean =>
     calls.some(
       ({ observer, subjects: [callee] }) =>
@@ -141,28 +166,27 @@ function haveServiceNames(nodes: readonly Node[]): boolean {
   return names.size > 1 && names.size < nodes.length;
 }
 
-/** Who wrote which logs, and what these state. */
-export interface Testimony {
-  streamsOf: ReadonlyMap<Node, readonly StreamScan[]>;
-  observations: ObservationIndex;
-}
-
-/** The members of a cluster whose logs are at hand, at the least. */
+/** A cluster needs this many members with logs. */
 const MIN_MEMBERS = 2;
 const SIMULTANEOUS_MS = 2_000;
-/** An id so long is nobody else's. */
+/** An id this long is globally unique. */
 const UNIQUE_ID = /^[\da-f-]{16,}$/i;
 
 /**
- * Gives each of several clusters of one software a family of its own: the members of each speak of each other, or lie in one
- * folder, and none speaks of a member of another. Else their leaders would make a split brain, and a majority would be
- * counted among all.
- * @returns whether any family was parted
+ * Splits separate clusters of the same software. The members of each refer to each other or share a folder, and none
+ * refers to a member of another. Otherwise their leaders would look like a split brain, and majorities would be
+ * miscounted.
+ * @returns whether any cluster was split
  */
-export function splitClusters(nodes: readonly Node[], references: Testimony): boolean {
+function splitClusters(
+  nodes: readonly Node[],
+  streamsOf: References['streamsOf'],
+  statements: readonly Statement[],
+): boolean {
+  const references = { streamsOf, statementsOf: groupBy(statements, ({ observer }) => observer) };
   const split = [...groupBy(nodes, ({ cluster }) => cluster).values()]
     .map((members) => clustersAmong(members, references))
-    .filter((clusters) => clusters.length > 1 && !loseQuorumTogether(clusters, references));
+    .filter((clusters) => clusters.length > 1 && !loseQuorumTogether(clusters, statements));
   for (const clusters of split)
     clusters.forEach((cluster, i) => {
       for (const node of cluster) {
@@ -173,7 +197,7 @@ export function splitClusters(nodes: readonly Node[], references: Testimony): bo
   return split.length > 0;
 }
 
-function clustersAmong(members: readonly Node[], references: Testimony): Node[][] {
+function clustersAmong(members: readonly Node[], references: References): Node[][] {
   const { streamsOf } = references;
   const isCluster = (nodes: readonly Node[], minMembers = MIN_MEMBERS): boolean =>
     nodes.filter((node) => streamsOf.has(node)).length >= minMembers;
@@ -189,48 +213,52 @@ function clustersAmong(members: readonly Node[], references: Testimony): Node[][
   return componentsOf(members, links).filter((nodes) => isCluster(nodes));
 }
 
-/** Whether any of some nodes speaks of another that runs the same software: the replicas of a service do not. */
-export function referToEachOther(nodes: readonly Node[], references: Testimony): boolean {
+/** Whether any of the nodes refers to a peer among them. Instances of a stateless service do not. */
+export function referToEachOther(nodes: readonly Node[], references: References): boolean {
   return [...groupBy(nodes, ({ cluster }) => cluster).values()].some((peers) =>
     peers.some(
       (node) =>
         referencedBy(node, peers, references).length > 0 ||
-        references.observations
-          .find('any', { observer: node })
-          .some(({ subjects }) => subjects.some((one) => peers.includes(one))),
+        references.statementsOf
+          .get(node)
+          ?.some(({ subjects }) => subjects.some((one) => peers.includes(one))),
     ),
   );
 }
 
-/** The others of whom a node speaks by name or address. A mere number may be that of a member of any cluster. */
-function referencedBy(node: Node, others: readonly Node[], references: Testimony): Node[] {
+/**
+ * The nodes that a node refers to by name or address. A numeric id does not count, because every cluster has the same.
+ */
+function referencedBy(node: Node, others: readonly Node[], references: References): Node[] {
   const streams = references.streamsOf.get(node) ?? [];
   const addresses = new Set(streams.flatMap(({ hints }) => [...hints.addresses.keys()]));
   const named = new Set(
-    references.observations
-      .find('any', { observer: node })
-      .flatMap(({ subjects, text }) => subjects.filter(({ name }) => text.includes(name))),
+    references.statementsOf
+      .get(node)
+      ?.flatMap(({ subjects, text }) => subjects.filter(({ name }) => text.includes(name))),
   );
   const isAddressed = (host: string): boolean => addresses.has(host) && !node.hosts.has(host);
   return others.filter((other) => named.has(other) || [...other.hosts].some(isAddressed));
 }
 
-/** Those who speak of one id: the shards of a cluster may know each other by nothing else. */
-function groupsBySharedId(members: readonly Node[], references: Testimony): Node[][] {
+/** Groups of nodes that mention the same unique id. It may be the only link between the shards of a cluster. */
+function groupsBySharedId(members: readonly Node[], references: References): Node[][] {
   const withId = members
-    .flatMap((node) => references.observations.find('any', { observer: node }))
+    .flatMap((node) => references.statementsOf.get(node) ?? [])
     .filter(({ attrs }) => UNIQUE_ID.test(attrs.peer ?? ''));
   return [...groupBy(withId, ({ attrs }) => attrs.peer).values()].map((group) =>
     group.map(({ observer }) => observer),
   );
 }
 
-/** Shards that speak of none but their own replicas still count one majority. */
-function loseQuorumTogether(clusters: readonly Node[][], references: Testimony): boolean {
-  const losses = references.observations.find(['quorum-lost']).flatMap(({ observer, timeMs }) => {
-    const cluster = clusters.find((nodes) => nodes.includes(observer));
-    return cluster ? { cluster, timeMs } : [];
-  });
+/** Shards that mention only their own replicas still share one quorum. */
+function loseQuorumTogether(clusters: readonly Node[][], statements: readonly Statement[]): boolean {
+  const losses = statements
+    .filter(({ signal }) => signal === 'quorum-lost')
+    .flatMap(({ observer, timeMs }) => {
+      const cluster = clusters.find((nodes) => nodes.includes(observer));
+      return cluster ? { cluster, timeMs } : [];
+    });
   return losses.some(({ cluster, timeMs }, i) => {
     const next = losses[i + 1];
     return next !== undefined && next.cluster !== cluster && next.timeMs - timeMs <= SIMULTANEOUS_MS;

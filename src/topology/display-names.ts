@@ -8,15 +8,16 @@ export const JOINED_LOG = /\(\d+\)$/;
 const GENERIC =
   /^(?:logs?|out|output|stdout|stderr|stdin|pipe\d+|pasted|messages|syslog|system|server|service|app|application|current|console|error|errors|access|main|default|daemon|supervisord|postgresql|postgres|mysqld?|mongod|redis|etcd|kafka|zookeeper|cassandra|rabbit(?:mq)?|controller|state-change|gc|journal|export|data|events?|all|debug|info|test|prod(?:uction)?|staging|dev(?:elopment)?|f?\d+)$/i;
 
-/** Without an ending that says so, a name itself tells that it is a log, and of what: `MasterLog`, `StarterLog.slot1`, `error_log`. */
+/** Names that describe a log, not a node, without an extension: `MasterLog`, `StarterLog.slot1`, `error_log`. */
 const LOG_SUFFIX = /(?:[a-z]Log|_log)(?:\.|$)/;
 
 const ROTATED = /(?:\d|\.gz)$/;
 
 /**
- * One name a stream, as a person would call it: the name its records give where several share a file, else the
- * distinctive part of the path, else what its records say. Empty files (`unwritten`) show as well as any what the folders are:
- * `db1/repmgrd.log` is db1's, though `db2/repmgrd.log` has no line.
+ * The node name for each stream key. It is the label in the records if several nodes share a file, otherwise the
+ * distinctive part of the path, or the label if the path is generic.
+ * @param emptyFiles they also show the folder layout: `db1/repmgrd.log` belongs to db1 even if `db2/repmgrd.log` is
+ * empty
  */
 export function displayNames(
   streams: readonly Stream[],
@@ -62,7 +63,7 @@ export function displayNames(
   return names;
 }
 
-/** The distinctive parts of some paths, where empty logs may show that a folder is a machine, but never that it is none. */
+/** The distinctive part of each path. Empty files can show that a folder is a machine, but not that it is none. */
 function namesFromPaths(
   sources: readonly string[],
   emptyFiles: readonly string[],
@@ -80,7 +81,7 @@ function namesFromPaths(
   return names;
 }
 
-/** Folders that are called as a log in them calls its stream. Not by a machine's syslog: what lies beside that may be any number of services. */
+/** Folders that are named like the host in one of their logs. Syslog does not count: any services may be next to it. */
 function hostFolders(streams: readonly Stream[]): Set<string> {
   const own = streams.filter(
     ({ source, rawNode }) => folderOf(source).split('/').at(-1) === rawNode && !GENERIC.test(stemOf(source)),
@@ -91,8 +92,8 @@ function hostFolders(streams: readonly Stream[]): Set<string> {
 const KEY_VALUE = /^\w+=/;
 
 /**
- * The folder of logs that are kept a file a piece of work, `worker-1/tasks/dag_id=bake/run_id=7/attempt=1.log`: what was
- * worked on is no node, and its log ends with it.
+ * The parent folder of per-task logs (`worker-1/tasks/dag_id=bake/run_id=7/attempt=1.log`). A task is not a node, and
+ * its log ends with it.
  */
 function taskLogFolder(source: string): string | undefined {
   const parts = source.split('/');
@@ -103,9 +104,9 @@ function taskLogFolder(source: string): string | undefined {
 }
 
 /**
- * For each path the shortest part that tells it from the others: its stem, else the folder above it. Files of one
- * folder with one stem (`a.log`, `a.stderr.log`) belong to one node and share a name. Where a folder holds the logs of
- * several nodes, and others hold theirs or those of another run, each has both names (`good/db-1`, `bad/db-1`).
+ * The shortest part of each path that distinguishes it: the stem, or else a folder. Files with the same folder and stem
+ * (`a.log`, `a.stderr.log`) are one node. If several folders each hold several nodes, the name has both (`good/db-1`,
+ * `bad/db-1`).
  */
 function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<string>): Map<string, string> {
   const stems = stemsOf(sources);
@@ -120,13 +121,13 @@ function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<str
   const isCommon = (stem: string): boolean => (foldersByStem.get(stem)?.size ?? 0) > 1;
   const isCommonLog = (stem: string): boolean => LOG_SUFFIX.test(stem) && isCommon(stem);
   const names = new Map<string, string>();
-  /** Folders by which files of one name in several were told apart, and how many such files each holds. */
+  /** The folders that distinguish files of the same name, and how many such files each holds. */
   const machines = new Map<string, number>();
   for (const source of sources) {
     const stem = stems.get(source) ?? source;
     const folders = [...(foldersByStem.get(stem) ?? [])].map((folder) => folder.split('/'));
     const own = folderOf(source).split('/');
-    // `node1_log` may be named after its node: only a log that other folders hold too shows that this one is a machine's.
+    // `node1_log` may be named after its node. The folder is a machine only if other folders hold one of its logs too.
     const beside = [...(stemsByFolder.get(folderOf(source)) ?? [])];
     const isMachineLog = LOG_SUFFIX.test(stem)
       ? beside.some(isCommonLog)
@@ -137,7 +138,7 @@ function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<str
     }
     const depth = namingDepth(own, folders);
     const folder = own[depth] ?? own.at(-1) ?? '';
-    // Below a machine, the folder with an id is that of one process and its children.
+    // Below a machine, a folder named by an id belongs to one process and its children.
     const isProcessFolder = MACHINE.test(folder) && own.slice(depth + 1).some(isOpaqueId);
     const hasSeveralNodes =
       !isProcessFolder &&
@@ -156,7 +157,10 @@ function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<str
 
 const CONSOLE = /(?:\.out|\/(?:stdout|stderr|console)(?:\.\w+)?)$/;
 
-/** Beside files that are nodes, a folder with a log or two and what a process printed is one too: `db/console.log`, `db/engine.log`. */
+/**
+ * Next to top-level node logs, a folder with console output and at most two other logs is one node: `db/console.log`,
+ * `db/engine.log`.
+ */
 function joinConsoles(
   names: ReadonlyMap<string, string>,
   stemsByFolder: ReadonlyMap<string, ReadonlySet<string>>,
@@ -172,9 +176,9 @@ function joinConsoles(
 }
 
 /**
- * Which part of a folder's path tells it from the others: the last one of those that have most values. Runs of one program
- * (`n1/run-7`, `n2/run-8`) are fewer than the nodes. A mere number or an id (`n1/work/3`) names only what nothing else tells
- * apart, and what is called a machine (`node1/block-0`) is one.
+ * The index of the path segment that distinguishes a folder: the last of those with the most distinct values. Runs
+ * (`n1/run-7`, `n2/run-8`) are fewer than nodes. A number or id (`n1/work/3`) is the last resort, and a machine name
+ * (`node1/block-0`) wins a tie.
  */
 function namingDepth(own: readonly string[], folders: readonly string[][]): number {
   let best = -1;
@@ -195,7 +199,7 @@ const MACHINE = /^(?:node|host|server|machine|vm|ip)[-_]?\d/i;
 const isMeaningless = (part: string): boolean => /^\d+$/.test(part) || isOpaqueId(part);
 const MIN_SIBLINGS = 2;
 
-/** Where folders beside it are machines, so is one with the logs of one, whatever they are called: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
+/** A folder with one node's logs is a machine if its sibling folders are: `web1/`, `web2/`, `pool1/pgbouncer.log`. */
 function nameAsSiblings(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
@@ -217,10 +221,10 @@ function parentOf(path: string): string {
   return path.slice(0, Math.max(0, path.lastIndexOf('/')));
 }
 
-/** So many files that other folders hold as well make a folder all that was collected from a machine. */
+/** A folder that shares this many file names with other folders is the log bundle of a machine. */
 const MIN_BUNDLE_FILES = 3;
 
-/** Whatever else is in the folder of a machine, however deep, is that machine's. */
+/** Assigns everything in a machine's bundle, at any depth, to that machine. */
 function joinMachines(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
@@ -234,7 +238,9 @@ function joinMachines(
   );
 }
 
-/** Whether the files of a folder are named after nodes: it is the topmost one, or two are members of a family (`db-1`, `db-2`). */
+/**
+ * Whether a folder's files are named after nodes: it is the root, or two of them share a base name (`db-1`, `db-2`).
+ */
 function holdsMembers(folder: string, stems: ReadonlySet<string> = new Set()): boolean {
   if (folder === '') return true;
   const baseNames = [...stems]
@@ -243,7 +249,7 @@ function holdsMembers(folder: string, stems: ReadonlySet<string> = new Set()): b
   return new Set(baseNames).size < baseNames.length;
 }
 
-/** Folders in different places may still have come to one name: those keep their whole path. */
+/** Uses the full path where different folders got the same name. */
 function disambiguate(names: Map<string, string>): Map<string, string> {
   const folders = new Map<string, Set<string>>();
   for (const [source, name] of names)
@@ -254,7 +260,7 @@ function disambiguate(names: Map<string, string>): Map<string, string> {
   return names;
 }
 
-/** Where the folder of that name is, or would be: `web1.log` goes with `web1/`. */
+/** The path that a folder with the node's name has or would have, so `web1.log` goes with `web1/`. */
 function nodePath(source: string, name: string): string {
   const parts = folderOf(source)
     .split('/')
@@ -270,8 +276,8 @@ function push<V>(map: Map<string, V[]>, key: string, value: V): void {
 }
 
 /**
- * Names by stream key, where logs in the subfolders of a machine's folder go by that machine (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`): it is
- * one that has a log whose records call it as the folder does (`lb1/syslog`).
+ * Renames the logs below a machine's folder (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`) to that machine. A folder is
+ * a machine if one of its logs has the folder's name as its host (`lb1/syslog`).
  */
 export function underMachines(
   streams: readonly Stream[],
@@ -295,19 +301,19 @@ export function underMachines(
   );
 }
 
-/** What one process writes into several files: `web1-access.log` and `web1-error.log` are one node. */
+/** One process writes several files: `web1-access.log` and `web1-error.log` are one node. */
 const ROLE_SUFFIX = /^(.+?)[._-](?:access|errors?|err|out|gc|slow|audit|general|query|console)$/i;
 
-/** `php-error`, `mysql-slow`: a kind of log of a program, not of a numbered member. */
+/** Whether a stem is a program with a role suffix (`php-error`, `mysql-slow`), not a numbered member. */
 export function isProgramLog(stem: string): boolean {
   const base = ROLE_SUFFIX.exec(stem)?.[1];
   return base !== undefined && baseName(base) === base.toLowerCase();
 }
 
-/** pm2 keeps two files for each process of an application, beside its own `pm2.log`: `shop-out-1.log`, `shop-error-1.log`. */
+/** pm2 writes two files per process next to its own `pm2.log`: `shop-out-1.log`, `shop-error-1.log`. */
 const PM2_LOG = /^(.+)-(?:out|error)-\d+$/;
 
-/** Stems by source; the role of a file is left off where its folder holds another file of the same base. */
+/** The stem of each source. A role suffix is dropped if the folder holds another file with the same base. */
 export function stemsOf(sources: readonly string[]): Map<string, string> {
   const bases = new Map<string, number>();
   const underPm2 = new Set(sources.filter((source) => stemOf(source) === 'pm2').map(folderOf));
@@ -329,7 +335,7 @@ export function stemsOf(sources: readonly string[]): Map<string, string> {
 /** `sosreport-HOST-CASE-DATE-RANDOM`: the support bundle of a machine. */
 const SUPPORT_BUNDLE = /(?<=^|\/)sosreport-([^/]{1,120}?)(?:-\d{5,12})?-20\d\d-\d\d-\d\d-[a-z]{7}(?=\/|$)/;
 
-/** The folder of a log, without a slash at either end; that of a support bundle goes by its machine. */
+/** The folder of a log, without leading or trailing slash. A support bundle's folder is shortened to its host. */
 export function folderOf(source: string): string {
   return source
     .slice(0, Math.max(0, source.lastIndexOf('/')))
@@ -337,13 +343,13 @@ export function folderOf(source: string): string {
     .replace(/^\//, '');
 }
 
-/** `NODE.log#PROGRAM`: one of several programs that write there. */
+/** `NODE.log#PROGRAM`: one of several programs in a file. */
 const PROGRAM_SUFFIX = /#[^#/]*$/;
 
-/** Docker names a log by its container's id, of which it shows twelve characters: these are the container's host name, too. */
+/** Docker names a log after the container id. Its first twelve characters are the container's host name. */
 const CONTAINER = /^([0-9a-f]{12})[0-9a-f]{52}-json$/;
 
-/** The name of a log without what says only that it is one. */
+/** A file name without extensions and `stdout` or `stderr` suffix. */
 export function stemOf(source: string): string {
   const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM_SUFFIX, '');
   return (

@@ -8,22 +8,23 @@ import {
   maskIpv6,
   unmapped,
 } from './address.ts';
+import { products } from './products.ts';
 
-/** What the lines of one stream say of its own names and of which names belong together at other nodes. */
+/** What a stream logs about its own identity and about the names and addresses of other nodes. */
 export interface IdentityHints {
-  /** Keys under which a stream names itself → value → how often. */
+  /** Key → value → count, for the keys under which the stream logs its own id, name or address. */
   self: Map<string, Map<string, number>>;
-  /** `a\0b` → how often a line put two names of one other node side by side. */
+  /** `name\0address` → the number of lines that have both for one other node. */
   pairs: Map<string, number>;
-  /** `word\0address` → how often a word stood before an address: a name only where a node that speaks bears it. */
+  /** `word\0address` → how often the word precedes the address. It counts only if the word is a known node's name. */
   before: Map<string, number>;
-  /** Ports that the stream says it serves. */
+  /** The ports that it listens on. */
   ports: Set<number>;
-  /** The leaders, masters or primaries that it says it follows, and when. */
+  /** The leaders or primaries that it follows, and when. */
   upstreams: { address: string; timeMs: number }[];
-  /** Addresses that its lines name, its own or others'. */
+  /** How often it mentions each address, including its own. */
   addresses: Map<string, number>;
-  /** `address:port`, as its lines name them. */
+  /** The `address:port` pairs that it mentions. */
   endpoints: Set<string>;
 }
 
@@ -35,17 +36,20 @@ const MAX_UPSTREAMS = 200;
 /** Keys that systems use for their own id, name or address. Group 1: the key, group 2: the value. */
 const SELF =
   /(?<![a-z0-9-])((?:local|my)[-_ .]?(?:member[-_]?id|node[-_]?id|peer[-_]?id|server[-_]?id|address|addr|id|name|host)|laddr|myid|(?:sentinel|node|server|member) id is|pnn is|(?:instance|[a-z]{1,4}node) uuid|(?:initial[-_])?advertise(?:[-_](?:peer|client|rpc|http|sql))?[-_](?:urls?|addr(?:ess)?|host)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|node[-_. ]?(?:name|id)|broker[-_. ]?id|member[-_]name|raft[-_]?id)"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80})/gi;
-/** `I'm 2b13d8312ca4`, `this node is db-2`: what a stream calls itself in a sentence; a name with a digit in it. */
+/** `I'm 2b13d8312ca4`, `this node is db-2`. The name must contain a digit. */
 const SELF_IN_SENTENCE =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
-/** `sessionid = 0x10001830d9b0002`: how a client of ZooKeeper tells its session, by which the server knows it. */
+/** `sessionid = 0x10001830d9b0002`: ZooKeeper servers refer to a client by this id. */
 const SESSION = / session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i;
-/** Key of `self` for the sessions that a stream has had; all of them are its own. */
+/** The key in `self` for session ids. Unlike with other keys, all values are the stream's own. */
 export const SESSIONS = 'sessions';
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`, `elm[10.0.0.2]` (mail), `elm[user@10.0.0.2]` (IRC): a word directly before an address. */
 const WORD_ADDRESS =
   /(?<![\w.-])([a-z][\w.-]{1,60})(?::? \(?|\[(?:\w{1,16}@)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/gi;
-/** `name=http://host:port`, as in an initial cluster list; with a path (`url=http://host:port/write`) it is a field. */
+/**
+ * `name=http://host:port`, as in an initial cluster list. With a path (`url=http://host:port/write`) it is just a
+ * field.
+ */
 const NAME_URL = /(?<![\w.-])([A-Za-z][\w.-]{0,60})=https?:\/\/([\w.-]{1,80}):\d{1,5}(?![\d/])/g;
 /** `server.3=host:2888:3888`. */
 const SERVER_N = /server\.(\d{1,4})\s{0,2}=\s{0,2}([\w.-]{1,80}):\d/g;
@@ -58,19 +62,19 @@ const ID_AT_ADDRESS =
 /** An id directly followed by an address and a port. */
 const ID_ADDRESS =
   /(?<![\w-])([0-9a-f]{12,40}|[0-9a-f-]{36}) (?:at )?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})[: ]\d{2,5}/g;
-/** `node=01hq7 addr=10.0.0.1:9094`, `"peer":"b-2","address":"10.0.0.2"`: a name or an id, and next to it its address. */
+/** `node=01hq7 addr=10.0.0.1:9094`, `"peer":"b-2","address":"10.0.0.2"`: a name or id followed by its address. */
 const NAME_BESIDE_ADDRESS =
   /(?<![a-z])(?:peer|member|node|server|replica|broker|instance)(?:[-_ .]?(?:id|name))?"?[=:] ?"?(?=[^\s",]{0,63}[a-z])([\w.-]{2,64})"?,? "?(?:peer|member|node|server|remote)?[-_ .]?(?:addr|address|ip|endpoint)"?[=:] ?"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.])/gi;
-/** `<Worker 'tcp://10.0.0.3:39643', name: loom2, ...>`: the same the other way round. */
+/** `<Worker 'tcp://10.0.0.3:39643', name: loom2, ...>`: an address followed by its name. */
 const ADDRESS_BESIDE_NAME =
   /(?<![\d.])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?::\d{2,5})?["')\]]{0,2},? ["']?(?:(?:node[-_ ]?|host[-_ ]?|server[-_ ]?)?name|[a-z]{0,4}node[-_ ]?uuid)["']?[=:] ?["']?(?=[^\s"',]{0,63}[a-z])([\w.-]{2,64})/gi;
 /** `{node-3}{Xl2a}{9fQw}{10.0.0.3}`: a name, ids and an address, each in braces. */
 const BRACED =
   /(?<![}\w])\{([\w.-]{2,60})\}(?:\{[^{}\s]{1,60}\}){1,4}?\{(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\}/g;
-/** What each match of `NAME_ADDRESS` ends with, and what each of `WORD_ADDRESS` and `ID_ADDRESS` does: soon looked for, seldom there. */
+/** Fast tests that most lines fail. The first guards `NAME_ADDRESS`, the second `WORD_ADDRESS` and `ID_ADDRESS`. */
 const NAME_ADDRESS_PREFILTER = /(?:\w"?(?: \(|\/)|[( ]at )\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
 const WORD_ADDRESS_PREFILTER = /[\w.-](?::? \(?|\[(?:\w{1,16}@)?)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
-/** The id of another member under a telling key. */
+/** `remote-peer-id: 8e9e05c52164694d`: the id of another member. */
 const PEER_ID =
   /(?:peer|member|node|remote|server|replica|store)(?:[-_ .](?:peer|member|node|server))?[-_ .]?id"?\s{0,2}[:=]\s{0,2}"?([0-9a-f]{8,40})(?![\w-])/gi;
 /** `Connecting to MASTER 10.0.0.1:6379`, `primary server: connection to server at "db" (10.0.0.1), port 5432`. */
@@ -92,8 +96,8 @@ export function newIdentityHints(): IdentityHints {
 }
 
 /**
- * Reads one line for names: cheap enough for the first lines of each kind, not meant for every line.
- * Returns whether it names anything new: where it does not, further lines of its kind hardly do.
+ * Adds the hints in one line. It is cheap enough for the first lines of each template, but not for every line.
+ * @returns whether anything was new; if not, more lines of that template are unlikely to add anything
  */
 export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): boolean {
   const before = hintCount(hints);
@@ -126,9 +130,9 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): void {
   const session = SESSION.exec(line)?.[1];
   if (session !== undefined) count(countsFor(hints.self, SESSIONS), session, MAX_VALUES);
   const addresses = addressesIn(line);
-  for (const [kind, host] of addresses.length > 0 ? ownAddressesIn(line) : []) {
+  for (const [key, host] of addresses.length > 0 ? ownAddressesIn(line) : []) {
     own.add(host);
-    count(countsFor(hints.self, kind), host, MAX_VALUES);
+    count(countsFor(hints.self, key), host, MAX_VALUES);
   }
   const upstream = (addresses.length > 0 ? UPSTREAM : NAMED_UPSTREAM).exec(line)?.[1];
   if (upstream !== undefined && hints.upstreams.length < MAX_UPSTREAMS)
@@ -195,7 +199,7 @@ function readPairs(
 /** `rabbit@rmq1` of `tracked_connection_on_node_rabbit@rmq1`. */
 const ERLANG_NODE = /(?<=_)[a-z][a-z0-9-]*@[\w.-]+$/i;
 
-/** The name a value stands for; a small number becomes `#n`, so that it is never taken for a word of a text. */
+/** The name in a value, if any. A small numeric id becomes `#n`, so that it never matches a number in a text. */
 function normalizeName(value: string, key: string): string | undefined {
   if (/^\d{1,4}$/.test(value)) return /id|pnn/.test(key) ? `#${value}` : undefined;
   const host = hostOf(ERLANG_NODE.exec(value)?.[0] ?? value);
@@ -223,7 +227,7 @@ function count(counts: Map<string, number>, key: string, limit: number): void {
   else if (counts.size < limit) counts.set(key, 1);
 }
 
-/** Adds what another part of the same stream's log said; `named`: what each of its names stands for. */
+/** Adds the hints from another part of the same log. `rename` is applied to each name. */
 export function mergeIdentityHints(
   into: IdentityHints,
   from: IdentityHints,
@@ -241,109 +245,32 @@ export function mergeIdentityHints(
     into.upstreams.push({ address: rename(address), timeMs });
 }
 
-/** `read tcp 10.0.0.1:5000->10.0.0.2:2380`: the left side is the stream's own end. Go's JSON escapes the arrow. */
-const SOCKET = /(?:tcp[46]?|udp[46]?) \[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{1,5}-(?:>|\\u003e)/g;
-/**
- * `Listening for connections on 10.0.0.1:4222`, `listening at http://10.0.0.1:8080`, `msg="Listening on"
- * address=10.0.0.1:9093`, `listening on 10.0.0.1#53`: where the stream itself serves.
- */
-const LISTENING =
-  /(?:listen(?:ing|s|er)?|bound|binding|(?:command|server) socket|(?:serving|start(?:ing|ed)?|running)(?![\w -]{0,60} to[ :]))(?: [\w-]{1,20}){0,5}[ ,:]{0,3}(?:on|at|to)(?::?[ \t]{1,16}(?:ipv4 )?(?:address )?|",? ?"?(?:listen_?)?addr(?:ess)?"?[=:] ?"?)["'<]?(?:[a-z]{2,5}:\/\/)?"?\[?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?(?:[:#]\d|",? port \d)/gi;
-/** `IP address for this node updated to 10.0.0.1`, `my election bind port: /10.0.0.1:3888`: an address that a stream calls its own. */
-const OWN_ADDRESS =
-  /(?:address|ip|endpoint) (?:for|of) (?:this|the local|my) (?:node|server|member|host|instance|broker)[\w ]{0,24}?[ :=]"?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?<![a-z])(?:my|our|own|local|this (?:node|server|member)'s) (?:[a-z]{2,12} ){0,3}(?:address|ip|endpoint|port)(?: is| set to| changed to|:|=) ?"?\/?(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})|(?:advertise addrs?: (?:[a-z]{2,8}: )?|publish_address \{(?:[\w.-]{1,80}\/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
-/** A caller that quotes why a server turned it away, and with that the address by which the server knows it. */
-const REFUSED_AS =
-  /(?:error (?:re)?connecting to|could not connect to) .{0,300}?(?:denied for user '[^']{0,64}'@'|entry for (?:replication connection from )?host ")(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})/gi;
-/** `10.0.0.1:4379: connected to 10.0.0.2:4379`: a line about another that begins with the stream's own address. */
-const OWN_PREFIX =
-  /(?<![\d.>-])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}: (?:connected to|node|peer|lost) \d{1,3}\.\d/g;
-/** `[10.0.0.1]:5701 [orders] [5.3.2] `: the stream's own address before the name of its cluster and its version. */
-const OWN_HEADER =
-  /(?<![\w\]>-])\[(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]:\d{2,5} \[[\w.-]{0,60}\] \[\d{1,3}\.\d{1,3}[\w.-]{0,30}\] /g;
-/** `Node at 10.0.0.1:8300 [Follower] entering Follower state`: a member that tells of its own role. */
-const OWN_ROLE =
-  /(?<![a-z])node at (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5} \[(?:follower|candidate|leader)\]/gi;
-/**
- * `local="10.0.0.1:8443" remote="10.0.0.2:8443"`, `fd 19, aka 10.0.0.1:49376, peer of 10.0.0.2:3301`: the stream's own end
- * of a connection that it tells both ends of.
- */
-const LOCAL_END =
-  /(?<![\w.-])(?:local"?[=:] ?"?[[/]?|fd \d{1,6}, aka )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})\]?:\d{2,5}(?!\d)/g;
-/** `neighbor 10.0.0.2 on eth0:10.0.0.1`, `interface bond0 (10.0.0.1)`: the address of a network interface of its own. */
-const INTERFACE =
-  /(?<![\w.-])(?:eth|en[ops]|bond|vlan|wlan|tun|tap|wg)\d[\w.-]{0,15}(?::| ?\(|\/| address )(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3})(?![\d.]*\d)/g;
-/** `API: http://10.0.0.1:9000  http://127.0.0.1:9000`: an address beside that of the machine itself. */
-const BESIDE_LOOPBACK =
-  /(?<![\d.])(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d{2,5}[/, ]{1,4}(?:https?:\/\/)?127\.0\.0\.1:\d/g;
-/** `accepting AMQP connection <0.1.0> (10.0.0.9:40116 -> 10.0.0.1:5672)`: of a connection that it accepts, the right side. */
-const ACCEPTED =
-  /accept(?:ing|ed) (?:\w{1,12} )?connection (?:[^()]{0,40}\()?\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}:\d{1,5} -> (\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/gi;
-
-/** `[ListenerHandler-zk1/10.0.0.1:3888:...]`: a thread that is named after where it listens. */
-const LISTENER = /ListenerHandler-[\w.-]{0,120}\/(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}):\d/g;
-
-/** The way of a server that tells its address with each connection that it accepts. */
+/** The key in `self` for the local address of accepted connections. */
 export const ACCEPTING = 'accepted';
 
-const OWN_ADDRESSES: readonly (readonly [string, RegExp])[] = [
-  ['socket', SOCKET],
-  ['socket', REFUSED_AS],
-  [ACCEPTING, ACCEPTED],
-  ['listening', LISTENING],
-  ['listening', LISTENER],
-  ['address', OWN_ADDRESS],
-  ['prefix', OWN_PREFIX],
-  ['header', OWN_HEADER],
-  ['interface', INTERFACE],
-  ['role', OWN_ROLE],
-  ['local', LOCAL_END],
-  ['loopback', BESIDE_LOOPBACK],
-];
-
-/** The addresses that a line gives as its stream's own, each after the way in which it does: ends of sockets, where it listens. */
-export function ownAddressesIn(line: string): [way: string, address: string][] {
+/** The addresses that a line shows to be the writer's own, each with its key in `IdentityHints.self`. */
+export function ownAddressesIn(line: string): [key: string, address: string][] {
   const found: [string, string][] = [];
-  for (const [way, pattern] of OWN_ADDRESSES) {
+  for (const [key, pattern] of products().ownAddresses) {
     for (const match of allMatches(line, pattern)) {
       const address = match[1] ?? match[2] ?? match[3] ?? '';
-      if (isNodeAddress(address)) found.push([way, address]);
+      if (isNodeAddress(address)) found.push([key, address]);
     }
   }
   return found;
 }
 
-const HERE = /(?:127\.\d{1,3}\.\d{1,3}\.\d{1,3}|0\.0\.0\.0|localhost|\*|\[?::1?\]?)/.source;
-const BEGINS = /(?<![a-z])(?:running|listen(?:ing|s)?|serv(?:ing|es)|bound|binding|started|ready|up|open)/
-  .source;
-
-/**
- * `started on port 8080`, `listen on *:9422`, `listening at http://127.0.0.1:3000`, `msg="server up" addr=:8080`: the
- * port that the stream itself serves.
- */
-const SERVED = [
-  /(?<![a-z])listen[-_]?port"?[=: ] ?"?(\d{4,5})(?!\d)/gi,
-  /(?<![a-z])listening on :?(\d{4,5})(?![\w.:])/gi,
-  new RegExp(`${BEGINS}[^\\n]{0,80}?\\bport\\b[^\\w\\n]{0,4}(\\d{3,5})(?!\\d)`, 'gi'),
-  new RegExp(
-    `${BEGINS}(?: [\\w-]{1,20}){0,4} (?:on|at|to):? (?:[a-z]{2,5}://)?${HERE}:(\\d{3,5})(?!\\d)`,
-    'gi',
-  ),
-  new RegExp(
-    `(?:${BEGINS}(?: [\\w-]{1,20}){0,4}",? ?"?addr(?:ess)?|(?<![a-z])listen(?:[-_]?addr(?:ess)?)?)"?[=:] ?"?${HERE}?:(\\d{3,5})(?!\\d)`,
-    'gi',
-  ),
-];
-
-/** The ports that a line says its stream serves. */
+/** The ports on which the writer of a line listens. */
 export function servedPortsIn(line: string): number[] {
-  return SERVED.flatMap((pattern) => allMatches(line, pattern).map(([, port]) => Number(port)));
+  return products().listeningPorts.flatMap((pattern) =>
+    allMatches(line, pattern).map(([, port]) => Number(port)),
+  );
 }
 
-/** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the stream's own machine. */
+/** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the writer's own machine. */
 const LOCAL_ENDPOINT = /(?<![\w.-])(?:localhost|127\.0\.0\.1|\[::1\]):(\d{2,5})(?!\d)/gi;
 
-/** The ports of the stream's own machine that a text names. */
+/** The ports of the loopback endpoints in a text. */
 export function localPortsIn(text: string): number[] {
   return allMatches(text, LOCAL_ENDPOINT).map(([, port]) => Number(port));
 }
@@ -354,9 +281,9 @@ const NAME_PORT = /(?<![\w.-])([a-z][\w.-]{1,60}):(\d{2,5})(?![\w.]|:\S)/gi;
 const HOST_PORT = /host"?[=:] ?["']?([a-z][\w.-]{1,60})["']?,? ?"?port"?[=:] ?["']?(\d{2,5})(?!\d)/gi;
 
 /**
- * The host name and the address of one peer that a line names both: `Post "http://stock:7000/take": dial tcp
- * 10.0.0.3:7000: connection refused`. They bear the same port, and no other name or address of the line does, so that a
- * list of members pairs nobody.
+ * The host name and address of one peer in a line that has both: `Post "http://stock:7000/take": dial tcp
+ * 10.0.0.3:7000: connection refused`. They must be the only name and address with that port, so a member list yields no
+ * pair.
  */
 export function pairByPort(
   line: string,

@@ -3,7 +3,7 @@ import { isAddress } from './address.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
 import { NodeDirectory } from './node-directory.ts';
-import { KNOWN_SERVERS, type KnownServer, serverNamed } from './products.ts';
+import { type KnownServer, products, serverNamed } from './products.ts';
 import type { HintedStream } from './streams.ts';
 
 const PROGRAM = '[a-z]{3,20}(?:[-_](?:server|sentinel|keeper|access|error))?';
@@ -14,7 +14,7 @@ const NAME_LAYOUTS = [
 ];
 const MACHINE_LOG = /^(?:syslog|journal|messages|kern|kernel|auth|cron)$/i;
 
-/** The logs of a node whose name may be that of a host and one of its programs. */
+/** The logs of a node whose name may consist of a host and a program. */
 interface ProgramLogs {
   node: Node;
   streams: readonly HintedStream[];
@@ -23,8 +23,8 @@ interface ProgramLogs {
 }
 
 /**
- * The streams by machine, where logs are called after a host and one of its programs (`db1-etcd.log`, `etcd/db1.log`);
- * undefined where no host is known to have several.
+ * Regroups streams by machine if logs are named after a host and a program (`db1-etcd.log`, `etcd/db1.log`). Undefined
+ * if no host is known to run several programs.
  */
 export function groupByMachine(
   members: ReadonlyMap<Node, readonly HintedStream[]>,
@@ -40,15 +40,16 @@ export function groupByMachine(
   return undefined;
 }
 
-/** Whether a known server stands beside another, or beside the log of a machine. */
+/** Whether a host has logs of two known servers, or of one and the operating system. */
 function hasSeveralPrograms(logs: readonly ProgramLogs[]): boolean {
   const servers = new Set(logs.flatMap(({ program }) => serverNamed(program) ?? []));
   return servers.size > (logs.some(({ program }) => MACHINE_LOG.test(program)) ? 0 : 1);
 }
 
 /**
- * Containers are called alike too (`shop-redis`, `shop-etcd`; `redis-01`, `etcd-01`). No two logs of a machine may tell
- * different addresses, and something must speak for it: one address, what records call their host, hosts that are numbered.
+ * Containers have similar names (`shop-redis`, `shop-etcd`; `redis-01`, `etcd-01`). So the logs of one machine must not
+ * report different addresses, and there must be evidence: a shared address, the host name in records, or numbered
+ * hosts.
  */
 function areMachines(machines: readonly ProgramLogs[][]): boolean {
   const agree = machines.flatMap((logs) => {
@@ -80,20 +81,21 @@ function byMachine(all: readonly ProgramLogs[], colocated: readonly ProgramLogs[
   return gathered;
 }
 
-/** A service of the house. `name`: letters, and at most one hyphen or underscore. */
+/** A server that is not in the catalog. `name` has only letters and at most one hyphen or underscore. */
 function customServer(name: string): KnownServer {
   return { name, called: new RegExp(`^${name}`, 'i'), ports: [], role: undefined };
 }
 
-/** The streams of each node, by its name. */
+/** The streams of each node, by node name. */
 export type StreamsByName = ReadonlyMap<string, readonly HintedStream[]>;
 
 const NUMERIC_ID = /^#\d/;
 
 /**
- * A directory in which each of several servers that share a machine is a node of its own (`etcd@db1`, `postgres@db1`); the
- * same one where no machine has several. As one node, the server that runs would hide the one that stands still, and the
- * leaders of two clusters would make a split brain. `identify`: finds out who is who among the members of one software.
+ * Makes each server on a shared machine its own node (`etcd@db1`, `postgres@db1`). As one node, a running server would
+ * hide a paused one, and the leaders of two clusters would look like a split brain.
+ * @param identify resolves the identities within one layer, that is, among the servers of one software
+ * @returns a new directory, or `machines` if no machine is shared
  */
 export function splitMachines(
   machines: NodeDirectory,
@@ -119,7 +121,7 @@ export function splitMachines(
     mergeUnloggedMachine(machines, cluster);
   const directory = new NodeDirectory(machines);
   for (const machine of machines.nodes) {
-    // A machine without logs runs what its fellows do.
+    // A machine without logs is assumed to run the same servers as its peers.
     const peerParts = shared.find(([other]) => other.cluster === machine.cluster)?.[1];
     const parts =
       serversByMachine.get(machine) ?? peerParts?.map(({ server }) => ({ machine, server, streams: [] }));
@@ -137,7 +139,7 @@ export function splitMachines(
   return directory;
 }
 
-/** `layer`: who is who among the servers of its software. Ids and numbers hold only there; the names of a machine are those of all that it runs. */
+/** Adds the node for one server. It gets all names of its machine, but ids and numbers only from its own `layer`. */
 function addServer(
   directory: NodeDirectory,
   machines: NodeDirectory,
@@ -167,12 +169,12 @@ function addServer(
         ? [...inLayer.flatMap((counterpart) => [...counterpart.ports]), ...(server?.ports ?? [])]
         : ports,
     ),
-    // The slash keeps it apart from the family of machines that are called after the software (`kafka1`).
+    // The slash distinguishes it from a cluster of machines that are named after the software (`kafka1`).
     family: layer && server ? `/${server.name}` : machine.cluster,
   });
 }
 
-/** What a machine is among the servers of one software; one without logs may be two there, a name and an address. */
+/** The nodes of a layer that stand for a machine. One without logs may appear twice, by name and by address. */
 function counterparts(layer: NodeDirectory, { name, hosts }: Node, [key]: readonly string[]): Node[] {
   if (key !== undefined) return [layer.ofStream(key) ?? []].flat();
   return layer.nodes.filter(
@@ -181,7 +183,9 @@ function counterparts(layer: NodeDirectory, { name, hosts }: Node, [key]: readon
   );
 }
 
-/** One name and one address that no log speaks for are one machine: one software calls its members by name, another by address. */
+/**
+ * Merges a cluster's only two nodes without logs if one is a name and one an address. Servers differ in which they use.
+ */
 function mergeUnloggedMachine(machines: NodeDirectory, cluster: string): void {
   const missing = machines.nodes.filter((node) => node.streams.length === 0 && node.cluster === cluster);
   const named = missing.find(({ name, hosts }) => !isAddress(name) && hosts.size === 0);
@@ -189,27 +193,29 @@ function mergeUnloggedMachine(machines: NodeDirectory, cluster: string): void {
   if (missing.length === 2 && named && addressed) machines.merge(addressed, named);
 }
 
-/** One server of a machine. */
+/** One server on a machine. */
 export interface HostedServer {
   machine: Node;
-  /** Undefined for a member of some cluster whose logs are called after no server. */
+  /** Undefined for a cluster member whose logs are not named after a known server. */
   server: KnownServer | undefined;
   streams: HintedStream[];
-  /** Whether some of its logs may be those of another program: it is then not to be called after its server. */
+  /** Some of its logs may be another program's, so the node must not be named after the server. */
   isMixed?: boolean;
 }
 
-/** What every machine logs, and what any server may write beside its log. */
+/** Operating system logs, and side logs that any server may write. */
 const GENERIC_LOG =
   /(?:^|[/_-])(?:syslog|messages|journal|kern|kernel|dmesg|auth|secure|cron|daemon|user|debug|dpkg|mail|gc|console|stdout|stderr)(?:\.\w{1,8})?$/i;
 
-/** The servers of a machine, the main one first: what is of none, as the machine's own log, is that one's. */
+/** The servers on a machine. The main one is first and also gets the logs that belong to no server. */
 export function hostedServers(machine: Node, streams: readonly HintedStream[]): HostedServer[] {
   const byServer = groupBy(streams, (stream) => streamServer(stream, machine));
-  const parts: HostedServer[] = [...new Set([...KNOWN_SERVERS, ...byServer.keys()])].flatMap((server) => {
-    const own = server && byServer.get(server);
-    return own ? { machine, server, streams: own } : [];
-  });
+  const parts: HostedServer[] = [...new Set([...products().servers, ...byServer.keys()])].flatMap(
+    (server) => {
+      const own = server && byServer.get(server);
+      return own ? { machine, server, streams: own } : [];
+    },
+  );
   const rest = byServer.get(undefined) ?? [];
   const [main] = parts;
   const isMember = (logs: readonly HintedStream[]): boolean =>
@@ -221,7 +227,10 @@ export function hostedServers(machine: Node, streams: readonly HintedStream[]): 
   return parts;
 }
 
-/** By the tag of its records, else by its path below the machine's own name, which may be that of any of its servers. */
+/**
+ * The server by the program tag of the records, or else by the path. The machine's name is ignored: it may be any
+ * server's.
+ */
 function streamServer(
   { server, source, isStatusStream }: HintedStream,
   { name }: Node,
@@ -249,7 +258,7 @@ const MEMBERSHIP_SIGNALS = [
   'member-left',
 ];
 
-/** Whether one who states these signals takes part in a cluster. */
+/** Whether the signals of a log show that its writer is a cluster member. */
 export function hasMembershipSignals(signals: { has(signal: string): boolean }): boolean {
   return MEMBERSHIP_SIGNALS.some((signal) => signals.has(signal));
 }

@@ -2,48 +2,50 @@ import { addressInHostName } from './address.ts';
 import type { Node } from './node.ts';
 
 /**
- * What Kubernetes adds to the name of a workload for each pod: a random part of digits and consonants, and before it one for
- * the template of a deployment (`orders-7f9c8d6b5-x2k4q`).
+ * The suffix that Kubernetes gives a pod: five random digits and consonants, after the template hash in a Deployment
+ * (`orders-7f9c8d6b5-x2k4q`).
  */
 const POD = /(?:-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
 
-/** The workload that a pod is of; a name that is no pod's stays as it is. */
+/** The workload of a pod. Other names are returned unchanged. */
 export function workloadOf(name: string): string {
   return name.replace(POD, '');
 }
 
-/** Whether a name is that of a pod of a deployment or a daemon set. */
+/** Whether a name is that of a pod of a Deployment or DaemonSet. */
 export function isPod(name: string): boolean {
   return workloadOf(name) !== name;
 }
 
-/** What the pods of one release have in common: `orders-7f9c8d6b5` of `orders-7f9c8d6b5-x2k4q`. */
+/** `orders-7f9c8d6b5` for `orders-7f9c8d6b5-x2k4q`. The pods of one release share it. */
 export function replicaSetOf(pod: string): string {
   return pod.slice(0, pod.lastIndexOf('-'));
 }
 
-/** The first label of a full name, up to its number. */
+/** The numbered first label of a qualified host name. */
 const NUMBERED_HOST = /^([a-z][\w-]{0,60}?)[-_]?\d{1,4}(?=\.[a-z][\w-]{0,62}\.[a-z])/i;
 
-/** `redis` of `redis3`, `db.prod.example` of `db-2.prod.example`: numbered members of one kind. */
+/**
+ * A name without its instance number or pod suffix: `redis` for `redis3`, `db.prod.example` for `db-2.prod.example`.
+ */
 export function baseName(name: string): string {
   if (addressInHostName(name) !== undefined) return name;
   if (NUMBERED_HOST.test(name)) return name.toLowerCase().replace(NUMBERED_HOST, '$1');
   return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d{1,20}|[-_.][a-z]\d{0,2})$/, '');
 }
 
-/** A member's id as software makes it up: a long run of hexadecimal digits, or a UUID. */
+/** Generated member ids: long hexadecimal strings and UUIDs. */
 export const OPAQUE_IDS = /(?<![\w.-])[0-9a-f]{8}[0-9a-f-]{4,56}(?![\w-])/g;
 
-/** Whether a name is such an id and nothing else. */
+/** Whether the entire name is a generated id. */
 export function isOpaqueId(name: string): boolean {
   return name.match(OPAQUE_IDS)?.[0] === name;
 }
 
 /**
- * The service that a proxy's name for a group of servers stands for: `cart` of Istio's `outbound|80||cart.shop.svc.cluster.local`,
- * of Traefik's `cart@file` and of `cart:8080`; `shop-cart` of ingress-nginx's `shop-cart-80`. Undefined where a sidecar means the
- * program that it stands beside.
+ * The service behind a proxy's upstream group: `cart` for Istio's `outbound|80||cart.shop.svc.cluster.local`, Traefik's
+ * `cart@file` and `cart:8080`; `shop-cart` for ingress-nginx's `shop-cart-80`. Undefined for a sidecar's inbound
+ * traffic.
  */
 export function serviceCalled(group: string | undefined): string | undefined {
   if (group === undefined || group.startsWith('inbound|')) return undefined;
@@ -52,7 +54,7 @@ export function serviceCalled(group: string | undefined): string | undefined {
   return host.includes('.svc') ? host.slice(0, host.indexOf('.')) : host;
 }
 
-/** Those of some nodes that bear the name of the service that a proxy or a client calls `group`. */
+/** The instances of the service that a proxy or client refers to as `group`. */
 export function instancesCalled(group: string | undefined, nodes: readonly Node[]): Node[] {
   const name = serviceCalled(group);
   if (name === undefined) return [];

@@ -4,29 +4,52 @@ import { localPortsIn } from './identity-hints.ts';
 import { isCommonWord } from './mentions.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
+import { products } from './products.ts';
 
-/** Which names are one node: the answer of identity resolution. */
+/** What can be asked of a directory once identity is settled. No lookup adds a node. */
+export interface FrozenDirectory extends Pick<NodeDirectory, 'ofStream' | 'resolve' | 'mentionedIn'> {
+  readonly nodes: readonly Node[];
+}
+
+/**
+ * Maps stream keys, names, ids and addresses to nodes. While identity is being resolved, looking up an unknown address
+ * adds a node without logs. After `freeze` nothing changes.
+ */
 export class NodeDirectory {
   readonly nodes: Node[] = [];
-  /** The node that each absorbed one has turned out to be. */
-  readonly owners = new Map<Node, Node>();
   private readonly byStream = new Map<string, Node>();
-  /** Lower-case names, ids and host names → node. */
+  /** Lower-case name, id or host name → the first node that claimed it. */
   private readonly byAlias = new Map<string, Node>();
-  /** The same → all nodes that go by it: every cluster has its server 1. */
+  /** The same → all nodes that claim it. Every cluster has a server 1. */
   private readonly claimants = new Map<string, Node[]>();
-  /** Addresses → the nodes of that machine (a server and its sentinel may share one). */
+  /** Address → the nodes on that machine. A server and its sentinel may share one. */
   private readonly byHost = new Map<string, Node[]>();
-  /** Names → the address that stands beside each. */
+  /** Name → the address that lines pair it with. */
   private readonly addresses: Map<string, string>;
 
-  /** `before`: a directory whose place it takes. */
+  private isFrozen = false;
+
+  /** @param before a directory that this one replaces */
   constructor(before?: NodeDirectory) {
     this.addresses = new Map(before?.addresses);
   }
 
-  /** Adds a node that speaks. */
+  /** Ends identity resolution. From now on, any attempt to change the directory or one of its nodes throws. */
+  freeze(): FrozenDirectory {
+    this.isFrozen = true;
+    // A merged node is no longer listed, but can still be reached by its ids.
+    for (const node of new Set([...this.nodes, ...this.byAlias.values()])) freezeNode(node);
+    Object.freeze(this.nodes);
+    return this;
+  }
+
+  private checkOpen(): void {
+    if (this.isFrozen) throw new TypeError('The node directory is frozen.');
+  }
+
+  /** Adds a node that has logs. */
   add(name: string, streams: readonly string[]): Node {
+    this.checkOpen();
     const node: Node = {
       name,
       streams: [...streams],
@@ -43,8 +66,9 @@ export class NodeDirectory {
     return node;
   }
 
-  /** Adds a further name; an address may belong to several nodes of one machine, any other name to one. */
+  /** Adds a name or an address to a node. An address may belong to several nodes on one machine. */
   addAlias(node: Node, alias: string): void {
+    this.checkOpen();
     if (isAddress(alias)) {
       node.hosts.add(alias);
       const nodes = this.byHost.get(alias) ?? [];
@@ -58,7 +82,7 @@ export class NodeDirectory {
     this.claimants.set(alias, [...(this.claimants.get(alias) ?? []), node]);
   }
 
-  /** The node of a name; where several clusters have a member of that name, the one beside `near`. */
+  /** The node for an alias. If several clusters use the alias, the one in the cluster of `near`. */
   private named(alias: string, near: Node | undefined): Node | undefined {
     const owner = this.byAlias.get(alias);
     if (owner === undefined || near === undefined || owner.cluster === near.cluster) return owner;
@@ -67,8 +91,9 @@ export class NodeDirectory {
     return peer ?? (isOtherCluster ? undefined : owner);
   }
 
-  /** Lines put a name and an address side by side: should they be of a node that no log speaks for, it is one node. */
+  /** Records that a name and an address belong together, so that they do not become two nodes without logs. */
   addPair(name: string, address: string): void {
+    this.checkOpen();
     this.addresses.set(name, address);
   }
 
@@ -76,7 +101,7 @@ export class NodeDirectory {
     return this.byStream.get(key);
   }
 
-  /** The node that a name, id, `host:port` or `#number` stands for. */
+  /** The node for a name, id, `host:port` or `#number`. `near` is the node that used it. */
   resolve(name: string, near?: Node): Node | undefined {
     const text = name.toLowerCase();
     const direct =
@@ -95,8 +120,9 @@ export class NodeDirectory {
     return named && chooseServer(named, text.slice(hostOf(text).length), near);
   }
 
-  /** A node that no log speaks for, known by its host name alone. */
+  /** The node with a host name. If there is none, a node without logs is added. */
   addHost(name: string): Node {
+    this.checkOpen();
     const host = name.includes('#') ? name.replace('#', ':') : hostOf(name);
     const known = this.byAlias.get(host) ?? this.firstLabel(host) ?? this.atPairedAddress(host);
     if (known) return known;
@@ -106,39 +132,46 @@ export class NodeDirectory {
     return unlogged;
   }
 
-  /** The node at the address that stands beside a name; one that no log speaks for is called by that name from then on. */
+  /** The node at the address that is paired with a name. A node known only by that address takes the name. */
   private atPairedAddress(name: string): Node | undefined {
     const address = this.addresses.get(name);
     if (address === undefined) return undefined;
-    const node = this.atAddress(address, undefined);
+    const node = this.addAddress(address);
     if (node.streams.length === 0 && node.hosts.has(node.name)) node.name = name;
     this.byAlias.set(name, node);
     return node;
   }
 
-  /** The node at an address; one that no log speaks for is added under its address. */
-  atAddress(host: string, port: number | undefined, near?: Node): Node {
-    const nodes = this.byHost.get(host) ?? [];
-    if (port !== undefined && nodes.length > 0 && isUnloggedServerPort(this.nodes, nodes, port))
-      return this.addHost(`${host.includes(':') ? `[${host}]` : host}#${port}`);
-    const chosen = nodes.length === 1 ? nodes[0] : chooseProgram(nodes, port, near);
-    if (chosen) return chosen;
-    const local = host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined;
-    if (local) return local;
-    const unlogged: Node = {
-      name: host,
-      streams: [],
-      hosts: new Set([host]),
-      ports: new Set(),
-      cluster: host,
-    };
-    this.nodes.push(unlogged);
-    this.byHost.set(host, [unlogged]);
-    this.byAlias.set(host, unlogged);
-    return unlogged;
+  /** The node at an address. If there is none, a node without logs is added. */
+  addAddress(host: string): Node {
+    this.checkOpen();
+    const known = chooseProgram(this.byHost.get(host) ?? [], undefined, undefined);
+    if (known) return known;
+    const node: Node = { name: host, streams: [], hosts: new Set([host]), ports: new Set(), cluster: host };
+    this.nodes.push(node);
+    this.byHost.set(host, [node]);
+    this.byAlias.set(host, node);
+    return node;
   }
 
-  /** The one node that serves a port on the machine of another: several nodes may run on one, as on a developer's. */
+  /** The node at an address and port. Until the directory is frozen, an unknown one is added as a node without logs. */
+  atAddress(host: string, port: number | undefined, near?: Node): Node | undefined {
+    const nodes = this.byHost.get(host) ?? [];
+    if (port !== undefined && nodes.length > 0 && isUnloggedServerPort(this.nodes, nodes, port)) {
+      const name = host.includes(':') ? `[${host}]` : host;
+      // `addHost` drops a port after a colon, but keeps one after `#`.
+      return this.isFrozen ? this.byAlias.get(`${name}:${port}`) : this.addHost(`${name}#${port}`);
+    }
+    const known =
+      (nodes.length === 1 ? nodes[0] : chooseProgram(nodes, port, near)) ??
+      (host.startsWith('127.') && port !== undefined ? this.atLocalPort(port, near) : undefined);
+    return known ?? (this.isFrozen ? undefined : this.addAddress(host));
+  }
+
+  /**
+   * The only node that listens on a port of the machine of `near`. Several nodes may share a machine, as in
+   * development.
+   */
   private atLocalPort(port: number, near: Node | undefined): Node | undefined {
     const beside = near?.colocated?.servers.find(({ ports }) => ports.has(port));
     if (beside) return beside;
@@ -152,17 +185,17 @@ export class NodeDirectory {
     return isElsewhere ? undefined : node;
   }
 
-  /** All names and ids that a node goes by, in lower case. */
+  /** All names and ids of a node, in lower case. */
   aliasesOf(node: Node): string[] {
     return [...this.claimants].flatMap(([alias, nodes]) => (nodes.includes(node) ? alias : []));
   }
 
-  /** Takes a node that no log speaks for as one that does: its addresses were found to be the same machine's. */
+  /** Removes a node without logs and gives its addresses to the node that they turned out to belong to. */
   merge(unlogged: Node, node: Node): void {
-    // The model of a case is built more than once.
+    this.checkOpen();
+    // A lookup by one of its ids can return a node that has already been merged.
     if (!this.nodes.includes(unlogged)) return;
     this.nodes.splice(this.nodes.indexOf(unlogged), 1);
-    this.owners.set(unlogged, node);
     for (const name of [unlogged.name, ...unlogged.hosts])
       if (this.byAlias.get(name) === unlogged) this.byAlias.delete(name);
     for (const host of unlogged.hosts) {
@@ -177,7 +210,7 @@ export class NodeDirectory {
     return dot < 2 || /^[\d.]+$/.test(word) ? undefined : this.byAlias.get(word.slice(0, dot));
   }
 
-  /** An id made of where a process listens, `worker-20261101093000-db2-45423`, names that node. */
+  /** The node in an id that ends with a host and a port: `worker-20261101093000-db2-45423`. */
   private inEndpointId(word: string): Node | undefined {
     const port = ENDPOINT_ID.exec(word);
     if (port === null) return undefined;
@@ -189,18 +222,18 @@ export class NodeDirectory {
     return undefined;
   }
 
-  /** An id made of a name and a UUID, as the members of a group have them, names that node. */
+  /** The node in an id that consists of a name and a UUID, as those of consumer group members do. */
   private beforeUuid(word: string): Node | undefined {
     return UUID.test(word) ? this.byAlias.get(word.replace(UUID, '')) : undefined;
   }
 
-  /** The node that a proxy's record names as its upstream. */
+  /** The upstream in a proxy's record. */
   upstreamIn(text: string, near?: Node): Node | undefined {
     const upstream = UPSTREAM.exec(text)?.[1];
     return upstream === undefined ? undefined : this.resolve(upstream, near);
   }
 
-  /** All nodes that a text names, in order of appearance, each once; `near` helps where a machine has several. */
+  /** The distinct nodes that a text mentions, in order of appearance. `near` is the node that wrote it. */
   mentionedIn(text: string, near?: Node): Node[] {
     const called = this.upstreamIn(text, near);
     if (called) return [called];
@@ -232,33 +265,59 @@ export class NodeDirectory {
   }
 }
 
-/** A proxy names both ends: the one it calls is meant, `upstream: "http://10.0.0.5:8080/path"`. */
+function freezeNode(node: Node): void {
+  if (Object.isFrozen(node)) return;
+  Object.freeze(node);
+  for (const part of [
+    node.streams,
+    node.statusStreams,
+    node.podsBeganMs,
+    node.colocated,
+    node.colocated?.servers,
+  ])
+    Object.freeze(part);
+  for (const set of [node.hosts, node.ports, node.ids]) if (set) freezeSet(set);
+  if (node.colocated) freezeNode(node.colocated.machine);
+}
+
+/** `Object.freeze` does not protect the contents of a set. */
+function freezeSet(set: Set<unknown>): void {
+  const value = (): never => {
+    throw new TypeError('The node is frozen.');
+  };
+  Object.defineProperties(set, { add: { value }, delete: { value }, clear: { value } });
+}
+
+/** `upstream: "http://10.0.0.5:8080/path"`. A proxy logs both ends, and the record is about the upstream. */
 const UPSTREAM =
   /(?<![a-z])(?:upstream|backend)(?:_?(?:host|addr(?:ess)?|server))?"?[:=] ?"?((?:[a-z]{2,10}:\/\/)?\[[\da-f:.]{3,45}\](?::\d{2,5})?|[\w.:/@-]{3,120})/i;
-/** Before an address: it is the one who asked, not the one who was asked; not so in grpc-js's `after 5.000s,remote_addr=`. */
+/** Precedes the address of a client. In grpc-js's `after 5.000s,remote_addr=` the address is the server's. */
 const REQUESTER = /(?:client|(?<!\ds,)remote_addr|src|source)(?:_?(?:ip|addr(?:ess)?))?"?[:=] ?"?$/i;
-/** Before a word: it names what a database holds (`database: 'shop'`, `user "shop"`), not a node that may bear the same name. */
+/** Precedes a database object (`database: 'shop'`, `user "shop"`), which may have the same name as a node. */
 const STORED = /(?<![\w"'-])(?:database|db|schema|table|user)(?::? |=)["'`]$/i;
-/** `db1.lan`, `db.shop.svc`, not the table `shop.orders` or the event `order.paid`: a number or a hyphen in its first label, a third label, or a known end. */
+/**
+ * Matches `db1.lan` and `db.shop.svc`, but not the table `shop.orders` or the event `order.paid`. A host name has a
+ * digit or hyphen in its first label, a third label, or a known top-level domain.
+ */
 const HOST_NAME =
   /^[^.]*[\d-]|\..+\.|\.(?:local|localdomain|lan|internal|home|com|net|org|io|dev|svc|test|example)$/;
-/** A word of which a part may be a name. */
+/** A word that may contain a name. */
 const COMPOUND = /[.@-]|_\w{32}$/;
 /** A port at the end of an id. */
 const ENDPOINT_ID = /-\d{4,5}$/;
 const UUID = /[-_](?:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/;
 const NUMBER = /^\d+$/;
-/** `node 3`, `leaderId=3`, `brokerId: 3`: a number is a name only after a word that says so. */
+/** `node 3`, `leaderId=3`, `brokerId: 3`. A number is an id only after such a word. */
 const NUMBERED = /(?<![a-z])(?:(?:broker|node) |(?:broker|leader|node)Id[=:] ?)(\d{1,4})(?![\w.-])/gi;
 /** Words that can be names: host names, ids, `rabbit@host`. */
 const WORD = /[A-Za-z0-9][\w@-]*(?:\.[\w@-]+)*/g;
 
-/** From here on ports are those from which one calls (Linux). */
+/** Linux takes the source ports of outgoing connections from here up. */
 const MIN_EPHEMERAL_PORT = 32_768;
 
 /**
- * Which of the programs of one machine is meant: the one that serves the port, or its proxy where an outsider names a port
- * that none is known to serve; else the one that the stream (`near`) calls, or its fellow; else the first.
+ * Picks one of the programs on a machine, in this order: the one that listens on the port; the proxy, if an outside
+ * node uses an unknown port; the one that `near` calls; a peer of `near`; the first.
  */
 export function chooseProgram(
   nodes: readonly Node[],
@@ -271,47 +330,41 @@ export function chooseProgram(
   const isCalled = ({ server }: Node): boolean => server !== undefined && server === near?.calls;
   const isPeer = ({ cluster, server }: Node): boolean =>
     cluster === near?.cluster && server?.role !== 'proxy';
-  // A proxy takes whatever ports it is told.
+  // A proxy can be configured with any port.
   const isProxyPort = ({ server }: Node): boolean =>
     server?.role === 'proxy' && isPortUnknown && near?.colocated === undefined && port < MIN_EPHEMERAL_PORT;
   return byPort ?? nodes.find(isProxyPort) ?? likely.find(isCalled) ?? likely.find(isPeer) ?? likely[0];
 }
 
-/** `:2379`, `/10.0.0.1:2888`, `', port=2379`: what follows the name of a host. */
+/** `:2379`, `/10.0.0.1:2888`, `', port=2379`: the port after a host name. */
 const PORT_SUFFIX = /^(?:(?:\/[\d.]{7,15})?:|['"]?(?: \([\d.]{7,15}\))?,? port[= ])(\d{2,5})(?!\d)/;
 
-/** The server that is meant where a line calls its machine by name; `after`: what follows the name there. */
+/** The server that a line means by the name of a shared machine. `after` is the text that follows the name. */
 export function chooseServer(named: Node, after: string, near: Node | undefined): Node {
   if (named.colocated === undefined) return named;
   const port = PORT_SUFFIX.exec(after)?.[1];
   return chooseProgram(named.colocated.servers, port === undefined ? undefined : Number(port), near) ?? named;
 }
 
-/** Whether none of the `nodes` of a machine serves a port that others among `all` are known to serve: its log is missing. */
+/**
+ * Whether a port belongs to a server whose log is missing: none of a machine's `nodes` listens on it, but others do.
+ */
 export function isUnloggedServerPort(all: readonly Node[], nodes: readonly Node[], port: number): boolean {
   if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
-  // A log that begins amid a life may tell one port of its node and not the other: its namesakes tell that.
+  // A log that lacks the startup may show only one of a node's ports. Nodes with the same base name show the rest.
   const serving = all.filter((node) => node.ports.has(port)).map(({ name }) => baseName(name));
   return (
     serving.length > 0 && !(nodes.length === 1 && nodes.some(({ name }) => serving.includes(baseName(name))))
   );
 }
 
-/** Programs that run beside a server on its machine, by a word of their names, and the port that they take unless told. */
-export const COMPANIONS: readonly (readonly [word: string, port: number])[] = [
-  ['sentinel', 26_379],
-  ['pgbouncer', 6_432],
-  ['patroni', 8_008],
-  ['proxysql', 6_033],
-];
-
 /**
- * Those of the programs of one machine that may serve a port, where no line tells: a server says its port at its start alone,
- * and most logs begin long after.
+ * The programs on a machine that may listen on a port, by their default ports. Servers log their port only at startup,
+ * which most logs do not include.
  */
 function byUsualPort(nodes: readonly Node[], port: number): readonly Node[] {
   const defaultPort = ({ name }: Node): number | undefined =>
-    COMPANIONS.find(([word]) => name.toLowerCase().includes(word))?.[1];
+    products().companions.find(([word]) => name.toLowerCase().includes(word))?.[1];
   const serving = nodes.filter((node) => defaultPort(node) === port);
   const others = nodes.filter((node) => defaultPort(node) === undefined);
   return [serving, others].find(({ length }) => length > 0) ?? nodes;

@@ -1,156 +1,153 @@
-/** Software that machines are there for. Several may share one, and each lives, leads and fails by itself. */
+import { loadCatalogue } from '../patterns/load-catalogue.ts';
+import type { ProductsEntry } from '../patterns/product-schema.ts';
+import { parseRegexEntry } from '../patterns/regex-entry.ts';
+
+/** Server software. Several servers may share a machine, and each starts, leads and fails on its own. */
 export interface KnownServer {
   name: string;
-  /** How the names of its programs, units, logs and their folders begin. */
+  /** Matches the names of its programs, units, logs and log folders. */
   called: RegExp;
-  /** The ports that it takes unless told. */
+  /** Its default ports. */
   ports: readonly number[];
-  /** A coordinator elects and registers for another; a proxy hands requests on, and knows none of its kind. */
+  /** A coordinator runs elections and a registry for another server. A proxy forwards requests and has no peers. */
   role: 'coordinator' | 'proxy' | undefined;
 }
 
-function server(
-  name: string,
-  called: string,
-  ports: readonly number[],
-  role?: KnownServer['role'],
-): KnownServer {
-  return { name, called: new RegExp(`^(?:${called})`, 'i'), ports, role };
+/** Whether a text has any of a list of terms. */
+type TextTest = (text: string) => boolean;
+
+/** `patterns/products.yaml`, compiled. The schema describes the fields. */
+interface Products {
+  readonly servers: readonly KnownServer[];
+  readonly signatures: readonly { server: string; isIn: TextTest }[];
+  /** The names of the servers whose instances are mostly clients. */
+  readonly mostlyClients: ReadonlySet<string>;
+  readonly isClientTool: TextTest;
+  readonly companions: readonly (readonly [word: string, port: number])[];
+  readonly protocols: readonly { name: string; isServer: TextTest; namesLibrary: TextTest }[];
+  readonly namesHttpClient: TextTest;
+  readonly kinds: readonly { name: string; isMentionedIn: TextTest; isProduct: TextTest }[];
+  readonly ownAddresses: readonly (readonly [key: string, phrase: RegExp])[];
+  readonly listeningPorts: readonly RegExp[];
+  readonly requestClients: readonly RegExp[];
+  readonly incidentalNames: readonly RegExp[];
+}
+
+let compiled: Products | undefined;
+
+/** The products in the catalog, compiled on first use. */
+export function products(): Products {
+  compiled ??= compileProducts(loadCatalogue().products);
+  return compiled;
+}
+
+/** Builds the regular expressions for the names and phrases of the catalog. */
+export function compileProducts(entry: ProductsEntry): Products {
+  return {
+    servers: entry.servers.map(({ name, prefixes, except, ports, role }) => ({
+      name,
+      called: prefixPattern(prefixes, except),
+      ports,
+      role,
+    })),
+    signatures: entry.servers
+      .filter(({ signatures }) => signatures.length > 0)
+      .map(({ name, signatures }) => ({ server: name, isIn: anyOf(signatures, '') })),
+    mostlyClients: new Set(entry.servers.filter((server) => server.mostly_clients).map(({ name }) => name)),
+    isClientTool: anyOf(entry.client_tools, 'i'),
+    companions: Object.entries(entry.companions),
+    protocols: entry.protocols.map(({ name, servers, libraries }) => ({
+      name,
+      isServer: anyOf(servers, 'i'),
+      namesLibrary: anyOf(libraries, 'i', '[a-z]'),
+    })),
+    namesHttpClient: anyOf(entry.http_clients, '', '[a-z]'),
+    kinds: entry.kinds.map((kind) => ({
+      name: kind.name,
+      isMentionedIn: anyOf(kind.words, 'i', '[a-z\\d]'),
+      isProduct: anyOf(kind.products, 'i'),
+    })),
+    ownAddresses: Object.entries(entry.own_addresses).flatMap(([key, phrases]) =>
+      phrases.flatMap(({ regex }) => regexOf(regex, 'g')).map((phrase) => [key, phrase] as const),
+    ),
+    listeningPorts: entry.listening_ports.flatMap(({ regex }) => regexOf(regex, 'g')),
+    requestClients: entry.request_clients.flatMap(({ regex }) => regexOf(regex)),
+    incidentalNames: entry.incidental_names.flatMap(({ regex }) => regexOf(regex, 'g')),
+  };
+}
+
+/** The regular expression of an entry; none for a plain string. */
+function regexOf(entry: string, extraFlags = ''): RegExp[] {
+  const parsed = parseRegexEntry(entry);
+  return parsed ? [new RegExp(parsed.source, parsed.flags + extraFlags)] : [];
+}
+
+function alternation(strings: readonly string[]): string {
+  return strings.map((text) => text.replace(/[$()*+.?[\\\]^{|}]/g, '\\$&')).join('|');
+}
+
+function prefixPattern(prefixes: readonly string[], except: readonly string[]): RegExp {
+  const excluded = except.length > 0 ? `(?!${alternation(except)})` : '';
+  return new RegExp(`^${excluded}(?:${alternation(prefixes)})`, 'i');
 }
 
 /**
- * What holds the data comes first, what stands before or beside it last. A server and the program that starts and stops it
- * are one: PostgreSQL and Patroni, Corosync and Pacemaker.
+ * Compiles a list of plain strings and regular expressions.
+ * @param flags for the plain strings
+ * @param wordCharacter if given, a plain string must not have such a character on either side
  */
-export const KNOWN_SERVERS: readonly KnownServer[] = [
-  server('postgres', 'postgres|postmaster|patroni|repmgr', [5432, 8008]),
-  // MariaDB keeps many of MySQL's names.
-  server('mysql', 'mysql(?!router)|mariadb', [3306, 33061, 4567]),
-  server('mongodb', 'mongod', [27017, 27018, 27019]),
-  server('cassandra', 'cassandra', [7000, 9042]),
-  server('cockroach', 'cockroach', [26257]),
-  server('clickhouse', 'clickhouse(?!-keeper)', [8123, 9000, 9009]),
-  server('elasticsearch', 'elasticsearch', [9200, 9300]),
-  server('opensearch', 'opensearch', [9200, 9300]),
-  server('solr', 'solr', [8983]),
-  server('kafka', 'kafka', [9092, 9093]),
-  server('rabbitmq', 'rabbit', [5672, 25672]),
-  server('nats', 'nats', [4222, 6222]),
-  server('mosquitto', 'mosquitto', [1883, 8883]),
-  server('redis', 'redis(?![-_]?sentinel)', [6379]),
-  server('valkey', 'valkey(?![-_]?sentinel)', [6379]),
-  server('tarantool', 'tarantool', [3301]),
-  server('memcached', 'memcached', [11211]),
-  server('ceph', 'ceph', [3300, 6789]),
-  server('minio', 'minio', [9000]),
-  server('gluster', 'gluster', [24007]),
-  server('vault', 'vault', [8200, 8201]),
-  server('nomad', 'nomad', [4646, 4647, 4648]),
-  server('pacemaker', 'pacemaker|corosync', [5405]),
-  server('etcd', 'etcd', [2379, 2380], 'coordinator'),
-  server('zookeeper', 'zookeeper|zkserver', [2181, 2888, 3888], 'coordinator'),
-  server('consul', 'consul', [8300, 8301, 8500], 'coordinator'),
-  server('keeper', 'clickhouse-keeper', [9181, 9234], 'coordinator'),
-  server('sentinel', '(?:redis|valkey)?[-_]?sentinel', [26379]),
-  server('pgbouncer', 'pgbouncer', [6432], 'proxy'),
-  server('proxysql', 'proxysql', [6033], 'proxy'),
-  server('haproxy', 'haproxy', [], 'proxy'),
-  server('nginx', 'nginx', [80, 443], 'proxy'),
-  server('keepalived', 'keepalived', []),
-];
-
-const OF_USER =
-  /cli(?:ent)?(?![a-z])|ctl|consumer|producer|connect|exporter|backup|dump|template|dashboards|application/i;
-
-/** Whether a program that is called after a server is one that uses, watches or saves it: `redis-cli`, `postgres_exporter`. */
-export function isClientTool(name: string): boolean {
-  return OF_USER.test(name.replace(/@.*/, ''));
+function anyOf(terms: readonly string[], flags: string, wordCharacter?: string): TextTest {
+  const patterns = terms.flatMap((term) => regexOf(term));
+  const plain = alternation(terms.filter((term) => parseRegexEntry(term) === undefined));
+  const source =
+    wordCharacter === undefined ? plain : `(?<!${wordCharacter})(?:${plain})(?!${wordCharacter})`;
+  if (plain !== '') patterns.unshift(new RegExp(source, flags));
+  return (text) => patterns.some((pattern) => pattern.test(text));
 }
 
-/** The server that a program, a unit or a log is called after; of a path the last part that names one counts. */
+/** Whether a program only uses, monitors or backs up the server that it is named after: `redis-cli`, `postgres_exporter`. */
+export function isClientTool(name: string): boolean {
+  return products().isClientTool(name.replace(/@.*/, ''));
+}
+
+/** The server that a program, unit or log is named after. In a path, the last segment that names one counts. */
 export function serverNamed(name: string): KnownServer | undefined {
   for (const part of name.split(/[/# ]/).reverse()) {
-    const known = KNOWN_SERVERS.find(({ called }) => called.test(part));
+    const known = products().servers.find(({ called }) => called.test(part));
     if (known !== undefined) return isClientTool(part) ? undefined : known;
   }
   return undefined;
 }
 
-/** What a server's own records bear, and not those of clients that quote its errors: its loggers, threads and fields. */
-const MARKS: readonly (readonly [server: string, mark: RegExp])[] = [
-  ['postgres', /"backend_type":|"error_severity":|[ \]]LOG: {2}\S/],
-  ['mysql', /\] (?:WSREP|InnoDB|mariadbd|mysqld):|\[MY-\d{6}\]|\] Slave (?:I\/O|SQL)/],
-  ['tarantool', /\] (?:main|relay|iproto|wal|snapshot)\/\S{1,120} (?:\S{1,60} )?[A-Z!]> /],
-  ['elasticsearch', /\]\[o\.[eo]\.[a-z]\./],
-  [
-    'rabbitmq',
-    /"domain":"rabbitmq|<0\.\d{1,9}\.\d{1,9}>.{0,120}(?:rabbit[@_]|ra_log_|AMQP connection <|vhost ')/,
-  ],
-  ['kafka', /\((?:kafka\.(?:server|controller|cluster|coordinator|log)\.|state\.change\.logger)/],
-  ['nats', /\] (?:JetStream cluster|RAFT \[|\S{1,60} - [cr]id:\d)/],
-  ['etcd', /"caller":"(?:etcdserver|rafthttp|mvcc)\/|\| (?:etcdserver|rafthttp|mvcc)[:/]|"local-member-id"/],
-  ['zookeeper', /\[myid:\d{1,4}\]|zookeeper\.server\.|:(?:ZooKeeperServer|NIOServerCnxn)@/],
-  ['consul', /[ "]agent\.(?:server|client)\.(?:raft|serf|memberlist|autopilot)/],
-];
-
-/** A library or an embedded server writes fewer of an application's kinds of records. */
-const OWN_SHARE = 1 / 3;
+/** A library or an embedded server accounts for a smaller share of an application's templates. */
+const MIN_SIGNATURE_SHARE = 1 / 3;
 const MAX_CHARS = 600;
 
-/** The server that a log is of, by one record of each of its kinds: most logs begin long after the banner that would tell. */
+/** The server that wrote a log, given one record of each template. Most logs begin long after the startup banner. */
 export function serverBySignature(records: readonly string[]): string | undefined {
   const heads = records.map((text) => text.slice(0, MAX_CHARS));
-  return MARKS.find(
-    ([, mark]) => heads.filter((text) => mark.test(text)).length > heads.length * OWN_SHARE,
-  )?.[0];
+  const minMatches = heads.length * MIN_SIGNATURE_SHARE;
+  return products().signatures.find(({ isIn }) => heads.filter(isIn).length > minMatches)?.server;
 }
 
-/** A wire protocol: how its servers are called, and how its client libraries stand in errors and stack traces. */
-interface Protocol {
-  name: string;
-  servers: RegExp;
-  libraries: RegExp;
-}
-
-function protocol(name: string, servers: RegExp, libraries: string): Protocol {
-  return { name, servers, libraries: new RegExp(`(?<![a-z])(?:${libraries})(?![a-z])`, 'i') };
-}
-
-const PROTOCOLS = [
-  protocol(
-    'postgres',
-    /postgres|cockroach/i,
-    'psycopg2?|npgsql|asyncpg|pq(?=: )|Connection terminated due to connection timeout|Query read timeout',
-  ),
-  protocol('mysql', /mysql|mariadb|tidb/i, 'pymysql|MySQLdb|Mysql2'),
-  protocol('mongodb', /mongod/i, 'pymongo|mongoose'),
-  protocol(
-    'redis',
-    /redis|valkey/i,
-    'ioredis|jedis|io\\.lettuce|redis\\.exceptions|StackExchange\\.Redis|OOM command not allowed|Timeout reading from socket',
-  ),
-];
-
-/** A line, and the first of its record where it is a later one. */
-interface Said {
+/** A line, and the first line of its record if it is a continuation. */
+interface Line {
   text: string;
   head?: string | undefined;
 }
 
-/** The protocol of the client library that a record names. */
-export function protocolCalledIn({ text, head = '' }: Said): string | undefined {
-  return PROTOCOLS.find(({ libraries }) => libraries.test(text) || libraries.test(head))?.name;
+/** The protocol of the client library that a record mentions. */
+export function protocolCalledIn({ text, head = '' }: Line): string | undefined {
+  return products().protocols.find(({ namesLibrary }) => namesLibrary(text) || namesLibrary(head))?.name;
 }
 
-/** The protocol of a server, by its name, the formats of its log and its start banners. */
+/** The protocol of a server, given its name, log formats and startup banners. */
 export function protocolServedBy(signs: readonly string[]): string | undefined {
-  return PROTOCOLS.find(({ servers }) => signs.some((sign) => servers.test(sign)))?.name;
+  return products().protocols.find(({ isServer }) => signs.some(isServer))?.name;
 }
 
-const HTTP_CLIENT =
-  /(?<![a-z])(?:undici|axios|AxiosError|HttpClient|okhttp3?|urllib3|httpx|aiohttp\.client)(?![a-z])/;
-
-/** Whether records may be of calls to a node: those that all name a library for HTTP went to no database and no cache. */
-export function mayBeCalled({ kind }: { kind?: string }, records: readonly Said[]): boolean {
-  return (kind !== 'database' && kind !== 'cache') || !records.every(({ text }) => HTTP_CLIENT.test(text));
+/** Whether records may be about calls to a node. If all mention an HTTP client, it is not a database or a cache. */
+export function mayBeCalled({ kind }: { kind?: string }, records: readonly Line[]): boolean {
+  const { namesHttpClient } = products();
+  return (kind !== 'database' && kind !== 'cache') || !records.every(({ text }) => namesHttpClient(text));
 }

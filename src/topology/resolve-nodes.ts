@@ -21,10 +21,9 @@ import { addUnloggedById, addUnloggedByName } from './unlogged-nodes.ts';
 const MIN_PAIR_SHARE = 0.7;
 
 /**
- * Finds out which streams and names are one node: records of one file under one name belong together; names a
- * stream gives itself are its own unless another claims them too; names that lines put side by side are one node.
- * `troublesOf`: the records of a stream that tell of trouble; they name those whose logs are missing.
- * `unwritten`: the files that are empty.
+ * Resolves streams and names to nodes. Records with the same file and label are one node. A name that a stream logs for
+ * itself is its alias, unless another claims it too. Names and addresses that lines pair are one node.
+ * @param errorsOf the error records of a stream; they mention nodes whose logs are missing
  */
 export function resolveNodes(
   streams: readonly HintedStream[],
@@ -72,11 +71,11 @@ function identify(
     errors,
     pairsOf(streams).map(([name]) => name),
   );
-  // Once more, for the addresses of those that were just added.
+  // Again, for the addresses of the nodes that were just added.
   addPairs(directory, streams);
   addPrefixedAddresses(directory, streams);
   addServedAddresses(directory, members);
-  // Among those who are named alike, then among all of one software.
+  // Elimination runs among nodes with the same base name, then among all that run the same software.
   addAddressesByElimination(directory, members);
   clusterByTemplates([...members.keys()], templatesOf);
   for (const [unlogged, { cluster }] of peers) unlogged.cluster = cluster;
@@ -89,7 +88,7 @@ function identify(
   return { directory, members };
 }
 
-/** Adds a node for each name that streams go by. */
+/** Adds a node for each name. Successive pods of one workload become one node. */
 function addStreams(directory: NodeDirectory, byName: StreamsByName): Map<Node, HintedStream[]> {
   const workloads = successivePods(byName);
   const members = new Map<Node, HintedStream[]>();
@@ -116,7 +115,7 @@ function byNames(
   const names = underMachines(leads, displayNames(leads, emptyFiles));
   const byName = new Map<string, HintedStream[]>();
   for (const group of groups) {
-    // A node is known by the name that answers show, so that a `nodes` filter accepts it.
+    // Use the name as answers show it, so that a `nodes` filter accepts it.
     const name = cleanName(names.get(group.lead.key) ?? group.lead.key);
     const carved = streams.filter(({ carvedFrom }) => group.members.some(({ key }) => key === carvedFrom));
     byName.set(name, [...(byName.get(name) ?? []), ...group.members, ...carved]);
@@ -124,13 +123,16 @@ function byNames(
   return byName;
 }
 
-/** `eu/db-0`: the name that a node has in its site, after that of the site. */
+/** Names nodes within their site and adds the site as a prefix: `eu/db-0`. */
 function byNamesInSite(streams: readonly HintedStream[]): [string, HintedStream[]][] {
   const site = siteOf(streams[0]?.source ?? '');
   return [...byNames(streams.map(withinSite))].map(([name, own]) => [cleanName(site + name), own]);
 }
 
-/** Names under which a node speaks of itself; a name that several claim is nobody's, an address may be shared. */
+/**
+ * Adds the names and ports that nodes log for themselves. A name that several claim is dropped; an address may be
+ * shared.
+ */
 function addOwnNames(directory: NodeDirectory, members: ReadonlyMap<Node, HintedStream[]>): void {
   const claims = new Map<string, Set<Node>>();
   for (const [node, streams] of members) {
@@ -147,7 +149,9 @@ function addOwnNames(directory: NodeDirectory, members: ReadonlyMap<Node, Hinted
   }
 }
 
-/** Whether an address that several claim may be a node's: not where all name it beside another (it quotes a fellow's error). */
+/**
+ * A node that quotes a peer's error also claims the peer's address. It cannot own that if lines pair it with another.
+ */
 function mayOwn(address: string, paired: string | undefined): boolean {
   return paired === undefined || paired === address || !isAddress(paired);
 }
@@ -161,8 +165,9 @@ function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before' = 'p
 }
 
 /**
- * Numbered or lettered names that no log bears, each told beside its own address (`cache-a (10.0.0.7:11211), cache-b
- * (..)`), are nodes that do not speak. Names as many as some members that lack addresses may be those members' own.
+ * Adds nodes without logs for numbered or lettered names that are each paired with an address (`cache-a
+ * (10.0.0.7:11211), cache-b (..)`). Skipped if a cluster has as many members without an address, because the names may
+ * be theirs.
  */
 function addPairedNodes(directory: NodeDirectory, streams: readonly HintedStream[]): void {
   const clusters = new Map<string, Map<string, string>>();
@@ -178,16 +183,16 @@ function addPairedNodes(directory: NodeDirectory, streams: readonly HintedStream
   for (const [cluster, names] of clusters) {
     if (names.size < 2 || [...lacking.values()].includes(names.size)) continue;
     for (const [address, name] of names) {
-      // A mere number is no name to call a node by.
+      // A bare number is a poor display name.
       const isNumber = name.startsWith('#');
-      const node = isNumber ? directory.atAddress(address, undefined) : directory.addHost(name);
+      const node = isNumber ? directory.addAddress(address) : directory.addHost(name);
       node.cluster = cluster;
       directory.addAlias(node, isNumber ? name : address);
     }
   }
 }
 
-/** `id ↔ address` and `name ↔ address` pairs: what one side resolves to, the other side is too. */
+/** If one side of a pair of name (or id) and address is a known node, makes the other side its alias. */
 function addPairs(directory: NodeDirectory, streams: readonly HintedStream[]): void {
   const pairs = pairsOf(streams);
   for (let round = 0; round < 2; round++) {
@@ -200,7 +205,7 @@ function addPairs(directory: NodeDirectory, streams: readonly HintedStream[]): v
   }
 }
 
-/** A member whose own log gives no address has the one that its name always stands before, if that is no other's. */
+/** Gives a node without an address the one that always follows its name, unless another node has it. */
 function addPrefixedAddresses(directory: NodeDirectory, streams: readonly HintedStream[]): void {
   const addresses = new Map<Node, Set<string>>();
   for (const [word, address] of pairsOf(streams, 'before')) {
@@ -216,7 +221,7 @@ function addPrefixedAddresses(directory: NodeDirectory, streams: readonly Hinted
   }
 }
 
-/** Names that stand beside one address nearly always; a word that stands beside many is no name. */
+/** The names that are nearly always paired with the same address. A word that is paired with many is not a name. */
 function consistentPairs(totals: ReadonlyMap<string, number>): [string, string][] {
   const partners = new Map<string, Map<string, number>>();
   for (const [pair, n] of totals) {
@@ -239,21 +244,17 @@ function known(directory: NodeDirectory, name: string): Node | undefined {
   return directory.resolve(name);
 }
 
-/** A pod, and when it wrote its first and its last record. */
+/** A pod and the times of its first and last record. */
 interface Pod {
   name: string;
   firstMs: number;
   lastMs: number;
 }
 
-/** Times to the second, and clocks of two machines, may make a pod begin so long before the one before it ended. */
+/** With coarse timestamps or clock skew, a pod can seem to start this long before its predecessor ended. */
 const OVERLAP_MS = 1_000;
 
-/**
- * The pods of workloads that ran one pod at a time: each took the place of the one before it, and all are lives of one node.
- * @param streamsOf the streams of each name
- * @returns name of a workload → its pods, in order
- */
+/** The workloads that ran one pod at a time, each with its pods in order. Such pods are incarnations of one node. */
 export function successivePods(streamsOf: ReadonlyMap<string, readonly HintedStream[]>): Map<string, Pod[]> {
   const pods = [...streamsOf]
     .filter(([name]) => isPod(name) && !streamsOf.has(workloadOf(name)))

@@ -5,28 +5,28 @@ import { serverNamed } from './products.ts';
 import type { HintedStream } from './streams.ts';
 import { ownNames } from './streams.ts';
 
-/** Logs of one name that make two folders copies of one layout; hosts that make a folder more than a machine. */
+/** Two shared log names make folders copies of one layout, and two hosts make a folder more than a machine. */
 const MIN_COUNT = 2;
-/** A machine may well have two logs that name none but its own callers. */
+/** A single machine may have two logs that mention only its own clients. */
 const MIN_LOGS = 3;
 
-/** A top folder, and what its logs tell of addresses. */
+/** A top-level folder and the addresses in its logs. */
 interface Folder {
-  /** Its sources, from the folder on. */
+  /** Its sources, relative to the folder. */
   paths: ReadonlySet<string>;
   own: ReadonlySet<string>;
   named: ReadonlySet<string>;
 }
 
 /**
- * The streams of each installation, where the top folders hold one system several times under the same names (`eu/db-0.log`,
- * `us/db-0.log`) and none speaks of the hosts of another: a name then means the node of the stream's own folder. None where
- * the folders may be the machines of one system.
+ * The streams of each site, if the top-level folders are separate installations with the same node names
+ * (`eu/db-0.log`, `us/db-0.log`) and none mentions the hosts of another. A name then refers to the node at the writer's
+ * site. Empty if the folders may be the machines of one system.
  */
 export function sitesOf<T extends HintedStream>(streams: readonly T[]): T[][] {
   const byFolder = groupBy(streams, ({ source }) => siteOf(source));
   if (byFolder.size < MIN_COUNT || byFolder.has('')) return [];
-  // `etcd/db1.log`, `kafka/db1.log`: the servers of the same machines.
+  // `etcd/db1.log` and `kafka/db1.log` are servers on the same machines.
   if (new Set([...byFolder.keys()].flatMap((site) => serverNamed(site) ?? [])).size >= MIN_COUNT) return [];
   const folders = [...byFolder.values()].map(describeFolder);
   const othersOf = (one: Folder): Folder[] => folders.filter((other) => other !== one);
@@ -38,12 +38,12 @@ export function sitesOf<T extends HintedStream>(streams: readonly T[]): T[][] {
   return areSites ? [...byFolder.values()] : [];
 }
 
-/** The top folder of a source with its slash; empty where it lies in none. */
+/** The top-level folder of a source with a trailing slash, or an empty string. */
 export function siteOf(source: string): string {
   return source.slice(0, source.indexOf('/') + 1);
 }
 
-/** A stream as it would be if its site were all that was given. */
+/** A stream with its source relative to its site. */
 export function withinSite(stream: HintedStream): HintedStream {
   return { ...stream, source: stream.source.slice(siteOf(stream.source).length), isStatusStream: false };
 }
@@ -56,7 +56,7 @@ function describeFolder(streams: readonly HintedStream[]): Folder {
   };
 }
 
-/** Two installations may use the same private addresses: then each has them as its own. */
+/** Two sites may use the same private addresses. Then both claim them as their own. */
 function areIndependent(one: Folder, other: Folder): boolean {
   const shared = intersection(one.named, other.named);
   if (one.own.size >= MIN_COUNT) return shared.every((host) => one.own.has(host) || !other.own.has(host));
@@ -65,7 +65,7 @@ function areIndependent(one: Folder, other: Folder): boolean {
   );
 }
 
-/** Whether two of the files or folders in it are numbered members of one kind. */
+/** Whether two entries of a folder have the same base name. */
 function hasMembers({ paths }: Folder): boolean {
   const names = new Set([...paths].map((path) => path.split(/[./]/)[0] ?? ''));
   return new Set([...names].map(baseName)).size < names.size;

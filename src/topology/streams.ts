@@ -4,35 +4,38 @@ import { type IdentityHints, SESSIONS } from './identity-hints.ts';
 import { isPod } from './names.ts';
 import type { KnownServer } from './products.ts';
 
-/** A source of records: a file (rotated parts together), or one of several nodes that share a file. */
+/** A log stream: a file with its rotated parts, or one node's records in a shared file. */
 export interface Stream {
   /** Opaque key. */
   key: string;
   /** The file's name relative to the root, without rotation suffix. */
   source: string;
-  /** What its records call their stream, if they do. */
+  /** The node label in its records, if any. */
   rawNode: string | undefined;
   records: number;
-  /** Whether its records are what Kubernetes or Docker says of it: its name is sure, however few they are and whatever file holds them. */
+  /**
+   * It holds status reports from Kubernetes or Docker. Its label is reliable, however few the records and whatever the
+   * file.
+   */
   isStatusStream?: boolean;
-  /** When it wrote its first and its last record, where that is known. */
+  /** The times of its first and last record, if known. */
   facts?: { activity: { firstMs: number | undefined; lastMs: number | undefined } };
 }
 
-/** A stream with what its lines said of names. */
+/** A stream with its identity hints. */
 export interface HintedStream extends Stream {
   hints: IdentityHints;
-  /** The server whose tag its records bear, beside those of the machine's own programs. */
+  /** The known server whose program tag its records have, in a machine's system log. */
   server?: KnownServer | undefined;
-  /** The name of its log, where that tells both its machine and its server. */
+  /** The name of its log, if that has both the machine and the server. */
   calledAs?: string;
-  /** The key of the stream in whose log it writes, where it is a further server there. */
+  /** The key of the stream that it was split from, if it is an additional server in that log. */
   carvedFrom?: string | undefined;
-  /** The signals that it states. */
+  /** Its signals, as keys. */
   rates?: ReadonlyMap<string, unknown>;
 }
 
-/** Streams of one file are one node when at most one name stands out among them. */
+/** Groups the streams of each file into nodes. A file is one node unless several labels are frequent in it. */
 export function groupStreams(
   streams: readonly HintedStream[],
 ): { lead: HintedStream; members: HintedStream[] }[] {
@@ -76,7 +79,7 @@ function isFullyLabeled(list: readonly HintedStream[]): boolean {
   return list.every(({ rawNode }) => rawNode !== undefined);
 }
 
-/** Names that are nodes in a multi-node file whose records all have a name; in another such file one record is enough. */
+/** The labels that are nodes in a fully labeled multi-node file. In another such file one record is then enough. */
 function establishedNames(files: readonly HintedStream[][]): Set<string> {
   return new Set(
     files.filter(isFullyLabeled).flatMap((list) => {
@@ -89,7 +92,7 @@ function establishedNames(files: readonly HintedStream[][]): Set<string> {
 
 const MEMBER_ID = /^[0-9a-f]{8,16}$/;
 
-/** Whether the names in a log are member ids that follow each other beside records without one: a member that was added anew. */
+/** Whether a file has unlabeled records and member ids that follow each other in time: one member that was re-added. */
 function areSuccessiveIds(list: readonly HintedStream[], named: readonly HintedStream[]): boolean {
   const spans = named
     .map(({ facts }) => ({ fromMs: facts?.activity.firstMs ?? 0, toMs: facts?.activity.lastMs ?? 0 }))
@@ -102,8 +105,8 @@ function areSuccessiveIds(list: readonly HintedStream[], named: readonly HintedS
 }
 
 /**
- * Whether the names in a file's records are those whose own logs stand beside it, and some records bear none: they tell
- * with whom the stream had to do (`machine=press-2`), not who speaks.
+ * Whether the labels in a partly labeled file all name other files. They then give the peer (`machine=press-2`), not
+ * the writer.
  */
 function labelsNamePeers(list: readonly HintedStream[], own: string, stems: ReadonlySet<string>): boolean {
   const names = list.flatMap(({ rawNode }) => rawNode?.toLowerCase() ?? []);
@@ -112,12 +115,12 @@ function labelsNamePeers(list: readonly HintedStream[], own: string, stems: Read
   );
 }
 
-/** Beside a stream that writes so much of a log, others are rare. */
+/** A stream with this share of a file's records is its main writer. */
 const DOMINANT_SHARE = 0.9;
 
 /**
- * Takes the name from rare records that bear that of another log, where one stream writes nearly all of theirs: it is whom
- * that one calls (`"host":"rabbitmq"`).
+ * In a file with a main writer, removes the rare labels that name another log. They give the callee
+ * (`"host":"rabbitmq"`).
  */
 function dropCalleeLabels(list: HintedStream[], source: string, paths: ReadonlySet<string>): HintedStream[] {
   const total = list.reduce((sum, { records }) => sum + records, 0);
@@ -143,8 +146,8 @@ function fileStem(source: string): string {
 }
 
 /**
- * Where some records bear no name, a rare one is no stream's; where all are labelled (a merged log), it is. Where most
- * bear none, names are mostly those that the stream speaks of, unless several write much of the log.
+ * The number of records that a label needs to be a node. In a fully labeled (merged) log a rare label is one, otherwise
+ * not. In a mostly unlabeled log, labels usually name peers, unless several have a substantial share.
  */
 function minNodeRecords(list: readonly HintedStream[]): number {
   const total = list.reduce((sum, stream) => sum + stream.records, 0);
@@ -156,13 +159,13 @@ function minNodeRecords(list: readonly HintedStream[]): number {
 }
 
 const MIN_SHARE = 0.4;
-/** Who tells several addresses under one key keeps a register of others, and speaks most of the one that is in trouble. */
+/** A node with this many addresses under one key keeps a registry of others, and mentions a failing one most often. */
 const REGISTRY_ADDRESSES = 3;
 const MIN_REGISTRY_SHARE = 0.8;
 
 /**
- * What a node calls itself: what it says most often under one key, and each of its sessions. Where one of these values is its name with something
- * added (`orders-10` of `orders`), the others are those of whom it speaks.
+ * The names that a node logs for itself: the frequent values of each key, and all its session ids. If a value extends
+ * the node's name (`orders-10` for `orders`), the other values of that key belong to peers.
  */
 export function ownNames(streams: readonly HintedStream[], nodeName: string): Set<string> {
   const names = new Set<string>();
@@ -183,7 +186,7 @@ export function ownNames(streams: readonly HintedStream[], nodeName: string): Se
   return names;
 }
 
-/** Whether a name is that of a node with a number, an id or a domain added. */
+/** Whether a value is a node's name followed by a number, an id or a domain. */
 function extendsName(value: string, name: string): boolean {
   return value.length > name.length && value.startsWith(name) && /^[-_.@:]/.test(value.slice(name.length));
 }

@@ -9,12 +9,12 @@ import type { KindSigns } from './node-kinds.ts';
 import { serverNamed } from './products.ts';
 import { type HintedStream, ownNames } from './streams.ts';
 
-/** `23fdbc6e96a1b56c`, `#3`: an id that software gives its members. */
+/** `23fdbc6e96a1b56c`, `#3`. */
 const MEMBER_ID = /^(?:(?=.*\d)[0-9a-f]{8,64}|#\d{1,4})$/;
 
 /**
- * Members whose log is missing: an id that others tell beside one address is a member there, where those who speak bear
- * ids of the same kind.
+ * Adds a member without logs for each unknown id that is paired with an address and looks like the ids of known
+ * members.
  */
 export function addUnloggedById(
   directory: NodeDirectory,
@@ -29,36 +29,40 @@ export function addUnloggedById(
     const cluster = clusterByIdLength.get(id.length);
     if (cluster === undefined || !MEMBER_ID.test(id) || directory.resolve(id) !== undefined) continue;
     if (!isAddress(address) || directory.nodes.some(({ hosts }) => hosts.has(address))) continue;
-    const node = directory.atAddress(address, undefined);
+    const node = directory.addAddress(address);
     node.cluster = cluster;
     directory.addAlias(node, id);
   }
 }
 
-/** A word with a number or a last letter of its own, perhaps with a domain: `db3`, `etcd-c`, `db-0.db.svc`. */
+/** A word that ends in a number or a single letter, with an optional domain: `db3`, `etcd-c`, `db-0.db.svc`. */
 const MEMBER = /(?<![\w.-])[a-z][\w-]{0,60}(?:\d|-[a-z])(?:\.[a-z][\w-]{0,60}){0,8}(?![\w-])/gi;
-/** The member of a record that names whom its stream calls. Group 1: its key, group 2: the name. */
+/** A field that names the callee. Group 1: the key, group 2: the name. */
 const CALLEE =
   /(?<![a-z])(host|peer|target|upstream|shard|callee|dependency)"?[:=] ?["']?([a-z][\w-]{1,40})(?![\w.-]|::)/gi;
-/** One namesake is enough for a name with its domain, or one that is called: in a URL, with a port, or as the other end. */
+/**
+ * A call target is in a URL, has a port, or follows such a key. For it, or a qualified name, one similar node is
+ * enough.
+ */
 const CALLED_BEFORE =
   /(?:(?<![a-z])(?:host|peer|target|upstream|server|node|shard|remote|to)"?[:=] ?["']?|:\/\/|@)$/i;
 const CALLED_AFTER = /^:\d{2,5}(?!\w)/;
 const NO_NAME = /^(?:localhost|null|none|nil|unknown|undefined|true|false|https?|tcp|udp|unix)$/;
 
-/** A name that no log bears. */
+/** A name that belongs to no log. */
 interface Candidate {
   name: string;
-  /** As a line has it, perhaps with a domain. */
+  /** The name as logged, possibly with a domain. */
   word: string;
-  /** The nodes that speak and are named like it. */
+  /** The nodes with logs whose names have the same shape. */
   peers: readonly Node[];
 }
 
 /**
- * Adds the nodes that lines of trouble name and whose logs are missing, as those of a dead machine or a deleted pod are:
- * `db3` beside the logs of db1 and db2, and `ledger` under a key whose other values are nodes. `hostNames`: what any line
- * puts beside an address. Returns a fellow that speaks for each new member.
+ * Adds the nodes that error lines mention and whose logs are missing, such as a crashed machine or a deleted pod: `db3`
+ * next to logs of db1 and db2, or `ledger` under a key whose other values are nodes.
+ * @param hostNames the names that any line pairs with an address
+ * @returns for each new member, a peer that has logs
  */
 export function addUnloggedByName(
   directory: NodeDirectory,
@@ -69,7 +73,7 @@ export function addUnloggedByName(
   const peerOf = new Map<Node, Node>();
   for (const [peers, candidates] of groupBy(found, (each) => each.peers)) {
     const [peer] = peers;
-    // Threads, shards and tasks are numbered too, and are many.
+    // Threads, shards and tasks are numbered too, but there are more of them.
     if (peer === undefined || new Set(candidates.map(({ name }) => name)).size > peers.length + 1) continue;
     const haveNumericIds = peers.every((each) => directory.resolve(numberOf(each.name)) === each);
     for (const { name, word } of candidates) {
@@ -102,7 +106,7 @@ function findCandidates(directory: NodeDirectory, texts: readonly string[]): Can
   return [...found.values()];
 }
 
-/** Whether a log speaks for a name. A host that speaks in several shared files is a node in each: `db1@app`, `db1@syslog`. */
+/** Tests whether a name has a log. A host in several shared files is a node in each: `db1@app`, `db1@syslog`. */
 function loggedNameTest(directory: NodeDirectory): (name: string) => boolean {
   const hosts = new Set(
     directory.nodes.flatMap(({ name, streams }) =>
@@ -116,12 +120,12 @@ function firstLabelOf(host: string): string {
   return host.split('.', 1)[0] ?? host;
 }
 
-/** What the names of numbered or lettered members have in common. */
+/** A name with its numbers and its member letter masked. */
 function shapeOf(name: string): string {
   return name.replace(/\d+/g, '#').replace(/-[a-z](?=#?(?:\.|$))/, '-@');
 }
 
-/** Members are often numbered as they are named: `kafka2` is broker 2. */
+/** The number in a name is often the member id: `kafka2` is broker 2. */
 function numberOf(name: string): string {
   return String(Number(/(?<!\d)\d{1,4}(?=\.|$)/.exec(name)?.[0]));
 }
@@ -133,7 +137,7 @@ function isCalled(text: string, at: number, length: number): boolean {
   );
 }
 
-/** Where at least half of the values of a key are other nodes that speak, the rest are nodes too. */
+/** If at least half of a key's values are other nodes with logs, the rest are nodes too. */
 function addCallees(directory: NodeDirectory, lines: readonly ObservedLine[]): void {
   const values = new Map<string, Set<string>>();
   for (const { observer, text } of lines) {
@@ -151,8 +155,9 @@ function addCallees(directory: NodeDirectory, lines: readonly ObservedLine[]): v
 }
 
 /**
- * Adds the owners of empty logs that are named as one of several or after a server (`db2`, `db/postgresql.log`; not `error`):
- * a quiet server has no line in the time that was fetched, and others speak of it all the same. Returns what tells their kinds.
+ * Adds the owners of empty logs that are numbered or named after a server (`db2`, `db/postgresql.log`, but not
+ * `error`). A quiet server may have no line in the collected period while others still mention it.
+ * @returns the signs of their kinds
  */
 export function addEmptyLogOwners(
   directory: NodeDirectory,

@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { selectNodes } from '../../src/analysis/select-nodes.ts';
-import { NodeDirectory } from '../../src/topology/node-directory.ts';
+import { type FrozenDirectory, NodeDirectory } from '../../src/topology/node-directory.ts';
 
-function directory(): NodeDirectory {
+function directory(): FrozenDirectory {
   const nodes = new NodeDirectory();
   const first = nodes.add('etcd1', ['etcd1.log']);
   nodes.add('etcd2', ['etcd2.log']);
   nodes.addAlias(first, '8e9e05c52164694d');
   nodes.addAlias(first, '10.0.0.1');
-  return nodes;
+  return nodes.freeze();
 }
 
 describe('selectNodes', () => {

@@ -2,6 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { check } from 'recheck';
 import { describe, expect, it } from 'vitest';
+import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { regexLiterals } from './regex-literals.ts';
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
@@ -39,8 +40,8 @@ function literalsOf(name: string): Expression[] {
   return regexLiterals(code).map(({ line, ...expression }) => ({ ...expression, place: `${name}:${line}` }));
 }
 
-/** Expressions that a module puts together when it is loaded. */
-async function builtBy(name: string): Promise<Expression[]> {
+/** The expressions that are constructed while a module loads, or while `run` runs. */
+async function builtBy(name: string, run = (): unknown => import(`${SRC}/${name}`)): Promise<Expression[]> {
   const built: Expression[] = [];
   const Original = globalThis.RegExp;
   globalThis.RegExp = new Proxy(Original, {
@@ -50,7 +51,7 @@ async function builtBy(name: string): Promise<Expression[]> {
     },
   });
   try {
-    await import(`${SRC}/${name}`);
+    await run();
   } finally {
     globalThis.RegExp = Original;
   }
@@ -99,6 +100,14 @@ describe('regular expressions', () => {
     for (const name of builders) built.push(...(await builtBy(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
     expect(await faultsOf([...literals, ...built])).toEqual([]);
+  });
+
+  it('are linear in the product catalog', { timeout: 600_000 }, async () => {
+    const { compileProducts } = await import('../../src/topology/products.ts');
+    const { products } = loadCatalogue();
+    const built = await builtBy('patterns/products.yaml', () => compileProducts(products));
+    expect(built.length).toBeGreaterThan(products.servers.length);
+    expect(await faultsOf(built)).toEqual([]);
   });
 
   it('that are excused are still there', () => {

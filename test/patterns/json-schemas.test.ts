@@ -4,6 +4,7 @@ import * as z from 'zod';
 import { calibrationFile } from '../../src/patterns/calibration-schema.ts';
 import { hintsFile } from '../../src/patterns/hint-schema.ts';
 import { patternFile } from '../../src/patterns/pattern-schema.ts';
+import { productsFile } from '../../src/patterns/product-schema.ts';
 import { signalFile } from '../../src/patterns/signal-schema.ts';
 import { ordinaryFile, wordsFile } from '../../src/patterns/word-schema.ts';
 
@@ -13,6 +14,7 @@ it.each([
   ['hints.schema.json', hintsFile],
   ['pattern.schema.json', patternFile],
   ['words.schema.json', wordsFile],
+  ['products.schema.json', productsFile],
   ['ordinary.schema.json', ordinaryFile],
   ['calibration.schema.json', calibrationFile],
 ])('%s says what the loader checks', async (file, schema) => {

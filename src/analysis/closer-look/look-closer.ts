@@ -10,7 +10,7 @@ import { templateInput } from '../../scan/record-template.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { TemplateMiner } from '../../templates/template-miner.ts';
 import type { Node } from '../../topology/node.ts';
-import type { NodeDirectory } from '../../topology/node-directory.ts';
+import type { FrozenDirectory } from '../../topology/node-directory.ts';
 import type { AnalyzeRequest, RunContext } from '../finding.ts';
 import { isLate } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
@@ -70,7 +70,7 @@ export async function lookCloser(
 async function readInto(
   closeUps: readonly CloseUp[],
   { nodes }: ClusterEvidence,
-  directory: NodeDirectory,
+  directory: FrozenDirectory,
   pass: Pass,
   { timezone }: AnalyzeRequest,
   context: RunContext,
