@@ -1,7 +1,7 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, cite, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
 import { exitsDuring, type StatedFault, statedFaults } from './stated-fault.ts';
