@@ -2,77 +2,77 @@ import type { Fact } from '../facts/fact.ts';
 import type { Pending } from '../facts/pending-record.ts';
 import type { RecordSample, Variant } from '../scan/variants.ts';
 
-/** What the digest knows of one node. */
+/** The digest's input for one node. */
 export interface NodeLog {
   name: string;
   /** Nodes of one cluster or service share it. */
   cluster: string;
   /** Keys of its log streams. */
   streams: readonly string[];
-  /** Times of its first and last record; undefined where its records have none. */
+  /** The times of its first and last record. Undefined if it has no timestamps. */
   startMs: number | undefined;
   endMs: number | undefined;
   /** How many records it wrote. */
   count: number;
   /** The first records of each template, by final template id. */
   records: ReadonlyMap<number, readonly Pending[]>;
-  /** What its rates and numbers showed during the scan. */
+  /** The facts that the scan derived from its rates and numbers. */
   facts: readonly Fact[];
 }
 
-/** Logs known to be normal: a healthy run, or the minutes before the time that was asked for. */
+/** Logs known to be normal: a healthy run, or the minutes before the requested time range. */
 export interface Reference {
   source: 'baseline' | 'earlier';
-  /** How many records like those of some variants it holds. */
+  /** The number of its records that correspond to these variants. */
   countOf(variants: readonly Variant[]): number;
-  /** Records of the analysed logs for each one of the reference. */
+  /** The number of analyzed records per reference record. */
   scale: number;
 }
 
-/** What the cluster of a node was doing at a time. `shutdown`: a node has just been stopped for good. */
+/** What a node's cluster was doing at a time. `shutdown`: a node has just been stopped permanently. */
 export type Phase = 'start-up' | 'maintenance' | 'shutdown' | 'running';
 
-/** Everything that the digest is computed from. It holds no verdict. */
+/** Everything that the digest is computed from. It contains no diagnosis. */
 export interface DigestInput {
   nodes: readonly NodeLog[];
   variants: readonly Variant[];
-  /** The id under which a template stands once similar ones are merged. */
+  /** A template's ID after similar templates are merged. */
   finalId(templateId: number): number;
   phaseOf(node: string, timeMs: number): Phase;
-  /** Whether the catalogue knows a signal as a sign of failure. */
+  /** Whether the catalog marks a signal as a sign of failure. */
   isFailureSignal(signal: string): boolean;
   reference?: Reference | undefined;
 }
 
-/** How serious a record looks by itself. `suspect`: no warning by its level, but its words speak of a failure. */
+/** The severity of a record in isolation. `suspect`: below warning level, but its text mentions a failure. */
 export type RecordSeverity = 'fatal' | 'error' | 'exception' | 'warning' | 'suspect' | 'plain';
 
-/** Why a listed error or warning is no news. */
+/** Why a listed error or warning is expected. */
 export type Routine = 'start-up' | 'throughout' | 'planned' | 'siblings' | 'baseline' | 'earlier';
 
 /** One difference from normal. */
 export interface Change {
   change: 'new' | 'surge' | 'stopped' | 'value';
-  /** One real record of it. */
+  /** One of its records. */
   sample: RecordSample;
   startMs: number | undefined;
   endMs: number | undefined;
-  /** The node that wrote `sample` first. */
+  /** The first entry is the node that wrote `sample`. */
   nodes: string[];
   count: number;
   severity: RecordSeverity;
   /** Final id of its template; undefined for requests, which span templates. */
   templateId: number | undefined;
-  /** Equal for records that report the same error in different words; empty where there is none. */
+  /** Equal for records that report the same error with different messages. Empty if there is no error. */
   detail: string;
-  /** What the catalogue knows its words to mean. */
+  /** The signals that it matches. */
   signals?: readonly string[];
   routine?: Routine | undefined;
-  /** Whether only one node wrote it at start-up, although its siblings otherwise write the same. */
+  /** Only one node logged it at startup, although its peers otherwise log the same. */
   isOutlier?: boolean;
-  /** Whether the same lines were written at start-up too. */
+  /** The same lines were also logged at startup. */
   repeatsStartUp?: boolean;
-  /** What moved, with units. */
+  /** The value that changed, with units. */
   value?: { field: string; before: string; during: string; after?: string | undefined };
   note?: string | undefined;
 }

@@ -1,31 +1,34 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput, RecordSeverity } from './change.ts';
-import { changeOf, groupsOf } from './groups.ts';
+import { toChange, groupVariants } from './groups.ts';
 import { newLines } from './new-lines.ts';
 import { stops, surges } from './rates.ts';
 import { FAILURE_WORDS, isAtLeast } from './record-text.ts';
-import { movedValues } from './values.ts';
+import { valueChanges } from './values.ts';
 
-/** What differs from normal in some logs, whatever a diagnosis makes of it. */
+/** What differs from normal in the logs, independent of the diagnosis. */
 export interface Digest {
-  /** Most important first: an answer shows as many as it has room for. */
+  /** Most important first. An answer shows as many as fit. */
   changes: Change[];
-  /** One record of every other template, where there are so few that all might be shown. */
+  /** One record of every other template, if there are few enough to show them all. */
   unchanged: Change[] | undefined;
 }
 
 const MAX_UNCHANGED = 100;
 
-/** Lists the templates that are new, surge or stop, and the values that moved. `extra`: changes against a baseline. */
+/**
+ * Lists the templates that are new, surge or stop, and the values that changed. `extra`: changes against a
+ * baseline.
+ */
 export function buildDigest(input: DigestInput, extra: readonly Change[] = []): Digest {
-  const groups = groupsOf(input);
+  const groups = groupVariants(input);
   const fresh = newLines(groups, input);
   const isNew = new Set(
     fresh.flatMap(({ routine, templateId }) => (routine && routine !== 'planned' ? [] : [templateId])),
   );
   const surging = surges(input).filter(({ templateId }) => !isNew.has(templateId));
-  const others = [...surging, ...stops(groups, input), ...movedValues(input), ...extra];
-  const changes = byImportance([...fresh, ...acrossNodes(others)]);
+  const others = [...surging, ...stops(groups, input), ...valueChanges(input), ...extra];
+  const changes = byImportance([...fresh, ...mergeAcrossNodes(others)]);
   const listed = new Set<unknown>(fresh.map(({ sample }) => sample));
   const unchanged = groups.filter(({ episodes }) => !episodes.some(({ first }) => listed.has(first)));
   return {
@@ -33,12 +36,12 @@ export function buildDigest(input: DigestInput, extra: readonly Change[] = []): 
     unchanged:
       unchanged.length > MAX_UNCHANGED
         ? undefined
-        : unchanged.map((group) => changeOf('new', group, group.episodes)),
+        : unchanged.map((group) => toChange('new', group, group.episodes)),
   };
 }
 
-/** The same change on several nodes is one, quoting the earliest. */
-function acrossNodes(changes: readonly Change[]): Change[] {
+/** Merges the same change on several nodes into one that quotes the earliest. */
+function mergeAcrossNodes(changes: readonly Change[]): Change[] {
   const alike = groupBy(
     changes,
     ({ change, templateId, value, count, sample }) =>
@@ -53,7 +56,7 @@ function acrossNodes(changes: readonly Change[]): Change[] {
   });
 }
 
-const BY_GRAVITY: Readonly<Record<RecordSeverity, number>> = {
+const SEVERITY_SCORE: Readonly<Record<RecordSeverity, number>> = {
   fatal: 100,
   error: 90,
   exception: 85,
@@ -61,7 +64,7 @@ const BY_GRAVITY: Readonly<Record<RecordSeverity, number>> = {
   suspect: 55,
   plain: 25,
 };
-const LEAST_BY_CHANGE: Readonly<Record<Change['change'], number>> = {
+const MIN_SCORE: Readonly<Record<Change['change'], number>> = {
   new: 0,
   value: 45,
   stopped: 40,
@@ -69,26 +72,26 @@ const LEAST_BY_CHANGE: Readonly<Record<Change['change'], number>> = {
 };
 const ROUTINE = -35;
 const PLANNED = -20;
-const ODD = 20;
+const OUTLIER = 20;
 const REPEATS_START_UP = -8;
 const KNOWN_EVENT = 10;
 const VERBOSE = -15;
-/** Lines near the first new warning or error gain up to so much; half of it at this distance. */
+/** The bonus for lines near the first new warning or error. It halves at `halfMs`. */
 const NEAR_ONSET = { gain: 15, halfMs: 5_000 };
-/** What a change loses for each more important one with the same error, the same template, or from the same second of a log. */
+/** The penalty for each higher-ranked change with the same error, template, or second of a log. */
 const REDUNDANT = { error: 25, template: 6, moment: 2 };
 
-/** So many templates with one exact timestamp are one report with a header on each line; its first lines stand for it. */
-const REPORT = { minLines: 6, linesKept: 2, loss: 70 };
+/** This many templates with the same timestamp are one multi-line report. Its first lines represent it. */
+const REPORT = { minLines: 6, linesKept: 2, penalty: 70 };
 
-/** Orders changes by how much a reader needs them. Near-duplicates fall behind, so that one noisy error cannot fill an answer. */
+/** Sorts changes by importance. Near-duplicates are demoted, so that one noisy error cannot fill an answer. */
 function byImportance(changes: readonly Change[]): Change[] {
   const onsetMs = changes.reduce(
     (first, { routine, severity, startMs = first }) =>
       routine === undefined && isAtLeast(severity, 'warning') ? Math.min(first, startMs) : first,
     Number.POSITIVE_INFINITY,
   );
-  const scored = changes.map((change) => ({ change, score: scoreOf(change, onsetMs) }));
+  const scored = changes.map((change) => ({ change, score: importance(change, onsetMs) }));
   const descending = (a: (typeof scored)[number], b: (typeof scored)[number]): number =>
     b.score - a.score || inTimeOrder(a.change, b.change);
   const instants = groupBy(changes, ({ sample }) => `${sample.file} ${sample.timeMs}`);
@@ -104,7 +107,7 @@ function byImportance(changes: readonly Change[]): Change[] {
     const { sample, detail, templateId, startMs } = entry.change;
     if (sample.trace !== undefined) entry.score -= REDUNDANT.error * Math.min(2, repeats(`e ${detail}`));
     else if (isInReport(sample) && repeats(`r ${sample.file} ${sample.timeMs}`) >= REPORT.linesKept)
-      entry.score -= FAILURE_WORDS.test(sample.message) ? REPORT.loss / 2 : REPORT.loss;
+      entry.score -= FAILURE_WORDS.test(sample.message) ? REPORT.penalty / 2 : REPORT.penalty;
     entry.score -= REDUNDANT.template * repeats(`t ${templateId}`);
     if (startMs !== undefined)
       entry.score -=
@@ -113,25 +116,25 @@ function byImportance(changes: readonly Change[]): Change[] {
   return scored.sort(descending).map(({ change }) => change);
 }
 
-function scoreOf(change: Change, onsetMs: number): number {
+function importance(change: Change, onsetMs: number): number {
   const { severity, routine, startMs, sample } = change;
-  const own = change.change === 'stopped' ? 0 : BY_GRAVITY[severity];
+  const own = change.change === 'stopped' ? 0 : SEVERITY_SCORE[severity];
   const distanceMs = startMs === undefined ? Number.POSITIVE_INFINITY : Math.abs(startMs - onsetMs);
   return (
-    Math.max(own, LEAST_BY_CHANGE[change.change]) +
+    Math.max(own, MIN_SCORE[change.change]) +
     (routine === 'planned'
       ? PLANNED
       : routine
         ? ROUTINE
         : NEAR_ONSET.gain / (1 + distanceMs / NEAR_ONSET.halfMs)) +
-    (change.isOutlier ? ODD : 0) +
+    (change.isOutlier ? OUTLIER : 0) +
     (change.repeatsStartUp ? REPEATS_START_UP : 0) +
     (change.signals?.length && severity === 'plain' ? KNOWN_EVENT : 0) +
     (sample.level === 'debug' || sample.level === 'trace' ? VERBOSE : 0)
   );
 }
 
-/** Orders changes as they happened; those without a time stand first, in the order of their files. */
+/** Compares changes by time. Untimed ones come first, in file order. */
 export function inTimeOrder(a: Change, b: Change): number {
   return (
     (a.startMs ?? 0) - (b.startMs ?? 0) ||

@@ -17,12 +17,15 @@ export interface Group {
   severity: RecordSeverity;
 }
 
-/** A word with so few values is a state (`became leader`, `became follower`); with more it is a variable. */
+/**
+ * A word with at most this many values is a state (`became leader`, `became follower`). With more it is a
+ * variable.
+ */
 const MAX_STATES = 4;
 const MAX_DETAILS = 12;
 
-/** Folds variants into groups: by template, level and error, and by wording where a template has only a few. */
-export function groupsOf(input: DigestInput): Group[] {
+/** Groups variants by template, level and error, and by wording if a template has only a few variants. */
+export function groupVariants(input: DigestInput): Group[] {
   const nodeOf = new Map(input.nodes.flatMap((node) => node.streams.map((key) => [key, node] as const)));
   const templates = groupBy(
     input.variants,
@@ -38,7 +41,7 @@ export function groupsOf(input: DigestInput): Group[] {
       .sort(byTime);
     if (first === undefined) return [];
     const signals = variants.flatMap((variant) => variant.signals);
-    const severity = recordSeverity(sampleOfEpisode(first), signals.some(input.isFailureSignal));
+    const severity = recordSeverity(firstSample(first), signals.some(input.isFailureSignal));
     const templateId = input.finalId(variants[0]?.templateId ?? 0);
     return [{ templateId, variants, episodes: [first, ...later], severity }];
   });
@@ -48,13 +51,13 @@ function split(variants: Variant[]): Variant[][] {
   if (variants.length <= MAX_STATES) return variants.map((variant) => [variant]);
   const byDetail = groupBy(variants, ({ detail, signals }) => `${detail} ${signals}`);
   if (byDetail.size <= MAX_DETAILS) return [...byDetail.values()];
-  // Too many messages: the type of the exception, which stands first, still tells them apart.
+  // With too many messages, group by the exception type, which comes first.
   const byType = groupBy(variants, ({ detail }) => detail.split(' ', 1)[0]);
   return byType.size <= MAX_DETAILS ? [...byType.values()] : [variants];
 }
 
 /** The first record of an episode, parsed once. */
-function sampleOfEpisode(episode: Episode): RecordSample {
+function firstSample(episode: Episode): RecordSample {
   if ('text' in episode.first) episode.first = parseSample(episode.first);
   return episode.first;
 }
@@ -63,8 +66,8 @@ function byTime(a: Episode, b: Episode): number {
   return (a.startMs ?? 0) - (b.startMs ?? 0) || a.ordinal - b.ordinal;
 }
 
-/** Some episodes of a group as one change, quoting the first of them. */
-export function changeOf(
+/** Builds one change from episodes of a group. It quotes the first. */
+export function toChange(
   change: Change['change'],
   { templateId, variants, severity }: Group,
   [first, ...later]: readonly [NodeEpisode, ...NodeEpisode[]],
@@ -72,11 +75,11 @@ export function changeOf(
   const episodes = [first, ...later];
   return {
     change,
-    sample: sampleOfEpisode(first),
+    sample: firstSample(first),
     startMs: first.startMs,
     endMs: first.endMs && episodes.reduce((latest, { endMs = 0 }) => Math.max(latest, endMs), 0),
     nodes: [...new Set(episodes.map(({ node }) => node.name))],
-    count: countOf(episodes),
+    count: countRecords(episodes),
     severity,
     templateId,
     detail: variants[0]?.detail ?? '',
@@ -84,7 +87,6 @@ export function changeOf(
   };
 }
 
-/** How many records some episodes hold. */
-export function countOf(episodes: readonly Episode[]): number {
+export function countRecords(episodes: readonly Episode[]): number {
   return episodes.reduce((sum, { count }) => sum + count, 0);
 }

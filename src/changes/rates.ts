@@ -1,15 +1,15 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput } from './change.ts';
-import { changeOf, type Group, type NodeEpisode } from './groups.ts';
+import { toChange, type Group, type NodeEpisode } from './groups.ts';
 import { isAtLeast, parseKeptSample, parseSample, recordSeverity } from './record-text.ts';
 
 const PER_MINUTE = 'lines/min';
-/** A steady line was written at least so often, for so long, and for this share of its node's log before it stopped. */
+/** A steady line needs this many records, this duration, and this share of its node's log before it stopped. */
 const STEADY = { records: 8, ms: 8_000, share: 0.5 };
-/** It has stopped after so many of its usual gaps, and no sooner than this. */
+/** It has stopped after this many mean gaps, and no sooner than this. */
 const STOPPED = { gaps: 8, ms: 8_000 };
 
-/** Templates that were written all along and then came much more often, and requests that began to fail. */
+/** Established templates whose rate rose sharply, and requests that began to fail. */
 export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
   return nodes.flatMap(({ name, facts }) =>
     facts.flatMap((fact): Change[] => {
@@ -43,20 +43,20 @@ export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
   );
 }
 
-/** Steady lines that stopped, for good or for a while, although their node went on logging. */
+/** Steady lines that stopped, permanently or temporarily, while their node kept logging. */
 export function stops(groups: readonly Group[], { phaseOf }: DigestInput): Change[] {
-  // When an error stops, its own row says so.
-  const ordinary = groups.filter(({ severity }) => !isAtLeast(severity, 'warning'));
-  return ordinary.flatMap((group) =>
+  // The row of an error already shows when it stopped.
+  const informational = groups.filter(({ severity }) => !isAtLeast(severity, 'warning'));
+  return informational.flatMap((group) =>
     [...groupBy(group.episodes, ({ node }) => node)].flatMap(([node, episodes]): Change[] => {
-      const [steady, resumed] = joinedAtOwnPace(episodes).filter(({ count }) => count > 1);
+      const [steady, resumed] = joinByInterval(episodes).filter(({ count }) => count > 1);
       if (steady?.startMs === undefined || steady.endMs === undefined || !isSteady(steady)) return [];
       const { startMs, endMs, count } = steady;
       const silentMs = (resumed?.startMs ?? node.endMs ?? endMs) - endMs;
       if (silentMs < stoppedAfterMs(steady) || phaseOf(node.name, endMs) !== 'running') return [];
       const after = resumed && perMinute(resumed.count, (resumed.endMs ?? 0) - (resumed.startMs ?? 0));
       const value = { field: PER_MINUTE, before: perMinute(count, endMs - startMs), during: '0', after };
-      const change = changeOf('stopped', group, [steady]);
+      const change = toChange('stopped', group, [steady]);
       const last = node.records.get(group.templateId)?.findLast(({ event }) => event.timeMs === endMs);
       const sample = last ? parseKeptSample(last) : change.sample;
       return [{ ...change, sample, startMs: endMs, endMs: resumed?.startMs, value }];
@@ -64,8 +64,10 @@ export function stops(groups: readonly Group[], { phaseOf }: DigestInput): Chang
   );
 }
 
-/** The scan cuts episodes at a fixed gap; a line that comes every minute is steady all the same. */
-function joinedAtOwnPace(episodes: readonly NodeEpisode[]): NodeEpisode[] {
+/**
+ * The scan splits episodes at a fixed gap. Rejoins them by their own interval: a line once a minute is steady too.
+ */
+function joinByInterval(episodes: readonly NodeEpisode[]): NodeEpisode[] {
   const joined: NodeEpisode[] = [];
   for (const episode of episodes) {
     const last = joined.at(-1);

@@ -12,19 +12,19 @@ import type { RecordSeverity } from './change.ts';
 const TRACE_KEY =
   /(?:^|\.)(?:(?:trace|span|parent_?span|correlation)[_.-]?(?:id|flags)|traceparent|@version|v|stream)$/i;
 const TRACE_ID_IN_TEXT = /\b(?:trace|span)[_.-]?id[:=] ?[\da-f-]{8,40}\b,? ?/gi;
-/** Keys of a header role up to this rank are header fields for sure; `status` or `peer_id` may say what happened. */
+/** Keys up to this rank are always header fields. Others, such as `status` or `peer_id`, may describe the event. */
 const HEADER_RANK = 13;
 const MAX_DEPTH = 3;
 const MAX_FIELDS = 40;
 const MAX_VALUE_CHARS = 1_000;
 
-/** What a record says, on one line: message, fields and continuation lines, without header, trace ids and stack frames. */
+/** A record on one line: message, fields and continuation lines, without header, trace IDs and stack frames. */
 export function recordBody(sample: RecordSample): string {
   const { message, trace, continuation } = sample;
   const first = trace === undefined ? message : (message.split('\n', 1)[0] ?? '');
-  // In `DB_PASSWORD: x` the key has the form of a logger's name.
+  // In `DB_PASSWORD: x` the key is parsed as a logger name.
   const text = !first.includes(' ') && isSecretField(sample.component ?? '', first) ? REDACTED : first;
-  const pairs = fieldsOf({ ...sample, fields: maskFields(sample.fields ?? {}) }).flatMap(([key, value]) => {
+  const pairs = dataFields({ ...sample, fields: maskFields(sample.fields ?? {}) }).flatMap(([key, value]) => {
     const whole = String(value);
     const shown = whole.length > MAX_VALUE_CHARS ? maskSecrets(whole).slice(0, MAX_VALUE_CHARS) : whole;
     if ((trace !== undefined && shown.includes('\n')) || (shown.length > 12 && text.includes(shown.trim())))
@@ -35,14 +35,14 @@ export function recordBody(sample: RecordSample): string {
   return [[text, ...pairs].join(' '), ...continuation].join(' | ').replace(TRACE_ID_IN_TEXT, '').trim();
 }
 
-/** `key=value`, with quotes around a value that has spaces. A secret is masked here, where its end is still known. */
+/** Formats `key=value`, quoting a value with spaces. Secrets are masked here, while their end is still known. */
 export function formatField(key: string, value: string): string {
   if (isSecretField(key, value)) return `${key}=${REDACTED}`;
   return `${key}=${/\s/.test(value) ? `"${value.replaceAll('"', "'")}"` : value}`;
 }
 
-/** The structured fields of a record that are not its header, nested ones under dotted keys. */
-export function fieldsOf(
+/** A record's structured fields without its header fields. Nested ones get dotted keys. */
+export function dataFields(
   record: Pick<RecordSample, 'fields' | 'message'> & Partial<Writer>,
 ): [string, string | number | boolean][] {
   const { fields, message } = record;
@@ -69,7 +69,7 @@ export function fieldsOf(
 
 type Writer = Pick<RecordSample, 'node' | 'component'>;
 
-/** `host=db2` is header only where it names the writer; otherwise it names whom the record is about. */
+/** `host=db2` is a header field only if it names the writer. Otherwise it is the subject of the record. */
 function isHeader(key: string, value: unknown, { node, component }: Partial<Writer>): boolean {
   const known = roleOfKey(key);
   if (known === undefined) return TRACE_KEY.test(key);
@@ -77,13 +77,13 @@ function isHeader(key: string, value: unknown, { node, component }: Partial<Writ
   return known.role !== 'message' && known.rank <= HEADER_RANK;
 }
 
-/** Parses a line again of which the scan kept only the text. */
+/** Parses a line that the scan kept only as text. */
 export function parseSample({ file, line, timeMs, text }: Excerpt): RecordSample {
   const event = eventsOfText(text).events[0] ?? createEvent('unknown', text, {});
   return sampleOf(file, { ...event, line, timeMs, raw: text });
 }
 
-/** The same of a record that the scan kept with its message and fields. */
+/** Like `parseSample`, for a record that the scan kept with its message and fields. */
 export function parseKeptSample({
   file,
   event: { line, timeMs, raw, message, fields },
@@ -92,16 +92,16 @@ export function parseKeptSample({
 }
 
 /** Most serious first. */
-const GRAVITIES: readonly RecordSeverity[] = ['fatal', 'error', 'exception', 'warning', 'suspect', 'plain'];
+const SEVERITY_ORDER: readonly RecordSeverity[] = ['fatal', 'error', 'exception', 'warning', 'suspect', 'plain'];
 
 /** `java.io.IOException: ...` or `KeyError: ...` inside a message. */
 const INLINE_EXCEPTION = /\b[A-Z]\w{1,60}(?:Exception|Error)(?:: |\(\S)/;
 
-/** Everyday English for something that went wrong. It decides only what is shown first, never a diagnosis. */
+/** Generic English failure words. They rate the severity of a record and match no failure pattern. */
 export const FAILURE_WORDS =
   /\b(?:fail(?:s|ed|ing|ure)?|error|exception|fatal|panic|abort\w{0,3}|crash\w{0,3}|kill\w{0,3}|died|dead|lost|broken|corrupt\w{0,3}|invalid|illegal|bad|refus\w{2,3}|reject\w{0,3}|denied|forbidden|timed out|expired|exceed\w{0,3}|exhausted|missing|retrying|dropp\w{2,3}|cannot|can't|could not|couldn't|unable|not (?:found|enough|allowed|responding)|no such|too (?:many|long|large|slow)|out of|un(?:reach|avail|us|recover|schedul)able|un(?:healthy|expected|defined|authorized))\b(?![=_]|: ?(?:0|false|null)\b)/i;
 
-/** How serious a record looks: by its level, its stack trace, then its words. */
+/** Rates a record by its level, then its stack trace, then its words. */
 export function recordSeverity(sample: RecordSample, hasFailureSignal = false): RecordSeverity {
   const { level } = sample;
   if (level === 'fatal' || level === 'error') return level;
@@ -112,24 +112,24 @@ export function recordSeverity(sample: RecordSample, hasFailureSignal = false): 
   return !isVerbose && (hasFailureSignal || FAILURE_WORDS.test(body)) ? 'suspect' : 'plain';
 }
 
-/** Whether a severity is at least as serious as another. */
-export function isAtLeast(severity: RecordSeverity, least: RecordSeverity): boolean {
-  return GRAVITIES.indexOf(severity) <= GRAVITIES.indexOf(least);
+export function isAtLeast(severity: RecordSeverity, minimum: RecordSeverity): boolean {
+  return SEVERITY_ORDER.indexOf(severity) <= SEVERITY_ORDER.indexOf(minimum);
 }
 
-/** Text beyond this is not looked at. */
+/** Text past this length is ignored. */
 const MAX_READ_CHARS = 4_000;
 const PACKAGE = /\b(?:[a-z][a-z\d_]{0,30}\.){2,12}(?=[A-Z])/g;
 const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
 const LONG_WORD = /[^\s,;=()[\]{}"]{61,}/g;
 const MAX_LOGGER_CHARS = 40;
 const HEAD_SHARE = 0.55;
-/** The least share of a quotation that a message keeps beside a long cause. */
+/** The minimum share of a quote that the message keeps next to a long cause. */
 const MESSAGE_SHARE = 0.4;
 
 /**
- * Cleans and masks a text and shortens it to `maxChars`. Package names, UUIDs and very long words go first, then the
- * middle: errors and their values mostly stand at the ends. A failure word in the middle is kept with what follows it.
+ * Sanitizes and masks a text and shortens it to `maxChars`. Package names, UUIDs and very long words go first,
+ * then the middle, because errors and their values are usually at the ends. A failure word in the middle is kept
+ * with what follows it.
  */
 export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): string {
   const safe = quoteLine(text, MAX_READ_CHARS).replace(/[ \t]{2,}/g, ' ');
@@ -147,7 +147,7 @@ export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): strin
   return head(compact, third) + head(compact.slice(failure), third) + lastWords(compact, third);
 }
 
-/** The beginning of a text and an ellipsis, cut between words where that loses little. */
+/** The start of a text and an ellipsis, cut at a word boundary if one is near. */
 function head(text: string, chars: number): string {
   return truncateText(text, chars).replace(/ [^ ]{0,12}…$/, '…');
 }
@@ -156,12 +156,12 @@ function lastWords(text: string, chars: number): string {
   return tail(text, chars).replace(/^[^ ]{0,12} /, '');
 }
 
-/** The last characters of a text, whole ones. */
+/** The end of a text, without splitting a surrogate pair. */
 function tail(text: string, chars: number): string {
   return text.slice(-chars).replace(/^[\udc00-\udfff]/, '');
 }
 
-/** A record as an answer quotes it: what it says and, of a stack trace, the deepest cause. */
+/** Quotes a record for an answer: its body and the root cause of its stack trace. */
 export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
   const body = recordBody(sample);
   const cause = sample.trace?.cause;
@@ -172,7 +172,7 @@ export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_C
   return `${shorten(body, room - shortCause.length)} | ${shortCause}`;
 }
 
-/** The same behind the name of the logger or source file that wrote it, which often is all that names the subsystem. */
+/** Like `quoteRecord`, prefixed with the logger or source file, which is often the only mention of the subsystem. */
 export function quoteWithLogger(sample: RecordSample): string {
   const logger = shorten((sample.component ?? '').replace(PACKAGE, ''), MAX_LOGGER_CHARS);
   const prefix = logger.length < 2 || sample.message.includes(logger) ? '' : `${logger}: `;

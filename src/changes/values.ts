@@ -8,7 +8,7 @@ import { REDACTED } from '../safety/secrets/redaction.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import type { Change, DigestInput, NodeLog } from './change.ts';
-import { fieldsOf, parseKeptSample, parseSample, recordBody } from './record-text.ts';
+import { dataFields, parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
 type Value = Quantity | string;
 
@@ -26,39 +26,39 @@ interface Shift {
 
 const MIN_ROWS = 6;
 const MAX_ROWS = 400;
-/** The work for all templates and nodes together. */
-const MAX_ROWS_IN_ALL = 60_000;
+/** Bounds the work for all templates and nodes together. */
+const MAX_TOTAL_ROWS = 60_000;
 const MIN_BEFORE = 3;
 const MIN_DURING = 2;
-/** A number has moved at so many times the top of its usual range, or such a fraction of the bottom. */
+/** A number has changed if it is this many times above or below its usual range. */
 const FACTOR = 4;
 const MIN_RISE_MS = 50;
 /** A field with more runs of equal values is a variable, not a state. */
 const MAX_STATE_RUNS = 5;
 const MAX_STATE_CHARS = 40;
 const MAX_SUBJECTS = 8;
-const MAX_FIELDS_OF_TEMPLATE = 2;
+const MAX_FIELDS_PER_TEMPLATE = 2;
 const IDENTIFIER = /(?:\b|_)(?:id|pid|port|seq|offset|index|key|lsn|timestamp)$|[a-z]Id$|^#?\d*$/;
 
-/** Numbers and states that moved: before, during and after. */
-export function movedValues(input: DigestInput): Change[] {
+/** Numbers and states that changed, with their values before, during and after. */
+export function valueChanges(input: DigestInput): Change[] {
   const series = input.nodes.reduce((sum, { records }) => sum + records.size, 0);
-  const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_ROWS_IN_ALL / series));
+  const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_TOTAL_ROWS / series));
   return input.nodes.flatMap((node) => {
-    const measured = node.facts.flatMap((fact) => changeOfFact(fact, node, input));
+    const measured = node.facts.flatMap((fact) => factToChange(fact, node, input));
     const sampled = [...node.records].flatMap(([templateId, records]) =>
       records.length < MIN_ROWS
         ? []
-        : bySubject(evenly(records, maxRows).map(rowOf))
+        : bySubject(sampleEvenly(records, maxRows).map(toRow))
             .flatMap((rows) => changesIn(rows, templateId, node))
-            .slice(0, MAX_FIELDS_OF_TEMPLATE),
+            .slice(0, MAX_FIELDS_PER_TEMPLATE),
     );
-    return [...sampled, ...measured].map(withoutSecret);
+    return [...sampled, ...measured].map(maskSecretValue);
   });
 }
 
-/** Taken out of its record, a secret looks like any other value: it is masked where masking the record removes it. */
-function withoutSecret(change: Change): Change {
+/** Outside its record a secret looks like any other value. Masks a value if masking the record removes it. */
+function maskSecretValue(change: Change): Change {
   const { value, sample } = change;
   if (value === undefined) return change;
   const masked = maskSecrets(recordBody(sample));
@@ -68,8 +68,8 @@ function withoutSecret(change: Change): Change {
   return { ...change, value: { field: value.field, before: REDACTED, during: REDACTED, after } };
 }
 
-/** The scan follows numbers through logs of any length; only their first records are kept whole. */
-function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
+/** The scan tracks numbers through logs of any length, but keeps only the first records in full. */
+function factToChange(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
   if (fact.kind !== 'latency-shift' && fact.kind !== 'value-shift' && fact.kind !== 'growth') return [];
   const line = fact.contrasts?.[0]?.[1] ?? fact.excerpts.at(fact.kind === 'growth' ? -1 : 0);
   if (line === undefined) return [];
@@ -96,18 +96,18 @@ function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Chan
   ];
 }
 
-function evenly<Item>(items: readonly Item[], most: number): readonly Item[] {
-  const step = Math.min(1, most / items.length);
+function sampleEvenly<Item>(items: readonly Item[], limit: number): readonly Item[] {
+  const step = Math.min(1, limit / items.length);
   return items.filter((_, i) => Math.floor(i * step) > Math.floor((i - 1) * step));
 }
 
-function rowOf(record: Pending): Row {
+function toRow(record: Pending): Row {
   const values = new Map<string, Value>();
   scanFields(record.event.message, {
     number: (name, value, unit) => values.set(name, { value, unit }),
     word: (name, value) => values.set(name, value),
   });
-  for (const [name, raw] of fieldsOf(record.event)) {
+  for (const [name, raw] of dataFields(record.event)) {
     const value = toValue(typeof raw === 'boolean' ? String(raw) : raw);
     if (value !== undefined)
       values.set(name, typeof value === 'number' ? { value, unit: /ms$/i.test(name) ? 'ms' : '' } : value);
@@ -159,7 +159,7 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
   });
 }
 
-/** A value that was constant, and then was another for a while. */
+/** Finds a value that was constant and then changed for a while. */
 function stateShift(values: readonly Value[]): Shift | undefined {
   const texts = values.map((value) => (typeof value === 'string' ? value : String(value.value)));
   const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : [i]));
@@ -169,8 +169,8 @@ function stateShift(values: readonly Value[]): Shift | undefined {
     values.some((value) => (typeof value === 'string' ? value.length > MAX_STATE_CHARS : value.unit !== ''))
   )
     return undefined;
-  const isLongKnown = from >= Math.max(MIN_BEFORE, texts.length / 10);
-  return isLongKnown && to - from >= MIN_DURING ? { from, to } : undefined;
+  const isEstablished = from >= Math.max(MIN_BEFORE, texts.length / 10);
+  return isEstablished && to - from >= MIN_DURING ? { from, to } : undefined;
 }
 
 /** The longest run of numbers far outside the range of the first quarter. Counters have none. */
@@ -181,11 +181,11 @@ function numberShift(values: readonly Value[]): Shift | undefined {
   const rises = usual.filter((value, i) => value > (usual[i - 1] ?? value)).length;
   if (rises >= 0.8 * (usual.length - 1)) return undefined;
   const [low, high] = [quantile(usual, 0.1), quantile(usual, 0.9)];
-  const leastRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms')
+  const minRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms')
     ? MIN_RISE_MS
     : 2;
   const isOutside = (value: number): boolean =>
-    value > Math.max(high * FACTOR, high + leastRise) || (low > leastRise && value < low / FACTOR);
+    value > Math.max(high * FACTOR, high + minRise) || (low > minRise && value < low / FACTOR);
   let best: Shift = { from: 0, to: 0 };
   let from = MIN_BEFORE;
   for (let i = MIN_BEFORE; i <= numbers.length; i++) {
@@ -197,7 +197,7 @@ function numberShift(values: readonly Value[]): Shift | undefined {
   return best.to - best.from >= Math.max(MIN_DURING + 1, numbers.length / 40) ? best : undefined;
 }
 
-/** The median of numbers, or the last of some words. */
+/** The median of numbers, or the last value of a state. */
 function typical(values: readonly Value[]): string {
   const last = values.at(-1) ?? '';
   if (typeof last === 'string') return last;
@@ -205,7 +205,7 @@ function typical(values: readonly Value[]): string {
   return formatQuantity({ value: median(numbers), unit: last.unit });
 }
 
-/** A number with its unit, to four digits unless it is whole. */
+/** Formats a number with its unit. Non-integers get four significant digits. */
 export function formatQuantity({ value, unit }: Quantity): string {
   return `${Number.isInteger(value) ? value : Number(value.toPrecision(4))}${unit}`;
 }

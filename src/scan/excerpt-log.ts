@@ -1,84 +1,89 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import { type Level, type LogEvent, lineNumberAt } from '../logs/event.ts';
 import type { SignalAttrs } from '../signals/signal.ts';
-import type { PreviousEnd } from './restarts.ts';
 
-/** Characters kept of a line. */
+/** The maximum number of characters kept of a line. */
 export const MAX_SIGNAL_TEXT = 800;
 
-/** A record that states a signal, as it was found in one stream's log. */
+/**
+ * How a log ended before a startup line. `talk`: in the middle of routine output, as after a kill. `farewell`:
+ * with a line that it logs only before restarts, as after a graceful shutdown.
+ */
+export type PreviousEnd = 'talk' | 'farewell';
+
+/** A record of one log stream that matches a signal. */
 export interface SignalExcerpt extends Excerpt {
   signal: string;
-  /** Of words of a start that no phrase knows: which step of one they tell, as the place of their hint in the catalogue. */
+  /** For a startup keyword match: the index of its hint in the catalog. Distinct hints are distinct startup steps. */
   step?: number | undefined;
   stream: string;
   attrs: SignalAttrs;
-  /** About where in `text` the words end that state the signal: records of one kind differ by their values. */
+  /** Roughly where the matched phrase ends in `text`. Records of one shape differ in the length of their values. */
   wordsEnd?: number;
   level: Level | undefined;
   templateId: number;
-  /** Time of the record or, where it bears none, of the last one before it that does. */
+  /** The record's timestamp, or that of the last timestamped record before it. */
   placedMs: number | undefined;
-  /** What is to be quoted in place of `text`, which is what its program wrote: a part of a line of its file. */
+  /** The part of the physical line to quote, if it differs from `text`, which is what the program wrote. */
   quoted?: Pick<Excerpt, 'line' | 'text'> | undefined;
-  /** The first line of the record where the signal stands in a later one (a stack trace). */
+  /** The record's first line, if the match is in a later one, as in a stack trace. */
   head: string | undefined;
-  /** How many records it stands for where a long log was thinned. */
+  /** The number of records that it represents after sampling. */
   weight: number;
-  /** Which time of trouble it is of, where calm parts several; each is thinned for itself. */
+  /** The index of its burst. Quiet gaps separate bursts, and each is sampled separately. */
   burst?: number;
-  /** The program that wrote it, in a log that tells. */
+  /** The program that wrote it, if the log names programs. */
   program?: string | undefined;
-  /** Whether that is a mere neighbour of the node's service: its word counts where it names another node that has a log. */
+  /** Written by a co-located process. It counts only if it names another node that has a log. */
   isColocated?: boolean;
-  /** Id of the process that wrote it, and of the one that wrote the record before it. */
+  /** The ID of the process that wrote it. `previousPid` is that of the record before. */
   pid: number | undefined;
   previousPid: number | undefined;
-  /** The record of the same stream before it; kept for signals of a process's life. */
+  /** The stream's previous record. Kept only for signals where the gap before them matters. */
   previous: Excerpt | undefined;
-  /** What that record was, where it tells of no trouble and its stream is talkative enough to judge. */
+  /** For a startup line: how the log ended before it, if that can be inferred. */
   previousEnd?: PreviousEnd | undefined;
 }
 
-/** Excerpts kept of one stream in all, and of one signal in one kind of record: at first, and at the least. */
-const MAX_IN_ALL = 8_192;
-const MOST_OF_A_KIND = 512;
-const LEAST_OF_A_KIND = 32;
-const FIRST_ONES = 16;
+/** The limit for one stream. Past it, the limit of each sample is halved from its maximum down to its minimum. */
+const MAX_EXCERPTS = 8_192;
+const MAX_PER_SAMPLE = 512;
+const MIN_PER_SAMPLE = 32;
+const HEAD_EXCERPTS = 16;
 
-/** Of one signal in one kind of record: the first ones, every `stride`-th after them, and the latest. */
+/** The excerpts of one signal, template and burst: the first ones, every `stride`-th after them, and the latest. */
 interface Sample {
   first: SignalExcerpt[];
-  even: SignalExcerpt[];
+  middle: SignalExcerpt[];
   stride: number;
   arrivals: number;
   latest: SignalExcerpt | undefined;
 }
 
 /**
- * Excerpts of signals in bounded memory: of each signal in each kind of record the first ones and the latest are
- * kept, and of those between an even share, each standing for several, so that rates over time stay true.
+ * Stores excerpts in bounded memory. For each signal and template it keeps the first ones, the latest, and an even
+ * sample of the rest. Sampled excerpts are weighted, so that rates over time stay correct.
  */
 export class ExcerptLog {
   readonly #samples = new Map<string, Sample>();
-  #mostOfAKind = MOST_OF_A_KIND;
+  #sampleLimit = MAX_PER_SAMPLE;
   #size = 0;
 
   add(excerpt: SignalExcerpt): void {
     const key = `${excerpt.signal} ${excerpt.templateId} ${excerpt.burst ?? 0}`;
     let sample = this.#samples.get(key);
     if (!sample) {
-      sample = { first: [], even: [], stride: 1, arrivals: 0, latest: undefined };
+      sample = { first: [], middle: [], stride: 1, arrivals: 0, latest: undefined };
       this.#samples.set(key, sample);
     }
-    if (sample.first.length < FIRST_ONES) {
+    if (sample.first.length < HEAD_EXCERPTS) {
       sample.first.push(excerpt);
       this.#size++;
     } else this.#sample(sample, excerpt);
-    while (this.#size > MAX_IN_ALL && this.#mostOfAKind > LEAST_OF_A_KIND) {
-      this.#mostOfAKind /= 2;
+    while (this.#size > MAX_EXCERPTS && this.#sampleLimit > MIN_PER_SAMPLE) {
+      this.#sampleLimit /= 2;
       for (const each of this.#samples.values())
-        while (each.even.length > this.#mostOfAKind) this.#halve(each);
+        while (each.middle.length > this.#sampleLimit) this.#halve(each);
     }
   }
 
@@ -88,10 +93,10 @@ export class ExcerptLog {
 
   all(): SignalExcerpt[] {
     const all: SignalExcerpt[] = [];
-    for (const { first, even, latest } of this.#samples.values()) {
+    for (const { first, middle, latest } of this.#samples.values()) {
       for (const excerpt of first) all.push(excerpt);
-      for (const excerpt of even) all.push(excerpt);
-      if (latest && latest !== even.at(-1)) all.push(latest);
+      for (const excerpt of middle) all.push(excerpt);
+      if (latest && latest !== middle.at(-1)) all.push(latest);
     }
     return all;
   }
@@ -99,101 +104,103 @@ export class ExcerptLog {
   #sample(sample: Sample, excerpt: SignalExcerpt): void {
     sample.latest = excerpt;
     if (++sample.arrivals % sample.stride !== 0) return;
-    sample.even.push(sample.stride === 1 ? excerpt : { ...excerpt, weight: excerpt.weight * sample.stride });
+    sample.middle.push(sample.stride === 1 ? excerpt : { ...excerpt, weight: excerpt.weight * sample.stride });
     this.#size++;
-    if (sample.even.length > this.#mostOfAKind) this.#halve(sample);
+    if (sample.middle.length > this.#sampleLimit) this.#halve(sample);
   }
 
   #halve(sample: Sample): void {
     const kept: SignalExcerpt[] = [];
-    for (let i = 1; i < sample.even.length; i += 2) {
-      const excerpt = sample.even[i];
+    for (let i = 1; i < sample.middle.length; i += 2) {
+      const excerpt = sample.middle[i];
       if (excerpt) kept.push({ ...excerpt, weight: excerpt.weight * 2 });
     }
-    this.#size -= sample.even.length - kept.length;
-    sample.even = kept;
+    this.#size -= sample.middle.length - kept.length;
+    sample.middle = kept;
     sample.stride *= 2;
   }
 }
 
-/** Lines are strings of their own; only a cut one must be copied, so that the long one is not kept alive. */
+/**
+ * Truncates a line to `MAX_SIGNAL_TEXT`. The result is a copy, because a slice would keep the long line in memory.
+ */
 export function truncateLine(text: string): string {
   return text.length <= MAX_SIGNAL_TEXT
     ? text
     : Buffer.from(text.slice(0, MAX_SIGNAL_TEXT), 'utf8').toString('utf8');
 }
 
-/** So many characters tell where an escaped line begins. */
-const FOUND_BY = 12;
+/** The number of leading characters used to locate a message inside its escaped line. */
+const LOCATOR_CHARS = 12;
 
 /**
- * What is to be quoted of a record's line (0: the first): the line as its file holds it, in colours or escaped, from where
- * its program's words begin. What a shipper says of the machine would fill a quotation before them.
+ * A line of a record (offset 0 is the first) as the file holds it, with color codes or escapes. It starts at the
+ * program's own text, because a log shipper's metadata would otherwise fill the quote.
  */
 export function quotedLine(event: LogEvent, offset: number): Pick<Excerpt, 'line' | 'text'> {
-  const held = lineOf(event, offset);
+  const inFile = lineOf(event, offset);
   const written = lineOf(event.own ?? event, offset);
   const line = lineNumberAt(event, offset);
-  if (held.includes(written)) return { line, text: truncateLine(written) };
-  const start = held.indexOf(JSON.stringify(written.slice(0, FOUND_BY)).slice(1, -1));
-  return { line, text: truncateLine(held.slice(Math.max(0, start))) };
+  if (inFile.includes(written)) return { line, text: truncateLine(written) };
+  const start = inFile.indexOf(JSON.stringify(written.slice(0, LOCATOR_CHARS)).slice(1, -1));
+  return { line, text: truncateLine(inFile.slice(Math.max(0, start))) };
 }
 
 function lineOf({ raw, rest }: Pick<LogEvent, 'raw' | 'rest'>, offset: number): string {
   return rest?.[offset - 1] ?? raw;
 }
 
-/** The records of one template that state signals, shared by its kinds. */
-export interface Tally {
-  sighted: number;
-  /** So many of them are all remembered. */
-  all: number;
-  /** How often it began anew, and the times of the first and the latest record since. */
-  episode: number;
+/** Decides which matching records of one template become excerpts. Shared by the template's shapes. */
+export interface Sampling {
+  matched: number;
+  /** Up to twice this many records of a burst are all kept. */
+  fullRate: number;
+  /** The index of the current burst. `firstMs` and `lastMs` are its bounds. */
+  burst: number;
   firstMs: number;
   lastMs: number;
 }
 
-/** So many excerpts of a template are all kept; fewer in a long log, and of those that first come late. */
-const ALL_SIGHTED = 64;
-const FEW_SIGHTED = 24;
-const LATE = 200_000;
+/** Fewer records are kept in a long log, and for a template that first appears late. */
+const FULL_RATE_RECORDS = 64;
+const FULL_RATE_RECORDS_LONG = 24;
+const LATE_RECORDS = 200_000;
 
-/** A tally of a template that is first met after so many records. */
-export function newTally(records: number, isLong: boolean): Tally {
+/** The sampling state for a template that first appears after `records` records. */
+export function newSampling(records: number, isLong: boolean): Sampling {
   return {
-    sighted: 0,
-    all: isLong || records > LATE ? FEW_SIGHTED : ALL_SIGHTED,
-    episode: 0,
+    matched: 0,
+    fullRate: isLong || records > LATE_RECORDS ? FULL_RATE_RECORDS_LONG : FULL_RATE_RECORDS,
+    burst: 0,
     firstMs: Number.NaN,
     lastMs: Number.NaN,
   };
 }
 
-/** A calm lasts so long, and as long as so many records usually take. */
-const CALM_MS = 60_000;
-const CALM_RECORDS = 200;
-const MAX_EPISODES = 16;
+/** A quiet gap lasts at least this long, and at least this many mean intervals between records. */
+const QUIET_GAP_MS = 60_000;
+const QUIET_GAP_INTERVALS = 200;
+const MAX_BURSTS = 16;
 
-/** Notes the time of a record. After a calm all are remembered again: a short incident is not lost behind a long one. */
-export function noteTime(tally: Tally, timeMs: number): void {
-  const calmMs = timeMs - tally.lastMs;
-  const isAfterCalm =
-    calmMs >= CALM_MS && calmMs * tally.sighted >= (tally.lastMs - tally.firstMs) * CALM_RECORDS;
-  if (isAfterCalm && strideOf(tally) > 1 && tally.episode < MAX_EPISODES) {
-    tally.episode++;
-    tally.sighted = 0;
+/** Restarts sampling after a quiet gap, so that a short incident is not lost behind a long one. */
+export function trackBursts(sampling: Sampling, timeMs: number): void {
+  const gapMs = timeMs - sampling.lastMs;
+  const isNewBurst =
+    gapMs >= QUIET_GAP_MS && gapMs * sampling.matched >= (sampling.lastMs - sampling.firstMs) * QUIET_GAP_INTERVALS;
+  if (isNewBurst && samplingStride(sampling) > 1 && sampling.burst < MAX_BURSTS) {
+    sampling.burst++;
+    sampling.matched = 0;
   }
-  if (tally.sighted === 0) tally.firstMs = timeMs;
-  tally.lastMs = timeMs;
+  if (sampling.matched === 0) sampling.firstMs = timeMs;
+  sampling.lastMs = timeMs;
 }
 
-/** Every how many records of a kind one is remembered: all at first, then ever fewer, by powers of two. */
-export function strideOf({ sighted, all }: Tally): number {
-  return sighted < all * 2 ? 1 : 1 << (30 - Math.clz32(sighted / all));
+/** One in this many records is kept: 1 at first, then growing powers of two. */
+export function samplingStride({ matched, fullRate }: Sampling): number {
+  return matched < fullRate * 2 ? 1 : 1 << (30 - Math.clz32(matched / fullRate));
 }
 
-/** Whether the next record of a kind is one that is remembered. */
-export function isNextSighted(tally: Tally): boolean {
-  return tally.sighted % strideOf(tally) === 0;
+/** Whether the template's next record is kept. */
+export function shouldSample(sampling: Sampling): boolean {
+  return sampling.matched % samplingStride(sampling) === 0;
 }

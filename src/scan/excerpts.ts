@@ -5,57 +5,56 @@ import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { prettyField, TRACING_PRETTY } from '../logs/formats/records/tracing-pretty.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { type SignalMatch, START_SIGNALS } from '../signals/signal.ts';
-import { quotedLine, type SignalExcerpt, strideOf, truncateLine } from './excerpt-log.ts';
+import { quotedLine, type SignalExcerpt, samplingStride, truncateLine } from './excerpt-log.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { inferPreviousEnd } from './restarts.ts';
 import type { StreamScan } from './stream-scan.ts';
 
-/** Not in the vocabulary: a log that begins anew, whatever its words. */
+// Signals that the code derives. They are not in the catalog.
+
+/** A template that opened the log appears again, which suggests a restart. */
 export const FIRST_LINES_AGAIN = 'first-lines-again';
-/** Nor this: one of the lines that a log begins with. */
+/** One of the records that open a log. */
 export const FIRST_LINES = 'first-lines';
-/** Nor this: another process writes on, where one alone had written for long. */
+/** The PID changes after an exit line, or after one process was the only writer for a long time. */
 export const NEW_PROCESS = 'new-process';
-/** What a runtime prints of an error that nobody handled. */
+/** A runtime's report of an unhandled error. */
 export const CRASH_REPORT = 'crash-report';
 
-/** A warning or an error in words that the vocabulary lacks. */
+/** A warning or error that matches no signal of the catalog. */
 export const PROBLEM = 'problem';
 
-/** A record in such words that tells how long a timer or a loop was held up, or waited. */
-export const TIMER_DELAY = 'time-told';
-
-/** A record in such words that a process would hardly write but at its start. */
+/** Keywords that a process rarely logs except at startup. */
 export const START_KEYWORD = 'start-told';
-/** One that it writes then, and at other times too. */
+/** Keywords that a process logs at startup and at other times too. */
 export const WEAK_START_KEYWORD = 'start-like';
 
-/** Whether a signal is one of those that a pass makes of how a log is built, and not of its words. */
+/** Whether a signal is derived from the structure of a log instead of its text. */
 export function isStructuralSignal(signal: string): boolean {
   return [FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS].includes(signal);
 }
 
-const ENDS = new Set(['process-stopping', 'panic', 'startup-failed']);
+const EXIT_SIGNALS = new Set(['process-stopping', 'panic', 'startup-failed']);
 
-/** Whether what a record states is that its process ends. */
+/** Whether any of a record's signals reports that its process exits. */
 export function signalsExit(signals: readonly string[]): boolean {
-  return signals.some((signal) => ENDS.has(signal));
+  return signals.some((signal) => EXIT_SIGNALS.has(signal));
 }
 
-/** Formats of glog and its kin, which end the process once they have written a fatal record; Kubernetes tells an end as one. */
-const FATAL_ENDS = new Set(['klog', 'cockroach', POD_STATUS]);
+/** glog and its relatives exit after a fatal record. A terminated pod is also represented as a fatal record. */
+const EXITS_ON_FATAL = new Set(['klog', 'cockroach', POD_STATUS]);
 
-/** So do logrus, zap and zerolog; a level that is merely `critical` ends nothing. */
+/** logrus, zap and zerolog exit too. The level `critical` implies no exit. */
 const FATAL_LEVEL = /level(?:=|":")fatal/;
 
-/** Whether a record is the last of its process: what a runtime prints of an unhandled error, or a fatal one of such a logger. */
+/** Whether a record is the last of its process: an unhandled error, or a fatal record of a logger that exits. */
 export function endsProcess(event: LogEvent): boolean {
   const { format, level, rest } = event;
   if (format === 'crash' || (rest !== undefined && unhandledErrorOffset(event) !== undefined)) return true;
-  return level === 'fatal' && (FATAL_ENDS.has(format) || FATAL_LEVEL.test((event.own ?? event).raw));
+  return level === 'fatal' && (EXITS_ON_FATAL.has(format) || FATAL_LEVEL.test((event.own ?? event).raw));
 }
 
-/** An excerpt of what no wording says: a log that begins anew, a process that is another one. */
+/** Builds the excerpt for a structural signal or a crash report. */
 export function structuralExcerpt(
   signal: string,
   stream: StreamScan,
@@ -64,7 +63,7 @@ export function structuralExcerpt(
   clockMs: number | undefined,
   previous: Excerpt | undefined,
 ): SignalExcerpt {
-  // Of a crash report its error is quoted, not the place of the throw.
+  // Quote the error of a crash report, not the location of the throw.
   const unhandled = signal === CRASH_REPORT ? unhandledErrorOffset(event) : undefined;
   const timeMs = timeOfLine(event, unhandled ?? 0);
   const own = event.own ?? event;
@@ -90,37 +89,37 @@ export function structuralExcerpt(
   };
 }
 
-/** An excerpt of what a record states. `clockMs`: the latest time that its log bore; `previous`: the record before it. */
+/** Builds the excerpt for a phrase match. `clockMs` is the latest timestamp in the log so far. */
 export function matchExcerpt(
   match: SignalMatch,
   stream: StreamScan,
   event: LogEvent,
-  kind: ShapeInfo,
+  info: ShapeInfo,
   clockMs: number | undefined,
   previous: Excerpt | undefined,
 ): SignalExcerpt {
   const own = event.own ?? event;
-  const inside = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
+  const matchedLine = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
   const timeMs = timeOfLine(event, match.lineOffset);
   return {
     signal: match.signal,
     stream: stream.key,
     file: stream.file,
-    line: inside === undefined ? event.line : lineNumberAt(event, match.lineOffset),
+    line: matchedLine === undefined ? event.line : lineNumberAt(event, match.lineOffset),
     timeMs,
-    text: truncateLine(inside ?? own.raw),
+    text: truncateLine(matchedLine ?? own.raw),
     quoted: event.own && quotedLine(event, match.lineOffset),
     head:
-      inside === undefined || (match.lineOffset === 1 && hasMessageOnNextLine(event))
+      matchedLine === undefined || (match.lineOffset === 1 && hasMessageOnNextLine(event))
         ? undefined
         : truncateLine(own.raw),
-    attrs: event.format === TRACING_PRETTY ? withFields(match, event) : match.attrs,
+    attrs: event.format === TRACING_PRETTY ? addFieldAttrs(match, event) : match.attrs,
     wordsEnd: match.end,
     level: event.level,
-    templateId: kind.template.id,
+    templateId: info.template.id,
     placedMs: clockMs,
-    weight: strideOf(kind.tally),
-    burst: kind.tally.episode,
+    weight: samplingStride(info.sampling),
+    burst: info.sampling.burst,
     program: event.program,
     pid: event.pid,
     previousPid: stream.previousPid,
@@ -132,8 +131,8 @@ export function matchExcerpt(
 const PEER = /^(?:peer|remote)(?:_(?:id|node|node_id|addr))?$/;
 const GROUP = /^(?:partition|shard|range|tablet|group)(?:_id)?$/;
 
-/** What the wording tells, with the peer and the shard that stand in further lines. */
-function withFields({ attrs }: SignalMatch, event: LogEvent): SignalMatch['attrs'] {
+/** Adds the peer and the shard from fields on continuation lines, unless the phrase captured them. */
+function addFieldAttrs({ attrs }: SignalMatch, event: LogEvent): SignalMatch['attrs'] {
   const peer = attrs.peer ?? prettyField(event, PEER);
   const word = attrs.word ?? prettyField(event, GROUP);
   return { ...attrs, ...(peer !== undefined && { peer }), ...(word !== undefined && { word }) };

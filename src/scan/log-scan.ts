@@ -10,7 +10,7 @@ import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
-import { isNextSighted, newTally, noteTime, type Tally } from './excerpt-log.ts';
+import { shouldSample, newSampling, trackBursts, type Sampling } from './excerpt-log.ts';
 import {
   CRASH_REPORT,
   endsProcess,
@@ -21,18 +21,18 @@ import {
   signalsExit,
   structuralExcerpt,
 } from './excerpts.ts';
-import { Glimpses } from './fast-path/fast-path.ts';
+import { FastPath } from './fast-path/fast-path.ts';
 import type { RolesByStream } from './programs.ts';
 import { ShapeTable, shapeOfRecord } from './record-shape.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
-import { Beginnings, inferPreviousEnd } from './restarts.ts';
+import { RestartTracker, inferPreviousEnd } from './restarts.ts';
 import {
-  AFTER_SILENCE,
+  NEEDS_PREVIOUS,
   countSignals,
   factCollectors,
   mergeStreamScans,
-  previousOf,
+  previousRecord,
   readNames,
   rememberRecord,
   type StreamScan,
@@ -40,15 +40,15 @@ import {
 } from './stream-scan.ts';
 import { countRecord, VariantTable } from './variants.ts';
 
-/** So many lines of a kind are read for names at each stream, or fewer: one that names nothing new counts as several. */
-const HINT_LINES = 20;
-const NOTHING_NEW = 7;
-const STABLE_PID = 20;
-const MAX_PID_TURNS = 2;
-const MAX_KINDS = 100_000;
-const MAX_VARIANTS_OF_KIND = 256;
+/** Lines per shape and stream that are searched for node names. A line without a new name counts as several. */
+const NAME_LINES_PER_SHAPE = 20;
+const NO_NEW_NAME_COST = 7;
+const STABLE_PID_RECORDS = 20;
+const MAX_PID_SWITCHES = 2;
+const MAX_SHAPES = 100_000;
+const MAX_VARIANTS_PER_SHAPE = 256;
 
-/** The words of a vocabulary made ready for a pass; made once, shared by all scans. */
+/** The catalog's phrases, compiled once and shared by all scans. */
 export interface ScanVocabulary {
   matcher: SignalMatcher;
   kept: KeptTokens;
@@ -59,8 +59,8 @@ export function prepareVocabulary(matcher: SignalMatcher): ScanVocabulary {
 }
 
 /**
- * One pass over records: mines templates, finds signals once per kind of line, collects facts and names per stream.
- * Memory is bounded however long the log; scans of parts merge in any order.
+ * One pass over log records. It mines templates, matches signals once per shape, and collects facts and node names
+ * per stream. Memory is bounded for any log length, and scans of parts merge in any order.
  */
 export class LogScan {
   readonly miner = new TemplateMiner();
@@ -68,38 +68,38 @@ export class LogScan {
   readonly streams: ReadonlyMap<string, StreamScan>;
   readonly variants = new VariantTable();
   readonly origins = new Map<number, TemplateOrigin>();
-  /** Names of the files that stand newest first: their records come from the last line to the first. */
+  /** Files that are sorted newest first. Their records arrive from the last line to the first. */
   readonly reversedFiles = new Set<string>();
-  /** How many lines and records each file holds, whatever time was asked for. */
+  /** The lines and records of each file, regardless of the requested time range. */
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
   readonly vocabulary: ScanVocabulary;
   readonly #isLong: boolean;
-  #kinds = new ShapeTable<ShapeInfo>();
-  #glimpses: Glimpses<ShapeInfo> | undefined;
-  /** The source read at present, and the latest time that a record of it bore. */
+  #shapes = new ShapeTable<ShapeInfo>();
+  #fastPath: FastPath<ShapeInfo> | undefined;
+  /** The current source. `#clockMs` is its latest timestamp. */
   #source = '';
   #clockMs: number | undefined;
-  /** Who wrote the record before. */
+  /** The stream of the previous record. */
   #last: StreamScan | undefined;
   #records = 0;
-  readonly #tallies = new Map<number, Tally>();
-  readonly #beginnings = new Beginnings();
+  readonly #samplings = new Map<number, Sampling>();
+  readonly #restarts = new RestartTracker();
 
-  readonly #companies: RolesByStream;
+  readonly #roles: RolesByStream;
 
   /**
-   * `bytes`: how much there is to read, where it is known; of a long log a sample of the numbers is enough. `companies`: as
-   * an earlier pass has found them.
+   * @param bytes the input size, if known. The numbers of a long log are sampled.
+   * @param roles the program roles that an earlier pass found.
    */
-  constructor(vocabulary: ScanVocabulary, bytes = 0, companies: RolesByStream = new Map()) {
-    this.#companies = companies;
+  constructor(vocabulary: ScanVocabulary, bytes = 0, roles: RolesByStream = new Map()) {
+    this.#roles = roles;
     this.vocabulary = vocabulary;
     this.#isLong = bytes >= LONG_LOG_BYTES;
     this.#streams = new StreamTable(this.#isLong);
     this.streams = this.#streams.byKey;
   }
 
-  /** Takes in the next record of a file. `source`: the file's name without rotation suffix. */
+  /** Adds the next record of a file. `source` is the file name without its rotation suffix. */
   add(file: string, source: string, event: LogEvent): void {
     if (source !== this.#source) {
       this.#source = source;
@@ -108,75 +108,74 @@ export class LogScan {
     if (event.timeMs !== undefined) this.#clockMs = event.timeMs;
     const { program } = event;
     const writer = this.#streams.of(file, source, event.node);
-    const company = program === undefined ? undefined : this.#companies.get(writer.key);
-    const further = company?.extraServers.get(program ?? '');
-    const stream = further === undefined ? writer : this.#streams.carve(writer, further.name);
+    const roles = program === undefined ? undefined : this.#roles.get(writer.key);
+    const extraServer = roles?.extraServers.get(program ?? '');
+    const stream = extraServer === undefined ? writer : this.#streams.substream(writer, extraServer.name);
     if (stream.records++ === 0)
       stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
     this.#records++;
-    const kind = this.#kindOf(file, stream, event);
-    this.#countVariant(stream, event, kind);
-    const hintsLeft = hintsLeftOf(kind, stream);
+    const info = this.#infoFor(file, stream, event);
+    this.#countVariant(stream, event, info);
+    const hintsLeft = nameLinesLeft(info, stream);
     if (hintsLeft > 0) {
-      const tellsNew = readNames(stream.hints, event);
-      kind.hintsLeft.set(stream, hintsLeft - (tellsNew ? 1 : NOTHING_NEW));
+      const foundNew = readNames(stream.hints, event);
+      info.hintsLeft.set(stream, hintsLeft - (foundNew ? 1 : NO_NEW_NAME_COST));
       stream.hintsLeft--;
     }
-    if (program !== undefined) stream.programs.add(program, event, kind.signals);
-    if (program !== undefined && stream.programs.isColocated(company, program)) {
+    if (program !== undefined) stream.programs.add(program, event, info.signals);
+    if (program !== undefined && stream.programs.isColocated(roles, program)) {
       stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#isLong);
       stream.colocatedFacts.turnTo(file);
-      stream.colocatedFacts.add(withOwnFields(event), kind.template.id);
-      this.#state(stream, event, kind);
-    } else this.#follow(file, stream, event, kind);
+      stream.colocatedFacts.add(withOwnFields(event), info.template.id);
+      this.#addSignals(stream, event, info);
+    } else this.#addServiceRecord(file, stream, event, info);
   }
 
-  #countVariant(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
-    const { variants, template, signals } = kind;
-    const key = kind.hasTraceField
+  #countVariant(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    const { variants, template, signals } = info;
+    const key = info.hasTraceField
       ? `${event.level} ${shapeOf(parseStackTrace(event)?.cause ?? '')}`
       : event.level;
     let variant = variants.get(key);
     if (variant === undefined && !variants.has(key)) {
       variant = this.variants.of(event, template.id, template.text, signals);
-      if (variants.size < MAX_VARIANTS_OF_KIND) variants.set(key, variant);
+      if (variants.size < MAX_VARIANTS_PER_SHAPE) variants.set(key, variant);
     }
     if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs);
   }
 
-  /** Takes in a record as one of the stream's life. */
-  #follow(file: string, stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
-    stream.facts.add(withOwnFields(event), kind.template.id);
-    const request = kind.readRequest?.(event);
+  /** Adds a record of the stream's own service, as opposed to a co-located process. */
+  #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    stream.facts.add(withOwnFields(event), info.template.id);
+    const request = info.readRequest?.(event);
     if (request !== undefined) stream.facts.requests.add(request, event, file);
-    this.#watchForRestart(stream, event, kind);
-    if (endsProcess(event)) stream.excerpts.add(this.#unworded(CRASH_REPORT, stream, event, kind));
-    if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.numbersThreads)
-      this.#changeProcess(stream, event, kind);
-    this.#state(stream, event, kind);
-    rememberRecord(stream, event, kind);
+    this.#watchForRestart(stream, event, info);
+    if (endsProcess(event)) stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));
+    if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.pidsAreThreads)
+      this.#changeProcess(stream, event, info);
+    this.#addSignals(stream, event, info);
+    rememberRecord(stream, event, info);
     this.#last = stream;
   }
 
-  /** Takes in the signals of a record. */
-  #state(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
-    if (kind.signals.length === 0) return;
-    countSignals(stream, event.timeMs, kind.signals);
-    if (event.timeMs !== undefined) noteTime(kind.tally, event.timeMs);
-    if (isNextSighted(kind.tally)) this.#sight(stream, event, kind);
-    kind.tally.sighted++;
+  #addSignals(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    if (info.signals.length === 0) return;
+    countSignals(stream, event.timeMs, info.signals);
+    if (event.timeMs !== undefined) trackBursts(info.sampling, event.timeMs);
+    if (shouldSample(info.sampling)) this.#addExcerpts(stream, event, info);
+    info.sampling.matched++;
   }
 
-  /** What spares reading wholly what `add` would pass over. `file`, `source`: as `add` will be given them. */
+  /** Creates the fast path for one file. `file` and `source` must be those passed to `add`. */
   fastPathFor(file: string, source: string): FastPathParser {
-    this.#glimpses = new Glimpses(this.vocabulary.kept, (kind, node) => {
+    this.#fastPath = new FastPath(this.vocabulary.kept, (info, node) => {
       const stream = this.#streams.find(file, source, node);
-      return stream?.facts.passesOverNext(kind.template.id) === true;
+      return stream?.facts.passesOverNext(info.template.id) === true;
     });
-    return this.#glimpses;
+    return this.#fastPath;
   }
 
-  /** Takes in what another scan kept. */
+  /** Merges another scan into this one. */
   merge(other: LogScan): void {
     const ids = this.miner.merge(other.miner);
     const idOf = (id: number): number => ids.get(id) ?? id;
@@ -189,19 +188,19 @@ export class LogScan {
     }
   }
 
-  #kindOf(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
-    const glimpses = this.#glimpses;
-    let kind = glimpses?.kindOf(event);
-    if (kind !== undefined) {
-      this.miner.count(kind.template);
-      return kind;
+  #infoFor(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
+    const fastPath = this.#fastPath;
+    let info = fastPath?.infoFor(event);
+    if (info !== undefined) {
+      this.miner.count(info.template);
+      return info;
     }
-    const shape = glimpses?.shapeOf(event) ?? shapeOfRecord(event, this.vocabulary.kept);
-    kind = this.#kinds.get(shape);
-    if (kind === undefined) kind = this.#learn(shape, file, stream, event);
-    else this.miner.count(kind.template);
-    glimpses?.learn(event, kind);
-    return kind;
+    const shape = fastPath?.shapeOf(event) ?? shapeOfRecord(event, this.vocabulary.kept);
+    info = this.#shapes.get(shape);
+    if (info === undefined) info = this.#learn(shape, file, stream, event);
+    else this.miner.count(info.template);
+    fastPath?.learn(event, info);
+    return info;
   }
 
   #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
@@ -210,32 +209,32 @@ export class LogScan {
     const found: Rule[] = [];
     const matches = matcher.match(event, found);
     const signals = matches.map((match) => match.signal);
-    const capturing = rulesOf(found, (signal) => matcher.capturing.has(signal) && signals.includes(signal));
+    const capturing = uniqueRules(found, (signal) => matcher.capturing.has(signal) && signals.includes(signal));
     const plain = matches.filter((match) => !matcher.capturing.has(match.signal));
     stream.formats.set(event.format, (stream.formats.get(event.format) ?? 0) + 1);
-    let tally = this.#tallies.get(template.id);
-    if (!tally) {
-      tally = newTally(this.#records, this.#isLong);
-      this.#tallies.set(template.id, tally);
+    let sampling = this.#samplings.get(template.id);
+    if (!sampling) {
+      sampling = newSampling(this.#records, this.#isLong);
+      this.#samplings.set(template.id, sampling);
     }
     const ends = signalsExit(signals);
     const readRequest = createRequestReader(event);
-    const kind: ShapeInfo = {
+    const info: ShapeInfo = {
       template,
       signals,
       capturing,
       plain,
       hintsLeft: new Map(),
       ends,
-      tally,
+      sampling,
       readRequest,
       variants: new Map(),
       hasTraceField: event.rest === undefined && parseStackTrace(event) !== undefined,
     };
-    if (this.#kinds.size >= MAX_KINDS) this.#kinds = new ShapeTable();
-    this.#kinds.add(shape, kind);
+    if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
+    this.#shapes.add(shape, info);
     this.#addOrigin(template.id, templateOrigin(file, event));
-    return kind;
+    return info;
   }
 
   #addOrigin(id: number, origin: TemplateOrigin): void {
@@ -244,52 +243,55 @@ export class LogScan {
       this.origins.set(id, origin);
   }
 
-  /** Notes the kinds of a log's first records, and where they come again. */
-  #watchForRestart(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
-    if (this.#beginnings.takeFirst(stream, event, kind.template.id)) {
-      stream.excerpts.add(this.#unworded(FIRST_LINES, stream, event, kind));
+  /** Records the templates that open a log, and their recurrences. */
+  #watchForRestart(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    if (this.#restarts.addFirstLine(stream, event, info.template.id)) {
+      stream.excerpts.add(this.#structuralExcerpt(FIRST_LINES, stream, event, info));
       return;
     }
-    const first = this.#beginnings.takeReturn(stream, kind.template.id);
+    const first = this.#restarts.countRecurrence(stream, info.template.id);
     if (first === undefined) return;
-    const before = first === 0 ? inferPreviousEnd(stream, event.timeMs) : undefined;
-    if (first === 0) stream.begunAnewMs = event.timeMs;
-    stream.excerpts.add({ ...this.#unworded(FIRST_LINES_AGAIN, stream, event, kind), previousEnd: before });
+    const previousEnd = first === 0 ? inferPreviousEnd(stream, event.timeMs) : undefined;
+    if (first === 0) stream.lastRecurrenceMs = event.timeMs;
+    stream.excerpts.add({ ...this.#structuralExcerpt(FIRST_LINES_AGAIN, stream, event, info), previousEnd });
   }
 
-  /** Another process writes on: a new one, where the one before said that it ends, or had written alone for long and does not come back. */
-  #changeProcess(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
-    if (stream.pidTurns > MAX_PID_TURNS && stream.perhapsNew === undefined) return;
-    const hasWritten = event.pid !== undefined && this.#beginnings.hasWritten(stream, event.pid);
-    if (stream.perhapsNew !== undefined) {
-      const isBack = event.pid === stream.perhapsNew.previousPid;
-      stream.perhapsNew = undefined;
+  /**
+   * Handles a change of PID. The process is new if the previous one logged its exit, or if the previous one was
+   * the only writer for a long time and does not write again.
+   */
+  #changeProcess(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    if (stream.pidSwitches > MAX_PID_SWITCHES && stream.pendingNewProcess === undefined) return;
+    const isKnownPid = event.pid !== undefined && this.#restarts.isKnownPid(stream, event.pid);
+    if (stream.pendingNewProcess !== undefined) {
+      const isBack = event.pid === stream.pendingNewProcess.previousPid;
+      stream.pendingNewProcess = undefined;
       if (isBack) return;
     }
-    if (stream.previousPid === undefined || hasWritten) return;
-    const alone = stream.samePid >= STABLE_PID;
-    if (!alone && !stream.saidEnd) stream.pidTurns++;
-    if (stream.pidTurns > MAX_PID_TURNS) return;
-    // PostgreSQL has a process for each session, and each tells its client of the server's end.
-    if (event.format.startsWith('postgres') && (!stream.saidEnd || kind.signals.includes('server-answer')))
+    if (stream.previousPid === undefined || isKnownPid) return;
+    const wasSoleWriter = stream.samePidCount >= STABLE_PID_RECORDS;
+    if (!wasSoleWriter && !stream.loggedExit) stream.pidSwitches++;
+    if (stream.pidSwitches > MAX_PID_SWITCHES) return;
+    // PostgreSQL has one process per session, and each reports the server's shutdown to its client.
+    if (event.format.startsWith('postgres') && (!stream.loggedExit || info.signals.includes('server-answer')))
       return;
-    if (stream.saidEnd) stream.excerpts.add(this.#unworded(NEW_PROCESS, stream, event, kind));
-    else if (alone) stream.perhapsNew = this.#unworded(NEW_PROCESS, stream, event, kind);
-    stream.saidEnd = false;
+    if (stream.loggedExit) stream.excerpts.add(this.#structuralExcerpt(NEW_PROCESS, stream, event, info));
+    else if (wasSoleWriter) stream.pendingNewProcess = this.#structuralExcerpt(NEW_PROCESS, stream, event, info);
+    stream.loggedExit = false;
   }
 
-  #unworded(signal: string, stream: StreamScan, event: LogEvent, kind: ShapeInfo): SignalExcerpt {
-    const previous = previousOf(stream, this.#last);
-    return structuralExcerpt(signal, stream, event, kind.template.id, this.#clockMs, previous);
+  #structuralExcerpt(signal: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): SignalExcerpt {
+    const previous = previousRecord(stream, this.#last);
+    return structuralExcerpt(signal, stream, event, info.template.id, this.#clockMs, previous);
   }
 
-  #sight(stream: StreamScan, event: LogEvent, kind: ShapeInfo): void {
-    const { plain, capturing } = kind;
+  #addExcerpts(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    const { plain, capturing } = info;
     const matches =
       capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
     for (const match of matches) {
-      const previous = AFTER_SILENCE.has(match.signal) ? previousOf(stream, this.#last) : undefined;
-      stream.excerpts.add(matchExcerpt(match, stream, event, kind, this.#clockMs, previous));
+      const previous = NEEDS_PREVIOUS.has(match.signal) ? previousRecord(stream, this.#last) : undefined;
+      stream.excerpts.add(matchExcerpt(match, stream, event, info, this.#clockMs, previous));
     }
   }
 }
@@ -298,12 +300,11 @@ function withOwnFields(event: LogEvent): LogEvent {
   return event.own?.lacksFields ? { ...event, fields: undefined } : event;
 }
 
-/** How many more lines of a kind by a stream are read for names. */
-function hintsLeftOf(kind: ShapeInfo, stream: StreamScan): number {
-  return stream.hintsLeft > 0 ? (kind.hintsLeft.get(stream) ?? HINT_LINES) : 0;
+/** How many more lines of this shape and stream are searched for node names. */
+function nameLinesLeft(info: ShapeInfo, stream: StreamScan): number {
+  return stream.hintsLeft > 0 ? (info.hintsLeft.get(stream) ?? NAME_LINES_PER_SHAPE) : 0;
 }
 
-/** The phrases of some signals, each once. */
-function rulesOf(found: readonly Rule[], wanted: (signal: string) => boolean): readonly Rule[] {
+function uniqueRules(found: readonly Rule[], wanted: (signal: string) => boolean): readonly Rule[] {
   return found.length === 0 ? found : [...new Set(found.filter(({ signal }) => wanted(signal)))];
 }

@@ -1,28 +1,30 @@
 import type { LogEvent } from '../logs/event.ts';
 import { type KeptTokens, shapeOf } from '../templates/shape.ts';
 
-/** Behind so many lines a stack trace counts by its causes, and not by its frames. */
-const REST_LINES = 20;
-/** A line that is not indented, or the cause as Node.js and .NET print it. */
+/** Past this many lines of a stack trace, only the causes count toward the shape. */
+const MAX_FRAME_LINES = 20;
+/** An unindented line, or a cause as Node.js and .NET print it. */
 const CAUSE = /^(?:\S|\s{1,16}(?:\[cause\]|---> |Caused by))/;
 
-/** Members that say who, when, where or how grave, and not what: they do not make another kind of record. */
-const BESIDE_THE_POINT =
+/**
+ * JSON keys for the writer, time, location or level. They do not describe the event and are not part of the shape.
+ */
+const METADATA_KEY =
   /^(?:@?time(?:stamp)?|ts|t|date|host(?:name)?|node|service|name|app|application|caller|level|severity|lvl|log[._]?level|logger(?:_?name)?|thread(?:_?name)?|component|module|source|file|path|url|uri|route|method|trace_?id|span_?id|parent_?(?:span_?)?id|request_?id|correlation_?id|session_?id|version|@version|user|stack(?:_?trace)?)$/i;
 
-/** Keys of an error that stands among the attributes of a record: `attr.error.errmsg`, `err.cause.message`. */
-const ERRORS = new Set(['error', 'err', 'cause', 'exception', 'status', 'reason']);
+/** Keys of an error nested in a record's attributes: `attr.error.errmsg`, `err.cause.message`. */
+const ERROR_KEYS = new Set(['error', 'err', 'cause', 'exception', 'status', 'reason']);
 
-/** Whether a member counts, by its key; keys are few, so each is judged once. */
-const counts = new Map<string, boolean>();
+/** Cache for `isShapeKey`. */
+const shapeKeys = new Map<string, boolean>();
 const MAX_KEYS = 10_000;
-/** The same of keys whose value is 0, by vocabulary. */
-const zeros = new WeakMap<KeptTokens, Map<string, boolean>>();
+/** Cache for `isShapeZero`, per vocabulary. */
+const zeroKeys = new WeakMap<KeptTokens, Map<string, boolean>>();
 
 /**
- * Shape of a record: of its first line, or, of a JSON object, of its message and those members that say what happened;
- * and of the lines joined to it. Records of one shape state the same signals and have one template.
- * `shapeOfLine`: that of its first line, where it is known.
+ * Hashes a record to its shape. It covers the first line (for JSON, the message and the members that describe the
+ * event) and the continuation lines. Records of one shape have the same template and signals.
+ * @param shapeOfLine the shape of the first line, if already computed.
  */
 export function shapeOfRecord(event: LogEvent, kept: KeptTokens, shapeOfLine?: number): number {
   const { raw, rest } = event.own ?? event;
@@ -33,7 +35,7 @@ export function shapeOfRecord(event: LogEvent, kept: KeptTokens, shapeOfLine?: n
   if (rest !== undefined) {
     for (let i = 0; i < rest.length; i++) {
       const line = rest[i] ?? '';
-      if (i < REST_LINES || CAUSE.test(line)) shape = mix(shape, shapeOf(line, kept), i + 1);
+      if (i < MAX_FRAME_LINES || CAUSE.test(line)) shape = mix(shape, shapeOf(line, kept), i + 1);
     }
   }
   return shape;
@@ -44,10 +46,10 @@ function shapeOfMembers(event: LogEvent, members: Record<string, unknown>, kept:
   for (const key in members) {
     const value = members[key];
     if (typeof value === 'string') {
-      if (value !== event.message && isTelling(key)) shape = mix(shape, shapeOf(value, kept), key.length);
+      if (value !== event.message && isShapeKey(key)) shape = mix(shape, shapeOf(value, kept), key.length);
     } else if (typeof value === 'number') {
-      if (isTellingNumber(key, value, kept)) shape = mix(shape, shapeOf(key, kept) + value, key.length);
-    } else if (hasMembers(value) && isTelling(key)) {
+      if (isShapeNumber(key, value, kept)) shape = mix(shape, shapeOf(key, kept) + value, key.length);
+    } else if (hasMembers(value) && isShapeKey(key)) {
       shape = mix(shape, shapeOfInner(value, kept), key.length);
     }
   }
@@ -58,71 +60,71 @@ function hasMembers(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null;
 }
 
-/** Shape of the strings one level down, such as the message and the code of an error, and of an error among them. */
+/** The shape of the strings one level down, such as an error's message and code, and of one nested error. */
 function shapeOfInner(members: Record<string, unknown>, kept: KeptTokens, isInError = false): number {
   let shape = 0;
   for (const key in members) {
     const value = members[key];
-    if (typeof value === 'string' && isTelling(key)) shape = mix(shape, shapeOf(value, kept), key.length);
-    else if (!isInError && hasMembers(value) && ERRORS.has(key))
+    if (typeof value === 'string' && isShapeKey(key)) shape = mix(shape, shapeOf(value, kept), key.length);
+    else if (!isInError && hasMembers(value) && ERROR_KEYS.has(key))
       shape = mix(shape, shapeOfInner(value, kept, true), key.length);
   }
   return shape;
 }
 
-/** Whether the text at a path of keys is part of the shape of its record. */
-export function isTellingPath(path: readonly string[]): boolean {
-  return (path.length <= 2 || (path.length === 3 && ERRORS.has(path[1] ?? ''))) && path.every(isTelling);
+/** Whether the string at a key path is part of the record's shape. */
+export function isShapePath(path: readonly string[]): boolean {
+  return (path.length <= 2 || (path.length === 3 && ERROR_KEYS.has(path[1] ?? ''))) && path.every(isShapeKey);
 }
 
 const STATUS = 'status';
 /** RFC 9110, 15.6. */
 const SERVER_ERRORS = { from: 500, to: 599 };
 
-/** Whether a number is part of the shape of its record: a zero that denies something, or the status of a server error. */
-export function isTellingNumber(key: string, value: number, kept: KeptTokens): boolean {
-  if (value === 0) return isTellingZero(key, kept);
+/** Whether a number is part of the record's shape: a zero that negates a phrase, or a server error status. */
+export function isShapeNumber(key: string, value: number, kept: KeptTokens): boolean {
+  if (value === 0) return isShapeZero(key, kept);
   return value >= SERVER_ERRORS.from && value <= SERVER_ERRORS.to && key === STATUS;
 }
 
-/** Whether any number under a key is. */
-export function hasTellingNumbers(key: string, kept: KeptTokens): boolean {
-  return key === STATUS || isTellingZero(key, kept);
+/** Whether some values of a numeric key are part of the shape. */
+export function hasShapeNumbers(key: string, kept: KeptTokens): boolean {
+  return key === STATUS || isShapeZero(key, kept);
 }
 
-/** Whether the vocabulary has a zero beside that key: `"deadlocks":0` says the opposite of `"deadlocks":3`. */
-function isTellingZero(key: string, kept: KeptTokens): boolean {
-  let known = zeros.get(kept);
+/** Whether a zero under this key negates a phrase: `"deadlocks":0` means the opposite of `"deadlocks":3`. */
+function isShapeZero(key: string, kept: KeptTokens): boolean {
+  let known = zeroKeys.get(kept);
   if (known === undefined) {
     known = new Map();
-    zeros.set(kept, known);
+    zeroKeys.set(kept, known);
   }
-  let telling = known.get(key);
-  if (telling === undefined) {
-    telling = shapeOf(`${key} 0`, kept) !== shapeOf(`${key} 7654321`, kept);
-    if (known.size < MAX_KEYS) known.set(key, telling);
+  let counts = known.get(key);
+  if (counts === undefined) {
+    counts = shapeOf(`${key} 0`, kept) !== shapeOf(`${key} 7654321`, kept);
+    if (known.size < MAX_KEYS) known.set(key, counts);
   }
-  return telling;
+  return counts;
 }
 
-/** Whether the text under a key says what happened. */
-function isTelling(key: string): boolean {
-  let telling = counts.get(key);
-  if (telling === undefined) {
-    telling = !BESIDE_THE_POINT.test(key);
-    if (counts.size < MAX_KEYS) counts.set(key, telling);
+/** Whether the string under a key describes the event. */
+function isShapeKey(key: string): boolean {
+  let counts = shapeKeys.get(key);
+  if (counts === undefined) {
+    counts = !METADATA_KEY.test(key);
+    if (shapeKeys.size < MAX_KEYS) shapeKeys.set(key, counts);
   }
-  return telling;
+  return counts;
 }
 
-/** Joins two shapes and a small number into one below 2^53. */
+/** Combines two shapes and a small integer into a shape below 2^53. */
 export function mix(a: number, b: number, salt: number): number {
   const low = Math.imul((a >>> 0) ^ salt, 0x9e3779b1) ^ (b >>> 0);
   const high = Math.imul((a / 0x100000000) >>> 0, 31) ^ ((b / 0x100000000) >>> 0);
   return (low >>> 0) + (high & 0x1fffff) * 0x100000000;
 }
 
-/** A hash table from line shapes (integers below 2^53) to values; open addressing, so that no key is boxed. */
+/** A hash table keyed by shape, an integer below 2^53. Open addressing avoids boxing the keys. */
 export class ShapeTable<V> {
   #keys = new Float64Array(64).fill(-1);
   #values: (V | undefined)[] = new Array(64);

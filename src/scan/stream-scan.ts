@@ -17,71 +17,71 @@ import type { KnownServer } from '../topology/products.ts';
 import { ExcerptLog, MAX_SIGNAL_TEXT, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
 import { isSystemProgram, Programs } from './programs.ts';
 
-const HINT_LINES_IN_ALL = 1_500;
-const HINT_LINES_OF_LONG = 500;
+const MAX_NAME_LINES = 1_500;
+const MAX_NAME_LINES_LONG = 500;
 const RATE_BIN_MS = 1_000;
 const RATE_BINS = 512;
-/** So many records in a row make a process that may be new the one that writes. */
-const SURE_PID = 5;
+/** This many consecutive records confirm a pending new process. */
+const CONFIRM_PID_RECORDS = 5;
 
-/** What a pass keeps of one stream: a file, or one of several nodes that share it. */
+/** The scan's result for one log stream: a file, or one of several nodes that share a file. */
 export interface StreamScan {
   key: string;
   /** File name without rotation suffix. */
   source: string;
   rawNode: string | undefined;
   records: number;
-  /** Whether its records are what Kubernetes or Docker says of it. */
+  /** Its records are status reports from Kubernetes or Docker about the node. */
   isStatusStream: boolean;
-  /** The file its latest record stands in. */
+  /** The file of its latest record. */
   file: string;
   files: Set<string>;
   hints: IdentityHints;
-  /** How many more of its lines are read for names. */
+  /** How many more lines are searched for node names. */
   hintsLeft: number;
   facts: FactCollector;
-  /** Which programs wrote its records, where they tell. */
+  /** The programs that wrote its records, if the log names them. */
   programs: Programs;
-  /** The server among them; known when the pass is over. */
+  /** The main server among them. Set when the pass is over. */
   server: KnownServer | undefined;
-  /** The key of the stream in whose log it writes, where it is a further server there. */
+  /** For an extra server in a shared log: the key of that log's stream. */
   carvedFrom: string | undefined;
-  /** The same as `facts` of the bystanders among them, once these are known; `facts` is then of the others. */
+  /** The facts of co-located processes, once the roles are known. `facts` then excludes them. */
   colocatedFacts: FactCollector | undefined;
   excerpts: ExcerptLog;
-  /** Records that state each signal, over time; exact where excerpts are a sample. */
+  /** Matching records over time, by signal. These counts are exact, while the excerpts are sampled. */
   rates: Map<string, TimeBins>;
-  /** Kinds of records by format. */
+  /** The number of shapes by format. */
   formats: Map<string, number>;
-  /** The kinds of its first records; when they come again, its process has probably started again. */
+  /** The templates of its first records. Their recurrence suggests a restart. */
   firstTemplates: number[];
-  /** How often each of them came again, up to a limit. */
-  returnsOfFirst: number[];
-  /** When the very first of them last came again. */
-  begunAnewMs: number | undefined;
+  /** How often each of them recurred, up to a limit. */
+  recurrences: number[];
+  /** When the very first of them last recurred. */
+  lastRecurrenceMs: number | undefined;
   previousFile: string;
   previousLine: number | undefined;
   previousMs: number | undefined;
   previousText: LazyLine;
   previousPid: number | undefined;
-  /** Kind of the latest record, where neither its level nor its words tell of trouble. */
-  previousPlain: number | undefined;
-  /** The latest such record of a kind that hardly ever came. */
-  lastRare: { kind: number; line: number; timeMs: number } | undefined;
-  /** Records in a row that one process wrote. */
-  samePid: number;
-  /** Whether what looks like ids of processes numbers threads or connections: no process that writes logs has the id 0. */
-  numbersThreads: boolean;
-  /** Whether its latest process said that it ends. */
-  saidEnd: boolean;
-  /** The first record of a process that may be a new one; it is, unless the one before writes again soon. */
-  perhapsNew: SignalExcerpt | undefined;
-  /** How often processes took turns without one having ended: a log that several write at once. */
-  pidTurns: number;
+  /** The latest record's template, if it matches no signal and is below warning level. */
+  previousInfoTemplate: number | undefined;
+  /** The latest such record with a rare template. */
+  lastRare: { templateId: number; line: number; timeMs: number } | undefined;
+  /** Consecutive records with the same PID. */
+  samePidCount: number;
+  /** The PIDs really number threads or connections. PID 0 shows this, because no process that logs has it. */
+  pidsAreThreads: boolean;
+  /** Whether the latest process logged its exit. */
+  loggedExit: boolean;
+  /** The first record of a possibly new process. It is discarded if the previous process logs again soon. */
+  pendingNewProcess: SignalExcerpt | undefined;
+  /** PID changes without an exit. Many of them mean that several processes share the log. */
+  pidSwitches: number;
 }
 
-/** A stream of whom nothing is kept yet. `key`: any name that tells streams apart. */
-export function newStreamScan(
+/** Creates an empty stream. `key` is any unique name. */
+function newStreamScan(
   key: string,
   file: string,
   source: string,
@@ -97,7 +97,7 @@ export function newStreamScan(
     file,
     files: new Set(),
     hints: newIdentityHints(),
-    hintsLeft: isLong ? HINT_LINES_OF_LONG : HINT_LINES_IN_ALL,
+    hintsLeft: isLong ? MAX_NAME_LINES_LONG : MAX_NAME_LINES,
     facts: new FactCollector(key, file, isLong),
     programs: new Programs(),
     server: undefined,
@@ -107,24 +107,24 @@ export function newStreamScan(
     rates: new Map(),
     formats: new Map(),
     firstTemplates: [],
-    returnsOfFirst: [],
-    begunAnewMs: undefined,
+    recurrences: [],
+    lastRecurrenceMs: undefined,
     previousFile: file,
     previousLine: undefined,
     previousMs: undefined,
     previousText: new LazyLine(),
     previousPid: undefined,
-    previousPlain: undefined,
+    previousInfoTemplate: undefined,
     lastRare: undefined,
-    samePid: 0,
-    numbersThreads: false,
-    saidEnd: false,
-    perhapsNew: undefined,
-    pidTurns: 0,
+    samePidCount: 0,
+    pidsAreThreads: false,
+    loggedExit: false,
+    pendingNewProcess: undefined,
+    pidSwitches: 0,
   };
 }
 
-/** Joins what two scans kept of one stream; `idOf` gives the ids of templates in the joined scan. */
+/** Merges two scans of one stream. `idOf` maps their template IDs to those of the merged scan. */
 export function mergeStreamScans(
   ours: StreamScan | undefined,
   theirs: StreamScan,
@@ -152,13 +152,13 @@ export function mergeStreamScans(
   return ours;
 }
 
-/** What all records of a stream show, whoever wrote them. */
+/** The fact collectors of a stream's service and of its co-located processes. */
 export function factCollectors({ facts, colocatedFacts }: StreamScan): FactCollector[] {
   return colocatedFacts === undefined ? [facts] : [facts, colocatedFacts];
 }
 
-/** Signals for which the record before them matters: how long the log was silent before. */
-export const AFTER_SILENCE = new Set([
+/** Signals whose excerpts keep the previous record, because the gap before them matters. */
+export const NEEDS_PREVIOUS = new Set([
   'process-started',
   'process-ready',
   'panic',
@@ -175,10 +175,13 @@ export const AFTER_SILENCE = new Set([
   'higher-term-seen',
 ]);
 
-/** The latest record of a stream, or of its file where one of the two has no name: both may be one. `last`: who wrote the file's. */
-export function previousOf(of: StreamScan, last: StreamScan | undefined): Excerpt | undefined {
-  const isOne = last?.source === of.source && (of.rawNode === undefined || last.rawNode === undefined);
-  const stream = isOne ? last : of;
+/**
+ * The latest record of a stream. `last` wrote the file's latest record, which is used instead if either of the two
+ * streams is unnamed: they may be the same node.
+ */
+export function previousRecord(of: StreamScan, last: StreamScan | undefined): Excerpt | undefined {
+  const isSameWriter = last?.source === of.source && (of.rawNode === undefined || last.rawNode === undefined);
+  const stream = isSameWriter ? last : of;
   if (stream.previousLine === undefined) return undefined;
   return {
     file: stream.previousFile,
@@ -188,7 +191,7 @@ export function previousOf(of: StreamScan, last: StreamScan | undefined): Excerp
   };
 }
 
-/** Counts a record of the stream that states signals. */
+/** Adds a record to the rates of its signals. */
 export function countSignals(
   stream: StreamScan,
   timeMs: number | undefined,
@@ -205,86 +208,86 @@ export function countSignals(
   }
 }
 
-interface RecordKind {
+interface RecordInfo {
   template: Template;
   signals: readonly string[];
   ends: boolean;
 }
 
-/** Of a kind that came more often in all logs, a record is no last word. */
-const RARE = 20;
+/** A template that occurs more often across all logs is not a shutdown line. */
+const MAX_RARE_COUNT = 20;
 
-/** Keeps of a record what the next one of its stream is compared with. `kind`: what it says, `ends` that its process ends. */
-export function rememberRecord(stream: StreamScan, event: LogEvent, kind: RecordKind): void {
-  const { template, signals, ends } = kind;
+/** Stores what the stream's next record is compared with. */
+export function rememberRecord(stream: StreamScan, event: LogEvent, info: RecordInfo): void {
+  const { template, signals, ends } = info;
   const isPlain = signals.length === 0 && !isProblem(event.level);
-  stream.previousPlain = isPlain ? template.id : undefined;
-  // What a scanner asks for is rare too, and no goodbye.
-  if (isPlain && template.count <= RARE && event.timeMs !== undefined && !isRequest({ text: event.raw }))
-    stream.lastRare = { kind: template.id, line: event.line, timeMs: event.timeMs };
+  stream.previousInfoTemplate = isPlain ? template.id : undefined;
+  // A scanner's requests are rare too, but are not shutdown lines.
+  if (isPlain && template.count <= MAX_RARE_COUNT && event.timeMs !== undefined && !isRequest({ text: event.raw }))
+    stream.lastRare = { templateId: template.id, line: event.line, timeMs: event.timeMs };
   stream.previousFile = stream.file;
   stream.previousLine = event.line;
   stream.previousMs = event.timeMs;
   stream.previousText.hold(event);
   if (event.pid === undefined) return;
-  if (event.pid === 0) stream.numbersThreads = true;
-  stream.samePid = event.pid === stream.previousPid ? stream.samePid + 1 : 1;
+  if (event.pid === 0) stream.pidsAreThreads = true;
+  stream.samePidCount = event.pid === stream.previousPid ? stream.samePidCount + 1 : 1;
   stream.previousPid = event.pid;
-  if (ends) stream.saidEnd = true;
-  if (stream.perhapsNew !== undefined && stream.samePid >= SURE_PID) {
-    stream.excerpts.add(stream.perhapsNew);
-    stream.perhapsNew = undefined;
+  if (ends) stream.loggedExit = true;
+  if (stream.pendingNewProcess !== undefined && stream.samePidCount >= CONFIRM_PID_RECORDS) {
+    stream.excerpts.add(stream.pendingNewProcess);
+    stream.pendingNewProcess = undefined;
   }
 }
 
 const BANNER_LINES = 20;
 
 /**
- * Reads a record for names of nodes; returns whether its first line names anything new. The further lines are read where
- * it tells of no trouble: a banner with the addresses of its process. Of a stack trace only the line of its error is.
+ * Searches a record for node names and returns whether its first line has a new one. Continuation lines are
+ * searched in informational records, which may be banners with addresses. In a stack trace only the error line is.
  */
 export function readNames(hints: IdentityHints, event: LogEvent): boolean {
   const { raw, rest } = event.own ?? event;
   const { level, timeMs } = event;
-  // The port of an exporter or of sshd does not make its machine a server.
+  // The port of an exporter or of sshd does not make the host a server.
   const into = isSystemProgram(event.program) ? { ...hints, ports: new Set<number>() } : hints;
-  const tellsNew = readIdentityHints(into, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
-  const further =
+  const foundNew = readIdentityHints(into, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
+  const continuation =
     level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [thrownIn({ rest })];
-  for (const line of further ?? [])
+  for (const line of continuation ?? [])
     if (line !== undefined && line.length <= MAX_SIGNAL_TEXT) readIdentityHints(hints, line, timeMs);
-  return tellsNew;
+  return foundNew;
 }
 
-/** Further nodes of a file, and further logs that were gathered into it, are taken for the file itself. */
+/** Past this limit, further nodes and aggregated logs of a file are attributed to the file itself. */
 const MAX_STREAMS = 2_000;
 
-/** The streams of a pass. Those of one file take turns, so that the last file's are found without making a key. */
+/** The streams of a scan. Those of the current file are cached, so that most lookups build no key. */
 export class StreamTable {
   readonly byKey = new Map<string, StreamScan>();
   #last: StreamScan | undefined;
-  /** Streams of the file at hand, by node. */
-  readonly #ofNode = new Map<string | undefined, StreamScan>();
+  /** The streams of the current file, by node. */
+  readonly #byNode = new Map<string | undefined, StreamScan>();
   readonly #isLong: boolean;
 
-  /** `isLong`: whether a sample of the records is enough to learn what their numbers do. */
+  /** @param isLong whether the numbers in records are sampled. */
   constructor(isLong: boolean) {
     this.#isLong = isLong;
   }
 
-  /** Finds or makes the stream of a file's record that names `node`. `source`: the file's name without rotation suffix. */
+  /** Finds or creates the stream of a node in a file. `source` is the file name without its rotation suffix. */
   of(file: string, source: string, node: string | undefined): StreamScan {
     const last = this.#last;
     if (last !== undefined && last.source === source && last.file === file) {
       if (last.rawNode === node) return last;
-    } else this.#ofNode.clear();
-    const stream = this.#ofNode.get(node) ?? this.#open(file, source, node);
+    } else this.#byNode.clear();
+    const stream = this.#byNode.get(node) ?? this.#open(file, source, node);
     this.#last = stream;
     return stream;
   }
 
-  /** Finds or makes the stream of a further server in the log of another. */
-  carve({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
+  /** Finds or creates the stream of an extra server in another stream's log. */
+  substream({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
     const key = substreamKey(from, server);
     const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#isLong);
     if (stream.carvedFrom === undefined) this.byKey.set(key, stream);
@@ -292,18 +295,18 @@ export class StreamTable {
     return turnTo(stream, file);
   }
 
-  /** The stream, if it has written in the file at hand. */
+  /** The stream, if it has a record in the current file. */
   find(file: string, source: string, node: string | undefined): StreamScan | undefined {
     const last = this.#last;
     if (last === undefined || last.source !== source || last.file !== file) return undefined;
-    return last.rawNode === node ? last : this.#ofNode.get(node);
+    return last.rawNode === node ? last : this.#byNode.get(node);
   }
 
-  /** Puts a stream in the place of the one with its key. */
+  /** Adds a stream, replacing the one with the same key. */
   put(stream: StreamScan): void {
     this.byKey.set(stream.key, stream);
     this.#last = undefined;
-    this.#ofNode.clear();
+    this.#byNode.clear();
   }
 
   #open(file: string, source: string, node: string | undefined): StreamScan {
@@ -315,12 +318,12 @@ export class StreamTable {
       stream = newStreamScan(key, file, source, node, this.#isLong);
       this.byKey.set(key, stream);
     }
-    this.#ofNode.set(stream.rawNode, stream);
+    this.#byNode.set(stream.rawNode, stream);
     return turnTo(stream, file);
   }
 }
 
-/** The key of a further server in the log of a stream: `syslog#etcd`, and behind it what the records call their node. */
+/** The key of an extra server in a stream's log: `syslog#etcd`, followed by the node name if there is one. */
 export function substreamKey(key: string, server: string): string {
   const at = key.indexOf('\0');
   return at < 0 ? `${key}#${server}` : `${key.slice(0, at)}#${server}${key.slice(at)}`;

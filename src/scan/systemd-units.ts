@@ -1,81 +1,81 @@
 import { readUnitMessage, type UnitEvent, type UnitMessage } from '../logs/formats/text/systemd.ts';
 
 const MAX_UNITS = 2_000;
-/** The last output of a job may be written down after its end. */
-const LATE_MS = 1_000;
-/** Who starts a server by hand gives up sooner. */
-const BY_TIMER = 3;
-/** Not every start is told to end. */
-const LONGEST_START_MS = 3_600_000;
-/** Behind these systemd says how the job that waited for them went. */
+/** A job's last output may be logged after its end. */
+const LATE_OUTPUT_MS = 1_000;
+/** A person who starts a server by hand gives up after fewer attempts. */
+const MIN_TIMER_ATTEMPTS = 3;
+/** Bounds a start whose end is never logged. */
+const MAX_START_MS = 3_600_000;
+/** After these events, systemd logs the outcome of the job that waited for the unit. */
 const ENDS = new Set<UnitEvent>(['succeeded', 'failed', 'restarting']);
 const OUTCOMES = new Set<UnitEvent>(['finished', 'started', 'unstarted', 'stopped']);
 
-/** The units of one machine, as systemd tells of them: which are services, and which jobs that run and end. */
+/** Tracks the systemd units of one host, to distinguish services from jobs that run and exit. */
 export class SystemdUnits {
-  /** How often each thing was said, by name or description. */
-  readonly #said = new Map<string, Map<UnitEvent, number>>();
+  /** By unit name or description. */
+  readonly #eventCounts = new Map<string, Map<UnitEvent, number>>();
   readonly #nameByDescription = new Map<string, string>();
   readonly #descriptionByName = new Map<string, string>();
-  /** Those that are being started, and until when. */
+  /** The units that are starting, each with the time until which that holds. */
   readonly #starting = new Map<string, number>();
   #last: UnitMessage | undefined;
 
-  /** Takes in a message of systemd. */
+  /** Adds a message from systemd. */
   add(message: string, timeMs: number): void {
-    const told = readUnitMessage(message);
-    const before = this.#last;
-    this.#last = told;
-    if (told === undefined || (this.#said.size >= MAX_UNITS && !this.#said.has(told.unit))) return;
-    const { unit } = told;
-    if (!told.isNamed && before?.isNamed && ENDS.has(before.event) && OUTCOMES.has(told.event))
-      this.#learnName(unit, before.unit);
-    // Until version 245 a job that had ended well was "started".
+    const parsed = readUnitMessage(message);
+    const previous = this.#last;
+    this.#last = parsed;
+    if (parsed === undefined || (this.#eventCounts.size >= MAX_UNITS && !this.#eventCounts.has(parsed.unit))) return;
+    const { unit } = parsed;
+    if (!parsed.isNamed && previous?.isNamed && ENDS.has(previous.event) && OUTCOMES.has(parsed.event))
+      this.#learnName(unit, previous.unit);
+    // Before version 245, systemd logged a successful job as "started".
     const hasEnded =
-      told.event === 'started' && before?.event === 'succeeded' && before.unit === this.nameOf(unit);
-    const event = hasEnded ? 'finished' : told.event;
-    const said = this.#said.get(unit) ?? new Map<UnitEvent, number>();
-    this.#said.set(unit, said.set(event, (said.get(event) ?? 0) + 1));
-    if (event === 'starting') this.#starting.set(unit, timeMs + LONGEST_START_MS);
-    else if (OUTCOMES.has(event) && this.#starting.has(unit)) this.#starting.set(unit, timeMs + LATE_MS);
+      parsed.event === 'started' && previous?.event === 'succeeded' && previous.unit === this.nameOf(unit);
+    const event = hasEnded ? 'finished' : parsed.event;
+    const eventCounts = this.#eventCounts.get(unit) ?? new Map<UnitEvent, number>();
+    this.#eventCounts.set(unit, eventCounts.set(event, (eventCounts.get(event) ?? 0) + 1));
+    if (event === 'starting') this.#starting.set(unit, timeMs + MAX_START_MS);
+    else if (OUTCOMES.has(event) && this.#starting.has(unit)) this.#starting.set(unit, timeMs + LATE_OUTPUT_MS);
   }
 
-  /** The name of a unit that systemd calls by its description, where the log tells it. */
+  /** Resolves a unit's description to its name, if the log shows it. */
   nameOf(unit: string): string {
     return this.#nameByDescription.get(unit) ?? unit;
   }
 
-  /** The units that are being started at the time of the latest record. */
+  /** The units that are starting at the time of the latest record. */
   startingAt(timeMs: number): string[] {
     for (const [unit, untilMs] of this.#starting) if (untilMs < timeMs) this.#starting.delete(unit);
     return [...this.#starting.keys()];
   }
 
-  /** Whether a unit is seen to do its work and end, or has a timer, or is tried as often as one would. */
+  /** Whether a unit has a timer, runs to completion, or is retried as often as a timer would. */
   isJob(unit: string): boolean {
     const count = this.#counter(unit);
-    const hasTimer = this.#said.has(`${this.nameOf(unit).replace(/\.service$/, '')}.timer`);
+    const hasTimer = this.#eventCounts.has(`${this.nameOf(unit).replace(/\.service$/, '')}.timer`);
     const endsByItself = count('succeeded') > count('stopping') + count('restarting') + 1;
     return (
       hasTimer ||
       this.hasFinished(unit) ||
       endsByItself ||
-      (this.onlyFails(unit) && count('unstarted') >= BY_TIMER)
+      (this.onlyFails(unit) && count('unstarted') >= MIN_TIMER_ATTEMPTS)
     );
   }
 
-  /** Whether systemd has waited for a unit's command to end. */
+  /** Whether systemd waited for a unit's command to finish. */
   hasFinished(unit: string): boolean {
     return this.#counter(unit)('finished') > 0;
   }
 
-  /** Whether a unit has ended well each time that it ended. */
+  /** Whether a unit has exited at least once, and never with a failure. */
   alwaysSucceeds(unit: string): boolean {
     const count = this.#counter(unit);
     return count('succeeded') > 0 && count('failed') === 0;
   }
 
-  /** Whether a unit has only ever failed to start, and systemd did not try again: so does a job that fails each time. */
+  /** Whether every start of a unit failed and systemd never restarted it. A job that always fails looks like this. */
   onlyFails(unit: string): boolean {
     const count = this.#counter(unit);
     return count('unstarted') > 0 && count('started') + count('stopping') + count('restarting') === 0;
@@ -89,7 +89,7 @@ export class SystemdUnits {
 
   #counter(unit: string): (event: UnitEvent) => number {
     const name = this.nameOf(unit);
-    const said = [name, this.#descriptionByName.get(name) ?? ''].map((each) => this.#said.get(each));
-    return (event) => said.reduce((sum, counts) => sum + (counts?.get(event) ?? 0), 0);
+    const eventCounts = [name, this.#descriptionByName.get(name) ?? ''].map((each) => this.#eventCounts.get(each));
+    return (event) => eventCounts.reduce((sum, counts) => sum + (counts?.get(event) ?? 0), 0);
   }
 }

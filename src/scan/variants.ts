@@ -5,55 +5,55 @@ import { isFrame, parseStackTrace, type StackTrace } from '../logs/stack-trace.t
 import { formOf } from '../templates/message-form.ts';
 import { quotedLine } from './excerpt-log.ts';
 
-/** One record, reduced to what a reader needs of it. */
+/** A record, reduced to what answers show. */
 export interface RecordSample
   extends Pick<LogEvent, 'line' | 'timeMs' | 'level' | 'node' | 'component' | 'fields'> {
   file: string;
   message: string;
   trace: StackTrace | undefined;
-  /** Its continuation lines, where they are no stack trace. */
+  /** Its continuation lines, unless they are a stack trace. */
   continuation: readonly string[];
-  /** The physical line that names its error, else its first: what a finding may quote verbatim. */
+  /** The physical line that names its error, or else its first line. Findings quote it verbatim. */
   quote: Excerpt;
 }
 
 /** Records of one variant in one log stream without a long gap between them. */
 export interface Episode {
-  /** Its first record; of a JSON record only the line, which takes far less memory and can be parsed again. */
+  /** Its first record. For JSON only the line is kept, which takes far less memory and can be parsed again. */
   first: RecordSample | Excerpt;
   /** Position of the first record in its stream, from 1. */
   ordinal: number;
-  /** A record without a time has that of the record before it; undefined where there is none. */
+  /** An untimed record takes the time of the record before it. Undefined if there is none. */
   startMs: number | undefined;
   endMs: number | undefined;
   count: number;
 }
 
 /**
- * Records with the same level, message form and error. It is finer than a template, which would hide a new exception
- * behind a message that is logged every day.
+ * Records with the same level, message form and error. A variant is finer than a template, which would hide a new
+ * exception behind a routine message.
  */
 export interface Variant {
   /** Equal for the same variant in another scan. */
   key: string;
   templateId: number;
   level: Level | undefined;
-  /** The form of its deepest cause, error field or continuation lines; empty where it has none. */
+  /** The form of its root cause, error field or continuation lines. Empty if it has none. */
   detail: string;
   signals: readonly string[];
   /** By the key of the log stream. */
   streams: Map<string, Occurrences>;
 }
 
-/** When one log stream wrote a variant. */
+/** When one log stream logged a variant. */
 interface Occurrences {
   episodes: Episode[];
-  /** A longer gap begins a new episode. It doubles whenever there are too many. */
+  /** A longer gap starts a new episode. It doubles whenever there are too many episodes. */
   gapMs: number;
 }
 
 const MAX_VARIANTS = 20_000;
-/** Errors have room of their own, so that a flood of other templates cannot hide them. */
+/** Extra capacity for errors, so that a flood of other templates cannot hide them. */
 const MAX_ERROR_VARIANTS = 5_000;
 const MAX_EPISODES = 12;
 const FIRST_GAP_MS = 3_000;
@@ -61,7 +61,7 @@ const MAX_MESSAGE_CHARS = 2_000;
 const CONTINUATION_LINES = 12;
 const DETAIL_LINES = 3;
 const DETAIL_TOKENS = 40;
-/** Formats whose line holds the whole record, with nothing taken from an envelope around it. */
+/** Formats whose line holds the entire record, with no envelope around it. */
 const PLAIN_JSON = new Set(['json', 'pino', 'zap-json']);
 const ERROR_FIELD = /^(?:err|error|exception|cause|reason)(?:[._]?(?:message|msg|type|code))?$/i;
 
@@ -71,19 +71,19 @@ export class VariantTable {
   /** Whether records went uncounted because the table was full. */
   isFull = false;
 
-  /** Finds or makes the variant of a record; undefined where the table is full. */
+  /** Finds or creates the variant of a record. Undefined if the table is full. */
   of(event: LogEvent, templateId: number, form: string, signals: readonly string[]): Variant | undefined {
     const { level } = event;
-    const detail = detailOf(event);
+    const detail = errorDetail(event);
     const key = `${level ?? ''}\0${form}\0${detail}`;
-    return this.#adopt({ key, templateId, level, detail, signals, streams: new Map() });
+    return this.#intern({ key, templateId, level, detail, signals, streams: new Map() });
   }
 
-  /** Takes in another table; `idOf` gives the ids of its templates in this scan. */
+  /** Merges another table into this one. `idOf` maps its template IDs to those of this scan. */
   merge(other: VariantTable, idOf: (templateId: number) => number): void {
     this.isFull ||= other.isFull;
     for (const theirs of other.byKey.values()) {
-      const ours = this.#adopt({ ...theirs, templateId: idOf(theirs.templateId), streams: new Map() });
+      const ours = this.#intern({ ...theirs, templateId: idOf(theirs.templateId), streams: new Map() });
       for (const [stream, { episodes, gapMs }] of theirs.streams) {
         const known = ours?.streams.get(stream)?.episodes ?? [];
         ours?.streams.set(stream, { episodes: [...known, ...episodes], gapMs });
@@ -91,7 +91,7 @@ export class VariantTable {
     }
   }
 
-  #adopt(variant: Variant): Variant | undefined {
+  #intern(variant: Variant): Variant | undefined {
     const known = this.byKey.get(variant.key);
     if (known !== undefined) return known;
     const isError = variant.level === 'error' || variant.level === 'fatal';
@@ -104,7 +104,7 @@ export class VariantTable {
   }
 }
 
-/** Counts the latest record of a log stream. `clockMs`: its time, or that of the last record that had one. */
+/** Counts the latest record of a stream. `clockMs` is its timestamp, or that of the last timestamped record. */
 export function countRecord(
   variant: Variant,
   stream: { key: string; file: string; records: number },
@@ -123,12 +123,12 @@ export function countRecord(
     if (timeMs !== undefined && timeMs > (last.endMs ?? 0)) last.endMs = timeMs;
     return;
   }
-  const first = firstOf(stream.file, event, last);
+  const first = firstRecord(stream.file, event, last);
   own.episodes.push({ first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 });
   while (own.episodes.length > MAX_EPISODES) coarsen(own);
 }
 
-function firstOf(file: string, event: LogEvent, before: Episode | undefined): Episode['first'] {
+function firstRecord(file: string, event: LogEvent, before: Episode | undefined): Episode['first'] {
   const { line, timeMs, raw, rest, own } = event;
   if (
     rest === undefined &&
@@ -173,24 +173,24 @@ export function sampleOf(file: string, event: LogEvent): RecordSample {
     message: event.message.slice(0, MAX_MESSAGE_CHARS),
     fields: event.own?.lacksFields ? undefined : event.fields,
     trace,
-    continuation: trace === undefined ? continuationOf(event) : [],
+    continuation: trace === undefined ? continuationLines(event) : [],
     quote: makeExcerpt(file, quoted.line, timeMs, quoted.text),
   };
 }
 
-function continuationOf(event: LogEvent): string[] {
+function continuationLines(event: LogEvent): string[] {
   return ((event.own ?? event).rest ?? [])
     .filter((line) => /[a-z]{2}/i.test(line) && !isFrame(line) && line.trim() !== event.message)
     .slice(0, CONTINUATION_LINES)
     .map((line) => line.trim().slice(0, MAX_MESSAGE_CHARS));
 }
 
-function detailOf(event: LogEvent): string {
+function errorDetail(event: LogEvent): string {
   const trace = parseStackTrace(event);
   const texts =
     trace && trace.cause !== event.message
       ? [trace.cause]
-      : [...errorFields(event), ...continuationOf(event)];
+      : [...errorFields(event), ...continuationLines(event)];
   return texts
     .slice(0, DETAIL_LINES)
     .map((text) => formOf(text).tokens.slice(0, DETAIL_TOKENS).join(' '))

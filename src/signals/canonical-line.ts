@@ -4,35 +4,35 @@ const BACKSLASH = 92;
 
 const NO_BREAK_SPACE = 0xa0;
 
-/** `<`, `>` and `&` as Go's encoding/json writes them behind a backslash. */
-const SIGNS = new Map([
+/** `<`, `>` and `&` as Go's encoding/json escapes them. */
+const HTML_ESCAPES = new Map([
   ['u003c', 60],
   ['u003e', 62],
   ['u0026', 38],
 ]);
-const SIGN_LENGTH = 6;
+const HTML_ESCAPE_LENGTH = 6;
 
-/** Lower case of each code below 256; 0 where the code needs a closer look (white space, controls, backslash). */
+/** The lower case of each code below 256. 0 marks special handling: white space, controls and the backslash. */
 const FOLDED = Uint8Array.from({ length: 256 }, (_, code) => {
   if (code <= SPACE || code === BACKSLASH || code === NO_BREAK_SPACE) return 0;
   return code >= 65 && code <= 90 ? code + 32 : code;
 });
 
 /**
- * A line in the form in which phrases are compared: ASCII lower case, each run of white space one space.
- * Lines that hold JSON text say the same as their content: `\"` counts as `"`, `\u003e` as `>`, and `\n`, `\r`, `\t` as white space.
- * One instance is filled again and again; it never shrinks.
+ * A line normalized for phrase matching: ASCII lower case, with each run of white space as one space. JSON escapes
+ * are decoded: `\"` counts as `"`, `\u003e` as `>`, and `\n`, `\r` and `\t` as white space. An instance is reused
+ * for many lines and never shrinks.
  */
 export class CanonicalLine {
-  /** UTF-16 codes; a zero stands at `length`, and nowhere before, so that a scan needs no other bound. */
+  /** UTF-16 codes. The only zero is at `length`, so a scan needs no other bounds check. */
   codes = new Uint16Array(1024);
   length = 0;
   #line = '';
-  /** The line's own codes: copying a string whole costs a third of asking it for one code after the other. */
+  /** The original codes. Copying the string at once costs a third of calling `charCodeAt` for each. */
   #buffer = Buffer.alloc(2048);
   #source = new Uint16Array(this.#buffer.buffer, this.#buffer.byteOffset, 1024);
-  /** From the place `#shiftPlaces[k]` on, the index in the line is the place plus `#shifts[k]`. */
-  readonly #shiftPlaces: number[] = [];
+  /** From `#shiftPositions[k]` on, the index in the original line is the position plus `#shifts[k]`. */
+  readonly #shiftPositions: number[] = [];
   readonly #shifts: number[] = [];
   #shiftCount = 0;
 
@@ -57,11 +57,11 @@ export class CanonicalLine {
         codes[length++] = SPACE;
         continue;
       }
-      const sign = code === BACKSLASH ? SIGNS.get(line.slice(i + 1, i + SIGN_LENGTH)) : undefined;
-      const last = sign !== undefined ? i + SIGN_LENGTH - 1 : code === BACKSLASH ? escapeEnd(source, i) : i;
-      const meant = last === i ? code : source[last];
-      if (sign !== undefined) codes[length++] = sign;
-      else if (meant === BACKSLASH || meant === QUOTE) codes[length++] = meant;
+      const escaped = code === BACKSLASH ? HTML_ESCAPES.get(line.slice(i + 1, i + HTML_ESCAPE_LENGTH)) : undefined;
+      const last = escaped !== undefined ? i + HTML_ESCAPE_LENGTH - 1 : code === BACKSLASH ? escapeEnd(source, i) : i;
+      const literal = last === i ? code : source[last];
+      if (escaped !== undefined) codes[length++] = escaped;
+      else if (literal === BACKSLASH || literal === QUOTE) codes[length++] = literal;
       else if (length === 0 || codes[length - 1] !== SPACE) codes[length++] = SPACE;
       i = last;
       this.#shift(length, i + 1 - length);
@@ -76,29 +76,29 @@ export class CanonicalLine {
     this.#source = new Uint16Array(this.#buffer.buffer, this.#buffer.byteOffset, size);
   }
 
-  #shift(place: number, by: number): void {
+  #shift(position: number, by: number): void {
     const count = this.#shiftCount;
     if (by === (count === 0 ? 0 : this.#shifts[count - 1])) return;
-    this.#shiftPlaces[count] = place;
+    this.#shiftPositions[count] = position;
     this.#shifts[count] = by;
     this.#shiftCount = count + 1;
   }
 
-  /** Index in the line of a place in `codes`. */
-  indexOf(place: number): number {
+  /** Converts a position in `codes` to an index in the original line. */
+  indexOf(position: number): number {
     let shift = 0;
-    for (let k = 0; k < this.#shiftCount && (this.#shiftPlaces[k] ?? 0) <= place; k++)
+    for (let k = 0; k < this.#shiftCount && (this.#shiftPositions[k] ?? 0) <= position; k++)
       shift = this.#shifts[k] ?? 0;
-    return place + shift;
+    return position + shift;
   }
 
-  /** The line's own text between two places in `codes`. */
+  /** The original text between two positions in `codes`. */
   textBetween(from: number, to: number): string {
     return this.#line.slice(this.indexOf(from), this.indexOf(to));
   }
 }
 
-/** Index of the character that a run of backslashes escapes, if it is a quote or white space; else that of the first. */
+/** The index of the quote or white space letter that a run of backslashes escapes, or else of the first backslash. */
 function escapeEnd(source: Uint16Array, backslash: number): number {
   let after = backslash + 1;
   while (source[after] === BACKSLASH) after++;

@@ -2,8 +2,7 @@ import { allMatches } from '../logs/text-search.ts';
 import type { CaptureName } from '../patterns/parse-phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
 
-/** What a capture found. */
-export interface Reading extends Quantity {
+export interface CaptureValue extends Quantity {
   /** Bounds of the value itself, without its quotes. */
   from: number;
   to: number;
@@ -12,50 +11,50 @@ export interface Reading extends Quantity {
 const MAX_NAME_CHARS = 255;
 
 /**
- * Reads one capture at a place of zero-terminated lower-case codes, without ever going back.
- * @returns where it ends, or -1 where nothing of the kind stands there; `reading` holds the value
+ * Reads one capture from zero-terminated lower-case codes into `result`, without backtracking.
+ * @returns its end, or -1 if there is no match
  */
 export function scanCapture(
   capture: CaptureName,
   codes: Uint16Array,
   start: number,
-  reading: Reading,
+  result: CaptureValue,
 ): number {
   if (capture === 'peer' || capture === 'word' || capture === 'any')
-    return scanName(capture, codes, start, reading);
-  const end = scanQuantity(capture, codes, start, reading);
-  reading.from = start;
-  reading.to = end;
+    return scanName(capture, codes, start, result);
+  const end = scanQuantity(capture, codes, start, result);
+  result.from = start;
+  result.to = end;
   return end;
 }
 
-function scanQuantity(capture: CaptureName, codes: Uint16Array, start: number, reading: Reading): number {
-  if (capture === 'ms') return scanDuration(codes, start, reading);
-  if (capture === 'bytes') return scanBytes(codes, start, reading);
-  if (capture === 'term') return scanInteger(codes, start, reading);
-  const end = scanNumber(codes, start, reading);
-  if (capture === 's') reading.value *= 1000;
+function scanQuantity(capture: CaptureName, codes: Uint16Array, start: number, result: CaptureValue): number {
+  if (capture === 'ms') return scanDuration(codes, start, result);
+  if (capture === 'bytes') return scanBytes(codes, start, result);
+  if (capture === 'term') return scanInteger(codes, start, result);
+  const end = scanNumber(codes, start, result);
+  if (capture === 's') result.value *= 1000;
   return end;
 }
 
-/** A name, quoted or not; a closing quote belongs to it where an opening one does. */
+/** Reads a name, including its closing quote if it has an opening one. */
 function scanName(
   capture: 'peer' | 'word' | 'any',
   codes: Uint16Array,
   start: number,
-  reading: Reading,
+  result: CaptureValue,
 ): number {
   const quote = capture !== 'any' && isQuote(codes[start]) ? codes[start] : undefined;
   const from = quote === undefined ? start : start + 1;
   let to = from;
   while (to - from < MAX_NAME_CHARS && isNameCode(capture, codes[to] ?? 0)) to++;
-  reading.from = from;
-  reading.to = capture === 'any' ? to : trimmedEnd(codes, from, to);
-  if (reading.to === from) return -1;
-  return quote !== undefined && codes[to] === quote ? to + 1 : reading.to;
+  result.from = from;
+  result.to = capture === 'any' ? to : trimmedEnd(codes, from, to);
+  if (result.to === from) return -1;
+  return quote !== undefined && codes[to] === quote ? to + 1 : result.to;
 }
 
-/** Where a name ends that is followed by the punctuation of its sentence, or by a bracket it did not open. */
+/** The end of a name without trailing punctuation and unmatched closing brackets. */
 function trimmedEnd(codes: Uint16Array, from: number, to: number): number {
   let end = to;
   while (end > from) {
@@ -81,14 +80,14 @@ function isQuote(code: number | undefined): boolean {
   return code === 34 || code === 39 || code === 96;
 }
 
-/** A quantity that was read; filled again and again. */
-export interface Quantity {
+/** A parsed number. Instances are reused. */
+interface Quantity {
   value: number;
-  /** Whether a unit stood with it. */
+  /** Whether it had a unit. */
   unit: boolean;
 }
 
-const MS_OF_UNIT = new Map<string, number>([
+const MS_PER_UNIT = new Map<string, number>([
   ...units(1e-6, 'ns', 'nanosecond', 'nanoseconds', 'nanos'),
   ...units(1e-3, 'us', '\u00b5s', '\u03bcs', 'usec', 'usecs', 'microsecond', 'microseconds', 'micros'),
   ...units(1, 'ms', 'msec', 'msecs', 'millis', 'millisecond', 'milliseconds'),
@@ -98,8 +97,8 @@ const MS_OF_UNIT = new Map<string, number>([
   ...units(86400e3, 'd', 'day', 'days'),
 ]);
 
-/** Logs seldom keep decimal and binary units apart, so all count in powers of 1,024. */
-const BYTES_OF_UNIT = new Map<string, number>([
+/** Logs rarely distinguish decimal from binary units, so all are powers of 1,024. */
+const BYTES_PER_UNIT = new Map<string, number>([
   ...units(1, 'b', 'byte', 'bytes'),
   ...units(1024, 'k', 'kb', 'kib', 'kilobyte', 'kilobytes'),
   ...units(1024 ** 2, 'm', 'mb', 'mib', 'megabyte', 'megabytes'),
@@ -111,9 +110,9 @@ function units(factor: number, ...names: string[]): [string, number][] {
   return names.map((name) => [name, factor]);
 }
 
-/** Milliseconds in a unit of time as logs write it (`s`, `msec`, `minutes`); undefined for any other word. */
-export function unitMs(unit: string): number | undefined {
-  return MS_OF_UNIT.get(unit);
+/** The milliseconds in a time unit (`s`, `msec`, `minutes`). Undefined for any other word. */
+function unitMs(unit: string): number | undefined {
+  return MS_PER_UNIT.get(unit);
 }
 
 const MAX_UNIT_CHARS = 12;
@@ -125,22 +124,25 @@ const MINUS = 45;
 const DOT = 46;
 const ZERO = 48;
 
-/** A bare number from a second to a quarter of an hour in nanoseconds: as milliseconds it would be weeks, and as a date none of ours. */
+/**
+ * A bare number in this range is 1 s to about 15 min in nanoseconds. As milliseconds it would be weeks, or a date
+ * long past.
+ */
 const NANOS_FROM = 1e9;
 const NANOS_TO = 1e12;
 
 /**
- * Reads `1m2.5s`, `3024 ms`, `PT30S`, `250` (milliseconds) or `9594745097` (nanoseconds) at a place of zero-terminated lower-case codes.
- * @returns where it ends, or -1; `quantity.value` is in milliseconds
+ * Reads `1m2.5s`, `3024 ms`, `PT30S`, `250` (milliseconds) or `9594745097` (nanoseconds).
+ * @returns its end, or -1; `quantity.value` is in milliseconds
  */
-export function scanDuration(codes: Uint16Array, start: number, quantity: Quantity): number {
+function scanDuration(codes: Uint16Array, start: number, quantity: Quantity): number {
   const iso = codes[start] === 112 && codes[start + 1] === 116;
   let at = iso ? start + 2 : start;
   let total = 0;
   for (let part = 0; part < MAX_DURATION_PARTS; part++) {
     const numberEnd = scanNumber(codes, at, quantity);
     if (numberEnd < 0) return -1;
-    at = scanUnit(MS_OF_UNIT, codes, numberEnd, quantity);
+    at = scanUnit(MS_PER_UNIT, codes, numberEnd, quantity);
     if (at < 0) return -1;
     total += quantity.value;
     if (!quantity.unit || !isDigit(codes[at])) break;
@@ -150,13 +152,13 @@ export function scanDuration(codes: Uint16Array, start: number, quantity: Quanti
 }
 
 /** Reads `512`, `4 KiB`, `1.5gb`; `quantity.value` is in bytes. */
-export function scanBytes(codes: Uint16Array, start: number, quantity: Quantity): number {
+function scanBytes(codes: Uint16Array, start: number, quantity: Quantity): number {
   const end = scanNumber(codes, start, quantity);
-  return end < 0 ? -1 : scanUnit(BYTES_OF_UNIT, codes, end, quantity);
+  return end < 0 ? -1 : scanUnit(BYTES_PER_UNIT, codes, end, quantity);
 }
 
 /** Reads `-12`, `1,024`, `3.5`. */
-export function scanNumber(codes: Uint16Array, start: number, quantity: Quantity): number {
+function scanNumber(codes: Uint16Array, start: number, quantity: Quantity): number {
   const negative = codes[start] === MINUS;
   const first = negative ? start + 1 : start;
   let at = first;
@@ -183,7 +185,7 @@ export function scanNumber(codes: Uint16Array, start: number, quantity: Quantity
 }
 
 /** Reads `12` or `0x1f`. */
-export function scanInteger(codes: Uint16Array, start: number, quantity: Quantity): number {
+function scanInteger(codes: Uint16Array, start: number, quantity: Quantity): number {
   const hex = codes[start] === ZERO && codes[start + 1] === 120;
   const first = hex ? start + 2 : start;
   let at = first;
@@ -201,8 +203,8 @@ export function scanInteger(codes: Uint16Array, start: number, quantity: Quantit
 }
 
 /**
- * Reads a unit right after a number or one space further, and multiplies the value.
- * Letters that stick to the number and are no unit make it something else than a quantity: -1.
+ * Reads a unit directly after a number or after one space, and scales the value. Returns -1 if letters that are
+ * not a unit are attached to the number.
  */
 function scanUnit(
   factors: ReadonlyMap<string, number>,
@@ -246,10 +248,10 @@ const DURATION = /(?<![\w.])(\d{1,9}(?:\.\d{1,9})?) ?([a-zµ]{1,12})(?![\w])/g;
 const ISO_SECONDS = /PT([\d.]{1,19})S/g;
 /** `6m40.2s` as Go writes it, and `PT6M40.2S`. */
 const MINUTES_AND_SECONDS = /(?<![\w.])(?:PT)?(\d{1,2})m(\d{1,2}(?:\.\d{1,9})?)s(?!\w)/gi;
-/** Hours and days are settings and ages, not times that a process lost. */
-const LONGEST_UNIT_MS = 60_000;
+/** Hours and days are settings or ages, not delays. */
+const MAX_UNIT_MS = 60_000;
 
-/** The longest duration with a unit that a text names, in ms; undefined where it names none. */
+/** The longest duration with a unit in a text, in milliseconds. Undefined if there is none. */
 export function longestDurationMs(text: string): number | undefined {
   let longest: number | undefined;
   const inSeconds = text
@@ -260,7 +262,7 @@ export function longestDurationMs(text: string): number | undefined {
     .replace(ISO_SECONDS, '$1s');
   for (const [, number, unit = ''] of allMatches(inSeconds, DURATION)) {
     const factor = unitMs(unit);
-    if (factor === undefined || factor > LONGEST_UNIT_MS) continue;
+    if (factor === undefined || factor > MAX_UNIT_MS) continue;
     const ms = Number(number) * factor;
     if (longest === undefined || ms > longest) longest = ms;
   }

@@ -1,89 +1,95 @@
 import type { Phrase } from '../patterns/parse-phrase.ts';
 
-/** `timeouts`, `dropped`, `queue full`: what can be counted. Beside other words a zero is a number: `lost executor: 0`. */
+/**
+ * Endings of countable things: `timeouts`, `dropped`, `queue full`. After other words a zero is a value: `lost
+ * executor: 0`.
+ */
 const COUNTED = '(?:[a-z]{3}s|[a-z]ed|lost|down|full|lag|skew|order)';
-/** A value ends its statement; in `write failed: 0 bytes written` or `failed: no route` it begins the reason. */
+/** The value must end its clause. In `write failed: 0 bytes written` and `failed: no route` it begins the reason. */
 const VALUE_ENDS = String.raw`(?=\\?"|[,;)}\]]|\.? {0,8}$|\. | {1,8}[\w.]{1,40}[=:])`;
 const IS = String.raw`\\?"? ?[=:] ?(?:\\?")?`;
 
-const ZERO_BEHIND = new RegExp(`(?<=${COUNTED})${IS}0${VALUE_ENDS}`, 'iy');
-/** Not `None`: so Python prints an error that has no text. */
-const NO_BEHIND = new RegExp(`${IS}(?:[fF]alse|FALSE|none|NONE|no)${VALUE_ENDS}`, 'y');
+const ZERO_AFTER = new RegExp(`(?<=${COUNTED})${IS}0${VALUE_ENDS}`, 'iy');
+/** Excludes `None`, which Python prints for an error without a message. */
+const NO_AFTER = new RegExp(`${IS}(?:[fF]alse|FALSE|none|NONE|no)${VALUE_ENDS}`, 'y');
 const ZERO_BEFORE = new RegExp(`(?<=[,:] 0 )[a-z]{0,30}${COUNTED}(?![a-z])`, 'iy');
-/** Or it is only supposed, or looked for. */
+/** Also covers a failure that is only hypothetical or checked for. */
 const NO_BEFORE = /(?<=(?<![\w-])(?:no|not|not an?|if|in case of|(?:monitor|check|checking) for) )/iy;
 
 const LAST_COUNTED = new RegExp(`(?<![a-z])[a-z]{0,30}${COUNTED}$`);
 const FIRST_COUNTED = new RegExp(`^[a-z]{0,30}${COUNTED}(?![a-z])`);
 
 /**
- * Whether a line denies the trouble whose words stand in `[start, end)`: `events dropped: 0`, `"disk full":false`,
- * `12 active, 0 requeued`, `no corruption found`.
+ * Whether a line negates the phrase in `[start, end)`: `events dropped: 0`, `"disk full":false`, `12 active, 0
+ * requeued`, `no corruption found`.
  */
-export function isDenied(line: string, start: number, end: number): boolean {
+export function isNegated(line: string, start: number, end: number): boolean {
   return (
-    standsAt(NO_BEFORE, line, start) ||
-    standsAt(ZERO_BEFORE, line, start) ||
-    standsAt(NO_BEHIND, line, end) ||
-    standsAt(ZERO_BEHIND, line, end)
+    matchesAt(NO_BEFORE, line, start) ||
+    matchesAt(ZERO_BEFORE, line, start) ||
+    matchesAt(NO_AFTER, line, end) ||
+    matchesAt(ZERO_AFTER, line, end)
   );
 }
 
-/** The zeros that would deny a phrase, each with its word (`dropped 0`): records that differ in them are of two kinds. */
-export function denyingZeros({ segments }: Phrase): string[] {
+/** The zeros that would negate a phrase, each with its word (`dropped 0`). The shape hash must keep them. */
+export function negatingZeros({ segments }: Phrase): string[] {
   const [first, last] = [segments[0]?.parts[0], segments.at(-1)?.parts.at(-1)];
   const before = first?.kind === 'text' ? FIRST_COUNTED.exec(first.text) : null;
-  const behind = last?.kind === 'text' ? LAST_COUNTED.exec(last.text) : null;
-  return [...(before ? [`0 ${before[0]}`] : []), ...(behind ? [`${behind[0]} 0`] : [])];
+  const after = last?.kind === 'text' ? LAST_COUNTED.exec(last.text) : null;
+  return [...(before ? [`0 ${before[0]}`] : []), ...(after ? [`${after[0]} 0`] : [])];
 }
 
-function standsAt(pattern: RegExp, line: string, at: number): boolean {
+function matchesAt(pattern: RegExp, line: string, at: number): boolean {
   pattern.lastIndex = at;
   return pattern.test(line);
 }
 
-/** What the path and the query of a URL are made of (RFC 3986, 3.3 and 3.4), without what also parts the members of a record. */
+/** The characters of a URL's path and query (RFC 3986, 3.3 and 3.4), except those that also separate log fields. */
 const PATH = /^[\w/.%~+=&?#-]*$/;
-/** `/wiki/`, `//host/`, or `8080/wiki/` behind a host's colon, where no other word runs into it; `path=/wiki/`. */
-const BEFORE = /(?<=(?:^|[^\w/.%~+&?#-])(?:(?<=[\w\]]:)\d{2,5})?\/[\w/.%~+=&?#-]{0,256})/y;
+/** The start of a path that is not attached to a word: `/wiki/`, `//host/`, `host:8080/wiki/`, `path=/wiki/`. */
+const PATH_PREFIX = /(?<=(?:^|[^\w/.%~+&?#-])(?:(?<=[\w\]]:)\d{2,5})?\/[\w/.%~+=&?#-]{0,256})/y;
 
 /**
- * Whether the words in `[start, end)` of a line are part of a URL or of a file's path. They name a page, and state nothing:
- * anybody may ask a server for `/wiki/Deadlock`.
+ * Whether the text in `[start, end)` is part of a URL or file path. It then reports nothing: anyone can request
+ * `/wiki/Deadlock`.
  */
 export function isInPath(line: string, start: number, end: number): boolean {
-  BEFORE.lastIndex = start;
-  return PATH.test(line.slice(start, end)) && BEFORE.test(line);
+  PATH_PREFIX.lastIndex = start;
+  return PATH.test(line.slice(start, end)) && PATH_PREFIX.test(line);
 }
 
-/** What is written down to the end of the line as somebody gave it: a statement by PostgreSQL, a command by sudo, a name by sshd. */
-const TO_THE_END =
+/**
+ * Prefixes of user input that runs to the end of the line: a PostgreSQL statement, a sudo command, an sshd user
+ * name.
+ */
+const QUOTED_TO_END =
   /(?:LOG:|\d ms) {2}(?:statement|(?:execute|parse|bind) [^\s:]{1,64}): |STATEMENT: {2}|DETAIL: {2}[Pp]arameters: |; COMMAND=|\]: Invalid user /;
 
 /**
- * Before a quotation mark: a member, of JSON or logfmt, that holds what a person, a caller or a model wrote. Behind a colon
- * in a sentence (`failed to run query: "…"`) stands an error.
+ * A JSON or logfmt key, before a quotation mark, whose value comes from a person, a caller or a model. A colon in
+ * a sentence (`failed to run query: "…"`) does not count, because an error follows it.
  */
-const MEMBER =
+const USER_TEXT_KEY =
   /(?<![a-z])(?:prompt|completion|question|thought|reasoning|instructions|task|help|query|sql|statement|subject|comment|user[_.-]?agent|referr?er)(?:" ?: ?|=)$/i;
-/** Likewise, a turn in a chat with a model; what a tool answered is not among these. */
-const TURN = /"role": ?"(?:user|assistant|system)", ?"content": ?$/;
-/** Likewise, the referrer and the user agent in the Combined Log Format. */
+/** A chat message to or from a model. Tool results are not included. */
+const CHAT_TURN = /"role": ?"(?:user|assistant|system)", ?"content": ?$/;
+/** The referrer and the user agent in the Combined Log Format. */
 const COMBINED = /" \d{3} (?:\d{1,12}|-) (?:"[^"]{0,300}" )?$/;
 const NAME_CHARS = 40;
 const COMBINED_CHARS = 330;
-/** How a request line ends (RFC 9112, 3). */
-const VERSION = / HTTP\/\d(?:\.\d)?$/;
+/** The end of a request line (RFC 9112, 3). */
+const HTTP_VERSION = / HTTP\/\d(?:\.\d)?$/;
 
-/** Where in a line something begins that is quoted to its end, and goes on in indented lines; -1 where nothing does. */
+/** The start of user input that runs to the end of the line and continues on indented lines, or -1. */
 export function quotedDataStart(line: string): number {
-  const found = TO_THE_END.exec(line);
+  const found = QUOTED_TO_END.exec(line);
   return found === null ? -1 : found.index + found[0].length;
 }
 
 /**
- * Whether the words at `start` of a line are data that its program only writes down: a statement, a prompt, a request, the
- * name of a browser. They tell of no trouble of its own, and anybody may have chosen them.
+ * Whether the text at `start` is input that the program merely echoes: a statement, prompt, request or user agent.
+ * Anyone may have chosen it, so it is no evidence of a failure.
  */
 export function isQuotedData(line: string, start: number): boolean {
   const from = quotedDataStart(line);
@@ -93,14 +99,14 @@ export function isQuotedData(line: string, start: number): boolean {
   const before = (chars: number): string => line.slice(Math.max(0, opening - chars), opening);
   const closing = line.indexOf('"', start);
   return (
-    MEMBER.test(before(NAME_CHARS)) ||
-    TURN.test(before(NAME_CHARS)) ||
+    USER_TEXT_KEY.test(before(NAME_CHARS)) ||
+    CHAT_TURN.test(before(NAME_CHARS)) ||
     COMBINED.test(before(COMBINED_CHARS)) ||
-    VERSION.test(line.slice(Math.max(start, closing - 9), Math.max(start, closing)))
+    HTTP_VERSION.test(line.slice(Math.max(start, closing - 9), Math.max(start, closing)))
   );
 }
 
-/** The last quotation mark before a place that is not escaped; -1 where there is none. */
+/** The index of the last unescaped quotation mark before `at`, or -1. */
 function quoteBefore(line: string, at: number): number {
   let found = line.lastIndexOf('"', at - 1);
   while (found > 0 && line[found - 1] === '\\') found = line.lastIndexOf('"', found - 1);

@@ -12,8 +12,8 @@ interface PartialMatch {
 }
 
 /**
- * Why a record does not state a signal: which phrase cancels it, or which phrase came furthest and where it stopped.
- * For the error text of a failing case; not for speed.
+ * Explains why a record does not match a signal: which phrase cancels it, or which phrase matched furthest and
+ * where it stopped. Used in the messages of failing catalog cases, and not optimized.
  */
 export function explainMiss(entry: SignalEntry, record: MatchedRecord): string {
   const { raw, rest = [] } = record.own ?? record;
@@ -33,37 +33,37 @@ export function explainMiss(entry: SignalEntry, record: MatchedRecord): string {
   return best?.explanation ?? 'the record contains no literal text from any phrase of the signal';
 }
 
-/** The longest beginning of a phrase that a line matches. */
+/** The longest prefix of a phrase that a line matches. */
 function furthestMatch(source: string, line: string): PartialMatch | undefined {
   const phrase = parsePhrase(source);
-  const steps = stepsOf(phrase);
-  for (let known = steps.length; known > 0; known--) {
-    const span = matchedSpan(beginningOf(phrase, known), line);
+  const steps = describeSteps(phrase);
+  for (let count = steps.length; count > 0; count--) {
+    const span = matchedSpan(phrasePrefix(phrase, count), line);
     if (span === undefined) continue;
     const matched = line.slice(span.start, span.end);
     const rest = JSON.stringify(line.slice(span.end, span.end + 40));
     const explanation =
-      known === steps.length
+      count === steps.length
         ? `phrase ${JSON.stringify(source)} matches ${JSON.stringify(matched)}`
-        : `phrase ${JSON.stringify(source)} matches as far as ${JSON.stringify(matched)}; it then expects ${steps[known] ?? ''}, but found ${rest}`;
+        : `phrase ${JSON.stringify(source)} matches as far as ${JSON.stringify(matched)}; it then expects ${steps[count] ?? ''}, but found ${rest}`;
     return { phrase: source, covered: matched.length, explanation };
   }
   return undefined;
 }
 
-/** Each word and each capture of a phrase, as a person would write it. */
-function stepsOf(phrase: Phrase): string[] {
+/** Each word and capture of a phrase, in catalog syntax. */
+function describeSteps(phrase: Phrase): string[] {
   return phrase.segments.flatMap(({ parts }, index) =>
-    parts.flatMap((part, place) => {
-      const gap = index > 0 && place === 0 ? '... ' : '';
+    parts.flatMap((part, position) => {
+      const gap = index > 0 && position === 0 ? '... ' : '';
       if (part.kind === 'capture') return [`${gap}<${part.capture}>`];
-      return wordsOf(part.text).map((word, at) => (at === 0 ? gap : '') + JSON.stringify(word));
+      return splitWords(part.text).map((word, at) => (at === 0 ? gap : '') + JSON.stringify(word));
     }),
   );
 }
 
 /** The phrase with only its first steps. */
-function beginningOf(phrase: Phrase, steps: number): Phrase {
+function phrasePrefix(phrase: Phrase, steps: number): Phrase {
   const segments: Phrase['segments'] = [];
   let left = steps;
   for (const segment of phrase.segments) {
@@ -71,7 +71,7 @@ function beginningOf(phrase: Phrase, steps: number): Phrase {
     const parts: typeof segment.parts = [];
     for (const part of segment.parts) {
       if (left === 0) break;
-      const words = part.kind === 'text' ? wordsOf(part.text) : [];
+      const words = part.kind === 'text' ? splitWords(part.text) : [];
       const taken = part.kind === 'text' ? Math.min(left, words.length) : 1;
       parts.push(part.kind === 'text' ? { kind: 'text', text: words.slice(0, taken).join('') } : part);
       left -= taken;
@@ -82,7 +82,7 @@ function beginningOf(phrase: Phrase, steps: number): Phrase {
 }
 
 /** Splits a text before its spaces. */
-function wordsOf(text: string): string[] {
+function splitWords(text: string): string[] {
   return text.split(/(?= )/);
 }
 

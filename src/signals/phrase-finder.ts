@@ -1,11 +1,11 @@
 import type { CaptureName, Phrase } from '../patterns/parse-phrase.ts';
 import { type CanonicalLine, isAlphanumeric } from './canonical-line.ts';
-import { type Reading, scanCapture } from './captures.ts';
+import { type CaptureValue, scanCapture } from './captures.ts';
 
 /** Text as UTF-16 codes, or a capture. */
 type CompiledPart = Uint16Array | CaptureName;
 
-export interface CompiledSegment {
+interface CompiledSegment {
   parts: readonly CompiledPart[];
   /** The character before must not be a letter or digit. */
   boundaryBefore: boolean;
@@ -13,19 +13,21 @@ export interface CompiledSegment {
   boundaryAfter: boolean;
 }
 
-/** A phrase made ready for `findPhrase`. */
+/** A phrase compiled for `PhraseFinder`. */
 export interface CompiledPhrase {
   source: string;
   segments: readonly CompiledSegment[];
-  /** Captures before the first text: none or one. */
+  /** The capture before the first literal, if there is one. */
   lead: CaptureName | undefined;
-  /** The first text of the phrase. */
+  /** The first literal. */
   head: Uint16Array;
-  /** How far the anchor's end lies behind the start of the first text; undefined where the anchor is in a later text. */
+  /**
+   * The offset of the anchor's end from the start of the first literal. Undefined if the anchor is in a later one.
+   */
   anchorEnd: number | undefined;
 }
 
-/** Longer anchors would hardly tell phrases better apart. */
+/** Longer anchors would hardly be more selective. */
 const MAX_ANCHOR_CHARS = 16;
 
 /** Makes a parsed phrase ready for matching. */
@@ -34,7 +36,7 @@ export function compilePhrase(phrase: Phrase): CompiledPhrase {
     const first = segment.parts[0];
     const last = segment.parts[segment.parts.length - 1];
     return {
-      parts: segment.parts.map((part) => (part.kind === 'text' ? codesOf(part.text) : part.capture)),
+      parts: segment.parts.map((part) => (part.kind === 'text' ? toCodes(part.text) : part.capture)),
       boundaryBefore:
         segment.wordStart && (first?.kind !== 'text' || isAlphanumeric(first.text.charCodeAt(0))),
       boundaryAfter:
@@ -43,24 +45,24 @@ export function compilePhrase(phrase: Phrase): CompiledPhrase {
         isAlphanumeric(last.text.charCodeAt(last.text.length - 1)),
     };
   });
-  const { head, longest } = textsOf(phrase);
+  const { head, longest } = literalParts(phrase);
   const first = phrase.segments[0]?.parts[0];
   return {
     source: phrase.source,
     segments,
     lead: first?.kind === 'capture' ? first.capture : undefined,
-    head: codesOf(head),
+    head: toCodes(head),
     anchorEnd: longest === head ? Math.min(longest.length, MAX_ANCHOR_CHARS) : undefined,
   };
 }
 
-/** Text that each match of a phrase holds: what is looked for in a line before the phrase itself. */
-export function anchorOf(phrase: Phrase): string {
-  return textsOf(phrase).longest.slice(0, MAX_ANCHOR_CHARS);
+/** A literal that every match of the phrase contains. Lines are searched for it first. */
+export function phraseAnchor(phrase: Phrase): string {
+  return literalParts(phrase).longest.slice(0, MAX_ANCHOR_CHARS);
 }
 
-/** The first text of a phrase, and the longest (the first of equals). */
-function textsOf({ segments }: Phrase): { head: string; longest: string } {
+/** The first literal of a phrase, and the first of its longest. */
+function literalParts({ segments }: Phrase): { head: string; longest: string } {
   let head = '';
   let longest = '';
   for (const { parts } of segments) {
@@ -73,33 +75,33 @@ function textsOf({ segments }: Phrase): { head: string; longest: string } {
   return { head, longest };
 }
 
-function codesOf(text: string): Uint16Array {
+function toCodes(text: string): Uint16Array {
   const codes = new Uint16Array(text.length);
   for (let i = 0; i < text.length; i++) codes[i] = text.charCodeAt(i);
   return codes;
 }
 
-/** The most characters that `...` stands for. */
+/** The maximum number of characters that `...` matches. */
 const MAX_GAP_CHARS = 80;
-/** How far before its first text a phrase may begin, where it begins with a capture. */
+/** The maximum length of a leading capture. */
 const MAX_LEAD_CHARS = 128;
 
-interface FoundCapture extends Reading {
+interface FoundCapture extends CaptureValue {
   capture: CaptureName;
 }
 
 /**
- * Finds phrases in one canonical line. Each part either matches at a place in one way or not at all, and no place is
+ * Finds phrases in one canonical line. Each part matches at a position in at most one way, and no position is
  * tried twice for the same segment, so the cost is linear in the line's length.
  */
 export class PhraseFinder {
   start = 0;
   end = 0;
-  /** The captures of the last match, in their order; only the first `captureCount` count. */
+  /** The captures of the last match, in order. Only the first `captureCount` are valid. */
   readonly captures: FoundCapture[] = [];
   captureCount = 0;
   readonly #line: CanonicalLine;
-  /** For each segment, the first place that was not yet tried for the phrase at hand. */
+  /** For each segment of the current phrase, the first position not yet tried. */
   readonly #untried: number[] = [];
 
   constructor(line: CanonicalLine) {
@@ -108,7 +110,7 @@ export class PhraseFinder {
 
   /** Looks for the leftmost match in the whole line. */
   find(phrase: CompiledPhrase): boolean {
-    this.#forgetTried(phrase);
+    this.#resetTried(phrase);
     const { codes, length } = this.#line;
     const head = phrase.head;
     const first = head[0];
@@ -118,13 +120,13 @@ export class PhraseFinder {
     return false;
   }
 
-  /** Looks for a match whose first text begins at a place. */
+  /** Looks for a match whose first literal begins at `headAt`. */
   findAt(phrase: CompiledPhrase, headAt: number): boolean {
-    this.#forgetTried(phrase);
+    this.#resetTried(phrase);
     return this.#findAtHead(phrase, headAt);
   }
 
-  #forgetTried(phrase: CompiledPhrase): void {
+  #resetTried(phrase: CompiledPhrase): void {
     for (let i = 1; i < phrase.segments.length; i++) this.#untried[i] = 0;
   }
 
@@ -139,7 +141,7 @@ export class PhraseFinder {
     return false;
   }
 
-  /** The leftmost place where a capture may begin that ends right before `end`. */
+  /** The leftmost possible start of a capture that ends at `end`. */
   #leadStart(lead: CaptureName, end: number): number {
     const codes = this.#line.codes;
     let words = lead === 'ms' || lead === 'bytes' ? 2 : 1;
@@ -201,18 +203,18 @@ export class PhraseFinder {
     return at;
   }
 
-  /** Reads a capture; a name is cut back to where the text that must follow it stands. */
+  /** Reads a capture. A name is shortened until the next literal follows it. */
   #matchCapture(capture: CaptureName, at: number, next: Uint16Array | undefined, afterGap: boolean): number {
     const codes = this.#line.codes;
     const found = this.#freeCapture();
     found.capture = capture;
-    // A number after a gap could be any number of the line, so one that can have a unit must have it.
+    // After a gap any number in the line would match, so durations and sizes need a unit there.
     if (afterGap && at > 0 && isPartOfToken(codes[at - 1])) return -1;
     let end = scanCapture(capture, codes, at, found);
     if (end < 0 || (afterGap && (capture === 'ms' || capture === 'bytes') && !found.unit)) return -1;
-    if (next !== undefined && isName(capture) && !standsAt(next, codes, end)) {
+    if (next !== undefined && isName(capture) && !matchesAt(next, codes, end)) {
       let cut = end - 1;
-      while (cut > found.from && !standsAt(next, codes, cut)) cut--;
+      while (cut > found.from && !matchesAt(next, codes, cut)) cut--;
       if (cut <= found.from) return -1;
       end = cut;
       found.to = cut;
@@ -231,7 +233,7 @@ export class PhraseFinder {
   }
 }
 
-function standsAt(text: Uint16Array, codes: Uint16Array, at: number): boolean {
+function matchesAt(text: Uint16Array, codes: Uint16Array, at: number): boolean {
   for (let i = 0; i < text.length; i++) if (codes[at + i] !== text[i]) return false;
   return true;
 }
@@ -240,7 +242,7 @@ function isName(capture: CaptureName): boolean {
   return capture === 'peer' || capture === 'word' || capture === 'any';
 }
 
-/** Letters, digits and what joins them: `.`, `-`, `_`. */
+/** Letters, digits, `.`, `-` and `_`. */
 function isPartOfToken(code: number | undefined): boolean {
   return isAlphanumeric(code) || code === 45 || code === 46 || code === 95;
 }

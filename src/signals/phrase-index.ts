@@ -2,28 +2,26 @@ import { parsePhrase } from '../patterns/parse-phrase.ts';
 import type { CanonicalLine } from './canonical-line.ts';
 import { type CompiledPhrase, compilePhrase, type PhraseFinder } from './phrase-finder.ts';
 
-/** A phrase of the catalogue and what it means where it stands. */
+/** A phrase of the catalog and its effect on a signal. */
 export interface PhraseUse {
   source: string;
-  /** Type of the signal it speaks for. */
   signal: string;
-  /** It cancels the signal instead of stating it. */
+  /** A match cancels the signal (`unless`). */
   cancels: boolean;
   anchor: string;
 }
 
-/** The same made ready for matching. */
 export interface Rule extends CompiledPhrase, PhraseUse {}
 
 /**
- * Some phrases, looked for all at once by their anchors. Of thousands of phrases a log holds the anchors of some dozens,
- * so each is made ready for matching when its anchor is first met.
+ * Searches a line for many phrases at once by their anchors. A log contains the anchors of only a few dozen of the
+ * thousands of phrases, so each phrase is compiled when its anchor is first found.
  */
 export class PhraseIndex {
   readonly #uses: readonly PhraseUse[];
   readonly #rules: (Rule | undefined)[];
   readonly #anchors: WordFinder;
-  /** For each phrase, the number of the search that settled it. */
+  /** For each phrase, the number of the last search that decided it. */
   readonly #settled: Uint32Array;
   #search = 0;
 
@@ -34,7 +32,7 @@ export class PhraseIndex {
     this.#settled = new Uint32Array(uses.length);
   }
 
-  /** Calls `onFound` for each rule that stands in the line, while the finder holds its (leftmost) match. */
+  /** Calls `onFound` for each rule that matches the line, while `finder` holds its leftmost match. */
   search(line: CanonicalLine, finder: PhraseFinder, onFound: (rule: Rule) => void): void {
     this.#search++;
     this.#anchors.search(line.codes, line.length, (index, anchorEnd) => {
@@ -58,29 +56,29 @@ export class PhraseIndex {
   }
 }
 
-/** Is told the index of a word and where in the text it ends. */
+/** Receives the index of a word and the position where it ends. */
 type OnWord = (index: number, end: number) => void;
 
-/** Longer words are known by their last eight characters, the others by their last three. */
+/** Long words are hashed by their last eight characters, the others by their last three. */
 const LONG = 8;
 const SHORT = 3;
 
 /**
- * Finds all of many words in a text in one pass. A hash of the last few characters is carried along the text (as Karp
- * and Rabin do, "Efficient randomized pattern-matching algorithms", 1987), and words are compared only where that of one
- * is met. An automaton is as fast, but takes ten times as long to make, which each start of the program would pay for.
+ * Finds many words in one pass over a text. It keeps a rolling hash of the last few characters (Karp and Rabin,
+ * "Efficient randomized pattern-matching algorithms", 1987) and compares words only on a hash hit. An automaton is
+ * as fast, but takes ten times as long to build, which would slow down every program start.
  */
 export class WordFinder {
   readonly #long: WordEnds;
   readonly #short: WordEnds;
 
-  /** @param words in the form of the texts, each of three characters or more */
+  /** @param words normalized like the texts, each at least three characters long */
   constructor(words: readonly string[]) {
     this.#long = new WordEnds(words, LONG, Number.POSITIVE_INFINITY);
     this.#short = new WordEnds(words, SHORT, LONG - 1);
   }
 
-  /** Reports each place where a word ends, from left to right; where several do, the longest first. */
+  /** Reports each occurrence from left to right. Of words that end at the same position, the longest is first. */
   search(codes: Uint16Array, length: number, onWord: OnWord): void {
     const { bits: longBits, shift: longShift } = this.#long;
     const { bits: shortBits, shift: shortShift } = this.#short;
@@ -100,18 +98,21 @@ export class WordFinder {
   }
 }
 
-/** As many slots as keep most places of a text from meeting that of a word by chance. */
+/** Enough slots to make false hits rare. */
 const SLOT_BITS = 18;
 const LIST_BITS = 14;
 
-/** Words of some lengths, by a hash of their last characters. */
+/** The words in a range of lengths, indexed by a hash of their last characters. */
 class WordEnds {
-  /** A code is shifted so far for each that follows: as many as count push it out of 32 bits. */
+  /** The shift per character, chosen so that a code leaves the 32-bit hash when it leaves the window. */
   readonly shift: number;
-  /** One for each slot: whether it has words. */
+  /** One bit per slot, set if it has words. */
   readonly bits = new Int32Array(1 << (SLOT_BITS - 5));
   readonly #words: readonly string[];
-  /** Lists of words, longest first: for each word the one after it, then for some slots together the first; 0 for none. */
+  /**
+   * Linked lists of words, longest first: the successor of each word, then the head for each group of slots. 0
+   * ends a list.
+   */
   readonly #next: Int32Array;
 
   constructor(words: readonly string[], minLength: number, maxLength: number) {
@@ -134,7 +135,7 @@ class WordEnds {
     }
   }
 
-  /** Reports the words of a slot that end at a place. */
+  /** Reports the words of a slot that end at `end`. */
   report(slot: number, codes: Uint16Array, end: number, onWord: OnWord): void {
     const next = this.#next;
     for (let number = next[this.#listOf(slot)] ?? 0; number !== 0; number = next[number] ?? 0) {

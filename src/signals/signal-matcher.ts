@@ -4,40 +4,40 @@ import { isReplayed } from '../logs/formats/ceph.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { type CaptureName, type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';
-import { denyingZeros, isDenied, isInPath, isQuotedData, quotedDataStart } from './exclusions.ts';
-import { anchorOf, PhraseFinder } from './phrase-finder.ts';
+import { negatingZeros, isNegated, isInPath, isQuotedData, quotedDataStart } from './exclusions.ts';
+import { phraseAnchor, PhraseFinder } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
 
-/** A row of the table of its settings that a server writes at its start: `query.max-memory   20GB   1GB   What is killed above it`. */
+/** A row of a settings table logged at startup: `query.max-memory   20GB   1GB   What is killed above it`. */
 const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
 
-/** A line of a list of settings, `deadlock_sleep => 0.5`: its words state nothing. */
+/** A line of a settings list: `deadlock_sleep => 0.5`. */
 const SETTING_NAME = /^\s{0,16}[a-z]\w{0,60}[_.][\w.]{1,80} {1,60}=>? /;
 
-/** `"sanitized config":"{\"detect_deadlocks\": ...`: settings that a record holds as one of its members. */
+/** Settings nested in a record: `"sanitized config":"{\"detect_deadlocks\": ...`. */
 const SETTINGS_MEMBER = /(?:config|configuration|settings)"?[:=] ?"?\{/i;
 const MESSAGE_MEMBER = /"@?(?:msg|message)" ?:/;
 
-/** What a record is matched by. */
+/** The parts of a record that matching reads. */
 export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
   Partial<Pick<LogEvent, 'level' | 'own'>>;
 
-/** Reads off records which signals of the catalogue they state. */
+/** Matches records against the signals of the catalog. */
 export class SignalMatcher {
-  /** Words with digits that stand in phrases (lower case): the shape hash must keep them. */
+  /** The lower-case words with digits that occur in phrases. The shape hash must keep them. */
   readonly significantTokens: ReadonlySet<string>;
-  /** Signals with a phrase that captures attributes; for the others `rematch` tells nothing new but the place. */
+  /** Signals with a phrase that captures attributes. For the others, `rematch` would only update the position. */
   readonly capturing: ReadonlySet<string>;
   readonly #index: PhraseIndex;
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
-  readonly #onFound = (rule: Rule) => this.#take(rule);
+  readonly #onFound = (rule: Rule) => this.#addMatch(rule);
   #text = '';
   #lineOffset = 0;
   #matches: SignalMatch[] = [];
   #found: Rule[] | undefined;
-  readonly #cancelled = new Set<string>();
+  readonly #canceled = new Set<string>();
   readonly #bad = new Set<string>();
 
   constructor(catalogue: Pick<Catalogue, 'signals'>) {
@@ -46,9 +46,9 @@ export class SignalMatcher {
     const capturing = new Set<string>();
     const addPhrase = (source: string, signal: string, cancels: boolean) => {
       const phrase = parsePhrase(source);
-      uses.push({ source, signal, cancels, anchor: anchorOf(phrase) });
+      uses.push({ source, signal, cancels, anchor: phraseAnchor(phrase) });
       addSignificantTokens(phrase, tokens);
-      if (!cancels && this.#bad.has(signal)) for (const zero of denyingZeros(phrase)) tokens.add(zero);
+      if (!cancels && this.#bad.has(signal)) for (const zero of negatingZeros(phrase)) tokens.add(zero);
       if (!cancels && phrase.segments.some(({ parts }) => parts.some(isAttribute))) capturing.add(signal);
     };
     for (const { signal, tone, phrases, unless } of catalogue.signals.values()) {
@@ -62,41 +62,41 @@ export class SignalMatcher {
   }
 
   /**
-   * Which signals a record states: first line and rest; one match per signal type (the first), in order of position.
-   * `found` gets the phrases that stand in it, each once a line, for `rematch`.
+   * The signals of a record, including its continuation lines: the first match of each, in order of position.
+   * @param found receives the matching phrases, once per line, for `rematch`.
    */
   match(event: MatchedRecord, found?: Rule[]): SignalMatch[] {
     this.#found = found;
     return this.#matchRecord(event, undefined);
   }
 
-  /** The same for a further record whose shape is known to hold these phrases: no other is looked for. */
+  /** Like `match`, but tries only the phrases known to match the record's shape. */
   rematch(event: MatchedRecord, rules: readonly Rule[]): SignalMatch[] {
     this.#found = undefined;
     return this.#matchRecord(event, rules);
   }
 
-  /** Whether a text holds words with which the catalogue says that it does not state a signal (`unless`). */
+  /** Whether a text contains one of the signal's `unless` phrases. */
   rulesOut(signal: string, text: string): boolean {
     this.match({ raw: text, message: text, rest: undefined });
-    return this.#cancelled.has(signal);
+    return this.#canceled.has(signal);
   }
 
   #matchRecord(record: MatchedRecord, rules: readonly Rule[] | undefined): SignalMatch[] {
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#matches = [];
-    if (this.#cancelled.size > 0) this.#cancelled.clear();
+    if (this.#canceled.size > 0) this.#canceled.clear();
     this.#matchLine(event.raw, 0, rules);
-    const plain = inPlainWords(event);
-    if (plain !== undefined) this.#matchLine(plain, 0, rules);
+    const expanded = expandErrorCode(event);
+    if (expanded !== undefined) this.#matchLine(expanded, 0, rules);
     if (event.rest !== undefined) this.#matchRest(event.raw, event.rest, rules);
     const matches = this.#matches;
     if (matches.length > 0 && isSetting(event)) return [];
     if (matches.length > 0 && !isProblem(event.level)) this.#cancelSettings(event.raw);
     if (matches.length > 1) matches.sort(byPosition);
-    return this.#cancelled.size === 0
+    return this.#canceled.size === 0
       ? matches
-      : matches.filter(({ signal }) => !this.#cancelled.has(signal));
+      : matches.filter(({ signal }) => !this.#canceled.has(signal));
   }
 
   #matchRest(first: string, rest: readonly string[], rules: readonly Rule[] | undefined): void {
@@ -110,14 +110,14 @@ export class SignalMatcher {
     }
   }
 
-  /** News that quotes settings tells of no trouble by their names. */
+  /** Cancels failure signals that only match the names of settings in an informational record. */
   #cancelSettings(raw: string): void {
     const at = this.#matches.some(({ signal }) => this.#bad.has(signal)) ? raw.search(SETTINGS_MEMBER) : -1;
     if (at < 0) return;
     const messageAt = raw.search(MESSAGE_MEMBER);
     for (const { signal, lineOffset, start } of this.#matches) {
       const isQuoted = lineOffset === 0 && start > at && (messageAt < at || start < messageAt);
-      if (isQuoted && this.#bad.has(signal)) this.#cancelled.add(signal);
+      if (isQuoted && this.#bad.has(signal)) this.#canceled.add(signal);
     }
   }
 
@@ -131,21 +131,21 @@ export class SignalMatcher {
     }
     for (let i = 0; i < rules.length; i++) {
       const rule = rules[i];
-      if (rule !== undefined && this.#finder.find(rule)) this.#take(rule);
+      if (rule !== undefined && this.#finder.find(rule)) this.#addMatch(rule);
     }
   }
 
-  /** Takes what the finder found; a signal that is there already keeps its earlier place and gains attributes. */
-  #take(rule: Rule): void {
+  /** Adds the finder's match. A repeated signal keeps its earliest position and gains the new attributes. */
+  #addMatch(rule: Rule): void {
     this.#found?.push(rule);
     if (rule.cancels) {
-      this.#cancelled.add(rule.signal);
+      this.#canceled.add(rule.signal);
       return;
     }
     const start = this.#line.indexOf(this.#finder.start);
     const end = this.#line.indexOf(this.#finder.end);
     const text = this.#text;
-    if (this.#bad.has(rule.signal) && (isDenied(text, start, end) || isQuotedData(text, start))) return;
+    if (this.#bad.has(rule.signal) && (isNegated(text, start, end) || isQuotedData(text, start))) return;
     if (isInPath(text, start, end)) return;
     const known = this.#known(rule.signal);
     if (known === undefined) {
@@ -195,7 +195,7 @@ export class SignalMatcher {
   }
 }
 
-/** A collector makes a record of each line of a list. */
+/** A log collector may turn each line of a settings list into a record of its own. */
 function isSetting({ message, level, rest }: MatchedRecord): boolean {
   return SETTING_ROW.test(message) || (rest === undefined && !isProblem(level) && SETTING_NAME.test(message));
 }
@@ -208,12 +208,12 @@ function byPosition(a: SignalMatch, b: SignalMatch): number {
   return a.lineOffset - b.lineOffset || a.start - b.start || b.end - a.end;
 }
 
-/** Python shows the code of each frame of a trace: `raise TimeoutError(f"no answer from {host}")` is not yet the error. */
+/** A Python traceback shows each frame's source: `raise TimeoutError(f"no answer from {host}")` is not the error. */
 function isSourceLine(line: string, before = ''): boolean {
   return before.startsWith('  File "') && line.startsWith('    ');
 }
 
-/** Words that English puts where a name could stand: `node went down`, `suspecting it`. They name nobody. */
+/** English function words that can occur in place of a node name: `node went down`, `suspecting it`. */
 const FUNCTION_WORDS = new Set(
   `an and any are as at be because been but by can could did do does due each every for from had has have
   if in into is it its just may might no not of off on or our other over same some still than that the their
@@ -222,25 +222,24 @@ const FUNCTION_WORDS = new Set(
   ),
 );
 
-/** Whether a text is a word of grammar and so no name, whatever its case. */
-export function isFunctionWord(text: string): boolean {
+function isFunctionWord(text: string): boolean {
   return FUNCTION_WORDS.has(text.toLowerCase());
 }
 
-/** `connection_refused`: a message that is the name of an event. */
+/** `connection_refused`: a message that is an event name. */
 const EVENT_NAME = /^[a-z][a-z0-9]*(?:_[a-z0-9]+)+$/i;
-/** `failed: connection-timeout`, `{error,no_majority}`: the reason with which a complaint ends. */
+/** `failed: connection-timeout`, `{error,no_majority}`: the reason at the end of an error message. */
 const REASON = /(?<=[:,=] ?["']?)[a-z]{2,20}(?:[_-][a-z]{2,20}){1,4}(?=[^\w]{0,3}$)/i;
 /** `marking it as 'down'`: a state in quotes. */
 const STATE = /(?<= (?:as|is|now) )['"`][a-z]{2,20}['"`]/i;
-/** `received AUTHENTICATION_FAILED`: a constant of a protocol. */
+/** `received AUTHENTICATION_FAILED`: a protocol constant. */
 const CONSTANT = /(?<=(?:received|got|returned|error|with) )[A-Z]{2,20}(?:_[A-Z]{2,20}){1,4}(?![\w=]|: ?\d)/;
 
 /**
- * The first line of a record with a code in it written as words, each where it stood, so that the same phrases find it;
- * undefined where it holds none. The names of settings (`connect_timeout=5`) stay as they are.
+ * The record's first line with its error code split into words, so that ordinary phrases match it. Positions are
+ * preserved. Undefined if there is no code. Names of settings (`connect_timeout=5`) are left alone.
  */
-export function inPlainWords({
+export function expandErrorCode({
   raw,
   message,
   level,
@@ -256,27 +255,26 @@ export function inPlainWords({
 
 const WORD = /[a-z0-9]+/g;
 const NUMBER = /^\d+$/;
-/** So much of a word tells which it is. */
-const MIN_BESIDE = 2;
+/** A shorter word is too ambiguous as the context of a number. */
+const MIN_CONTEXT_CHARS = 2;
 
 /**
- * Adds the words with digits that stand in the text of a phrase, in lower case: a layer that takes records for equal when
- * only their numbers differ must keep these apart. A bare number comes with the word before it or else the one behind it
- * (`e11000`, `status 503`, `0 nodes`), where the text has one.
+ * Adds a phrase's words with digits, in lower case. The shape hash masks numbers and must keep these. A bare
+ * number is paired with the word before it, or else the word after it: `e11000`, `status 503`, `0 nodes`.
  */
-export function addSignificantTokens(phrase: Phrase, tokens: Set<string>): void {
+function addSignificantTokens(phrase: Phrase, tokens: Set<string>): void {
   for (const { parts } of phrase.segments) {
     for (const part of parts) {
       if (part.kind !== 'text' || !/[0-9]/.test(part.text)) continue;
       const words = part.text.match(WORD) ?? [];
       for (const [i, word] of words.entries())
         if (/[0-9]/.test(word))
-          tokens.add(NUMBER.test(word) ? beside(word, words[i - 1], words[i + 1]) : word);
+          tokens.add(NUMBER.test(word) ? withContext(word, words[i - 1], words[i + 1]) : word);
     }
   }
 }
 
-function beside(number: string, before = '', after = ''): string {
-  if (before.length >= MIN_BESIDE) return `${before} ${number}`;
-  return after.length >= MIN_BESIDE ? `${number} ${after}` : number;
+function withContext(number: string, before = '', after = ''): string {
+  if (before.length >= MIN_CONTEXT_CHARS) return `${before} ${number}`;
+  return after.length >= MIN_CONTEXT_CHARS ? `${number} ${after}` : number;
 }

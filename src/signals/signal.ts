@@ -1,4 +1,4 @@
-/** What the captures of a phrase read out of a record. */
+/** The values that a phrase captured. */
 export interface SignalAttrs {
   /** A duration in milliseconds. */
   ms?: number;
@@ -6,22 +6,22 @@ export interface SignalAttrs {
   bytes?: number;
   n?: number;
   term?: number;
-  /** Another node as the record writes it: host, host:port, id or name. */
+  /** Another node, as written: host, host:port, ID or name. */
   peer?: string;
   word?: string;
 }
 
-/** A fact that a record states, and the words that state it. */
+/** A signal that a record matches, and where. */
 export interface SignalMatch {
-  /** Type of the signal, as the catalogue names it. */
+  /** The signal's ID in the catalog. */
   signal: string;
   /** 0 is the record's first line, k is `rest[k - 1]`. */
   lineOffset: number;
-  /** Span of the words in that line, as string indices. */
+  /** The span of the match in that line, as string indices. */
   start: number;
   end: number;
   attrs: SignalAttrs;
 }
 
-/** What a process says when it starts, and when it is ready to serve. */
+/** The signals for a process that starts and that is ready to serve. */
 export const START_SIGNALS = ['process-started', 'process-ready'];

@@ -1,33 +1,33 @@
 import { WILDCARD } from './message-form.ts';
 
-/** Distinct words at one place of otherwise equal forms from which on the place counts as a variable. */
+/** A position is a variable if otherwise equal forms have at least this many distinct words there. */
 const MANY_WORDS = 6;
-/** The same where the place is the value of a `key=`. */
+/** The threshold for the value of a `key=`. */
 const MANY_VALUES = 5;
-/** The same where a word before it says that a name follows (`for user root`). */
+/** The threshold after a word that introduces a name (`for user root`). */
 const MANY_NAMES = 3;
-/** The same at the start of a message, or where little else is constant. */
+/** The threshold at the start of a message, or if little else is constant. */
 const MANY_OPENINGS = 20;
-/** Fewest words that forms must have in common: to be merged at all, for a wildcard at one place, for two at once. */
+/** The words that forms must share to merge at all, to join a form with one wildcard, and to join one with two. */
 const COMMON_FOR_MANY = 1;
 const COMMON_FOR_ONE = 2;
 const COMMON_FOR_TWO = 3;
-/** Forms with more words than this are compared at one place only, so that the work stays linear. */
-const MOST_FOR_TWO = 24;
+/** Longer forms are compared at one position only, so that the work stays linear. */
+const MAX_WORDS_FOR_TWO = 24;
 
-/** Words that a name follows, and hardly ever a verb (`node joined`). */
-const NAMED = new Set(
+/** Words that are usually followed by a name and rarely by a verb, unlike `node` in `node joined`. */
+const NAME_PREFIXES = new Set(
   'user username hostname database schema topic queue vhost bucket class container pod named called'.split(
     ' ',
   ),
 );
 
-/** What may stand between such a word and the name. */
+/** Punctuation between such a word and the name. */
 const OPENING = new Set([':', '"', "'", '[', '<']);
 
 /** Forms that count as one template. */
 export interface MergedForm {
-  /** A wildcard stands wherever the members differ. */
+  /** Has a wildcard wherever the members differ. */
   tokens: readonly string[];
   /** Indices into the forms given, ascending. */
   members: readonly number[];
@@ -40,12 +40,13 @@ interface Group {
 }
 
 /**
- * Merges forms that differ only where many distinct words, or a word and a known variable, occur: such a place is a variable
- * too. Few distinct words (`accepted`, `failed`) keep forms apart. The groups do not depend on the order of the forms.
+ * Merges forms that differ only at a variable position: one with many distinct words, or with a word and a known
+ * variable. A few distinct words (`accepted`, `failed`) keep forms apart. The result is independent of input
+ * order.
  */
 export function mergeForms(forms: readonly (readonly string[])[]): MergedForm[] {
   const table = new FormTable();
-  let groups = unite(forms.map((tokens, index) => makeGroup(table, table.encode(tokens), [index])));
+  let groups = deduplicate(forms.map((tokens, index) => makeGroup(table, table.encode(tokens), [index])));
   for (;;) {
     const slots = countSlots(table, groups);
     const known = new Set(groups.filter((group) => canAdopt(table, group)).map((group) => group.sum));
@@ -56,7 +57,7 @@ export function mergeForms(forms: readonly (readonly string[])[]): MergedForm[] 
       return masked ?? group;
     });
     if (!changed) break;
-    groups = unite(general);
+    groups = deduplicate(general);
   }
   return groups.map(({ row, members }) => ({
     tokens: table.decode(row),
@@ -68,8 +69,8 @@ function makeGroup(table: FormTable, row: readonly number[], members: number[]):
   return { row, sum: table.sumOf(row), members };
 }
 
-/** Makes one group of those with equal rows. */
-function unite(groups: readonly Group[]): Group[] {
+/** Merges groups with equal rows. */
+function deduplicate(groups: readonly Group[]): Group[] {
   const bySum = new Map<number, Group>();
   for (const group of groups) {
     const known = bySum.get(group.sum);
@@ -79,7 +80,7 @@ function unite(groups: readonly Group[]): Group[] {
   return [...bySum.values()];
 }
 
-/** No two groups may be equal. */
+/** The groups must be distinct. */
 function countSlots(table: FormTable, groups: readonly Group[]): SlotTable {
   const slots = new SlotTable();
   for (const { row, sum } of groups) {
@@ -96,7 +97,7 @@ function countSlots(table: FormTable, groups: readonly Group[]): SlotTable {
   return slots;
 }
 
-/** The group with wildcards at the places that their slots show to be variables; undefined if there are none. */
+/** Masks the positions that the slots show to be variables. Undefined if there are none. */
 function maskVariables(table: FormTable, group: Group, slots: SlotTable): Group | undefined {
   const { row, sum } = group;
   const words = countWords(table, row);
@@ -107,19 +108,19 @@ function maskVariables(table: FormTable, group: Group, slots: SlotTable): Group 
     if (!table.isWord(token)) continue;
     const slot = table.slotKey(table.masked(sum, token, i), i);
     const known = words > COMMON_FOR_ONE && slots.hasWildcard(slot);
-    if (!known && slots.words(slot) < manyAt(table, row, i, words)) continue;
+    if (!known && slots.words(slot) < variableThreshold(table, row, i, words)) continue;
     masked ??= [...row];
     masked[i] = table.wildcard;
   }
   return masked === undefined ? undefined : makeGroup(table, masked, group.members);
 }
 
-function manyAt(table: FormTable, row: readonly number[], at: number, words: number): number {
+function variableThreshold(table: FormTable, row: readonly number[], at: number, words: number): number {
   if (at === 0 || words <= COMMON_FOR_ONE) return MANY_OPENINGS;
   let back = at - 1;
   while (back > 0 && OPENING.has(table.tokenOf(row[back] ?? 0))) back--;
   const before = table.tokenOf(row[back] ?? 0);
-  if (NAMED.has(before.toLowerCase())) return MANY_NAMES;
+  if (NAME_PREFIXES.has(before.toLowerCase())) return MANY_NAMES;
   return before === '=' ? MANY_VALUES : MANY_WORDS;
 }
 
@@ -129,11 +130,11 @@ function canAdopt(table: FormTable, { row }: Group): boolean {
   return wildcards >= 2 && countWords(table, row) >= COMMON_FOR_TWO;
 }
 
-/** The group as an instance of one that has wildcards at two of its words and is otherwise equal; undefined if there is none. */
+/** Masks two words if that makes the group equal to a known one. Undefined otherwise. */
 function adopt(table: FormTable, group: Group, known: ReadonlySet<number>): Group | undefined {
   const { row, sum } = group;
   const words = countWords(table, row);
-  if (words < COMMON_FOR_TWO + 2 || words > MOST_FOR_TWO || known.size === 0) return undefined;
+  if (words < COMMON_FOR_TWO + 2 || words > MAX_WORDS_FOR_TWO || known.size === 0) return undefined;
   for (let i = 1; i < row.length; i++) {
     const first = row[i] ?? 0;
     if (!table.isWord(first)) continue;
@@ -159,16 +160,15 @@ function countWords(table: FormTable, row: readonly number[]): number {
 /** Sums are below this, so that the sum of two is an exact integer. */
 const LIMIT = 2 ** 51;
 
-/** Forms of messages as rows of token numbers, with hashes that tell in one step which rows differ at given places alone. */
-export class FormTable {
-  /** Number of the wildcard. */
+/** Encodes forms as rows of token IDs. Additive hashes show in one step which rows differ only at given positions. */
+class FormTable {
+  /** The wildcard's token ID. */
   readonly wildcard = 0;
   readonly #numbers = new Map<string, number>([[WILDCARD, 0]]);
   readonly #tokens: string[] = [WILDCARD];
   readonly #hashes: number[] = [hashOfText(WILDCARD)];
   readonly #constant: boolean[] = [false];
 
-  /** The number of each token. */
   encode(tokens: readonly string[]): number[] {
     const row: number[] = [];
     for (const token of tokens) row.push(this.#numberOf(token));
@@ -188,25 +188,25 @@ export class FormTable {
     return this.#constant[token] ?? false;
   }
 
-  /** Sum over the row of `share`, and its length: an integer. Rows of equal sum count as equal. */
+  /** The row's hash: its length plus the sum of its token hashes. Rows with equal sums count as equal. */
   sumOf(row: readonly number[]): number {
     let sum = row.length * 0x1_0000_0001;
-    for (let i = 0; i < row.length; i++) sum = (sum + this.share(row[i] ?? 0, i)) % LIMIT;
+    for (let i = 0; i < row.length; i++) sum = (sum + this.tokenHash(row[i] ?? 0, i)) % LIMIT;
     return sum;
   }
 
-  /** The sum of a row in which the wildcard stands at place `at` instead of `token`. */
+  /** The sum of a row after replacing `token` at position `at` with the wildcard. */
   masked(sum: number, token: number, at: number): number {
-    return (sum - this.share(token, at) + this.share(0, at) + LIMIT) % LIMIT;
+    return (sum - this.tokenHash(token, at) + this.tokenHash(0, at) + LIMIT) % LIMIT;
   }
 
-  /** Tells a place in rows apart from another place in the same rows. */
+  /** A key for one position in the rows that have this masked sum. */
   slotKey(maskedSum: number, at: number): number {
     return (maskedSum + (at + 1) * 0x2545f4914f6c) % LIMIT;
   }
 
-  /** What a token at a place adds to the sum of its row. */
-  share(token: number, at: number): number {
+  /** The contribution of a token at a position to its row's sum. */
+  tokenHash(token: number, at: number): number {
     const hash = (this.#hashes[token] ?? 0) ^ Math.imul(at + 1, 0x9e3779b1);
     const low = mix(hash, 0x7feb352d);
     return (mix(hash ^ 0x5bd1e995, 0x846ca68b) >>> 13) * 0x1_0000_0000 + (low >>> 0);
@@ -240,12 +240,12 @@ const HAS_WILDCARD = 1;
 const WORD = 2;
 
 /**
- * Counts, by slot (a place in forms that are otherwise equal), the distinct words that stand there and whether a wildcard does.
- * A hash table with open addressing: several times faster than a `Map` with keys beyond 32 bits.
+ * Counts the distinct words in each slot (a position in otherwise equal forms), and whether it has a wildcard.
+ * Open addressing is several times faster than a `Map` with keys beyond 32 bits.
  */
-export class SlotTable {
+class SlotTable {
   #keys = new Float64Array(1024);
-  /** Twice the number of words, plus one if a wildcard stands there; 0 where the place in the table is free. */
+  /** Twice the number of words, plus one for a wildcard. 0 marks a free entry. */
   #values = new Int32Array(1024);
   #size = 0;
 
@@ -259,7 +259,7 @@ export class SlotTable {
     this.#values[at] = (this.#values[at] ?? 0) + WORD;
   }
 
-  /** Notes that a wildcard stands in a slot; does nothing where no word does. */
+  /** Marks a slot as having a wildcard. Does nothing if it has no words. */
   addWildcard(key: number): void {
     const at = this.#find(key);
     const value = this.#values[at] ?? 0;

@@ -1,11 +1,11 @@
 /** Stands for the part of a message that varies. */
 export const WILDCARD = '<*>';
 
-/** A message with its evident variables masked. */
+/** A message with its obvious variables masked. */
 export interface MessageForm {
   /** Words, punctuation marks and wildcards, without white space. */
   tokens: readonly string[];
-  /** Whether white space stands before the token of the same index. */
+  /** Whether white space precedes the token with the same index. */
   spaced: readonly boolean[];
 }
 
@@ -14,19 +14,19 @@ interface Draft extends MessageForm {
   spaced: boolean[];
 }
 
-/** 0 white space, 1 a mark that stands alone, 2 part of a word, 3 digit. */
-const KIND = new Uint8Array(128).fill(2);
-for (let code = 0; code <= 32; code++) KIND[code] = 0;
-for (const mark of '=:,;()[]{}<>"\'|') KIND[mark.charCodeAt(0)] = 1;
-for (const digit of '0123456789') KIND[digit.charCodeAt(0)] = 3;
+/** 0 is white space, 1 a punctuation mark that is a token by itself, 2 part of a word, 3 a digit. */
+const CHAR_CLASS = new Uint8Array(128).fill(2);
+for (let code = 0; code <= 32; code++) CHAR_CLASS[code] = 0;
+for (const mark of '=:,;()[]{}<>"\'|') CHAR_CLASS[mark.charCodeAt(0)] = 1;
+for (const digit of '0123456789') CHAR_CLASS[digit.charCodeAt(0)] = 3;
 
 /** Marks that join the parts of one value (`10.0.0.1:2379`, `1,2,3`, `a|b`, `1..9`). */
 const JOINING = new Set([':', ',', '|', ';', '..']);
-/** Those that do so with a space behind them as well. */
+/** Marks that join a list even when a space follows. */
 const JOINING_LISTS = new Set([',', ';']);
 const MAX_TOKENS = 256;
 
-/** Hardware and IPv6 addresses; what they match counts only if it holds a digit. */
+/** MAC and IPv6 addresses. A match counts only if it contains a digit. */
 const COLON_ADDRESS = /[\da-f]{1,4}(?:(?:::?[\da-f]{1,4}){2,7}|::[\da-f]{1,4})(?![\w:])/iy;
 const DOUBLE_COLON_ADDRESS = /::[\da-f][\da-f.:]{0,44}(?!\w)/iy;
 const COLON = 58;
@@ -34,9 +34,9 @@ const LESS_THAN = 60;
 const LESS_THAN_NUMBER = /<\d[\w.]{0,20}(?![\w.>])/y;
 
 /**
- * Splits a message at white space and punctuation, and masks what is a variable by its look: tokens with digits (with
- * their unit), paths, URLs, addresses, host and file names, dates, booleans, empty values. Neighbouring wildcards melt into
- * one, so lists have one form whatever their length. Text past 256 tokens counts as one wildcard.
+ * Splits a message at white space and punctuation, and masks obvious variables: tokens with digits (with their
+ * unit), paths, URLs, addresses, host and file names, dates, booleans and empty values. Adjacent wildcards
+ * collapse, so a list has one form for any length. Text past 256 tokens becomes one wildcard.
  */
 export function formOf(message: string): MessageForm {
   const form: Draft = { tokens: [], spaced: [] };
@@ -44,13 +44,13 @@ export function formOf(message: string): MessageForm {
   let at = 0;
   while (at < message.length && form.tokens.length < MAX_TOKENS) {
     const code = message.charCodeAt(at);
-    const kind = kindOf(code);
-    if (kind === 0) space = true;
-    if (kind === 0 || (code === LESS_THAN && matchesAt(LESS_THAN_NUMBER, message, at))) {
+    const charClass = classify(code);
+    if (charClass === 0) space = true;
+    if (charClass === 0 || (code === LESS_THAN && matchesAt(LESS_THAN_NUMBER, message, at))) {
       at++;
       continue;
     }
-    if (kind > 1) at = pushWord(form, message, at, space);
+    if (charClass > 1) at = pushWord(form, message, at, space);
     else if (code === COLON && startsAddress(message, at)) {
       push(form, WILDCARD, space);
       at = DOUBLE_COLON_ADDRESS.lastIndex;
@@ -61,28 +61,28 @@ export function formOf(message: string): MessageForm {
   return form;
 }
 
-/** The tokens put together again, runs of white space as one space. */
+/** Joins tokens, with one space for each run of white space. */
 export function textOf(tokens: readonly string[], spaced: readonly boolean[]): string {
   let text = '';
   for (let i = 0; i < tokens.length; i++) text += i > 0 && spaced[i] === true ? ` ${tokens[i]}` : tokens[i];
   return text;
 }
 
-/** Pushes the word that starts at `start`, masked if need be, its closing mark apart; returns where it ends. */
+/** Pushes the word at `start`, masked if variable, and its final punctuation as a separate token. Returns its end. */
 function pushWord(form: Draft, message: string, start: number, space: boolean): number {
   if (message.startsWith('..', start)) {
     push(form, '..', space);
     return endOfDots(message, start);
   }
   let end = start;
-  let seen = 0;
+  let classes = 0;
   let code = message.charCodeAt(start);
-  let kind = kindOf(code);
-  while (kind >= 2) {
-    seen |= kind;
+  let charClass = classify(code);
+  while (charClass >= 2) {
+    classes |= charClass;
     if (++end >= message.length) break;
     code = message.charCodeAt(end);
-    kind = kindOf(code);
+    charClass = classify(code);
     if (code === 46 && message.charCodeAt(end + 1) === 46) break;
   }
   if (code === COLON && end < message.length) {
@@ -99,7 +99,7 @@ function pushWord(form: Draft, message: string, start: number, space: boolean): 
   const last = message.charCodeAt(end - 1);
   const closed = end - start > 1 && (last === 46 || last === 33 || last === 63);
   const word = message.slice(start, closed ? end - 1 : end);
-  push(form, isVariable(form.tokens, word, seen === 3, message, end) ? WILDCARD : word, space);
+  push(form, isVariable(form.tokens, word, classes === 3, message, end) ? WILDCARD : word, space);
   if (closed) push(form, message.charAt(end - 1), false);
   return end;
 }
@@ -115,7 +115,9 @@ function isVariable(
   return tokens[tokens.length - 1] === WILDCARD && continuesValue(word);
 }
 
-/** Where a URL, a hardware or IPv6 address or `host.name:port` ends whose first word is `start` to the colon at `colon`; else 0. */
+/**
+ * The end of the URL, MAC address, IPv6 address or `host.name:port` that begins at `start`, or 0 if there is none.
+ */
 function endOfAddress(message: string, start: number, colon: number): number {
   if (message.startsWith('//', colon + 1)) return endOfUrl(message, colon);
   if (colon - start <= 4 && matchesAt(COLON_ADDRESS, message, start)) {
@@ -126,10 +128,10 @@ function endOfAddress(message: string, start: number, colon: number): number {
   return next >= 48 && next <= 57 && message.slice(start + 1, colon - 1).includes('.') ? colon : 0;
 }
 
-/** Whether `::1` or `::ffff:10.0.0.1` stands at `at`, and not the `::` of a qualified name. */
+/** Whether the `::` at `at` begins an address such as `::1` or `::ffff:10.0.0.1`, as opposed to a qualified name. */
 function startsAddress(message: string, at: number): boolean {
   if (message.charCodeAt(at + 1) !== COLON) return false;
-  if (at > 0 && kindOf(message.charCodeAt(at - 1)) > 1) return false;
+  if (at > 0 && classify(message.charCodeAt(at - 1)) > 1) return false;
   if (!matchesAt(DOUBLE_COLON_ADDRESS, message, at)) return false;
   return /\d/.test(message.slice(at, DOUBLE_COLON_ADDRESS.lastIndex));
 }
@@ -152,7 +154,7 @@ function endOfDots(message: string, start: number): number {
   return end;
 }
 
-/** Appends a token; a wildcard that follows a wildcard, directly or over a joining mark, melts into it. */
+/** Appends a token. A wildcard collapses into a previous one that is adjacent or separated by a joining mark. */
 function push(form: Draft, token: string, space: boolean): void {
   const { tokens, spaced } = form;
   if (isEmptyValue(form, token, space)) push(form, WILDCARD, false);
@@ -184,8 +186,8 @@ function matchesAt(pattern: RegExp, text: string, at: number): boolean {
   return pattern.test(text);
 }
 
-function kindOf(code: number): number {
-  return code < 128 ? (KIND[code] ?? 2) : 2;
+function classify(code: number): number {
+  return code < 128 ? (CHAR_CLASS[code] ?? 2) : 2;
 }
 
 /** Units of size, rate and time. */
@@ -226,8 +228,8 @@ const FILE_SUFFIXES = new Set(
 /** What some programs print for a number they do not have. */
 const STARS = /^\*{2,}$/;
 
-/** Whether a word without digits is a variable by its look: a path, address, host or file name, boolean or hex number. */
-export function looksVariable(word: string): boolean {
+/** Whether a word without digits looks like a variable: a path, address, host or file name, boolean or hex number. */
+function looksVariable(word: string): boolean {
   const length = word.length;
   const first = word.charCodeAt(0);
   if (first === 42 && STARS.test(word)) return true;
@@ -250,12 +252,12 @@ export function looksVariable(word: string): boolean {
 }
 
 /** Whether a word that follows a number belongs to it: a unit or a time zone. */
-export function continuesValue(word: string): boolean {
+function continuesValue(word: string): boolean {
   return word.length < 13 && (UNITS.has(word.toLowerCase()) || ZONES.has(word));
 }
 
-/** Whether the word of `message` that ends at `end` is the name of a day or month with more of a date behind it. */
-export function isDateWord(word: string, message: string, end: number): boolean {
+/** Whether the word that ends at `end` is a day or month name followed by more of a date. */
+function isDateWord(word: string, message: string, end: number): boolean {
   if (word.length !== 3 || !DATE_WORDS.has(word)) return false;
   REST_OF_DATE.lastIndex = end;
   return REST_OF_DATE.test(message);

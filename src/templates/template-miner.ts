@@ -3,13 +3,13 @@ import { REDACTED } from '../safety/secrets/redaction.ts';
 import { mergeForms } from './merge-forms.ts';
 import { formOf, type MessageForm, textOf, WILDCARD } from './message-form.ts';
 
-/** One kind of message. */
+/** A message pattern with its variables masked. */
 export interface Template {
   id: number;
   /** Words, punctuation marks and, where it varies, `<*>`. */
   tokens: readonly string[];
   count: number;
-  /** The tokens joined as in the first line of the kind. */
+  /** The tokens, spaced as in the template's first message. */
   text: string;
 }
 
@@ -17,7 +17,7 @@ interface Entry extends Template {
   spaced: readonly boolean[];
 }
 
-/** Entries that are to become one, with the tokens of the whole. */
+/** Entries that form one template, with its tokens. */
 interface Union {
   tokens: readonly string[];
   entries: readonly Entry[];
@@ -25,33 +25,33 @@ interface Union {
 
 const MAX_TEMPLATES = 50_000;
 /** How many leading tokens rare templates keep when there are too many: first four, then two, then none. */
-const COARSER = [4, 2, 0];
+const TRUNCATED_LENGTHS = [4, 2, 0];
 
 /**
- * Mines templates online, in two stages. `add` groups messages by their form, in which evident variables are masked;
- * `templates` then merges the forms whose differences turn out to be variables as well, judged over all forms together.
- * So the groups do not depend on the order of messages or of merging.
+ * Mines templates online, in two stages. `add` groups messages by their form, in which obvious variables are
+ * masked. `templates` then compares all forms and merges those that differ only in further variables. The groups
+ * therefore do not depend on the order of messages or merges.
  *
- * Memory is bounded: past `maxTemplates` forms the second stage is carried out for good, and if too many templates are
- * left, the rarest are cut to their first words (only then does order matter).
+ * Memory is bounded. Past `maxTemplates` forms the second stage is applied permanently, and if too many templates
+ * remain, the rarest are truncated to their first words. Only then does order matter.
  */
 export class TemplateMiner {
   readonly #maxTemplates: number;
   #byText = new Map<string, Entry>();
-  /** Holes where an entry was merged into another for good. */
+  /** Has holes for entries that were permanently merged. */
   #byId: (Entry | undefined)[] = [];
-  /** The id into which each id was merged for good; its own while it stands. */
+  /** The ID into which each ID was permanently merged, or the ID itself. */
   readonly #mergedInto: number[] = [];
-  /** What the second stage gives for the entries there are; undefined when it must be done anew. */
+  /** The cached result of the second stage. Undefined when it is stale. */
   #unions: Union[] | undefined;
-  /** Id of the union by id of the entry, while `#unions` is known. */
+  /** The union's ID for each entry ID. Valid while `#unions` is set. */
   readonly #unionOf = new Map<number, number>();
 
   constructor(maxTemplates = MAX_TEMPLATES) {
     this.#maxTemplates = maxTemplates;
   }
 
-  /** Finds or makes the template of a message (text without header) and counts it. */
+  /** Finds or creates the template of a message (the text without its header) and counts it. */
   add(message: string): Template {
     const form = formOf(message);
     const entry = this.#byText.get(textOf(form.tokens, form.spaced)) ?? this.#find(maskedForm(message, form));
@@ -59,7 +59,7 @@ export class TemplateMiner {
     return entry;
   }
 
-  /** The id that `add` gave a message of this form, without counting it; undefined where none came. */
+  /** The ID that `add` gave a message of this form, if any. Does not count the message. */
   idOf(message: string): number | undefined {
     const idOf = ({ tokens, spaced }: MessageForm) => this.#byText.get(textOf(tokens, spaced))?.id;
     const form = formOf(message);
@@ -68,36 +68,38 @@ export class TemplateMiner {
 
   /** Counts `n` further messages known to belong to a template that `add` gave. */
   count(template: Template, n = 1): void {
-    const entry = this.#byId[this.#standing(template.id)];
+    const entry = this.#byId[this.#currentId(template.id)];
     if (entry !== undefined) entry.count += n;
   }
 
-  /** Takes in another miner's templates; returns its ids mapped to the ids here. */
+  /** Merges another miner into this one. Returns a map from its IDs to the IDs here. */
   merge(other: TemplateMiner): Map<number, number> {
-    const standing = new Map<number, number>();
+    const ourIds = new Map<number, number>();
     for (const theirs of other.#byText.values()) {
       const ours = this.#find(theirs);
       ours.count += theirs.count;
-      standing.set(theirs.id, ours.id);
+      ourIds.set(theirs.id, ours.id);
     }
     const ids = new Map<number, number>();
     for (let id = 0; id < other.#mergedInto.length; id++) {
-      const ours = standing.get(other.#standing(id));
-      if (ours !== undefined) ids.set(id, this.#standing(ours));
+      const ours = ourIds.get(other.#currentId(id));
+      if (ours !== undefined) ids.set(id, this.#currentId(ours));
     }
     return ids;
   }
 
-  /** All templates by ascending id, after the second stage. The cost is that of all forms: meant for the end of a run. */
+  /**
+   * All templates by ascending ID, after the second stage. It processes all forms, so call it at the end of a run.
+   */
   templates(): readonly Template[] {
-    return this.#unite().map(({ tokens, entries }) => joined(tokens, entries));
+    return this.#unite().map(({ tokens, entries }) => mergeEntries(tokens, entries));
   }
 
   /** The id under which `templates` lists what `add` gave as `id`. */
   resolve(id: number): number {
     this.#unite();
-    const standing = this.#standing(id);
-    return this.#unionOf.get(standing) ?? standing;
+    const currentId = this.#currentId(id);
+    return this.#unionOf.get(currentId) ?? currentId;
   }
 
   #find(form: MessageForm): Entry {
@@ -107,7 +109,7 @@ export class TemplateMiner {
     if (this.#byText.size >= this.#maxTemplates) this.#shrink();
     const entry = {
       id: this.#mergedInto.length,
-      tokens: cut(text, form),
+      tokens: sliceTokens(text, form),
       spaced: form.spaced,
       count: 0,
       text,
@@ -119,7 +121,7 @@ export class TemplateMiner {
     return entry;
   }
 
-  #standing(id: number): number {
+  #currentId(id: number): number {
     let at = id;
     for (let into = this.#mergedInto[at]; into !== undefined && into !== at; into = this.#mergedInto[at])
       at = into;
@@ -134,23 +136,23 @@ export class TemplateMiner {
     this.#unionOf.clear();
     for (const { tokens, members } of mergeForms(entries.map((entry) => entry.tokens))) {
       const joining = members.flatMap((member) => entries[member] ?? []);
-      const id = leastId(joining);
+      const id = minId(joining);
       for (const entry of joining) this.#unionOf.set(entry.id, id);
       unions.push({ tokens, entries: joining });
     }
-    this.#unions = unions.sort((a, b) => leastId(a.entries) - leastId(b.entries));
+    this.#unions = unions.sort((a, b) => minId(a.entries) - minId(b.entries));
     return this.#unions;
   }
 
   #shrink(): void {
     this.#replace(this.#unite());
-    for (const length of COARSER) {
-      if (this.#byText.size > this.#maxTemplates / 2) this.#replace(this.#cutRare(length));
+    for (const length of TRUNCATED_LENGTHS) {
+      if (this.#byText.size > this.#maxTemplates / 2) this.#replace(this.#truncateRare(length));
     }
   }
 
-  /** Cuts all but the most frequent quarter of what may be to their first `length` tokens. */
-  #cutRare(length: number): Union[] {
+  /** Truncates all but the `maxTemplates / 4` most frequent templates to their first `length` tokens. */
+  #truncateRare(length: number): Union[] {
     const entries = [...this.#byText.values()].sort((a, b) => b.count - a.count || a.id - b.id);
     return entries.map((entry, rank) => {
       const keeps = rank < this.#maxTemplates / 4 || entry.tokens.length <= length;
@@ -159,11 +161,11 @@ export class TemplateMiner {
     });
   }
 
-  /** Merges entries for good; those that end with equal text become one as well. */
+  /** Merges entries permanently, including those whose resulting text is equal. */
   #replace(unions: readonly Union[]): void {
     const byText = new Map<string, Entry>();
     for (const { tokens, entries } of unions) {
-      const union = joined(tokens, entries);
+      const union = mergeEntries(tokens, entries);
       const known = byText.get(union.text);
       if (known !== undefined) {
         known.count += union.count;
@@ -178,15 +180,15 @@ export class TemplateMiner {
   }
 }
 
-/** A secret becomes a wildcard, as any number does: a template may keep a secret's word and lose its key. */
+/** Masks secrets like numbers. Otherwise a template could keep a secret but lose the key that identifies it. */
 function maskedForm(message: string, form: MessageForm): MessageForm {
   const masked = maskSecrets(message);
   return masked === message ? form : formOf(masked.replaceAll(REDACTED, '0'));
 }
 
-/** One entry for several: the lowest id and its spacing, the counts added up. */
-function joined(tokens: readonly string[], entries: readonly Entry[]): Entry {
-  const id = leastId(entries);
+/** The merged entry has the lowest ID, that entry's spacing, and the sum of the counts. */
+function mergeEntries(tokens: readonly string[], entries: readonly Entry[]): Entry {
+  const id = minId(entries);
   let count = 0;
   let spaced: readonly boolean[] = [];
   for (const entry of entries) {
@@ -196,14 +198,14 @@ function joined(tokens: readonly string[], entries: readonly Entry[]): Entry {
   return { id, tokens, spaced, count, text: textOf(tokens, spaced) };
 }
 
-function leastId(entries: readonly Entry[]): number {
+function minId(entries: readonly Entry[]): number {
   let least = Number.MAX_SAFE_INTEGER;
   for (const { id } of entries) if (id < least) least = id;
   return least;
 }
 
-/** The form's tokens as parts of its text, so that they do not keep the line and its chunk of the file in memory. */
-function cut(text: string, { tokens, spaced }: MessageForm): string[] {
+/** The tokens as slices of the form's text, so that they do not keep the line and its file chunk in memory. */
+function sliceTokens(text: string, { tokens, spaced }: MessageForm): string[] {
   const parts: string[] = [];
   let at = 0;
   for (let i = 0; i < tokens.length; i++) {

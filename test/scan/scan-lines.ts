@@ -70,13 +70,13 @@ export function scanLines(
 }
 
 export function kept(scan: LogScan): unknown {
-  return [...scan.streams.values()].map(({ key, records, facts, excerpts, rates, samePid, previousPid }) => ({
+  return [...scan.streams.values()].map(({ key, records, facts, excerpts, rates, samePidCount, previousPid }) => ({
     key,
     records,
     facts: facts.facts({ startMs: 0, endMs: Date.UTC(2026, 5, 1) }),
     excerpts: excerpts.all(),
     rates: [...rates.keys()],
-    samePid,
+    samePidCount,
     previousPid,
   }));
 }

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { canonicalText } from '../../src/patterns/parse-phrase.ts';
 import type { Rule } from '../../src/signals/phrase-index.ts';
 import type { SignalMatch } from '../../src/signals/signal.ts';
-import { inPlainWords } from '../../src/signals/signal-matcher.ts';
+import { expandErrorCode } from '../../src/signals/signal-matcher.ts';
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf(
@@ -199,7 +199,7 @@ describe('a record in plain words', () => {
     ['received AUTHENTICATION_FAILED from gw-2', 'received AUTHENTICATION FAILED from gw-2'],
     ['write failed: {error,no_majority}', 'write failed: {error,no majority}'],
   ])('has the code of %s apart, each word where it stood', (message, plain) => {
-    expect(inPlainWords({ raw: message, message, level: 'warn' })).toBe(plain);
+    expect(expandErrorCode({ raw: message, message, level: 'warn' })).toBe(plain);
   });
   it.each([
     ['warn', 'ignoring connection_timeout=5'],
@@ -207,6 +207,6 @@ describe('a record in plain words', () => {
     ['warn', "unknown option 'down'"],
     ['info', 'retry policy: connection-refused'],
   ] as const)('leaves a setting alone: %s %s', (level, message) => {
-    expect(inPlainWords({ raw: message, message, level })).toBeUndefined();
+    expect(expandErrorCode({ raw: message, message, level })).toBeUndefined();
   });
 });

@@ -5,27 +5,27 @@ import { OPEN_BRACE } from '../../logs/formats/text/chars.ts';
 import { mayStartTrace } from '../../logs/formats/traces/joiner.ts';
 import type { KeptTokens } from '../../templates/shape.ts';
 import { shapeOfRecord } from '../record-shape.ts';
-import { JsonGlimpses } from './json.ts';
-import { TextGlimpses } from './text.ts';
+import { JsonFastPath } from './json.ts';
+import { TextFastPath } from './text.ts';
 
-/** Lines before this one are all read wholly. */
+/** Lines before this one are always fully parsed. */
 const FIRST_LINE = 10_000;
 
 /**
- * Spares the work on lines of a long log that are like many before them, plain or JSON; `K` is their kind. Files whose times
- * have no date are read wholly, since the day of each follows from the one read before.
+ * Skips parsing for text and JSON lines of a long log whose shape is already known. `K` is the data cached per
+ * shape. Files with dateless timestamps are fully parsed, because each line's date follows from the previous one.
  */
-export class Glimpses<K> implements FastPathParser {
+export class FastPath<K> implements FastPathParser {
   readonly #kept: KeptTokens;
-  readonly #text: TextGlimpses<K>;
-  readonly #json: JsonGlimpses<K>;
+  readonly #text: TextFastPath<K>;
+  readonly #json: JsonFastPath<K>;
   #isJson = false;
 
-  /** `isEnough`: whether of the next record of a kind by that stream neither message nor fields are of interest. */
-  constructor(kept: KeptTokens, isEnough: (kind: K, node: string | undefined) => boolean) {
+  /** @param headerSuffices whether the message and fields of a node's next record of this shape are unneeded. */
+  constructor(kept: KeptTokens, headerSuffices: (info: K, node: string | undefined) => boolean) {
     this.#kept = kept;
-    this.#text = new TextGlimpses(kept, isEnough);
-    this.#json = new JsonGlimpses(kept);
+    this.#text = new TextFastPath(kept, headerSuffices);
+    this.#json = new JsonFastPath(kept);
   }
 
   matches(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
@@ -43,20 +43,20 @@ export class Glimpses<K> implements FastPathParser {
     this.#json.releaseBuffer();
   }
 
-  /** The kind of a record that was glimpsed at; undefined for one that was read wholly. */
-  kindOf(event: LogEvent): K | undefined {
-    return this.#text.kindOf(event) ?? this.#json.kindOf(event);
+  /** The cached data for a fast-path record. Undefined for a fully parsed one. */
+  infoFor(event: LogEvent): K | undefined {
+    return this.#text.infoFor(event) ?? this.#json.infoFor(event);
   }
 
-  /** Shape of a record that was read wholly; its first line is not hashed twice. */
+  /** The shape of a fully parsed record. Reuses the hash of its first line. */
   shapeOf(event: LogEvent): number {
     return shapeOfRecord(event, this.#kept, this.#text.shapeOfLine(event.line));
   }
 
-  /** Takes in a record that was read wholly, and its kind. */
-  learn(event: LogEvent, kind: K): void {
+  /** Learns from a fully parsed record. */
+  learn(event: LogEvent, info: K): void {
     if (event.rest === undefined && mayStartTrace(event)) return;
-    this.#text.learn(event, kind);
-    this.#json.learn(event, kind);
+    this.#text.learn(event, info);
+    this.#json.learn(event, info);
   }
 }

@@ -12,50 +12,49 @@ import type { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';
 import { ShapeTable } from '../record-shape.ts';
 
-/** A head is relied on once it told of so many records what reading them wholly did. */
-const SURE = 4;
-/** A shape whose head told otherwise so often is always read wholly. */
+/** A header is trusted after it agrees with the full parser on this many records. */
+const MIN_CONFIRMATIONS = 4;
+/** After this many disagreements, a shape is always fully parsed. */
 const MAX_FAILURES = 4;
 const MAX_SHAPES = 100_000;
-/** The heads of a shape are tried in turn. */
+/** Limits the headers of one shape, which are tried in turn. */
 const MAX_STREAMS = 16;
-/** Times less far apart are one; a fraction may be added up in another order. */
-const SAME_MS = 0.01;
+/** Timestamps may differ by rounding, because the fraction is summed in another order. */
+const TOLERANCE_MS = 0.01;
 
-/** What is known of the lines of one shape by one stream: `web-1` and `web-2` write the same shapes. */
-interface Known<K> {
+/** What is known about one shape in one stream. Streams such as `web-1` and `web-2` share their shapes. */
+interface Entry<K> {
   node: string | undefined;
-  /** The same of the next stream. */
-  next: Known<K> | undefined;
-  kind: K;
+  /** The entry of the next stream with this shape. */
+  next: Entry<K> | undefined;
+  info: K;
   level: LogEvent['level'];
   format: string;
   program: string | undefined;
-  head: TextHead | undefined;
-  /** Records in a row of which the head told the truth. */
-  right: number;
-  wrong: number;
+  head: TextHeader | undefined;
+  /** Consecutive records on which the header agreed with the full parser. */
+  confirmations: number;
+  failures: number;
 }
 
 /**
- * Spares the work on plain lines of a long log that are like thousands before them. A line is known again by its shape; its
- * time, stream and process are read off its bytes where its like had them, and the rest only if something asks for it. A line
- * that is built otherwise is read wholly.
+ * Skips parsing for text lines of a known shape. Time, node and PID are read from the bytes at the offsets learned
+ * from earlier lines, and the rest only on demand. A line with a different header is fully parsed.
  */
-export class TextGlimpses<K> implements FastPathParser {
+export class TextFastPath<K> implements FastPathParser {
   readonly #kept: KeptTokens;
-  readonly #isEnough: (kind: K, node: string | undefined) => boolean;
-  readonly #byShape = new ShapeTable<Known<K>>();
+  readonly #headerSuffices: (info: K, node: string | undefined) => boolean;
+  readonly #byShape = new ShapeTable<Entry<K>>();
   #count = 0;
-  readonly #heads: KnownHeads = { heads: new Map(), clocks: new Map() };
-  /** Shapes of the latest two lines, by the lowest bit of the line's number: a record is handed on once the next begins. */
+  readonly #heads: HeaderCache = { heads: new Map(), clocks: new Map() };
+  /** The shapes of the last two lines, by line parity. A record is emitted only when the next one begins. */
   readonly #shapes = new Float64Array(2);
   readonly #lines = [0, 0];
-  readonly #seen: Glimpse = { timeMs: undefined, node: undefined, pid: undefined };
-  readonly #probe: Glimpse = { timeMs: undefined, node: undefined, pid: undefined };
+  readonly #values: HeaderValues = { timeMs: undefined, node: undefined, pid: undefined };
+  readonly #probe: HeaderValues = { timeMs: undefined, node: undefined, pid: undefined };
   #context: FormatContext | undefined;
-  /** What `knows` found last, and where; what `read` gave last. */
-  #found: Known<K> | undefined;
+  /** The last hit of `knows`. `#at` is its location. */
+  #found: Entry<K> | undefined;
   readonly #at: Pick<LazyEvent, 'bytes' | 'start' | 'end' | 'line'> = {
     bytes: Buffer.alloc(0),
     start: 0,
@@ -63,14 +62,14 @@ export class TextGlimpses<K> implements FastPathParser {
     line: 0,
   };
   readonly #event = new LazyEvent();
-  #given: K | undefined;
-  /** Line of the record that was learned last: several that share a line are never glimpsed at. */
-  #learned = 0;
+  #lastInfo: K | undefined;
+  /** The line of the last learned record. Records that share a line never take the fast path. */
+  #lastLearnedLine = 0;
 
-  /** `isEnough`: whether of the next record of a kind by that stream neither message nor fields are of interest. */
-  constructor(kept: KeptTokens, isEnough: (kind: K, node: string | undefined) => boolean) {
+  /** @param headerSuffices whether the message and fields of a node's next record of this shape are unneeded. */
+  constructor(kept: KeptTokens, headerSuffices: (info: K, node: string | undefined) => boolean) {
     this.#kept = kept;
-    this.#isEnough = isEnough;
+    this.#headerSuffices = headerSuffices;
   }
 
   matches(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean {
@@ -79,7 +78,7 @@ export class TextGlimpses<K> implements FastPathParser {
     this.#lines[line & 1] = line;
     this.#context = context;
     let known = this.#byShape.get(shape);
-    while (known && !(known.right >= SURE && known.head?.read(bytes, start, context, this.#seen)))
+    while (known && !(known.confirmations >= MIN_CONFIRMATIONS && known.head?.read(bytes, start, context, this.#values)))
       known = known.next;
     if (known === undefined) return false;
     this.#found = known;
@@ -93,10 +92,10 @@ export class TextGlimpses<K> implements FastPathParser {
 
   read(): LazyEvent | undefined {
     const known = this.#found;
-    const { timeMs, node, pid } = this.#seen;
+    const { timeMs, node, pid } = this.#values;
     const head = known?.head;
     if (known === undefined || head === undefined) return undefined;
-    if (!head.tellsMessage && !this.#isEnough(known.kind, node)) return undefined;
+    if (!head.locatesMessage && !this.#headerSuffices(known.info, node)) return undefined;
     const event = this.#event;
     const { bytes, start, end, line } = this.#at;
     event.moveTo(bytes, start, end, line);
@@ -107,7 +106,7 @@ export class TextGlimpses<K> implements FastPathParser {
     event.format = known.format;
     event.program = known.program;
     event.head = head;
-    this.#given = known.kind;
+    this.#lastInfo = known.info;
     return event;
   }
 
@@ -115,33 +114,33 @@ export class TextGlimpses<K> implements FastPathParser {
     this.#event.releaseBuffer();
   }
 
-  /** The kind of a record that was glimpsed at; undefined for one that was read wholly. */
-  kindOf(event: LogEvent): K | undefined {
-    return event === this.#event ? this.#given : undefined;
+  /** The cached data for a fast-path record. Undefined for a fully parsed one. */
+  infoFor(event: LogEvent): K | undefined {
+    return event === this.#event ? this.#lastInfo : undefined;
   }
 
-  /** Shape of a line, where it is one of the latest two and was asked about. */
+  /** The shape of a line, if it is one of the last two passed to `knows`. */
   shapeOfLine(line: number): number | undefined {
     return this.#lines[line & 1] === line ? this.#shapes[line & 1] : undefined;
   }
 
-  /** Takes in a record that was read wholly, and its kind. */
-  learn(event: LogEvent, kind: K): void {
+  /** Learns from a fully parsed record. */
+  learn(event: LogEvent, info: K): void {
     const shape = this.shapeOfLine(event.line);
     const context = this.#context;
     if (shape === undefined || context === undefined) return;
-    const known = this.#knownOf(shape, event, kind);
-    if (known === undefined || known.wrong >= MAX_FAILURES) return;
-    if (known.kind !== kind || event.line === this.#learned || !canBeGlimpsed(event)) {
-      known.wrong = MAX_FAILURES;
+    const known = this.#entryFor(shape, event, info);
+    if (known === undefined || known.failures >= MAX_FAILURES) return;
+    if (known.info !== info || event.line === this.#lastLearnedLine || !isEligible(event)) {
+      known.failures = MAX_FAILURES;
       known.head = undefined;
-    } else if (known.right < SURE) this.#check(known, event, context);
-    this.#learned = event.line;
+    } else if (known.confirmations < MIN_CONFIRMATIONS) this.#check(known, event, context);
+    this.#lastLearnedLine = event.line;
   }
 
-  /** Finds or makes what is known of a shape by the stream of a record. */
-  #knownOf(shape: number, { node, level, format, program }: LogEvent, kind: K): Known<K> | undefined {
-    let last: Known<K> | undefined;
+  /** Finds or creates the entry for a shape in a record's stream. */
+  #entryFor(shape: number, { node, level, format, program }: LogEvent, info: K): Entry<K> | undefined {
+    let last: Entry<K> | undefined;
     let streams = 0;
     for (let known = this.#byShape.get(shape); known; known = known.next, streams++) {
       if (known.node === node) return known;
@@ -152,41 +151,41 @@ export class TextGlimpses<K> implements FastPathParser {
     const known = {
       node,
       next: undefined,
-      kind,
+      info,
       level,
       format,
       program,
       head: undefined,
-      right: 0,
-      wrong: 0,
+      confirmations: 0,
+      failures: 0,
     };
     if (last) last.next = known;
     else this.#byShape.add(shape, known);
     return known;
   }
 
-  /** Holds a head against a record that was read wholly; one that does not tell the same gives way to the record's. */
-  #check(known: Known<K>, event: LogEvent, context: FormatContext): void {
-    if (known.head !== undefined && this.#tellsTruth(known, event, context)) {
-      known.right++;
+  /** Checks the header against a fully parsed record, and replaces it with the record's if they disagree. */
+  #check(known: Entry<K>, event: LogEvent, context: FormatContext): void {
+    if (known.head !== undefined && this.#agreesWithParser(known, event, context)) {
+      known.confirmations++;
       return;
     }
-    if (known.right > 0) known.wrong++;
-    known.right = 0;
+    if (known.confirmations > 0) known.failures++;
+    known.confirmations = 0;
     known.level = event.level;
     known.format = event.format;
     known.program = event.program;
-    known.head = TextHead.of(event, context, this.#heads);
-    if (known.head === undefined) known.wrong++;
+    known.head = TextHeader.of(event, context, this.#heads);
+    if (known.head === undefined) known.failures++;
   }
 
-  #tellsTruth({ head, level, format, program }: Known<K>, event: LogEvent, context: FormatContext): boolean {
-    const seen = this.#probe;
+  #agreesWithParser({ head, level, format, program }: Entry<K>, event: LogEvent, context: FormatContext): boolean {
+    const values = this.#probe;
     return (
-      head?.read(Buffer.from(`${event.raw}\n`), 0, context, seen) === true &&
-      Math.abs((seen.timeMs ?? 0) - (event.timeMs ?? 0)) < SAME_MS &&
-      seen.node === event.node &&
-      seen.pid === event.pid &&
+      head?.read(Buffer.from(`${event.raw}\n`), 0, context, values) === true &&
+      Math.abs((values.timeMs ?? 0) - (event.timeMs ?? 0)) < TOLERANCE_MS &&
+      values.node === event.node &&
+      values.pid === event.pid &&
       level === event.level &&
       program === event.program &&
       format === event.format
@@ -194,18 +193,18 @@ export class TextGlimpses<K> implements FastPathParser {
   }
 }
 
-/** One line, with a time, in a format whose records do not go on in further lines, and no level in digits: those have no part in a shape. */
-function canBeGlimpsed(event: LogEvent): boolean {
+/** Requires a single timestamped line in a format without continuation rules. Shapes ignore numeric levels. */
+function isEligible(event: LogEvent): boolean {
   return (
     event.rest === undefined &&
     event.origin === undefined &&
     event.timeMs !== undefined &&
     !hasContinuationRules(event.format) &&
-    !mayTellLevelInDigits(event)
+    !mayHaveNumericLevel(event)
   );
 }
 
-function mayTellLevelInDigits({ fields = {} }: LogEvent): boolean {
+function mayHaveNumericLevel({ fields = {} }: LogEvent): boolean {
   return Object.entries(fields).some(
     ([key, value]) =>
       (typeof value === 'object' && value !== null) ||
@@ -213,30 +212,28 @@ function mayTellLevelInDigits({ fields = {} }: LogEvent): boolean {
   );
 }
 
-/** What a glimpse at a line tells. */
-export type Glimpse = Pick<LogEvent, 'timeMs' | 'node' | 'pid'>;
+type HeaderValues = Pick<LogEvent, 'timeMs' | 'node' | 'pid'>;
 
-/** The heads of a file and their clocks, by how they are written: thousands of shapes share some dozens. */
-export interface KnownHeads {
-  heads: Map<string, TextHead>;
+/** A file's headers and timestamp readers, by their layout. Thousands of shapes share a few dozen. */
+interface HeaderCache {
+  heads: Map<string, TextHeader>;
   clocks: Map<string, TimestampLayout>;
 }
 
-/** A head that reaches further into the line is none. */
-const MAX_HEAD = 200;
-const MAX_HEADS = 4_096;
+const MAX_HEADER_CHARS = 200;
+const MAX_HEADERS = 4_096;
 const MAX_PID_DIGITS = 10;
 
-/** The head of a plain line: time and process may differ from line to line, all else of it may not. */
-export class TextHead implements LineHead {
+/** The header of a text line. Only the timestamp and the PID may vary between lines. */
+class TextHeader implements LineHead {
   readonly #before: Literal;
   readonly #clock: TimestampLayout;
-  /** Between time and process, or up to the head's end. */
+  /** The text between timestamp and PID, or up to the end of the header. */
   readonly #middle: Literal;
-  /** Behind the process; undefined where none is named. */
+  /** The text after the PID. Undefined if there is no PID. */
   readonly #tail: Literal | undefined;
   readonly #node: string | undefined;
-  /** Spaces before the message; -1 where it is no plain end of the line. */
+  /** The number of spaces before the message, or -1 if the message is not simply the rest of the line. */
   readonly #spaces: number;
 
   private constructor(
@@ -255,8 +252,8 @@ export class TextHead implements LineHead {
     this.#node = node;
   }
 
-  /** The head of a line that was read wholly; undefined where it does not say what the record says. */
-  static of(event: LogEvent, { time }: FormatContext, known: KnownHeads): TextHead | undefined {
+  /** Derives the header from a fully parsed record. Undefined if its values cannot be located in the line. */
+  static of(event: LogEvent, { time }: FormatContext, known: HeaderCache): TextHeader | undefined {
     const { raw, node, pid } = event;
     const start = startOfTime(event, time);
     if (start === undefined) return undefined;
@@ -264,25 +261,25 @@ export class TextHead implements LineHead {
     const pidStart = pid === undefined ? timeEnd : startOfNumber(raw, pid, timeEnd);
     const pidEnd = pid === undefined ? timeEnd : digitsEnd(raw, pidStart);
     const nodeEnd = node === undefined ? pidEnd : raw.indexOf(node) + node.length + 1;
-    // What follows the time and the node tells that they end there: `web-1` begins as `web-12` does.
+    // Include the character after the time and the node, because `web-1` is a prefix of `web-12`.
     const end = Math.max(pidEnd, nodeEnd, timeEnd + 1);
-    if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEAD) return undefined;
+    if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEADER_CHARS) return undefined;
     const written = raw.slice(start, timeEnd).replace(/\d/g, '0');
     const clock = known.clocks.get(written) ?? TimestampLayout.of(raw, start, time);
     if (clock === undefined) return undefined;
-    if (known.clocks.size < MAX_HEADS) known.clocks.set(written, clock);
+    if (known.clocks.size < MAX_HEADERS) known.clocks.set(written, clock);
     const before = raw.slice(0, start);
     const middle = raw.slice(timeEnd, pid === undefined ? end : pidStart);
     const tail = pid === undefined ? undefined : raw.slice(pidEnd, end);
     const spaces = spacesBeforeMessage(event);
     const key = JSON.stringify([written, before, middle, tail, node, spaces]);
-    const head = known.heads.get(key) ?? new TextHead(clock, before, middle, tail, node, spaces);
-    if (known.heads.size < MAX_HEADS) known.heads.set(key, head);
+    const head = known.heads.get(key) ?? new TextHeader(clock, before, middle, tail, node, spaces);
+    if (known.heads.size < MAX_HEADERS) known.heads.set(key, head);
     return head;
   }
 
-  /** Reads another line of the shape, from `start` on; false, and nothing said, where that line is built otherwise. */
-  read(bytes: Buffer, start: number, { time }: FormatContext, into: Glimpse): boolean {
+  /** Reads the header of the line at `start`. Returns false, leaving `into` unchanged, if the layout differs. */
+  read(bytes: Buffer, start: number, { time }: FormatContext, into: HeaderValues): boolean {
     const before = this.#before;
     const timeAt = start + before.length;
     if (!standsAt(before, bytes, start)) return false;
@@ -304,8 +301,8 @@ export class TextHead implements LineHead {
     return true;
   }
 
-  /** Whether the message of each line can be told, and there are no fields. */
-  get tellsMessage(): boolean {
+  /** Whether the message can be located in every line, and there are no fields. */
+  get locatesMessage(): boolean {
     return this.#spaces > 0;
   }
 
@@ -316,11 +313,11 @@ export class TextHead implements LineHead {
   }
 }
 
-/** How many spaces stand before the message; -1 where it does not follow one, where it is not all of the rest, or where fields were read. */
+/** The number of spaces before the message. -1 unless it is the rest of the line after a space, without fields. */
 function spacesBeforeMessage({ raw, message, fields }: LogEvent): number {
   const text = trimEnd(raw);
   const start = text.length - message.length;
-  // A list of values counts as one in a shape, however many spaces are in it.
+  // A list counts as one value in a shape, however many spaces it contains.
   const head = raw.slice(0, start);
   if (fields !== undefined || !text.endsWith(message) || !head.endsWith(' ') || head.includes(', '))
     return -1;
@@ -332,10 +329,10 @@ function standsAt(part: Literal, bytes: Buffer, at: number): boolean {
   return at + part.length <= bytes.length && part.matchesAt(viewOf(bytes), at);
 }
 
-/** Where a line's time begins, `time.end` being its end. What else looks like a time leaves no trace in the parser. */
+/** The start of a line's timestamp; `time.end` is its end. Other candidates leave the parser's flags unchanged. */
 function startOfTime({ raw, timeMs }: LogEvent, time: TimestampParser): number | undefined {
   const { sawZoneless, sawYearless, sawDateless } = time;
-  const last = Math.min(raw.length, MAX_HEAD);
+  const last = Math.min(raw.length, MAX_HEADER_CHARS);
   let inWord = false;
   for (let at = 0; at < last; at++) {
     const c = codeAt(raw, at);
@@ -349,7 +346,7 @@ function startOfTime({ raw, timeMs }: LogEvent, time: TimestampParser): number |
   return undefined;
 }
 
-/** Where a number stands by itself, or -1. */
+/** The index of a number that is not part of a longer one, or -1. */
 function startOfNumber(text: string, value: number, from: number): number {
   const digits = String(value);
   for (let at = text.indexOf(digits, from); at >= 0; at = text.indexOf(digits, at + 1)) {
