@@ -1,6 +1,6 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput, RecordSeverity } from './change.ts';
-import { toChange, groupVariants } from './groups.ts';
+import { groupVariants, toChange } from './groups.ts';
 import { newLines } from './new-lines.ts';
 import { stops, surges } from './rates.ts';
 import { FAILURE_WORDS, isAtLeast } from './record-text.ts';

@@ -1,6 +1,6 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput, NodeLog } from './change.ts';
-import { toChange, countRecords, type Group, type NodeEpisode } from './groups.ts';
+import { countRecords, type Group, type NodeEpisode, toChange } from './groups.ts';
 import { isAtLeast } from './record-text.ts';
 
 /** Startup is this share of a node's log, up to a limit. */
@@ -78,7 +78,8 @@ function againstReference(group: Group, change: Change, input: DigestInput): Cha
   const overall = toChange('new', group, group.episodes);
   const isMaintenance = group.episodes.every((episode) => isPlanned(episode, input));
   if (reference.source === 'earlier' && isMaintenance) return { ...overall, routine: 'planned' };
-  if (usual === 0) return reference.source === 'baseline' ? { ...overall, note: 'not in the baseline' } : overall;
+  if (usual === 0)
+    return reference.source === 'baseline' ? { ...overall, note: 'not in the baseline' } : overall;
   const expected = usual * Math.max(reference.scale, reference.source === 'baseline' ? 1 : 0);
   if (overall.count >= SURGE_FACTOR * expected && overall.count >= expected + MIN_SURGE_RECORDS) {
     const value = { field: 'lines', before: String(Math.ceil(expected)), during: String(overall.count) };

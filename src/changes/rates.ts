@@ -1,6 +1,6 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput } from './change.ts';
-import { toChange, type Group, type NodeEpisode } from './groups.ts';
+import { type Group, type NodeEpisode, toChange } from './groups.ts';
 import { isAtLeast, parseKeptSample, parseSample, recordSeverity } from './record-text.ts';
 
 const PER_MINUTE = 'lines/min';

@@ -92,7 +92,14 @@ export function parseKeptSample({
 }
 
 /** Most serious first. */
-const SEVERITY_ORDER: readonly RecordSeverity[] = ['fatal', 'error', 'exception', 'warning', 'suspect', 'plain'];
+const SEVERITY_ORDER: readonly RecordSeverity[] = [
+  'fatal',
+  'error',
+  'exception',
+  'warning',
+  'suspect',
+  'plain',
+];
 
 /** `java.io.IOException: ...` or `KeyError: ...` inside a message. */
 const INLINE_EXCEPTION = /\b[A-Z]\w{1,60}(?:Exception|Error)(?:: |\(\S)/;

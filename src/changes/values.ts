@@ -181,9 +181,7 @@ function numberShift(values: readonly Value[]): Shift | undefined {
   const rises = usual.filter((value, i) => value > (usual[i - 1] ?? value)).length;
   if (rises >= 0.8 * (usual.length - 1)) return undefined;
   const [low, high] = [quantile(usual, 0.1), quantile(usual, 0.9)];
-  const minRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms')
-    ? MIN_RISE_MS
-    : 2;
+  const minRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms') ? MIN_RISE_MS : 2;
   const isOutside = (value: number): boolean =>
     value > Math.max(high * FACTOR, high + minRise) || (low > minRise && value < low / FACTOR);
   let best: Shift = { from: 0, to: 0 };

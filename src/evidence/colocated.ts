@@ -82,7 +82,7 @@ function writersIn(
 ): ProgramStats[] {
   if (isStatusStream) return [];
   return programs.isTagged
-    ? programs.residents
+    ? programs.applications
     : [{ name: source.slice(folder.length), records, signals: new Set(rates.keys()) }];
 }
 

@@ -107,10 +107,10 @@ function serviceRecordTest(
   isService: boolean,
 ): (excerpt: SignalExcerpt) => boolean {
   if (isService) {
-    const tags = colocatedFacts === undefined ? new Set() : programs.bystanders();
+    const tags = colocatedFacts === undefined ? new Set() : programs.colocated();
     return ({ program = '' }) => !tags.has(program);
   }
-  const residents = programs.isHostLog && !programs.isSystemOnly ? programs.residents : [];
+  const residents = programs.isHostLog && !programs.isSystemOnly ? programs.applications : [];
   return ({ program, signal }) =>
     !isStructuralSignal(signal) && residents.some((resident) => resident === programs.statsFor(program));
 }

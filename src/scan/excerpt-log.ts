@@ -104,7 +104,9 @@ export class ExcerptLog {
   #sample(sample: Sample, excerpt: SignalExcerpt): void {
     sample.latest = excerpt;
     if (++sample.arrivals % sample.stride !== 0) return;
-    sample.middle.push(sample.stride === 1 ? excerpt : { ...excerpt, weight: excerpt.weight * sample.stride });
+    sample.middle.push(
+      sample.stride === 1 ? excerpt : { ...excerpt, weight: excerpt.weight * sample.stride },
+    );
     this.#size++;
     if (sample.middle.length > this.#sampleLimit) this.#halve(sample);
   }
@@ -186,7 +188,8 @@ const MAX_BURSTS = 16;
 export function trackBursts(sampling: Sampling, timeMs: number): void {
   const gapMs = timeMs - sampling.lastMs;
   const isNewBurst =
-    gapMs >= QUIET_GAP_MS && gapMs * sampling.matched >= (sampling.lastMs - sampling.firstMs) * QUIET_GAP_INTERVALS;
+    gapMs >= QUIET_GAP_MS &&
+    gapMs * sampling.matched >= (sampling.lastMs - sampling.firstMs) * QUIET_GAP_INTERVALS;
   if (isNewBurst && samplingStride(sampling) > 1 && sampling.burst < MAX_BURSTS) {
     sampling.burst++;
     sampling.matched = 0;

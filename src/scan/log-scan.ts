@@ -10,7 +10,7 @@ import type { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
-import { shouldSample, newSampling, trackBursts, type Sampling } from './excerpt-log.ts';
+import { newSampling, type Sampling, shouldSample, trackBursts } from './excerpt-log.ts';
 import {
   CRASH_REPORT,
   endsProcess,
@@ -26,12 +26,12 @@ import type { RolesByStream } from './programs.ts';
 import { ShapeTable, shapeOfRecord } from './record-shape.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
-import { RestartTracker, inferPreviousEnd } from './restarts.ts';
+import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import {
-  NEEDS_PREVIOUS,
   countSignals,
   factCollectors,
   mergeStreamScans,
+  NEEDS_PREVIOUS,
   previousRecord,
   readNames,
   rememberRecord,
@@ -209,7 +209,10 @@ export class LogScan {
     const found: Rule[] = [];
     const matches = matcher.match(event, found);
     const signals = matches.map((match) => match.signal);
-    const capturing = uniqueRules(found, (signal) => matcher.capturing.has(signal) && signals.includes(signal));
+    const capturing = uniqueRules(
+      found,
+      (signal) => matcher.capturing.has(signal) && signals.includes(signal),
+    );
     const plain = matches.filter((match) => !matcher.capturing.has(match.signal));
     stream.formats.set(event.format, (stream.formats.get(event.format) ?? 0) + 1);
     let sampling = this.#samplings.get(template.id);
@@ -276,7 +279,8 @@ export class LogScan {
     if (event.format.startsWith('postgres') && (!stream.loggedExit || info.signals.includes('server-answer')))
       return;
     if (stream.loggedExit) stream.excerpts.add(this.#structuralExcerpt(NEW_PROCESS, stream, event, info));
-    else if (wasSoleWriter) stream.pendingNewProcess = this.#structuralExcerpt(NEW_PROCESS, stream, event, info);
+    else if (wasSoleWriter)
+      stream.pendingNewProcess = this.#structuralExcerpt(NEW_PROCESS, stream, event, info);
     stream.loggedExit = false;
   }
 

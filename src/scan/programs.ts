@@ -87,7 +87,9 @@ export class Programs {
     return (
       services.length < this.#bySuite.size &&
       services.every(
-        (program) => signalRank(program) < OTHER_SIGNALS && (program.records < MIN_RECORDS || this.#logsSteadily(program)),
+        (program) =>
+          signalRank(program) < OTHER_SIGNALS &&
+          (program.records < MIN_RECORDS || this.#logsSteadily(program)),
       )
     );
   }
@@ -112,11 +114,16 @@ export class Programs {
    */
   colocated(): Set<string> {
     const services = this.#services();
-    const hasService = services.some((program) => program.records >= MIN_RECORDS || signalRank(program) > NO_SIGNALS);
+    const hasService = services.some(
+      (program) => program.records >= MIN_RECORDS || signalRank(program) > NO_SIGNALS,
+    );
     const maxRank = Math.max(...services.map(signalRank));
     const isColocated = (program: Program): boolean =>
       services.includes(program)
-        ? hasService && !isKnownServer(program) && signalRank(program) < maxRank && this.#logsSteadily(program)
+        ? hasService &&
+          !isKnownServer(program) &&
+          signalRank(program) < maxRank &&
+          this.#logsSteadily(program)
         : hasService || !program.isSystem;
     return new Set([...this.#byTag].flatMap(([tag, program]) => (isColocated(program) ? tag : [])));
   }
@@ -147,9 +154,7 @@ export class Programs {
   /** Whether `roles` classifies a tag as co-located. */
   isColocated(roles: ProgramRoles | undefined, tag: string): boolean {
     if (roles === undefined) return false;
-    return (
-      roles.colocated.has(tag) || (roles.excludesSystem && this.#byTag.get(tag)?.isSystem === true)
-    );
+    return roles.colocated.has(tag) || (roles.excludesSystem && this.#byTag.get(tag)?.isSystem === true);
   }
 
   /** Whether the complete log confirms guessed roles. A guess never includes extra servers. */
@@ -167,8 +172,7 @@ export class Programs {
   /** Whether this is the log of a whole host, not of selected units. */
   get isHostLog(): boolean {
     return (
-      this.#byTag.has(SYSTEMD) &&
-      [...this.#bySuite.values()].filter(({ isSystem }) => isSystem).length > 1
+      this.#byTag.has(SYSTEMD) && [...this.#bySuite.values()].filter(({ isSystem }) => isSystem).length > 1
     );
   }
 
@@ -187,7 +191,9 @@ export class Programs {
 
   #services(): Program[] {
     const applications = this.#applications();
-    return this.isHostLog ? applications.filter((program) => !isAuxiliary(program, applications)) : applications;
+    return this.isHostLog
+      ? applications.filter((program) => !isAuxiliary(program, applications))
+      : applications;
   }
 
   /** Whether a program runs as a systemd job. Unlike a failing job, a server that fails to start logs the attempt. */
@@ -224,7 +230,9 @@ export class Programs {
   #logsSteadily({ records, firstMs, lastMs, longestGapMs }: Program): boolean {
     const endMs = Math.max(...[...this.#bySuite.values()].map((program) => program.lastMs));
     const gapMs = Math.max(longestGapMs, endMs - lastMs);
-    return records >= MIN_RECORDS && lastMs > firstMs && gapMs <= (MAX_GAP_FACTOR * (lastMs - firstMs)) / records;
+    return (
+      records >= MIN_RECORDS && lastMs > firstMs && gapMs <= (MAX_GAP_FACTOR * (lastMs - firstMs)) / records
+    );
   }
 }
 
@@ -267,7 +275,9 @@ export function isAuxiliary(program: ProgramStats, all: readonly ProgramStats[])
 export function isKnownAuxiliary({ name, records }: ProgramStats, all: readonly ProgramStats[]): boolean {
   return (
     KNOWN_AUXILIARY.test(name) &&
-    all.some((other) => isKnownServer(other) || (!KNOWN_AUXILIARY.test(other.name) && other.records >= records))
+    all.some(
+      (other) => isKnownServer(other) || (!KNOWN_AUXILIARY.test(other.name) && other.records >= records),
+    )
   );
 }
 

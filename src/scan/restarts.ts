@@ -79,7 +79,13 @@ const MIN_RESTART_GAP_MS = 300;
  * repetitive enough to judge.
  */
 export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | undefined {
-  const { previousInfoTemplate, previousMs = Number.POSITIVE_INFINITY, lastRare, facts, recurrences } = stream;
+  const {
+    previousInfoTemplate,
+    previousMs = Number.POSITIVE_INFINITY,
+    lastRare,
+    facts,
+    recurrences,
+  } = stream;
   const gapMs = timeMs - previousMs;
   // Threads log out of order, so the first record of a new process may follow others of that process.
   const isOutOfOrder = gapMs < 0 && lastRare !== undefined && timeMs - lastRare.timeMs >= MIN_RESTART_GAP_MS;
@@ -96,13 +102,20 @@ export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | 
  */
 function endsWithShutdownLine(stream: StreamScan, endMs: number): boolean {
   const { facts, records, recurrences, lastRare, previousLine = 0, previousInfoTemplate } = stream;
-  if (lastRare === undefined || records < MIN_RECORDS || facts.kinds.size * MIN_RECORDS_PER_TEMPLATE > records)
+  if (
+    lastRare === undefined ||
+    records < MIN_RECORDS ||
+    facts.kinds.size * MIN_RECORDS_PER_TEMPLATE > records
+  )
     return false;
-  const isLast =
-    Math.abs(previousLine - lastRare.line) <= DRAIN_LINES && endMs - lastRare.timeMs <= DRAIN_MS;
+  const isLast = Math.abs(previousLine - lastRare.line) <= DRAIN_LINES && endMs - lastRare.timeMs <= DRAIN_MS;
   // The lines of a failing start also occur once per restart.
   const { lastRecurrenceMs = Number.NEGATIVE_INFINITY } = stream;
-  if (previousInfoTemplate === undefined && lastRecurrenceMs <= endMs && endMs - lastRecurrenceMs <= MAX_FAILED_START_MS)
+  if (
+    previousInfoTemplate === undefined &&
+    lastRecurrenceMs <= endMs &&
+    endMs - lastRecurrenceMs <= MAX_FAILED_START_MS
+  )
     return false;
   const restarts = recurrences[0] ?? 0;
   // If the log opens with routine output, the recurrences of its first line are not restarts.

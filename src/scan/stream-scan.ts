@@ -223,7 +223,12 @@ export function rememberRecord(stream: StreamScan, event: LogEvent, info: Record
   const isPlain = signals.length === 0 && !isProblem(event.level);
   stream.previousInfoTemplate = isPlain ? template.id : undefined;
   // A scanner's requests are rare too, but are not shutdown lines.
-  if (isPlain && template.count <= MAX_RARE_COUNT && event.timeMs !== undefined && !isRequest({ text: event.raw }))
+  if (
+    isPlain &&
+    template.count <= MAX_RARE_COUNT &&
+    event.timeMs !== undefined &&
+    !isRequest({ text: event.raw })
+  )
     stream.lastRare = { templateId: template.id, line: event.line, timeMs: event.timeMs };
   stream.previousFile = stream.file;
   stream.previousLine = event.line;

@@ -26,7 +26,8 @@ export class SystemdUnits {
     const parsed = readUnitMessage(message);
     const previous = this.#last;
     this.#last = parsed;
-    if (parsed === undefined || (this.#eventCounts.size >= MAX_UNITS && !this.#eventCounts.has(parsed.unit))) return;
+    if (parsed === undefined || (this.#eventCounts.size >= MAX_UNITS && !this.#eventCounts.has(parsed.unit)))
+      return;
     const { unit } = parsed;
     if (!parsed.isNamed && previous?.isNamed && ENDS.has(previous.event) && OUTCOMES.has(parsed.event))
       this.#learnName(unit, previous.unit);
@@ -37,7 +38,8 @@ export class SystemdUnits {
     const eventCounts = this.#eventCounts.get(unit) ?? new Map<UnitEvent, number>();
     this.#eventCounts.set(unit, eventCounts.set(event, (eventCounts.get(event) ?? 0) + 1));
     if (event === 'starting') this.#starting.set(unit, timeMs + MAX_START_MS);
-    else if (OUTCOMES.has(event) && this.#starting.has(unit)) this.#starting.set(unit, timeMs + LATE_OUTPUT_MS);
+    else if (OUTCOMES.has(event) && this.#starting.has(unit))
+      this.#starting.set(unit, timeMs + LATE_OUTPUT_MS);
   }
 
   /** Resolves a unit's description to its name, if the log shows it. */
@@ -89,7 +91,9 @@ export class SystemdUnits {
 
   #counter(unit: string): (event: UnitEvent) => number {
     const name = this.nameOf(unit);
-    const eventCounts = [name, this.#descriptionByName.get(name) ?? ''].map((each) => this.#eventCounts.get(each));
+    const eventCounts = [name, this.#descriptionByName.get(name) ?? ''].map((each) =>
+      this.#eventCounts.get(each),
+    );
     return (event) => eventCounts.reduce((sum, counts) => sum + (counts?.get(event) ?? 0), 0);
   }
 }

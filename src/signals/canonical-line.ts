@@ -57,8 +57,10 @@ export class CanonicalLine {
         codes[length++] = SPACE;
         continue;
       }
-      const escaped = code === BACKSLASH ? HTML_ESCAPES.get(line.slice(i + 1, i + HTML_ESCAPE_LENGTH)) : undefined;
-      const last = escaped !== undefined ? i + HTML_ESCAPE_LENGTH - 1 : code === BACKSLASH ? escapeEnd(source, i) : i;
+      const escaped =
+        code === BACKSLASH ? HTML_ESCAPES.get(line.slice(i + 1, i + HTML_ESCAPE_LENGTH)) : undefined;
+      const last =
+        escaped !== undefined ? i + HTML_ESCAPE_LENGTH - 1 : code === BACKSLASH ? escapeEnd(source, i) : i;
       const literal = last === i ? code : source[last];
       if (escaped !== undefined) codes[length++] = escaped;
       else if (literal === BACKSLASH || literal === QUOTE) codes[length++] = literal;

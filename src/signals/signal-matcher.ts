@@ -4,8 +4,8 @@ import { isReplayed } from '../logs/formats/ceph.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { type CaptureName, type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';
-import { negatingZeros, isNegated, isInPath, isQuotedData, quotedDataStart } from './exclusions.ts';
-import { phraseAnchor, PhraseFinder } from './phrase-finder.ts';
+import { isInPath, isNegated, isQuotedData, negatingZeros, quotedDataStart } from './exclusions.ts';
+import { PhraseFinder, phraseAnchor } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
 
@@ -94,9 +94,7 @@ export class SignalMatcher {
     if (matches.length > 0 && isSetting(event)) return [];
     if (matches.length > 0 && !isProblem(event.level)) this.#cancelSettings(event.raw);
     if (matches.length > 1) matches.sort(byPosition);
-    return this.#canceled.size === 0
-      ? matches
-      : matches.filter(({ signal }) => !this.#canceled.has(signal));
+    return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
   }
 
   #matchRest(first: string, rest: readonly string[], rules: readonly Rule[] | undefined): void {

@@ -40,7 +40,9 @@ export function keepTokens(words: Iterable<string>): KeptTokens {
     if (second !== undefined && more.length === 0 && (IS_NUMBER.test(first) || IS_NUMBER.test(second))) {
       const bytes = Buffer.from(`${first} ${second}`, 'latin1');
       const isNumberLast = IS_NUMBER.test(second);
-      const beside = isNumberLast ? endingBefore(bytes, first.length + 1) : beginningAfter(bytes, first.length);
+      const beside = isNumberLast
+        ? endingBefore(bytes, first.length + 1)
+        : beginningAfter(bytes, first.length);
       for (const hash of partsWithDigits(isNumberLast ? second : first)) {
         tokens.add(hash);
         places.add(hash ^ beside);

@@ -8,7 +8,7 @@ import { answerFor } from './answer-for.ts';
 
 const api = service('api');
 const work = (fromS = 0, toS = 200) => every(1, fromS, toS, 'info "order # stored"');
-/** Makes logs differ: a copy of another file is left out. */
+/** Makes each log unique, because duplicate files are skipped. */
 let nextId = 1;
 const iso = (second: number) => new Date(atSecond(second)).toISOString();
 const rowOf = ({ changes }: AnalysisAnswer, text: string) => changes?.find((row) => row.text.includes(text));
@@ -46,21 +46,21 @@ describe('new lines', () => {
     ]);
   });
 
-  it('include a start-up line that comes again later', async () => {
+  it('include a startup line that recurs later', async () => {
     const answer = await answerFor({
       'api.log': api('0.5 info "picked a ledger"', work(), '90.5 info "picked a ledger"'),
     });
     expect(rowOf(answer, 'picked a ledger')).toMatchObject({ time: iso(90.5), count: 1 });
   });
 
-  it('do not include one that recurs slowly all along', async () => {
+  it('exclude a line that recurs slowly throughout', async () => {
     const answer = await answerFor({
       'api.log': api(work(), every(30, 28.5, 200, 'info "swept the cache"')),
     });
     expect(answer.changes).toBeUndefined();
   });
 
-  it('include a frequent warning, marked as no news', async () => {
+  it('include a frequent warning, marked as routine', async () => {
     const answer = await answerFor({
       'api.log': api(work(), every(2, 0.5, 200, 'warn "tariff has no zone"')),
     });
@@ -72,7 +72,7 @@ describe('new lines', () => {
     expect(rowOf(await answerFor({ 'job.log': text }), 'sealed')).toMatchObject({ line: 31, count: 1 });
   });
 
-  it('include a start-up line that only one of several siblings writes', async () => {
+  it('include a startup line that only one of several peers logs', async () => {
     const banner = [
       'reading settings',
       'opening ledger',
@@ -159,7 +159,7 @@ describe('exceptions', () => {
     ]);
   });
 
-  it('are read from a JSON field, and a new one is not hidden by an everyday message', async () => {
+  it('are read from a JSON field, and a routine message does not hide a new one', async () => {
     const failed = (type: string) =>
       `error "job failed" "err":{"stack":"${type}: no good\\n    at run (/app/job.js:3:1)"}`;
     const answer = await answerFor({
@@ -189,7 +189,7 @@ describe('exceptions', () => {
 });
 
 describe('rates', () => {
-  it('show a line that stopped and resumed while its node went on', async () => {
+  it('show a line that stopped and resumed while its node kept logging', async () => {
     const answer = await answerFor({
       'api.log': api(work(0, 100), work(150, 200), every(2, 0.5, 200, 'info "tick"')),
     });
@@ -209,7 +209,7 @@ describe('rates', () => {
     expect(rowOf(answer, 'stored')).toMatchObject({ change: 'surge', before: '60' });
   });
 
-  it('show server errors in an access log, but not those that come now and then', async () => {
+  it('show a burst of server errors in an access log, but not occasional ones', async () => {
     const log = (isBad: (n: number) => boolean) =>
       Array.from(
         { length: 180 },
@@ -257,7 +257,7 @@ describe('the rest of the answer', () => {
     expect(other_lines).toEqual(['api.log:1 10:00:00 listening', 'api.log:2 10:00:01 (199x) order 1 stored']);
   });
 
-  it('says how each log ends, and quotes an unusual last line', async () => {
+  it('describes how each log ends, and quotes an unusual last line', async () => {
     const log = (toS: number, ...more: string[]) =>
       log4j(every(1, 0, toS, 'INFO stored #'), `0.${nextId++ % 9} INFO ready`, ...more);
     const { summary } = await answerFor({
@@ -274,7 +274,7 @@ describe('the rest of the answer', () => {
     ]);
   });
 
-  it('says who reported which connection problem about whom', async () => {
+  it('lists connection errors by observer and peer', async () => {
     const { peers } = await answerFor({
       'api.log': api(
         work(),
@@ -294,7 +294,7 @@ describe('the rest of the answer', () => {
     expect(renderHtml(answer)).toContain('moved to &lt;b&gt;spare');
   });
 
-  it('masks secrets in messages, fields and values that moved', async () => {
+  it('masks secrets in messages, fields and changed values', async () => {
     const answer = await answerFor({
       'api.log': api(
         every(2, 0, 200, (n) => `info "login" "password":"${n < 50 ? 'opensesame' : 'letmein now'}"`),
@@ -317,7 +317,7 @@ describe('shortening', () => {
     expect(short.length).toBeLessThanOrEqual(300);
   });
 
-  it('keeps a failure that stands in the middle', () => {
+  it('keeps a failure word in the middle', () => {
     expect(shorten(`${filler}permission denied for uid 7 ${filler}`)).toContain('denied for uid 7');
   });
 });

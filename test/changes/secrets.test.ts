@@ -28,13 +28,13 @@ describe('secrets in changes', () => {
     expect(shown).not.toContain('swordfish');
   });
 
-  it('are masked where the key was read as the name of a logger', async () => {
+  it('are masked if the key was parsed as a logger name', async () => {
     const shown = await changesOf([`${time(0)} INFO starting`, `${time(1)} ERROR DB_PASSWORD: swordfish`]);
     expect(shown).toContain('[REDACTED]');
     expect(shown).not.toContain('swordfish');
   });
 
-  it('are masked in a value that moved, and other values of the line are not', async () => {
+  it('are masked in a changed value, unlike the other values of the line', async () => {
     const shown = await changesOf(
       seconds.map(
         (i) => `${time(i)} INFO check zone=z${i < 60 ? 1 : 2} Cookie: sid=sword${i < 60 ? 1 : 2}fish`,

@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-/** A small signal file that is sound. */
+/** A small valid signal file. */
 export const SIGNALS = `
 - signal: connection-refused
   summary: The host answered, but nothing listens on the port.
@@ -15,7 +15,7 @@ export const SIGNALS = `
     silent: ['connection accepted']
 `;
 
-/** A small pattern file that is sound and looks like the pattern `near`; `more` is added at its end. */
+/** A small valid pattern file that is confusable with `near`. `more` is appended. */
 export function patternText(id: string, near: string, more = ''): string {
   return `id: ${id}
 title: A pattern

@@ -10,11 +10,11 @@ import { recordOf } from '../signals/signals-fixture.ts';
 const catalogue = readCatalogue(fileURLToPath(new URL('../../patterns', import.meta.url)));
 const matcher = new SignalMatcher(catalogue);
 
-it('names no signal and no pattern that it does not have', () => {
+it('has no dangling references', () => {
   expect(checkReferences(catalogue)).toEqual([]);
 });
 
-it('reads the same off a record when its phrases are known', () => {
+it('gives the same matches on a rematch', () => {
   const records = [...catalogue.signals.values()].flatMap(({ cases }) => cases.says.map(recordOf));
   for (const record of records) {
     const found: Rule[] = [];
@@ -23,7 +23,7 @@ it('reads the same off a record when its phrases are known', () => {
   }
 });
 
-it('finds each of its phrases that is text alone where that text stands', () => {
+it('matches each literal phrase against its own text', () => {
   const missed = [...catalogue.signals.values()].flatMap(({ signal, phrases }) =>
     Object.values(phrases)
       .flat()
@@ -42,12 +42,12 @@ describe.each([...catalogue.signals.values()])('signal $signal', (entry) => {
   const stated = (text: string) =>
     matcher.match(recordOf(text)).find(({ signal }) => signal === entry.signal);
 
-  it('is read off the records that say it', () => {
+  it('matches its positive cases', () => {
     const missed = entry.cases.says.filter((text) => stated(text) === undefined);
     expect(missed.map((text) => `${text}\n  ${explainMiss(entry, recordOf(text))}`)).toEqual([]);
   });
 
-  it('stays quiet on near misses', () => {
+  it('does not match its near misses', () => {
     const found = entry.cases.silent.filter((text) => stated(text) !== undefined);
     expect(found.map((text) => `${text}\n  ${explainMiss(entry, recordOf(text))}`)).toEqual([]);
   });

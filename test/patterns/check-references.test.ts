@@ -7,7 +7,7 @@ function referenceProblems(files: Record<string, string>): string[] {
   return checkReferences(withFolder(files, readCatalogue));
 }
 
-it('accepts references to what is there', () => {
+it('accepts valid references', () => {
   const files = {
     'signals/a.yaml': SIGNALS,
     'node/a.yaml': patternText('a', 'b', 'causes: [b]'),
@@ -16,7 +16,7 @@ it('accepts references to what is there', () => {
   expect(referenceProblems(files)).toEqual([]);
 });
 
-it('reports a hint at an unknown signal', () => {
+it('reports a hint with an unknown signal', () => {
   const hints = '- { signal: no-space, words: [[full]], says: [it is full], silent: [it is empty] }';
   expect(referenceProblems({ 'hints.yaml': hints })).toEqual([
     'hints.yaml: [0].signal: no signal no-space in signals/*.yaml',

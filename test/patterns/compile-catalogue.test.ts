@@ -19,7 +19,7 @@ it('writes a catalogue that reads back the same', () => {
   });
 });
 
-it('writes nothing when a reference leads nowhere', () => {
+it('writes nothing if a reference is dangling', () => {
   const files = { 'node/a.yaml': patternText('a', 'b'), 'node/b.yaml': patternText('b', 'a') };
   withFolder(files, (folder) => {
     const target = join(folder, 'catalogue.json');
@@ -28,6 +28,6 @@ it('writes nothing when a reference leads nowhere', () => {
   });
 });
 
-it('refuses to read what it did not write', () => {
+it('rejects a file in another format', () => {
   expect(() => catalogueFromJson('{"signals":[]}')).toThrow(/not in format/);
 });

@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { expandPhrase } from '../../src/patterns/expand-phrase.ts';
 
 describe('a phrase with choices', () => {
-  it('stands for every combination of them', () => {
+  it('expands to every combination', () => {
     expect(expandPhrase('{no|lost} {leader|primary}').sort()).toEqual([
       'lost leader',
       'lost primary',
@@ -16,7 +16,7 @@ describe('a phrase with choices', () => {
     expect(expandPhrase('lost {the|...} leader')).toEqual(['lost the leader', 'lost ... leader']);
   });
 
-  it('takes the same choice twice for two', () => {
+  it('expands two equal choices independently', () => {
     expect(new Set(expandPhrase('{a|b} to {a|b}'))).toEqual(
       new Set(['a to a', 'b to a', 'a to b', 'b to b']),
     );
@@ -29,7 +29,7 @@ describe('a phrase with choices', () => {
 
 describe('a phrase without choices', () => {
   it.each(['no leader', 'Members {size:<n>', 'added {', '{"code":11600}', 'a | b', '{}', '{|}', '{a}'])(
-    'stands for itself: %s',
+    'expands to itself: %s',
     (phrase) => {
       expect(expandPhrase(phrase)).toEqual([phrase]);
     },

@@ -8,7 +8,7 @@ import { productsFile } from '../../src/patterns/product-schema.ts';
 import { signalFile } from '../../src/patterns/signal-schema.ts';
 import { ordinaryFile, wordsFile } from '../../src/patterns/word-schema.ts';
 
-/** Editors check the YAML files against these; `npx vitest run test/patterns -u` writes them anew. */
+/** Editors check the YAML files against these. `npx vitest run test/patterns -u` regenerates them. */
 it.each([
   ['signals.schema.json', signalFile],
   ['hints.schema.json', hintsFile],
@@ -17,7 +17,7 @@ it.each([
   ['products.schema.json', productsFile],
   ['ordinary.schema.json', ordinaryFile],
   ['calibration.schema.json', calibrationFile],
-])('%s says what the loader checks', async (file, schema) => {
+])('%s matches the schema of the loader', async (file, schema) => {
   const json = z.toJSONSchema(schema, { io: 'input' });
   const path = fileURLToPath(new URL(`../../patterns/${file}`, import.meta.url));
   await expect(`${JSON.stringify(json, null, 2)}\n`).toMatchFileSnapshot(path);

@@ -12,7 +12,7 @@ it.each([
   ]);
 });
 
-it('gives the white space beside a gap to the gap, as a word boundary', () => {
+it('treats white space next to a gap as a word boundary', () => {
   expect(parsePhrase('lost ...<peer>!').segments).toEqual([
     { parts: [{ kind: 'text', text: 'lost' }], wordStart: true, wordEnd: true },
     {

@@ -15,7 +15,7 @@ function problemsOf(files: Record<string, string>): readonly string[] {
   });
 }
 
-it('reads signals and patterns, the category from the folder, and fills in what was left out', () => {
+it('reads signals and patterns, takes the category from the folder, and fills in defaults', () => {
   const files = {
     'signals/network.yaml': SIGNALS,
     'node/node-crash.yaml': patternText('node-crash', 'split'),
@@ -124,7 +124,7 @@ it('refuses a pattern whose file has another name', () => {
   ]);
 });
 
-it('refuses a folder that is no category', () => {
+it('refuses a folder that is not a category', () => {
   expect(problemsOf({ 'nodes/a.yaml': patternText('a', 'c') })).toEqual([
     'nodes/: is not a category; valid categories are consensus, message-ordering, state-sync, network-partition, performance, liveness, node',
   ]);

@@ -27,24 +27,24 @@ function logOf(from: number, to: number, signal?: string, templateId?: number): 
 }
 const weightOf = (log: ExcerptLog): number => log.all().reduce((sum, one) => sum + one.weight, 0);
 
-describe('excerpts of one kind', () => {
-  it('are all kept where they are few', () => {
+describe('excerpts of one template', () => {
+  it('are all kept if there are few', () => {
     expect(
       logOf(1, 200)
         .all()
         .map((one) => one.line),
     ).toEqual(Array.from({ length: 200 }, (_, i) => i + 1));
   });
-  it('are thinned where they are many, the first and the last kept', () => {
+  it('are sampled if there are many, keeping the first and the last', () => {
     const all = logOf(1, 20_000).all();
     expect(all.length).toBeLessThan(1_000);
     expect(all[0]?.line).toBe(1);
     expect(all.at(-1)?.line).toBe(20_000);
   });
-  it('stand for about as many records as there were', () => {
+  it('have weights that sum to about the record count', () => {
     expect(weightOf(logOf(1, 20_000)) / 20_000).toBeCloseTo(1, 1);
   });
-  it('stand evenly over time', () => {
+  it('are spread evenly over time', () => {
     const halves = [0, 0];
     for (const one of logOf(1, 20_000).all()) {
       const half = one.line <= 10_000 ? 0 : 1;
@@ -54,14 +54,14 @@ describe('excerpts of one kind', () => {
   });
 });
 
-describe('excerpts of many kinds', () => {
-  it('are bounded in all', () => {
+describe('excerpts of many templates', () => {
+  it('are bounded in total', () => {
     const log = new ExcerptLog();
-    for (let kind = 0; kind < 60; kind++)
-      for (let line = 1; line <= 600; line++) log.add(excerpt(line, 'retry', kind));
+    for (let template = 0; template < 60; template++)
+      for (let line = 1; line <= 600; line++) log.add(excerpt(line, 'retry', template));
     expect(log.all().length).toBeLessThan(9_000);
   });
-  it('keep the first of each kind, however frequent the others are', () => {
+  it('keep the first of each template, however frequent the others are', () => {
     const log = logOf(1, 20_000);
     log.add(excerpt(20_001, 'panic', 2));
     expect(log.all().filter((one) => one.signal === 'panic')).toHaveLength(1);
@@ -69,7 +69,7 @@ describe('excerpts of many kinds', () => {
 });
 
 describe('a merged log', () => {
-  it('holds what both held, under the joined ids of templates', () => {
+  it('holds the excerpts of both, under the merged template IDs', () => {
     const log = logOf(1, 10);
     log.merge(logOf(11, 20), () => 7);
     expect(log.all().map((one) => [one.line, one.templateId])).toEqual([
@@ -77,7 +77,7 @@ describe('a merged log', () => {
       ...Array.from({ length: 10 }, (_, i) => [i + 11, 7]),
     ]);
   });
-  it('stands for as many records as both did', () => {
+  it('has the total weight of both', () => {
     const log = logOf(1, 20_000);
     log.merge(logOf(20_001, 40_000), (id) => id);
     expect(weightOf(log) / 40_000).toBeCloseTo(1, 0);

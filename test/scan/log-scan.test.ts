@@ -29,7 +29,7 @@ const CASES = Object.entries({ crash: CRASH, pause: PAUSE, 'full disk': FULL_DIS
   logs,
 }));
 
-describe('a scan merged of parts', () => {
+describe('a scan merged from parts', () => {
   it.each(CASES)('gives the findings of one scan, whatever the order of its files: $name', ({ logs }) => {
     const files = Object.keys(logs);
     const whole = claims(findingsOf(scanLogs(logs)));
@@ -63,20 +63,20 @@ describe('a scan', () => {
     let total = 0;
     for (let i = 0; i < (bins?.length ?? 0); i++) total += bins?.count(i) ?? 0;
     expect(total).toBe(6_000);
-    const kept = stream?.excerpts.all().filter((seen) => seen.signal === 'connection-refused');
+    const kept = stream?.excerpts.all().filter((found) => found.signal === 'connection-refused');
     expect(kept?.length).toBeLessThan(1_500);
-    const stoodFor = kept?.reduce((sum, seen) => sum + seen.weight, 0) ?? 0;
-    expect(stoodFor / 6_000).toBeCloseTo(1, 0);
+    const totalWeight = kept?.reduce((sum, found) => sum + found.weight, 0) ?? 0;
+    expect(totalWeight / 6_000).toBeCloseTo(1, 0);
   });
-  it('knows where each kind of record was first seen', () => {
+  it('records the first occurrence of each template', () => {
     const scan = scanLogs(logs);
     const template = scan.miner.templates().find(({ text }) => text.includes('cache emptied'));
     expect(template?.count).toBe(1);
     expect(scan.origins.get(template?.id ?? -1)).toMatchObject({ file: 'api.log', line: 3_006 });
   });
-  it('has no excerpts where no record states a signal', () => {
+  it('has no excerpts if no record matches a signal', () => {
     const scan = scanLogs(one(logs, 'redis1.log'));
-    const seen = [...scan.streams.values()].flatMap((each) => each.excerpts.all());
-    expect(seen.filter(({ signal }) => signal !== FIRST_LINES && signal !== FIRST_LINES_AGAIN)).toEqual([]);
+    const found = [...scan.streams.values()].flatMap((each) => each.excerpts.all());
+    expect(found.filter(({ signal }) => signal !== FIRST_LINES && signal !== FIRST_LINES_AGAIN)).toEqual([]);
   });
 });

@@ -22,7 +22,7 @@ describe('the shape of a long stack trace', () => {
     'depends on what follows %s',
     (link) => expect(shape(trace(`${link} refused`))).not.toBe(shape(trace(`${link} timeout`))),
   );
-  it('does not depend on its far frames', () => {
+  it('does not depend on its deep frames', () => {
     expect(shape(trace('Caused by: x', 'main'))).toBe(shape(trace('Caused by: x', 'run')));
   });
 });
@@ -50,17 +50,17 @@ describe('the shape of a record', () => {
     ['the message of an object', json({}), json({ msg: 'request failed' })],
     ['whether there were none of what a phrase counts', json({ deadlocks: 0 }), json({ deadlocks: 3 })],
     [
-      'what an error says',
+      'the message of an error',
       json({ err: { message: 'connection refused' } }),
       json({ err: { message: 'connection timeout' } }),
     ],
     [
-      'what an error among its attributes says',
+      'the message of an error among its attributes',
       json({ attr: { error: { errmsg: 'connection refused' } } }),
       json({ attr: { error: { errmsg: 'connection timeout' } } }),
     ],
     [
-      'a member that says what happened',
+      'a member that describes the event',
       json({ error: 'connection refused' }),
       json({ error: 'no such host' }),
     ],
@@ -75,7 +75,7 @@ describe('the shape of a record', () => {
   });
 });
 
-it('finds every value it was given, past many growths, and nothing else', () => {
+it('finds exactly the added values after growing many times', () => {
   const table = new ShapeTable<string>();
   const shapes = Array.from({ length: 20_000 }, (_, i) => (i * 0x9e3779b97f) % 2 ** 53);
   for (const shape of shapes) table.add(shape, `kind ${shape}`);
@@ -84,7 +84,7 @@ it('finds every value it was given, past many growths, and nothing else', () => 
   expect(table.get(12_345)).toBeUndefined();
 });
 
-it('tells shapes apart that share their low bits', () => {
+it('distinguishes shapes that share their low bits', () => {
   const table = new ShapeTable<number>();
   for (let high = 0; high < 500; high++) table.add(high * 2 ** 32 + 5, high);
   for (let high = 0; high < 500; high++) expect(table.get(high * 2 ** 32 + 5)).toBe(high);

@@ -10,8 +10,8 @@ import { realVocabulary } from '../synthetic/diagnose-logs.ts';
 
 export const at = (second: number): string => new Date(Date.UTC(2026, 2, 1) + second * 1000).toISOString();
 
-/** A record as it was handed on, and whether it was glimpsed at. */
-export type Seen = Pick<
+/** A record as it was emitted, and whether it took the fast path. */
+export type ScannedRecord = Pick<
   LogEvent,
   | 'line'
   | 'timeMs'
@@ -24,19 +24,19 @@ export type Seen = Pick<
   | 'rest'
   | 'component'
   | 'fields'
-> & { glimpsed: boolean };
+> & { isFast: boolean };
 
-/** Bytes read at once: lines and records are cut anywhere. */
+/** The bytes per read. Chunk boundaries fall inside lines and records. */
 const CHUNK = 50_000;
 
-/** What reading some lines gives, by a scan that glimpses and by one that does not. */
+/** Scans lines with or without the fast path. */
 export function scanLines(
   text: readonly string[],
-  glimpses: boolean,
+  useFastPath: boolean,
   time = new TimestampParser({ timezone: 'UTC', latestMs: Date.UTC(2026, 5, 1) }),
-): { scan: LogScan; events: Seen[] } {
+): { scan: LogScan; events: ScannedRecord[] } {
   const scan = new LogScan(realVocabulary());
-  const events: Seen[] = [];
+  const events: ScannedRecord[] = [];
   const context: FormatContext = {
     time,
     writtenMs: Date.UTC(2026, 5, 1),
@@ -46,11 +46,11 @@ export function scanLines(
   };
   const joiner = createRecordJoiner(context, (event) => {
     const { line, timeMs, level, node, pid, raw, format, message, rest, component, fields } = event;
-    const glimpsed = event instanceof LazyEvent;
-    events.push({ line, timeMs, level, node, pid, raw, format, message, rest, component, fields, glimpsed });
+    const isFast = event instanceof LazyEvent;
+    events.push({ line, timeMs, level, node, pid, raw, format, message, rest, component, fields, isFast });
     scan.add('a.log', 'a.log', event);
   });
-  const taker = glimpses
+  const taker = useFastPath
     ? new FastPathFilter(joiner, scan.fastPathFor('a.log', 'a.log'), context)
     : undefined;
   const splitter = new LineSplitter((line, number) => (joiner.push(line, number) ? undefined : false), {
@@ -70,13 +70,15 @@ export function scanLines(
 }
 
 export function kept(scan: LogScan): unknown {
-  return [...scan.streams.values()].map(({ key, records, facts, excerpts, rates, samePidCount, previousPid }) => ({
-    key,
-    records,
-    facts: facts.facts({ startMs: 0, endMs: Date.UTC(2026, 5, 1) }),
-    excerpts: excerpts.all(),
-    rates: [...rates.keys()],
-    samePidCount,
-    previousPid,
-  }));
+  return [...scan.streams.values()].map(
+    ({ key, records, facts, excerpts, rates, samePidCount, previousPid }) => ({
+      key,
+      records,
+      facts: facts.facts({ startMs: 0, endMs: Date.UTC(2026, 5, 1) }),
+      excerpts: excerpts.all(),
+      rates: [...rates.keys()],
+      samePidCount,
+      previousPid,
+    }),
+  );
 }

@@ -27,7 +27,7 @@ it('ends with a zero, also after a longer line', () => {
   expect(line.codes[3]).toBe(0);
 });
 
-it('knows where each of its characters stands in the line', () => {
+it('maps each position back to the original line', () => {
   fc.assert(
     fc.property(fc.stringMatching(/^[aB \t"\\n]{0,40}$/), (text) => {
       const read = canonical(text);

@@ -15,9 +15,9 @@ const matcher = matcherOf({
     'is down',
   ],
 });
-const says = (line: string) => matcher.match(recordOf(line)).length > 0;
+const matches = (line: string) => matcher.match(recordOf(line)).length > 0;
 
-describe('words of trouble', () => {
+describe('a failure phrase', () => {
   it.each([
     'Total num status task events dropped: 0',
     'waited due a Worker queue full = 0; waited due the total size = 0',
@@ -29,7 +29,7 @@ describe('words of trouble', () => {
     'If write failed is shown, lower the batch size',
     'checking for events dropped',
     '0 sessions active, 0 requeued, 0 remaining in queue.',
-  ])('state nothing in: %s', (line) => expect(says(line)).toBe(false));
+  ])('is negated in: %s', (line) => expect(matches(line)).toBe(false));
 
   it.each([
     'Total num status task events dropped: 10',
@@ -43,20 +43,20 @@ describe('words of trouble', () => {
     'on worker 0 write failed',
     'the casino queue full again',
     'check 7 for orders: write failed',
-  ])('state it in: %s', (line) => expect(says(line)).toBe(true));
+  ])('is not negated in: %s', (line) => expect(matches(line)).toBe(true));
 
-  it('state it where other words of the same record are denied', () => {
-    expect(says('write failed after 3 s; events dropped: 0')).toBe(true);
+  it('matches if only other words of the record are negated', () => {
+    expect(matches('write failed after 3 s; events dropped: 0')).toBe(true);
   });
 
-  it('make another kind of record with a zero than with any other number', () => {
+  it('has a different shape with a zero than with any other number', () => {
     const kept = keepTokens(matcher.significantTokens);
     expect(shapeOf('queue full = 0', kept)).not.toBe(shapeOf('queue full = 3', kept));
     expect(shapeOf('queue full = 7', kept)).toBe(shapeOf('queue full = 3', kept));
   });
 });
 
-/** The words stand between « and ». */
+/** The phrase is marked with « and ». */
 function inPath(marked: string): boolean {
   return isInPath(marked.replace(/[«»]/g, ''), marked.indexOf('«'), marked.indexOf('»') - 1);
 }

@@ -13,21 +13,21 @@ const entry: SignalEntry = {
   cases: { says: ['-'], silent: ['-'] },
 };
 
-it('tells which phrase came furthest and what it wanted next', () => {
+it('names the phrase that matched furthest and what it expected next', () => {
   expect(explainMiss(entry, recordOf('apply took too short'))).toBe(
     'phrase "apply took too long ... <ms>" matches as far as "apply took too"; it then expects " long", but found " short"',
   );
   expect(explainMiss(entry, recordOf('x\napply took too long (5)'))).toContain('it then expects ... <ms>');
 });
 
-it('tells which unless cancels the signal', () => {
+it('names the unless phrase that cancels the signal', () => {
   expect(explainMiss(entry, recordOf('dry run: request n1 is slow'))).toBe('canceled by unless "dry run"');
 });
 
-it('tells that nothing of the signal is there', () => {
+it('reports that no phrase matches at all', () => {
   expect(explainMiss(entry, recordOf('all is well'))).toContain('no literal text');
 });
 
-it('shows the words of a record that does state the signal', () => {
+it('shows the matched text of a record that does match', () => {
   expect(explainMiss(entry, recordOf('request n1 is slow'))).toContain('matches "request n1 is slow"');
 });

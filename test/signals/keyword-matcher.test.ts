@@ -7,11 +7,11 @@ const find = hintMatcher(hints);
 const hintIn = (message: string): string | undefined => find(message)?.signal;
 
 describe.each(hints)('the hint at $signal', ({ signal, says, silent }) => {
-  it.each(says)('is given by: %s', (message) => {
+  it.each(says)('matches: %s', (message) => {
     expect(hintIn(message)).toBe(signal);
   });
 
-  it.each(silent)('is not given by: %s', (message) => {
+  it.each(silent)('does not match: %s', (message) => {
     expect(hintIn(message)).not.toBe(signal);
   });
 });

@@ -11,7 +11,7 @@ function found(words: readonly string[], text: string): string[] {
 }
 
 describe('search', () => {
-  it('reports each place where a word ends', () => {
+  it('reports the end position of each word', () => {
     expect(found(['lost', 'leader lost'], 'lost: the leader lost it')).toEqual([
       'lost@4',
       'leader lost@21',
@@ -19,12 +19,12 @@ describe('search', () => {
     ]);
   });
 
-  it('stays quiet where only the end of a word stands', () => {
+  it('ignores a mere suffix of a word', () => {
     expect(found(['leader lost', 'no quorum', 'oops'], 'reader lost; quorum; ops')).toEqual([]);
     expect(found(['leader lost'], 'eader lost')).toEqual([]);
   });
 
-  it('finds what a plain search finds, the longest first and equal ones in their order', () => {
+  it('agrees with a naive search, longest word first and equal words in order', () => {
     const word = fc.stringMatching(/^[abß€]{3,12}$/);
     fc.assert(
       fc.property(fc.array(word, { maxLength: 12 }), fc.array(word, { maxLength: 6 }), (words, others) => {

@@ -12,7 +12,7 @@ describe('text', () => {
     ['caused by: timeout', '{"stack":"at x\\nCaused by: timeout"}', 'Caused by: timeout'],
     ['disk full:', 'disk full:5', 'disk full:'],
     ['zeitüberschreitung', 'Zeitüberschreitung beim Lesen', 'Zeitüberschreitung'],
-  ])('%j stands in %j', (phrase, text, expected) => {
+  ])('%j matches %j', (phrase, text, expected) => {
     expect(words(phrase, text)).toBe(expected);
   });
 
@@ -25,7 +25,7 @@ describe('text', () => {
     ['connection refused', 'connection refuseds'],
     ['timed out', 'timed'],
     ['timed out', ''],
-  ])('%j does not stand in %j', (phrase, text) => {
+  ])('%j does not match %j', (phrase, text) => {
     expect(words(phrase, text)).toBeUndefined();
   });
 });

@@ -20,7 +20,7 @@ const matcher = matcherOf(
 const names = (matches: SignalMatch[]) => matches.map(({ signal }) => signal);
 
 describe('match', () => {
-  it('finds the error of a trace of Python, not the code that raises it', () => {
+  it('matches the error of a Python traceback, not the source line that raises it', () => {
     const code = [
       '  File "/srv/db.py", line 7, in open',
       '    raise OSError(f"connection refused by {host}")',
@@ -35,7 +35,7 @@ describe('match', () => {
     [' socket.econnrefused.retries = 3', []],
     [' cause = ECONNREFUSED', ['connection-refused']],
     [' at socket.connect: ECONNREFUSED', ['connection-refused']],
-  ])('tells a list of settings from a reason where a record goes on with "%s"', (line, signals) => {
+  ])('distinguishes settings from a reason in the continuation line %j', (line, signals) => {
     expect(names(matcher.match({ raw: 'so it is:', message: 'so it is:', rest: [line] }))).toEqual(signals);
   });
   it.each([
@@ -45,7 +45,7 @@ describe('match', () => {
     const message = 'on_econnrefused_sleep => 0.5';
     expect(names(matcher.match({ raw: message, message, rest: undefined, level }))).toEqual(signals);
   });
-  it('finds nothing in lines that state nothing', () => {
+  it('finds nothing in unrelated lines', () => {
     for (const text of [
       '',
       ' ',
@@ -60,7 +60,7 @@ describe('match', () => {
     }
   });
 
-  it('reads the name of an event as its words, and its place in the line', () => {
+  it('matches an event name by its words, at its position in the line', () => {
     const raw = '{"event":"connection_refused","level":"error"}';
     const matches = matcher.match({ raw, rest: undefined, message: 'connection_refused' });
     expect(matches.map(({ signal, start, end }) => [signal, raw.slice(start, end)])).toEqual([
@@ -72,7 +72,7 @@ describe('match', () => {
     expect(matcher.match(recordOf('metric connection_refused registered'))).toEqual([]);
   });
 
-  it('gives one match a signal, in order of position', () => {
+  it('gives one match per signal, in order of position', () => {
     const text = 'lost contact with n2: connection refused, connection refused (ECONNREFUSED)';
     const matches = matcher.match(recordOf(text));
     expect(matches.map(({ signal, start, end }) => [signal, text.slice(start, end)])).toEqual([
@@ -81,7 +81,7 @@ describe('match', () => {
     ]);
   });
 
-  it('finds signals in further lines of the record', () => {
+  it('finds signals in continuation lines', () => {
     const matches = matcher.match(recordOf('Traceback\n  File "x.py"\nOSError: Connection refused'));
     expect(matches).toEqual([{ signal: 'connection-refused', lineOffset: 2, start: 9, end: 27, attrs: {} }]);
   });
@@ -93,7 +93,7 @@ describe('match', () => {
     expect(matcher.match(recordOf('cannot reach; peer=n3 cannot'))[0]?.attrs).toEqual({ peer: 'n3' });
   });
 
-  it('takes no word of grammar for the name of a peer, and leaves the place to a phrase that reads one', () => {
+  it('skips a function word as a peer name, so that another phrase can capture one', () => {
     expect(matcher.match(recordOf('lost contact with it'))[0]).toMatchObject({ end: 20, attrs: {} });
     expect(matcher.match(recordOf('lost contact with it; peer=n3 cannot'))[0]?.attrs).toEqual({ peer: 'n3' });
     expect(matcher.match(recordOf('lost contact with a'))[0]?.attrs).toEqual({ peer: 'a' });
@@ -104,7 +104,7 @@ describe('match', () => {
     expect(matcher.match(recordOf('cannot reach\nlost contact with n2'))[0]?.attrs).toEqual({});
   });
 
-  it('is silent where a phrase of unless stands anywhere in the record', () => {
+  it('is canceled by an unless phrase anywhere in the record', () => {
     expect(names(matcher.match(recordOf('status 503')))).toEqual(['request-failed']);
     expect(matcher.match(recordOf('dry run\nstatus 503'))).toEqual([]);
     expect(matcher.match(recordOf('status 503 (Dry Run)'))).toEqual([]);
@@ -114,7 +114,7 @@ describe('match', () => {
     expect(names(matcher.match(recordOf('status 503')))).toEqual(['request-failed']);
   });
 
-  it('is silent in the table of settings that a server writes at its start', () => {
+  it('ignores a settings table logged at startup', () => {
     const row = 'retry.initial-delay      10.00s      5.00s      How long to wait where a call took too long';
     expect(matcher.match(recordOf(row))).toEqual([]);
     expect(names(matcher.match(recordOf('disk-1 call    took too long')))).toEqual(['slow-operation']);
@@ -160,14 +160,14 @@ describe('rematch', () => {
     expect(matcher.match(record)).toHaveLength(2);
   });
 
-  it('honours unless', () => {
+  it('honors unless', () => {
     const rules = rulesOf('dry run: status 503');
     expect(rules.map((rule) => rule.signal)).toContain('request-failed');
     expect(matcher.rematch(recordOf('dry run: status 503'), rules)).toEqual([]);
   });
 });
 
-it('names the words with digits that its phrases hold, the zeros that deny them, and no others', () => {
+it('lists exactly the words with digits in its phrases and the zeros that negate them', () => {
   const { significantTokens } = matcherOf({ trouble: ['E11000 duplicate', 'code 503', 'frames dropped'] });
   expect([...significantTokens].sort()).toEqual(['0 frames', 'code 503', 'dropped 0', 'e11000']);
 });
@@ -192,13 +192,13 @@ it('finds exactly the words that a plain search finds', () => {
   );
 });
 
-describe('a record in plain words', () => {
+describe('expandErrorCode', () => {
   it.each([
     ['connection_refused', 'connection refused'],
     ["Marking downstream web-1 as 'down'", 'Marking downstream web-1 as  down '],
     ['received AUTHENTICATION_FAILED from gw-2', 'received AUTHENTICATION FAILED from gw-2'],
     ['write failed: {error,no_majority}', 'write failed: {error,no majority}'],
-  ])('has the code of %s apart, each word where it stood', (message, plain) => {
+  ])('splits the code of %s into words in place', (message, plain) => {
     expect(expandErrorCode({ raw: message, message, level: 'warn' })).toBe(plain);
   });
   it.each([

@@ -2,7 +2,7 @@ import type { SignalEntry } from '../../src/patterns/signal-schema.ts';
 import type { SignalMatch } from '../../src/signals/signal.ts';
 import { SignalMatcher } from '../../src/signals/signal-matcher.ts';
 
-/** A small catalogue for tests of the engine: signal type to phrases, and what cancels it. */
+/** A small catalog for matcher tests, with the phrases and the unless phrases of each signal. */
 export function matcherOf(
   phrases: Record<string, string[]>,
   unless: Record<string, string[]> = {},

@@ -26,7 +26,7 @@ const NAMES = [
 ];
 
 describe('mergeForms', () => {
-  it('merges where many words stand at one place', () => {
+  it('merges forms with many distinct words at one position', () => {
     expect(merged(NAMES.map((name) => `access of ${name} was granted`))).toEqual([
       'access of <*> was granted',
     ]);
@@ -49,18 +49,18 @@ describe('mergeForms', () => {
     expect(merged(messages)).toEqual([...messages].sort());
   });
 
-  it('takes fewer words for a variable where a name is due', () => {
+  it('needs fewer distinct words where a name is expected', () => {
     expect(
       merged(['cyrus', 'news', 'test'].map((user) => `session opened for user ${user} by root`)),
     ).toEqual(['session opened for user <*> by root']);
   });
 
-  it('finds the name behind a quote or a colon', () => {
+  it('finds the name after a quote or a colon', () => {
     const messages = ['orders', 'mails', 'jobs'].map((queue) => `queue '${queue}' has no consumers`);
     expect(merged(messages)).toEqual(["queue ' <*> ' has no consumers"]);
   });
 
-  it('merges a word with a known variable at its place', () => {
+  it('merges a word with a known variable at the same position', () => {
     expect(merged(['invalid user bob here', 'invalid user bob7 here'])).toEqual(['invalid user <*> here']);
   });
 
@@ -71,13 +71,13 @@ describe('mergeForms', () => {
     expect(merged(pairs)).toEqual(['mail from <*> to <*> sent']);
   });
 
-  it('takes a form with two words where another has variables for an instance of it', () => {
+  it('merges a form into one that has variables for two of its words', () => {
     expect(merged(['Registering class a1 for class b2', 'Registering class Job for class Handler'])).toEqual([
       'Registering class <*> for class <*>',
     ]);
   });
 
-  it('does not take what befell a node for its name', () => {
+  it('does not mistake a verb for a node name', () => {
     const messages = [
       'the node left the cluster',
       'the node joined the cluster',
@@ -94,7 +94,7 @@ describe('mergeForms', () => {
     expect(merged(NAMES)).toEqual(NAMES);
   });
 
-  it('stays quiet when many services report the same of themselves', () => {
+  it('keeps forms apart when many services report the same about themselves', () => {
     const messages = ['cupsd', 'klogd', 'syslogd', 'portmap', 'sdpd', 'hcid'].map(
       (name) => `${name} startup succeeded`,
     );

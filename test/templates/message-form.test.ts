@@ -61,7 +61,7 @@ describe('formOf', () => {
     expect(masked('  a \t b  ')).toBe(masked('a b'));
   });
 
-  it('cuts what is longer than 256 tokens', () => {
+  it('truncates after 256 tokens', () => {
     const { tokens } = formOf('a '.repeat(1000));
     expect(tokens.length).toBe(257);
     expect(tokens.at(-1)).toBe(WILDCARD);

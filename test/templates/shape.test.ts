@@ -28,7 +28,7 @@ describe('shapeOf', () => {
     expect(shapeOf(one)).not.toBe(shapeOf(other));
   });
 
-  it('tells kept tokens apart from other numbers and from each other', () => {
+  it('distinguishes kept tokens from other numbers and from each other', () => {
     const keep = keepTokens(['40p01', 'er_dup_1062']);
     const shapes = ['SQLSTATE 40P01', 'SQLSTATE 57014', 'SQLSTATE er_dup_1062'].map((text) =>
       shapeOf(text, keep),
@@ -37,7 +37,7 @@ describe('shapeOf', () => {
     expect(shapeOf('SQLSTATE 57014', keep)).toBe(shapeOf('SQLSTATE 23505', keep));
   });
 
-  it.each(['40p01', '40P01'])('knows the kept token %s in whatever case it is written', (written) => {
+  it.each(['40p01', '40P01'])('recognizes the kept token %s in any case', (written) => {
     const keep = keepTokens(['40p01']);
     expect(shapeOf(`code ${written}`, keep)).not.toBe(shapeOf('code 99999', keep));
   });
@@ -47,7 +47,7 @@ describe('shapeOf', () => {
     expect(shapeOf('GET 1.1', keep)).not.toBe(shapeOf('GET 1.0', keep));
   });
 
-  it.each(['status 503', '503 unavailable'])('keeps a number beside the word of `%s` alone', (phrase) => {
+  it.each(['status 503', '503 unavailable'])('keeps the number of `%s` only next to its word', (phrase) => {
     const keep = keepTokens([phrase]);
     const differ = (text: string) => shapeOf(text, keep) !== shapeOf(text.replace('503', '207'), keep);
     expect(differ(`answered: ${phrase}`)).toBe(true);
@@ -78,7 +78,7 @@ describe('shapeOf', () => {
     );
   });
 
-  it('leaves no trace of one line in the shape of the next', () => {
+  it('is not affected by the previous line', () => {
     const fresh = shapeOf('short');
     shapeOf('a much longer line with many words 1 2 3');
     expect(shapeOf('short')).toBe(fresh);

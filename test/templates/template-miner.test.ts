@@ -38,14 +38,14 @@ function countsOf(miner: TemplateMiner): Record<string, number> {
 }
 
 describe('TemplateMiner', () => {
-  it('gives messages of one kind one template', () => {
+  it('gives messages of one form one template', () => {
     const miner = new TemplateMiner();
     const first = miner.add('Deleting block blk_1 file /data/blk_1');
     expect(miner.add('Deleting block blk_22 file /disk/blk_22')).toBe(first);
     expect(first).toMatchObject({ count: 2, text: 'Deleting block <*> file <*>' });
   });
 
-  it('gives messages of different kinds different templates', () => {
+  it('gives messages of different forms different templates', () => {
     const miner = minerOf([
       'became leader at term 5',
       'became follower at term 5',
@@ -76,7 +76,7 @@ describe('TemplateMiner', () => {
     expect(countsOf(miner)).toEqual({ started: 1, stopped: 1 });
   });
 
-  it('maps the ids of a miner that it takes in', () => {
+  it('maps the IDs of a merged miner', () => {
     const ours = minerOf(['started', 'tick 1']);
     const theirs = minerOf(['stopped', 'tick 2']);
     const ids = ours.merge(theirs);
@@ -86,7 +86,7 @@ describe('TemplateMiner', () => {
     expect(countsOf(ours)).toEqual({ started: 1, stopped: 1, 'tick <*>': 2 });
   });
 
-  it('is empty when it has seen nothing', () => {
+  it('starts empty', () => {
     expect(new TemplateMiner().templates()).toEqual([]);
   });
 
@@ -123,7 +123,7 @@ describe('TemplateMiner', () => {
     );
   });
 
-  describe('when there are more templates than it may hold', () => {
+  describe('past its template limit', () => {
     const letters = fc.string({
       unit: fc.constantFrom(...'abcdefghij'.split('')),
       minLength: 2,
@@ -137,7 +137,7 @@ describe('TemplateMiner', () => {
       },
     );
 
-    it('holds no more than it may and loses no count', () => {
+    it('stays within the limit and loses no count', () => {
       fc.assert(
         fc.property(random, (lines) => {
           const miner = new TemplateMiner(20);
@@ -164,7 +164,7 @@ describe('TemplateMiner', () => {
       );
     });
 
-    it('keeps frequent kinds whole', () => {
+    it('does not truncate frequent templates', () => {
       const miner = new TemplateMiner(20);
       const frequent = miner.add('election timeout, becoming candidate');
       miner.count(frequent, 100);

@@ -100,7 +100,8 @@ export class JsonFastPath<K> implements FastPathParser {
     if (event.line !== state.event.line || event.rest !== undefined || this.#context === undefined) return;
     // The line has color codes, so its bytes differ from its text.
     if (event.own !== undefined) return;
-    if (state.missing === 'labels' && this.#reparsedLines++ < MAX_REPARSED_LINES) this.#learnLabels(event, this.#context);
+    if (state.missing === 'labels' && this.#reparsedLines++ < MAX_REPARSED_LINES)
+      this.#learnLabels(event, this.#context);
     // A different format means that the message was a nested record.
     if (state.missing !== 'info' || event.format !== state.event.format) return;
     if (this.#infos.size < MAX_SHAPES && this.#infos.get(state.shape) === undefined)

@@ -78,7 +78,10 @@ export class TextFastPath<K> implements FastPathParser {
     this.#lines[line & 1] = line;
     this.#context = context;
     let known = this.#byShape.get(shape);
-    while (known && !(known.confirmations >= MIN_CONFIRMATIONS && known.head?.read(bytes, start, context, this.#values)))
+    while (
+      known &&
+      !(known.confirmations >= MIN_CONFIRMATIONS && known.head?.read(bytes, start, context, this.#values))
+    )
       known = known.next;
     if (known === undefined) return false;
     this.#found = known;
@@ -179,7 +182,11 @@ export class TextFastPath<K> implements FastPathParser {
     if (known.head === undefined) known.failures++;
   }
 
-  #agreesWithParser({ head, level, format, program }: Entry<K>, event: LogEvent, context: FormatContext): boolean {
+  #agreesWithParser(
+    { head, level, format, program }: Entry<K>,
+    event: LogEvent,
+    context: FormatContext,
+  ): boolean {
     const values = this.#probe;
     return (
       head?.read(Buffer.from(`${event.raw}\n`), 0, context, values) === true &&
@@ -263,7 +270,8 @@ class TextHeader implements LineHead {
     const nodeEnd = node === undefined ? pidEnd : raw.indexOf(node) + node.length + 1;
     // Include the character after the time and the node, because `web-1` is a prefix of `web-12`.
     const end = Math.max(pidEnd, nodeEnd, timeEnd + 1);
-    if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEADER_CHARS) return undefined;
+    if (pidStart < 0 || (node !== undefined && !raw.includes(node)) || end > MAX_HEADER_CHARS)
+      return undefined;
     const written = raw.slice(start, timeEnd).replace(/\d/g, '0');
     const clock = known.clocks.get(written) ?? TimestampLayout.of(raw, start, time);
     if (clock === undefined) return undefined;

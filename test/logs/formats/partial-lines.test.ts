@@ -50,7 +50,7 @@ describe('CRI partial lines', () => {
       cri(`stdout ${i % 10 < 2 ? 'P' : 'F'} ${at(i)} INFO order handled`, i),
     );
     const [fast, slow] = [scanLines(lines, true).events, scanLines(lines, false).events];
-    expect(fast.some(({ glimpsed }) => glimpsed)).toBe(true);
+    expect(fast.some(({ isFast }) => isFast)).toBe(true);
     expect(slow).toHaveLength(11_200);
     expect(fast.map(({ raw }) => raw)).toEqual(slow.map(({ raw }) => raw));
   }, 30_000);

@@ -141,11 +141,11 @@ describe('a trace with a header on every line', () => {
       const alone = i % 2 === 0 ? traces[(i % 100) / 2] : undefined;
       return write(at(i * 2), alone ? 'ERROR' : 'INFO', alone ?? 'Sack filled');
     }).flat();
-    const outline = (glimpses: boolean) =>
-      scanLines(lines, glimpses).events.map(({ line, rest, glimpsed }) => ({ line, rest, glimpsed }));
+    const outline = (useFastPath: boolean) =>
+      scanLines(lines, useFastPath).events.map(({ line, rest, isFast }) => ({ line, rest, isFast }));
     const [fast, slow] = [outline(true), outline(false)];
-    expect(fast.filter(({ glimpsed }) => glimpsed).length).toBeGreaterThan(3_000);
+    expect(fast.filter(({ isFast }) => isFast).length).toBeGreaterThan(3_000);
     expect(fast.filter(({ rest }) => rest !== undefined)).toHaveLength(280);
-    expect(fast.map((record) => ({ ...record, glimpsed: false }))).toEqual(slow);
+    expect(fast.map((record) => ({ ...record, isFast: false }))).toEqual(slow);
   });
 });

@@ -1,23 +1,23 @@
 import { describe, expect, it } from 'vitest';
-import { at, kept, type Seen, scanLines } from '../scan-lines.ts';
+import { at, kept, type ScannedRecord, scanLines } from '../scan-lines.ts';
 
 const COUNT = 13_000;
 const json = JSON.stringify;
 const pick = <T>(i: number, ...among: T[]): T | undefined => among[i % among.length];
 const plain = (i: number) => ({ time: at(i), level: 'info', host: 'db1', msg: `session ${i} opened` });
-const told = ({ glimpsed: _, component: __, ...rest }: Seen) => json(rest);
+const serialize = ({ isFast: _, component: __, ...rest }: ScannedRecord) => json(rest);
 
-/** Holds a reading with glimpses against one without; gives the share of the last records that were glimpsed at. */
-function glimpsedShare(lineOf: (i: number) => string): number {
+/** Compares scans with and without the fast path. Returns the share of the last records that took it. */
+function fastShare(lineOf: (i: number) => string): number {
   const text = Array.from({ length: COUNT }, (_, i) => lineOf(i));
-  const [whole, short] = [scanLines(text, false), scanLines(text, true)];
-  expect(short.events.map(told)).toEqual(whole.events.map(told));
-  expect(kept(short.scan)).toEqual(kept(whole.scan));
-  expect(short.scan.miner.templates()).toEqual(whole.scan.miner.templates());
-  return short.events.slice(-1000).filter(({ glimpsed }) => glimpsed).length / 1000;
+  const [full, fast] = [scanLines(text, false), scanLines(text, true)];
+  expect(fast.events.map(serialize)).toEqual(full.events.map(serialize));
+  expect(kept(fast.scan)).toEqual(kept(full.scan));
+  expect(fast.scan.miner.templates()).toEqual(full.scan.miner.templates());
+  return fast.events.slice(-1000).filter(({ isFast }) => isFast).length / 1000;
 }
 
-const ENOUGH: Record<string, (i: number) => unknown> = {
+const FAST: Record<string, (i: number) => unknown> = {
   'levels in digits, processes and streams that take turns': (i) => ({
     level: pick(i, 30, 40, 50),
     time: Date.parse(at(i)),
@@ -33,11 +33,11 @@ const ENOUGH: Record<string, (i: number) => unknown> = {
     ...plain(i),
     msg: pick(i, 'größe "7"\\', 'a\nconnection refused', '\u0007'),
   }),
-  'an error that a member tells late': (i) => ({
+  'an error that appears late in a member': (i) => ({
     ...plain(i),
     err: { text: i < 12_000 ? 'none' : 'no space left on device' },
   }),
-  'an error among attributes that tells late': (i) => ({
+  'an error that appears late among attributes': (i) => ({
     ...plain(i),
     attr: { error: { errmsg: i < 12_000 ? 'connection refused' : 'no route to host' } },
   }),
@@ -61,8 +61,8 @@ const ENOUGH: Record<string, (i: number) => unknown> = {
 
 const NOT_ENOUGH: Record<string, (i: number) => unknown> = {
   'an envelope': (i) => ({ log: `${json(plain(i))}\n`, stream: 'stdout', time: at(i) }),
-  'a level that the message tells': (i) => ({ time: at(i), msg: pick(i, 'ERROR: lost', 'found') }),
-  'a stream that the message tells': (i) => ({
+  'a level inside the message': (i) => ({ time: at(i), msg: pick(i, 'ERROR: lost', 'found') }),
+  'a stream inside the message': (i) => ({
     level: 'info',
     ts: at(i),
     logger: 'raft',
@@ -83,18 +83,16 @@ const ODD: Record<string, (line: string) => string> = {
   'has no time where the others have': (line) => line.replace(/\d{4}-[^"]+/, 'never'),
 };
 
-describe('a glimpse at JSON', { timeout: 30_000 }, () => {
-  it.each(Object.entries(ENOUGH))('tells what parsing does of %s', (_, recordOf) => {
-    expect(glimpsedShare((i) => json(recordOf(i)))).toBeGreaterThan(0.9);
+describe('the JSON fast path', { timeout: 30_000 }, () => {
+  it.each(Object.entries(FAST))('agrees with the full parser on %s', (_, recordOf) => {
+    expect(fastShare((i) => json(recordOf(i)))).toBeGreaterThan(0.9);
   });
 
-  it.each(Object.entries(NOT_ENOUGH))('is not taken of %s', (_, recordOf) => {
-    expect(glimpsedShare((i) => json(recordOf(i)))).toBe(0);
+  it.each(Object.entries(NOT_ENOUGH))('is not used for %s', (_, recordOf) => {
+    expect(fastShare((i) => json(recordOf(i)))).toBe(0);
   });
 
-  it.each(Object.entries(ODD))('gives way to a whole reading where a line %s', (_, spoil) => {
-    expect(glimpsedShare((i) => (i % 20 === 9 ? spoil(json(plain(i))) : json(plain(i))))).toBeGreaterThan(
-      0.8,
-    );
+  it.each(Object.entries(ODD))('falls back to the full parser if a line %s', (_, spoil) => {
+    expect(fastShare((i) => (i % 20 === 9 ? spoil(json(plain(i))) : json(plain(i))))).toBeGreaterThan(0.8);
   });
 });

@@ -1,10 +1,10 @@
 import { beforeAll, describe, expect, it } from 'vitest';
 import { TimestampParser } from '../../../src/logs/times/timestamp-parser.ts';
-import { at, kept, type Seen, scanLines } from '../scan-lines.ts';
+import { at, kept, type ScannedRecord, scanLines } from '../scan-lines.ts';
 
 const clock = (second: number): string => at(second).slice(11, 19);
 
-/** A syslog file of one host: many logins, now and then a slow query with a stack, a refused peer, another host's line. */
+/** One host's syslog: many logins, with occasional slow queries, refused connections and lines of another host. */
 function lines(count: number): string[] {
   const found: string[] = [];
   for (let i = 0; i < count; i++) {
@@ -24,26 +24,27 @@ function lines(count: number): string[] {
 
 const COUNT = 24_000;
 
-describe('a glimpse', () => {
-  let whole: ReturnType<typeof scanLines>;
-  let short: ReturnType<typeof scanLines>;
+describe('the text fast path', () => {
+  let full: ReturnType<typeof scanLines>;
+  let fast: ReturnType<typeof scanLines>;
   beforeAll(() => {
-    whole = scanLines(lines(COUNT), false);
-    short = scanLines(lines(COUNT), true);
+    full = scanLines(lines(COUNT), false);
+    fast = scanLines(lines(COUNT), true);
   });
-  const glimpsed = (events: readonly Seen[]): Seen[] => events.filter((event) => event.glimpsed);
+  const fastRecords = (events: readonly ScannedRecord[]): ScannedRecord[] =>
+    events.filter((event) => event.isFast);
 
-  it('is enough for most records of a long plain log', () => {
-    expect(glimpsed(short.events).length).toBeGreaterThan(COUNT / 3);
-  });
-
-  it('changes nothing of what a scan keeps', () => {
-    expect(kept(short.scan)).toEqual(kept(whole.scan));
-    expect(short.scan.miner.templates()).toEqual(whole.scan.miner.templates());
+  it('handles most records of a long log', () => {
+    expect(fastRecords(fast.events).length).toBeGreaterThan(COUNT / 3);
   });
 
-  it('tells time, stream, process, level and line as reading the record wholly does', () => {
-    const facts = ({ line, timeMs, level, node, pid, raw, format, message }: Seen): unknown => ({
+  it('does not change the result of a scan', () => {
+    expect(kept(fast.scan)).toEqual(kept(full.scan));
+    expect(fast.scan.miner.templates()).toEqual(full.scan.miner.templates());
+  });
+
+  it('gives the same time, stream, PID, level and line as the full parser', () => {
+    const facts = ({ line, timeMs, level, node, pid, raw, format, message }: ScannedRecord): unknown => ({
       message,
       line,
       timeMs,
@@ -53,27 +54,27 @@ describe('a glimpse', () => {
       raw,
       format,
     });
-    expect(short.events.map(facts)).toEqual(whole.events.map(facts));
+    expect(fast.events.map(facts)).toEqual(full.events.map(facts));
   });
 
-  it('is not enough before the log is long', () => {
-    expect(glimpsed(short.events.slice(0, 9_000))).toEqual([]);
+  it('is not used at the start of a log', () => {
+    expect(fastRecords(fast.events.slice(0, 9_000))).toEqual([]);
   });
 
-  it('is not enough for a record that goes on in further lines', () => {
-    const joined = short.events.filter(({ rest }) => rest !== undefined);
+  it('is not used for a multi-line record', () => {
+    const joined = fast.events.filter(({ rest }) => rest !== undefined);
     expect(joined.length).toBeGreaterThan(100);
-    expect(glimpsed(joined)).toEqual([]);
+    expect(fastRecords(joined)).toEqual([]);
   });
 
-  it('gives way to a whole reading where a line like many before goes on in a further one', () => {
+  it('falls back to the full parser if a known line has a continuation', () => {
     const text = lines(COUNT).filter((line) => line.includes('session'));
     const stack = '    at open (session.c:40)';
     const { events } = scanLines([...text, stack], true);
     const last = events.at(-1);
-    expect(glimpsed(events.slice(-20, -1)).length).toBeGreaterThan(10);
+    expect(fastRecords(events.slice(-20, -1)).length).toBeGreaterThan(10);
     expect(last).toMatchObject({
-      glimpsed: false,
+      isFast: false,
       rest: [stack],
       component: 'db',
       pid: expect.any(Number),
@@ -81,14 +82,14 @@ describe('a glimpse', () => {
     expect(last?.message).toMatch(/^session \d+ opened/);
   });
 
-  it('is not enough for a line of the shape that another host or process writes otherwise', () => {
+  it('is not used for a known shape with a different header', () => {
     const text = lines(COUNT).filter((line) => line.includes('session'));
     const other = (text.at(-1) ?? '').replace('db1', 'db9');
     const { events } = scanLines([...text, other], true);
-    expect(events.at(-1)).toMatchObject({ glimpsed: false, node: 'db9' });
+    expect(events.at(-1)).toMatchObject({ isFast: false, node: 'db9' });
   });
 
-  it('keeps the level of a record that tells it in digits, inside an envelope too', () => {
+  it('keeps a numeric level, also inside an envelope', () => {
     const text = Array.from(
       { length: 20_000 },
       (_, i) => `${at(i)} stdout F {"msg":"job ran","level":${i > 15_000 && i % 2 === 0 ? 50 : 30}}`,
@@ -97,7 +98,7 @@ describe('a glimpse', () => {
     expect(events.slice(15_001).filter(({ level }) => level === 'error')).toHaveLength(2_499);
   });
 
-  it('leaves no trace of clocks inside a line in what is said of the times of a file', () => {
+  it('does not let timestamps inside a message affect the time flags of the file', () => {
     const time = new TimestampParser({ timezone: 'UTC', latestMs: Date.UTC(2026, 5, 1) });
     const text = Array.from(
       { length: 12_000 },
@@ -108,20 +109,20 @@ describe('a glimpse', () => {
   });
 });
 
-describe('lines of hosts that differ in a number alone', () => {
+describe('lines of hosts whose names differ only in a number', () => {
   const readWith = (hostOf: (i: number) => string) =>
     scanLines(
       Array.from({ length: COUNT }, (_, i) => `Mar  1 ${clock(i)} ${hostOf(i)} shop: order ${i} is packed`),
       true,
     ).events;
 
-  it('are glimpsed at where the hosts take turns', () => {
+  it('take the fast path when the hosts alternate', () => {
     const late = readWith((i) => `web-${i % 3}`).slice(-300);
-    expect(late.filter(({ glimpsed }) => glimpsed).length).toBeGreaterThan(250);
+    expect(late.filter(({ isFast }) => isFast).length).toBeGreaterThan(250);
     expect(late.filter(({ node, raw }) => !raw.includes(` ${node} `))).toEqual([]);
   });
 
-  it('are not taken for those of a host whose name begins theirs', () => {
+  it('are not attributed to a host whose name is a prefix of theirs', () => {
     const late = readWith((i) => (i < COUNT / 2 ? 'web-1' : 'web-12')).slice(-300);
     expect(new Set(late.map(({ node }) => node))).toEqual(new Set(['web-12']));
   });
