@@ -15,14 +15,14 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>
   templates: () => import('./commands/templates.ts'),
   memory: () => import('./commands/memory.ts'),
   doctor: () => import('./commands/doctor.ts'),
-  serve: () => import('./commands/serve-command.ts'),
+  serve: () => import('./commands/serve.ts'),
 };
 
 const terminal: Terminal = {
   out: (text) => void process.stdout.write(text),
   // A message may quote a name from a log, so each one is sanitized to a single line.
   err: (text) => void process.stderr.write(`${sanitizeLine(text.trimEnd())}\n`),
-  colour: process.stdout.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb',
+  color: process.stdout.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb',
   progress: process.stderr.isTTY === true,
 };
 
@@ -38,7 +38,7 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   const options = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
   if (name === '--version' || name === '-v' || options.includes('--version')) {
-    const { packageVersion } = await import('./commands/package-version.ts');
+    const { packageVersion } = await import('./commands/help.ts');
     terminal.out(`${packageVersion()}\n`);
     return 0;
   }

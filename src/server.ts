@@ -19,14 +19,12 @@ import { z } from 'zod';
 import { createAnalysisStore } from './analysis/analysis-store.ts';
 import { nearestName } from './logs/nearest-name.ts';
 import { UserError } from './logs/user-error.ts';
-import type { ResourceContext } from './resources/define-resource.ts';
+import type { ResourceContext } from './resources/providers.ts';
 import { type AllowedFolders, allowedPaths, folderStatus, isAllowed } from './safety/allowed-paths.ts';
-import { callTool } from './tools/call-tool.ts';
+import { callTool, withFolderErrors } from './tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from './tools/define-tool.ts';
-import { withFolderErrors } from './tools/folder-errors.ts';
-import { TOOLS } from './tools/index.ts';
-import { INSTRUCTIONS } from './tools/instructions.ts';
-import { jsonSchemaOf, outputSchemaOf } from './tools/json-schema.ts';
+import { INSTRUCTIONS, TOOLS } from './tools/index.ts';
+import { toJsonSchema, toOutputSchema } from './tools/json-schema.ts';
 import { log } from './tools/logger.ts';
 
 type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
@@ -57,7 +55,7 @@ export function buildServer(options: ServerOptions): Server {
   );
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
   server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
-  serveTexts(server, { analyses });
+  serveResourcesAndPrompts(server, { analyses });
   // A handler of the SDK's own kind would answer malformed arguments with a protocol error before we see them.
   server.fallbackRequestHandler = async ({ method, params }, extra) => {
     if (method !== 'tools/call') throw new McpError(ErrorCode.MethodNotFound, `Method not found: ${method}`);
@@ -73,7 +71,7 @@ export function buildServer(options: ServerOptions): Server {
       mayRead,
       signal: extra.signal,
       deadlineMs: performance.now() + options.budgetMs,
-      ...progressOf(_meta?.progressToken, extra),
+      ...progressReporter(_meta?.progressToken, extra),
     };
     const outcome = await callTool(withFolderErrors(tool, folders), args, context);
     if (!outcome.ok) {
@@ -91,30 +89,30 @@ export function buildServer(options: ServerOptions): Server {
 const NOT_FOUND = -32002;
 
 /** Resources and prompts. Their texts are loaded when they are asked for. */
-function serveTexts(server: Server, context: ResourceContext): void {
+function serveResourcesAndPrompts(server: Server, context: ResourceContext): void {
   server.setRequestHandler(ListResourcesRequestSchema, async () => {
-    const { listResources } = await import('./resources/list-resources.ts');
+    const { listResources } = await import('./resources/index.ts');
     return { resources: await listResources(context) };
   });
   server.setRequestHandler(ListResourceTemplatesRequestSchema, async () => {
-    const { listTemplates } = await import('./resources/list-resources.ts');
+    const { listTemplates } = await import('./resources/index.ts');
     return { resourceTemplates: listTemplates() };
   });
   server.setRequestHandler(ReadResourceRequestSchema, async ({ params: { uri } }) => {
-    const { readResource } = await import('./resources/find-resource.ts');
-    const text = await mended(NOT_FOUND, () => readResource(uri, context));
+    const { readResource } = await import('./resources/index.ts');
+    const text = await translateUserErrors(NOT_FOUND, () => readResource(uri, context));
     return { contents: [{ uri, mimeType: 'text/markdown', text }] };
   });
   server.setRequestHandler(ListPromptsRequestSchema, async () => {
-    const { PROMPTS } = await import('./prompts/index.ts');
+    const { PROMPTS } = await import('./prompts/definitions.ts');
     return {
       prompts: PROMPTS.map(({ build, ...prompt }) => ({ ...prompt, arguments: [...prompt.arguments] })),
     };
   });
   server.setRequestHandler(GetPromptRequestSchema, async ({ params }) => {
-    const { fillPrompt } = await import('./prompts/fill-prompt.ts');
-    const { readResource } = await import('./resources/find-resource.ts');
-    return mended(ErrorCode.InvalidParams, async () => {
+    const { fillPrompt } = await import('./prompts/index.ts');
+    const { readResource } = await import('./resources/index.ts');
+    return translateUserErrors(ErrorCode.InvalidParams, async () => {
       const { text, resource: uri } = fillPrompt(params.name, params.arguments ?? {});
       const parts = [
         { type: 'text' as const, text },
@@ -131,7 +129,7 @@ function serveTexts(server: Server, context: ResourceContext): void {
     });
   });
   server.setRequestHandler(CompleteRequestSchema, async ({ params: { ref, argument } }) => {
-    const { completePrompt, completeResource } = await import('./resources/find-resource.ts');
+    const { completePrompt, completeResource } = await import('./resources/index.ts');
     const values =
       ref.type === 'ref/resource'
         ? await completeResource(ref.uri, argument.value, context)
@@ -141,7 +139,7 @@ function serveTexts(server: Server, context: ResourceContext): void {
 }
 
 /** Words for the caller become a protocol error: these requests know no other. */
-async function mended<Answer>(code: number, answer: () => Promise<Answer>): Promise<Answer> {
+async function translateUserErrors<Answer>(code: number, answer: () => Promise<Answer>): Promise<Answer> {
   try {
     return await answer();
   } catch (error) {
@@ -161,14 +159,14 @@ function listedTool(tool: ToolSpec): Tool {
     name: tool.name,
     title: tool.title,
     description: tool.description,
-    inputSchema: jsonSchemaOf(tool.input),
-    outputSchema: outputSchemaOf(tool.output),
+    inputSchema: toJsonSchema(tool.input),
+    outputSchema: toOutputSchema(tool.output),
     annotations: tool.annotations,
   };
 }
 
 /** Progress goes out only where the client gave a token, a few times a second, and never backwards. */
-function progressOf(
+function progressReporter(
   progressToken: string | number | undefined,
   extra: Extra,
 ): Pick<ToolContext, 'onProgress'> {

@@ -1,12 +1,8 @@
 import { UserError } from '../logs/user-error.ts';
 import { checkHistoryTool } from '../tools/check-history.ts';
 import { type CommandInput, defineCommand } from './define-command.ts';
+import { forwardOptions, JSON_OPTION, MAX_BYTES_OPTION } from './options.ts';
 import { runTool } from './run-tool.ts';
-
-/** Options that the tool has under the same name with underscores: texts, lists, switches. */
-const TEXTS = ['model', 'nil-read', 'partition', 'group-size', 'timeout-ms', 'max-memory-mb', 'max-bytes'];
-const LISTS = ['consistency-models', 'anomalies'];
-const SWITCHES = ['linearizable-keys', 'sequential-keys', 'wfr-keys', 'allow-negative'];
 
 export const command = defineCommand({
   name: 'check-history',
@@ -53,32 +49,25 @@ export const command = defineCommand({
     'group-size': { type: 'string', value: 'N', help: 'long-fork: number of keys in a group' },
     'timeout-ms': { type: 'string', value: 'MS', help: 'Time limit of the check (default: 30000)' },
     'max-memory-mb': { type: 'string', value: 'MB', help: 'Memory limit of the check (default: 1024)' },
-    'max-bytes': {
-      type: 'string',
-      value: 'N',
-      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
-    },
+    'max-bytes': MAX_BYTES_OPTION,
     'fail-on-invalid': { type: 'boolean', help: 'Exit with status 1 if the history is invalid' },
-    json: { type: 'boolean', help: 'Print the answer as JSON' },
+    json: JSON_OPTION,
   },
   async run(input, terminal) {
-    const answer = await runTool(checkHistoryTool, argumentsOf(input), input, terminal);
+    const answer = await runTool(checkHistoryTool, toolArguments(input), input, terminal);
     if (answer === undefined) return 2;
     const invalid = 'verdict' in answer.data && answer.data.verdict === 'invalid';
     return invalid && input.flag('fail-on-invalid') ? 1 : 0;
   },
 });
 
-function argumentsOf(input: CommandInput): Record<string, unknown> {
+function toolArguments(input: CommandInput): Record<string, unknown> {
   const [path, ...more] = input.positionals;
   if (path === undefined || more.length > 0) {
     throw new UserError('expected exactly one history file. Usage: dsdebug check-history FILE');
   }
-  const args: Record<string, unknown> = { path };
-  const nameOf = (option: string): string => option.replaceAll('-', '_');
-  for (const option of TEXTS) if (input.text(option) !== undefined) args[nameOf(option)] = input.text(option);
-  for (const option of LISTS) if (input.list(option)) args[nameOf(option)] = input.list(option);
-  for (const option of SWITCHES) if (input.flag(option)) args[nameOf(option)] = true;
+  const args = forwardOptions(input, ['initial-value', 'fail-on-invalid']);
+  args.path = path;
   const initial = input.text('initial-value');
   if (initial !== undefined) args.initial_value = jsonOrText(initial);
   return args;

@@ -1,5 +1,5 @@
 /** One option of a command, as Node's `parseArgs` knows it, with words for the help page. */
-interface OptionSpec {
+export interface OptionSpec {
   type: 'string' | 'boolean';
   multiple?: boolean;
   /** Placeholder of the value on the help page. */
@@ -29,7 +29,7 @@ export interface Terminal {
   out(text: string): void;
   err(text: string): void;
   /** Whether stdout is a terminal that wants colour. */
-  colour: boolean;
+  color: boolean;
   /** Whether stderr is a terminal, where progress may be drawn. */
   progress: boolean;
 }

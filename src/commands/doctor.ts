@@ -1,11 +1,14 @@
+import { realpathSync } from 'node:fs';
+import { basename, delimiter, isAbsolute, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { counted } from '../logs/plural.ts';
-import { checkMemory } from '../memory/check-memory.ts';
+import { checkMemory } from '../memory/health-check.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
 import { loadDriver } from '../store/load-driver.ts';
 import { defineCommand } from './define-command.ts';
-import { hostConfiguration, stableNodePath } from './host-configuration.ts';
-import { packageVersion } from './package-version.ts';
+import { packageVersion } from './help.ts';
+import { shellQuote } from './translate.ts';
 
 export const command = defineCommand({
   name: 'doctor',
@@ -87,4 +90,37 @@ function folderChecks(allowed: AllowedFolders): Check[] {
       ? [{ ...severity, text: `A server started this way cannot read or write log files. ${HOW_TO_ALLOW}` }]
       : []),
   ];
+}
+
+/** A path that is likely to disappear: it contains a version number, a per-shell id, or is inside a package. */
+const UNSTABLE_PATH = /\d\.\d|\d{4}|node_modules/;
+
+/**
+ * An absolute path of the Node binary `execPath`. If that path contains a version, a link to the same binary on `PATH`
+ * is preferred (`/opt/homebrew/bin/node` over `/opt/homebrew/Cellar/node/22.1.0/bin/node`): it survives an upgrade.
+ */
+export function stableNodePath(execPath: string, searchPath: string): string {
+  const onPath = searchPath.split(delimiter).map((folder) => join(folder, basename(execPath)));
+  const isStable = (path: string): boolean => isAbsolute(path) && !UNSTABLE_PATH.test(path);
+  return [execPath, ...onPath].find((path) => isStable(path) && isSameFile(path, execPath)) ?? execPath;
+}
+
+/** How to register the server with a host. All paths are absolute, because a host has its own `PATH` and directory. */
+export function hostConfiguration(node: string, folders: readonly string[]): string {
+  const args = [fileURLToPath(new URL('../cli.js', import.meta.url)), 'serve', ...folders];
+  return [
+    'Configuration for an MCP host (Claude Desktop and others):',
+    JSON.stringify({ mcpServers: { dsdebug: { command: node, args } } }, null, 2),
+    '',
+    'For Claude Code:',
+    `claude mcp add dsdebug -- ${[node, ...args].map(shellQuote).join(' ')}`,
+  ].join('\n');
+}
+
+function isSameFile(a: string, b: string): boolean {
+  try {
+    return realpathSync(a) === realpathSync(b);
+  } catch {
+    return false;
+  }
 }

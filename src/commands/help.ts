@@ -1,3 +1,4 @@
+import { readFileSync } from 'node:fs';
 import type { CommandSpec } from './define-command.ts';
 
 /** The help page of one command. */
@@ -29,4 +30,13 @@ export function programHelp(commands: readonly CommandSpec[]): string {
 function columns(rows: readonly (readonly [string, string])[]): string {
   const width = Math.max(...rows.map(([left]) => left.length)) + 2;
   return rows.map(([left, right]) => `  ${left.padEnd(width)}${right}`).join('\n');
+}
+
+/** The version in the package's own package.json. */
+export function packageVersion(): string {
+  const text = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
+  const parsed: unknown = JSON.parse(text);
+  return typeof parsed === 'object' && parsed !== null && 'version' in parsed
+    ? String(parsed.version)
+    : '0.0.0';
 }

@@ -3,6 +3,7 @@ import { readLines } from '../logs/files/read-lines.ts';
 import { UserError } from '../logs/user-error.ts';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
 import { defineCommand, type Terminal } from './define-command.ts';
+import { forwardOptions, JSON_OPTION, MAX_BYTES_OPTION } from './options.ts';
 import { runTool } from './run-tool.ts';
 
 /** Half of the longest string that Node can hold. */
@@ -17,12 +18,8 @@ export const command = defineCommand({
     logs: { type: 'string', value: 'FILE', help: 'A log excerpt, or - for standard input' },
     category: { type: 'string', value: 'AREA', help: 'Only patterns in this category, such as consensus' },
     limit: { type: 'string', value: 'N', help: 'Maximum number of patterns (default: 5)' },
-    'max-bytes': {
-      type: 'string',
-      value: 'N',
-      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
-    },
-    json: { type: 'boolean', help: 'Print the answer as JSON' },
+    'max-bytes': MAX_BYTES_OPTION,
+    json: JSON_OPTION,
   },
   async run(input, terminal) {
     const symptoms = [input.text('symptoms') ?? '', ...input.positionals].join(' ').trim();
@@ -33,9 +30,7 @@ export const command = defineCommand({
     const args = {
       symptoms: symptoms === '' ? null : symptoms,
       logs: logs === '' ? null : logs,
-      category: input.text('category') ?? null,
-      limit: input.text('limit') ?? null,
-      max_bytes: input.text('max-bytes') ?? null,
+      ...forwardOptions(input, ['symptoms', 'logs']),
     };
     const answer = await runTool(matchFailurePatternTool, args, input, terminal);
     return answer === undefined ? 2 : 0;

@@ -2,17 +2,19 @@ import { readFileSync } from 'node:fs';
 import { nearestName } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { ToolSpec } from '../tools/define-tool.ts';
-import { memoryCreateTool } from '../tools/memory-create.ts';
-import { memoryDeleteTool } from '../tools/memory-delete.ts';
-import { memoryGetTool } from '../tools/memory-get.ts';
-import { memorySearchTool } from '../tools/memory-search.ts';
-import { memoryStatsTool } from '../tools/memory-stats.ts';
-import { memoryUpdateTool } from '../tools/memory-update.ts';
-import { flagOf } from './command-line-names.ts';
+import {
+  memoryCreateTool,
+  memoryDeleteTool,
+  memoryGetTool,
+  memorySearchTool,
+  memoryStatsTool,
+  memoryUpdateTool,
+} from '../tools/memory.ts';
 import { type CommandInput, defineCommand } from './define-command.ts';
-import { exportToFile } from './memory-export.ts';
-import { importFromFile } from './memory-import.ts';
+import { exportToFile, importFromFile } from './memory-backup.ts';
+import { JSON_OPTION } from './options.ts';
 import { runTool } from './run-tool.ts';
+import { parameterFlag } from './translate.ts';
 
 const TOOLS: Readonly<Record<string, ToolSpec>> = {
   search: memorySearchTool,
@@ -140,7 +142,7 @@ export const command = defineCommand({
     'superseded-by': { type: 'string', value: 'ID', help: 'update: the memory that replaces it' },
     feedback: { type: 'string', value: 'RESULT', help: 'update: helped or misled' },
     note: { type: 'string', value: 'TEXT', help: 'update: reason for the change or feedback' },
-    json: { type: 'boolean', help: 'Print the answer as JSON' },
+    json: JSON_OPTION,
   },
   async run(input, terminal) {
     const [verb = '', ...rest] = input.positionals;
@@ -169,14 +171,14 @@ function checkApplicable(args: Record<string, unknown>, verb: string, tool: Tool
   const parameters = Object.keys(tool.input.shape);
   const stray = Object.keys(args).find((name) => !parameters.includes(name));
   if (stray === undefined) return;
-  const accepted = parameters.flatMap((name) => flagOf(name, command) ?? []);
+  const accepted = parameters.flatMap((name) => parameterFlag(name, command) ?? []);
   throw new UserError(
-    `${flagOf(stray, command)} does not apply to memory ${verb}, which accepts ${accepted.join(', ')}.`,
+    `${parameterFlag(stray, command)} does not apply to memory ${verb}, which accepts ${accepted.join(', ')}.`,
   );
 }
 
 function toolArguments(verb: string, words: readonly string[], input: CommandInput): Record<string, unknown> {
-  const args: Record<string, unknown> = bareWords(verb, words);
+  const args: Record<string, unknown> = positionalArguments(verb, words);
   for (const [name, { type }] of Object.entries(command.options)) {
     if (name === 'json' || name === 'link' || name === 'evidence' || REPEATED[name] !== undefined) continue;
     if (type === 'boolean' ? input.flag(name) : input.text(name) !== undefined)
@@ -184,8 +186,8 @@ function toolArguments(verb: string, words: readonly string[], input: CommandInp
   }
   for (const [name, parameter] of Object.entries(REPEATED))
     if (input.all(name).length > 0) args[parameter] = input.all(name);
-  if (input.all('evidence').length > 0) args.evidence = input.all('evidence').map(evidenceOf);
-  const links = input.all('link').map(linkOf);
+  if (input.all('evidence').length > 0) args.evidence = input.all('evidence').map(parseEvidence);
+  const links = input.all('link').map(parseLink);
   if (verb === 'create' || verb === 'update') {
     for (const name of ['module', 'pattern']) {
       if (args[name] !== undefined) links.push({ rel: name, to: String(args[name]) });
@@ -197,7 +199,7 @@ function toolArguments(verb: string, words: readonly string[], input: CommandInp
 }
 
 /** What stands without an option: the words of a search, the id or ids of the other verbs. */
-function bareWords(verb: string, words: readonly string[]): Record<string, unknown> {
+function positionalArguments(verb: string, words: readonly string[]): Record<string, unknown> {
   if (words.length === 0) return {};
   if (verb === 'search') return { query: words.join(' ') };
   if (verb === 'get') return words.length === 1 ? { id: words[0] } : { ids: [...words] };
@@ -213,12 +215,12 @@ function optionValue(verb: string, name: string, input: CommandInput): unknown {
   return name === 'content' && text === '-' ? readFileSync(0, 'utf8') : text;
 }
 
-function linkOf(text: string): { rel?: string; to: string } {
+function parseLink(text: string): { rel?: string; to: string } {
   const [, rel, to] = /^([\w-]{1,40})=(.+)$/.exec(text) ?? [];
   return rel === undefined || to === undefined ? { to: text } : { rel, to };
 }
 
-function evidenceOf(text: string): { file: string; line?: number; text?: string } {
+function parseEvidence(text: string): { file: string; line?: number; text?: string } {
   const [, file, line, quote] = /^(.+?):(\d{1,12})(?::(.*))?$/s.exec(text) ?? [];
   if (file === undefined) return { file: text };
   return { file, line: Number(line), ...(quote !== undefined && { text: quote.trim() }) };

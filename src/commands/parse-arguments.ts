@@ -2,8 +2,8 @@ import { existsSync } from 'node:fs';
 import { parseArgs } from 'node:util';
 import { nearestName } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
-import { flagOf } from './command-line-names.ts';
 import type { CommandInput, CommandSpec } from './define-command.ts';
+import { parameterFlag } from './translate.ts';
 
 /**
  * The arguments of a command. Throws a `UserError` that names an unknown option and the nearest known one, or an
@@ -14,7 +14,7 @@ export function parseArguments(argv: readonly string[], spec: CommandSpec): Comm
     Object.entries(spec.options).map(([name, { type }]) => [name, { type, multiple: true }]),
   );
   const { tokens, positionals } = parseArgs({
-    args: withChoices(argv, spec),
+    args: fillDefaultChoices(argv, spec),
     options,
     strict: false,
     tokens: true,
@@ -48,7 +48,7 @@ export function parseArguments(argv: readonly string[], spec: CommandSpec): Comm
  * An option whose value is optional gets its first choice unless a value follows. A plain word that is not a file counts
  * as the value, so that a misspelled choice is reported as such.
  */
-function withChoices(argv: readonly string[], spec: CommandSpec): string[] {
+function fillDefaultChoices(argv: readonly string[], spec: CommandSpec): string[] {
   return argv.map((word, i) => {
     const choices = word.startsWith('--') ? spec.options[word.slice(2)]?.choices : undefined;
     if (choices === undefined) return word;
@@ -61,7 +61,7 @@ function withChoices(argv: readonly string[], spec: CommandSpec): string[] {
 function unknownOption(name: string, spec: CommandSpec): string {
   const bare = name.replace(/^-+/, '');
   const near = nearestName(bare, [...Object.keys(spec.options), 'help', 'version']);
-  const meant = flagOf(bare.replaceAll('-', '_'), spec) ?? (near && `--${near}`);
+  const meant = parameterFlag(bare.replaceAll('-', '_'), spec) ?? (near && `--${near}`);
   const advice = meant?.startsWith('--') ? `did you mean ${meant}?` : `pass ${meant} without an option`;
   const hint = meant === undefined ? '' : `; ${advice}`;
   return `unknown option ${name}${hint} (dsdebug ${spec.name} --help lists the options)`;

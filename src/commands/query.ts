@@ -1,38 +1,24 @@
 import { UserError } from '../logs/user-error.ts';
 import { queryLogsTool } from '../tools/query-logs.ts';
 import { defineCommand } from './define-command.ts';
-import { logPaths } from './log-paths.ts';
+import {
+  DATE_ORDER_OPTION,
+  forwardOptions,
+  JSON_OPTION,
+  LOGS_OPTION,
+  logPaths,
+  MAX_BYTES_OPTION,
+  TIME_RANGE_OPTIONS,
+  TIMEZONE_OPTION,
+} from './options.ts';
 import { runTool } from './run-tool.ts';
-
-/** Options that the tool has under the same name with underscores. */
-const SAME_NAME = [
-  'since',
-  'until',
-  'text',
-  'template',
-  'trace-id',
-  'group-by',
-  'bucket',
-  'stats',
-  'format',
-  'limit',
-  'cursor',
-  'timezone',
-  'date-order',
-  'max-bytes',
-];
 
 export const command = defineCommand({
   name: 'query',
   summary: 'Filter, count or page through log records, or show the context of a line',
   usage: '--logs GLOB... [filters]',
   options: {
-    logs: {
-      type: 'string',
-      multiple: true,
-      value: 'GLOB',
-      help: 'Files, folders, archives, globs or - (standard input); may be repeated',
-    },
+    logs: LOGS_OPTION,
     nodes: { type: 'string', multiple: true, value: 'NAME,...', help: 'Only records from these nodes' },
     levels: {
       type: 'string',
@@ -40,12 +26,7 @@ export const command = defineCommand({
       value: 'LEVEL,...',
       help: 'Only these levels: trace, debug, info, warn, error or fatal',
     },
-    since: {
-      type: 'string',
-      value: 'TIME',
-      help: 'Start time: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 (on the date of the logs)',
-    },
-    until: { type: 'string', value: 'TIME', help: 'End time, inclusive; same formats as --since' },
+    ...TIME_RANGE_OPTIONS,
     text: { type: 'string', value: 'TEXT', help: 'Only records that contain this text or match /regex/i' },
     template: {
       type: 'string',
@@ -92,40 +73,16 @@ export const command = defineCommand({
     },
     limit: { type: 'string', value: 'N', help: 'Maximum number of records, lines or groups (default: 50)' },
     cursor: { type: 'string', value: 'CURSOR', help: 'Continue from a previous page' },
-    timezone: {
-      type: 'string',
-      value: 'ZONE',
-      help: 'Time zone of timestamps that have none (default: UTC)',
-    },
-    'date-order': {
-      type: 'string',
-      value: 'ORDER',
-      help: 'How to read dates like 03/11/26: day-first, month-first or year-first (default: inferred)',
-    },
-    'max-bytes': {
-      type: 'string',
-      value: 'N',
-      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
-    },
-    json: { type: 'boolean', help: 'Print the answer as JSON' },
+    timezone: TIMEZONE_OPTION,
+    'date-order': DATE_ORDER_OPTION,
+    'max-bytes': MAX_BYTES_OPTION,
+    json: JSON_OPTION,
   },
   async run(input, terminal) {
-    const args: Record<string, unknown> = { paths: logPaths(input) };
-    for (const name of SAME_NAME) {
-      const value = input.text(name);
-      if (value !== undefined) args[name.replaceAll('-', '_')] = value;
-    }
-    for (const name of ['nodes', 'levels', 'fields']) {
-      const values = input.list(name);
-      if (values !== undefined) args[name] = values;
-    }
-    // These values may contain commas.
-    for (const name of ['exclude', 'where']) {
-      const values = input.all(name);
-      if (values.length > 0) args[name] = values;
-    }
+    const args = forwardOptions(input, ['logs', 'around', 'before', 'after']);
+    args.paths = logPaths(input);
     const around = input.text('around');
-    if (around !== undefined) args.around = aroundOf(around, input.text('before'), input.text('after'));
+    if (around !== undefined) args.around = parseAround(around, input.text('before'), input.text('after'));
     else if (input.flag('before') || input.flag('after'))
       terminal.err('dsdebug: --before and --after are ignored without --around FILE:LINE.\n');
     const answer = await runTool(queryLogsTool, args, input, terminal);
@@ -133,15 +90,15 @@ export const command = defineCommand({
   },
 });
 
-function aroundOf(
-  place: string,
+function parseAround(
+  position: string,
   before: string | undefined,
   after: string | undefined,
 ): Record<string, unknown> {
-  const colon = place.lastIndexOf(':');
-  if (colon < 1 || !/^\s*\+?0*[1-9]\d*\s*$/.test(place.slice(colon + 1)))
-    throw new UserError(`--around must be FILE:LINE, such as node1.log:120, but got "${place}".`);
-  const around: Record<string, unknown> = { file: place.slice(0, colon), line: place.slice(colon + 1) };
+  const colon = position.lastIndexOf(':');
+  if (colon < 1 || !/^\s*\+?0*[1-9]\d*\s*$/.test(position.slice(colon + 1)))
+    throw new UserError(`--around must be FILE:LINE, such as node1.log:120, but got "${position}".`);
+  const around: Record<string, unknown> = { file: position.slice(0, colon), line: position.slice(colon + 1) };
   if (before !== undefined) around.before = before;
   if (after !== undefined) around.after = after;
   return around;

@@ -2,11 +2,8 @@ import { createAnalysisStore } from '../analysis/analysis-store.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { callTool, type ToolAnswer } from '../tools/call-tool.ts';
 import type { ToolSpec } from '../tools/define-tool.ts';
-import { commandStyle } from './calls-as-commands.ts';
-import { colourMarkdown } from './colour-markdown.ts';
-import { inCommandLineTerms } from './command-line-names.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
-import { startProgress } from './progress-bar.ts';
+import { commandStyle, inCommandLineTerms } from './translate.ts';
 
 /**
  * Runs a tool for a person: no time budget, every file may be read that its user may read. Prints the Markdown, or
@@ -21,7 +18,7 @@ export async function runTool(
   const progress = await startProgress(terminal);
   const context = { analyses: createAnalysisStore(), baseFolder: process.cwd(), onProgress: progress.update };
   const outcome = await callTool(tool, args, context, {
-    ...commandStyle(sanitize(pathsOf(args))),
+    ...commandStyle(sanitize(pathArguments(args))),
     advice: (text) => inCommandLineTerms(text, input),
   });
   progress.stop();
@@ -30,11 +27,76 @@ export async function runTool(
     return undefined;
   }
   const { data, text } = outcome.answer;
-  if (input.flag('json')) terminal.out(`${JSON.stringify(data, null, terminal.colour ? 2 : 0)}\n`);
-  else terminal.out(`${terminal.colour ? await colourMarkdown(text) : text}\n`);
+  if (input.flag('json')) terminal.out(`${JSON.stringify(data, null, terminal.color ? 2 : 0)}\n`);
+  else terminal.out(`${terminal.color ? await colorMarkdown(text) : text}\n`);
   return outcome.answer;
 }
 
-function pathsOf({ paths }: Record<string, unknown>): string[] {
+function pathArguments({ paths }: Record<string, unknown>): string[] {
   return Array.isArray(paths) ? paths.map(String) : [];
+}
+
+export interface Progress {
+  update: (doneBytes: number, totalBytes: number) => void;
+  stop: () => void;
+}
+
+/** Less is read before an eye could follow. */
+const MIN_BYTES = 10_000_000;
+
+/** A bar on stderr where that is a terminal, else nothing. Short runs draw none. */
+async function startProgress(terminal: Terminal): Promise<Progress> {
+  if (!terminal.progress) return { update: () => {}, stop: () => {} };
+  const { default: cliProgress } = await import('cli-progress');
+  const bar = new cliProgress.SingleBar({
+    stream: process.stderr,
+    format: 'reading {bar} {percentage}% {value}/{total} MB',
+    hideCursor: true,
+    clearOnComplete: true,
+  });
+  const drawAfterMs = performance.now() + 500;
+  let drawn = false;
+  return {
+    update: (doneBytes, totalBytes) => {
+      if (!drawn && (performance.now() < drawAfterMs || totalBytes < MIN_BYTES)) return;
+      if (!drawn) bar.start(megabytes(totalBytes), 0);
+      drawn = true;
+      bar.update(megabytes(doneBytes));
+    },
+    stop: () => {
+      if (drawn) bar.stop();
+    },
+  };
+}
+
+function megabytes(bytes: number): number {
+  return Math.round(bytes / 1_000_000);
+}
+
+/** The bold part that opens a line or a list item. Asterisks further on belong to quoted text or to a glob. */
+const OPENING_BOLD = /^\*\*(.+)\*\*$|(?<=^(?:- |\d{1,9}\. )?)\*\*([^*]+)\*\*/;
+
+/** Markdown for a terminal: headings bold, severities in colour, quoted lines dim. Honours NO_COLOR by its caller. */
+export async function colorMarkdown(text: string): Promise<string> {
+  const { default: picocolors } = await import('picocolors');
+  const { bold, cyan, dim, red, yellow } = picocolors.createColors(true);
+  let openFence: string | undefined;
+  return text
+    .split('\n')
+    .map((line) => {
+      if (openFence !== undefined) {
+        if (line === openFence) openFence = undefined;
+        return line;
+      }
+      openFence = /^(`{3,})\w*$/.exec(line)?.[1];
+      if (line.startsWith('#')) return bold(cyan(line.replace(/^#+ /, '')));
+      if (line.startsWith('- `')) return dim(line);
+      return line
+        .replace(OPENING_BOLD, (_, wholeLine: string | undefined, part: string | undefined) =>
+          bold(wholeLine ?? part),
+        )
+        .replace(/\b(critical|high)\b/, (word) => red(word))
+        .replace(/\b(medium)\b/, (word) => yellow(word));
+    })
+    .join('\n');
 }

@@ -4,11 +4,12 @@ import { readEvents } from '../logs/read-events.ts';
 import { UserError } from '../logs/user-error.ts';
 import { sanitizeLine } from '../safety/safe-output.ts';
 import { TemplateMiner } from '../templates/template-miner.ts';
-import { inCommandLineTerms } from './command-line-names.ts';
 import { type CommandInput, defineCommand, type Terminal } from './define-command.ts';
+import { TIMEZONE_OPTION } from './options.ts';
+import { inCommandLineTerms } from './translate.ts';
 
 /** Rows are written in pieces of this many. */
-const ROWS_A_PIECE = 5000;
+const ROWS_PER_WRITE = 5000;
 
 export const command = defineCommand({
   name: 'templates',
@@ -16,11 +17,7 @@ export const command = defineCommand({
   usage: 'FILE [--jsonl]',
   options: {
     jsonl: { type: 'boolean', help: 'Print one JSON object per log line: {line, template_id, template}' },
-    timezone: {
-      type: 'string',
-      value: 'ZONE',
-      help: 'Time zone of timestamps that have none (default: UTC)',
-    },
+    timezone: TIMEZONE_OPTION,
   },
   async run(input, terminal) {
     if (input.positionals.length === 0) throw new UserError('no file given. Usage: dsdebug templates FILE');
@@ -87,15 +84,15 @@ class LineTemplates {
 
 function writeRows(ids: readonly number[], miner: TemplateMiner, terminal: Terminal): void {
   const texts = new Map(miner.templates().map((template) => [template.id, sanitizeLine(template.text)]));
-  let piece: string[] = [];
+  let batch: string[] = [];
   for (const [i, mined] of ids.entries()) {
     const id = miner.resolve(mined);
-    piece.push(JSON.stringify({ line: i + 1, template_id: id, template: texts.get(id) ?? '' }));
-    if (piece.length < ROWS_A_PIECE) continue;
-    terminal.out(`${piece.join('\n')}\n`);
-    piece = [];
+    batch.push(JSON.stringify({ line: i + 1, template_id: id, template: texts.get(id) ?? '' }));
+    if (batch.length < ROWS_PER_WRITE) continue;
+    terminal.out(`${batch.join('\n')}\n`);
+    batch = [];
   }
-  if (piece.length > 0) terminal.out(`${piece.join('\n')}\n`);
+  if (batch.length > 0) terminal.out(`${batch.join('\n')}\n`);
 }
 
 function writeTable(miner: TemplateMiner, terminal: Terminal): void {

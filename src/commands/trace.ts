@@ -1,20 +1,7 @@
 import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
 import { defineCommand } from './define-command.ts';
-import { logPaths } from './log-paths.ts';
+import { forwardOptions, JSON_OPTION, logPaths, MAX_BYTES_OPTION, TIMEZONE_OPTION } from './options.ts';
 import { runTool } from './run-tool.ts';
-
-/** Options that the tool has under the same name with underscores. */
-const SAME_NAME = [
-  'trace-id',
-  'parser',
-  'execution-delimiter',
-  'since',
-  'until',
-  'timezone',
-  'limit',
-  'max-bytes',
-  'visualize',
-];
 
 export const command = defineCommand({
   name: 'trace',
@@ -57,31 +44,14 @@ export const command = defineCommand({
     },
     since: { type: 'string', value: 'TIME', help: 'Only traces that end at or after this time (ISO 8601)' },
     until: { type: 'string', value: 'TIME', help: 'Only traces that start at or before this time' },
-    timezone: {
-      type: 'string',
-      value: 'ZONE',
-      help: 'Time zone of timestamps that have none (default: UTC)',
-    },
+    timezone: TIMEZONE_OPTION,
     output: { type: 'string', value: 'FILE', help: 'Write the diagram to an .html or .svg file' },
     limit: { type: 'string', value: 'N', help: 'Maximum number of traces in the overview (default: 10)' },
-    'max-bytes': {
-      type: 'string',
-      value: 'N',
-      help: 'Size limit of the answer (default: 16000, maximum: 40000)',
-    },
-    json: { type: 'boolean', help: 'Print the answer as JSON' },
+    'max-bytes': MAX_BYTES_OPTION,
+    json: JSON_OPTION,
   },
   async run(input, terminal) {
-    const args: Record<string, unknown> = { paths: logPaths(input) };
-    for (const name of SAME_NAME) {
-      const value = input.text(name);
-      if (value !== undefined) args[name.replaceAll('-', '_')] = value;
-    }
-    if (input.flag('analyze-flow')) args.analyze_flow = true;
-    if (input.flag('adjust-clock-skew')) args.adjust_clock_skew = true;
-    if (input.all('baseline').length > 0) args.baseline_paths = input.all('baseline');
-    const output = input.text('output');
-    if (output !== undefined) args.output_path = output;
+    const args = { paths: logPaths(input), ...forwardOptions(input, ['logs']) };
     const answer = await runTool(reconstructTraceTool, args, input, terminal);
     return answer === undefined ? 2 : 0;
   },

@@ -1,20 +1,20 @@
 import { plural } from '../logs/plural.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
-import type { MatchAnswer, Omission, PatternMatch } from './answer.ts';
-import { explain } from './explain.ts';
-import { fitMatches } from './fit-matches.ts';
+import { quoteEvidence } from '../safety/quote-line.ts';
+import { fitMatches, type MatchAnswer, type Omission, type PatternMatch } from './answer.ts';
 import type { Matcher } from './matcher.ts';
-import type { Weighed } from './weigh.ts';
+import { type Passage, readText } from './read-text.ts';
 import {
   MAX_LOG_CHARS,
   MAX_MESSAGES,
   MAX_SYMPTOM_CHARS,
-  type Testimony,
-  weighRequest,
-} from './weigh-request.ts';
+  type MatchInput,
+  type ScoredPattern,
+  scoreRequest,
+} from './score.ts';
 
 /** What a caller asks. */
-export interface MatchRequest extends Testimony {
+export interface MatchRequest extends MatchInput {
   category?: PatternEntry['category'];
   /** Most matches. */
   limit: number;
@@ -23,52 +23,52 @@ export interface MatchRequest extends Testimony {
 }
 
 /** Scores from which a match is clear, from which it is a match at all, and from which it is worth naming. */
-const CLEAR = 0.6;
-const WEAK = 0.4;
-const FAINT = 0.01;
+const MIN_CLEAR_SCORE = 0.6;
+const MIN_WEAK_SCORE = 0.4;
+const MIN_LISTED_SCORE = 0.01;
 /** Most faint matches that are named where the verdict is `none`. */
-const MAX_FAINT = 3;
+const MAX_UNMATCHED = 3;
 const HINT =
   'If there is a problem, describe what fails, who is affected, when it started and what changed before it. Or pass error lines from all nodes as "logs". For log files, call analyze_logs.';
 
 /** Ranks the failure patterns of the catalogue by what symptoms, an excerpt and findings say for them. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
-  const { weighed, passages, records } = weighRequest(matcher, request);
+  const { scored, passages, records } = scoreRequest(matcher, request);
   const { patterns } = matcher.catalogue;
   const { category } = request;
-  const ranked = weighed.filter(
+  const ranked = scored.filter(
     ({ pattern, score }) =>
-      score >= FAINT && (category === undefined || patterns.get(pattern)?.category === category),
+      score >= MIN_LISTED_SCORE && (category === undefined || patterns.get(pattern)?.category === category),
   );
-  const verdict = verdictOf(ranked);
-  const shown = ranked.slice(0, verdict === 'none' ? Math.min(MAX_FAINT, request.limit) : request.limit);
+  const verdict = chooseVerdict(ranked);
+  const shown = ranked.slice(0, verdict === 'none' ? Math.min(MAX_UNMATCHED, request.limit) : request.limit);
   const matches = shown.map((each) => explain(matcher, each, shown, passages));
-  const omissions = unread(request, records);
+  const omissions = truncationNotes(request, records);
   return fitMatches(
     {
       verdict,
       ...(verdict === 'none' && { hint: HINT }),
-      ...(matches.length > 0 && { matches: matches.map(withoutAdviceIfFaint) }),
+      ...(matches.length > 0 && { matches: matches.map(summarizeIfUnmatched) }),
       ...(omissions.length > 0 && { omissions }),
     },
     request.maxBytes,
   );
 }
 
-function verdictOf([first]: readonly Weighed[]): MatchAnswer['verdict'] {
-  if (first === undefined || first.score < WEAK) return 'none';
-  return first.score >= CLEAR ? 'match' : 'weak';
+function chooseVerdict([first]: readonly ScoredPattern[]): MatchAnswer['verdict'] {
+  if (first === undefined || first.score < MIN_WEAK_SCORE) return 'none';
+  return first.score >= MIN_CLEAR_SCORE ? 'match' : 'weak';
 }
 
 /** What is no match needs no advice. */
-function withoutAdviceIfFaint(match: PatternMatch): PatternMatch {
+function summarizeIfUnmatched(match: PatternMatch): PatternMatch {
   const { pattern, name, category, score, matched } = match;
-  if (score >= WEAK) return match;
+  if (score >= MIN_WEAK_SCORE) return match;
   return { pattern, name, category, score, matched: matched.slice(0, 1) };
 }
 
 /** What of the input was too long to be read. */
-function unread({ symptoms = '', logs = '' }: Testimony, records: number): Omission[] {
+function truncationNotes({ symptoms = '', logs = '' }: MatchInput, records: number): Omission[] {
   const omissions: Omission[] = [];
   if (symptoms.length > MAX_SYMPTOM_CHARS)
     omissions.push({
@@ -86,4 +86,75 @@ function unread({ symptoms = '', logs = '' }: Testimony, records: number): Omiss
       count: records - MAX_MESSAGES,
     });
   return omissions;
+}
+
+const MAX_MATCHED = 4;
+const MAX_COLLECT = 3;
+const MAX_EXPECTED = 2;
+const MAX_CONTRADICTIONS = 2;
+const MAX_NEIGHBORS = 2;
+const MAX_INCIDENTS = 2;
+/** Share of an expectation's information at which it counts as seen. */
+const MIN_OBSERVED_SHARE = 0.6;
+
+/** A weighed pattern as the answer shows it: what matched, what is missing, what would rule it out, what to do. */
+function explain(
+  matcher: Matcher,
+  { pattern, score, evidence }: ScoredPattern,
+  shown: readonly ScoredPattern[],
+  passages: readonly Passage[],
+): PatternMatch {
+  const entry = matcher.catalogue.patterns.get(pattern);
+  if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalogue`);
+  const others = new Set(shown.map((each) => each.pattern));
+  return {
+    pattern,
+    name: entry.title,
+    category: entry.category,
+    score: Math.round(score * 100) / 100,
+    matched: topQuotes(evidence),
+    missing: [
+      ...entry.collect.slice(0, MAX_COLLECT),
+      ...entry.expects
+        .filter((text) => !isObserved(matcher, text, passages))
+        .slice(0, MAX_EXPECTED)
+        .map((text) => `expected with this pattern: ${text}`),
+    ],
+    rules_out: [...entry.contradicts.slice(0, MAX_CONTRADICTIONS), ...distinctions(entry, others)],
+    mitigations: entry.mitigations,
+    incidents: entry.incidents.slice(0, MAX_INCIDENTS),
+  };
+}
+
+function topQuotes(evidence: ScoredPattern['evidence']): PatternMatch['matched'] {
+  const matched: PatternMatch['matched'] = [];
+  const seen = new Set<string>();
+  for (const { signal, quote, where } of evidence) {
+    if (matched.length >= MAX_MATCHED) break;
+    if (seen.has(`${signal} ${where}`)) continue;
+    seen.add(`${signal} ${where}`);
+    matched.push({ signal, quote: quoteEvidence(quote.trim()), where });
+  }
+  return matched;
+}
+
+/** How it is told from the patterns that are named beside it; from its nearest neighbour where none is. */
+function distinctions(entry: PatternEntry, others: ReadonlySet<string>): string[] {
+  const near = entry.confusable.filter(({ pattern }) => others.has(pattern));
+  const chosen = near.length > 0 ? near.slice(0, MAX_NEIGHBORS) : entry.confusable.slice(0, 1);
+  return chosen.map(({ pattern, tell }) => `${pattern}: ${tell}`);
+}
+
+function isObserved(matcher: Matcher, expectation: string, passages: readonly Passage[]): boolean {
+  let all = 0;
+  let met = 0;
+  for (const { units } of readText(expectation, matcher.vocabulary)) {
+    for (const { features } of units) {
+      const weight = Math.max(...features.map((feature) => matcher.symptoms.information(feature)));
+      all += weight;
+      if (features.some((feature) => passages.some((passage) => passage.features.has(feature))))
+        met += weight;
+    }
+  }
+  return all > 0 && met / all >= MIN_OBSERVED_SHARE;
 }

@@ -1,6 +1,7 @@
 import type { Catalogue } from '../patterns/catalogue.ts';
+import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
-import { type SignalWeights, weighSignals } from './signal-weights.ts';
+import { type SignalWeights, weighSignals } from './evidence.ts';
 import { SymptomIndex } from './symptom-index.ts';
 import { Vocabulary } from './vocabulary.ts';
 import { WordFit } from './word-fit.ts';
@@ -26,4 +27,12 @@ export function createMatcher(catalogue: Catalogue): Matcher {
     signals: new SignalMatcher(catalogue),
     signalWeights: weighSignals(catalogue),
   };
+}
+
+let loaded: Matcher | undefined;
+
+/** The matcher over the catalogue that the program was built with. Made once. */
+export function loadMatcher(): Matcher {
+  loaded ??= createMatcher(loadCatalogue());
+  return loaded;
 }

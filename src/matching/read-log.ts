@@ -4,7 +4,7 @@ import { eventsOfText } from '../logs/read-events.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 
 /** One time that a record states a signal. */
-export interface Statement {
+export interface SignalHit {
   signal: string;
   /** Line of the excerpt, from 1. */
   line: number;
@@ -15,52 +15,52 @@ export interface Statement {
 }
 
 /** An excerpt of a log, read. */
-export interface LogReading {
-  statements: Statement[];
+export interface ParsedExcerpt {
+  hits: SignalHit[];
   /** The messages of its records without their headers: where some have a level, only of those that complain. */
   messages: { line: number; text: string }[];
   records: number;
 }
 
 /** What a program tells at other levels is its ordinary work, in whatever words. */
-const GRAVE = new Set(['warn', 'error', 'fatal']);
+const SEVERE_LEVELS = new Set(['warn', 'error', 'fatal']);
 
 /** Reads the records of an excerpt and what each states. The excerpt may be of any format and of several nodes. */
 export function readLog(
   text: string,
   matcher: SignalMatcher,
   isBad: (signal: string) => boolean,
-): LogReading {
+): ParsedExcerpt {
   const { events } = eventsOfText(stripEscapes(text), { asLines: true });
-  const statements: Statement[] = [];
-  const messages: LogReading['messages'] = [];
-  const isLevelled = events.some(({ level }) => level !== undefined);
+  const hits: SignalHit[] = [];
+  const messages: ParsedExcerpt['messages'] = [];
+  const hasLevels = events.some(({ level }) => level !== undefined);
   for (const event of events) {
     const found = matcher.match(event);
-    if (!isLevelled || GRAVE.has(event.level ?? '') || found.some(({ signal }) => isBad(signal)))
+    if (!hasLevels || SEVERE_LEVELS.has(event.level ?? '') || found.some(({ signal }) => isBad(signal)))
       messages.push({ line: event.line, text: event.message });
     for (const { signal, lineOffset } of found) {
-      statements.push({
+      hits.push({
         signal,
         line: event.line + lineOffset,
-        text: lineOf(event, lineOffset),
+        text: rawLine(event, lineOffset),
         stream: event.node ?? '',
       });
     }
   }
-  return { statements, messages, records: events.length };
+  return { hits, messages, records: events.length };
 }
 
-function lineOf(event: LogEvent, offset: number): string {
+function rawLine(event: LogEvent, offset: number): string {
   return offset === 0 ? event.raw : (event.rest?.[offset - 1] ?? event.raw);
 }
 
 /** What the sentences of a person's account state in the words of logs, such as a quoted error. */
-export function statementsOfText(
+export function findQuotedSignals(
   text: string,
   passages: readonly { start: number; end: number }[],
   matcher: SignalMatcher,
-): Statement[] {
+): SignalHit[] {
   return passages.flatMap(({ start, end }, index) => {
     const sentence = text.slice(start, end);
     return matcher

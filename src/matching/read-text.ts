@@ -1,5 +1,5 @@
-import { stem } from './stem.ts';
 import type { Vocabulary } from './vocabulary.ts';
+import { stem } from './vocabulary.ts';
 
 /** A word or term that carries meaning; its opposite bears a leading `!`. */
 export interface Unit {
@@ -15,7 +15,7 @@ export interface Passage {
   units: readonly Unit[];
   features: ReadonlySet<string>;
   /** Whether it asks for a change of the software (`Add a limit of retries`) rather than tells what happened. */
-  asks: boolean;
+  isRequest: boolean;
 }
 
 /** Longest passage, characters; more is cut into several. */
@@ -27,29 +27,29 @@ const CLAUSE_ENDS: ReadonlySet<string> = new Set(
   'but although though while because when and after since until once so then that if'.split(' '),
 );
 /** Negations of a whole statement: `no message was lost` says that nothing was lost. */
-const WHOLE_NEGATORS: ReadonlySet<string> = new Set(
+const SENTENCE_NEGATORS: ReadonlySet<string> = new Set(
   ['no', 'nothing', 'none', 'nobody', 'neither', 'nor'].map(stem),
 );
 
 /** The sentences and lines of a text as what they mean. Linear in the length of the text. */
 export function readText(text: string, vocabulary: Vocabulary): Passage[] {
   const passages: Passage[] = [];
-  for (const { start, end } of sentencesOf(text)) {
+  for (const { start, end } of splitSentences(text)) {
     const sentence = text.slice(start, end);
-    const words = wordsOf(sentence);
-    const units = unitsOf(words, vocabulary);
+    const words = splitWords(sentence);
+    const units = toUnits(words, vocabulary);
     if (units.length === 0) continue;
     const features = new Set<string>();
     for (const unit of units) for (const feature of unit.features) features.add(feature);
-    const asks =
-      vocabulary.opensRequest(opening(sentence)) || vocabulary.opensRequest(opening(afterMarks(sentence)));
-    passages.push({ start, end, units, features, asks });
+    const isRequest =
+      vocabulary.opensRequest(opening(sentence)) || vocabulary.opensRequest(opening(stripPrefix(sentence)));
+    passages.push({ start, end, units, features, isRequest });
   }
   return passages;
 }
 
 /** Spans of sentences: a full stop, question or exclamation mark or semicolon before white space, or the end of a line. */
-function sentencesOf(text: string): { start: number; end: number }[] {
+function splitSentences(text: string): { start: number; end: number }[] {
   const spans: { start: number; end: number }[] = [];
   let start = 0;
   const close = (end: number): void => {
@@ -81,7 +81,7 @@ interface Word {
 
 const WORD = /[\p{L}\p{N}]+(?:['’][\p{L}]+)?|[,:()]/gu;
 
-function wordsOf(sentence: string): Word[] {
+function splitWords(sentence: string): Word[] {
   const words: Word[] = [];
   // `CrashLoopBackOff` is four words.
   for (const [word] of sentence.replace(/(\p{Ll})(?=\p{Lu})/gu, '$1 ').matchAll(WORD)) {
@@ -99,7 +99,7 @@ function wordsOf(sentence: string): Word[] {
 }
 
 /** Marks before the sentence proper: `[raft]`, `fix(pool):`. */
-const MARKS = /^(?:\[[^\]]{0,40}\] ?|[\w-]{1,40}(?:\([^)]{0,40}\))?: ?){0,3}/;
+const TITLE_PREFIX = /^(?:\[[^\]]{0,40}\] ?|[\w-]{1,40}(?:\([^)]{0,40}\))?: ?){0,3}/;
 
 /** The first two words of a sentence, lower-case. */
 function opening(sentence: string): string[] {
@@ -112,11 +112,11 @@ function opening(sentence: string): string[] {
   );
 }
 
-function afterMarks(sentence: string): string {
-  return sentence.slice(0, 200).replace(MARKS, '');
+function stripPrefix(sentence: string): string {
+  return sentence.slice(0, 200).replace(TITLE_PREFIX, '');
 }
 
-function unitsOf(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
+function toUnits(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
   const stems = words.map((word) => word.stem);
   const units: Unit[] = [];
   let negated = 0;
@@ -126,11 +126,11 @@ function unitsOf(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
     const negator = term.length > 1 ? 0 : vocabulary.negatorAt(stems, i);
     if (negator > 0 || words[i]?.negates) {
       negated = NEGATION_REACH;
-      certain = WHOLE_NEGATORS.has(stems[i] ?? '') ? 2 : 1;
+      certain = SENTENCE_NEGATORS.has(stems[i] ?? '') ? 2 : 1;
       i += Math.max(1, negator);
     } else {
       if (term.known || !isNoise(stems[i] ?? '', vocabulary)) {
-        units.push(unitOf(term, negated > 0, certain > 0, vocabulary.oppositeAt(stems, i, term.length)));
+        units.push(toUnit(term, negated > 0, certain > 0, vocabulary.oppositeAt(stems, i, term.length)));
         if (negated > 0) negated -= 1;
         if (certain > 0) certain -= 1;
       }
@@ -150,13 +150,13 @@ function isNoise(stemmed: string, vocabulary: Vocabulary): boolean {
 }
 
 /** Next to a negation a word is its opposite for certain; those further on may or may not be. */
-function unitOf(
+function toUnit(
   { concepts }: { concepts: readonly string[] },
   negated: boolean,
   certain: boolean,
   opposites: readonly string[],
 ): Unit {
   if (!negated) return { features: concepts };
-  const turned = [...opposites, ...concepts.map((concept) => `!${concept}`)];
-  return { features: certain ? turned : [...turned, ...concepts] };
+  const inverted = [...opposites, ...concepts.map((concept) => `!${concept}`)];
+  return { features: certain ? inverted : [...inverted, ...concepts] };
 }

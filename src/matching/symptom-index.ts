@@ -10,14 +10,14 @@ interface Subject {
 }
 
 /** A phrase of a subject, read. */
-interface Wording {
+interface ParsedPhrase {
   text: string;
   /** A name of the subject: its words must stand together. */
   name: boolean;
   units: readonly Unit[];
 }
 
-interface Phrase extends Wording {
+interface Phrase extends ParsedPhrase {
   subject: Subject;
   /** Information of each unit, and in all. */
   weights: readonly number[];
@@ -36,27 +36,27 @@ export interface PhraseMatch {
 }
 
 /** Share of a phrase's information that must be met. */
-const LEAST_COVERAGE = 0.45;
+const MIN_COVERAGE = 0.45;
 /** Share that says nothing yet. */
-const IDLE_COVERAGE = 0.3;
+const ZERO_WEIGHT_COVERAGE = 0.3;
 /** Passages that stand side by side count less than one that says it all, a whole text still less. */
-const NEIGHBOUR_FACTOR = 0.85;
+const ADJACENT_FACTOR = 0.85;
 const WHOLE_TEXT_FACTOR = 0.6;
 /** A whole text is compared only where it is as short as a person's account. */
-const MOST_PASSAGES_OF_ACCOUNT = 14;
+const MAX_WHOLE_TEXT_PASSAGES = 14;
 /** A subject in which a word stands this often counts half as one that is all about it. */
-const SOFTNESS = 1;
+const HALF_SATURATION_COUNT = 1;
 /** Bounds of what a feature counts for a subject, and the lift at which it counts as it is. */
-const LEAST_AFFINITY = 0.6;
-const MOST_AFFINITY = 1.3;
-const USUAL_LIFT = 1.5;
+const MIN_AFFINITY = 0.6;
+const MAX_AFFINITY = 1.3;
+const NEUTRAL_LIFT = 1.5;
 /** A word that is not in the vocabulary says less than its rareness in the catalogue suggests. */
 const UNKNOWN_WORD_FACTOR = 0.6;
 /** The words of a name that do not stand together. */
 const SCATTERED_NAME_FACTOR = 0.3;
 /** What a sentence that asks for a change tells of failures: that they could happen; and those after it. */
-const ASKED_FACTOR = 0.35;
-const AFTER_ASKED_FACTOR = 0.7;
+const REQUEST_FACTOR = 0.35;
+const AFTER_REQUEST_FACTOR = 0.7;
 /** One word alone says little, unless it names the failure. */
 const SINGLE_WORD_FACTOR = 0.35;
 
@@ -76,24 +76,24 @@ export class SymptomIndex {
   /** How many features the phrases of each pattern have. */
   readonly #sizes = new Map<string, number>();
   readonly #subjectCount: number;
-  readonly #telling: ReadonlySet<string>;
+  readonly #standalone: ReadonlySet<string>;
 
   constructor(patterns: Iterable<PatternEntry>, ordinary: readonly OrdinaryEntry[], vocabulary: Vocabulary) {
-    const documents: { subject: Subject; phrases: Wording[] }[] = [];
+    const documents: { subject: Subject; phrases: ParsedPhrase[] }[] = [];
     for (const { id, title, aliases, symptoms } of patterns) {
-      const phrases = wordings([title, ...aliases], symptoms, vocabulary);
+      const phrases = parsePhrases([title, ...aliases], symptoms, vocabulary);
       documents.push({ subject: { id, ordinary: false }, phrases });
     }
     for (const { id, symptoms } of ordinary)
-      documents.push({ subject: { id, ordinary: true }, phrases: wordings([], symptoms, vocabulary) });
+      documents.push({ subject: { id, ordinary: true }, phrases: parsePhrases([], symptoms, vocabulary) });
     this.#subjectCount = documents.length;
-    this.#telling = vocabulary.telling;
+    this.#standalone = vocabulary.standalone;
     for (const { subject, phrases } of documents) this.#count(subject, phrases);
     for (const { subject, phrases } of documents)
       for (const phrase of phrases) this.#addPhrase(subject, phrase);
   }
 
-  #count({ id, ordinary }: Subject, phrases: readonly Wording[]): void {
+  #count({ id, ordinary }: Subject, phrases: readonly ParsedPhrase[]): void {
     const counts = new Map<string, number>();
     let size = 0;
     for (const { units } of phrases) {
@@ -103,7 +103,10 @@ export class SymptomIndex {
       }
     }
     for (const [feature, count] of counts) {
-      this.#frequencies.set(feature, (this.#frequencies.get(feature) ?? 0) + count / (count + SOFTNESS));
+      this.#frequencies.set(
+        feature,
+        (this.#frequencies.get(feature) ?? 0) + count / (count + HALF_SATURATION_COUNT),
+      );
       if (!ordinary) this.#counts.set(feature, (this.#counts.get(feature) ?? 0) + count);
     }
     if (ordinary) return;
@@ -112,11 +115,11 @@ export class SymptomIndex {
     this.#total += size;
   }
 
-  #addPhrase(subject: Subject, { text, name, units }: Wording): void {
+  #addPhrase(subject: Subject, { text, name, units }: ParsedPhrase): void {
     const index = this.#phrases.length;
     const weights = units.map((unit) =>
       Math.max(
-        ...unit.features.map((feature) => this.informationOf(feature) * this.#affinity(subject, feature)),
+        ...unit.features.map((feature) => this.information(feature) * this.#affinity(subject, feature)),
       ),
     );
     const total = weights.reduce((sum, weight) => sum + weight, 0);
@@ -140,36 +143,36 @@ export class SymptomIndex {
     if (words === undefined || count === undefined) return 1;
     const rate = (words.get(feature) ?? 0) / (this.#sizes.get(id) ?? 1);
     const lift = Math.sqrt((rate * this.#total) / count);
-    return Math.min(MOST_AFFINITY, Math.max(LEAST_AFFINITY, lift / USUAL_LIFT));
+    return Math.min(MAX_AFFINITY, Math.max(MIN_AFFINITY, lift / NEUTRAL_LIFT));
   }
 
   /** What it tells to meet a feature: the rarer among the subjects, the more. */
-  informationOf(feature: string): number {
+  information(feature: string): number {
     const frequency = this.#frequencies.get(feature) ?? 0;
-    const rareness = Math.log(1 + (this.#subjectCount - frequency + 0.5) / (frequency + 0.5));
-    return feature.includes('#') ? rareness : rareness * UNKNOWN_WORD_FACTOR;
+    const idf = Math.log(1 + (this.#subjectCount - frequency + 0.5) / (frequency + 0.5));
+    return feature.includes('#') ? idf : idf * UNKNOWN_WORD_FACTOR;
   }
 
   /** The phrases that a text states, the best place of each. */
   match(passages: readonly Passage[]): PhraseMatch[] {
-    const told = passages[0]?.asks ? AFTER_ASKED_FACTOR : 1;
+    const contextFactor = passages[0]?.isRequest ? AFTER_REQUEST_FACTOR : 1;
     const best = new Map<number, PhraseMatch>();
-    const see = (window: readonly Passage[], factor: number): void => {
-      for (const [index, match] of this.#matchWindow(window, factor, told)) {
+    const scan = (window: readonly Passage[], factor: number): void => {
+      for (const [index, match] of this.#matchWindow(window, factor, contextFactor)) {
         const known = best.get(index);
         if (known === undefined || known.weight < match.weight) best.set(index, match);
       }
     };
     for (const [at, passage] of passages.entries()) {
-      see([passage], 1);
+      scan([passage], 1);
       const next = passages[at + 1];
-      if (next !== undefined) see([passage, next], NEIGHBOUR_FACTOR);
+      if (next !== undefined) scan([passage, next], ADJACENT_FACTOR);
     }
-    if (passages.length > 2 && passages.length <= MOST_PASSAGES_OF_ACCOUNT) see(passages, WHOLE_TEXT_FACTOR);
+    if (passages.length > 2 && passages.length <= MAX_WHOLE_TEXT_PASSAGES) scan(passages, WHOLE_TEXT_FACTOR);
     return [...best.values()];
   }
 
-  #matchWindow(window: readonly Passage[], factor: number, told: number): Map<number, PhraseMatch> {
+  #matchWindow(window: readonly Passage[], factor: number, contextFactor: number): Map<number, PhraseMatch> {
     const met = new Map<number, Map<number, string>>();
     for (const passage of window) {
       for (const feature of passage.features) {
@@ -192,20 +195,22 @@ export class SymptomIndex {
         features.set(feature, weight);
       }
       const coverage = sum / phrase.total;
-      const alone = units.size === 1 && !this.#telling.has(features.keys().next().value ?? '');
-      if (coverage < LEAST_COVERAGE || (alone && phrase.units.length > 1)) continue;
+      const alone = units.size === 1 && !this.#standalone.has(features.keys().next().value ?? '');
+      if (coverage < MIN_COVERAGE || (alone && phrase.units.length > 1)) continue;
       const weight =
         sum *
-        ((coverage - IDLE_COVERAGE) / (1 - IDLE_COVERAGE)) *
+        ((coverage - ZERO_WEIGHT_COVERAGE) / (1 - ZERO_WEIGHT_COVERAGE)) *
         factor *
         (alone ? SINGLE_WORD_FACTOR : 1) *
-        (phrase.name && !stands(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
-      const passage = passageOf(window, features);
+        (phrase.name && !isContiguous(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
+      const passage = bestPassage(window, features);
       if (passage !== undefined)
         matches.set(index, {
           subject: phrase.subject.id,
           phrase: phrase.text,
-          weight: phrase.subject.ordinary ? weight : weight * (passage.asks ? ASKED_FACTOR : told),
+          weight: phrase.subject.ordinary
+            ? weight
+            : weight * (passage.isRequest ? REQUEST_FACTOR : contextFactor),
           met: features,
           passage,
         });
@@ -214,7 +219,11 @@ export class SymptomIndex {
   }
 }
 
-function wordings(names: readonly string[], symptoms: readonly string[], vocabulary: Vocabulary): Wording[] {
+function parsePhrases(
+  names: readonly string[],
+  symptoms: readonly string[],
+  vocabulary: Vocabulary,
+): ParsedPhrase[] {
   return [...new Set([...names, ...symptoms])].map((text) => ({
     text,
     name: names.includes(text),
@@ -223,7 +232,7 @@ function wordings(names: readonly string[], symptoms: readonly string[], vocabul
 }
 
 /** Whether the words of a name stand together, in any order, in one of the passages. */
-function stands(name: readonly Unit[], window: readonly Passage[]): boolean {
+function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolean {
   const wanted = new Set(name.flatMap(({ features }) => features));
   for (const { units } of window) {
     let run = 0;
@@ -246,14 +255,14 @@ function distinct(units: readonly Unit[]): Unit[] {
   });
 }
 
-function passageOf(window: readonly Passage[], features: ReadonlyMap<string, number>): Passage | undefined {
+function bestPassage(window: readonly Passage[], features: ReadonlyMap<string, number>): Passage | undefined {
   let best: Passage | undefined;
-  let most = -1;
+  let bestSum = -1;
   for (const passage of window) {
     let sum = 0;
     for (const [feature, weight] of features) if (passage.features.has(feature)) sum += weight;
-    if (sum > most) {
-      most = sum;
+    if (sum > bestSum) {
+      bestSum = sum;
       best = passage;
     }
   }

@@ -1,5 +1,48 @@
 import type { WordsEntry } from '../patterns/word-schema.ts';
-import { stem } from './stem.ts';
+
+/** Endings of inflection, then of derivation; each with the fewest letters that must stay before it. */
+const ENDINGS: readonly (readonly (readonly [ending: string, minLength: number])[])[] = [
+  [
+    ['ing', 3],
+    ['ies', 3],
+    ['ed', 3],
+    ['es', 3],
+    ['s', 3],
+  ],
+  [
+    ['ation', 4],
+    ['ion', 4],
+    ['ly', 4],
+    ['er', 5],
+    ['e', 3],
+  ],
+];
+
+/** What stands in place of an ending; nothing for the others. */
+const REPLACED: Readonly<Record<string, string>> = { ies: 'y', ation: 'at' };
+
+/**
+ * The stem under which the forms of an English word are compared: `duplicates`, `duplicated` and `duplication` are
+ * one. In the manner of Porter (1980), much shorter: irregular forms stand in the vocabulary.
+ * @param word lower-case letters and digits
+ */
+export function stem(word: string): string {
+  let base = word;
+  for (const endings of ENDINGS) {
+    for (const [ending, minLength] of endings) {
+      if (!base.endsWith(ending) || base.length - ending.length < minLength) continue;
+      if (ending === 's' && /(?:ss|us|is)$/.test(base)) break;
+      base = undouble(base.slice(0, -ending.length) + (REPLACED[ending] ?? ''));
+      break;
+    }
+  }
+  return base.length > 3 && base.endsWith('y') ? `${base.slice(0, -1)}i` : base;
+}
+
+/** `dropp` (of `dropped`) and `drop` are one; `full`, `miss` and the like keep both letters. */
+function undouble(base: string): string {
+  return /([bdgmnprt])\1$/.test(base) && base.length > 3 ? base.slice(0, -1) : base;
+}
 
 /** What a word or a run of words means. */
 interface Term {
@@ -11,16 +54,16 @@ interface Term {
 }
 
 /** Words that may stand between those of a term. */
-const GLUE: ReadonlySet<string> = new Set(
+const SKIPPABLE: ReadonlySet<string> = new Set(
   'a an the it its as is are was were be been being am their his her our my your'.split(' ').map(stem),
 );
 /** A term of several words may stretch over this many, glue included. */
-const MOST_LOOSE_WORDS = 7;
+const MAX_LOOSE_WORDS = 7;
 
 /** Looks up the words of the catalogue's vocabulary by their stems. */
 export class Vocabulary {
   /** Concepts that name a failure, or an ordinary matter, by themselves. */
-  readonly telling: ReadonlySet<string>;
+  readonly standalone: ReadonlySet<string>;
   readonly #fillers: ReadonlySet<string>;
   readonly #terms = new Map<string, string[]>();
   /** Concepts that a negated word stands for: `not reach` is `unreachable`. */
@@ -32,10 +75,10 @@ export class Vocabulary {
   readonly #requests: ReadonlySet<string>;
   /** Words of the longest term, opposite or negator that begins with a stem: most stems begin none. */
   readonly #longest = new Map<string, number>();
-  readonly #mostWords: number;
+  readonly #maxTermWords: number;
 
   constructor(words: WordsEntry) {
-    this.telling = new Set(words.telling.map((concept) => `#${concept}`));
+    this.standalone = new Set(words.telling.map((concept) => `#${concept}`));
     this.#fillers = new Set(words.fillers.map(stemAll));
     this.#requests = new Set(words.requests);
     for (const negator of words.negators) this.#negators.add(stemAll(negator));
@@ -47,7 +90,7 @@ export class Vocabulary {
         const known = table.get(key);
         if (known === undefined) table.set(key, [`#${concept}`]);
         else if (!known.includes(`#${concept}`)) known.push(`#${concept}`);
-        const loose = key.split(' ').filter((word) => !GLUE.has(word));
+        const loose = key.split(' ').filter((word) => !SKIPPABLE.has(word));
         if (opposite || loose.length < 2) continue;
         this.#loose.set(loose.join(' '), table.get(key) ?? []);
         this.#looseStarts.add(loose[0] ?? '');
@@ -58,7 +101,7 @@ export class Vocabulary {
       const first = stems[0] ?? '';
       this.#longest.set(first, Math.max(this.#longest.get(first) ?? 0, stems.length));
     }
-    this.#mostWords = Math.max(1, ...this.#longest.values());
+    this.#maxTermWords = Math.max(1, ...this.#longest.values());
   }
 
   /** The longest term of the vocabulary that begins at a word; a word it does not know means itself. */
@@ -81,11 +124,11 @@ export class Vocabulary {
     let found: Term | undefined;
     for (
       let i = at, words = 0;
-      i < stems.length && words < this.#mostWords && i - at < MOST_LOOSE_WORDS;
+      i < stems.length && words < this.#maxTermWords && i - at < MAX_LOOSE_WORDS;
       i++
     ) {
       const each = stems[i] ?? '';
-      if (GLUE.has(each)) continue;
+      if (SKIPPABLE.has(each)) continue;
       key = key === '' ? each : `${key} ${each}`;
       words += 1;
       const concepts = words > 1 ? this.#loose.get(key) : undefined;

@@ -1,16 +1,16 @@
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { readText } from './read-text.ts';
-import { stem } from './stem.ts';
 import type { Vocabulary } from './vocabulary.ts';
+import { stem } from './vocabulary.ts';
 
 /** Words of all subjects that are mixed into those of each: of descriptions more, as they repeat their words. */
-const SMOOTHING_OF_DESCRIPTIONS = 100;
-const SMOOTHING_OF_ACCOUNTS = 300;
+const DESCRIPTION_SMOOTHING = 100;
+const ACCOUNT_SMOOTHING = 300;
 /** A text of fewer words and pairs than these tells less by them than a longer one. */
 const BRIEF_TEXT = 60;
 /** Units of information for a nat, by source: what the catalogue says of a pattern, and how people tell of it. */
-const UNITS_OF_DESCRIPTIONS = 2.2;
-const UNITS_OF_ACCOUNTS = 1.3;
+const DESCRIPTION_WEIGHT = 2.2;
+const ACCOUNT_WEIGHT = 1.3;
 
 interface WordCounts {
   counts: ReadonlyMap<string, number>;
@@ -28,34 +28,35 @@ export class WordFit {
 
   constructor({ patterns, ordinary }: Pick<Catalogue, 'patterns' | 'ordinary'>, vocabulary: Vocabulary) {
     this.#vocabulary = vocabulary;
-    const tells = new Map<string, string[]>();
+    const distinctions = new Map<string, string[]>();
     for (const { confusable } of patterns.values())
-      for (const { pattern, tell } of confusable) tells.set(pattern, [...(tells.get(pattern) ?? []), tell]);
+      for (const { pattern, tell } of confusable)
+        distinctions.set(pattern, [...(distinctions.get(pattern) ?? []), tell]);
     const descriptions = new Map<string, readonly string[]>();
     const accounts = new Map<string, readonly string[]>();
     for (const [id, entry] of patterns) {
       const { title, summary, aliases, symptoms, expects, collect, mitigations, verify, incidents } = entry;
       const sentences = [title, summary, ...aliases, ...symptoms, ...expects, ...collect, ...mitigations];
       const titles = incidents.map((incident) => incident.title);
-      descriptions.set(id, [...sentences, ...verify, ...titles, ...(tells.get(id) ?? [])]);
+      descriptions.set(id, [...sentences, ...verify, ...titles, ...(distinctions.get(id) ?? [])]);
       accounts.set(id, entry.accounts);
     }
     for (const { id, summary, symptoms, accounts: own } of ordinary) {
       descriptions.set(id, [summary, ...symptoms]);
       accounts.set(id, own);
     }
-    this.#descriptions = new WordModel(descriptions, SMOOTHING_OF_DESCRIPTIONS, vocabulary);
-    this.#accounts = new WordModel(accounts, SMOOTHING_OF_ACCOUNTS, vocabulary);
+    this.#descriptions = new WordModel(descriptions, DESCRIPTION_SMOOTHING, vocabulary);
+    this.#accounts = new WordModel(accounts, ACCOUNT_SMOOTHING, vocabulary);
   }
 
   /** Pattern → how much worse a text fits it than the one that it fits best, in units of information: 0 or less. */
   fit(text: string): Map<string, number> {
-    const words = wordsOf(text, this.#vocabulary);
+    const words = extractTerms(text, this.#vocabulary);
     const described = this.#descriptions.fit(words);
-    const told = this.#accounts.fit(words);
+    const reported = this.#accounts.fit(words);
     const fits = new Map<string, number>();
     for (const [id, nats] of described)
-      fits.set(id, UNITS_OF_DESCRIPTIONS * nats + UNITS_OF_ACCOUNTS * (told.get(id) ?? 0));
+      fits.set(id, DESCRIPTION_WEIGHT * nats + ACCOUNT_WEIGHT * (reported.get(id) ?? 0));
     const best = Math.max(...fits.values());
     for (const [id, fit] of fits) fits.set(id, fit - best);
     return fits;
@@ -106,7 +107,7 @@ function countWords(texts: readonly string[], vocabulary: Vocabulary): WordCount
   const counts = new Map<string, number>();
   let total = 0;
   for (const text of texts) {
-    for (const word of wordsOf(text, vocabulary)) {
+    for (const word of extractTerms(text, vocabulary)) {
       counts.set(word, (counts.get(word) ?? 0) + 1);
       total += 1;
     }
@@ -115,7 +116,7 @@ function countWords(texts: readonly string[], vocabulary: Vocabulary): WordCount
 }
 
 /** The stems of a text's words, what they mean, and the pairs in which both stand; each once. */
-function wordsOf(text: string, vocabulary: Vocabulary): Set<string> {
+function extractTerms(text: string, vocabulary: Vocabulary): Set<string> {
   const words = new Set<string>();
   let last = '';
   for (const [word] of text.toLowerCase().matchAll(/\p{L}+/gu)) {

@@ -1,9 +1,9 @@
-import type { NewRecord } from '../store/memory-record.ts';
 import type { Store } from '../store/open.ts';
-import { countMemories, documentFrequency, findCandidates } from '../store/word-index.ts';
-import { indexText } from './index-text.ts';
+import type { NewRecord } from '../store/record.ts';
+import { countMemories, documentFrequency, findCandidates } from '../store/search-index.ts';
+import { indexText } from './content.ts';
 import { stem } from './search/stem.ts';
-import { isStopWord, wordsOf } from './search/words.ts';
+import { isStopWord, tokenize } from './search/words.ts';
 
 /** A memory like another. */
 export interface Similar {
@@ -15,25 +15,25 @@ export interface Similar {
 
 /** How many of the rarest words of a text are looked up, out of this many of the longest: long words are seldom common. */
 const PROBES = 6;
-const LONGEST = 12;
+const LONGEST_WORDS = 12;
 /** Most memories that they may lead to in all: what only common words share is no near-duplicate worth the search. */
 const MAX_POSTINGS = 1500;
 const CANDIDATES = 6;
 const MAX_CHARS = 3000;
-const LEAST_SCORE = 0.5;
-const MOST = 3;
+const MIN_SCORE = 0.5;
+const MAX_SIMILAR = 3;
 
 /**
  * The memories most like a new one, by the share of words in common (Jaccard). Those that could be are found by its
  * rarest words, so the cost does not grow with words that all memories hold.
  */
 export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Similar[] {
-  const own = vocabularyOf(indexText(record));
+  const own = wordsByStem(indexText(record));
   if (countMemories(db) === 0) return [];
   let postings = 0;
   const probes = [...own]
     .sort(([, a], [, b]) => b.length - a.length)
-    .slice(0, LONGEST)
+    .slice(0, LONGEST_WORDS)
     .map(([key, word]) => ({ word, documents: documentFrequency(db, key) }))
     .filter(({ documents }) => documents > 0)
     .sort((a, b) => a.documents - b.documents)
@@ -50,16 +50,16 @@ export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Si
     CANDIDATES,
   );
   return candidates
-    .map(({ id, ...text }) => ({ id, title: text.title, score: jaccard(own, vocabularyOf(text)) }))
-    .filter(({ score }) => score >= LEAST_SCORE)
+    .map(({ id, ...text }) => ({ id, title: text.title, score: jaccard(own, wordsByStem(text)) }))
+    .filter(({ score }) => score >= MIN_SCORE)
     .sort((a, b) => b.score - a.score)
-    .slice(0, MOST);
+    .slice(0, MAX_SIMILAR);
 }
 
 /** Stems with a word that has each. */
-function vocabularyOf({ title, content }: { title: string; content: string }): Map<string, string> {
+function wordsByStem({ title, content }: { title: string; content: string }): Map<string, string> {
   const words = new Map<string, string>();
-  for (const word of wordsOf(`${title}\n${content.slice(0, MAX_CHARS)}`))
+  for (const word of tokenize(`${title}\n${content.slice(0, MAX_CHARS)}`))
     if (!isStopWord(word)) words.set(stem(word), word);
   return words;
 }

@@ -1,9 +1,9 @@
 import { truncateText } from '../safety/quote-line.ts';
-import type { HistoryRow } from '../store/history-rows.ts';
-import type { MemoryRecord } from '../store/memory-record.ts';
-import type { WholeMemory } from './get-memory.ts';
-import { contentWords, isObject } from './read-content.ts';
-import type { SearchHit } from './search-memory.ts';
+import type { HistoryRow } from '../store/memories.ts';
+import type { MemoryRecord } from '../store/record.ts';
+import { contentWords, isObject } from './content.ts';
+import type { MemoryDetails } from './get.ts';
+import type { SearchHit } from './search.ts';
 
 /** A link as an answer shows it. */
 interface LinkView {
@@ -76,7 +76,7 @@ interface HistoryView {
 }
 
 /** How much of a memory is shown. */
-export interface WholeCaps {
+export interface DetailLimits {
   /** Characters of the content, from `offset` on. */
   contentChars: number;
   offset: number;
@@ -88,7 +88,7 @@ export interface WholeCaps {
 }
 
 /** A memory whole. */
-export interface WholeView {
+export interface DetailView {
   id: string;
   title: string;
   type: string;
@@ -101,10 +101,10 @@ export interface WholeView {
 }
 
 /** A memory as `memory_get` shows it, within limits. */
-export function wholeView(
-  { memory, links, linkedFrom, supersedes, history }: WholeMemory,
-  caps: WholeCaps,
-): WholeView {
+export function detailView(
+  { memory, links, linkedFrom, supersedes, history }: MemoryDetails,
+  caps: DetailLimits,
+): DetailView {
   return {
     id: memory.id,
     title: memory.title,
@@ -137,7 +137,7 @@ export function wholeView(
   };
 }
 
-function contentView(memory: MemoryRecord, { offset, contentChars }: WholeCaps): unknown {
+function contentView(memory: MemoryRecord, { offset, contentChars }: DetailLimits): unknown {
   if (offset === 0 && memory.content.length <= contentChars)
     return memory.is_json ? JSON.parse(memory.content) : memory.content;
   return memory.content.slice(offset, offset + contentChars);

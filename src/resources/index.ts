@@ -1,18 +1,112 @@
-import { analyses } from './analyses.ts';
-import { checklists } from './checklists.ts';
-import type { ResourceFamily } from './define-resource.ts';
-import { memories } from './memories.ts';
-import { catalogue, patterns } from './patterns.ts';
-import { reference } from './reference.ts';
-import { sessions } from './sessions.ts';
+import { nearestName } from '../logs/nearest-name.ts';
+import { UserError } from '../logs/user-error.ts';
+import { sanitize, sanitizeLines } from '../safety/safe-output.ts';
+import { RESOURCES, type ResourceContext, type ResourceProvider } from './providers.ts';
 
-/** All families, in the order of `resources/list`. */
-export const RESOURCES: readonly ResourceFamily[] = [
-  catalogue,
-  patterns,
-  reference,
-  checklists,
-  sessions,
-  analyses,
-  memories,
-];
+interface Listed {
+  name: string;
+  title: string;
+  description: string;
+  mimeType: string;
+}
+
+/** The texts that `resources/list` names. */
+export async function listResources(context: ResourceContext): Promise<(Listed & { uri: string })[]> {
+  const groups = await Promise.all(
+    RESOURCES.filter(({ listed }) => listed).map(async (provider) =>
+      (await provider.names(context)).map(({ name, title, description }) => ({
+        uri: resourceUri(provider, name),
+        name: name === '' ? 'patterns' : name,
+        title,
+        description,
+        mimeType: 'text/markdown',
+      })),
+    ),
+  );
+  return sanitize(groups.flat());
+}
+
+/** The families whose texts are found by a name. */
+export function listTemplates(): (Listed & { uriTemplate: string })[] {
+  return RESOURCES.flatMap((provider) => {
+    const variable = templateVariable(provider);
+    if (variable === undefined) return [];
+    const { uri, title, description } = provider;
+    return [
+      {
+        uriTemplate: uri,
+        name: title.toLowerCase().replaceAll(' ', '-'),
+        title,
+        description,
+        mimeType: 'text/markdown',
+      },
+    ];
+  });
+}
+
+const VARIABLE = /\{(\w+)\}$/;
+const MAX_COMPLETIONS = 100;
+
+/** The name of the variable in a family's address; undefined where it has none. */
+function templateVariable(provider: ResourceProvider): string | undefined {
+  return VARIABLE.exec(provider.uri)?.[1];
+}
+
+/** The address of one text. */
+function resourceUri(provider: ResourceProvider, name: string): string {
+  return provider.uri.replace(VARIABLE, () => encodeURIComponent(name));
+}
+
+/** The Markdown under an address, cleaned and masked. @throws UserError that names what is near */
+export async function readResource(uri: string, context: ResourceContext): Promise<string> {
+  for (const provider of RESOURCES) {
+    const name = parseName(provider, uri);
+    const text = name === undefined ? undefined : await provider.read(name, context);
+    if (text !== undefined) return sanitizeLines(text);
+  }
+  const known = await Promise.all(
+    RESOURCES.map(async (provider) =>
+      (await provider.names(context)).map(({ name }) => resourceUri(provider, name)),
+    ),
+  );
+  const near = nearestName(uri, known.flat());
+  throw new UserError(
+    `there is no resource ${uri.slice(0, 120)}${near ? `; did you mean ${near}?` : ''} URIs: ${RESOURCES.map((provider) => provider.uri).join(', ')}`,
+  );
+}
+
+/** The values of a template's variable that hold what was typed, in the name or the title; those that begin with it first. */
+export async function completeResource(
+  template: string,
+  typed: string,
+  context: ResourceContext,
+): Promise<string[]> {
+  const provider = RESOURCES.find(({ uri }) => uri === template);
+  const part = typed.toLowerCase();
+  const found = (await provider?.names(context, typed)) ?? [];
+  return found
+    .filter(({ name, title }) => name.includes(part) || title.toLowerCase().includes(part))
+    .map(({ name }) => name)
+    .sort((a, b) => Number(b.startsWith(part)) - Number(a.startsWith(part)))
+    .slice(0, MAX_COMPLETIONS);
+}
+
+/** The values of a prompt's argument: analyses are known, all else is the caller's own. */
+export async function completePrompt(
+  argument: string,
+  typed: string,
+  context: ResourceContext,
+): Promise<string[]> {
+  return argument === 'analysis_id' ? completeResource('dsdebug://analysis/{id}', typed, context) : [];
+}
+
+function parseName(provider: ResourceProvider, uri: string): string | undefined {
+  if (templateVariable(provider) === undefined) return uri === provider.uri ? '' : undefined;
+  const start = provider.uri.replace(VARIABLE, '');
+  if (!uri.startsWith(start)) return undefined;
+  try {
+    return decodeURIComponent(uri.slice(start.length));
+  } catch {
+    return undefined;
+  }
+}

@@ -12,18 +12,18 @@ export async function betterSqlite(): Promise<Driver> {
     name: 'better-sqlite3',
     open(path, { readOnly = false, mustExist = false, unsafe = false }) {
       const options = { readonly: readOnly, fileMustExist: mustExist, timeout: BUSY_TIMEOUT_MS };
-      return connectionOf(new Native(path, options).unsafeMode(unsafe));
+      return wrapConnection(new Native(path, options).unsafeMode(unsafe));
     },
     openSnapshot(path, { unsafe = false }) {
       const bytes = readFileSync(path);
       // A database in memory cannot be in WAL mode.
       for (const offset of FORMAT_VERSION_OFFSETS) if (bytes[offset] === 2) bytes[offset] = 1;
-      return connectionOf(new Native(bytes, { readonly: true }).unsafeMode(unsafe));
+      return wrapConnection(new Native(bytes, { readonly: true }).unsafeMode(unsafe));
     },
   };
 }
 
-function connectionOf(db: Sqlite.Database): Connection {
+function wrapConnection(db: Sqlite.Database): Connection {
   return {
     exec: (sql) => void db.exec(sql),
     prepare(sql) {

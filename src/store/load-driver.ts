@@ -30,7 +30,7 @@ async function firstWorking(): Promise<Driver> {
     try {
       return requireFullTextSearch(await load());
     } catch (error) {
-      failures.push(`${name}: ${reasonOf(error)}`);
+      failures.push(`${name}: ${failureReason(error)}`);
     }
   }
   const folder = fileURLToPath(new URL('../..', import.meta.url));
@@ -55,7 +55,7 @@ function requireFullTextSearch(candidate: Driver): Driver {
   }
 }
 
-function reasonOf(error: unknown): string {
+function failureReason(error: unknown): string {
   const message = error instanceof Error ? error.message : String(error);
   if (message.includes('NODE_MODULE_VERSION')) return 'compiled for another version of Node';
   return (message.split('\n')[0] ?? '').slice(0, MAX_REASON_CHARS);

@@ -32,11 +32,11 @@ export function nodeSqlite(): Driver {
   return {
     name: 'node:sqlite',
     open: (path, { readOnly = false, mustExist = false, unsafe = false }) =>
-      connectionOf(open(mustExist && !readOnly ? uriOf(path, 'mode=rw') : path, readOnly, unsafe)),
+      wrapConnection(open(mustExist && !readOnly ? fileUri(path, 'mode=rw') : path, readOnly, unsafe)),
     // Node 22 cannot open a database from a buffer, so the file is read in place and checked after every query.
     openSnapshot(path, { unsafe = false }) {
       const requireUnchanged = watchChanges(path);
-      return connectionOf(open(uriOf(path, 'immutable=1'), true, unsafe), requireUnchanged);
+      return wrapConnection(open(fileUri(path, 'immutable=1'), true, unsafe), requireUnchanged);
     },
   };
 }
@@ -57,7 +57,7 @@ function withoutWarnings<T>(load: () => T): T {
 }
 
 /** A SQLite file URI. SQLite accepts no host, so the server of a UNC path is part of the path. */
-function uriOf(path: string, query: string): string {
+function fileUri(path: string, query: string): string {
   const { host, pathname } = pathToFileURL(path);
   return `file://${host === '' ? '' : `//${host}`}${pathname}?${query}`;
 }
@@ -72,7 +72,7 @@ function watchChanges(path: string): () => void {
   };
 }
 
-function connectionOf(db: NativeDatabase, afterRead?: () => void): Connection {
+function wrapConnection(db: NativeDatabase, afterRead?: () => void): Connection {
   // The check also runs after an error: a file that changes during a read can look damaged.
   const read = <T>(work: () => T): T => {
     try {

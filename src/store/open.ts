@@ -2,15 +2,13 @@ import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSy
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../logs/user-error.ts';
-import { checkStore, type Soundness } from './check-store.ts';
 import { Database } from './database.ts';
-import type { Driver } from './driver.ts';
+import { type Driver, storeFault } from './driver.ts';
 import { loadDriver } from './load-driver.ts';
-import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrate.ts';
+import type { StoreLocation } from './location.ts';
+import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrations/index.ts';
 import { connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
 import { salvageAdvice, setAside } from './set-aside.ts';
-import { storeFault } from './store-fault.ts';
-import type { StorePlace } from './store-path.ts';
 
 /** How long opening goes on trying where SQLite does not wait by itself (the change to WAL). */
 const OPEN_RETRY_MS = 5000;
@@ -36,23 +34,23 @@ export interface Store {
  * Opens the memory; makes it, with its folder, where it is missing. A damaged file is set aside and a new one begun; a
  * newer schema, and a file that may not be written, are opened read-only. Throws a `UserError` for what the user can mend.
  */
-export async function openStore(place: StorePlace): Promise<Store> {
+export async function openStore(location: StoreLocation): Promise<Store> {
   const driver = await loadDriver();
   const notices: string[] = [];
   const deadlineMs = performance.now() + OPEN_RETRY_MS;
   for (let repairs = 0; ; ) {
     try {
-      refuseForeign(place);
-      return openOnce(driver, place.path, notices);
+      refuseForeign(location);
+      return openOnce(driver, location.path, notices);
     } catch (error) {
       const fault = storeFault(error);
       if (fault === 'busy' && performance.now() < deadlineMs) {
         await sleep(20 + Math.random() * 50);
         continue;
       }
-      if (fault !== 'damaged' || repairs > 1 || whyReadOnly(place.path) !== undefined) throw error;
+      if (fault !== 'damaged' || repairs > 1 || whyReadOnly(location.path) !== undefined) throw error;
       repairs += 1;
-      notices.push(...(await repair(driver, place.path)));
+      notices.push(...(await repair(driver, location.path)));
     }
   }
 }
@@ -61,15 +59,17 @@ export async function openStore(place: StorePlace): Promise<Store> {
  * Opens an existing memory in one read transaction, which lasts until the caller closes it, and checks its integrity.
  * Creates, migrates and repairs nothing. Throws a `UserError` for a file that is no memory.
  */
-export async function openForExport(place: StorePlace): Promise<{ db: Database; soundness: Soundness }> {
-  refuseForeign(place);
+export async function openForExport(
+  location: StoreLocation,
+): Promise<{ db: Database; integrity: Integrity }> {
+  refuseForeign(location);
   const driver = await loadDriver();
-  const soundness = checkStore(driver, place.path);
-  const db = connectReadOnly(driver, place.path, soundness.state === 'damaged');
+  const integrity = checkStore(driver, location.path);
+  const db = connectReadOnly(driver, location.path, integrity.state === 'damaged');
   try {
     db.exec('BEGIN');
-    requireMemory(db, place.path);
-    return { db, soundness };
+    requireMemory(db, location.path);
+    return { db, integrity };
   } catch (error) {
     db.close();
     throw error;
@@ -195,7 +195,7 @@ export function isSqliteFile(path: string): boolean {
 }
 
 /** A file that somebody named by mistake is not ours to set aside. */
-function refuseForeign({ path, isDefault }: StorePlace): void {
+function refuseForeign({ path, isDefault }: StoreLocation): void {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat?.isDirectory())
     throw new UserError(`${path} is a folder; DSDEBUG_DB must name a file, such as ${path}/memory.db`);
@@ -218,4 +218,31 @@ function refuseOtherPrograms(db: Database, path: string): void {
   throw new UserError(
     `${path} is another program's database and was not changed; DSDEBUG_DB must name a dsdebug memory file or a file that does not exist yet`,
   );
+}
+
+/** How sound a database file is. `index-damaged`: the memories are whole, only the search index is not. */
+export interface Integrity {
+  state: 'ok' | 'index-damaged' | 'damaged';
+  /** What SQLite says of it, at most a few lines. */
+  details: string[];
+}
+
+/** Checks the whole file on a fresh connection, which sees what is on disk. Reads only. */
+export function checkStore(driver: Driver, path: string): Integrity {
+  let db: Database | undefined;
+  try {
+    db = connectReadOnly(driver, path);
+    const details = db.column('PRAGMA integrity_check(10)').map(String);
+    if (details.join() === 'ok') return { state: 'ok', details: [] };
+    const isIndex = details.every((line) => /fts5/i.test(line));
+    return {
+      state: isIndex ? 'index-damaged' : 'damaged',
+      details: details.slice(0, 3).map((line) => line.replaceAll('\n', ' ')),
+    };
+  } catch (error) {
+    if (storeFault(error) !== 'damaged') throw error;
+    return { state: 'damaged', details: [error instanceof Error ? error.message : String(error)] };
+  } finally {
+    db?.close();
+  }
 }

@@ -15,8 +15,8 @@ import { plural } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { Database } from './database.ts';
 import type { Connection, Driver } from './driver.ts';
+import { storeFault } from './driver.ts';
 import { isSetAside } from './set-aside.ts';
-import { storeFault } from './store-fault.ts';
 
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
 const JOURNALS = ['-wal', '-journal'];

@@ -1,12 +1,12 @@
 import type { z } from 'zod';
 import type { Finding } from '../analysis/finding.ts';
 import { UserError } from '../logs/user-error.ts';
-import type { RecalledMemory } from '../memory/recall.ts';
+import type { RecalledMemory } from '../memory/search.ts';
 import type { Category } from '../patterns/categories.ts';
 import type { MarkdownStyle } from '../safety/markup.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES, MOST_BYTES } from './schema.ts';
+import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES, MAX_ANSWER_BYTES } from './schema.ts';
 import { analyzeLogsInput, analyzeLogsOutput } from './schemas/analyze-logs.ts';
 
 export const analyzeLogsTool = defineTool({
@@ -29,7 +29,7 @@ export const analyzeLogsTool = defineTool({
     const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
     const { checkReportPath, writeReport } = await import('../analysis/render/write-report.ts');
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');
-    const paths = await pathsOf(args);
+    const paths = await inputPaths(args);
     const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
     const asked = parseAskedRange(args.since, args.until, timezone);
     const check = areas(args.check);
@@ -58,13 +58,13 @@ export const analyzeLogsTool = defineTool({
     if (report !== undefined) {
       await writeReport(report, fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call }));
     }
-    const memories = await memoriesOf(analysis.findings, maxBytes);
+    const memories = await recallForFindings(analysis.findings, maxBytes);
     const fitted = fitSize(analysis, { detail, maxBytes: maxBytes - memories.bytes, call });
     context.analyses.put({
       ...stored,
       verdict: fitted.verdict,
       report: () =>
-        renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MOST_BYTES, call }))),
+        renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call }))),
     });
     const answer = {
       ...fitted,
@@ -81,13 +81,13 @@ export const analyzeLogsTool = defineTool({
 const MEMORY_SHARE = 0.1;
 
 /** Memories that match the top root causes by pattern or wording, within their share of the answer. */
-async function memoriesOf(
+async function recallForFindings(
   findings: readonly Finding[],
   maxBytes: number,
 ): Promise<{ rows: RecalledMemory[]; bytes: number }> {
   const causes = findings.filter(({ role }) => role === 'root-cause').slice(0, 3);
   if (causes.length === 0) return { rows: [], bytes: 0 };
-  const { recallMemories } = await import('../memory/recall.ts');
+  const { recallMemories } = await import('../memory/search.ts');
   const rows = await recallMemories({
     patterns: [...new Set(causes.map(({ pattern }) => pattern))],
     phrasings: causes.map(({ title, summary }) => `${title}. ${summary}`),
@@ -107,7 +107,7 @@ function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): 
 }
 
 /** The paths to read; pasted text gets one that follow-up calls can name. */
-async function pathsOf({ paths, text }: z.output<typeof analyzeLogsInput>): Promise<string[]> {
+async function inputPaths({ paths, text }: z.output<typeof analyzeLogsInput>): Promise<string[]> {
   if (text === undefined && paths !== undefined) return paths;
   if (text === undefined) {
     throw new UserError(

@@ -12,8 +12,8 @@ export interface JsonSchema {
 type ObjectSchema = JsonSchema & { type: 'object' };
 
 /** The JSON Schema of a tool's answer, as `tools/list` shows it. */
-export function outputSchemaOf(schema: z.ZodObject): ObjectSchema {
-  const root = jsonSchemaOf(schema);
+export function toOutputSchema(schema: z.ZodObject): ObjectSchema {
+  const root = toJsonSchema(schema);
   for (const field of Object.values(root.properties ?? {})) relax(field);
   return root;
 }
@@ -39,7 +39,7 @@ function relax(node: JsonSchema): void {
 }
 
 /** The JSON Schema of a zod object, without keywords that constrain nothing. */
-export function jsonSchemaOf(schema: z.ZodObject): ObjectSchema {
+export function toJsonSchema(schema: z.ZodObject): ObjectSchema {
   const { $schema: _dialect, ...rest } = z.toJSONSchema(schema, {
     io: 'input',
     unrepresentable: 'any',

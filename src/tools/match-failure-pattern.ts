@@ -19,9 +19,9 @@ export const matchFailurePatternTool = defineTool({
   output: matchFailurePatternOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { loadMatcher } = await import('../matching/load-matcher.ts');
+    const { loadMatcher } = await import('../matching/matcher.ts');
     const { matchPatterns } = await import('../matching/match-patterns.ts');
-    const { renderMatches } = await import('../matching/render-matches.ts');
+    const { renderMatches } = await import('../matching/answer.ts');
     const { symptoms = '', logs = '', analysis_id } = args;
     if (symptoms.trim() === '' && logs.trim() === '' && analysis_id === undefined) {
       throw new UserError(
@@ -38,7 +38,7 @@ export const matchFailurePatternTool = defineTool({
       maxBytes: maxBytes * (1 - MEMORY_SHARE),
     });
     if (answer.verdict !== 'none' && answer.matches !== undefined) {
-      const { recallForMatches } = await import('../memory/recall.ts');
+      const { recallForMatches } = await import('../memory/search.ts');
       const phrasings = [symptoms.slice(0, MAX_PHRASING), logs.slice(0, MAX_PHRASING)];
       const recalled = await recallForMatches(
         answer.matches.map(({ pattern }) => pattern),

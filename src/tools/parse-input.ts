@@ -3,7 +3,7 @@ import { nearestName, unknownValue } from '../logs/nearest-name.ts';
 import { counted, plural } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { ToolSpec } from './define-tool.ts';
-import { type JsonSchema, jsonSchemaOf } from './json-schema.ts';
+import { type JsonSchema, toJsonSchema } from './json-schema.ts';
 
 /**
  * The arguments of a call, checked against the tool's schema. Hosts and models send numbers and booleans as strings,
@@ -14,7 +14,7 @@ export function parseInput<Input extends z.ZodObject>(
   tool: ToolSpec<Input>,
   given: unknown,
 ): z.output<Input> {
-  const schema = jsonSchemaOf(tool.input);
+  const schema = toJsonSchema(tool.input);
   const parsed = tool.input.safeParse(coerce(given ?? {}, schema), { reportInput: true });
   if (parsed.success) return parsed.data;
   const faults = parsed.error.issues.slice(0, 6).map((issue) => describeIssue(issue, schema));

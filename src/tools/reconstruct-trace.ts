@@ -4,14 +4,17 @@ import { checkTimezone, clampMaxBytes } from './schema.ts';
 import { reconstructTraceInput, reconstructTraceOutput } from './schemas/reconstruct-trace.ts';
 
 /** The arguments of the call, without default values. */
-function sameCall({ max_bytes, ...args }: z.output<typeof reconstructTraceInput>): Record<string, unknown> {
-  const usual: Record<string, unknown> = {
+function nonDefaultArguments({
+  max_bytes,
+  ...args
+}: z.output<typeof reconstructTraceInput>): Record<string, unknown> {
+  const defaults: Record<string, unknown> = {
     visualize: 'none',
     analyze_flow: false,
     adjust_clock_skew: false,
     limit: 10,
   };
-  return Object.fromEntries(Object.entries(args).filter(([key, value]) => usual[key] !== value));
+  return Object.fromEntries(Object.entries(args).filter(([key, value]) => defaults[key] !== value));
 }
 
 export const reconstructTraceTool = defineTool({
@@ -60,7 +63,7 @@ export const reconstructTraceTool = defineTool({
     const answer = fitAnswer(
       found,
       maxBytes,
-      sameCall({ ...args, ...(isRelative && absoluteArguments(range)) }),
+      nonDefaultArguments({ ...args, ...(isRelative && absoluteArguments(range)) }),
     );
     return toolResult(answer, renderTraceMarkdown);
   },

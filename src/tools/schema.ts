@@ -6,7 +6,7 @@ import { UserError } from '../logs/user-error.ts';
 
 /** Default and maximum size of structuredContent, in bytes. */
 export const DEFAULT_MAX_BYTES = 16_000;
-export const MOST_BYTES = 40_000;
+export const MAX_ANSWER_BYTES = 40_000;
 
 /** Parameters that several tools share. */
 export const pathsParam = z
@@ -47,7 +47,7 @@ export function anyOfParam<Value>(...anyOf: object[]): z.ZodType<Value, Value> {
 
 /** The requested answer size, capped at the maximum. */
 export function clampMaxBytes(maxBytes: number): number {
-  return Math.min(maxBytes, MOST_BYTES);
+  return Math.min(maxBytes, MAX_ANSWER_BYTES);
 }
 
 /** Throws a `UserError` unless the name is a time zone that this machine knows. */

@@ -34,7 +34,7 @@ async function run(command: CommandSpec, words: readonly string[]) {
     printed += text;
   };
   try {
-    const terminal = { out: print, err: print, colour: false, progress: false };
+    const terminal = { out: print, err: print, color: false, progress: false };
     return { status: await command.run(parseArguments(argv, command), terminal), printed };
   } catch (error) {
     if (!(error instanceof UserError)) throw error;

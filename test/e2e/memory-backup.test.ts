@@ -17,12 +17,11 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { exportToFile } from '../../src/commands/memory-export.ts';
-import { textLines } from '../../src/commands/text-lines.ts';
+import { exportToFile, textLines } from '../../src/commands/memory-backup.ts';
 import { UserError } from '../../src/logs/user-error.ts';
-import { createMemory } from '../../src/memory/create-memory.ts';
-import { importMemories } from '../../src/memory/import-memories.ts';
-import { closeMemory } from '../../src/memory/use-memory.ts';
+import { importMemories } from '../../src/memory/backup.ts';
+import { closeMemory } from '../../src/memory/connection.ts';
+import { createMemory } from '../../src/memory/write.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
 import { connect } from '../store/connect.ts';
 import { CLI, canRunAsNobody, temporaryFolder } from './start-server.ts';

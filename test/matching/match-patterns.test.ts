@@ -1,8 +1,8 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
+import { renderMatches } from '../../src/matching/answer.ts';
 import { type MatchRequest, matchPatterns } from '../../src/matching/match-patterns.ts';
 import { createMatcher } from '../../src/matching/matcher.ts';
-import { renderMatches } from '../../src/matching/render-matches.ts';
 import { readCatalogue } from '../../src/patterns/read-catalogue.ts';
 
 const matcher = createMatcher(readCatalogue(fileURLToPath(new URL('../../patterns', import.meta.url))));

@@ -1,7 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { readText } from '../../src/matching/read-text.ts';
-import { stem } from '../../src/matching/stem.ts';
-import { Vocabulary } from '../../src/matching/vocabulary.ts';
+import { stem, Vocabulary } from '../../src/matching/vocabulary.ts';
 
 const vocabulary = new Vocabulary({
   negators: ['no', 'not', 'never', 'without', 'fail to'],
@@ -90,20 +89,21 @@ describe('readText', () => {
 });
 
 describe('a sentence', () => {
-  const asks = (text: string): boolean[] => readText(text, vocabulary).map((passage) => passage.asks);
+  const isRequest = (text: string): boolean[] =>
+    readText(text, vocabulary).map((passage) => passage.isRequest);
 
   it.each(['Add a leader', '[raft] add a leader', 'feat(raft): Add a leader', 'Update the leader'])(
     'asks for a change: %s',
-    (text) => expect(asks(text)).toEqual([true]),
+    (text) => expect(isRequest(text)).toEqual([true]),
   );
 
   it.each([
     'Update of the leader is lost',
     'The leader is gone; we added one',
     'addition of a leader is lost',
-  ])('tells what happened: %s', (text) => expect(asks(text)).not.toContain(true));
+  ])('tells what happened: %s', (text) => expect(isRequest(text)).not.toContain(true));
 
   it('speaks for itself alone', () => {
-    expect(asks('Add a leader. The leader is gone.')).toEqual([true, false]);
+    expect(isRequest('Add a leader. The leader is gone.')).toEqual([true, false]);
   });
 });

@@ -1,8 +1,8 @@
 import { readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { createMemory } from '../../src/memory/create-memory.ts';
-import { searchMemory } from '../../src/memory/search-memory.ts';
+import { searchMemory } from '../../src/memory/search.ts';
+import { createMemory } from '../../src/memory/write.ts';
 import { temporaryMemory } from './temporary-memory.ts';
 
 const KINDS = ['error-string', 'paraphrase', 'identifier'] as const;
@@ -27,7 +27,7 @@ interface Found {
   kind: (typeof KINDS)[number];
   query: string;
   /** Place of the first relevant memory, from 1; infinite where none is among ten. */
-  place: number;
+  location: number;
 }
 
 /** Asks every query of a store with all memories and some that have nothing to say. */
@@ -45,7 +45,7 @@ async function places(noise: number): Promise<Found[]> {
   for (const { kind, query: text, relevant } of rows('queries', query)) {
     const { hits } = await searchMemory({ query: text, limit: 10 });
     const at = hits.findIndex((hit) => relevant.includes(keys.get(hit.memory.id) ?? ''));
-    found.push({ kind, query: text, place: at < 0 ? Number.POSITIVE_INFINITY : at + 1 });
+    found.push({ kind, query: text, location: at < 0 ? Number.POSITIVE_INFINITY : at + 1 });
   }
   return found;
 }
@@ -59,18 +59,18 @@ describe('search over the labelled set', () => {
     expect(found.length).toBeGreaterThanOrEqual(40);
     for (const kind of KINDS) {
       const own = found.filter((each) => each.kind === kind);
-      const missed = own.filter(({ place }) => place > 5).map((each) => each.query);
+      const missed = own.filter(({ location }) => location > 5).map((each) => each.query);
       expect(own.length).toBeGreaterThanOrEqual(10);
       if (kind === 'paraphrase')
         expect(missed.length / own.length, missed.join('\n')).toBeLessThanOrEqual(0.05);
       else expect(missed).toEqual([]);
     }
-    expect(mean(found.map(({ place }) => 1 / place))).toBeGreaterThanOrEqual(0.95);
+    expect(mean(found.map(({ location }) => 1 / location))).toBeGreaterThanOrEqual(0.95);
   });
 
   it('loses little among three hundred that have nothing to say', { timeout: 60_000 }, async () => {
     const found = await places(300);
-    expect(mean(found.map(({ place }) => (place <= 5 ? 1 : 0)))).toBeGreaterThanOrEqual(0.95);
-    expect(mean(found.map(({ place }) => 1 / place))).toBeGreaterThanOrEqual(0.93);
+    expect(mean(found.map(({ location }) => (location <= 5 ? 1 : 0)))).toBeGreaterThanOrEqual(0.95);
+    expect(mean(found.map(({ location }) => 1 / location))).toBeGreaterThanOrEqual(0.93);
   });
 });

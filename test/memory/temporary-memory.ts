@@ -2,7 +2,7 @@ import { mkdtempSync, realpathSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
-import { closeMemory } from '../../src/memory/use-memory.ts';
+import { closeMemory } from '../../src/memory/connection.ts';
 
 /** A folder for one test, and the file in it that the memory is kept in meanwhile. */
 export function temporaryMemory(name = 'memory.db'): { folder: string; path: string } {

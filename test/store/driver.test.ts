@@ -2,8 +2,8 @@ import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { Database } from '../../src/store/database.ts';
 import type { OpenOptions } from '../../src/store/driver.ts';
+import { storeFault } from '../../src/store/driver.ts';
 import { connectReadOnly } from '../../src/store/read-only.ts';
-import { storeFault } from '../../src/store/store-fault.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
 import { connect, driver } from './connect.ts';
 

@@ -1,8 +1,13 @@
 import { createHash } from 'node:crypto';
 import { describe, expect, it } from 'vitest';
 import type { SqlValue } from '../../src/store/driver.ts';
-import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from '../../src/store/migrate.ts';
-import { MIGRATIONS } from '../../src/store/migrations/index.ts';
+import {
+  APPLICATION_ID,
+  MIGRATIONS,
+  migrate,
+  SCHEMA_VERSION,
+  schemaVersion,
+} from '../../src/store/migrations/index.ts';
 import { connect } from './connect.ts';
 
 /** A released migration is never edited: a change of the schema is a new one. */

@@ -9,15 +9,15 @@ import {
 } from 'node:fs';
 import { dirname } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { checkMemory } from '../../src/memory/check-memory.ts';
-import { createMemory } from '../../src/memory/create-memory.ts';
-import { exportMemories } from '../../src/memory/export-memories.ts';
-import { getMemories } from '../../src/memory/get-memory.ts';
-import { memoryStats } from '../../src/memory/memory-stats.ts';
-import { searchMemory } from '../../src/memory/search-memory.ts';
-import { closeMemory, readMemory } from '../../src/memory/use-memory.ts';
+import { exportMemories } from '../../src/memory/backup.ts';
+import { closeMemory, readMemory } from '../../src/memory/connection.ts';
+import { getMemories } from '../../src/memory/get.ts';
+import { checkMemory } from '../../src/memory/health-check.ts';
+import { searchMemory } from '../../src/memory/search.ts';
+import { memoryStats } from '../../src/memory/stats.ts';
+import { createMemory } from '../../src/memory/write.ts';
+import { storeLocation } from '../../src/store/location.ts';
 import { chooseJournal, type Store } from '../../src/store/open.ts';
-import { storePlace } from '../../src/store/store-path.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
 import { connect } from './connect.ts';
 
@@ -45,8 +45,8 @@ function damage(path: string, from = 0.3): void {
 
 describe('the place', () => {
   it('is DSDEBUG_DB, else in the data folder of the user', async () => {
-    expect(await storePlace({ DSDEBUG_DB: '/x/y.db' })).toEqual({ path: '/x/y.db', isDefault: false });
-    const { path, isDefault } = await storePlace({ DSDEBUG_DB: ' ' });
+    expect(await storeLocation({ DSDEBUG_DB: '/x/y.db' })).toEqual({ path: '/x/y.db', isDefault: false });
+    const { path, isDefault } = await storeLocation({ DSDEBUG_DB: ' ' });
     expect(path).toMatch(/dsdebug.*memory\.db$/);
     expect(isDefault).toBe(true);
   });

@@ -1,23 +1,7 @@
-import { readdirSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
-import { TOOLS } from '../../src/tools/index.ts';
-import { INSTRUCTIONS } from '../../src/tools/instructions.ts';
-import { type JsonSchema, jsonSchemaOf, outputSchemaOf } from '../../src/tools/json-schema.ts';
-
-/** Files of src/tools that hold no tool. */
-const SUPPORT = [
-  'call-tool.ts',
-  'define-tool.ts',
-  'folder-errors.ts',
-  'index.ts',
-  'instructions.ts',
-  'json-schema.ts',
-  'logger.ts',
-  'memory-fields.ts',
-  'parse-input.ts',
-  'schema.ts',
-  'schemas',
-];
+import { INSTRUCTIONS, TOOLS } from '../../src/tools/index.ts';
+import { type JsonSchema, toJsonSchema, toOutputSchema } from '../../src/tools/json-schema.ts';
 
 const bytes = (value: unknown) =>
   Buffer.byteLength(typeof value === 'string' ? value : JSON.stringify(value));
@@ -27,8 +11,8 @@ const LISTED = TOOLS.map(({ name, title, description, input, output, annotations
   title,
   description,
   annotations,
-  inputSchema: jsonSchemaOf(input),
-  outputSchema: outputSchemaOf(output),
+  inputSchema: toJsonSchema(input),
+  outputSchema: toOutputSchema(output),
 }));
 
 /** A schema and all schemas below it, each with its dotted path. */
@@ -98,7 +82,7 @@ describe('the listed schemas', () => {
   it('accept answers with further fields, and with empty values omitted', () => {
     expect(pathsWhere(OUTPUTS, ({ additionalProperties }) => additionalProperties === false)).toEqual([]);
     expect(pathsWhere(OUTPUTS, ({ required }, path) => required && path.includes('.'))).toEqual([]);
-    const complete = TOOLS.flatMap(({ name, output }) => walk(jsonSchemaOf(output), name));
+    const complete = TOOLS.flatMap(({ name, output }) => walk(toJsonSchema(output), name));
     const requiresList = ({ required, properties }: JsonSchema) =>
       Array.isArray(required) && required.some((name) => properties?.[name]?.type === 'array');
     expect(pathsWhere(complete, requiresList)).toEqual([]);
@@ -106,7 +90,7 @@ describe('the listed schemas', () => {
 });
 
 describe('the tools', () => {
-  it('come in a fixed order, each file of the folder registered', () => {
+  it('come in a fixed order', () => {
     expect(TOOLS.map((tool) => tool.name)).toEqual([
       'analyze_logs',
       'query_logs',
@@ -120,10 +104,17 @@ describe('the tools', () => {
       'memory_delete',
       'memory_stats',
     ]);
-    const files = readdirSync(new URL('../../src/tools', import.meta.url)).filter(
-      (file) => !SUPPORT.includes(file),
-    );
-    expect(files.sort()).toEqual(TOOLS.map((tool) => `${tool.name.replaceAll('_', '-')}.ts`).sort());
+  });
+
+  it('are all registered', () => {
+    const folder = new URL('../../src/tools/', import.meta.url);
+    const defined = readdirSync(folder)
+      .filter((file) => file.endsWith('.ts'))
+      .flatMap((file) => [
+        ...readFileSync(new URL(file, folder), 'utf8').matchAll(/defineTool\(\{\s+name: '(\w+)'/g),
+      ])
+      .map(([, name]) => name);
+    expect(defined.sort()).toEqual(TOOLS.map((tool) => tool.name).sort());
   });
 
   it.each(TOOLS.map((tool) => [tool.name, tool] as const))(

@@ -1,7 +1,8 @@
-import type { Candidate } from '../../store/word-index.ts';
-import type { QueryWord, SearchQuery } from './search-query.ts';
-import { synonymsOf } from './synonyms.ts';
-import { stemsOf } from './words.ts';
+import { truncateText } from '../../safety/quote-line.ts';
+import type { Candidate } from '../../store/search-index.ts';
+import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
+import { stem } from './stem.ts';
+import { stemAll } from './words.ts';
 
 /** Weights of what speaks for a memory beside bm25: words that it holds at all, words that stand together, words like them. */
 const COVERAGE = 1;
@@ -30,19 +31,19 @@ export function rank(
   query: SearchQuery,
   boost: (candidate: Candidate) => number,
 ): Ranked[] {
-  const pairs = pairsOf(query);
-  const best = Math.max(1e-9, ...query.phrasings.map((stems) => idealOf(stems, query)));
+  const pairs = queryPairs(query);
+  const best = Math.max(1e-9, ...query.phrasings.map((stems) => idealScore(stems, query)));
   const ranked = candidates.map((candidate) => {
-    const held = holdings(candidate, pairs);
+    const present = findTerms(candidate, pairs);
     const matched: QueryWord[] = [];
     const missing: QueryWord[] = [];
-    for (const word of query.words.values()) (held.stems.has(word.stem) ? matched : missing).push(word);
+    for (const word of query.words.values()) (present.stems.has(word.stem) ? matched : missing).push(word);
     const evidence =
       candidate.bm25 +
       COVERAGE * sum(matched) +
-      PAIR * pairWeight(held.pairs, pairs) +
-      SYNONYM * synonymWeight(missing, held.stems);
-    const share = Math.max(...query.phrasings.map((stems) => shareOf(stems, query, held.stems)));
+      PAIR * pairWeight(present.pairs, pairs) +
+      SYNONYM * synonymWeight(missing, present.stems);
+    const share = Math.max(...query.phrasings.map((stems) => coverage(stems, query, present.stems)));
     const value = (evidence / best) * boost(candidate);
     return {
       seq: candidate.seq,
@@ -56,24 +57,24 @@ export function rank(
   return ranked.sort((a, b) => b.value - a.value || b.seq - a.seq);
 }
 
-interface Holdings {
+interface FoundTerms {
   stems: ReadonlySet<string>;
   pairs: ReadonlySet<string>;
 }
 
-function holdings(candidate: Candidate, pairs: ReadonlyMap<string, number>): Holdings {
+function findTerms(candidate: Candidate, pairs: ReadonlyMap<string, number>): FoundTerms {
   const { title, symptoms, content, tags, parts } = candidate;
-  const inOrder = stemsOf(`${title}\n${symptoms}\n${content}\n${tags}`);
+  const inOrder = stemAll(`${title}\n${symptoms}\n${content}\n${tags}`);
   const found = new Set<string>();
   for (let i = 1; i < inOrder.length; i += 1) {
     const pair = `${inOrder[i - 1]} ${inOrder[i]}`;
     if (pairs.has(pair)) found.add(pair);
   }
-  return { stems: new Set([...inOrder, ...stemsOf(parts)]), pairs: found };
+  return { stems: new Set([...inOrder, ...stemAll(parts)]), pairs: found };
 }
 
 /** Neighbouring words of the phrasings, with the weight of the two. */
-function pairsOf({ phrasings, words }: SearchQuery): Map<string, number> {
+function queryPairs({ phrasings, words }: SearchQuery): Map<string, number> {
   const pairs = new Map<string, number>();
   for (const stems of phrasings) {
     for (let i = 1; i < stems.length; i += 1) {
@@ -93,7 +94,7 @@ function pairWeight(found: ReadonlySet<string>, pairs: ReadonlyMap<string, numbe
 function synonymWeight(missing: readonly QueryWord[], stems: ReadonlySet<string>): number {
   let weight = 0;
   for (const word of missing) {
-    for (const other of synonymsOf(word.stem)) {
+    for (const other of synonyms(word.stem)) {
       if (!stems.has(other)) continue;
       weight += word.weight;
       break;
@@ -103,23 +104,77 @@ function synonymWeight(missing: readonly QueryWord[], stems: ReadonlySet<string>
 }
 
 /** What a memory would reach that holds a phrasing whole, once, in order. */
-function idealOf(stems: readonly string[], { words }: SearchQuery): number {
+function idealScore(stems: readonly string[], { words }: SearchQuery): number {
   const weights = [...new Set(stems)].map((key) => words.get(key)?.weight ?? 0);
   const all = weights.reduce((total, weight) => total + weight, 0);
   return all * (1 + COVERAGE + PAIR);
 }
 
-function shareOf(stems: readonly string[], { words }: SearchQuery, held: ReadonlySet<string>): number {
+function coverage(stems: readonly string[], { words }: SearchQuery, present: ReadonlySet<string>): number {
   let all = 0;
   let found = 0;
   for (const key of new Set(stems)) {
     const weight = words.get(key)?.weight ?? 0;
     all += weight;
-    if (held.has(key)) found += weight;
+    if (present.has(key)) found += weight;
   }
   return all === 0 ? 0 : found / all;
 }
 
 function sum(words: readonly QueryWord[]): number {
   return words.reduce((total, { weight }) => total + weight, 0);
+}
+
+const MONTH_MS = 30 * 86_400_000;
+/** What is known of a memory beside its words may move it this far and no farther: it reorders near ties. */
+const MIN_BOOST = 0.7;
+const MAX_BOOST = 1.3;
+const IMPORTANCE = 0.6;
+const RECENCY = 0.05;
+const EFFECTIVENESS = 0.3;
+const REFUTED = 0.85;
+
+/**
+ * How much importance, age, and having helped or misled count for a memory: a factor around 1. Effectiveness is the
+ * share of times it helped, smoothed (Laplace), so that one word of praise is not the whole truth.
+ */
+export function metadataBoost(candidate: Candidate, nowMs: number): number {
+  const ageMs = Math.max(0, nowMs - candidate.createdMs);
+  const effectiveness = (candidate.helped + 1) / (candidate.helped + candidate.misled + 2) - 0.5;
+  const factor =
+    (1 + IMPORTANCE * (candidate.importance - 0.5)) *
+    (1 + RECENCY / (1 + ageMs / MONTH_MS)) *
+    (1 + EFFECTIVENESS * effectiveness) *
+    (candidate.isRefuted ? REFUTED : 1);
+  return Math.min(MAX_BOOST, Math.max(MIN_BOOST, factor));
+}
+
+const SNIPPET_CHARS = 180;
+const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
+
+/** The stretch of a text that holds most of the telling words, on one line; its beginning where none is in it. */
+export function bestSnippet(text: string, weights: ReadonlyMap<string, number>): string {
+  const flat = text.replace(/\s+/g, ' ').trim();
+  if (flat.length <= SNIPPET_CHARS) return flat;
+  const hits: { at: number; key: string }[] = [];
+  for (const match of flat.matchAll(WORD)) {
+    const key = stem(match[0].toLowerCase());
+    if (weights.has(key)) hits.push({ at: match.index, key });
+  }
+  let start = 0;
+  let best = 0;
+  for (const { at } of hits) {
+    const from = at < 20 ? 0 : at - 20;
+    const present = new Set(
+      hits.filter((hit) => hit.at >= from && hit.at < from + SNIPPET_CHARS).map(({ key }) => key),
+    );
+    let weight = 0;
+    for (const key of present) weight += weights.get(key) ?? 0;
+    if (weight > best) {
+      best = weight;
+      start = from;
+    }
+  }
+  if (start > 0) start = flat.indexOf(' ', start) + 1;
+  return `${start > 0 ? '…' : ''}${truncateText(flat.slice(start), SNIPPET_CHARS)}`;
 }

@@ -36,24 +36,24 @@ const STEP_4 = 'ement ance ence able ible ment ant ent ism ate iti ous ive ize a
 const MIN_CHARS = 3;
 const MAX_BYTES = 64;
 
-const known = new Map<string, string>();
-const MAX_KNOWN = 50_000;
+const cache = new Map<string, string>();
+const MAX_CACHED = 50_000;
 
 /**
  * The stem of a folded word, by the algorithm of Porter ("An algorithm for suffix stripping", 1980) as the tokenizer
  * `porter` of SQLite's FTS5 has it, so that words counted here are those of the index.
  */
 export function stem(word: string): string {
-  let found = known.get(word);
+  let found = cache.get(word);
   if (found === undefined) {
-    found = stemmed(word);
-    if (known.size >= MAX_KNOWN) known.clear();
-    known.set(word, found);
+    found = porterStem(word);
+    if (cache.size >= MAX_CACHED) cache.clear();
+    cache.set(word, found);
   }
   return found;
 }
 
-function stemmed(word: string): string {
+function porterStem(word: string): string {
   const bytes = Buffer.byteLength(word);
   if (bytes < MIN_CHARS || bytes > MAX_BYTES) return word;
   let out = word;
@@ -61,11 +61,11 @@ function stemmed(word: string): string {
     if (out.endsWith('sses') || (out.endsWith('ies') && out.length > 3)) out = out.slice(0, -2);
     else if (!out.endsWith('ss')) out = out.slice(0, -1);
   }
-  out = past(out);
+  out = stripVerbEnding(out);
   if (out.endsWith('y') && hasVowel(out.slice(0, -1))) out = `${out.slice(0, -1)}i`;
-  out = replaced(out, STEP_2);
-  out = replaced(out, STEP_3);
-  out = shortened(out);
+  out = replaceSuffix(out, STEP_2);
+  out = replaceSuffix(out, STEP_3);
+  out = stripSuffix(out);
   if (out.endsWith('e')) {
     const rest = out.slice(0, -1);
     const size = measure(rest);
@@ -75,11 +75,11 @@ function stemmed(word: string): string {
 }
 
 /** `-eed`, `-ed` and `-ing`. */
-function past(word: string): string {
+function stripVerbEnding(word: string): string {
   if (word.endsWith('eed')) return measure(word.slice(0, -3)) > 0 ? word.slice(0, -1) : word;
-  const cut = word.endsWith('ed') ? 2 : word.endsWith('ing') ? 3 : 0;
-  const rest = word.slice(0, word.length - cut);
-  if (cut === 0 || !hasVowel(rest)) return word;
+  const suffixLength = word.endsWith('ed') ? 2 : word.endsWith('ing') ? 3 : 0;
+  const rest = word.slice(0, word.length - suffixLength);
+  if (suffixLength === 0 || !hasVowel(rest)) return word;
   if (/(?:at|bl|iz)$/.test(rest)) return `${rest}e`;
   const last = rest.at(-1) ?? '';
   if (last === rest.at(-2) && !isVowel(rest, rest.length - 1) && !'lsz'.includes(last))
@@ -87,7 +87,7 @@ function past(word: string): string {
   return measure(rest) === 1 && endsShort(rest) ? `${rest}e` : rest;
 }
 
-function replaced(word: string, table: readonly (readonly [string, string])[]): string {
+function replaceSuffix(word: string, table: readonly (readonly [string, string])[]): string {
   for (const [suffix, by] of table) {
     if (!word.endsWith(suffix)) continue;
     const rest = word.slice(0, -suffix.length);
@@ -96,7 +96,7 @@ function replaced(word: string, table: readonly (readonly [string, string])[]): 
   return word;
 }
 
-function shortened(word: string): string {
+function stripSuffix(word: string): string {
   for (const suffix of STEP_4) {
     if (!word.endsWith(suffix)) continue;
     const rest = word.slice(0, -suffix.length);

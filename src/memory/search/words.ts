@@ -10,7 +10,7 @@ const STOP = new Set(
 const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
 
 /** The words of a text as SQLite's tokenizer `unicode61` splits and folds them: letters and digits, no case, no accents. */
-export function wordsOf(text: string): string[] {
+export function tokenize(text: string): string[] {
   return fold(text).match(WORD) ?? [];
 }
 
@@ -20,8 +20,8 @@ function fold(text: string): string {
 }
 
 /** The stems of the words of a text, in order. */
-export function stemsOf(text: string): string[] {
-  return wordsOf(text).map(stem);
+export function stemAll(text: string): string[] {
+  return tokenize(text).map(stem);
 }
 
 /** Whether a folded word says nothing in a search. */

@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { MEMORY_TYPES, OUTCOMES, STATUSES } from '../../store/memory-record.ts';
+import { MEMORY_TYPES, OUTCOMES, STATUSES } from '../../store/record.ts';
 import { anyOfParam, maxBytesParam, OBJECT } from '../schema.ts';
 
 const text = (description: string): z.ZodOptional<z.ZodString> => z.string().describe(description).optional();

@@ -1,0 +1,155 @@
+import { resolve } from 'node:path';
+import { z } from 'zod';
+import { createAnalysisStore } from '../analysis/analysis-store.ts';
+import { UserError } from '../logs/user-error.ts';
+import { storeLocation } from '../store/location.ts';
+import { analyzeLogsTool } from '../tools/analyze-logs.ts';
+import { callTool } from '../tools/call-tool.ts';
+import { checkHistoryTool } from '../tools/check-history.ts';
+import type { ToolSpec } from '../tools/define-tool.ts';
+import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
+import {
+  memoryCreateTool,
+  memoryDeleteTool,
+  memoryGetTool,
+  memorySearchTool,
+  memoryStatsTool,
+  memoryUpdateTool,
+} from '../tools/memory.ts';
+import { queryLogsTool } from '../tools/query-logs.ts';
+import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
+import type {
+  AnalyzeLogsAnswer,
+  AnalyzeLogsArguments,
+  CallOptions,
+  CheckHistoryAnswer,
+  CheckHistoryArguments,
+  MatchFailurePatternAnswer,
+  MatchFailurePatternArguments,
+  Memory,
+  OpenMemoryOptions,
+  QueryLogsAnswer,
+  QueryLogsArguments,
+  ReconstructTraceAnswer,
+  ReconstructTraceArguments,
+} from './types.ts';
+
+/** Diagnoses a system from its logs: ranked findings with evidence, what changed, and a timeline. */
+export function analyzeLogs(args: AnalyzeLogsArguments, options?: CallOptions): Promise<AnalyzeLogsAnswer> {
+  return invoke(analyzeLogsTool, args, options);
+}
+
+/** Filters, counts or pages through the records of an analysis or of log files. */
+export function queryLogs(args: QueryLogsArguments, options?: CallOptions): Promise<QueryLogsAnswer> {
+  return invoke(queryLogsTool, args, options);
+}
+
+/** Reconstructs one trace, or ranks many traces and the services most likely at fault. */
+export function reconstructTrace(
+  args: ReconstructTraceArguments,
+  options?: CallOptions,
+): Promise<ReconstructTraceAnswer> {
+  return invoke(reconstructTraceTool, args, options);
+}
+
+/** Ranks the known failure patterns that match symptoms, log lines or an analysis. */
+export function matchFailurePattern(
+  args: MatchFailurePatternArguments,
+  options?: CallOptions,
+): Promise<MatchFailurePatternAnswer> {
+  return invoke(matchFailurePatternTool, args, options);
+}
+
+/** Checks a history of client operations against a consistency model. */
+export function checkHistory(
+  args: CheckHistoryArguments,
+  options?: CallOptions,
+): Promise<CheckHistoryAnswer> {
+  return invoke(checkHistoryTool, args, options);
+}
+
+const openOptions = z.strictObject({ path: z.string().min(1).optional() });
+
+/** Opens a debugging memory. The first write creates the file and its folder; until then the memory is empty. */
+export async function openMemory(options?: OpenMemoryOptions): Promise<Memory> {
+  const { path } = parseOptions(openOptions, options);
+  const location = path === undefined ? await storeLocation() : { path: resolve(path), isDefault: false };
+  const { closeMemory, withMemoryAt } = await import('../memory/connection.ts');
+  const running = new Set<Promise<unknown>>();
+  let isClosed = false;
+
+  const method =
+    <Input extends z.ZodObject, Output extends z.ZodObject>(tool: ToolSpec<Input, Output>) =>
+    async (args?: z.input<Input>): Promise<z.output<Output>> => {
+      if (isClosed) throw new UserError(`The memory at ${location.path} is closed. Call openMemory again.`);
+      const call = withMemoryAt(location, () => invoke(tool, args));
+      running.add(call);
+      return call.finally(() => running.delete(call));
+    };
+
+  return {
+    path: location.path,
+    create: method(memoryCreateTool),
+    search: method(memorySearchTool),
+    get: method(memoryGetTool),
+    update: method(memoryUpdateTool),
+    delete: method(memoryDeleteTool),
+    stats: method(memoryStatsTool),
+    async close() {
+      isClosed = true;
+      await Promise.allSettled(running);
+      await closeMemory(location.path);
+    },
+  };
+}
+
+/** Shared by all calls, so that an `analysis_id` works in later ones. */
+const analyses = createAnalysisStore();
+
+const callOptions = z.strictObject({
+  baseFolder: z.string().min(1).optional(),
+  signal: z.instanceof(AbortSignal).optional(),
+  timeBudgetMs: z.number().min(0).optional(),
+  onProgress: z
+    .custom<NonNullable<CallOptions['onProgress']>>(
+      (value) => typeof value === 'function',
+      'expected a function',
+    )
+    .optional(),
+});
+
+/** Validates an options object. Throws a `UserError` that names the problem and the valid options. */
+function parseOptions<Schema extends z.ZodObject>(schema: Schema, given: unknown): z.output<Schema> {
+  const parsed = schema.safeParse(given ?? {});
+  if (parsed.success) return parsed.data;
+  const problems = parsed.error.issues.map(({ path, message }) => [...path, message].join(': '));
+  throw new UserError(
+    `Invalid options: ${problems.join('; ')}. Valid options: ${Object.keys(schema.shape).join(', ')}.`,
+  );
+}
+
+/**
+ * Runs a tool and returns its sanitized, structured answer. Rejects with a `UserError` for bad input, with the signal's
+ * reason when canceled, and with the original error for anything else.
+ */
+async function invoke<Input extends z.ZodObject, Output extends z.ZodObject>(
+  tool: ToolSpec<Input, Output>,
+  args: z.input<Input> | undefined,
+  options?: CallOptions,
+): Promise<z.output<Output>> {
+  const { baseFolder = '.', signal, timeBudgetMs, onProgress } = parseOptions(callOptions, options);
+  signal?.throwIfAborted();
+  const outcome = await callTool(tool, args, {
+    analyses,
+    baseFolder: resolve(baseFolder),
+    // Every file is allowed. Setting the check at all refuses standard input and pipes, which belong to the caller.
+    mayRead: () => true,
+    ...(signal && { signal }),
+    ...(timeBudgetMs !== undefined && { deadlineMs: performance.now() + timeBudgetMs }),
+    ...(onProgress && { onProgress }),
+  });
+  signal?.throwIfAborted();
+  if (!outcome.ok) throw outcome.unexpected ?? new UserError(outcome.message);
+  // `ToolSpec` ties the handler's data to `Output`; `callTool` only masks it and omits empty values.
+  return outcome.answer.data as z.output<Output>;
+}

@@ -1,0 +1,182 @@
+import type { Catalogue } from '../patterns/catalogue.ts';
+import {
+  type Evidence,
+  type FindingEvidence,
+  findingEvidence,
+  sequenceEvidence,
+  signalEvidence,
+} from './evidence.ts';
+import type { Matcher } from './matcher.ts';
+import { findQuotedSignals, readLog, type SignalHit } from './read-log.ts';
+import { type Passage, readText } from './read-text.ts';
+import { symptomEvidence } from './symptom-evidence.ts';
+
+/** Most characters that are read. */
+export const MAX_LOG_CHARS = 1_000_000;
+export const MAX_SYMPTOM_CHARS = 20_000;
+/** Messages whose words are compared with those of people: the first of an excerpt. */
+export const MAX_MESSAGES = 300;
+/** What it counts which pattern the words of an excerpt resemble, beside those of an account. */
+const EXCERPT_FIT_FACTOR = 0.7;
+/** Of a message longer than this only the beginning is compared. */
+const MAX_MESSAGE_CHARS = 600;
+/** What the wording of logs counts in a person's account. */
+const QUOTED_SIGNAL_FACTOR = 0.4;
+
+/** What speaks for patterns; at least one of the three. */
+export interface MatchInput {
+  /** Free text of a person. */
+  symptoms?: string;
+  /** An excerpt of a log, any format. */
+  logs?: string;
+  findings?: readonly FindingEvidence[];
+}
+
+/** The patterns for which something speaks, most likely first; what a person wrote, read; how many records the excerpt has. */
+export function scoreRequest(
+  matcher: Matcher,
+  { symptoms = '', logs = '', findings = [] }: MatchInput,
+): { scored: ScoredPattern[]; passages: Passage[]; records: number } {
+  const { signals, signalWeights, words, vocabulary, catalogue } = matcher;
+  const description = symptoms.slice(0, MAX_SYMPTOM_CHARS);
+  const passages = readText(description, vocabulary);
+  const log = readLog(
+    logs.slice(0, MAX_LOG_CHARS),
+    signals,
+    (signal) => catalogue.signals.get(signal)?.tone === 'bad',
+  );
+  const reports = passages.filter(({ isRequest }) => !isRequest);
+  const quoted = findQuotedSignals(description, reports, signals);
+  const inLog = ({ line }: SignalHit): string => `logs:${line}`;
+  const evidence: Evidence[] = [
+    ...symptomEvidence(matcher, description, passages),
+    ...scaled(
+      signalEvidence(quoted, signalWeights, catalogue.signals, () => 'symptoms'),
+      QUOTED_SIGNAL_FACTOR,
+    ),
+    ...signalEvidence(log.hits, signalWeights, catalogue.signals, inLog),
+    ...sequenceEvidence(log.hits, inLog),
+    ...findingEvidence(findings),
+  ];
+  const fits = words.fit(description);
+  for (const [pattern, fit] of words.fit(joinMessages(log.messages)))
+    fits.set(pattern, (fits.get(pattern) ?? 0) + fit * EXCERPT_FIT_FACTOR);
+  const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
+  return { scored: scorePatterns(catalogue, evidence, fits, requestShare), passages, records: log.records };
+}
+
+/** The beginnings of the first messages, as one text. */
+function joinMessages(messages: readonly { text: string }[]): string {
+  return messages
+    .slice(0, MAX_MESSAGES)
+    .map(({ text }) => text.slice(0, MAX_MESSAGE_CHARS))
+    .join('\n');
+}
+
+function scaled(evidence: readonly Evidence[], factor: number): Evidence[] {
+  return evidence.map((each) => ({ ...each, weight: each.weight * factor }));
+}
+
+/** A pattern with what speaks for it. */
+export interface ScoredPattern {
+  pattern: string;
+  /** 0..1, never more than that of the one before. */
+  score: number;
+  /** Strongest first. */
+  evidence: Evidence[];
+}
+
+/** How much each pattern gains from an explicit consequence of its own. */
+const CAUSE_SHARE = 0.15;
+/** Units of information by which a pattern must lead to be as likely as not. */
+const EVEN_LEAD = 6;
+/** A pattern leads by what it has more than the one of this rank: nearly always one that does not hold. */
+const TYPICAL_RANK = 10;
+/** Units of information less than the first one has that halve the score. */
+const HALVING_GAP = 5;
+/**
+ * What says that something failed at all, in nats: for a unit of information that speaks for patterns, for an
+ * ordinary matter, by which the words fit an ordinary matter better; and for an account that only asks. Logistic
+ * regression on labelled reports.
+ */
+const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, requestShare: -3, without: -0.8 };
+
+/** The highest score of a pattern without specific evidence: just short of a clear match. */
+const UNSPECIFIC_SCORE = 0.55;
+/**
+ * Evidence is specific if it is worth this many units of information, and this share of the best supported pattern's.
+ * Below that share, the first pattern was right in only 9 of 15 labelled reports.
+ */
+const SPECIFIC = { units: 2, share: 0.75 };
+
+/**
+ * Adds up what speaks for each pattern. A pattern with evidence of its own is lifted by a consequence that is met
+ * too (the full disk above the crash). The score is how likely it is that something failed and that it was this.
+ * Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it a clear match.
+ * @param fits see `WordFit.fit`; a pattern that has neither a fit nor evidence is left out
+ * @param asked share of an account's sentences that ask for something rather than tell what happened
+ */
+export function scorePatterns(
+  catalogue: Catalogue,
+  evidence: readonly Evidence[],
+  fits: ReadonlyMap<string, number>,
+  requestShare = 0,
+): ScoredPattern[] {
+  const byPattern = new Map<string, Evidence[]>();
+  const sums = new Map<string, number>();
+  for (const each of evidence) {
+    const own = byPattern.get(each.pattern);
+    if (own === undefined) byPattern.set(each.pattern, [each]);
+    else own.push(each);
+    sums.set(each.pattern, (sums.get(each.pattern) ?? 0) + each.weight);
+  }
+  const totals: [pattern: string, total: number][] = [];
+  for (const [id, entry] of catalogue.patterns) {
+    const own = sums.get(id) ?? 0;
+    const fit = fits.get(id);
+    if (own === 0 && fit === undefined) continue;
+    let consequence = 0;
+    for (const effect of entry.causes) consequence = Math.max(consequence, sums.get(effect) ?? 0);
+    totals.push([id, own + CAUSE_SHARE * Math.min(own, consequence) + (fit ?? 0)]);
+  }
+  totals.sort(([a, totalA], [b, totalB]) => totalB - totalA || (a < b ? -1 : 1));
+  const first = totals[0]?.[1] ?? 0;
+  const typical = totals[TYPICAL_RANK - 1]?.[1] ?? 0;
+  const max = maxValue(catalogue.patterns.keys(), sums);
+  const doubt = ordinaryLogOdds(catalogue, sums, fits) - FAILURE.requestShare * requestShare;
+  let last = 1;
+  return totals.map(([pattern, total]) => {
+    const failed = logistic((FAILURE.evidence * (max + (sums.get(pattern) ?? 0))) / 2 - doubt);
+    const led = 1 - 0.5 ** (Math.max(0, total - typical) / EVEN_LEAD);
+    const isSpecific = (sums.get(pattern) ?? 0) >= Math.max(SPECIFIC.units, SPECIFIC.share * max);
+    const score = failed * led * 0.5 ** ((first - total) / HALVING_GAP);
+    last = Math.min(last, score, isSpecific ? 1 : UNSPECIFIC_SCORE);
+    const sorted = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
+    return { pattern, score: last, evidence: sorted };
+  });
+}
+
+/** What speaks for an ordinary matter, in nats. */
+function ordinaryLogOdds(
+  { patterns, ordinary }: Catalogue,
+  sums: ReadonlyMap<string, number>,
+  fits: ReadonlyMap<string, number>,
+): number {
+  const ordinaryIds = ordinary.map(({ id }) => id);
+  const lead = maxValue(ordinaryIds, fits) - maxValue(patterns.keys(), fits);
+  return -(FAILURE.without + FAILURE.ordinary * maxValue(ordinaryIds, sums) + FAILURE.ordinaryFit * lead);
+}
+
+/** The largest value of some subjects; 0 where none has one. */
+function maxValue(ids: Iterable<string>, values: ReadonlyMap<string, number>): number {
+  let max: number | undefined;
+  for (const id of ids) {
+    const value = values.get(id);
+    if (value !== undefined && (max === undefined || value > max)) max = value;
+  }
+  return max ?? 0;
+}
+
+function logistic(nats: number): number {
+  return 1 / (1 + Math.exp(-nats));
+}

@@ -1,0 +1,167 @@
+import { UserError } from '../logs/user-error.ts';
+import { cleanText } from '../safety/clean-text.ts';
+import { maskFields, maskSecrets } from '../safety/mask-secrets.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
+import type { MemoryType, NewRecord, Outcome } from '../store/record.ts';
+import type { IndexedText } from '../store/search-index.ts';
+import { identifierParts } from './search/words.ts';
+
+/** Text as it may be stored: cleaned, secrets masked, both over the whole (a key of many lines) and line by line. */
+export function safeText(text: string): string {
+  return maskSecrets(cleanText(text)).split('\n').map(maskSecrets).join('\n').trim();
+}
+
+/** The same for one line. */
+export function safeLine(text: string): string {
+  return safeText(text.replace(/\s+/g, ' '));
+}
+
+/** A JSON value with every string made safe, and the values of keys that name a secret masked. */
+export function safeJson(value: unknown): unknown {
+  return safeStrings(maskFields({ value }).value);
+}
+
+function safeStrings(value: unknown): unknown {
+  if (typeof value === 'string') return safeText(value);
+  if (Array.isArray(value)) return value.map(safeStrings);
+  if (typeof value !== 'object' || value === null) return value;
+  return Object.fromEntries(
+    Object.entries(value).map(([key, member]) => [
+      safeLine(key),
+      typeof member === 'string' ? safeMember(key, member) : safeStrings(member),
+    ]),
+  );
+}
+
+/** Masking judges a value by the key before it, so both are shown to it as they would stand in JSON. */
+function safeMember(key: string, value: string): string {
+  const safe = safeText(value);
+  const pair = JSON.stringify({ [key]: safe });
+  const masked = maskSecrets(pair);
+  if (masked === pair) return safe;
+  try {
+    const parsed: unknown = JSON.parse(masked);
+    const [member] = Object.values(Object(parsed));
+    return typeof member === 'string' ? member : REDACTED;
+  } catch {
+    return REDACTED;
+  }
+}
+
+/** Longest content, characters. Logs belong into files; a memory names them. */
+const MAX_CONTENT_CHARS = 100_000;
+
+/** Content as it is stored, and what it says of itself where it is a JSON object. */
+export interface Content {
+  text: string;
+  isJson: boolean;
+  /** Path of the module it is about. */
+  module?: string;
+  /** What it is by its keys. */
+  type?: MemoryType;
+  outcome?: Outcome;
+  title?: string;
+}
+
+/**
+ * Reads `content`: text, or a JSON object given as such or as its text. The objects that the skill teaches are
+ * understood: `module` links to a module, `knownIssues` and `healthMetrics` make it semantic, `sessionId` makes it
+ * episodic, and a `resolution` there says it is resolved. Throws a `UserError` where it is empty or too long.
+ */
+export function readContent(given: unknown): Content {
+  const value = typeof given === 'string' ? parsedObject(given) : given;
+  const content = isObject(value) ? jsonContent(value) : textContent(given);
+  if (content.text.length > MAX_CONTENT_CHARS) {
+    throw new UserError(
+      `"content" has ${content.text.length} characters; at most ${MAX_CONTENT_CHARS} are allowed. Summarize the session, and pass the key log lines as "evidence" and files as "links".`,
+    );
+  }
+  return content;
+}
+
+function textContent(given: unknown): Content {
+  if (typeof given !== 'string') throw new UserError('"content" must be text or a JSON object');
+  // Masking a text of many megabytes takes its time, and it would be refused all the same.
+  const text = given.length > MAX_CONTENT_CHARS * 2 ? given : safeText(given);
+  if (text === '') throw new UserError('"content" is empty; expected what was learned, in a few sentences');
+  return { text, isJson: false };
+}
+
+function jsonContent(given: Record<string, unknown>): Content {
+  if (JSON.stringify(given).length > MAX_CONTENT_CHARS * 2)
+    return { text: JSON.stringify(given), isJson: true };
+  const value = safeJson(given);
+  if (!isObject(value) || Object.keys(value).length === 0)
+    throw new UserError('"content" is an empty object; expected what was learned');
+  const content: Content = { text: JSON.stringify(value), isJson: true };
+  const module = nonBlank(value.module);
+  if (module !== undefined) content.module = module;
+  if ('sessionId' in value) content.type = 'episodic';
+  else if ('knownIssues' in value || 'healthMetrics' in value) content.type = 'semantic';
+  if (content.type === 'episodic' && nonBlank(value.resolution) !== undefined) content.outcome = 'resolved';
+  const title =
+    nonBlank(value.title) ??
+    nonBlank(value.issue) ??
+    nonBlank(value.summary) ??
+    (content.type === 'semantic' && module !== undefined ? `Health of ${module}` : undefined);
+  if (title !== undefined) content.title = title;
+  return content;
+}
+
+/** The words of content for the search index: of JSON its keys and values, without its punctuation. */
+export function contentWords(text: string, isJson: boolean): string {
+  if (!isJson) return text;
+  const words: string[] = [];
+  const visit = (value: unknown): void => {
+    if (Array.isArray(value)) value.forEach(visit);
+    else if (isObject(value)) {
+      for (const [key, member] of Object.entries(value)) {
+        words.push(key);
+        visit(member);
+      }
+    } else if (value !== null) words.push(String(value));
+  };
+  visit(JSON.parse(text));
+  return words.join(' \n');
+}
+
+function parsedObject(text: string): unknown {
+  if (!text.trimStart().startsWith('{')) return undefined;
+  try {
+    return JSON.parse(text);
+  } catch {
+    return undefined;
+  }
+}
+
+export function isObject(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+function nonBlank(value: unknown): string | undefined {
+  return typeof value === 'string' && value.trim() !== '' ? value.trim() : undefined;
+}
+
+/** Most characters of a memory's content that can be searched. */
+const MAX_INDEXED_CHARS = 20_000;
+
+/** What is searched of a memory: also what it is of, what it leads to, what it ruled out and the lines that prove it. */
+export function indexText(record: NewRecord): IndexedText {
+  const { title, tags, links, system, project } = record;
+  const content = [
+    contentWords(record.content, record.is_json).slice(0, MAX_INDEXED_CHARS),
+    ...record.ruled_out,
+    ...record.evidence.map(({ file, text }) => `${text ?? ''} ${file}`),
+  ].join('\n');
+  const symptoms = record.symptoms.join('\n');
+  const targets = links.flatMap(({ kind, target }) =>
+    kind === 'pattern' || kind === 'module' ? [target] : [],
+  );
+  return {
+    title,
+    symptoms,
+    content,
+    tags: [...tags, system ?? '', project ?? '', ...targets].join(' ').trim(),
+    parts: identifierParts(`${title} ${symptoms} ${content}`).join(' '),
+  };
+}

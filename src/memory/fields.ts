@@ -1,0 +1,229 @@
+import { randomBytes } from 'node:crypto';
+import { UserError } from '../logs/user-error.ts';
+import { loadCatalogue } from '../patterns/load-catalogue.ts';
+import { truncateText } from '../safety/quote-line.ts';
+import {
+  type EvidenceLine,
+  type Link,
+  type MemoryRecord,
+  type MemoryType,
+  type NewRecord,
+  OUTCOMES,
+  type Outcome,
+  type Status,
+} from '../store/record.ts';
+import { readContent, safeLine, safeText } from './content.ts';
+
+/** A day: how long a working memory lasts unless told. */
+const WORKING_MS = 24 * 3_600_000;
+const MAX_TITLE_CHARS = 120;
+const MAX_PHRASE_CHARS = 300;
+const MAX_TAG_CHARS = 60;
+const MAX_TAGS = 30;
+const MAX_PHRASES = 20;
+const MAX_LINKS = 50;
+const MAX_EVIDENCE = 50;
+
+/** The fields that creating and updating share, as a caller gives them. */
+export interface MemoryFields {
+  content?: unknown;
+  type?: MemoryType | undefined;
+  importance?: number | undefined;
+  tags?: readonly string[] | undefined;
+  title?: string | undefined;
+  symptoms?: readonly string[] | undefined;
+  project?: string | undefined;
+  system?: string | undefined;
+  status?: Status | undefined;
+  outcome?: Outcome | undefined;
+  evidence?: readonly GivenEvidence[] | undefined;
+  ruledOut?: readonly string[] | undefined;
+  links?: readonly GivenLink[] | undefined;
+  startedMs?: number | undefined;
+  endedMs?: number | undefined;
+  expiresMs?: number | undefined;
+}
+
+interface GivenEvidence {
+  file: string;
+  line?: number | undefined;
+  text?: string | undefined;
+}
+
+/** A new memory from what a caller gave: cleaned, masked, completed by the rules. Throws a `UserError` for what is unusable. */
+export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
+  const content = readContent(fields.content);
+  const type = fields.type ?? content.type ?? 'episodic';
+  const tags = readTags(fields.tags ?? []);
+  const outcome = fields.outcome ?? OUTCOMES.find((word) => tags.includes(word)) ?? content.outcome;
+  const links = (fields.links ?? []).map(readLink);
+  if (content.module !== undefined)
+    links.push({ rel: 'module', kind: 'module', target: modulePath(content.module) });
+  const evidence = readEvidence(fields.evidence ?? []);
+  const endedMs =
+    fields.endedMs ?? (fields.startedMs !== undefined && endsIncident(outcome) ? nowMs : undefined);
+  checkSpan(fields.startedMs, endedMs);
+  return {
+    id: newMemoryId(),
+    type,
+    title: readTitle(fields.title ?? content.title ?? content.text),
+    content: content.text,
+    is_json: content.isJson,
+    importance: fields.importance ?? 0.5,
+    status: fields.status ?? inferStatus({ outcome, evidence }),
+    outcome,
+    project: readWord(fields.project),
+    system: readWord(fields.system),
+    symptoms: readPhrases(fields.symptoms ?? []),
+    ruled_out: readPhrases(fields.ruledOut ?? []),
+    evidence,
+    created_ms: nowMs,
+    updated_ms: nowMs,
+    started_ms: fields.startedMs,
+    ended_ms: endedMs,
+    expires_ms: readExpiry(fields.expiresMs, nowMs) ?? (type === 'working' ? nowMs + WORKING_MS : undefined),
+    superseded_by: undefined,
+    helped: 0,
+    misled: 0,
+    tags,
+    links: distinctLinks(links),
+  };
+}
+
+/** 48 random bits: among a million memories two are alike once in 500 such stores, and then the second is refused. */
+function newMemoryId(): string {
+  return `mem-${randomBytes(6).toString('hex')}`;
+}
+
+/** Whether an outcome ends the trouble. */
+export function endsIncident(outcome: Outcome | undefined): boolean {
+  return outcome === 'resolved' || outcome === 'mitigated';
+}
+
+/** The end of a working memory whose type is set anew. */
+export function workingExpiry(nowMs: number): number {
+  return nowMs + WORKING_MS;
+}
+
+/** A title on one line; the first line or sentence of a longer text. */
+export function readTitle(text: string): string {
+  const [line = ''] = text.trim().split('\n');
+  const [sentence = ''] = line.split(/(?<=[.!?])\s/);
+  const title = truncateText(safeLine(sentence), MAX_TITLE_CHARS);
+  if (title === '') throw new UserError('"title" is empty; omit it to derive the title from the content');
+  return title;
+}
+
+/** Tags in lower case, without repeats; one string with commas counts as several. */
+export function readTags(given: readonly string[]): string[] {
+  const tags = given
+    .flatMap((tag) => tag.split(','))
+    .map((tag) => truncateText(safeLine(tag).toLowerCase(), MAX_TAG_CHARS));
+  return distinct(tags, 'tags', MAX_TAGS).sort();
+}
+
+/** Short phrases, one line each. */
+export function readPhrases(given: readonly string[]): string[] {
+  return distinct(
+    given.map((phrase) => truncateText(safeLine(phrase), MAX_PHRASE_CHARS)),
+    'symptoms and ruled_out',
+    MAX_PHRASES,
+  );
+}
+
+export function readWord(given: string | undefined): string | undefined {
+  const word = given === undefined ? '' : truncateText(safeLine(given), MAX_TITLE_CHARS);
+  return word === '' ? undefined : word;
+}
+
+export function readEvidence(given: readonly GivenEvidence[]): EvidenceLine[] {
+  if (given.length > MAX_EVIDENCE)
+    throw new UserError(
+      `"evidence" has ${given.length} lines; at most ${MAX_EVIDENCE} are allowed. Keep the most relevant ones.`,
+    );
+  return given.map(({ file, line, text }) => ({
+    file: safeLine(file),
+    ...(line !== undefined && { line }),
+    ...(text !== undefined && text.trim() !== '' && { text: truncateText(safeText(text), MAX_PHRASE_CHARS) }),
+  }));
+}
+
+/** Links without repeats. */
+export function distinctLinks(links: readonly Link[]): Link[] {
+  const found = new Map(links.map((link) => [`${link.rel}\0${link.kind}\0${link.target}`, link]));
+  if (found.size > MAX_LINKS)
+    throw new UserError(`"links" has ${found.size} entries; at most ${MAX_LINKS} are allowed`);
+  return [...found.values()];
+}
+
+export function readExpiry(expiresMs: number | undefined, nowMs: number): number | undefined {
+  if (expiresMs !== undefined && expiresMs <= nowMs)
+    throw new UserError(
+      `"expires_at" is in the past (${new Date(expiresMs).toISOString()}); expected a later time, or ttl_hours`,
+    );
+  return expiresMs;
+}
+
+export function checkSpan(startedMs: number | undefined, endedMs: number | undefined): void {
+  if (startedMs !== undefined && endedMs !== undefined && endedMs < startedMs)
+    throw new UserError('"ended_at" is before "started_at"; swap them');
+}
+
+function distinct(given: readonly string[], name: string, max: number): string[] {
+  const found = [...new Set(given.filter((text) => text !== ''))];
+  if (found.length > max)
+    throw new UserError(`"${name}": ${found.length} entries; at most ${max} are allowed`);
+  return found;
+}
+
+/**
+ * The status that outcome and evidence give a memory where the caller states none: a wrong lead is refuted; what is
+ * resolved, with lines that prove it, is confirmed; what is unresolved is a hypothesis, whatever it was before.
+ * Anything else stays as it is.
+ */
+export function inferStatus(
+  { outcome, evidence }: Pick<MemoryRecord, 'outcome' | 'evidence'>,
+  before: Status = 'hypothesis',
+): Status {
+  if (outcome === 'wrong-lead') return 'refuted';
+  if (outcome === 'resolved' && evidence.length > 0) return 'confirmed';
+  if (outcome === 'unresolved') return 'hypothesis';
+  return before;
+}
+
+/** A link as a caller gives it. */
+interface GivenLink {
+  rel?: string | undefined;
+  to: string;
+}
+
+/**
+ * What a link leads to, told by its form: a URL, the id of a memory (`mem-`) or of an analysis (`an-`), the slug of a
+ * failure pattern, or the path of a module (with a slash or a file extension).
+ * Throws a `UserError` for a word that is none of these.
+ */
+export function readLink({ rel, to }: GivenLink): Link {
+  const target = safeLine(to);
+  const as = (kind: Link['kind'], value: string, usual: string): Link => ({
+    rel: rel === undefined || rel.trim() === '' ? usual : safeLine(rel),
+    kind,
+    target: value,
+  });
+  if (/^https?:\/\//i.test(target)) return as('url', target, 'see');
+  if (/^mem-[0-9a-f]{12}$/.test(target)) return as('memory', target, 'related');
+  if (/^an-[0-9a-f]{4,32}$/.test(target)) return as('analysis', target, 'analysis');
+  const slug = target.split('/').at(-1) ?? '';
+  if (loadCatalogue().patterns.has(slug) && !/\.\w+$/.test(target)) return as('pattern', slug, 'pattern');
+  if (/[\\/]|\.\w{1,8}$/.test(target)) return as('module', modulePath(target), 'module');
+  throw new UserError(
+    `"links": "${target.slice(0, 60)}" is not a valid link target; expected the slug of a failure pattern (such as split-brain), a memory id (mem-...), an analysis id (an-...), the path of a module, or a URL`,
+  );
+}
+
+/** A path as links hold it: forward slashes, no `./` before it and no slash after it. */
+export function modulePath(path: string): string {
+  return safeLine(path)
+    .replaceAll('\\', '/')
+    .replace(/^(?:\.\/)+/, '')
+    .replace(/\/$/, '');
+}

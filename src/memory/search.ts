@@ -1,0 +1,204 @@
+import type { MemoryFilter } from '../store/filter.ts';
+import { findBySeq } from '../store/memories.ts';
+import type { Store } from '../store/open.ts';
+import type { MemoryRecord } from '../store/record.ts';
+import {
+  type Candidate,
+  countMemories,
+  documentFrequency,
+  findCandidates,
+  findNewest,
+  verifyIndex,
+} from '../store/search-index.ts';
+import { readMemory } from './connection.ts';
+import { contentWords } from './content.ts';
+import { readQuery, type SearchQuery } from './search/query.ts';
+import { bestSnippet, metadataBoost, type Ranked, rank } from './search/rank.ts';
+
+/** How many of the index's best are looked at closely. */
+const CANDIDATES = 100;
+const MAX_WHY_WORDS = 6;
+
+export interface SearchRequest extends Omit<MemoryFilter, 'nowMs'> {
+  query?: string | undefined;
+  /** Other phrasings of the query. */
+  alternatives?: readonly string[] | undefined;
+  limit: number;
+}
+
+/** A memory that was found, and why. */
+export interface SearchHit {
+  memory: MemoryRecord;
+  /** 0..1; absent without a query. */
+  score?: number;
+  weak?: boolean;
+  snippet: string;
+  why: string;
+}
+
+export interface SearchAnswer {
+  hits: SearchHit[];
+  /** How many memories match in any way. */
+  total: number;
+  /** How many memories there are at all. */
+  stored: number;
+  warnings: string[];
+}
+
+/**
+ * Finds memories by words and filters, best first; without words the newest and most important first. `quietly` leaves
+ * what the user should know of the file to the next caller.
+ */
+export async function searchMemory(
+  request: SearchRequest,
+  { nowMs = Date.now(), quietly = false } = {},
+): Promise<SearchAnswer> {
+  const found = await readMemory((store) => {
+    const answer = search(store, request, nowMs);
+    // The check reads the entire index, which is too slow for the lookups that accompany other answers.
+    if (answer.total === 0 && !quietly) verifyIndex(store.db);
+    return answer;
+  }, quietly);
+  return found === undefined
+    ? { hits: [], total: 0, stored: 0, warnings: [] }
+    : { ...found.value, warnings: found.warnings };
+}
+
+function search(store: Store, request: SearchRequest, nowMs: number): Omit<SearchAnswer, 'warnings'> {
+  const { db } = store;
+  const { query: text, alternatives = [], limit, ...filters } = request;
+  const filter: MemoryFilter = { ...filters, nowMs };
+  const stored = countMemories(db);
+  const phrasings = [text ?? '', ...alternatives].filter((phrasing) => phrasing.trim() !== '');
+  if (phrasings.length === 0) {
+    const { seqs, total } = findNewest(db, filter, limit);
+    return { hits: findBySeq(db, seqs).map(newestHit), total, stored };
+  }
+  const query = readQuery(phrasings, { total: stored, documents: (stem) => documentFrequency(db, stem) });
+  if (query.match.length === 0) return { hits: [], total: 0, stored };
+  const { candidates, total } = findCandidates(db, query.match, filter, Math.max(CANDIDATES, limit));
+  const ranked = rank(candidates, query, (candidate: Candidate) => metadataBoost(candidate, nowMs)).slice(
+    0,
+    limit,
+  );
+  const records = new Map(
+    findBySeq(
+      db,
+      ranked.map(({ seq }) => seq),
+    ).map((record) => [record.seq, record]),
+  );
+  const hits = ranked.flatMap((each) => {
+    const memory = records.get(each.seq);
+    return memory === undefined ? [] : [matchingHit(memory, each, query)];
+  });
+  return { hits, total, stored };
+}
+
+function newestHit(memory: MemoryRecord): SearchHit {
+  return {
+    memory,
+    snippet: bestSnippet(contentWords(memory.content, memory.is_json), new Map()),
+    why: 'newest and most important',
+  };
+}
+
+function matchingHit(
+  memory: MemoryRecord,
+  { score, weak, matched, missing }: Ranked,
+  query: SearchQuery,
+): SearchHit {
+  const weights = new Map([...query.words.values()].map(({ stem, weight }) => [stem, weight]));
+  const words = (list: Ranked['matched']): string =>
+    list
+      .slice(0, MAX_WHY_WORDS)
+      .map(({ word }) => word)
+      .join(', ');
+  const without = missing.length > 0 && weak ? `; not matched: ${words(missing)}` : '';
+  return {
+    memory,
+    score,
+    ...(weak && { weak }),
+    snippet: bestSnippet(contentWords(memory.content, memory.is_json), weights),
+    why: `${weak ? 'weak match: ' : ''}${matched.length > 0 ? words(matched) : 'partial words'}${without}`,
+  };
+}
+
+/** Most memories named beside a finding. */
+const MAX_RECALLED = 3;
+const MIN_SCORE = 0.3;
+/** Of a memory that is linked to the pattern: its words can only raise it. */
+const PATTERN_SCORE = 0.5;
+
+/** What happened now, in the terms by which a memory of it is found. */
+export interface RecallQuery {
+  /** Slugs of failure patterns, most likely first. */
+  patterns: readonly string[];
+  /** Phrasings: titles of findings, words of symptoms, telling log lines. */
+  phrasings: readonly string[];
+}
+
+/** A memory that fits, as an answer names it. */
+export interface RecalledMemory {
+  id: string;
+  title: string;
+  score: number;
+  outcome?: string;
+  status: string;
+}
+
+/**
+ * The memories that fit what was found: those of its patterns first, then those of its words that match well. Gives
+ * nothing, and makes nothing, where there is no memory or it cannot be read: it is an addition to an answer, never a
+ * reason for it to fail.
+ */
+export async function recallMemories({ patterns, phrasings }: RecallQuery): Promise<RecalledMemory[]> {
+  const [query, ...alternatives] = phrasings.filter((phrasing) => phrasing.trim() !== '').slice(0, 5);
+  try {
+    const found = new Map<string, RecalledMemory>();
+    const keep = ({ memory }: SearchHit, score: number): void => {
+      const { id, title, outcome, status } = memory;
+      const known = found.get(id)?.score ?? 0;
+      found.set(id, {
+        id,
+        title,
+        score: Math.max(known, score),
+        status,
+        ...(outcome !== undefined && { outcome }),
+      });
+    };
+    for (const pattern of patterns.slice(0, MAX_RECALLED)) {
+      const { hits } = await searchMemory({ pattern, limit: MAX_RECALLED }, { quietly: true });
+      for (const hit of hits) keep(hit, PATTERN_SCORE);
+    }
+    if (query !== undefined) {
+      const { hits } = await searchMemory(
+        { query, alternatives, limit: MAX_RECALLED * 2 },
+        { quietly: true },
+      );
+      for (const hit of hits)
+        if (found.has(hit.memory.id) || (hit.weak !== true && (hit.score ?? 0) >= MIN_SCORE))
+          keep(hit, hit.score ?? 0);
+    }
+    return [...found.values()].sort((a, b) => b.score - a.score).slice(0, MAX_RECALLED);
+  } catch {
+    return [];
+  }
+}
+
+/** How many of the first matches get memories, and how many memories those after the first get. */
+const MAX_MATCHES = 3;
+const MAX_RECALLED_PER_ALTERNATIVE = 1;
+
+/** The memories of matched patterns, by pattern; those that fit the words of the complaint stand with the first. */
+export async function recallForMatches(
+  patterns: readonly string[],
+  phrasings: readonly string[],
+): Promise<ReadonlyMap<string, RecalledMemory[]>> {
+  const recalled = new Map<string, RecalledMemory[]>();
+  for (const [rank, pattern] of patterns.slice(0, MAX_MATCHES).entries()) {
+    const rows = await recallMemories({ patterns: [pattern], phrasings: rank === 0 ? phrasings : [] });
+    const limit = rank === 0 ? MAX_RECALLED : MAX_RECALLED_PER_ALTERNATIVE;
+    if (rows.length > 0) recalled.set(pattern, rows.slice(0, limit));
+  }
+  return recalled;
+}

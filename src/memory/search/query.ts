@@ -1,0 +1,156 @@
+import { stem } from './stem.ts';
+import { identifierParts, isStopWord, tokenize } from './words.ts';
+
+/** Most characters of a phrasing that are read, and most different words of a search. */
+const MAX_CHARS = 4000;
+const MAX_WORDS = 64;
+/** Part of an identifier: it says less than the whole. */
+const PART_WEIGHT = 0.5;
+/**
+ * Ranking costs as much as the memories that hold the words. The rarest words are looked up, up to this many memories in
+ * all; in a large store the commonest, which tell least, are only counted where a rarer word led to.
+ */
+const MAX_POSTINGS = 8_000;
+const MIN_WORDS = 3;
+
+export interface QueryWord {
+  stem: string;
+  /** As the caller wrote it. */
+  word: string;
+  /** How much it tells: inverse document frequency (Robertson and Spärck Jones, smoothed), less for parts of identifiers. */
+  weight: number;
+  /** How many memories hold it. */
+  documents: number;
+}
+
+/** A search: the words of all phrasings, and the words of each. */
+export interface SearchQuery {
+  words: ReadonlyMap<string, QueryWord>;
+  /** Stems of each phrasing in order, without stop words. */
+  phrasings: readonly (readonly string[])[];
+  /** The words to ask the index for. */
+  match: readonly string[];
+}
+
+/** How many memories there are, and how many hold a stem. */
+export interface Frequencies {
+  total: number;
+  documents(stem: string): number;
+}
+
+/** Reads phrasings into a search. A phrasing of stop words alone is taken as it stands. */
+export function readQuery(phrasings: readonly string[], frequencies: Frequencies): SearchQuery {
+  const words = new Map<string, QueryWord>();
+  const add = (word: string, weight: number): string => {
+    const key = stem(word);
+    if (words.has(key) || words.size >= MAX_WORDS) return key;
+    const documents = frequencies.documents(key);
+    words.set(key, { stem: key, word, weight: weight * rarity(documents, frequencies.total), documents });
+    return key;
+  };
+  const read = phrasings.map((phrasing) => {
+    const all = tokenize(phrasing.slice(0, MAX_CHARS));
+    const significant = all.filter((word) => !isStopWord(word));
+    return (significant.length > 0 ? significant : all).map((word) => add(word, 1));
+  });
+  for (const phrasing of phrasings)
+    for (const part of identifierParts(phrasing.slice(0, MAX_CHARS)))
+      if (!isStopWord(part)) add(part, PART_WEIGHT);
+  return {
+    words,
+    phrasings: read.map((stems) => stems.filter((key) => words.has(key))),
+    match: wordsToMatch([...words.values()].filter(({ documents }) => documents > 0)).map(({ word }) => word),
+  };
+}
+
+function rarity(documents: number, total: number): number {
+  return Math.log(1 + (total - documents + 0.5) / (documents + 0.5));
+}
+
+/** The words to look up, the most telling first. */
+function wordsToMatch(words: readonly QueryWord[]): QueryWord[] {
+  let postings = 0;
+  return words
+    .toSorted((a, b) => a.documents - b.documents)
+    .filter(({ documents }, i) => {
+      postings += documents;
+      return i < MIN_WORDS || postings <= MAX_POSTINGS;
+    });
+}
+
+/** Words that people use for one another when they tell of distributed systems, one group a line. */
+const GROUPS = `
+leader primary master elected coordinator active
+follower replica secondary standby slave
+node member server host machine box instance broker peer
+cluster quorum ensemble
+crash die exit abort panic segfault killed oomkilled
+restart reboot recreate relaunch
+slow latency delay lag late
+stuck hang freeze stall blocked pause
+lost lose missing disappear gone vanish drop
+duplicate twice double again redeliver
+disagree diverge differ inconsistent mismatch
+reorder order sequence swapped
+partition split isolated divided island netsplit
+timeout deadline expired elapsed
+disk volume storage drive filesystem
+full space nospace quota enospc
+certificate cert tls ssl x509 ca
+memory oom heap rss
+connection connect socket session
+pool pooler pgbouncer connections
+dns resolver resolve lookup coredns name
+clock time skew ntp drift chrony
+election vote campaign candidate term epoch
+lock lease mutex
+deadlock cycle circle wait
+conflict concurrent race contention
+write update commit store persist
+read query fetch get
+consumer subscriber reader
+producer publisher sender
+message event record
+queue topic stream backlog
+shard partition range region tablet
+heartbeat keepalive ping probe
+retry resend repeat attempt
+overload saturated busy pegged throttle
+upgrade update rollout deploy deployment
+network link cable route connectivity
+failover promotion promote takeover switchover
+log journal wal
+snapshot checkpoint dump rdb
+fsync sync flush aof
+leave depart removed evicted dead down offline
+join rejoin return bootstrap
+client user caller application
+container pod docker
+gc garbage collection
+cpu processor core
+compaction compact cleanup trim
+watch watcher subscription listen sentinel
+config configuration setting option
+fail error broken refuse reject
+`;
+
+let synonymsByStem: Map<string, Set<string>> | undefined;
+
+/** The stems that may stand for a stem; ranking counts them for less than the word itself. */
+export function synonyms(word: string): Iterable<string> {
+  synonymsByStem ??= readGroups();
+  return synonymsByStem.get(word) ?? [];
+}
+
+function readGroups(): Map<string, Set<string>> {
+  const byStem = new Map<string, Set<string>>();
+  for (const line of GROUPS.trim().split('\n')) {
+    const group = line.split(' ').map(stem);
+    for (const word of group) {
+      const known = byStem.get(word) ?? new Set();
+      for (const other of group) if (other !== word) known.add(other);
+      byStem.set(word, known);
+    }
+  }
+  return byStem;
+}

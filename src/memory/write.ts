@@ -1,0 +1,281 @@
+import { UserError } from '../logs/user-error.ts';
+import { addHistory, deleteRow, insertRow, updateRow } from '../store/memories.ts';
+import type { Store } from '../store/open.ts';
+import type { MemoryRecord, NewRecord } from '../store/record.ts';
+import { indexMemory, unindexMemory } from '../store/search-index.ts';
+import { changeMemory, readMemory } from './connection.ts';
+import { type Content, indexText, readContent, safeLine } from './content.ts';
+import {
+  checkSpan,
+  distinctLinks,
+  draftMemory,
+  endsIncident,
+  inferStatus,
+  type MemoryFields,
+  readEvidence,
+  readExpiry,
+  readLink,
+  readPhrases,
+  readTags,
+  readTitle,
+  readWord,
+  workingExpiry,
+} from './fields.ts';
+import { requireMemoryById } from './get.ts';
+import { findSimilar, type Similar } from './similar.ts';
+
+/** What a caller of `memory_create` gives. */
+export interface CreateRequest extends MemoryFields {
+  /** Id of the memory that the new one replaces. */
+  supersedes?: string | undefined;
+  /** Ids of working memories that end in the new one: it replaces them, and keeps which were refuted. */
+  promotes?: readonly string[] | undefined;
+}
+
+export interface CreateAnswer {
+  memory: NewRecord;
+  similar: Similar[];
+  superseded: string[];
+  warnings: string[];
+}
+
+/** Stores a memory. It is on disk when this returns. Throws a `UserError` for what is unusable, an unknown id included. */
+export async function createMemory(request: CreateRequest, nowMs = Date.now()): Promise<CreateAnswer> {
+  const draft = draftMemory(request, nowMs);
+  const found = await readMemory((store) => findSimilar(store, draft, nowMs));
+  const { value, warnings } = await changeMemory((store) => insert(store, draft, request, nowMs));
+  const replaced = new Set(value.superseded);
+  return {
+    memory: value.memory,
+    similar: (found?.value ?? []).filter(({ id }) => !replaced.has(id)),
+    superseded: value.superseded,
+    warnings: [...(found?.warnings ?? []), ...warnings],
+  };
+}
+
+function insert(
+  store: Store,
+  draft: NewRecord,
+  request: CreateRequest,
+  nowMs: number,
+): { memory: NewRecord; superseded: string[] } {
+  const { db } = store;
+  for (const { kind, target } of draft.links) if (kind === 'memory') requireMemoryById(store, target);
+  const promoted = [...new Set(request.promotes ?? [])].map((id) => workingMemory(store, id));
+  const startedMs = draft.started_ms ?? earliest(promoted);
+  const memory: NewRecord = {
+    ...draft,
+    ruled_out: [...new Set([...draft.ruled_out, ...promoted.flatMap(ruledOutBy)])],
+    started_ms: startedMs,
+    ended_ms: draft.ended_ms ?? (startedMs !== undefined && endsIncident(draft.outcome) ? nowMs : undefined),
+    links: distinctLinks([
+      ...draft.links,
+      ...promoted.map(({ id }) => ({ rel: 'hypothesis', kind: 'memory' as const, target: id })),
+    ]),
+  };
+  const replaced = [...promoted];
+  if (request.supersedes !== undefined) replaced.push(requireMemoryById(store, request.supersedes));
+  for (const old of replaced) checkSuccessor(old);
+  const seq = insertRow(db, memory);
+  indexMemory(db, seq, indexText(memory));
+  addHistory(db, memory.id, nowMs, 'created');
+  for (const old of replaced) {
+    updateRow(db, { ...old, superseded_by: memory.id, updated_ms: nowMs });
+    addHistory(db, old.id, nowMs, 'superseded', { by: memory.id });
+  }
+  return { memory, superseded: replaced.map(({ id }) => id) };
+}
+
+function workingMemory(store: Store, id: string): MemoryRecord {
+  const memory = requireMemoryById(store, id);
+  if (memory.type === 'working') return memory;
+  throw new UserError(
+    `"promotes": ${id} has type ${memory.type}; only a working memory can be promoted. To replace it, pass its id as "supersedes". To refer to it, add it to "links".`,
+  );
+}
+
+function ruledOutBy({ status, title, ruled_out }: MemoryRecord): string[] {
+  return status === 'refuted' ? [title, ...ruled_out] : ruled_out;
+}
+
+function earliest(memories: readonly MemoryRecord[]): number | undefined {
+  return memories.length > 0 ? Math.min(...memories.map(({ created_ms }) => created_ms)) : undefined;
+}
+
+/** What a caller of `memory_update` gives: the fields to change. Evidence and ruled-out explanations are added to those there are. */
+export interface UpdateRequest extends MemoryFields {
+  id: string;
+  /** How it served in another investigation. */
+  feedback?: 'helped' | 'misled' | undefined;
+  note?: string | undefined;
+  /** Id of a memory that takes its place. */
+  supersededBy?: string | undefined;
+}
+
+export interface UpdateAnswer {
+  memory: MemoryRecord;
+  /** Names of the fields that changed. */
+  changed: string[];
+  warnings: string[];
+}
+
+/** Changes a memory and keeps what it was before. Throws a `UserError` for an unknown id or an unusable field. */
+export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): Promise<UpdateAnswer> {
+  const { value, warnings } = await changeMemory((store) => update(store, request, nowMs));
+  return { ...value, warnings };
+}
+
+/** Fields whose change tells nothing of its own. */
+const UNTRACKED_FIELDS = new Set<keyof MemoryRecord>(['seq', 'updated_ms', 'helped', 'misled']);
+
+function update(
+  store: Store,
+  request: UpdateRequest,
+  nowMs: number,
+): { memory: MemoryRecord; changed: string[] } {
+  const before = requireMemoryById(store, request.id);
+  const memory = changedMemory(store, before, request, nowMs);
+  const changed = changedFields(before, memory);
+  if (changed.length === 0 && request.feedback === undefined && request.note === undefined) {
+    throw new UserError(
+      `memory_update: nothing to change on ${before.id}; pass the fields to change, or "feedback" (helped or misled)`,
+    );
+  }
+  memory.updated_ms = nowMs;
+  updateRow(store.db, memory);
+  indexMemory(store.db, memory.seq, indexText(memory));
+  const note = request.note === undefined ? {} : { note: safeLine(request.note).slice(0, 500) };
+  if (request.feedback !== undefined) addHistory(store.db, memory.id, nowMs, request.feedback, note);
+  if (changed.length > 0 || request.feedback === undefined) {
+    const was = Object.fromEntries(changed.map((name) => [name, before[name] ?? null]));
+    addHistory(store.db, memory.id, nowMs, 'updated', {
+      ...(changed.length > 0 && { was }),
+      ...(request.feedback === undefined && note),
+    });
+  }
+  return { memory, changed };
+}
+
+function changedMemory(
+  store: Store,
+  before: MemoryRecord,
+  request: UpdateRequest,
+  nowMs: number,
+): MemoryRecord {
+  const memory: MemoryRecord = { ...before };
+  if (request.content !== undefined) {
+    const content = readContent(request.content);
+    memory.content = content.text;
+    memory.is_json = content.isJson;
+    // A title that was taken from the content goes with it.
+    if (before.title === deriveTitle(readContent(before.content))) memory.title = deriveTitle(content);
+  }
+  if (request.title !== undefined) memory.title = readTitle(request.title);
+  if (request.importance !== undefined) memory.importance = request.importance;
+  if (request.tags) memory.tags = readTags(request.tags);
+  if (request.symptoms) memory.symptoms = readPhrases(request.symptoms);
+  if (request.project !== undefined) memory.project = readWord(request.project);
+  if (request.system !== undefined) memory.system = readWord(request.system);
+  if (request.ruledOut) memory.ruled_out = readPhrases([...before.ruled_out, ...request.ruledOut]);
+  if (request.evidence) memory.evidence = [...before.evidence, ...readEvidence(request.evidence)];
+  if (request.links) memory.links = appendLinks(store, before, request);
+  if (request.feedback !== undefined) memory[request.feedback] += 1;
+  if (request.supersededBy !== undefined) {
+    checkExistingSuccessor(store, before, request.supersededBy);
+    memory.superseded_by = request.supersededBy.trim();
+  }
+  updateLifecycle(memory, before, request, nowMs);
+  return memory;
+}
+
+function deriveTitle({ title, text }: Content): string {
+  return readTitle(title ?? text);
+}
+
+function appendLinks(
+  store: Store,
+  before: MemoryRecord,
+  { links = [] }: UpdateRequest,
+): MemoryRecord['links'] {
+  const given = links.map(readLink);
+  for (const { kind, target } of given) if (kind === 'memory') requireMemoryById(store, target);
+  return distinctLinks([...before.links, ...given]);
+}
+
+/** Type, outcome, status and times. A working memory that becomes another type expires no more. */
+function updateLifecycle(
+  memory: MemoryRecord,
+  before: MemoryRecord,
+  request: UpdateRequest,
+  nowMs: number,
+): void {
+  if (request.type !== undefined && request.type !== before.type) {
+    memory.type = request.type;
+    memory.expires_ms = request.type === 'working' ? workingExpiry(nowMs) : undefined;
+  }
+  if (request.expiresMs !== undefined) memory.expires_ms = readExpiry(request.expiresMs, nowMs);
+  if (request.outcome !== undefined) memory.outcome = request.outcome;
+  if (request.status !== undefined) memory.status = request.status;
+  else if (request.outcome !== undefined || request.evidence)
+    memory.status = inferStatus(memory, before.status);
+  if (request.startedMs !== undefined) memory.started_ms = request.startedMs;
+  if (request.endedMs !== undefined) memory.ended_ms = request.endedMs;
+  else if (endsIncident(memory.outcome) && !endsIncident(before.outcome)) memory.ended_ms = nowMs;
+  else if (memory.outcome === 'unresolved') memory.ended_ms = undefined;
+  checkSpan(memory.started_ms, memory.ended_ms);
+}
+
+function changedFields(before: MemoryRecord, after: MemoryRecord): (keyof MemoryRecord)[] {
+  const names = Object.keys(before).filter((name): name is keyof MemoryRecord => name in before);
+  return names.filter(
+    (name) => !UNTRACKED_FIELDS.has(name) && JSON.stringify(before[name]) !== JSON.stringify(after[name]),
+  );
+}
+
+/** Throws a `UserError` where a memory has been replaced already: the newest is the one to replace. */
+function checkSuccessor(old: MemoryRecord): void {
+  if (old.superseded_by === undefined) return;
+  throw new UserError(
+    `${old.id} is already superseded by ${old.superseded_by}; supersede that memory instead, or read it with memory_get`,
+  );
+}
+
+/** The same for a successor that exists; it must not lead back to the memory. */
+function checkExistingSuccessor(store: Store, old: MemoryRecord, successorId: string): void {
+  checkSuccessor(old);
+  for (
+    let id: string | undefined = successorId;
+    id !== undefined;
+    id = requireMemoryById(store, id).superseded_by
+  ) {
+    if (id !== old.id) continue;
+    throw new UserError(
+      `${successorId} is ${old.id} itself or an older version of it; a memory cannot supersede itself`,
+    );
+  }
+}
+
+export interface DeleteAnswer {
+  id: string;
+  title: string;
+  /** How many links of other memories led to it. */
+  linksDropped: number;
+  warnings: string[];
+}
+
+/**
+ * Deletes a memory for good: its text, its index entries, its history and the links to it. What is deleted may be a
+ * secret, so nothing of it stays in the file; only that something was deleted. Throws a `UserError` for an unknown id.
+ */
+export async function deleteMemory(id: string, nowMs = Date.now()): Promise<DeleteAnswer> {
+  const { value, warnings } = await changeMemory((store) => {
+    const memory = requireMemoryById(store, id);
+    const linksDropped = deleteRow(store.db, memory);
+    unindexMemory(store.db, memory.seq);
+    addHistory(store.db, memory.id, nowMs, 'deleted');
+    return { id: memory.id, title: memory.title, linksDropped };
+  });
+  // The write-ahead log still holds earlier pages; carried over and cut, it does not. Others may be reading: then later.
+  await readMemory(({ db }) => db.pragma('wal_checkpoint(TRUNCATE)'));
+  return { ...value, warnings };
+}

@@ -1,0 +1,260 @@
+import { z } from 'zod';
+import type { Database } from './database.ts';
+import { type SqlValue, unlessDamaged } from './driver.ts';
+import { filterClause, type MemoryFilter } from './filter.ts';
+import { type MemoryRecord, memoryRow, type NewRecord } from './record.ts';
+
+/** Every column of a memory, with its tags and links as JSON lists in a fixed order. */
+const SELECT_MEMORY = `SELECT m.*,
+  (SELECT json_group_array(tag) FROM (SELECT tag FROM tags WHERE seq = m.seq ORDER BY tag)) AS tags,
+  (SELECT json_group_array(json_object('rel', rel, 'kind', kind, 'target', target))
+     FROM (SELECT rel, kind, target FROM links WHERE seq = m.seq ORDER BY kind, target, rel)) AS links
+  FROM memories m`;
+
+const COLUMNS = [
+  'id',
+  'type',
+  'title',
+  'content',
+  'is_json',
+  'importance',
+  'status',
+  'outcome',
+  'project',
+  'system',
+  'symptoms',
+  'ruled_out',
+  'evidence',
+  'created_ms',
+  'updated_ms',
+  'started_ms',
+  'ended_ms',
+  'expires_ms',
+  'superseded_by',
+  'helped',
+  'misled',
+] as const;
+const INSERT = `INSERT INTO memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
+const UPDATE = `UPDATE memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
+
+/** The memory of an id. */
+export function findMemory(db: Database, id: string): MemoryRecord | undefined {
+  const row = db.all(`${SELECT_MEMORY} WHERE m.id = ?`, id)[0];
+  return row === undefined ? undefined : memoryRow.parse(row);
+}
+
+/** The memories of some row numbers, in the order given. */
+export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[] {
+  const rows = db.all(
+    `${SELECT_MEMORY} WHERE m.seq IN (SELECT value FROM json_each(?))`,
+    JSON.stringify(seqs),
+  );
+  const found = new Map(rows.map((row) => memoryRow.parse(row)).map((record) => [record.seq, record]));
+  return seqs.flatMap((seq) => found.get(seq) ?? []);
+}
+
+/** The id index and the table each list every row; damage to one leaves the other. */
+const ROW_SOURCES = ['memories INDEXED BY sqlite_autoindex_memories_1', 'memories NOT INDEXED'];
+/** Row numbers that are tried where damage hides which exist. */
+const MAX_GUESSED_ROWS = 100_000;
+
+/** The row numbers of all memories, ascending; where damage hides them, the numbers that are worth trying. */
+export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
+  const lists: unknown[][] = [];
+  for (const source of ROW_SOURCES) {
+    const seqs = unlessDamaged(() => db.column(`SELECT seq FROM ${source}`));
+    if (seqs !== undefined) lists.push(seqs);
+  }
+  if (lists.length === 0)
+    return { seqs: Array.from({ length: MAX_GUESSED_ROWS }, (_, i) => i + 1), isExact: false };
+  return { seqs: [...new Set(lists.flat().map(Number))].sort((a, b) => a - b), isExact: true };
+}
+
+/** Titles by id, of those that exist. */
+export function findTitles(db: Database, ids: readonly string[]): Map<string, string> {
+  const rows = db.arrays(
+    'SELECT id, title FROM memories WHERE id IN (SELECT value FROM json_each(?))',
+    JSON.stringify(ids),
+  );
+  return new Map(rows.map(([id, title]) => [String(id), String(title)]));
+}
+
+const titled = z.object({ id: z.string(), title: z.string() });
+
+/** The newest memories whose id or title holds a text, whatever the case of its ASCII letters. */
+export function findTitled(db: Database, text: string, limit: number): z.infer<typeof titled>[] {
+  const sql =
+    "SELECT id, title FROM memories WHERE instr(lower(id || ' ' || title), lower(?)) > 0 ORDER BY seq DESC LIMIT ?";
+  return db.all(sql, text, limit).map((row) => titled.parse(row));
+}
+
+/** Stores a new memory with its tags and links; returns its row number. */
+export function insertRow(db: Database, record: NewRecord): number {
+  const seq = db.run(INSERT, toColumns(record)).lastInsertRowid;
+  insertTagsAndLinks(db, seq, record);
+  return seq;
+}
+
+/** Writes all columns, tags and links of a memory that exists. */
+export function updateRow(db: Database, record: MemoryRecord): void {
+  db.run(UPDATE, { ...toColumns(record), seq: record.seq });
+  db.run('DELETE FROM tags WHERE seq = ?', record.seq);
+  db.run('DELETE FROM links WHERE seq = ?', record.seq);
+  insertTagsAndLinks(db, record.seq, record);
+}
+
+/** Takes a memory away, with its tags and links, the links that lead to it, and its history. Returns how many links led to it. */
+export function deleteRow(db: Database, { seq, id }: MemoryRecord): number {
+  const dropped = db.run(`DELETE FROM links WHERE kind = 'memory' AND target = ?`, id).changes;
+  db.run('UPDATE memories SET superseded_by = NULL WHERE superseded_by = ?', id);
+  db.run('DELETE FROM history WHERE memory_id = ?', id);
+  db.run('DELETE FROM memories WHERE seq = ?', seq);
+  return dropped;
+}
+
+function toColumns(record: NewRecord): Record<string, SqlValue> {
+  return {
+    ...record,
+    is_json: record.is_json ? 1 : 0,
+    symptoms: JSON.stringify(record.symptoms),
+    ruled_out: JSON.stringify(record.ruled_out),
+    evidence: JSON.stringify(record.evidence),
+    outcome: record.outcome ?? null,
+    project: record.project ?? null,
+    system: record.system ?? null,
+    started_ms: record.started_ms ?? null,
+    ended_ms: record.ended_ms ?? null,
+    expires_ms: record.expires_ms ?? null,
+    superseded_by: record.superseded_by ?? null,
+    tags: null,
+    links: null,
+  };
+}
+
+function insertTagsAndLinks(db: Database, seq: number, { tags, links }: NewRecord): void {
+  for (const tag of tags) db.run('INSERT OR IGNORE INTO tags (seq, tag) VALUES (?, ?)', seq, tag);
+  for (const { rel, kind, target } of links)
+    db.run(
+      'INSERT OR IGNORE INTO links (seq, rel, kind, target) VALUES (?, ?, ?, ?)',
+      seq,
+      rel,
+      kind,
+      target,
+    );
+}
+
+/** Drops links and successions that lead to memories which are not there; returns how many. */
+export function dropDangling(db: Database): number {
+  const links = db.run(
+    `DELETE FROM links WHERE kind = 'memory' AND target NOT IN (SELECT id FROM memories)`,
+  ).changes;
+  const successors = db.run(`UPDATE memories SET superseded_by = NULL
+     WHERE superseded_by IS NOT NULL AND superseded_by NOT IN (SELECT id FROM memories)`).changes;
+  return links + successors;
+}
+
+const incoming = z.object({ rel: z.string(), id: z.string(), title: z.string() });
+/** A memory that links to another. */
+export type IncomingLink = z.infer<typeof incoming>;
+
+/** The memories that link to one. */
+export function linksTo(db: Database, id: string, limit: number): IncomingLink[] {
+  return db
+    .all(
+      `SELECT l.rel, m.id, m.title FROM links l JOIN memories m ON m.seq = l.seq
+     WHERE l.kind = 'memory' AND l.target = ? ORDER BY m.seq DESC LIMIT ?`,
+      id,
+      limit,
+    )
+    .map((row) => incoming.parse(row));
+}
+
+/** The memories that a memory replaced, oldest first. */
+export function replacedBy(db: Database, id: string): string[] {
+  return db.column('SELECT id FROM memories WHERE superseded_by = ? ORDER BY seq', id).map(String);
+}
+
+/** Row numbers of the memories of a filter, newest first. */
+export function findLatest(db: Database, filter: MemoryFilter, limit: number): number[] {
+  const { sql, params } = filterClause(filter);
+  return db
+    .column(
+      `SELECT m.seq FROM memories m WHERE ${sql} ORDER BY m.created_ms DESC, m.seq DESC LIMIT ?`,
+      ...params,
+      limit,
+    )
+    .map(Number);
+}
+
+/** SQLite takes a negative LIMIT as none. */
+const NO_LIMIT = -1;
+
+const historyRow = z.object({
+  memory_id: z.string(),
+  at_ms: z.number(),
+  action: z.string(),
+  details: z
+    .string()
+    .nullable()
+    .transform((json): unknown => (json === null ? undefined : JSON.parse(json))),
+});
+/** One thing that was done to a memory. */
+export type HistoryRow = z.infer<typeof historyRow>;
+
+/** A history row apart from the memory that it belongs to. */
+export type HistoryEntry = Omit<HistoryRow, 'memory_id'>;
+
+/** Writes down what was done to a memory; `details` is kept as JSON. */
+export function addHistory(
+  db: Database,
+  memoryId: string,
+  atMs: number,
+  action: string,
+  details?: unknown,
+): void {
+  db.run(
+    'INSERT INTO history (memory_id, at_ms, action, details) VALUES (?, ?, ?, ?)',
+    memoryId,
+    atMs,
+    action,
+    details === undefined ? null : JSON.stringify(details),
+  );
+}
+
+/** What was done to a memory, newest first. */
+export function recentHistory(db: Database, memoryId: string, limit: number): HistoryRow[] {
+  return db
+    .all(
+      'SELECT memory_id, at_ms, action, details FROM history WHERE memory_id = ? ORDER BY n DESC LIMIT ?',
+      memoryId,
+      limit,
+    )
+    .map((row) => historyRow.parse(row));
+}
+
+/** The complete history of a memory, oldest first. */
+export function fullHistory(db: Database, memoryId: string): HistoryRow[] {
+  return recentHistory(db, memoryId, NO_LIMIT).reverse();
+}
+
+/**
+ * Adds the entries that the history of a memory lacks, in time order; returns how many. Entries are matched by time and
+ * action, not by details, which masking may have changed.
+ */
+export function mergeHistory(db: Database, memoryId: string, entries: readonly HistoryEntry[]): number {
+  const keyOf = ({ at_ms, action }: HistoryEntry): string => `${at_ms} ${action}`;
+  const known = fullHistory(db, memoryId);
+  const unmatched = new Map<string, number>();
+  for (const key of known.map(keyOf)) unmatched.set(key, (unmatched.get(key) ?? 0) + 1);
+  const missing: HistoryEntry[] = [];
+  for (const entry of entries) {
+    const left = unmatched.get(keyOf(entry)) ?? 0;
+    if (left === 0) missing.push(entry);
+    else unmatched.set(keyOf(entry), left - 1);
+  }
+  if (missing.length === 0) return 0;
+  const merged = known.length === 0 ? missing : [...known, ...missing].sort((a, b) => a.at_ms - b.at_ms);
+  db.run('DELETE FROM history WHERE memory_id = ?', memoryId);
+  for (const { at_ms, action, details } of merged) addHistory(db, memoryId, at_ms, action, details);
+  return missing.length;
+}
