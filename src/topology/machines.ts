@@ -159,19 +159,20 @@ function addServer(
     ...counterpart.hosts,
   ]);
   for (const alias of new Set([...inherited, ...machine.hosts, ...own])) directory.addAlias(node, alias);
-  const { name, streams: all, hosts, ids, ports, statusStreams: reports = [], ...rest } = machine;
-  return Object.assign(node, rest, {
+  const { name, streams: all, hosts, ids, ports, statusStreams = [], ...rest } = machine;
+  const overrides: Partial<Node> = {
     ...(layer && server && { server }),
     ...(layer && server?.role === 'proxy' && { kind: 'proxy' }),
-    reports: reports.filter((key) => keys.includes(key)),
+    statusStreams: statusStreams.filter((key) => keys.includes(key)),
     ports: new Set(
       isShared
         ? [...inLayer.flatMap((counterpart) => [...counterpart.ports]), ...(server?.ports ?? [])]
         : ports,
     ),
     // The slash distinguishes it from a cluster of machines that are named after the software (`kafka1`).
-    family: layer && server ? `/${server.name}` : machine.cluster,
-  });
+    cluster: layer && server ? `/${server.name}` : machine.cluster,
+  };
+  return Object.assign(node, rest, overrides);
 }
 
 /** The nodes of a layer that stand for a machine. One without logs may appear twice, by name and by address. */

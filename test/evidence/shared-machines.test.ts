@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { groupBy } from '../../src/statistics/collections.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
-import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
+import { evidenceOf, type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, syslog } from '../synthetic/write-log.ts';
 import { analysed, as, MACHINE, told } from './machine-logs.ts';
 
@@ -57,6 +58,12 @@ describe.each([
   it('are nodes of their own, and nothing is told where all is well', async () => {
     expect(await namesIn(logs())).toEqual(['etcd', 'nats'].flatMap((s) => HOSTS.map((h) => `${s}@${h}`)));
     expect(await told(logs())).toEqual([]);
+  });
+
+  it('form one cluster per software', () => {
+    const clusters = groupBy(evidenceOf(logs()).nodes, ({ cluster }) => cluster);
+    const members = [...clusters.values()].map((nodes) => nodes.map(({ name }) => name).join(' '));
+    expect(members.sort()).toEqual(['etcd@box1 etcd@box2 etcd@box3', 'nats@box1 nats@box2 nats@box3']);
   });
 
   it.each(['nats', 'etcd'] as const)('do not hide that %s stands still', async (server) => {
