@@ -2,8 +2,7 @@ import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { ClusterEvidence } from '../evidence/evidence.ts';
 import { counted } from '../logs/plural.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { givenNames } from '../topology/given-names.ts';
-import { hasOwnLog, listNames } from '../topology/node.ts';
+import { givenNames, hasOwnLog, listNames } from '../topology/node.ts';
 import type { Finding } from './finding.ts';
 import { iso } from './iso.ts';
 

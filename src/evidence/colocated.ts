@@ -33,7 +33,7 @@ export function colocatedServers(
 }
 
 /** The programs in a node's logs that are not its service, such as cron or a metrics agent. */
-export interface Neighbors {
+interface Neighbors {
   /** Whether only neighbors write to a log. */
   isNeighborLog(log: StreamScan): boolean;
   /** The name of the neighbor that wrote a record, if one did. */

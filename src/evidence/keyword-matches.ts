@@ -132,18 +132,18 @@ function momentOf({ file, timeMs }: { file: string; timeMs?: number | undefined 
 }
 
 /** A line and the text in which to look for keywords. */
-export interface SampledLine {
+interface SampledLine {
   excerpt: Excerpt | FurtherLine;
   words: string;
 }
 
 /** At most this many records of a template are read. */
-export const MAX_PER_TEMPLATE = 100;
+const MAX_PER_TEMPLATE = 100;
 /** Exception class names give false keyword matches. */
 const EXCEPTION_CLASS = /^\s{0,8}[\w.:]{1,140}: /;
 
 /** A sample of a template's first lines and continuation lines. `template` is its text. */
-export function sampleLines(kind: Kind, template: string): SampledLine[] {
+function sampleLines(kind: Kind, template: string): SampledLine[] {
   return [
     ...sampleRecords(kind, template),
     ...kind.further.map((excerpt) => ({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') })),
@@ -192,7 +192,7 @@ function thrownWords({ fields }: Row): string {
 }
 
 /** A signal that the keywords of a line suggest. */
-export type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
+type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
 
 /** Shorter durations occur in normal operation. */
 const MIN_DURATION_MS = 5_000;
@@ -211,7 +211,7 @@ const LOCK_SIGNAL = 'lock-wait';
  * Returns a function that matches keywords in the words of a record. An `unless` phrase anywhere in the line cancels a
  * match.
  */
-export function keywordMatcher(
+function keywordMatcher(
   hints: Catalogue['hints'],
   matcher: SignalMatcher,
 ): (words: string, line: string, kind: Kind) => KeywordMatch[] {

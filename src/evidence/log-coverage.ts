@@ -44,7 +44,7 @@ export function activityOf(
   return [[node, { firstMs, lastMs, ...kept, count, lastBefore, silentSince, firstAfter }]];
 }
 
-export type Coverage = Pick<NodeActivity, 'keptFromMs' | 'isTailed'>;
+type Coverage = Pick<NodeActivity, 'keptFromMs' | 'isTailed'>;
 
 const MIN_ROUTINE_RECORDS = 20;
 const MIN_ROUTINE_SHARE = 0.1;

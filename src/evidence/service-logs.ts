@@ -147,7 +147,7 @@ const RESTART_MS = 5_000;
  * @param logs those of the service
  * @param endMs the end of all logs of the machine
  */
-export function serviceUnitTest(
+function serviceUnitTest(
   all: readonly StreamScan[],
   logs: readonly StreamScan[],
   excerpts: readonly SignalExcerpt[],

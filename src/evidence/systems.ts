@@ -214,7 +214,7 @@ const MIN_SHARED_SLOTS = 3;
  * probably use it.
  * @param groups the connected groups of nodes
  */
-export function independentClusters(
+function independentClusters(
   input: ClusterEvidence,
   streamsOf: StreamsOf,
   groups: readonly Nodes[],

@@ -4,8 +4,7 @@ import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import type { Ranked } from '../ranking/rank.ts';
 import type { Scored } from '../ranking/score.ts';
 import type { Selected } from '../ranking/select.ts';
-import { givenNames } from '../topology/given-names.ts';
-import { listNames } from '../topology/node.ts';
+import { givenNames, listNames } from '../topology/node.ts';
 import { render } from './messages.ts';
 
 /** Another explanation of a root cause, and the observation that would decide. */

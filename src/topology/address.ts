@@ -117,7 +117,7 @@ interface Ipv6Mention {
 }
 
 /** The IPv6 addresses in a text that can identify a node, in canonical form (RFC 5952). */
-export function ipv6In(text: string): Ipv6Mention[] {
+function ipv6In(text: string): Ipv6Mention[] {
   if (!IPV6_PREFILTER.test(text)) return [];
   return allMatches(text, IPV6).flatMap((match) => {
     const [matched, open = '', groups = '', close, trailingPort] = match;

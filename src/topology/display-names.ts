@@ -305,7 +305,7 @@ export function underMachines(
 const ROLE_SUFFIX = /^(.+?)[._-](?:access|errors?|err|out|gc|slow|audit|general|query|console)$/i;
 
 /** Whether a stem is a program with a role suffix (`php-error`, `mysql-slow`), not a numbered member. */
-export function isProgramLog(stem: string): boolean {
+function isProgramLog(stem: string): boolean {
   const base = ROLE_SUFFIX.exec(stem)?.[1];
   return base !== undefined && baseName(base) === base.toLowerCase();
 }
@@ -350,7 +350,7 @@ const PROGRAM_SUFFIX = /#[^#/]*$/;
 const CONTAINER = /^([0-9a-f]{12})[0-9a-f]{52}-json$/;
 
 /** A file name without extensions and `stdout` or `stderr` suffix. */
-export function stemOf(source: string): string {
+function stemOf(source: string): string {
   const base = source.slice(source.lastIndexOf('/') + 1).replace(PROGRAM_SUFFIX, '');
   return (
     base

@@ -195,7 +195,7 @@ function mergeUnloggedMachine(machines: NodeDirectory, cluster: string): void {
 }
 
 /** One server on a machine. */
-export interface HostedServer {
+interface HostedServer {
   machine: Node;
   /** Undefined for a cluster member whose logs are not named after a known server. */
   server: KnownServer | undefined;
@@ -209,7 +209,7 @@ const GENERIC_LOG =
   /(?:^|[/_-])(?:syslog|messages|journal|kern|kernel|dmesg|auth|secure|cron|daemon|user|debug|dpkg|mail|gc|console|stdout|stderr)(?:\.\w{1,8})?$/i;
 
 /** The servers on a machine. The main one is first and also gets the logs that belong to no server. */
-export function hostedServers(machine: Node, streams: readonly HintedStream[]): HostedServer[] {
+function hostedServers(machine: Node, streams: readonly HintedStream[]): HostedServer[] {
   const byServer = groupBy(streams, (stream) => streamServer(stream, machine));
   const parts: HostedServer[] = [...new Set([...products().servers, ...byServer.keys()])].flatMap(
     (server) => {

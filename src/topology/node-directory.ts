@@ -319,7 +319,7 @@ const MIN_EPHEMERAL_PORT = 32_768;
  * Picks one of the programs on a machine, in this order: the one that listens on the port; the proxy, if an outside
  * node uses an unknown port; the one that `near` calls; a peer of `near`; the first.
  */
-export function chooseProgram(
+function chooseProgram(
   nodes: readonly Node[],
   port: number | undefined,
   near: Node | undefined,
@@ -349,7 +349,7 @@ export function chooseServer(named: Node, after: string, near: Node | undefined)
 /**
  * Whether a port belongs to a server whose log is missing: none of a machine's `nodes` listens on it, but others do.
  */
-export function isUnloggedServerPort(all: readonly Node[], nodes: readonly Node[], port: number): boolean {
+function isUnloggedServerPort(all: readonly Node[], nodes: readonly Node[], port: number): boolean {
   if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
   // A log that lacks the startup may show only one of a node's ports. Nodes with the same base name show the rest.
   const serving = all.filter((node) => node.ports.has(port)).map(({ name }) => baseName(name));

@@ -53,3 +53,10 @@ export function listNames(nodes: readonly Node[], most = 4): string {
     return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} others`;
   return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
+
+/** The distinct names of some nodes as the logs have them: `db1` for `etcd@db1`, which is a generated name. */
+export function givenNames(nodes: readonly Node[]): string[] {
+  const givenName = ({ name, colocated }: Node): string =>
+    colocated && name.endsWith(`@${colocated.machine.name}`) ? colocated.machine.name : name;
+  return [...new Set(nodes.map(givenName))];
+}

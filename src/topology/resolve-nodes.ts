@@ -255,7 +255,7 @@ interface Pod {
 const OVERLAP_MS = 1_000;
 
 /** The workloads that ran one pod at a time, each with its pods in order. Such pods are incarnations of one node. */
-export function successivePods(streamsOf: ReadonlyMap<string, readonly HintedStream[]>): Map<string, Pod[]> {
+function successivePods(streamsOf: ReadonlyMap<string, readonly HintedStream[]>): Map<string, Pod[]> {
   const pods = [...streamsOf]
     .filter(([name]) => isPod(name) && !streamsOf.has(workloadOf(name)))
     .map(([name, streams]) => ({

@@ -8,11 +8,11 @@ const namesOf = (...sources: string[]): (string | undefined)[] => {
   return sources.map((source) => names.get(source));
 };
 
-describe('names of nodes by their files', () => {
+describe('node names from paths', () => {
   it('are the machine for the error log of a program that only one of them has', () => {
     expect(namesOf('app1/fpm.log', 'app1/php-error.log', 'app2/fpm.log')).toEqual(['app1', 'app1', 'app2']);
   });
-  it('are the folder for all its logs where one of them calls its stream so, beside the folders of other machines', () => {
+  it('are the folder if one of its logs has that host name and its siblings are machines', () => {
     const namedWith = (rawNode: string): (string | undefined)[] => {
       const sources = ['app1/uwsgi.log', 'app2/uwsgi.log', 'www/backends.log', 'www/varnishd.log'];
       const names = displayNames(
@@ -88,7 +88,7 @@ describe('names of nodes by their files', () => {
     expect(namesOf('web1.log', 'web1/agent.log', 'web2/agent.log')).toEqual(['web1', 'web1', 'web2']);
   });
 
-  it('are both where several nodes stand in each folder', () => {
+  it('are folder and stem if each folder holds several nodes', () => {
     const names = namesOf('good/db-1.log', 'good/db-2.log', 'bad/db-1.log', 'bad/db-2.log');
     expect(names).toEqual(['good/db-1', 'good/db-2', 'bad/db-1', 'bad/db-2']);
   });
@@ -98,7 +98,7 @@ describe('names of nodes by their files', () => {
     expect(names).toEqual(['gateway', 'orders', 'old/gateway', 'old/orders']);
   });
 
-  it('are the machines of which whole folders were collected, whatever else lies in them', () => {
+  it('are the machines of log bundles, whatever else these hold', () => {
     const bundle = (machine: string, run: string): string[] =>
       ['agent', 'monitor', 'worker'].map((stem) => `${machine}/${run}/${stem}.log`);
     const sources = [...bundle('m1', 'run-7'), ...bundle('m2', 'run-7'), ...bundle('m3', 'run-8')];
@@ -123,7 +123,7 @@ describe('names of nodes by their files', () => {
     expect(new Set(namesOf(...runs)).size).toBe(4);
   });
 
-  it('are the folders of logs that are kept a piece of work each, beside the log of who does it', () => {
+  it('are the parent folder of per-task logs', () => {
     const names = namesOf(
       'w1/worker.log',
       'w1/tasks/dag_id=bake/run_id=7/attempt=1.log',
@@ -134,7 +134,7 @@ describe('names of nodes by their files', () => {
     expect(names).toEqual(['w1', 'w1/tasks', 'w1/tasks', 'w2', 'w2/tasks']);
   });
 
-  it('are not the numbers of what runs there, where folders above them have names', () => {
+  it('are not process numbers if a parent folder has a name', () => {
     const sources = [
       'n1/n1.log',
       'n1/work/app-7/0/stderr',

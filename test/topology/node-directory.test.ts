@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { NodeDirectory } from '../../src/topology/node-directory.ts';
+import { buildLogs, nodeNamed } from '../synthetic/diagnose-logs.ts';
+import { log4j } from '../synthetic/write-log.ts';
 
 const directory = new NodeDirectory();
 for (const name of ['client', 'orders', 'redis1']) directory.add(name, [`${name}.log`]);
@@ -20,7 +22,7 @@ describe('nodes that a text names', () => {
     'closing client connection from 10.0.0.9',
     '{"client":"10.9.0.4","err":"timed out"}',
     'client = 4',
-  ])('leaves it out where the word only says what something is: %s', (text) => {
+  ])('skips it if the word only describes a role: %s', (text) => {
     expect(named(text)).not.toContain('client');
   });
   it.each(["can't get at the orders: timed out", 'took 12 orders in', 'all orders done'])(
@@ -72,7 +74,41 @@ describe('a name at localhost', () => {
   const directory = new NodeDirectory();
   const stream = directory.add('power1', ['power1.log']);
 
-  it('is of the machine that says it', () => expect(directory.resolve('ups@localhost', stream)).toBe(stream));
+  it('is the node that logs it', () => expect(directory.resolve('ups@localhost', stream)).toBe(stream));
   it('is not where the host is another', () =>
     expect(directory.resolve('ups@cellar', stream)).toBeUndefined());
+});
+
+describe('the directory of built evidence', () => {
+  const { directory: frozen, input } = buildLogs({
+    'db1.log': log4j(
+      '0 INFO listening on 10.0.0.1:5432',
+      '9 ERROR connect to 10.0.0.7:5432: Connection refused',
+    ),
+    'web.log': log4j('0 INFO listening on 10.0.0.2:8080'),
+  });
+
+  it('has the nodes that records only mention', () =>
+    expect(frozen.resolve('10.0.0.7')?.streams).toEqual([]));
+
+  it.each(['10.9.9.9', '10.9.9.9:5432', '10.0.0.1:8080'])('adds no node when %s is looked up', (address) => {
+    expect(frozen.resolve(address)).toBeUndefined();
+    expect(frozen.mentionedIn(`dial ${address} failed`)).toEqual([]);
+    expect(frozen.nodes.map(({ name }) => name)).toEqual(['db1', 'web', '10.0.0.7']);
+  });
+
+  it('has nodes that cannot be changed', () => {
+    const node = nodeNamed(input, 'db1');
+    expect(() => Object.assign(node, { cluster: 'other' })).toThrow(TypeError);
+    expect(() => node.hosts.add('10.0.0.8')).toThrow(TypeError);
+    expect(() => node.streams.pop()).toThrow(TypeError);
+  });
+});
+
+it('accepts no aliases or hosts once it is frozen', () => {
+  const own = new NodeDirectory();
+  const node = own.add('db1', ['db1.log']);
+  own.freeze();
+  expect(() => own.addAlias(node, 'primary')).toThrow(/frozen/);
+  expect(() => own.addHost('db2')).toThrow(/frozen/);
 });

@@ -10,7 +10,7 @@ function stream(source: string, lines: readonly string[], rawNode?: string, reco
 }
 
 describe('resolveNodes', () => {
-  it('takes a rare name in a log for whom its stream calls where that has a log, and else for a stream', () => {
+  it('takes a rare label for a callee if that has its own log, and otherwise for a node', () => {
     const namesBeside = (other: string): string[] =>
       resolveNodes([
         stream('checker-1/app.log', [], 'checker'),
@@ -50,7 +50,7 @@ describe('resolveNodes', () => {
     expect(directory.resolve('77aa01')).toBeUndefined();
   });
 
-  it('knows a member by the id that extends its name, however often it tells the ids of others', () => {
+  it('knows a member by the id that extends its name, however often it logs the ids of others', () => {
     const asks = (id: string) => Array.from({ length: 5 }, () => `request timed out { nodeID: '${id}' }`);
     const directory = resolveNodes([
       stream('desk.log', ['Node ID: desk-10', ...asks('gate-12')]),
@@ -60,7 +60,7 @@ describe('resolveNodes', () => {
     expect(directory.resolve('gate-12')?.name).toBe('gate');
   });
 
-  it('knows a member by an id of another kind than its name where it tells one most often', () => {
+  it('knows a member by the id that it logs most often, even if that is unlike its name', () => {
     const directory = resolveNodes([stream('desk.log', ['node_id=k7f2a', 'node_id=k7f2a', 'node_id=x9'])]);
     expect(directory.resolve('k7f2a')?.name).toBe('desk');
     expect(directory.resolve('x9')).toBeUndefined();
@@ -99,7 +99,7 @@ describe('resolveNodes', () => {
     expect(told.resolve('north')?.hosts.size).toBe(0);
   });
 
-  it('does not take the end of a connection for its own that a fellow told it of', () => {
+  it('does not take the end of a connection in a quoted error for the own address', () => {
     const joins = [
       'member joined: hub1 10.1.0.1',
       'member joined: hub2 10.1.0.2',
@@ -113,7 +113,7 @@ describe('resolveNodes', () => {
     expect(directory.resolve('10.1.0.2')?.name).toBe('hub2');
   });
 
-  it('knows the own address from that of the machine itself beside it', () => {
+  it('reads the own address next to a loopback address', () => {
     const directory = resolveNodes([
       stream('store1.log', [
         'API: http://10.1.0.1:9000  http://127.0.0.1:9000',
@@ -212,7 +212,7 @@ describe('resolveNodes', () => {
     expect(stray.nodes).toHaveLength(1);
   });
 
-  it('takes names that some of the mostly nameless lines bear for those of fellows, not of streams', () => {
+  it('takes labels in a mostly unlabeled log for peers, not writers', () => {
     const directory = resolveNodes([
       stream('a.log', [], undefined, 250),
       stream('a.log', [], '01HQ7ZK3V9', 4),
@@ -261,7 +261,7 @@ describe('resolveNodes', () => {
     expect(directory.resolve('10.1.0.2')?.name).toBe('db2');
   });
 
-  it('numbers no addresses so where one is known to be that of a node with another number', () => {
+  it('does not assign addresses by number if one belongs to a node with another number', () => {
     const mention = ['Connecting to 10.1.0.1:9000', 'Connecting to 10.1.0.2:9000'];
     const directory = resolveNodes([
       stream('app1.log', mention),
@@ -271,7 +271,7 @@ describe('resolveNodes', () => {
     expect(directory.resolve('app2')?.hosts.size).toBe(0);
   });
 
-  it('takes names that are told beside their addresses for nodes of their own, which no log speaks for', () => {
+  it('adds nodes without logs for names that are paired with addresses', () => {
     const list = [
       'starting, 3 stores: shelf-a (10.1.0.1:9000), shelf-b (10.1.0.2:9000), shelf-c (10.1.0.3:9000)',
     ];
@@ -307,7 +307,7 @@ describe('resolveNodes', () => {
     expect(directory.nodes.map((node) => node.name)).toEqual(['web-1', 'web-2']);
   });
 
-  it('takes names whose own logs stand beside a file for those it speaks of, unless all its lines bear one', () => {
+  it('takes labels that name other logs for peers, unless all lines are labeled', () => {
     const presses = [stream('press-1.log', []), stream('press-2.log', [])];
     const named = [stream('desk.log', [], 'press-1', 90), stream('desk.log', [], 'press-2', 80)];
     const desk = resolveNodes([stream('desk.log', [], undefined, 2), ...named, ...presses]);
@@ -342,7 +342,7 @@ describe('resolveNodes', () => {
     expect(directory.mentionedIn('version 1.2.3 listens on 0.0.0.0:5672, 127.0.0.1 too')).toEqual([]);
   });
 
-  it('knows a node that no log speaks for by the name and by the address that stand side by side', () => {
+  it('makes one node without logs of a paired name and address', () => {
     const directory = resolveNodes([
       stream('a.log', [
         'serf: EventMemberFailed: depot-7 10.1.0.7',
@@ -356,7 +356,7 @@ describe('resolveNodes', () => {
     expect(directory.addHost('depot-8')).not.toBe(called);
   });
 
-  it('knows a member by the address at which it tells of its own role', () => {
+  it('knows a member by the address with which it logs its own role', () => {
     const directory = resolveNodes([
       stream('a.log', ['raft: Node at 10.1.0.1:8300 [Candidate] entering Candidate state']),
       stream('b.log', ['raft: Remote peer 10.1.0.1:8300 is ahead']),

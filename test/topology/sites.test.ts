@@ -32,7 +32,7 @@ describe('folders with logs of the same names', () => {
   ])('are sites where %s', (_, streams) => expect(sitesOf(streams)).toHaveLength(2));
 
   it.each([
-    ['one speaks of a host of the other', [...cluster('eu', 1, 'dial 10.0.2.1:8300'), ...cluster('us', 2)]],
+    ['one mentions a host of the other', [...cluster('eu', 1, 'dial 10.0.2.1:8300'), ...cluster('us', 2)]],
     [
       'they call the same server',
       ['m1', 'm2'].flatMap((name) => folder(name, WORKERS, 'connected to 10.0.0.9:5432')),
@@ -57,13 +57,13 @@ describe('one system at two sites', () => {
     };
   };
 
-  it.each(['eu', 'us'])('means by a name the node of the own site (%s)', (hit) => {
+  it.each(['eu', 'us'])('resolves a name to the node at the same site (%s)', (hit) => {
     const [first] = diagnoseLogs({ ...site('eu'), ...site('us'), ...site(hit, 60) });
     expect(first).toMatchObject({ pattern: 'node-crash', culprits: [`${hit}/db-1`] });
     expect(first?.nodes).toEqual([`${hit}/db-1`, `${hit}/shop`]);
   });
 
-  it('gives who asks for a node by its bare name that of every site', () => {
+  it('selects the nodes of all sites by a bare name', () => {
     const directory = resolveNodes([...cluster('eu', 1), ...cluster('us', 2)]);
     expect(selectNodes(['oak'], directory).names).toEqual(['eu/oak', 'us/oak']);
   });

@@ -3,26 +3,29 @@ import { evidenceOf, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, syslog } from '../synthetic/write-log.ts';
 import {
   AGENT,
-  analysed,
+  analyze,
   as,
   callers,
   MACHINE,
   PAUSED,
   RUNNING,
+  rootCauses,
   serves,
   starts,
-  told,
 } from './machine-logs.ts';
 
 describe('the other programs of a machine', () => {
   const journal = (...blocks: string[]): string => syslog('store1')(...blocks, AGENT, MACHINE);
 
-  it('are no sign of life of a server that stands still, in a log that they share', async () =>
+  it('do not hide a pause of the server in a shared log', async () =>
     expect(
-      await told({ 'store1.log': journal(as('store[90]:', ...PAUSED)), ...callers('request timed out') }),
+      await rootCauses({
+        'store1.log': journal(as('store[90]:', ...PAUSED)),
+        ...callers('request timed out'),
+      }),
     ).toEqual(['process-pause store1 50']));
 
-  it('are none in logs beside its own', async () => {
+  it('do not hide it in separate logs', async () => {
     const logs = {
       'store1/server.log': log4j(as('INFO', ...PAUSED)),
       'store1/syslog': syslog('store1')(MACHINE),
@@ -31,61 +34,66 @@ describe('the other programs of a machine', () => {
       'store2/syslog': syslog('store2')(MACHINE),
       'store2/agent.log': log4j(every(4, 0.6, 140, 'INFO shipped # lines')),
     };
-    expect(await told({ ...logs, ...callers('request timed out') })).toEqual(['process-pause store1 50']);
+    expect(await rootCauses({ ...logs, ...callers('request timed out') })).toEqual([
+      'process-pause store1 50',
+    ]);
   });
 
-  it('are none where they are the sidecars of a pod', async () => {
+  it('do not hide it as sidecars of a pod', async () => {
     const sidecar = every(4, 0.1, 140, 'store-exporter INFO pushed # series');
     const pod = log4j(as('store INFO', ...PAUSED), sidecar).replace(
       /^(\[.*?\]) (\S+) /gm,
       '[pod/store1/$2] $1 ',
     );
-    expect(await told({ 'store1.log': pod, ...callers('request timed out') })).toEqual([
+    expect(await rootCauses({ 'store1.log': pod, ...callers('request timed out') })).toEqual([
       'process-pause store1 50',
     ]);
   });
 
-  it('do not date its crash, though one of them complains of it', async () => {
+  it('do not set the time of its crash, even if one reports it', async () => {
     const server = [
       as('store[90]:', starts(0), serves(1, 50)),
       as('store[95]:', starts(80), serves(81, 140)),
     ];
     const monitor = every(3, 53, 80, 'watcher[70]: localhost:7000: connection refused');
     expect(
-      await told({ 'store1.log': journal(...server, monitor), ...callers('connection refused') }),
+      await rootCauses({ 'store1.log': journal(...server, monitor), ...callers('connection refused') }),
     ).toEqual(['node-crash store1 52']);
   });
 
-  it('leave it a cut where the server itself writes on', async () =>
+  it('leave it a partition if the server keeps logging', async () =>
     expect(
-      await told({ 'store1.log': journal(as('store[90]:', ...RUNNING)), ...callers('no route to host') }),
+      await rootCauses({
+        'store1.log': journal(as('store[90]:', ...RUNNING)),
+        ...callers('no route to host'),
+      }),
     ).toEqual(['network-partition store1 52']));
 
-  it('still tell of the disk that all of them share', async () => {
+  it('still report the disk that all share', async () => {
     const full = every(5, 60, 90, 'CRON[7]: cannot write /var/spool/x: No space left on device');
-    expect(await told({ 'store1.log': journal(as('store[90]:', ...RUNNING), full) })).toEqual([
+    expect(await rootCauses({ 'store1.log': journal(as('store[90]:', ...RUNNING), full) })).toEqual([
       'disk-full store1 60',
     ]);
   });
 
-  it('still tell that it was killed for want of memory, and did not come back', async () => {
+  it('still report that it was killed for lack of memory and did not restart', async () => {
     const killed = '52 kernel: Out of memory: Killed process 90 (store) total-vm:9000000kB';
     const logs = {
       'store1.log': journal(as('store[90]:', starts(0), serves(1, 50)), killed),
       ...callers('connection refused'),
     };
-    expect(await told(logs)).toEqual(['memory-exhaustion store1 52']);
+    expect(await rootCauses(logs)).toEqual(['memory-exhaustion store1 52']);
   });
 
-  it('are not those whose names only begin like one of them', async () => {
+  it('do not include programs whose names only have the same prefix', async () => {
     const own = every(2, 52, 80, 'login-service[91]: store2:7000: no route to host');
-    const { findings } = await analysed({ 'store1.log': journal(as('store[90]:', ...RUNNING), own) });
+    const { findings } = await analyze({ 'store1.log': journal(as('store[90]:', ...RUNNING), own) });
     expect(findings[0]?.pattern).toBe('network-partition');
   });
 
   it('are listed with their machine among the changes', async () => {
     const rare = '60 sshd[7]: error: no more sessions';
-    const { digest } = await analysed({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
+    const { digest } = await analyze({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
     expect(digest?.changes.find(({ row }) => row.text.includes('no more sessions'))?.row.nodes).toEqual([
       'store1',
     ]);
@@ -112,22 +120,22 @@ describe('the other programs of a machine', () => {
         'store2/work.log': log4j(as('INFO', serves(2, 140))),
       },
     ],
-  ])('are not those in unknown words that fall silent for good, %s', async (_, logs) => {
-    const { findings } = await analysed({ ...logs, ...callers('') });
+  ])('do not include unknown programs that stop logging for good, %s', async (_, logs) => {
+    const { findings } = await analyze({ ...logs, ...callers('') });
     expect(findings.map(({ title }) => title)).toEqual([expect.stringContaining('store1 stopped logging')]);
   });
 
   it('count among the lines that were read', async () => {
     const log = journal(as('store[90]:', ...RUNNING));
-    const { summary } = await analysed({ 'store1.log': log });
+    const { summary } = await analyze({ 'store1.log': log });
     expect(summary.nodes[0]?.lines).toBe(log.split('\n').length - 1);
   });
 });
 
-describe('what systemd says of a unit', () => {
+describe('a systemd record about a unit', () => {
   const ended = (second: number, unit: string, status: string): string =>
     `${second} systemd[1]: ${unit}.service: Main process exited, code=exited, status=${status}\n${second} systemd[1]: ${unit}.service: Failed with result 'exit-code'.`;
-  /** A server that says no goodbye is away from second 50 to 80. */
+  /** A server that logs no shutdown is down from second 50 to 80. */
   const away = (tag: string, ...more: string[]): Logs => ({
     'store1.log': syslog('store1')(
       as(`${tag}[90]:`, starts(0), serves(1, 50)),
@@ -138,28 +146,30 @@ describe('what systemd says of a unit', () => {
   });
   const stopping = (what: string): string => `50 systemd[1]: Stopping ${what}...`;
 
-  it('is a goodbye where it stops the one unit of a log', async () =>
-    expect(await told(away('java', stopping('Parcel keeper')))).toEqual([]));
+  it('is a graceful shutdown if it stops the only unit in the log', async () =>
+    expect(await rootCauses(away('java', stopping('Parcel keeper')))).toEqual([]));
 
-  it('is a goodbye where it stops the unit that is called like the server', async () =>
-    expect(await told(away('keeperd', MACHINE, stopping('keeperd.service - Parcel keeper')))).toEqual([]));
+  it('is a graceful shutdown if it stops the unit named like the server', async () =>
+    expect(await rootCauses(away('keeperd', MACHINE, stopping('keeperd.service - Parcel keeper')))).toEqual(
+      [],
+    ));
 
-  it('is no failure where a virtual machine ends with the status of SIGTERM', async () =>
-    expect(await told(away('java', MACHINE, ended(50, 'keeper', '143/n/a')))).toEqual([]));
+  it('is not a failure if a virtual machine exits with the status of SIGTERM', async () =>
+    expect(await rootCauses(away('java', MACHINE, ended(50, 'keeper', '143/n/a')))).toEqual([]));
 
-  it('is no goodbye of the server where it stops another', async () =>
-    expect(await told(away('java', MACHINE, stopping('mailer.service - Outgoing mail')))).toEqual([
+  it('is not a shutdown of the server if it stops another unit', async () =>
+    expect(await rootCauses(away('java', MACHINE, stopping('mailer.service - Outgoing mail')))).toEqual([
       expect.stringMatching(/^node-crash store1 5[02]$/),
     ]));
 
-  it('is the crash of the server where that ends with it', async () => {
-    const { findings } = await analysed(away('java', MACHINE, ended(50, 'keeper', '1/FAILURE')));
+  it('is a crash of the server if that ends at the same time', async () => {
+    const { findings } = await analyze(away('java', MACHINE, ended(50, 'keeper', '1/FAILURE')));
     expect(findings[0]?.evidence.map(({ text }) => text)).toContainEqual(
       expect.stringContaining('status=1/FAILURE'),
     );
   });
 
-  it('is that too in the JSON of the journal', async () => {
+  it('is also a crash in the JSON export of the journal', async () => {
     const asJson = (_: string, time: string, tag: string, pid: string | undefined, text: string): string =>
       JSON.stringify({
         __REALTIME_TIMESTAMP: `${Date.parse(time)}000`,
@@ -170,28 +180,28 @@ describe('what systemd says of a unit', () => {
       });
     const logs = away('java', MACHINE, ended(50, 'keeper', '1/FAILURE'));
     const journal = logs['store1.log']?.replace(/^(\S+) store1 (\w+)(?:\[(\d+)\])?: (.*)$/gm, asJson) ?? '';
-    const { findings } = await analysed({ ...logs, 'store1.log': journal });
+    const { findings } = await analyze({ ...logs, 'store1.log': journal });
     expect(findings[0]?.summary).toContain('store1 crashed');
   });
 
-  it('is no goodbye in what the kernel keeps of a boot', () => {
+  it('is not a shutdown in the kernel log of a boot', () => {
     const { observations } = evidenceOf({
       'store1.log': '[    2.100000] systemd[1]: Stopping Journal Service...\n',
     });
     expect(observations.map(({ signal }) => signal)).not.toContain('process-stopping');
   });
 
-  it('is not of a server whose name is among its usual words', async () => {
+  it('does not apply to a server whose name is in the boilerplate of systemd', async () => {
     const log = syslog('store1')(
       as('status-api[90]:', ...RUNNING),
       MACHINE,
       ended(60, 'offsite-copy', '1/FAILURE'),
     );
-    expect(await told({ 'store1.log': log })).toEqual([]);
+    expect(await rootCauses({ 'store1.log': log })).toEqual([]);
   });
 
   it.each(['offsite-copy', 'motd-news'])(
-    'is no crash of a server that runs on where %s fails',
+    'is not a crash of a server that keeps running when %s fails',
     async (unit) => {
       const logs = {
         'store1/server.log': log4j(as('INFO', ...RUNNING)),
@@ -199,7 +209,7 @@ describe('what systemd says of a unit', () => {
         'store2/server.log': log4j(as('INFO', starts(0), serves(2, 140))),
         'store2/syslog': syslog('store2')(MACHINE),
       };
-      expect(await told(logs)).toEqual([]);
+      expect(await rootCauses(logs)).toEqual([]);
     },
   );
 });

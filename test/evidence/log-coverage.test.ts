@@ -10,7 +10,7 @@ import { every, service } from '../synthetic/write-log.ts';
 const root = mkdtempSync(join(tmpdir(), 'dsdebug-tailed-'));
 afterAll(() => rmSync(root, { recursive: true }));
 
-async function analyse(logs: Logs): Promise<Analysis> {
+async function analyze(logs: Logs): Promise<Analysis> {
   const folder = mkdtempSync(join(root, 'logs-'));
   for (const [name, text] of Object.entries(logs)) writeFileSync(join(folder, name), `${text.trimEnd()}\n`);
   return (await analyzeLogs({ ...REQUEST, paths: [folder] }, { baseFolder: root })).analysis;
@@ -19,41 +19,45 @@ async function analyse(logs: Logs): Promise<Analysis> {
 const tail = (text: string, lines: number): string => text.trimEnd().split('\n').slice(-lines).join('\n');
 const work = (from: number, to: number, step = 1): string =>
   every(step, from, to, 'info "profile kept" "n":#');
-const cutWarning = ({ warnings }: Analysis): string | undefined =>
+const truncationWarning = ({ warnings }: Analysis): string | undefined =>
   warnings?.find((text) => text.includes('suggests tail'));
 
-describe('logs that were cut to their last lines', () => {
+describe('logs truncated to their last lines', () => {
   const [busy, calm] = [service('d1')(work(0, 200, 0.5)), service('d2')(work(0, 200))];
 
-  it('are named, with the time from which all are at hand', async () => {
-    const analysis = await analyse({ 'd1.log': tail(busy, 50), 'd2.log': tail(calm, 50) });
-    expect(cutWarning(analysis)).toMatch(
+  it('are reported, with the time from which all are complete', async () => {
+    const analysis = await analyze({ 'd1.log': tail(busy, 50), 'd2.log': tail(calm, 50) });
+    expect(truncationWarning(analysis)).toMatch(
       /^d1 and d2: exactly 50 lines, .* Lines before \S+:02:5\d\S* are missing/,
     );
   });
-  it('are named where they share a file', async () => {
+  it('are reported if they share a file', async () => {
     const lines = [tail(busy, 50), tail(calm, 50)].flatMap((text, i) =>
       text.split('\n').map((line) => `d${i + 1}  | ${line}`),
     );
-    expect(cutWarning(await analyse({ 'compose.log': lines.join('\n') }))).toContain('exactly 50 lines');
+    expect(truncationWarning(await analyze({ 'compose.log': lines.join('\n') }))).toContain(
+      'exactly 50 lines',
+    );
   });
-  it('are none of a length that nobody asks for', async () => {
-    expect(cutWarning(await analyse({ 'd1.log': tail(busy, 53), 'd2.log': tail(calm, 53) }))).toBeUndefined();
-  });
-  it('are none beside a longer one', async () => {
+  it('are not assumed for a length that is not round', async () => {
     expect(
-      cutWarning(await analyse({ 'd1.log': tail(busy, 100), 'd2.log': tail(calm, 137) })),
+      truncationWarning(await analyze({ 'd1.log': tail(busy, 53), 'd2.log': tail(calm, 53) })),
     ).toBeUndefined();
   });
-  it('are none that open with a start', async () => {
+  it('are not assumed next to a longer log', async () => {
+    expect(
+      truncationWarning(await analyze({ 'd1.log': tail(busy, 100), 'd2.log': tail(calm, 137) })),
+    ).toBeUndefined();
+  });
+  it('are not assumed if they begin with a startup', async () => {
     const whole = service('d1')(`0 info "server starting"\n${work(1, 200)}`)
       .split('\n')
       .slice(0, 100);
-    expect(cutWarning(await analyse({ 'd1.log': whole.join('\n') }))).toBeUndefined();
+    expect(truncationWarning(await analyze({ 'd1.log': whole.join('\n') }))).toBeUndefined();
   });
 });
 
-describe('a node that was missed before its log begins', () => {
+describe('a node that was unreachable before its log begins', () => {
   const caller = (name: string): string =>
     service(name)(
       `${work(0, 30, 2)}\n${every(2, 31, 49, 'warn "peer d1 is unreachable"')}\n${work(51, 90, 4)}`,
@@ -63,15 +67,15 @@ describe('a node that was missed before its log begins', () => {
       `50 warn "session closed" "err":"read ECONNRESET"\n${work(50.1, 90, 0.25)}`,
     ).split('\n');
     const logs = { 'd1.log': own.slice(0, lines).join('\n'), 'd2.log': caller('d2'), 'd3.log': caller('d3') };
-    return (await analyse(logs)).findings[0];
+    return (await analyze(logs)).findings[0];
   };
 
-  it('is not said to have stood still where that log was cut', async () => {
+  it('is not reported as paused if the log was truncated', async () => {
     const finding = await first(100);
     expect(finding).toMatchObject({ title: 'd1 did not respond', severity: 'medium' });
     expect(finding?.summary).toContain('were not collected');
   });
-  it('may have stood still where nothing says that it was cut', async () => {
+  it('may have paused if nothing suggests truncation', async () => {
     const finding = await first(103);
     expect(finding?.pattern).toBe('process-pause');
     expect(finding?.summary).toContain('it logged nothing earlier, or that part is missing');

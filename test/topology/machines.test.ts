@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import { groupBy } from '../../src/statistics/collections.ts';
+import { analyze, as, MACHINE, rootCauses } from '../evidence/machine-logs.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 import { evidenceOf, type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, syslog } from '../synthetic/write-log.ts';
-import { analysed, as, MACHINE, told } from './machine-logs.ts';
 
 const HOSTS = ['box1', 'box2', 'box3'];
 const PORTS = { nats: 4222, etcd: 2380 };
@@ -15,7 +15,7 @@ const starts = (second: number): string =>
 const works = (server: string, fromS: number, toS: number): string =>
   every(0.5, fromS, toS, server === 'etcd' ? 'applied entry #' : 'message # was handed on');
 
-/** What a server writes on a host, where some of box1 stand still from the 50th to the 80th second. */
+/** The lines of a server on a host. The `paused` servers of box1 pause from second 50 to 80. */
 function written(server: Server, host: string, paused: readonly Server[]): string[] {
   const whole = [starts(0), `1 this is ${server} of ${host}`, works(server, 2, 140)];
   if (!paused.includes(server)) return whole;
@@ -47,17 +47,17 @@ function inJournals(...paused: Server[]): Logs {
 }
 
 const titlesOf = async (logs: Logs): Promise<string[]> =>
-  (await analysed(logs)).findings.flatMap(({ role, title }) => (role === 'root-cause' ? title : []));
+  (await analyze(logs)).findings.flatMap(({ role, title }) => (role === 'root-cause' ? title : []));
 const namesIn = async (logs: Logs): Promise<string[]> =>
-  (await analysed(logs)).summary.nodes.map(({ node }) => node).sort();
+  (await analyze(logs)).summary.nodes.map(({ node }) => node).sort();
 
 describe.each([
   ['files of their own', inFiles],
   ['one journal', inJournals],
 ])('servers that share machines and write to %s', (_, logs) => {
-  it('are nodes of their own, and nothing is told where all is well', async () => {
+  it('are separate nodes, without findings in a healthy run', async () => {
     expect(await namesIn(logs())).toEqual(['etcd', 'nats'].flatMap((s) => HOSTS.map((h) => `${s}@${h}`)));
-    expect(await told(logs())).toEqual([]);
+    expect(await rootCauses(logs())).toEqual([]);
   });
 
   it('form one cluster per software', () => {
@@ -66,17 +66,17 @@ describe.each([
     expect(members.sort()).toEqual(['etcd@box1 etcd@box2 etcd@box3', 'nats@box1 nats@box2 nats@box3']);
   });
 
-  it.each(['nats', 'etcd'] as const)('do not hide that %s stands still', async (server) => {
-    expect(await told(logs(server))).toEqual(['process-pause box1 50']);
+  it.each(['nats', 'etcd'] as const)('do not hide a pause of %s', async (server) => {
+    expect(await rootCauses(logs(server))).toEqual(['process-pause box1 50']);
     expect(await titlesOf(logs(server))).toEqual([expect.stringMatching(`^${server}@box1 `)]);
   });
 
-  it('are told as their machine where both stand still', async () =>
+  it('are reported as their machine if both pause', async () =>
     expect(await titlesOf(logs('nats', 'etcd'))).toEqual([
       'box1 was paused, affecting nats@box1 and etcd@box1',
     ]));
 
-  it('are all asked for by the name of their machine', async () => {
+  it('are all selected by the name of their machine', async () => {
     const { analysis } = await analyzeLogs(
       { ...REQUEST, paths: ['.'], nodes: ['box1'] },
       { baseFolder: temporaryFolder(logs('etcd')) },
@@ -89,7 +89,7 @@ describe.each([
   ['$1-$2', 'box1-nats'],
   ['$2_$1', 'nats_box1'],
   ['$2/$1', 'nats/box1'],
-])('logs that are called %s after host and server', (shape, first) => {
+])('logs named %s after host and server', (shape, first) => {
   const called = (networkOf: (file: string) => number): Logs =>
     Object.fromEntries(
       Object.entries(inFiles('nats', 'etcd')).map(([file, text]) => [
@@ -98,12 +98,12 @@ describe.each([
       ]),
     );
 
-  it('are of one machine where they tell one address, and keep their names', async () => {
-    expect(await told(called(() => 1))).toEqual(['process-pause box1 50']);
+  it('are one machine if they log the same address, and keep their names', async () => {
+    expect(await rootCauses(called(() => 1))).toEqual(['process-pause box1 50']);
     expect(await namesIn(called(() => 1))).toContain(first);
   });
-  it('are not where each has an address of its own', async () =>
-    expect(await told(called((file) => (file.includes('nats') ? 1 : 2)))).not.toContain(
+  it('are separate machines if their addresses differ', async () =>
+    expect(await rootCauses(called((file) => (file.includes('nats') ? 1 : 2)))).not.toContain(
       'process-pause box1 50',
     ));
 });
@@ -122,13 +122,13 @@ describe('the logs of one machine', () => {
   it.each([
     ['a server and its supervisor', 'postgresql.log', 'patroni.log'],
     ['a server and what watches another', 'postgresql.log', 'redis-exporter.log'],
-    ['a coordinator and a log of no name', 'zookeeper.log', 'gc.log'],
-    ['a server and a log that is called after the machine', 'etcd.log', 'console.log'],
+    ['a coordinator and a generically named log', 'zookeeper.log', 'gc.log'],
+    ['a server and a log that is named after the machine', 'etcd.log', 'console.log'],
   ])('stay one node: %s', async (_, one, other) =>
     expect(await namesIn(machines(one, other))).toEqual(['kafka1', 'kafka2']),
   );
 
-  it('are two where a coordinator and a log of no name each tell of their own leader', async () =>
+  it('are two nodes if a coordinator and a generically named log each have their own leader', async () =>
     expect(await namesIn(machines('zookeeper.log', 'server.log', '5 became leader at term 2'))).toEqual([
       'kafka1',
       'kafka2',
@@ -137,15 +137,14 @@ describe('the logs of one machine', () => {
     ]));
 });
 
-describe('a server beside a log that may be of another program', () => {
+describe('a server next to a log that may belong to another program', () => {
   const beside = (file: string): Logs => ({
     ...inFiles(),
     ...Object.fromEntries(HOSTS.map((host) => [`${host}/${file}`, log4j(`3 INFO ${host} has room`)])),
   });
 
-  it('goes by the name of its machine', async () =>
-    expect(await namesIn(beside('shop.log'))).toContain('box1'));
-  it('keeps its own where any server writes such a log', async () =>
+  it('has the name of its machine', async () => expect(await namesIn(beside('shop.log'))).toContain('box1'));
+  it('keeps its own name if any server may write such a log', async () =>
     expect(await namesIn(beside('gc.log'))).toContain('nats@box1'));
 });
 
@@ -156,13 +155,13 @@ describe('the log of a server that no other machine has', () => {
     [`box1/${file}`]: log4j(as('INFO', starts(0))),
   });
 
-  it('is that of the machine in whose folder it lies', async () =>
+  it('belongs to the machine whose folder holds it', async () =>
     expect(await namesIn(beside('redis/redis-server.log'))).toEqual(['box1', 'box2']));
-  it('is a node where it is called after no known server', async () =>
+  it('is a node if it is not named after a known server', async () =>
     expect(await namesIn(beside('shop.log'))).toContain('shop'));
 });
 
-describe('what systemd says in a log that servers share', () => {
+describe('a systemd record in a log that servers share', () => {
   const journal = (...etcd: string[]): Logs => ({
     'box1.log': syslog('box1')(as('nats-server[90]:', starts(0), works('nats', 2, 140)), ...etcd, MACHINE),
   });
@@ -173,19 +172,19 @@ describe('what systemd says in a log that servers share', () => {
       as('etcd[95]:', starts(60), works('etcd', 62, 140)),
     );
 
-  it('is said of the one whose unit it names', async () =>
+  it('applies to the server whose unit it names', async () =>
     expect(
       await titlesOf(restarted('etcd.service: Main process exited, code=killed, status=9/KILL')),
     ).toEqual([expect.stringMatching(/^etcd@box1 /)]));
-  it('excuses that one where it is stopped', async () =>
-    expect(await told(restarted('Stopping etcd.service - Key-value store...'))).toEqual([]));
-  it('excuses no other', async () =>
+  it('makes the stop of that server a planned one', async () =>
+    expect(await rootCauses(restarted('Stopping etcd.service - Key-value store...'))).toEqual([]));
+  it('does not explain the stop of another', async () =>
     expect(await titlesOf(restarted('Stopping nats.service - Messages...'))).toContainEqual(
       expect.stringMatching(/^etcd@box1 /),
     ));
 });
 
-describe('a client that calls a machine of several servers by its name alone', () => {
+describe('a client that calls a shared machine by name only', () => {
   const missing = (port: string): Logs => ({
     ...inFiles(),
     'shop.log': log4j(
@@ -194,10 +193,10 @@ describe('a client that calls a machine of several servers by its name alone', (
       every(2, 52, 80, 'ERROR connect to box1: no route to host'),
     ),
   });
-  const touched = async (logs: Logs): Promise<string[]> => (await analysed(logs)).findings[0]?.nodes ?? [];
+  const touched = async (logs: Logs): Promise<string[]> => (await analyze(logs)).findings[0]?.nodes ?? [];
 
-  it('means the one whose port it names elsewhere', async () =>
+  it('means the server whose port it mentions elsewhere', async () =>
     expect(await touched(missing(':2379'))).toContain('etcd@box1'));
-  it('means the one that holds the data where it names no port', async () =>
+  it('means the data store if it mentions no port', async () =>
     expect(await touched(missing(''))).toContain('nats@box1'));
 });

@@ -1,7 +1,62 @@
 import { describe, expect, it } from 'vitest';
 import { groupBy } from '../../src/statistics/collections.ts';
+import { clusterByTemplates, mergeListedPeers } from '../../src/topology/clusters.ts';
+import type { Node } from '../../src/topology/node.ts';
+import { NodeDirectory } from '../../src/topology/node-directory.ts';
 import { diagnoseLogs, evidenceOf, type Logs } from '../synthetic/diagnose-logs.ts';
+import { nodeOf } from '../synthetic/observations.ts';
 import { every, hashicorp, redis, service } from '../synthetic/write-log.ts';
+
+/** The cluster of each node, given its template ids. */
+function clustersByTemplates(templates: Record<string, number[]>): string[] {
+  const nodes = Object.keys(templates).map(nodeOf);
+  clusterByTemplates(nodes, (log) => templates[log.replace('.log', '')] ?? []);
+  return nodes.map(({ cluster }) => cluster);
+}
+
+describe('nodes that log the same templates', () => {
+  const templates = [1, 2, 3, 4, 5, 6];
+
+  it('are one cluster whatever their names', () =>
+    expect(clustersByTemplates({ north: templates, db1: templates, db2: [...templates, 7] })).toEqual([
+      'north',
+      'north',
+      'north',
+    ]));
+
+  it('are not if they share only startup and shutdown lines, and one is closer to its siblings', () =>
+    expect(
+      clustersByTemplates({ booking: templates, seats1: [1, 2, 20, 21], seats2: [1, 2, 20, 21, 5, 6] }),
+    ).toEqual(['booking', 'seats', 'seats']));
+});
+
+function clustersAfter(signal: string, observer: string, named: readonly string[]): string[] {
+  const directory = new NodeDirectory();
+  const nodes = new Map<string, Node>(
+    ['oslo', 'rome', 'cairo', 'billing'].map((name) => [name, directory.add(name, [`${name}.log`])]),
+  );
+  const node = (name: string): Node => nodes.get(name) ?? directory.addHost(name);
+  mergeListedPeers(directory.nodes, [{ signal, observer: node(observer), named: named.map(node) }]);
+  return directory.nodes.map(({ cluster }) => cluster);
+}
+
+describe('members that list each other', () => {
+  it('merges the clusters of all nodes in a membership list', () => {
+    expect(clustersAfter('members-listed', 'rome', ['oslo', 'rome', 'cairo'])).toEqual([
+      'rome',
+      'rome',
+      'rome',
+      'billing',
+    ]);
+  });
+  it.each([
+    ['a list logged by a non-member', 'members-listed', 'billing', ['oslo', 'rome']],
+    ['a member that lists itself alone', 'members-listed', 'rome', ['rome']],
+    ['another signal about several nodes', 'peer-unreachable', 'rome', ['rome', 'oslo']],
+  ])('leaves clusters unchanged: %s', (_, signal, observer, named) => {
+    expect(clustersAfter(signal, observer, named)).toEqual(['oslo', 'rome', 'cairo', 'billing']);
+  });
+});
 
 /** Three servers in a subnet that name each other; the first takes the lead at the given seconds. */
 function raft(name: string, subnet: number, leads: readonly number[] = [], more = ''): Logs {
@@ -32,7 +87,7 @@ function shard(name: string, subnet: number, more = ''): Logs {
   return Object.fromEntries([1, 2].map((i) => [`cache-${name}${i}.log`, log(i)]));
 }
 
-/** The nodes that are taken for one cluster, each. */
+/** The members of each cluster. */
 function clustersOf(logs: Logs): string[] {
   const { nodes } = evidenceOf(logs);
   const families = groupBy(nodes, ({ cluster: family }) => family);
@@ -51,22 +106,22 @@ describe('two clusters of one software', () => {
       2 info "connected" "addr":"10.0.2.1:8300"`),
   };
 
-  it('are told apart, though one client uses both', () => {
+  it('are separate even if one client uses both', () => {
     const logs = { ...alike({ ...raft('kv-a', 1), ...raft('kv-b', 2) }), ...client };
     expect(clustersOf(logs)).toEqual(['kv-1 kv-2 kv-3', 'kv-4 kv-5 kv-6', 'shop']);
   });
 
-  it('are one where a member of one names a member of the other', () => {
+  it('are one if a member of one mentions a member of the other', () => {
     const joins = '3 [INFO]  raft: added peer, starting replication: peer=10.0.2.1:8300';
     expect(clustersOf(alike({ ...raft('kv-a', 1, [], joins), ...raft('kv-b', 2) }))).toHaveLength(1);
   });
 
-  it('make no churn of elections that are few in each', () => {
+  it('do not add up to election churn', () => {
     const logs = alike({ ...raft('kv-a', 1, [50, 70, 90]), ...raft('kv-b', 2, [60, 80, 100]) });
     expect(diagnoseLogs({ ...logs, ...client })).toEqual([]);
   });
 
-  it('leave the churn of one at its members', () => {
+  it('keep the churn of one to its own members', () => {
     const logs = alike({ ...raft('kv-a', 1, [50, 60, 70, 80, 90]), ...raft('kv-b', 2, [65]) });
     const [first] = diagnoseLogs({ ...logs, ...client });
     expect(first?.pattern).toBe('leader-election-churn');
@@ -74,17 +129,17 @@ describe('two clusters of one software', () => {
   });
 });
 
-describe('pairs that name nobody but each other', () => {
+describe('pairs that mention only each other', () => {
   const pairs = (more: string): Logs => alike({ ...shard('a', 1, more), ...shard('b', 2, more) });
 
-  it('are clusters of their own where they have nothing in common', () => {
+  it('are separate clusters if they have nothing in common', () => {
     expect(clustersOf(pairs(''))).toEqual(['cache-1 cache-2', 'cache-3 cache-4']);
   });
 
   it.each([
-    ['speak of one id', `50 M * Marking node ${'5f3a9c01'.repeat(5)} as failing (quorum reached).`],
+    ['mention the same id', `50 M * Marking node ${'5f3a9c01'.repeat(5)} as failing (quorum reached).`],
     ['lose their quorum together', '50 M # Cluster state changed: fail'],
-  ])('are the shards of one where they %s', (_, line) => {
+  ])('are shards of one cluster if they %s', (_, line) => {
     expect(clustersOf(pairs(line))).toHaveLength(1);
   });
 });

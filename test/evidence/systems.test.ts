@@ -39,18 +39,18 @@ const systemsOf = (logs: Logs): string[][] =>
 const gone = 'error "panic: runtime error: invalid memory address" "exit":2';
 
 describe('logs of several systems', () => {
-  it('are diagnosed apart where nobody names the other and they were taken at different times', () => {
+  it('are diagnosed separately if they do not mention each other and were collected at different times', () => {
     expect(systemsOf({ ...members(0, 100), ...caches(40, 200) })).toEqual([
       ['etcd1', 'etcd2', 'etcd3'],
       ['redis1', 'redis2'],
     ]);
   });
 
-  it('are one system where they begin together in one folder, though a part falls silent', () => {
+  it('are one system if they start together in one folder, even if some stop early', () => {
     expect(systemsOf({ ...members(0, 100), ...caches(3, 200) })).toHaveLength(1);
   });
 
-  it('are one system too where each node has a folder there, and two where each system has one', () => {
+  it('are one system with a folder per node, and two with a folder per system', () => {
     const laidOut = (folderOf: (node: string) => string): Logs =>
       Object.fromEntries(
         Object.entries({ ...members(0, 100), ...caches(3, 200) }).map(([file, text]) => [
@@ -62,7 +62,7 @@ describe('logs of several systems', () => {
     expect(systemsOf(laidOut((node) => `${node.slice(0, -1)}-cluster/${node}`))).toHaveLength(2);
   });
 
-  it('tell of no death where the logs of one end before those of the other', () => {
+  it('show no crash if the logs of one end earlier', () => {
     const last = `${every(1, 1, 100, 'info "applied request" "index":#')}\n99.9 ${gone}`;
     expect(diagnoseLogs(members(0, 100, { 3: last })).filter(({ severity }) => severity !== 'low')).toEqual(
       [],
@@ -71,7 +71,7 @@ describe('logs of several systems', () => {
     expect(beside.filter(({ severity }) => severity !== 'low')).toEqual([]);
   });
 
-  it('tell of a death within one as they do without the other', () => {
+  it('show a crash in one as they would without the other', () => {
     const early = { 3: `${every(1, 1, 50, 'info "applied request" "index":#')}\n50 ${gone}` };
     for (const beside of [{}, caches(40, 200)]) {
       const [first] = diagnoseLogs({ ...members(0, 100, early), ...beside });
@@ -82,24 +82,24 @@ describe('logs of several systems', () => {
   it.each([
     ['they were taken at one moment', { ...members(0, 200), ...caches(40, 200), 'redis2.log': '' }],
     ['nobody names anybody', shop('orders', 'payment', 'mail')],
-  ])('stay one where %s', (_, logs) => {
+  ])('stay one system if %s', (_, logs) => {
     expect(systemsOf(logs)).toHaveLength(1);
   });
 
-  it('stay one where one names the other, though its logs end earlier', () => {
+  it('stay one system if one mentions the other, even if its logs end earlier', () => {
     const names = every(1, 41, 200, 'M * Connection to etcd at 10.0.1.2:2379 is up, lease #');
     const logs = { ...members(0, 100), 'redis1.log': redis(1)(names) };
     expect(systemsOf(logs)).toHaveLength(1);
   });
 
-  it('are one where some wrote at their start alone', () => {
+  it('are one system if some nodes log only at startup', () => {
     const quiet = Object.fromEntries(
       ['db', 'cache', 'search'].map((name) => [`${name}.log`, service(name)('1 info "ready to serve"')]),
     );
     expect(systemsOf({ ...shop('orders', 'payment'), ...quiet })).toHaveLength(1);
   });
 
-  it('leave a node that dies early and knows nobody with those that began with it', () => {
+  it('keep an unrelated node that crashes early with those that started with it', () => {
     const mail = service('mail')(every(1, 0, 50, 'info "request done" "n":#'));
     const logs = { ...shop('orders', 'payment'), 'mail.log': mail, ...caches(90, 300) };
     expect(systemsOf(logs)).toEqual([
@@ -112,7 +112,7 @@ describe('logs of several systems', () => {
 const within = (folder: string, logs: Logs): Logs =>
   Object.fromEntries(Object.entries(logs).map(([file, text]) => [`${folder}/${file}`, text]));
 
-describe('clusters whose logs were taken at one moment', () => {
+describe('clusters whose logs were collected at the same time', () => {
   const platform = { ...members(0, 200), ...caches(0, 200) };
   const slow = (fromS: number): string =>
     `${every(1, 1, 200, 'info "applied request" "index":#')}
@@ -121,14 +121,14 @@ describe('clusters whose logs were taken at one moment', () => {
     'orders.log': service('orders')(every(1, fromS, fromS + 20, 'error "request timed out"')),
   });
 
-  it('are diagnosed apart where none speaks of the other', () => {
+  it('are diagnosed separately if neither mentions the other', () => {
     expect(systemsOf(platform)).toEqual([
       ['etcd1', 'etcd2', 'etcd3'],
       ['redis1', 'redis2'],
     ]);
   });
 
-  it('take along whoever logs into a folder of theirs', () => {
+  it('include the nodes that log to their folders', () => {
     const logs = {
       ...within('store', members(0, 200)),
       ...within('sessions', { ...caches(0, 200), ...shop('mail') }),
@@ -136,12 +136,12 @@ describe('clusters whose logs were taken at one moment', () => {
     expect(systemsOf(logs)).toContainEqual(['mail', 'redis1', 'redis2']);
   });
 
-  it('stay with a service whose troubles come with theirs', () => {
+  it('stay with a service whose errors coincide with theirs', () => {
     const logs = { ...platform, ...members(0, 200, { 1: slow(100) }), ...waiting(100) };
     expect(systemsOf(logs)).toContainEqual(['etcd1', 'etcd2', 'etcd3', 'orders']);
   });
 
-  it('are apart from a service that is troubled at another time', () => {
+  it('are separate from a service whose errors come at another time', () => {
     const logs = { ...platform, ...members(0, 200, { 1: slow(100) }), ...waiting(40) };
     expect(systemsOf(logs)).toContainEqual(['etcd1', 'etcd2', 'etcd3']);
   });
