@@ -1,17 +1,17 @@
 import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { COLON, isDigit, SPACE } from './text/chars.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import { CLOSE_BRACKET, COLON, isDigit, SPACE } from './text/chars.ts';
 
 const MAX_PREFIX = 200;
 
-/** Reads access logs: anything that begins with an address or an id and has a bracketed time soon (`1.2.3.4 - - [11/Mar/2024:10:15:24 +0000] "GET / HTTP/1.1" 200 5678`). */
-export function readAccessLog(text: string, context: FormatContext): ReadResult {
+/** Reads a line with an address or an ID, then a bracketed timestamp, then usually a quoted request. */
+function readAccessLog(text: string, context: FormatContext): ReadResult {
   const open = text.indexOf(' [');
-  // Before a colon stands who writes the line.
+  // A word with a colon names the writer of the line, not a client.
   if (open <= 0 || open > MAX_PREFIX || codeAt(text, open - 1) === COLON) return undefined;
   if (!isDigit(codeAt(text, open + 2)) || !context.time.readAt(text, open + 2)) return undefined;
   const close = context.time.end;
-  if (codeAt(text, close) !== 93) return undefined;
+  if (codeAt(text, close) !== CLOSE_BRACKET) return undefined;
   const timeMs = context.time.ms;
   const quote = text.indexOf('"', close);
   if (quote < 0) return createEvent('access-log', text.slice(close + 2), { timeMs });
@@ -20,7 +20,7 @@ export function readAccessLog(text: string, context: FormatContext): ReadResult 
   return createEvent('access-log', request, { timeMs, fields: responseFields(text, end) });
 }
 
-/** Status and bytes behind the request. */
+/** The status and the size that follow the request. */
 function responseFields(text: string, quote: number): Record<string, unknown> | undefined {
   if (quote < 0 || codeAt(text, quote + 1) !== SPACE) return undefined;
   const match = /^ (\d{3}) (\d+|-)(?: |$)/.exec(text.slice(quote + 1, quote + 24));
@@ -30,8 +30,35 @@ function responseFields(text: string, quote: number): Record<string, unknown> | 
 
 const TAG = /^\[[a-z]{2,16}\] (?=\S{3,45} \S{1,64} \S{1,64} \[\d)/;
 
-/** Reads requests behind a tag that tells them from other records of their file, as InfluxDB's: `[httpd] 10.0.0.1 - - [15/Jan/2024:10:30:45 +0000] ...`. */
-export function readTaggedAccess(text: string, context: FormatContext): ReadResult {
+/** Reads a request after a tag that sets it apart from the other records of its file, as in InfluxDB. */
+function readTaggedAccess(text: string, context: FormatContext): ReadResult {
   const tag = TAG.exec(text)?.[0];
   return tag === undefined ? undefined : readAccessLog(text.slice(tag.length), context);
 }
+
+/** The Common Log Format of Apache and nginx, and its relatives. */
+export const accessLogFormat: LogFormat = {
+  name: 'access-log',
+  lead: /^(?:[\da-z:]|[A-Z]\d)/,
+  parse: readAccessLog,
+  samples: [
+    {
+      text: '10.0.0.1 - - [15/Jan/2024:10:30:45 +0000] "GET / HTTP/1.1" 200 5678',
+      time: '2024-01-15T10:30:45.000Z',
+      message: 'GET / HTTP/1.1',
+    },
+  ],
+};
+
+export const taggedAccessLogFormat: LogFormat = {
+  name: 'tagged-access-log',
+  lead: /^\[[a-z]/,
+  parse: readTaggedAccess,
+  samples: [
+    {
+      text: '[httpd] 10.0.0.1 - - [15/Jan/2024:10:30:45 +0000] "GET /ping HTTP/1.1" 204 0',
+      time: '2024-01-15T10:30:45.000Z',
+      message: 'GET /ping HTTP/1.1',
+    },
+  ],
+};

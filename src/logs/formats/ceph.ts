@@ -1,7 +1,7 @@
-import { type LogEvent } from '../event.ts';
+import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { isLower } from './text/chars.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import { DOT, isLower } from './text/chars.ts';
 import { levelInside } from './text/levels.ts';
 
 const DAEMON = String.raw`(?:mon|osd|mds|mgr|rgw|client)\.[\w-]{1,40}`;
@@ -9,8 +9,7 @@ const OWN = /^ ([0-9a-f]{6,16}) +(-?\d{1,2}) (?=\S)/;
 const STREAM = new RegExp(`^(${DAEMON})[@ :]`);
 const CLUSTER = new RegExp(String.raw`^ (${DAEMON}) \(${DAEMON}\) \d+ : \w+ (?=\[)`);
 
-/** Reads Ceph behind its time: a daemon's own log (`7f12 -1 mon.a@0(leader) e1 message`) and the cluster's (`mon.a (mon.0) 123 : cluster [WRN] message`). */
-export function readCeph(text: string, pos: number, context: FormatContext): ReadResult {
+function readCeph(text: string, pos: number, context: FormatContext): ReadResult {
   const head = text.slice(pos, pos + 160);
   const own = OWN.exec(head);
   if (own) {
@@ -28,36 +27,77 @@ export function readCeph(text: string, pos: number, context: FormatContext): Rea
   });
 }
 
-/** What a daemon that dies writes once more of its past, from its own start on: none of it happens now. */
-export const CEPH_DUMP = 'ceph-dump';
+const CEPH_DUMP = 'ceph-dump';
 
-/** Reads the line with which such a dump begins. */
-export function readCephDump(text: string): ReadResult {
+function readCephDump(text: string): ReadResult {
   return text === '--- begin dump of recent events ---' ? createEvent(CEPH_DUMP, text, {}) : undefined;
 }
 
-/** What ends a dump that was broken off. The maps of the cluster in it have times too, but none in this place. */
+/**
+ * A regular record, which ends a truncated dump. Cluster maps in a dump have timestamps too, but not here.
+ */
 const OWN_RECORD = /^(?:(?:debug |\[)?\d{4}-\d\d-\d\d|\{")/;
 
-/** Whether a line goes on with an open dump; with its last one that becomes a record like any other. */
-export function continuesCephDump(dump: LogEvent, text: string): boolean {
+/** The closing line turns the dump into an ordinary record, which takes no more lines by this rule. */
+function continuesCephDump(dump: LogEvent, text: string): boolean {
   if (text === '--- end dump of recent events ---') dump.format = 'ceph';
   return !OWN_RECORD.test(text);
 }
 
 const REPLAYED = /^ {0,5}-\d{1,5}> \d{4}-[\d:.+TZ -]{15,32} [0-9a-f]{6,16} +\d/;
 
-/** Whether a line of a dump (`-812> TIME ...`) is of the past, and no error. */
+/** Whether a line of a dump (`-812> TIME ...`) replays an earlier record that is not an error. */
 export function isReplayed(line: string): boolean {
   return REPLAYED.test(line);
 }
 
-/** Ceph's lines go on with a thread in hexadecimal or with a daemon's name. */
-export function readCephLine(text: string, pos: number, context: FormatContext): ReadResult {
+/** A quick test for a hexadecimal thread ID or a daemon name after the timestamp. */
+function readCephLine(text: string, pos: number, context: FormatContext): ReadResult {
   const c = codeAt(text, pos + 1);
-  const daemon = codeAt(text, pos + 4) === 46 && isLower(c);
+  const daemon = codeAt(text, pos + 4) === DOT && isLower(c);
   // The thread is an address: `7f…` on x86, lower under newer kernels, `ffff…` on Arm.
-  return daemon || c === 55 || (c === 102 && codeAt(text, pos + 2) === 102)
+  return daemon || text[pos + 1] === '7' || text.startsWith('ff', pos + 1)
     ? readCeph(text, pos, context)
     : undefined;
 }
+
+/** A Ceph daemon's own log, and the cluster log. */
+export const cephFormat: LogFormat = {
+  name: 'ceph',
+  after: 'time',
+  lead: /^ [7a-z]/,
+  parse: readCephLine,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45.123+0000 7f12ab34c700 -1 osd.3 12 no reply from osd.1',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'osd.3',
+      message: 'osd.3 12 no reply from osd.1',
+    },
+    {
+      text: '2024-01-15T10:30:45.123+0000 mon.a (mon.0) 123 : cluster [WRN] 1 osds down',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'warn',
+      node: 'mon.a',
+      message: '[WRN] 1 osds down',
+    },
+  ],
+};
+
+/**
+ * The earlier records that a crashing daemon prints again. They form one record, since none of them is
+ * current.
+ */
+export const cephDumpFormat: LogFormat = {
+  name: CEPH_DUMP,
+  lead: /^--/,
+  parse: readCephDump,
+  takesLine: continuesCephDump,
+  samples: [
+    {
+      text: '--- begin dump of recent events ---\n  -812> 2024-01-15T10:30:45.123+0000 7f12ab34c700  5 tick',
+      message: '--- begin dump of recent events ---',
+    },
+  ],
+};

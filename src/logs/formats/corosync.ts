@@ -1,9 +1,8 @@
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { tokenEnd } from './text/chars.ts';
 import { levelInside, levelOfWord } from './text/levels.ts';
 
-/** Reads Corosync's file log behind its time: `[pid] host corosync notice  [TOTEM ] message`. */
-export function readCorosync(text: string, pos: number, context: FormatContext): ReadResult {
+function readCorosync(text: string, pos: number, context: FormatContext): ReadResult {
   const match = /^ \[(\d{1,10})\] ([\w.-]{1,80}) ([\w-]{1,40}) +(?=\w)/.exec(text.slice(pos, pos + 160));
   if (!match) return undefined;
   const timeMs = context.time.ms;
@@ -18,3 +17,20 @@ export function readCorosync(text: string, pos: number, context: FormatContext):
     pid: Number(match[1]),
   });
 }
+
+/** Corosync's log file. */
+export const corosyncFormat: LogFormat = {
+  name: 'corosync',
+  after: 'named-time',
+  lead: /^ \[/,
+  parse: readCorosync,
+  samples: [
+    {
+      text: 'Jan 15 10:30:45 [812] db-1 corosync warning [TOTEM ] token lost',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'warn',
+      node: 'db-1',
+      message: 'warning [TOTEM ] token lost',
+    },
+  ],
+};

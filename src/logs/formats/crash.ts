@@ -1,46 +1,29 @@
-import { type LogEvent } from '../event.ts';
-import { isProblem } from '../event.ts';
+import { isProblem, type LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { createEvent } from './format.ts';
-import { SLASH } from './text/chars.ts';
+import { createEvent, type LogFormat } from './format.ts';
+import { isSpace, SLASH } from './text/chars.ts';
 import { pythonErrorOffset, startsPythonTrace } from './traces/python.ts';
 
-/** First lines of what runtimes print when a process dies without a log: Go, Rust, Java, Python, PHP, Erlang, V8, C++, sanitizers, a shell. */
+/** First lines of crash output from Go, Rust, Java, Python, PHP, Erlang, V8, C++, sanitizers and shells. */
 const FATAL =
   /^(?:panic: |fatal error: |FATAL ERROR: |Fatal Python error: |thread '[^']*' (?:\(\d+\) )?panicked at |terminate called |Segmentation fault|Killed$|\*\*\* (?:stack smashing|Error in)|PHP Fatal error: |Unhandled [Ee]xception|# A fatal error has been detected|#\s+There is insufficient memory|\[signal SIG|SIG[A-Z]{3,6}: |Runtime terminating during boot|Error occurred during initialization of (?:VM|boot layer)|Error: (?:Could not find or load main class|Unable to access jarfile) )/;
 const ERROR = /^(?:Exception in thread "|Uncaught |unhandledRejection|Unhandled promise rejection)/;
-/** Node prints the place of the throw first; what it parsed for the program (a JSON text) has no file. */
+/**
+ * Node prints the location of the throw first. Text that it parsed for the program, such as JSON, has no
+ * file.
+ */
 const NODE =
   /^(?:node:[\w/]{1,80}|<anonymous_script>|file:\/\/\S{1,300}|\/\S{1,300}\.[cm]?[jt]s|internal\/\S{1,120}\.js):\d+$/;
 const RUBY = /^\/\S{1,300}\.rb:\d+:in [`'].{1,2000} \([A-Z][\w:]{0,100}\)$/;
 
-/** First two characters of the wordings above, so that other lines cost a glance. */
+/** The first two characters of `FATAL` and `NODE`, to reject other lines quickly. */
 const PREFIXES = new Set(
-  [
-    'pa',
-    'fa',
-    'FA',
-    'Fa',
-    'th',
-    'te',
-    'Se',
-    '**',
-    'PH',
-    'Un',
-    '# ',
-    '[s',
-    'SI',
-    'no',
-    'fi',
-    'in',
-    '<a',
-    'Ru',
-    'Er',
-    'Ki',
-  ].map((two) => (two.charCodeAt(0) << 8) | two.charCodeAt(1)),
+  'pa,fa,FA,Fa,th,te,Se,**,PH,Un,# ,[s,SI,no,fi,in,<a,Ru,Er,Ki'
+    .split(',')
+    .map((two) => (two.charCodeAt(0) << 8) | two.charCodeAt(1)),
 );
 
-/** Reads the first line of a crash report; the lines behind it belong to it. */
+/** Reads the first line of a crash report. */
 export function readCrash(text: string): LogEvent | undefined {
   if (codeAt(text, 0) !== SLASH && !PREFIXES.has((codeAt(text, 0) << 8) | codeAt(text, 1))) return undefined;
   if (FATAL.test(text)) return createEvent('crash', text, { level: 'fatal' });
@@ -48,34 +31,37 @@ export function readCrash(text: string): LogEvent | undefined {
   return undefined;
 }
 
-/** First lines of a stack trace, which continue a record where one is open and are a crash of their own where none is. */
+/**
+ * Reads the first line of a stack trace. The trace continues the open record, or else is a crash report
+ * itself.
+ */
 export function readTrace(text: string): LogEvent | undefined {
   return ERROR.test(text) || startsPythonTrace(text)
     ? createEvent('crash', text, { level: 'error' })
     : undefined;
 }
 
-/** Node's report begins with the place of the throw, and Python's with its frames: the error stands in a later line. */
+/** The error line of a Node report, which comes after the location of the throw. */
 const NODE_ERROR = /^(?:\[?\w*(?:Error|Exception)\b|Uncaught )/;
-/** Rust and C++ tell first where or what was thrown, and in the next line why. */
+/** Rust and C++ print where or what was thrown first, and the reason on the next line. */
 const REASON_FOLLOWS = /^(?:thread '.{1,300} panicked at \S{1,300}:$|terminate called after throwing )/;
 const TRAILER = /^(?:$|note: |stack backtrace:|Aborted)/;
-/** The first line of a trace that reaches up to where its program began, or of Python's the first frame. */
+/** The first line of a Java trace of the main thread, or a Python frame at the top level of the program. */
 const MAIN_THREAD =
   /^(?:Exception in thread "main" |[\s|]{1,8}File ".{1,300}", line \d+, in (?:<module>|_run_module_as_main)$)/;
 const ENTRY_CALL = /^[\s|]{1,10}(?:sys\.exit\(|asyncio\.run\(|main\(\))/;
 
-/** Gives a crash report whose lines are all there its error for a message. */
-export function finishCrash(event: LogEvent): void {
+/** Makes the error line the message of a crash report. */
+function finishCrash(event: LogEvent): void {
   const { raw, rest = [] } = event.own ?? event;
   const offset = errorOffset([raw, ...rest], 0);
   if (offset > 0) event.message = rest[offset - 1]?.trim() ?? event.message;
 }
 
 /**
- * In which line of a record (0: the first) the error stands that nobody handled, so that its process ended; undefined where
- * it holds none. A trace has no header and joins whatever was logged before it; one behind a warning or an error may be its own,
- * unless it reaches up to the call of the whole program.
+ * The offset of the line in a record that holds the unhandled error that ended the process, if there is one.
+ * A trace has no header, so it joins whatever was logged before it. After a warning or an error it may be
+ * that record's own trace, and counts only if it reaches the program's entry point.
  */
 export function unhandledErrorOffset(event: LogEvent): number | undefined {
   const { raw, rest = [] } = event.own ?? event;
@@ -88,22 +74,25 @@ export function unhandledErrorOffset(event: LogEvent): number | undefined {
   );
   if (at < 0 || (!isReport && isProblem(event.level) && !isOutermost(lines, at))) return undefined;
   const offset = errorOffset(lines, startsPythonTrace(lines[at - 1]) ? at - 1 : at);
-  // Whoever is told to stop from a keyboard has not crashed.
+  // Ctrl-C is not a crash.
   return lines[offset]?.startsWith('KeyboardInterrupt') ? undefined : offset;
 }
 
-/** Whether the frame at which a trace begins is one around which no program catches errors and goes on. */
+/** Whether the first frame of a trace is one around which programs do not catch errors and continue. */
 function isOutermost(lines: readonly string[], at: number): boolean {
   return !lines[at]?.endsWith('<module>') || ENTRY_CALL.test(lines[at + 1] ?? '');
 }
 
-/** The time of a record's line (0: the first). A report that has only joined the record has none: that may be hours older. */
+/**
+ * The time of the line at `offset` in a record. A crash report that only joined the record has none, since
+ * the record may be hours older.
+ */
 export function timeOfLine(event: LogEvent, offset: number): number | undefined {
   const hasJoined = offset > 0 && event.format !== 'crash' && unhandledErrorOffset(event) !== undefined;
   return hasJoined ? undefined : event.timeMs;
 }
 
-/** Where the error stands of a report that begins at `from`. */
+/** The offset of the error line of the report that starts at `from`. */
 function errorOffset(lines: readonly string[], from: number): number {
   const first = lines[from] ?? '';
   if (startsPythonTrace(first)) return Math.max(from, pythonErrorOffset(lines));
@@ -114,3 +103,31 @@ function errorOffset(lines: readonly string[], from: number): number {
     );
   return REASON_FOLLOWS.test(first) && !TRAILER.test(lines[from + 1] ?? '') ? from + 1 : from;
 }
+
+const CRASH_PREFIX_CHARS = 7;
+
+/** Whether a line starts like the open crash report, which means that the restarted process crashed again. */
+export function repeatsCrash(record: LogEvent, text: string): boolean {
+  return (record.own ?? record).raw.slice(0, CRASH_PREFIX_CHARS) === text.slice(0, CRASH_PREFIX_CHARS);
+}
+
+function continuesCrash(record: LogEvent, text: string): boolean {
+  return isSpace(codeAt(text, 0)) || (readCrash(text) !== undefined && !repeatsCrash(record, text));
+}
+
+/** What a runtime prints, without a log header, when a process crashes. */
+export const crashFormat: LogFormat = {
+  name: 'crash',
+  lead: /^(?:[A-Za-z][A-Za-z]|\/|<a)/,
+  parse: readCrash,
+  takesLine: continuesCrash,
+  finish: finishCrash,
+  samples: [
+    { text: 'panic: nil map\n\ngoroutine 1 [running]:', level: 'fatal', message: 'panic: nil map' },
+    {
+      text: '/srv/api.js:12\n  throw error;\n  ^\nTypeError: boom',
+      level: 'fatal',
+      message: 'TypeError: boom',
+    },
+  ],
+};

@@ -1,19 +1,20 @@
 import { codeAt } from '../times/code-at.ts';
 import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
-import { type FormatContext, type ReadResult } from './format.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { digitsEnd, MINUS, OPEN_BRACKET, SLASH } from './text/chars.ts';
 
-/** `2026-10-06T16:13:48.2501552Z`: shorter stamps are a program's own, unless another date follows (as behind `ts`). */
+/**
+ * Length of `2026-10-06T16:13:48.2501552Z`. A shorter timestamp is the program's own, unless a date follows
+ * it, as in the output of `ts`.
+ */
 const STAMP_LENGTH = 28;
 
 /**
- * Reads what `docker logs --timestamps` and `kubectl logs --timestamps` write in front of each line, those of a stack
- * trace too: `2026-10-06T16:13:48.250155298Z text`. A program that writes such times itself has a header behind them that
- * has no time of its own: its lines are left to the general grammar.
- * @param end position behind the timestamp.
+ * Some programs write such timestamps themselves. Their header has no second time, and their lines are left
+ * to the generic format.
  */
-export function readStamped(text: string, end: number, context: FormatContext): ReadResult {
-  const isStamp = end >= STAMP_LENGTH && codeAt(text, end - 1) === 90 && codeAt(text, 10) === 84;
+function readStamped(text: string, end: number, context: FormatContext): ReadResult {
+  const isStamp = end >= STAMP_LENGTH && text[end - 1] === 'Z' && text[10] === 'T';
   if (!isStamp && !beginsWithDate(text, end + 1)) return undefined;
   const timeMs = context.time.ms;
   const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);
@@ -24,7 +25,7 @@ export function readStamped(text: string, end: number, context: FormatContext): 
   return rejectEnvelope(context);
 }
 
-/** Whether a year and a month stand at a position, in brackets or not. */
+/** Whether a year and a month start at `pos`, with or without a bracket. */
 function beginsWithDate(text: string, pos: number): boolean {
   const at = codeAt(text, pos) === OPEN_BRACKET ? pos + 1 : pos;
   const separator = codeAt(text, at + 4);
@@ -34,3 +35,22 @@ function beginsWithDate(text: string, pos: number): boolean {
     digitsEnd(text, at) === at + 4
   );
 }
+
+/**
+ * The prefix that `docker logs --timestamps` and `kubectl logs --timestamps` put on every line, even in stack
+ * traces.
+ */
+export const dockerTimestampsFormat: LogFormat = {
+  name: 'stamped',
+  after: 'time',
+  lead: /^(?: |$)/,
+  parse: readStamped,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45.250155298Z 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};

@@ -1,59 +1,61 @@
-import { type Level, type LogEvent } from '../event.ts';
-import { type TimestampParser } from '../times/timestamp-parser.ts';
-import { type TableHeader } from './tables/columns.ts';
+import type { Level, LogEvent } from '../event.ts';
+import type { TimestampParser } from '../times/timestamp-parser.ts';
+import type { TableHeader } from './tables/columns.ts';
 
-/** What readers of one file share. */
+/** State shared by all parsers while they read one file. */
 export interface FormatContext {
-  /** Timestamps of this file: knows its zone and what its times leave out. */
+  /** The file's timestamp parser. It knows the zone, and infers a missing year or date. */
   readonly time: TimestampParser;
-  /** When the file was last written, ms since the epoch: ages count from then. */
+  /** The file's modification time, ms since the epoch. Relative times (`12m`) count back from it. */
   readonly writtenMs: number;
-  /** Parses a line in any format. Envelopes call it for their content, so they need not import the registry. */
+  /**
+   * Parses a line in any format. Envelopes call it for their content, so they need not import the registry.
+   */
   readonly readLine: (text: string, context: FormatContext) => ReadResult;
-  /** How many envelopes are open around the text being read; readers of envelopes stop at a few. */
+  /** Number of envelopes around the text being parsed. */
   depth: number;
-  /** Set by a reader of an envelope when the text inside continues the record before (a stack frame). */
+  /** Set by `unwrap` if the text in the envelope continues the previous record, as a stack frame does. */
   continues: boolean;
-  /** What stands before each line of the file and is no part of it: its number, an indentation. */
+  /** A prefix of every line that is not part of the log: a line number or an indentation. */
   margin?: RegExp | undefined;
-  /** What the rows hold, where the file is a table that a log store exported. */
+  /** The columns, if the file is a table. */
   columns?: TableHeader | undefined;
-  /** Whether the file is one line of JSON with all records in it: their numbers stand for lines. */
+  /** The file is a single line of JSON. Record numbers are then used as line numbers. */
   isDocument?: boolean;
-  /** Whether a time was told as an age. */
+  /** Some time was given as an age. */
   sawAges?: boolean;
-  /** Names that stand before each line of a node, or of a file. */
+  /** Ambiguous line prefixes (hosts, paths) that a timestamped record has confirmed. */
   labels?: Set<string>;
-  /** Whether the last line had no header of its own inside a collector's envelope. */
+  /** The last line had no header of its own inside a collector's envelope. */
   isBare?: boolean;
-  /** Tags of syslog, and `stamped`, behind which records came that tell their time themselves. */
+  /** Syslog tags, and `stamped`, that have wrapped records with a timestamp of their own. */
   selfTimed?: Set<string>;
-  /** Whether what was last taken out of an envelope told no time of its own. */
+  /** The last unwrapped text had no timestamp of its own. */
   isTimedByEnvelope?: boolean;
-  /** The time that the outermost envelope of the last line bore. */
+  /** The timestamp of the last line's outermost envelope. */
   envelopeMs?: number | undefined;
-  /** Where it is asked for: by how many minutes envelopes were ahead of the records in them, as one zone is of another. */
+  /** If set, collects the zone offsets by which envelopes were ahead of their records, in minutes. */
   envelopesAhead?: Set<number>;
-  /** Whether the open record is a runtime's report, of which syslog gets each line by itself. */
+  /** The open record is a crash report, which syslog receives line by line. */
   isInReport?: boolean;
-  /** The file or host whose lines follow, where the file says it of each part. */
+  /** The file or host that the latest section heading named. */
   heading?: string;
-  /** Whether the file's first structured record says who speaks; undefined before it. */
+  /** Whether the file's first structured record names its node. Undefined until that record is read. */
   isLabelled?: boolean;
-  /** Whether it names a service or a node; where it does not, a `service` further down is a part of the one that writes. */
+  /** Whether that record names a service or a node. If not, a later `service` field is a component. */
   namesService?: boolean;
 }
 
-/** Gives a record that shares its line with others a text of its own: the JSON that it was read from. */
+/** Sets `raw` of a record that shares its line with others to the JSON that it was parsed from. */
 export function setRawJson<Found extends LogEvent | LogEvent[]>(found: Found, source: unknown): Found {
   if (!Array.isArray(found)) found.raw = JSON.stringify(source);
   return found;
 }
 
-/** What a reader found: one record, several that share a line (an export), or undefined when the line is of another format. */
+/** One record, several that share a line (an export), or undefined if the line is in another format. */
 export type ReadResult = LogEvent | LogEvent[] | undefined;
 
-/** Members of a record that its header told; the rest is filled in by the caller. */
+/** The fields that a header supplies. */
 export interface EventParts {
   timeMs?: number | undefined;
   level?: Level | undefined;
@@ -63,7 +65,7 @@ export interface EventParts {
   fields?: Record<string, unknown> | undefined;
 }
 
-/** Makes a record of a line. `line` and `raw` are set by whoever knows the file. */
+/** Creates a record. The joiner sets `line` and `raw`. */
 export function createEvent(format: string, message: string, parts: EventParts): LogEvent {
   return {
     line: 0,
@@ -82,3 +84,57 @@ export function createEvent(format: string, message: string, parts: EventParts):
     format,
   };
 }
+
+/** A log format. `registry.ts` lists all of them. */
+export type LogFormat = LineFormat | TimedFormat;
+
+interface BaseFormat {
+  /** Unique. `takesLine`, `finish` and `isMessageBelow` apply to the records whose `format` is this name. */
+  readonly name: string;
+  /**
+   * Matches the first two characters of the line, or the two after the timestamp if `after` is set. The parser is called
+   * only where it matches. It runs once per pair, to fill the dispatch table, and sees non-ASCII characters as `\x7f`.
+   */
+  readonly lead: RegExp;
+  /** Each must be parsed by this format and by no earlier one. A test checks them. */
+  readonly samples: readonly [Sample, ...Sample[]];
+  /** Whether a line belongs to the open record. Asked before the line is checked for a header. */
+  readonly takesLine?: (record: LogEvent, text: string) => boolean;
+  /** Completes a record once all its lines are read. */
+  readonly finish?: (record: LogEvent, context: FormatContext) => void;
+  /** Whether a record's first line is only a header, with the message on the next line. */
+  readonly isMessageBelow?: (firstLine: string) => boolean;
+}
+
+/** A format whose lines do not start with a timestamp. */
+export interface LineFormat extends BaseFormat {
+  readonly after?: undefined;
+  readonly parse: (text: string, context: FormatContext) => ReadResult;
+}
+
+/** A format whose lines start with a timestamp, which is parsed once for all such formats. */
+export interface TimedFormat extends BaseFormat {
+  /**
+   * `time`: any timestamp at the start of the line. `iso-time` (`2024-01-15T...`) and `named-time` (`Jan 15 ...`) are
+   * special cases of it. `bracketed-time`: a timestamp after `[`.
+   */
+  readonly after: 'time' | 'iso-time' | 'named-time' | 'bracketed-time';
+  /** `pos` is the end of the timestamp, and `context.time.ms` its value. */
+  readonly parse: (text: string, pos: number, context: FormatContext) => ReadResult;
+}
+
+/** Example lines and what must be parsed from their last record. An omitted field must be absent. */
+interface Sample {
+  text: string;
+  /** ISO 8601, in milliseconds. Samples are read in UTC on 2024-06-01. */
+  time?: string;
+  level?: Level;
+  node?: string;
+  message: string;
+}
+
+/**
+ * The `lead` of a line that starts with a word. A capital before a digit or a slash is a level (klog,
+ * logcat).
+ */
+export const WORD_LEAD = /^(?:[a-z]|[A-Z](?![\d/]))/;

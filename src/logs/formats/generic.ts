@@ -1,9 +1,10 @@
+import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { type FormatContext, type ReadResult } from './format.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readTimed, readUntimed } from './header/record.ts';
 import { readJson } from './json-lines.ts';
-import { readTimedLine } from './registry.ts';
 import {
+  CLOSE_BRACKET,
   COLON,
   digitsEnd,
   isDigit,
@@ -13,19 +14,21 @@ import {
   MINUS,
   OPEN_BRACE,
   SLASH,
+  SPACE,
   skipSpaces,
 } from './text/chars.ts';
 import { lettersEnd, levelBetween, levelOfWord } from './text/levels.ts';
 
-/** Position behind an uptime in brackets (`[0.123s]`, `[     0.001234s]`), or 0. */
-export function uptimeEnd(text: string): number {
+// Layouts that belong to no particular product. The header scanner finds their level, logger and message.
+
+/** The position after an uptime in brackets (`[0.123s]`, `[     0.001234s]`), or 0. */
+function uptimeEnd(text: string): number {
   const match = /^\[ {0,8}\d{1,9}\.\d{1,9}s\]/.exec(text.slice(0, 32));
   if (!match) return 0;
   return isSpace(codeAt(text, match[0].length)) ? skipSpaces(text, match[0].length) : match[0].length;
 }
 
-/** `WARNING: 2026/11/23 00:46:05 [core] message`, `warn [2026-11-23 00:46:05] message`: a level before the time. */
-export function readLevelPrefix(text: string, context: FormatContext): ReadResult {
+function readLevelPrefix(text: string, context: FormatContext): ReadResult {
   const end = lettersEnd(text, 0);
   const isOpen = isLower(codeAt(text, 0)) && text.startsWith(' [', end);
   if (!(isOpen || text.startsWith(': ', end)) || !isDigit(codeAt(text, end + 2))) return undefined;
@@ -39,8 +42,7 @@ export function readLevelPrefix(text: string, context: FormatContext): ReadResul
 const PID_DIGITS = 8;
 const YEAR_DIGITS = 4;
 
-/** The number of a process in front of the date: `   812:20241123:004605.123 text`. */
-export function readPidPrefix(text: string, start: number, context: FormatContext): ReadResult {
+function readPidPrefix(text: string, start: number, context: FormatContext): ReadResult {
   const end = digitsEnd(text, start);
   if (end === start || end > start + PID_DIGITS || codeAt(text, end) !== COLON) return undefined;
   if (digitsEnd(text, end + 1) < end + 1 + YEAR_DIGITS || !context.time.readAt(text, end + 1))
@@ -50,8 +52,7 @@ export function readPidPrefix(text: string, start: number, context: FormatContex
   return event;
 }
 
-/** The same in parentheses: `(812) [Sat Nov 23 00:46:05 2024] text`. */
-export function readParenthesizedPid(text: string, context: FormatContext): ReadResult {
+function readParenthesizedPid(text: string, context: FormatContext): ReadResult {
   const end = digitsEnd(text, 1);
   if (
     end === 1 ||
@@ -67,8 +68,10 @@ export function readParenthesizedPid(text: string, context: FormatContext): Read
 
 const MAX_INDENT = 8;
 
-/** An indented line continues the record before it, unless a whole date and time follow a few spaces, or a level and a time, as text or JSON. */
-export function readIndented(text: string, context: FormatContext): ReadResult {
+/**
+ * An indented line usually continues a record. It starts one if it has a full date, or a level and a time.
+ */
+function readIndented(text: string, context: FormatContext): ReadResult {
   const at = skipSpaces(text, 0);
   if (at > MAX_INDENT) return undefined;
   if (codeAt(text, at) === OPEN_BRACE) {
@@ -84,15 +87,11 @@ export function readIndented(text: string, context: FormatContext): ReadResult {
   const separator = codeAt(text, at + 4);
   const line = separator === MINUS || separator === SLASH ? text.slice(at) : undefined;
   return line !== undefined && context.time.readAt(line, 0)
-    ? readTimedLine(line, context)
+    ? context.readLine(line, context)
     : readPidPrefix(text, at, context);
 }
 
-/**
- * A name in front of the time: a file's, as `grep` and collectors write it (`nova-api.log.1 2017-05-16 00:00:00.008 ...`),
- * or the prefix of Go's log package (`raft2024/01/31 10:11:12 INFO: ...`).
- */
-export function readWordPrefix(text: string, context: FormatContext): ReadResult {
+function readWordPrefix(text: string, context: FormatContext): ReadResult {
   const letters = lettersEnd(text, 0);
   if (isDigit(codeAt(text, letters)) && codeAt(text, letters + 4) === SLASH) {
     if (!context.time.readAt(text, letters)) return undefined;
@@ -104,31 +103,30 @@ export function readWordPrefix(text: string, context: FormatContext): ReadResult
   return readTimed(text, context.time.end, false, context);
 }
 
-/** What stands before a whole date and time, where words follow. With nothing but a zone behind it, a time is a value. */
+/** The text before a full timestamp that words follow. A timestamp followed only by a zone is a value. */
 const BEFORE_TIME =
   /^([^="]{1,64}?)(?<![\d.])(?=\d{4}[-/]\d\d[-/]\d\d[ T-]\d\d:\d\d:\d\d\S{0,16} .{0,40}?[a-z]{3})/;
-/** `Orders[812]: `, `[web-1 app] `, `<`: no sentence begins so. */
+/** A prefix that cannot start a sentence: `Orders[812]: `, `[web-1 app] `, `<`. */
 const NAME =
   /^(?:(?:\[[^\]]{1,60}\]|([^\s[(<{]{1,64}?)(?:\[(\d{1,8})\])?)(?::| -)? {1,8}|\S{1,40}::)?[[(<{|]? ?$/;
-/** `Error seen at `: a sentence, whatever level is among its words. */
+/** A prefix that is a sentence, even if it contains a level: `Error seen at `. */
 const SENTENCE = / [a-z]{2,20}:? {1,8}$/;
 const UPPERCASE_WORD = /\b[A-Z]{3,8}\b/g;
 const CLOSING_BRACKET = /[\])>}]/;
 
-/** `MSG:[`, `AUDIT:`, `orders|`: a tag with no space between it and the time. */
+/** A tag with no space before the time: `MSG:[`, `AUDIT:`, `orders|`. */
 const ATTACHED_TAG = /^(?:([A-Z]{3,8}):(\[)?|([A-Za-z][\w.-]{1,40})\|)(?=\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)/;
 
-export function readTagPrefix(text: string, context: FormatContext): ReadResult {
-  const [tag, shouted, bracket, name] = ATTACHED_TAG.exec(text) ?? [];
+function readTagPrefix(text: string, context: FormatContext): ReadResult {
+  const [tag, uppercase, bracket, name] = ATTACHED_TAG.exec(text) ?? [];
   if (tag === undefined || !context.time.readAt(text, tag.length)) return undefined;
   const { end } = context.time;
   const closer = bracket ? ']' : name ? '|' : ' ';
   if (text[end] !== closer) return undefined;
-  return readTimed(text, bracket ? end + 1 : end, false, context, shouted ?? name);
+  return readTimed(text, bracket ? end + 1 : end, false, context, uppercase ?? name);
 }
 
-/** Reads a layout that somebody has made up: a name or a level, or both, before the time. */
-export function readCustomPrefix(text: string, context: FormatContext): ReadResult {
+function readCustomPrefix(text: string, context: FormatContext): ReadResult {
   const before = BEFORE_TIME.exec(text)?.[1];
   if (before === undefined || SENTENCE.test(before)) return undefined;
   const [alone, name, pid] = NAME.exec(before) ?? [];
@@ -145,3 +143,172 @@ export function readCustomPrefix(text: string, context: FormatContext): ReadResu
   if (pid !== undefined) event.pid = Number(pid);
   return event;
 }
+
+function readBracketedTime(text: string, pos: number, context: FormatContext): LogEvent {
+  const isClosed = codeAt(text, pos) === CLOSE_BRACKET;
+  return readTimed(text, isClosed ? pos + 1 : pos, !isClosed, context);
+}
+
+function readLevelFirst(text: string, context: FormatContext): ReadResult {
+  const second = codeAt(text, 1);
+  return readUntimed(text, isDigit(second) || second === SPACE ? uptimeEnd(text) : 0, context);
+}
+
+/** Takes every line that starts with a timestamp, so it must be the last such format in the registry. */
+export const timeFirstFormat: LogFormat = {
+  name: 'time-first',
+  after: 'time',
+  lead: /^/,
+  parse: (text, pos, context) => readTimed(text, pos, false, context),
+  samples: [
+    {
+      text: '2024-01-15 10:30:45,123 ERROR [main] com.example.App: boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};
+
+/** The same for a timestamp in brackets. */
+export const bracketedTimeFormat: LogFormat = {
+  name: 'bracketed-time',
+  after: 'bracketed-time',
+  lead: /^/,
+  parse: readBracketedTime,
+  samples: [
+    {
+      text: '[2024-01-15T10:30:45Z ERROR main] boom',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};
+
+/** A header that starts with an uppercase level or a bracket, with or without a time. */
+export const levelFirstFormat: LogFormat = {
+  name: 'level-first',
+  lead: /^(?:[A-Z][A-Z]|\[(?!\{))/,
+  parse: readLevelFirst,
+  samples: [
+    {
+      text: 'ERROR [main] 2024-01-15 10:30:45,123 Daemon.java:12 - boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+    { text: '[0.123s][warning][gc] heap is full', level: 'warn', message: 'heap is full' },
+  ],
+};
+
+/** A level directly before the time. */
+export const levelPrefixFormat: LogFormat = {
+  name: 'level-prefix',
+  lead: /^(?:[a-z]|[A-Z][A-Z])/,
+  parse: readLevelPrefix,
+  samples: [
+    {
+      text: 'WARNING: 2024/01/15 10:30:45 slow',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'warn',
+      message: 'slow',
+    },
+    {
+      text: 'warn [2024-01-15 10:30:45] slow',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'warn',
+      message: 'slow',
+    },
+  ],
+};
+
+export const pidPrefixFormat: LogFormat = {
+  name: 'pid-prefix',
+  lead: /^\d/,
+  parse: (text, context) => readPidPrefix(text, 0, context),
+  samples: [
+    {
+      text: '812:20240115:103045.123 agent started',
+      time: '2024-01-15T10:30:45.123Z',
+      message: 'agent started',
+    },
+  ],
+};
+
+export const parenthesizedPidFormat: LogFormat = {
+  name: 'parenthesized-pid',
+  lead: /^\(\d/,
+  parse: readParenthesizedPid,
+  samples: [
+    {
+      text: '(812) [Mon Jan 15 10:30:45 2024] started',
+      time: '2024-01-15T10:30:45.000Z',
+      message: 'started',
+    },
+  ],
+};
+
+export const indentedFormat: LogFormat = {
+  name: 'indented',
+  lead: /^ /,
+  parse: readIndented,
+  samples: [
+    {
+      text: '2024-01-15 10:30:44,000 INFO up\n  2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};
+
+/** One word before the time: a file name from a collector, or the prefix of Go's log package. */
+export const wordPrefixFormat: LogFormat = {
+  name: 'word-prefix',
+  lead: /^[a-z]/,
+  parse: readWordPrefix,
+  samples: [
+    {
+      text: 'nova-api.log.1 2024-01-15 10:30:45.123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+    {
+      text: 'raft2024/01/15 10:30:45 INFO: became leader',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'info',
+      message: 'became leader',
+    },
+  ],
+};
+
+/** A name, a level or both before the time, in any other layout. */
+export const customPrefixFormat: LogFormat = {
+  name: 'custom-prefix',
+  lead: /^[^ \t]/,
+  parse: readCustomPrefix,
+  samples: [
+    {
+      text: 'Orders[812]: 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};
+
+export const tagPrefixFormat: LogFormat = {
+  name: 'tag-prefix',
+  lead: /^[A-Za-z]/,
+  parse: readTagPrefix,
+  samples: [
+    {
+      text: 'orders|2024-01-15 10:30:45.123|ERROR|boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};

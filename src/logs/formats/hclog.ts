@@ -1,11 +1,10 @@
 import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { COLON, isLetter, isUpper, SPACE, tokenEnd } from './text/chars.ts';
 import { levelBetween } from './text/levels.ts';
 import { splitTrailingPairs } from './text/pairs.ts';
 
-/** HashiCorp's hclog: `TIME [WARN]  agent.server.raft: message: key=value`. */
-export function readHclog(text: string, pos: number, context: FormatContext): ReadResult {
+function readHclog(text: string, pos: number, context: FormatContext): ReadResult {
   const close = text.indexOf(']', pos);
   if (close < 0 || close - pos > 9) return undefined;
   const level = levelBetween(text, pos + 2, close);
@@ -23,3 +22,19 @@ export function readHclog(text: string, pos: number, context: FormatContext): Re
     fields,
   });
 }
+
+/** HashiCorp's hclog (Consul, Vault, Nomad). */
+export const hclogFormat: LogFormat = {
+  name: 'hclog',
+  after: 'time',
+  lead: /^ \[/,
+  parse: readHclog,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45.123Z [WARN]  agent.server.raft: failed to contact: server-id=2',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'warn',
+      message: 'failed to contact',
+    },
+  ],
+};

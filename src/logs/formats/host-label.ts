@@ -1,16 +1,14 @@
-import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
-import { type FormatContext, type ReadResult } from './format.ts';
-import { MAX_PREFIX } from './grep.ts';
+import { MAX_PREFIX_CHARS, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';
 
-/** `etcd-1: text`: a name before each line, as `clush`, `dsh` and loops over hosts write it. */
 const LABEL = /^([\w.-]{2,80}): (?=\S)/;
-/** The prefix of a logger of Go's, before its date: `raft: 2024/01/31`. */
+/** The date of Go's logger, whose prefix looks like a label: `raft: 2024/01/31`. */
 const GO_DATE = /^\d{4}\/\d\d\/\d\d /;
 
-/** Reads lines behind the name of their node. One with a time of its own shows that it is such; others of that name follow suit. */
-export function readHostLabel(text: string, context: FormatContext): ReadResult {
-  const match = LABEL.exec(text.slice(0, MAX_PREFIX));
+/** A name is accepted as a label once a timestamped record has followed it. */
+function readHostLabel(text: string, context: FormatContext): ReadResult {
+  const match = LABEL.exec(text.slice(0, MAX_PREFIX_CHARS));
   const name = match?.[1];
   if (!match || name === undefined || context.depth > 0) return undefined;
   const inner = text.slice(match[0].length);
@@ -22,3 +20,35 @@ export function readHostLabel(text: string, context: FormatContext): ReadResult 
   context.labels = (context.labels ?? new Set<string>()).add(name);
   return event;
 }
+
+/** A host name before each line, as `clush`, `dsh` and shell loops write it. */
+export const hostLabelFormat: LogFormat = {
+  name: 'host-label',
+  lead: /^[a-z]/,
+  parse: readHostLabel,
+  samples: [
+    {
+      text: 'etcd-1: 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'etcd-1',
+      message: 'boom',
+    },
+  ],
+};
+
+/** The same with an IP address. It is tried later, since many other formats start with a number. */
+export const addressLabelFormat: LogFormat = {
+  name: 'address-label',
+  lead: /^\d/,
+  parse: readHostLabel,
+  samples: [
+    {
+      text: '10.0.0.3: 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: '10.0.0.3',
+      message: 'boom',
+    },
+  ],
+};

@@ -1,18 +1,14 @@
 import { codeAt } from '../times/code-at.ts';
 import { readHostAndTag } from './envelopes/syslog-header.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { isDigit, SPACE, skipSpaces, tokenEnd } from './text/chars.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import { DOT, isDigit, SPACE, skipSpaces, tokenEnd } from './text/chars.ts';
 import { levelOfWord } from './text/levels.ts';
 
-/**
- * Reads the event logs of large machines: an alert label, epoch seconds, a dotted date and the node, then either
- * Blue Gene's `time node TYPE COMPONENT LEVEL message` or a syslog record (Thunderbird, Spirit, Liberty).
- */
-export function readAlertLog(text: string, context: FormatContext): ReadResult {
+function readAlertLog(text: string, context: FormatContext): ReadResult {
   const label = text.indexOf(' ');
   if (label < 1 || label > 16 || !isDigit(codeAt(text, label + 1))) return undefined;
   const date = label + 12;
-  if (codeAt(text, date - 1) !== SPACE || codeAt(text, date + 4) !== 46 || codeAt(text, date + 10) !== SPACE)
+  if (codeAt(text, date - 1) !== SPACE || codeAt(text, date + 4) !== DOT || codeAt(text, date + 10) !== SPACE)
     return undefined;
   const nodeEnd = tokenEnd(text, date + 11);
   const node = text.slice(date + 11, nodeEnd);
@@ -35,8 +31,7 @@ function readBlueGene(text: string, pos: number, node: string, timeMs: number): 
   return createEvent('ras', text.slice(levelEnd + 1), { timeMs, node, component, level });
 }
 
-/** Reads the HPC event layout: `134681 node-246 unix.hw state_change.unavailable 1077804742 1 message`. */
-export function readClusterEvent(text: string, context: FormatContext): ReadResult {
+function readClusterEvent(text: string, context: FormatContext): ReadResult {
   const match = /^\d{1,10} ([\w-]{1,40}) ([\w.-]{1,40}) ([\w.-]{1,60}) (?=\d{9,10} -?\d{1,2} )/.exec(
     text.slice(0, 170),
   );
@@ -50,3 +45,37 @@ export function readClusterEvent(text: string, context: FormatContext): ReadResu
     component: match[2],
   });
 }
+
+/**
+ * Supercomputer logs: an alert label, epoch seconds, a dotted date and the node. Then follows Blue Gene's
+ * `time node TYPE COMPONENT LEVEL message`, or a syslog record (Thunderbird, Spirit, Liberty).
+ */
+export const hpcAlertFormat: LogFormat = {
+  name: 'hpc-alert',
+  lead: /^(?:-|[A-Z][A-Z])/,
+  parse: readAlertLog,
+  samples: [
+    {
+      text: '- 1705314645 2024.01.15 R02-M1 2024-01-15-10.30.45.123000 R02-M1 RAS KERNEL FATAL data TLB error',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'fatal',
+      node: 'R02-M1',
+      message: 'data TLB error',
+    },
+  ],
+};
+
+/** The event log of an HPC cluster: ID, node, component, event, epoch seconds, flag and message. */
+export const hpcEventFormat: LogFormat = {
+  name: 'cluster-event',
+  lead: /^\d/,
+  parse: readClusterEvent,
+  samples: [
+    {
+      text: '134681 node-246 unix.hw state_change.unavailable 1705314645 1 link down',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'node-246',
+      message: 'link down',
+    },
+  ],
+};

@@ -1,25 +1,55 @@
-import { type Level } from '../event.ts';
+import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import { readTimed } from './header/record.ts';
+import { COLON } from './text/chars.ts';
 import { lettersEnd, levelBetween } from './text/levels.ts';
 
 const MAX_SOURCE = 200;
-/** A class in a package, with or without its method; or, after the half of the day, a class in none. */
+/** A class in a package, with or without a method. `JUL_BARE_SOURCE` is a class in the default package. */
 const JUL_SOURCE = /^ [\w.$]+\.[\w$<>]+(?: [\w$<>]+)?$/;
 const JUL_BARE_SOURCE = /^[AP]M [A-Z][\w$]* [a-z<][\w$<>]*$/;
 
-/** Reads the head of a java.util.logging record, `Jul 30, 2020 3:00:21 PM org.example.Main run`; level and message stand on the next line. */
-export function readJavaUtilLogging(text: string, context: FormatContext): ReadResult {
-  const { end } = context.time;
-  const rest = text.slice(end, end + MAX_SOURCE);
-  if (!JUL_SOURCE.test(rest) && !JUL_BARE_SOURCE.test(text.slice(end - 2, end + MAX_SOURCE)))
-    return undefined;
-  return createEvent('java-util-logging', '', { timeMs: context.time.ms, component: rest.trim() });
+/**
+ * No other format uses `AM` or `PM` after a month name, so other such lines get the generic header at once.
+ */
+function readJavaUtilLogging(text: string, pos: number, context: FormatContext): ReadResult {
+  if (text[pos - 1] !== 'M') return undefined;
+  const source = text.slice(pos, pos + MAX_SOURCE);
+  if (!JUL_SOURCE.test(source) && !JUL_BARE_SOURCE.test(text.slice(pos - 2, pos + MAX_SOURCE)))
+    return readTimed(text, pos, false, context);
+  return createEvent('java-util-logging', '', { timeMs: context.time.ms, component: source.trim() });
 }
 
-/** The level that the second line of a java.util.logging record begins with, and where its message begins. */
-export function julSecondLine(text: string): { level: Level; message: string } | undefined {
+/** Takes the level and the message from the second line. */
+function takeSecondLine(record: LogEvent, text: string): boolean {
+  if (record.rest !== undefined) return false;
   const end = lettersEnd(text, 0);
-  const level = codeAt(text, end) === 58 ? levelBetween(text, 0, end) : undefined;
-  return level === undefined ? undefined : { level, message: text.slice(end + 2) };
+  const level = codeAt(text, end) === COLON ? levelBetween(text, 0, end) : undefined;
+  if (level === undefined) return false;
+  record.level = level;
+  record.message = text.slice(end + 2);
+  return true;
 }
+
+function finishJavaUtilLogging(record: LogEvent): void {
+  record.message ||= record.component ?? '';
+}
+
+/** The two-line records of java.util.logging's SimpleFormatter. */
+export const javaUtilLoggingFormat: LogFormat = {
+  name: 'java-util-logging',
+  after: 'named-time',
+  lead: /^/,
+  parse: readJavaUtilLogging,
+  takesLine: takeSecondLine,
+  finish: finishJavaUtilLogging,
+  samples: [
+    {
+      text: 'Jan 15, 2024 10:30:45 AM org.example.Main run\nSEVERE: boom',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};

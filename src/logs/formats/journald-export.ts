@@ -1,14 +1,12 @@
-import { type LogEvent } from '../event.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import type { LogEvent } from '../event.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { recordOfMembers } from './json/record.ts';
 
-/** Reads the first line of an entry of the systemd journal's export format; its other members follow, one a line. */
-export function readJournaldExport(text: string): ReadResult {
+function readJournaldExport(text: string): ReadResult {
   return text.startsWith('__CURSOR=') ? createEvent('journald-export', '', {}) : undefined;
 }
 
-/** Fills a record of the systemd journal's export format from its lines, `KEY=value` each. */
-export function finishJournaldExport(event: LogEvent, context: FormatContext): void {
+function finishJournaldExport(event: LogEvent, context: FormatContext): void {
   const fields: Record<string, unknown> = {};
   for (const line of [event.raw, ...(event.rest ?? [])]) {
     const equals = line.indexOf('=');
@@ -24,3 +22,21 @@ export function finishJournaldExport(event: LogEvent, context: FormatContext): v
   event.message = record.message;
   event.fields = fields;
 }
+
+/** The output of `journalctl -o export`: one `KEY=value` line per field. */
+export const journaldExportFormat: LogFormat = {
+  name: 'journald-export',
+  lead: /^__/,
+  parse: readJournaldExport,
+  takesLine: (_record, text) => !text.startsWith('__CURSOR='),
+  finish: finishJournaldExport,
+  samples: [
+    {
+      text: '__CURSOR=s=1\n__REALTIME_TIMESTAMP=1705314645123000\nPRIORITY=3\n_HOSTNAME=db-1\nMESSAGE=boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+  ],
+};

@@ -1,12 +1,13 @@
-import { type LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
-import { type FormatContext, type ReadResult, setRawJson } from './format.ts';
+import type { LogEvent } from '../event.ts';
+import { type FormatContext, type LogFormat, type ReadResult, setRawJson } from './format.ts';
 import { recordOfObject } from './json/envelopes.ts';
 import { isObject, parseJson, parseLooseJson, parseTruncatedJson } from './json/parse.ts';
 import { recordOfMembers } from './json/record.ts';
-import { isLetter, OPEN_BRACE, OPEN_BRACKET } from './text/chars.ts';
 
-/** Reads a line that is a JSON object, or an array of them; of broken JSON only what was cut off or glued together, and bears a time. */
+/**
+ * Reads a JSON object or an array of objects. Truncated, concatenated or loose JSON is accepted if it has a
+ * time.
+ */
 export function readJson(text: string, context: FormatContext): ReadResult {
   const value = parseJson(text);
   if (Array.isArray(value)) {
@@ -28,8 +29,8 @@ function timedRecord(value: unknown, text: string, context: FormatContext): LogE
 }
 
 /**
- * Records with no line break between them: threads that print at once leave such lines, and so does a process that dies
- * amid a record before the next one writes. Each begins with the key that the line begins with.
+ * Reads records with no line break between them. Concurrent threads write such lines, and so does a restart
+ * after a crash in the middle of a record. Each record starts with the line's first key.
  */
 function readConcatenated(text: string, context: FormatContext): LogEvent[] | undefined {
   const opening = /^\{"[^"]{1,40}":/.exec(text)?.[0];
@@ -46,10 +47,23 @@ function readConcatenated(text: string, context: FormatContext): LogEvent[] | un
   return records.length > 0 ? records : undefined;
 }
 
-/** Whether text looks like a whole JSON object or array of objects, by its ends. */
-export function looksLikeJson(text: string): boolean {
-  const first = codeAt(text, 0);
-  if (first === OPEN_BRACE)
-    return codeAt(text, 1) === 34 || codeAt(text, 1) <= 32 || !isLetter(codeAt(text, 1));
-  return first === OPEN_BRACKET && codeAt(text, 1) === OPEN_BRACE;
-}
+/** One JSON value per line. `json/keys.ts` lists the field names, and `json/envelopes.ts` the wrappers. */
+export const jsonLinesFormat: LogFormat = {
+  name: 'json',
+  lead: /^\[?\{/,
+  parse: readJson,
+  samples: [
+    {
+      text: '{"ts":1705314645.123,"level":"error","host":"db-1","msg":"boom"}',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+    {
+      text: '{"log":"listening\\n","stream":"stdout","time":"2024-01-15T10:30:45.123Z"}',
+      time: '2024-01-15T10:30:45.123Z',
+      message: 'listening',
+    },
+  ],
+};

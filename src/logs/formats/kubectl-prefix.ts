@@ -1,8 +1,7 @@
 import { unwrap } from './envelopes/unwrap.ts';
-import { type FormatContext, type ReadResult } from './format.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 
-/** Reads the prefix of `kubectl logs --prefix`: `[pod/name/container] text`. */
-export function readKubectlPrefix(text: string, context: FormatContext): ReadResult {
+function readKubectlPrefix(text: string, context: FormatContext): ReadResult {
   if (!text.startsWith('[pod/')) return undefined;
   const close = text.indexOf('] ');
   const slash = text.indexOf('/', 5);
@@ -10,3 +9,19 @@ export function readKubectlPrefix(text: string, context: FormatContext): ReadRes
   const parts = { node: text.slice(5, slash), component: text.slice(slash + 1, close) };
   return unwrap(text.slice(close + 2), 'kubectl', parts, context);
 }
+
+/** The output of `kubectl logs --prefix`. */
+export const kubectlPrefixFormat: LogFormat = {
+  name: 'kubectl',
+  lead: /^\[p/,
+  parse: readKubectlPrefix,
+  samples: [
+    {
+      text: '[pod/api-0/app] 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'api-0',
+      message: 'boom',
+    },
+  ],
+};

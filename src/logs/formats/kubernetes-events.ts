@@ -1,9 +1,9 @@
 import { DAY_MS } from '../times/calendar.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 
 export const KUBERNETES_EVENT = 'kubernetes-event';
 
-/** A namespace if there are several, how long ago (`90s`, `3h12m`, and how often: `2d (x5 over 4d)`), type, reason, object. */
+/** Optional namespace, age (`90s`, `3h12m`, with repeats `2d (x5 over 4d)`), type, reason and object. */
 const EVENT =
   /^(?:[a-z][\w-]{0,62} +)?((?:\d{1,4}[dhms]){1,3}) +(?:\(x\d+ over \w+\) +)?(Normal|Warning) +([A-Z]\w+) +([a-z]+)\/([\w.-]+)(?: +|$)/;
 const UNITS: Readonly<Record<string, number>> = {
@@ -14,11 +14,7 @@ const UNITS: Readonly<Record<string, number>> = {
   s: 1_000,
 };
 
-/**
- * Reads a line of `kubectl get events`: `12m  Warning  BackOff  pod/orders-1  Back-off restarting failed container`. Its time is
- * as long ago as it says, counted from the file's last change.
- */
-export function readKubernetesEvent(text: string, context: FormatContext): ReadResult {
+function readKubernetesEvent(text: string, context: FormatContext): ReadResult {
   const match = EVENT.exec(text);
   if (!match) return undefined;
   const [header, age = '', type, reason, kind, name] = match;
@@ -30,12 +26,12 @@ export function readKubernetesEvent(text: string, context: FormatContext): ReadR
   });
 }
 
-/** Whether objects of a kind run anything; a deployment, a service or a volume is no node. */
+/** Whether objects of this kind run processes. Deployments, services and volumes are not nodes. */
 export function isNodeKind(kind = ''): boolean {
   return /^(?:pod|node)$/i.test(kind);
 }
 
-/** The time of an age as `kubectl` writes it (`3h12m`), counted from the file's last change. */
+/** Converts a `kubectl` age (`3h12m`) to a time, counting back from the file's modification time. */
 export function timeAgo(age: string, context: FormatContext): number {
   context.sawAges = true;
   let ms = context.writtenMs;
@@ -43,3 +39,19 @@ export function timeAgo(age: string, context: FormatContext): number {
     ms -= Number(count) * (UNITS[unit] ?? 0);
   return ms;
 }
+
+/** The output of `kubectl get events`. */
+export const kubernetesEventsFormat: LogFormat = {
+  name: KUBERNETES_EVENT,
+  lead: /^[a-z\d]/,
+  parse: readKubernetesEvent,
+  samples: [
+    {
+      text: '12m  Warning  BackOff  pod/orders-1  Back-off restarting failed container',
+      time: '2024-05-31T23:48:00.000Z',
+      level: 'warn',
+      node: 'orders-1',
+      message: 'Back-off restarting failed container',
+    },
+  ],
+};

@@ -1,22 +1,15 @@
-import { type LogEvent } from '../event.ts';
-import { createEvent, type ReadResult } from './format.ts';
+import type { LogEvent } from '../event.ts';
+import { createEvent, type LogFormat, type ReadResult } from './format.ts';
 
 const HEAD = /^API: [A-Z]\w{1,60}(?:$|[(.])/;
 const MEMBER = /^(?: +\S|(?:Time|DeploymentID|RequestID|RemoteHost|Host|UserAgent|Error): )/;
 const TIME = /^Time: (\d{2}):(\d{2}):(\d{2}) UTC (\d{2})\/(\d{2})\/(\d{4})$/;
 
-/** Reads the head of an error on MinIO's console; its time, its text and the stack follow, a line each. */
-export function readMinio(text: string): ReadResult {
+function readMinio(text: string): ReadResult {
   return HEAD.test(text) ? createEvent('minio', '', { level: 'error' }) : undefined;
 }
 
-/** Whether a line belongs to the error that is open. */
-export function continuesMinio(text: string): boolean {
-  return MEMBER.test(text);
-}
-
-/** Gives an error of MinIO its time and its message. */
-export function finishMinio(event: LogEvent): void {
+function finishMinio(event: LogEvent): void {
   const { raw, rest = [] } = event.own ?? event;
   const lines = rest.map((line) => line.trimEnd());
   for (const line of lines) {
@@ -27,3 +20,20 @@ export function finishMinio(event: LogEvent): void {
   }
   event.message = lines.find((line) => line.startsWith('Error: '))?.slice(7) ?? raw;
 }
+
+/** Errors on MinIO's console. The time, the message and the stack follow the first line. */
+export const minioFormat: LogFormat = {
+  name: 'minio',
+  lead: /^AP/,
+  parse: readMinio,
+  takesLine: (_record, text) => MEMBER.test(text),
+  finish: finishMinio,
+  samples: [
+    {
+      text: 'API: SYSTEM()\nTime: 10:30:45 UTC 01/15/2024\nError: drive not found',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'error',
+      message: 'drive not found',
+    },
+  ],
+};

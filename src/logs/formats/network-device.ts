@@ -1,9 +1,8 @@
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { digitsEnd } from './text/chars.ts';
 import { levelOfMnemonic } from './text/levels.ts';
 
-/** Reads a device's own log: `*Mar  1 10:30:45.123: %LINK-3-UPDOWN: message`, with or without a sequence number in front. */
-export function readDeviceLine(text: string, context: FormatContext): ReadResult {
+function readDeviceLine(text: string, context: FormatContext): ReadResult {
   const number = digitsEnd(text, 0);
   const clock = number > 0 && text.startsWith(': ', number) ? number + 2 : number;
   const start = text.startsWith('*', clock) || text.startsWith('.', clock) ? clock + 1 : clock;
@@ -20,3 +19,18 @@ export function readDeviceLine(text: string, context: FormatContext): ReadResult
     component: name,
   });
 }
+
+/** The local log of a router or switch, with or without a sequence number in front. */
+export const networkDeviceFormat: LogFormat = {
+  name: 'network-device',
+  lead: /^[\d*.]/,
+  parse: readDeviceLine,
+  samples: [
+    {
+      text: '*Jan 15 10:30:45.123: %LINK-3-UPDOWN: Interface Gi0/1 is down',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'Interface Gi0/1 is down',
+    },
+  ],
+};

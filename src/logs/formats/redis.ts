@@ -1,25 +1,37 @@
-import { type Level } from '../event.ts';
+import type { Level } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { COLON, digitsEnd, isUpper, SPACE } from './text/chars.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import {
+  ASTERISK,
+  CLOSE_BRACKET,
+  COLON,
+  DOT,
+  digitsEnd,
+  HASH,
+  isUpper,
+  MINUS,
+  OPEN_BRACKET,
+  SPACE,
+} from './text/chars.ts';
 
-/** Redis marks a record with one sign: `.` debug, `-` verbose, `*` notice, `#` warning. */
+/** Redis marks the level with one character: `.` debug, `-` verbose, `*` notice, `#` warning. */
 const SIGNS: ReadonlyMap<number, Level> = new Map([
-  [46, 'debug'],
-  [45, 'debug'],
-  [42, 'info'],
-  [35, 'warn'],
+  [DOT, 'debug'],
+  [MINUS, 'debug'],
+  [ASTERISK, 'info'],
+  [HASH, 'warn'],
 ]);
 
-/** Reads Redis, Valkey, KeyDB and Sentinel: `pid:role 12 Sep 2023 15:17:29.700 # message`, `[pid] 12 Sep ... # message`, and lines of the signal handler. */
-export function readRedis(text: string, context: FormatContext): ReadResult {
-  const bracketed = codeAt(text, 0) === 91;
+function readRedis(text: string, context: FormatContext): ReadResult {
+  const bracketed = codeAt(text, 0) === OPEN_BRACKET;
   const start = bracketed ? 1 : 0;
   const pidEnd = digitsEnd(text, start);
   if (pidEnd === start) return undefined;
   const pid = Number(text.slice(start, pidEnd));
   if (bracketed)
-    return codeAt(text, pidEnd) === 93 ? readAfterRole(text, pidEnd + 1, pid, undefined, context) : undefined;
+    return codeAt(text, pidEnd) === CLOSE_BRACKET
+      ? readAfterRole(text, pidEnd + 1, pid, undefined, context)
+      : undefined;
   if (codeAt(text, pidEnd) !== COLON) return undefined;
   if (text.startsWith('signal-handler (', pidEnd + 1)) return readSignal(text, pidEnd + 1, pid, context);
   if (!isUpper(codeAt(text, pidEnd + 1)) || codeAt(text, pidEnd + 2) !== SPACE) return undefined;
@@ -45,3 +57,29 @@ function readSignal(text: string, pos: number, pid: number, context: FormatConte
   const message = text.slice(context.time.end + 2);
   return createEvent('redis', message, { timeMs: context.time.ms, pid, component: 'signal-handler' });
 }
+
+/** Redis, Valkey, KeyDB and Sentinel, including the lines of the signal handler. */
+export const redisFormat: LogFormat = {
+  name: 'redis',
+  lead: /^\[?\d/,
+  parse: readRedis,
+  samples: [
+    {
+      text: '812:M 15 Jan 2024 10:30:45.123 # Connection with replica lost.',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'warn',
+      message: 'Connection with replica lost.',
+    },
+    {
+      text: '[812] 15 Jan 10:30:45.123 * DB saved',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'info',
+      message: 'DB saved',
+    },
+    {
+      text: '812:signal-handler (1705314645) Received SIGTERM',
+      time: '2024-01-15T10:30:45.000Z',
+      message: 'Received SIGTERM',
+    },
+  ],
+};

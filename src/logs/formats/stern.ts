@@ -1,11 +1,7 @@
-import { codeAt } from '../times/code-at.ts';
 import { rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
-import { type FormatContext, type ReadResult } from './format.ts';
-import { isLower } from './text/chars.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 
-/** Reads stern's prefix: `pod-name-abc12 container text`, where a time or a JSON record follows. */
-export function readStern(text: string, context: FormatContext): ReadResult {
-  if (!isLower(codeAt(text, 0))) return undefined;
+function readStern(text: string, context: FormatContext): ReadResult {
   const match = /^([a-z0-9][a-z0-9.-]{0,120}-[a-z0-9.-]{1,20}) ([a-z0-9][a-z0-9-]{0,62}) (?=[{[\d])/.exec(
     text.slice(0, 220),
   );
@@ -14,3 +10,19 @@ export function readStern(text: string, context: FormatContext): ReadResult {
   const event = unwrap(inner, 'stern', { node: match[1], component: match[2] }, context);
   return event.format === 'stern' ? rejectEnvelope(context) : event;
 }
+
+/** The output of stern: pod and container, then a line with a known header. */
+export const sternFormat: LogFormat = {
+  name: 'stern',
+  lead: /^[a-z]/,
+  parse: readStern,
+  samples: [
+    {
+      text: 'api-7d9f8-x2k4q app 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'api-7d9f8-x2k4q',
+      message: 'boom',
+    },
+  ],
+};

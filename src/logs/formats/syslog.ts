@@ -1,26 +1,33 @@
-import { type LogEvent } from '../event.ts';
+import type { LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { isLetterOrDigit, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
+import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
 import { unwrap } from './envelopes/unwrap.ts';
-import { type EventParts, type FormatContext, type ReadResult } from './format.ts';
+import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';
 import {
+  BACKSLASH,
+  CLOSE_BRACKET,
   COLON,
   closingBracket,
+  DOT,
   digitsEnd,
   GREATER,
   isDigit,
   isLetter,
+  isLetterOrDigit,
+  MINUS,
   numberBetween,
   OPEN_BRACKET,
+  QUOTE,
+  SLASH,
   SPACE,
   skipSpaces,
   TAB,
   tokenEnd,
+  UNDERSCORE,
 } from './text/chars.ts';
 import { lettersEnd, levelBetween, levelOfSeverity } from './text/levels.ts';
 
-/** Reads syslog lines that begin with a priority: RFC 5424, RFC 3164, and the kernel's own buffer. */
-export function readSyslogPriority(text: string, context: FormatContext): ReadResult {
+function readSyslogPriority(text: string, context: FormatContext): ReadResult {
   const end = digitsEnd(text, 1);
   if (end === 1 || end > 4 || codeAt(text, end) !== GREATER) return undefined;
   const priority = numberBetween(text, 1, end);
@@ -32,12 +39,10 @@ export function readSyslogPriority(text: string, context: FormatContext): ReadRe
   at = skipSpaces(text, at);
   if (context.time.readAt(text, at))
     return readHostAndTag(text, context.time.end, { timeMs: context.time.ms, level }, context);
-  const message = text.slice(at);
-  const inner = unwrap(message, 'syslog', { level }, context);
-  return inner;
+  return unwrap(text.slice(at), 'syslog', { level }, context);
 }
 
-/** `TIMESTAMP HOST APP PROCID MSGID SD MSG` behind `<PRI>1 `. */
+/** Reads `TIMESTAMP HOST APP PROCID MSGID SD MSG` after `<PRI>1 `. */
 function readRfc5424(
   text: string,
   pos: number,
@@ -63,32 +68,34 @@ function readRfc5424(
   return unwrap(message, 'syslog', { timeMs, level, node: host, component: app, pid }, context);
 }
 
-/** Behind `-` or `[id name="value" ...]...`; a quoted value may hold a bracket. */
+/** The position after `-` or `[id name="value" ...]...`. A quoted value may contain a bracket. */
 function skipStructuredData(text: string, pos: number): number {
-  if (codeAt(text, pos) === 45 && (pos + 1 >= text.length || codeAt(text, pos + 1) === SPACE)) return pos + 1;
+  if (codeAt(text, pos) === MINUS && (pos + 1 >= text.length || codeAt(text, pos + 1) === SPACE))
+    return pos + 1;
   let at = pos;
   let quoted = false;
   if (codeAt(text, at) !== OPEN_BRACKET || !isLetterOrDigit(codeAt(text, at + 1))) return pos;
   for (; at < text.length; at++) {
     const c = codeAt(text, at);
-    if (c === 92) at++;
-    else if (c === 34) quoted = !quoted;
-    else if (c === 93 && !quoted && codeAt(text, at + 1) !== OPEN_BRACKET) return at + 1;
+    if (c === BACKSLASH) at++;
+    else if (c === QUOTE) quoted = !quoted;
+    else if (c === CLOSE_BRACKET && !quoted && codeAt(text, at + 1) !== OPEN_BRACKET) return at + 1;
   }
   return pos;
 }
 
-/** Reads `Jan 31 10:11:12 host tag[pid]: message`; the time is already read and ends at `context.time.end`. */
-export function readSyslog(text: string, context: FormatContext): ReadResult {
-  if (codeAt(text, context.time.end) !== SPACE) return undefined;
-  // No syslog puts a tab behind the host: these are columns of a program's own, the first a part of it.
-  if (codeAt(text, tokenEnd(text, context.time.end + 1)) === TAB) return undefined;
-  return readHostAndTag(text, context.time.end, { timeMs: context.time.ms }, context);
+function readSyslog(text: string, pos: number, context: FormatContext): ReadResult {
+  // After a weekday, only BusyBox's priority shows that the line is syslog.
+  const hasWeekday = !isDigit(codeAt(text, skipSpaces(text, text.indexOf(' '))));
+  if (hasWeekday && !isPriorityAt(text, pos + 1)) return undefined;
+  if (levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined) return undefined;
+  // Syslog never puts a tab after the host. These are a program's own columns.
+  if (codeAt(text, tokenEnd(text, pos + 1)) === TAB) return undefined;
+  return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
 
-/** rsyslog's own layout and Heroku's: `2024-01-31T10:11:12+00:00 host tag[pid]: message`. */
-export function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadResult {
-  if (codeAt(text, 4) !== 45) return undefined;
+function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadResult {
+  if (codeAt(text, 4) !== MINUS || codeAt(text, pos + 2) === SLASH) return undefined;
   const hostEnd = tokenEnd(text, pos + 1);
   if (codeAt(text, hostEnd) === TAB || levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined)
     return undefined;
@@ -103,26 +110,91 @@ export function readIsoSyslog(text: string, pos: number, context: FormatContext)
   return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
 
-/** A time without the zone that every syslog writes, or a word with a capital and a plain one: `Requested flags: ...`. */
+/**
+ * Signs of a program's own line: a time without a zone, or a capitalized and a plain word (`Requested flags:
+ * `).
+ */
 const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [a-z]{1,30}$/;
 const isSentence = (header: string): boolean => SENTENCE.test(header) && !header.endsWith(' kernel');
 
-/** `app[web.1]: message`. */
+/** Reads Heroku's `app[web.1]: message`. */
 function readHeroku(text: string, start: number, end: number, context: FormatContext): ReadResult {
   const open = text.indexOf('[', start);
   if (open < 0 || open >= end || closingBracket(text, open, 60) !== end - 2) return undefined;
   const inner = text.slice(open + 1, end - 2);
   const numeric = /^\d+$/.test(inner);
   const parts = { timeMs: context.time.ms, component: text.slice(start, open) };
-  const who = numeric ? { pid: Number(inner) } : { node: /[.\d]/.test(inner) ? inner : undefined };
-  return unwrap(text.slice(end + 1), 'syslog', { ...parts, ...who }, context);
+  const source = numeric ? { pid: Number(inner) } : { node: /[.\d]/.test(inner) ? inner : undefined };
+  return unwrap(text.slice(end + 1), 'syslog', { ...parts, ...source }, context);
 }
 
 function isHost(text: string, start: number, end: number): boolean {
   if (isDigit(codeAt(text, start)) && !isDigit(codeAt(text, end - 1))) return false;
   for (let at = start; at < end; at++) {
     const c = codeAt(text, at);
-    if (!isLetter(c) && !isDigit(c) && c !== 45 && c !== 46 && c !== 95 && c !== COLON) return false;
+    if (!isLetter(c) && !isDigit(c) && c !== MINUS && c !== DOT && c !== UNDERSCORE && c !== COLON)
+      return false;
   }
   return true;
 }
+
+/** The traditional syslog file. */
+export const syslogFormat: LogFormat = {
+  name: 'syslog',
+  after: 'named-time',
+  lead: /^ [A-Za-z\d:-]/,
+  parse: readSyslog,
+  samples: [
+    {
+      text: 'Jan 15 10:30:45 db-1 sshd[812]: Connection closed',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'db-1',
+      message: 'Connection closed',
+    },
+  ],
+};
+
+/** The file format of rsyslog, and Heroku's logs. */
+export const isoSyslogFormat: LogFormat = {
+  name: 'syslog-iso',
+  after: 'iso-time',
+  lead: /^ [A-Za-z\d]/,
+  parse: readIsoSyslog,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45+00:00 db-1 sshd[812]: Connection closed',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'db-1',
+      message: 'Connection closed',
+    },
+    {
+      text: '2024-01-15T10:30:45+00:00 app[web.1]: listening',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'web.1',
+      message: 'listening',
+    },
+  ],
+};
+
+/** Lines that start with a priority: RFC 5424, RFC 3164 and the kernel's raw buffer. */
+export const prioritySyslogFormat: LogFormat = {
+  name: 'syslog-priority',
+  lead: /^<\d/,
+  parse: readSyslogPriority,
+  samples: [
+    {
+      text: '<11>1 2024-01-15T10:30:45.123Z db-1 api 812 - - boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+    {
+      text: '<11>Jan 15 10:30:45 db-1 api[812]: boom',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+  ],
+};

@@ -1,16 +1,11 @@
 import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { closingBracket, OPEN_BRACKET, QUOTE, SPACE } from './text/chars.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import { BACKSLASH, CLOSE_BRACKET, closingBracket, OPEN_BRACKET, QUOTE, SLASH, SPACE } from './text/chars.ts';
 import { levelOfWord } from './text/levels.ts';
 import { unquote } from './text/pairs.ts';
 
-/**
- * Reads the unified format of TiDB, TiKV and PD: `[2020/08/16 13:24:55.276 +00:00] [INFO] [raft.rs:985] ["message"] [key=value]`.
- * The time is already read and ends at `context.time.end`.
- */
-export function readTidb(text: string, context: FormatContext): ReadResult {
-  const timeEnd = context.time.end;
-  if (!text.startsWith('] [', timeEnd)) return undefined;
+function readTidb(text: string, timeEnd: number, context: FormatContext): ReadResult {
+  if (codeAt(text, 5) !== SLASH || !text.startsWith('] [', timeEnd)) return undefined;
   const groups = bracketGroups(text, timeEnd + 2);
   const [level, source, message] = groups;
   if (level === undefined || source === undefined || message === undefined) return undefined;
@@ -31,7 +26,7 @@ export function readTidb(text: string, context: FormatContext): ReadResult {
 
 const plain = (value: string): string => (codeAt(value, 0) === QUOTE ? unquote(value) : value);
 
-/** The texts between brackets, one space between the groups; quoted text may hold brackets. */
+/** The contents of consecutive bracket groups. Quoted text may contain brackets. */
 function bracketGroups(text: string, pos: number): string[] {
   const groups: string[] = [];
   let at = pos;
@@ -50,9 +45,25 @@ function groupEnd(text: string, pos: number): number {
   let quoted = false;
   for (; at < text.length; at++) {
     const c = codeAt(text, at);
-    if (quoted && c === 92) at++;
+    if (quoted && c === BACKSLASH) at++;
     else if (c === QUOTE) quoted = !quoted;
-    else if (c === 93 && !quoted) return at;
+    else if (c === CLOSE_BRACKET && !quoted) return at;
   }
   return closingBracket(text, pos, text.length);
 }
+
+/** The unified log format of TiDB, TiKV and PD. */
+export const tidbFormat: LogFormat = {
+  name: 'tidb',
+  after: 'bracketed-time',
+  lead: /^\] /,
+  parse: readTidb,
+  samples: [
+    {
+      text: '[2024/01/15 10:30:45.123 +00:00] [INFO] [raft.rs:985] ["became leader"] [term=7]',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'info',
+      message: 'became leader',
+    },
+  ],
+};

@@ -1,8 +1,7 @@
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';
 
-/** Reads WebLogic: `####<time> <Error> <subsystem> <machine> <server> ... <id> <message>`, and the short form of its console. */
-export function readWeblogic(text: string, context: FormatContext): ReadResult {
+function readWeblogic(text: string, context: FormatContext): ReadResult {
   const long = text.startsWith('####<');
   if (!context.time.readAt(text, long ? 5 : 1)) return undefined;
   const timeMs = context.time.ms;
@@ -22,3 +21,21 @@ export function readWeblogic(text: string, context: FormatContext): ReadResult {
     node: long ? machine || undefined : undefined,
   });
 }
+
+/**
+ * WebLogic's server log (`####<time> <Error> <subsystem> <machine> ... <message>`) and its shorter console
+ * form.
+ */
+export const weblogicFormat: LogFormat = {
+  name: 'weblogic',
+  lead: /^(?:##|<\D)/,
+  parse: readWeblogic,
+  samples: [
+    {
+      text: '<Jan 15, 2024 10:30:45 AM UTC> <Error> <Cluster> <BEA-000110> <Multicast failed>',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'error',
+      message: 'BEA-000110 Multicast failed',
+    },
+  ],
+};

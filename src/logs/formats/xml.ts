@@ -1,14 +1,13 @@
-import { type Level, type LogEvent } from '../event.ts';
-import { createEvent, type FormatContext, type ReadResult } from './format.ts';
-import { type JsonObject } from './json/parse.ts';
+import type { Level, LogEvent } from '../event.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
+import type { JsonObject } from './json/parse.ts';
 import { recordOfMembers, timeOfValue } from './json/record.ts';
 import { levelOfWord } from './text/levels.ts';
 
 const MAX_HEAD = 4000;
 const WINDOWS_LEVELS: readonly (Level | undefined)[] = [undefined, 'fatal', 'error', 'warn', 'info', 'debug'];
 
-/** Reads a record written as an XML element: Windows events, FoundationDB traces, log4j's XML layout (whose message follows on the next lines). */
-export function readXml(text: string, context: FormatContext): ReadResult {
+function readXml(text: string, context: FormatContext): ReadResult {
   const head = text.length > MAX_HEAD ? text.slice(0, MAX_HEAD) : text;
   const name = /^<([A-Za-z][\w:]{0,40})[ >]/.exec(head)?.[1];
   if (name === undefined) return undefined;
@@ -58,8 +57,41 @@ function cdataIn(text: string): string | undefined {
   return close < 0 ? undefined : text.slice(open + 9, close);
 }
 
-/** Takes the message of a log4j record from the lines behind its first. */
-export function finishLog4jXml(event: LogEvent): void {
+/** Takes the message from the lines after the first. */
+function finishLog4jXml(event: LogEvent): void {
   const message = cdataIn([event.raw, ...(event.rest ?? [])].join('\n'));
   if (message !== undefined) event.message = message;
 }
+
+/** log4j's XML layout, whose message is on the following lines. */
+export const log4jXmlFormat: LogFormat = {
+  name: 'log4j-xml',
+  lead: /^<l/,
+  parse: (text, context) => (text.startsWith('<log4j:') ? readXml(text, context) : undefined),
+  takesLine: (_record, text) => !text.startsWith('<log4j:event'),
+  finish: finishLog4jXml,
+  samples: [
+    {
+      text: '<log4j:event logger="app" timestamp="1705314645123" level="ERROR">\n<log4j:message><![CDATA[boom]]></log4j:message>\n</log4j:event>',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};
+
+/** One XML element per line: Windows events and FoundationDB traces. */
+export const xmlFormat: LogFormat = {
+  name: 'xml',
+  lead: /^<[A-Za-z]/,
+  parse: readXml,
+  samples: [
+    {
+      text: '<Event><System><Level>2</Level><TimeCreated SystemTime="2024-01-15T10:30:45.123Z"/><Computer>db-1</Computer></System><Message>boom</Message></Event>',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+  ],
+};

@@ -2,11 +2,11 @@ import { describe, expect, it } from 'vitest';
 import { streamName } from '../../../src/logs/formats/envelopes/origin.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 
-/** A sample of a format and what its first record must tell. */
+/** Example lines and what must be parsed from their first record. */
 export interface Sample {
   name: string;
   text: string;
-  /** ISO time, cut to milliseconds; absent where the record must have none. */
+  /** ISO time in milliseconds. If omitted, the record must have no time. */
   time?: string;
   level?: string;
   node?: string;
@@ -21,15 +21,15 @@ export interface Sample {
 /** The present for samples whose times have no year. */
 const NOW_MS = Date.parse('2024-06-01T00:00:00Z');
 
-/** Holds each sample to its expectation: time, level and node always, the rest where it is given. */
+/** Checks the time, level and node of each sample, and the other fields if they are given. */
 export function expectSamples(title: string, samples: readonly Sample[]): void {
   describe(`reads ${title}`, () => {
     it.each(samples)('$name', ({ text, time, level, node, message, component, events }) => {
       const found = eventsOfText(text, { nowMs: NOW_MS }).events;
       const first = found[0];
       const timeMs = first?.timeMs;
-      const told = timeMs === undefined ? undefined : new Date(Math.floor(timeMs)).toISOString();
-      expect({ time: told, level: first?.level, node: first && streamName(first) }).toEqual({
+      const parsed = timeMs === undefined ? undefined : new Date(Math.floor(timeMs)).toISOString();
+      expect({ time: parsed, level: first?.level, node: first && streamName(first) }).toEqual({
         time,
         level,
         node,

@@ -1,10 +1,15 @@
-import { type LogEvent } from '../../event.ts';
-import { type FormatContext } from '../format.ts';
+import type { LogEvent } from '../../event.ts';
+import type { FormatContext } from '../format.ts';
+
+// Output that was collected from several files or hosts names the origin of each part.
 
 /** `etcd-1 | CHANGED | rc=0 >>`, as `ansible` writes it. */
 const ANSIBLE_HOST = /^([\w.-]{1,120}) \| [A-Z]{4,12}!? \| rc=\d{1,3} >>$/;
 
-/** Notes whose lines follow: `tail` and `head` name a file (`==> /var/log/etcd-1.log <==`), `ansible` a host. */
+/**
+ * Reads a section heading into the context: a file from `tail` or `head` (`==> etcd-1.log <==`), or a host
+ * from `ansible`.
+ */
 export function readHeading(text: string, context: FormatContext): boolean {
   if (text.startsWith('==> ') && text.endsWith(' <==')) context.heading = text.slice(4, -4);
   else if (text.endsWith(' >>')) {
@@ -15,7 +20,7 @@ export function readHeading(text: string, context: FormatContext): boolean {
   return true;
 }
 
-/** Who speaks in a record, as it says itself or as the name of the file that it was gathered from does. */
+/** The name of a record's log stream: its node, or else a name derived from its origin. */
 export function streamName({ node, origin }: LogEvent): string | undefined {
   return node ?? (origin === undefined ? undefined : nodeOfPath(origin));
 }
@@ -23,7 +28,7 @@ export function streamName({ node, origin }: LogEvent): string | undefined {
 const GENERIC_NAME =
   /^(?:\d+|output|stdout|stderr|std|messages|syslog|current|main|app|server|error|access)$/i;
 
-/** `/var/log/etcd-1.log.2` → `etcd-1`; where the file has an everyday name, its folder's. */
+/** `/var/log/etcd-1.log.2` gives `etcd-1`. For a generic file name, the folder name is used. */
 function nodeOfPath(path: string): string {
   const parts = path.split('/').filter((part) => part !== '');
   const stem = (parts.at(-1) ?? path).replace(/(?<=.)\.(?:log|out|err|txt|jsonl?)(?=\.|$).*/, '');

@@ -1,5 +1,5 @@
 import { codeAt } from '../../times/code-at.ts';
-import { SPACE } from '../text/chars.ts';
+import { LETTER_T, SPACE } from '../text/chars.ts';
 
 /** A line of a container log, divided into the runtime's envelope and the program's text. */
 interface Chunk {
@@ -45,7 +45,9 @@ export class PartialLines {
     return this.#held.length > 0;
   }
 
-  /** Takes a line that is or follows an unfinished chunk. False if the caller should process the line itself. */
+  /**
+   * Takes a line that is or follows an unfinished chunk. False if the caller should process the line itself.
+   */
   take(text: string, line: number): boolean {
     if (this.#held.length > 0) this.#enforceLimits(text, line);
     if (this.#held.length === 0 && !mayBePartial(text)) return false;
@@ -101,8 +103,6 @@ const CRI_TIME = { letterAt: 10, minLength: 20, maxLength: 35 };
 /** Distance of the tag from the space after the time. */
 const CRI_TAG_OFFSET = ' stdout '.length;
 const LETTER_P = 80;
-const LETTER_T = 84;
-
 const DOCKER_START = '{"log":"';
 const DOCKER_STREAM = '","stream":"';
 const DOCKER_CHUNK_BYTES = 16_384;

@@ -1,15 +1,18 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
-import { type EventParts, type FormatContext } from '../format.ts';
+import type { EventParts, FormatContext } from '../format.ts';
 import {
   CLOSE_BRACKET,
   COLON,
   closingBracket,
   digitsEnd,
+  HASH,
   isDigit,
-  isLetter,
+  isLetterOrDigit,
+  MINUS,
   numberBetween,
   OPEN_BRACKET,
+  OPEN_PAREN,
   SPACE,
   skipSpaces,
   tokenEnd,
@@ -19,12 +22,13 @@ import { unwrap } from './unwrap.ts';
 
 const MAX_TAG = 64;
 
-export const isLetterOrDigit = (c: number): boolean => isLetter(c) || isDigit(c);
-
-/** `docker/orders-1[912]: `: what Docker's driver writes for a container, which is the node, and not its machine. */
+/** The tag of Docker's syslog driver, `docker/orders-1[912]: `. The container is the node, not its host. */
 const CONTAINER = /^(?:docker|podman|container)\/(?:[^/]{1,120}\/)?([^/]{1,120})$/;
 
-/** Reads `HOST TAG[PID]: MESSAGE` and adds to `parts`, whose node, where it has one, stays; undefined when no host can be read. */
+/**
+ * Reads `HOST TAG[PID]: MESSAGE` into `parts`, keeping a node that is already set. Undefined if nothing
+ * follows `pos`.
+ */
 export function readHostAndTag(
   text: string,
   pos: number,
@@ -35,13 +39,13 @@ export function readHostAndTag(
   const hostEnd = tokenEnd(text, hostStart);
   if (hostEnd === hostStart) return undefined;
   const first = codeAt(text, hostStart);
-  // `unbound[8:0] notice: ...`: a process, and no host before it.
+  // `unbound[8:0] notice: ...` has a process but no host.
   const isProcess = codeAt(text, hostEnd - 1) === CLOSE_BRACKET && text.indexOf('[', hostStart) < hostEnd;
   const hostLess =
     isProcess ||
     isPriorityAt(text, hostStart) ||
     codeAt(text, hostEnd - 1) === COLON ||
-    !(isLetterOrDigit(first) || first === 58 || first === 35);
+    !(isLetterOrDigit(first) || first === COLON || first === HASH);
   if (!hostLess) parts.node ??= text.slice(hostStart, hostEnd);
   const tagStart = readPriority(text, hostLess ? hostStart : skipSpaces(text, hostEnd), parts);
   const tag = readTag(text, tagStart);
@@ -57,13 +61,13 @@ export function readHostAndTag(
 const PRIORITY =
   /(?:kern|user|mail|daemon|auth|authpriv|syslog|lpr|news|uucp|cron|ftp|local[0-7])\.(emerg|alert|crit|err|warn|warning|notice|info|debug) /y;
 
-/** Whether `daemon.warn ` stands there, as BusyBox and OpenWrt write a priority. */
+/** Whether a priority such as `daemon.warn ` starts at `pos`, as BusyBox and OpenWrt write it. */
 export function isPriorityAt(text: string, pos: number): boolean {
   PRIORITY.lastIndex = pos;
   return PRIORITY.test(text);
 }
 
-/** Reads the level of such a priority into `parts`; the position behind it, or `pos`. */
+/** Reads such a priority into `parts`. Returns the position after it, or `pos` if there is none. */
 function readPriority(text: string, pos: number, parts: EventParts): number {
   PRIORITY.lastIndex = pos;
   const severity = PRIORITY.exec(text)?.[1];
@@ -72,7 +76,10 @@ function readPriority(text: string, pos: number, parts: EventParts): number {
   return PRIORITY.lastIndex;
 }
 
-/** `sshd[123]: `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `; undefined when the message has no tag. */
+/**
+ * `sshd[123]: `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `;
+ * undefined when the message has no tag.
+ */
 export function readTag(
   text: string,
   pos: number,
@@ -94,7 +101,7 @@ export function readTag(
   const close = closingBracket(text, at, 40);
   if (close < 0) return undefined;
   let end = close + 1;
-  if (codeAt(text, end) === SPACE && codeAt(text, end + 1) === 40) {
+  if (codeAt(text, end) === SPACE && codeAt(text, end + 1) === OPEN_PAREN) {
     const paren = closingBracket(text, end + 1);
     if (paren > 0) end = paren + 1;
   }
@@ -104,12 +111,15 @@ export function readTag(
   return { nameEnd: at, pid, end: skipOneSpace(text, end + 1) };
 }
 
-/** Names with spaces before a process: Pacemaker's `name    [pid] message`, macOS's `Microsoft Word[123]: message`. */
+/**
+ * Names with spaces before a process: Pacemaker's `name    [pid] message`, macOS's `Microsoft Word[123]:
+ * message`.
+ */
 function readSpacedTag(text: string, pos: number): ReturnType<typeof readTag> {
   const open = text.indexOf('[', pos);
   if (open < 0 || open - pos > 48) return undefined;
   const close = digitsEnd(text, open + 1);
-  if (close === open + 1 || codeAt(text, close) !== 93) return undefined;
+  if (close === open + 1 || codeAt(text, close) !== CLOSE_BRACKET) return undefined;
   const column = codeAt(text, open - 1) === SPACE;
   if (!column && codeAt(text, close + 1) !== COLON) return undefined;
   const name = text.slice(pos, open);
@@ -122,5 +132,5 @@ const skipOneSpace = (text: string, pos: number): number => (codeAt(text, pos) =
 
 /** `-- root[2421]: ...`: a tag of dashes before the name. */
 function isDashed(text: string, start: number, at: number): boolean {
-  return codeAt(text, start) === 45 && codeAt(text, at - 1) === 45;
+  return codeAt(text, start) === MINUS && codeAt(text, at - 1) === MINUS;
 }

@@ -1,8 +1,10 @@
 import { codeAt } from '../../times/code-at.ts';
 import {
+  AT,
   CLOSE_BRACKET,
   COLON,
   closingBracket,
+  DOT,
   digitsEnd,
   isDigit,
   isLetter,
@@ -39,20 +41,20 @@ export function takeGroup(s: HeaderState, at: number): number {
   return takeBracketed(s, start, end, close) ? close + 1 : -1;
 }
 
-/** Takes what stands in brackets; false when it belongs to the message. */
+/** Consumes the contents of a bracket group. False if they belong to the message. */
 function takeBracketed(s: HeaderState, start: number, end: number, close: number): boolean {
   const text = s.text;
   if (s.level === undefined && takeBracketedLevel(s, start, end)) return true;
   if (takeBracketedProcess(s, start, end)) return true;
   if (s.tokens === 0 && !s.timed && !isIdentifier(text, start, end)) return false;
   if (text.startsWith('client ', start)) return false;
-  if (s.level !== undefined && ++s.bracketsBehindLevel > (s.dashes ? 3 : 2)) return false;
+  if (s.level !== undefined && ++s.bracketsAfterLevel > (s.dashes ? 3 : 2)) return false;
   const inner = text.slice(start, end);
   if (s.level !== undefined && codeAt(text, 0) === OPEN_BRACKET && inner.includes('='))
     s.node ??= kafkaBrokerId(inner);
   if (
     s.bracket !== undefined &&
-    s.bracketsBehindLevel === 2 &&
+    s.bracketsAfterLevel === 2 &&
     isLoggerName(s.bracket) &&
     !s.bracket.includes(':') &&
     codeAt(text, 0) === OPEN_BRACKET &&
@@ -65,7 +67,7 @@ function takeBracketed(s: HeaderState, start: number, end: number, close: number
   } else if (inner.startsWith('MY-') || inner.startsWith('shard ')) return true;
   s.node ??= nodeOfThread(inner);
   if (s.component !== undefined) s.ended = s.level !== undefined && !text.startsWith(' - ', close + 1);
-  else if (s.bracket === undefined || s.bracketsBehindLevel === 1) s.bracket = sourceOfThread(inner);
+  else if (s.bracket === undefined || s.bracketsAfterLevel === 1) s.bracket = sourceOfThread(inner);
   return true;
 }
 
@@ -97,7 +99,7 @@ function takeBracketedProcess(s: HeaderState, start: number, end: number): boole
   if (at === start && digits < end && codeAt(text, digits) !== MINUS && codeAt(text, digits) !== COLON)
     return false;
   for (let i = digits; i < end; i++)
-    if (isUpper(codeAt(text, i)) || (codeAt(text, i) === 46 && at === start)) return false;
+    if (isUpper(codeAt(text, i)) || (codeAt(text, i) === DOT && at === start)) return false;
   s.pid ??= numberBetween(text, at, digits);
   return true;
 }
@@ -109,15 +111,15 @@ export function takeAngle(s: HeaderState, at: number): number {
   if (end < 0 || !s.timed) return -1;
   const level = s.level === undefined ? levelBetween(text, at + 1, end) : undefined;
   if (level !== undefined) s.level = level;
-  else if (isDigit(codeAt(text, at + 1)) && codeAt(text, at + 2) === 46) {
+  else if (isDigit(codeAt(text, at + 1)) && codeAt(text, at + 2) === DOT) {
     s.component ??= text.slice(at, end + 1);
     s.ended = s.level !== undefined;
-    if (codeAt(text, end + 1) === 64) return tokenEnd(text, end + 1);
+    if (codeAt(text, end + 1) === AT) return tokenEnd(text, end + 1);
   } else return -1;
   return end + 1;
 }
 
-/** `(main) ` behind a logger in brackets; `{query} <Error>`, `{file.py:12} INFO`. */
+/** `(main) ` after a logger in brackets, `{query} <Error>`, `{file.py:12} INFO`. */
 export function takeParenthesized(s: HeaderState, at: number, c: number): number {
   const text = s.text;
   const end = closingBracket(text, at, 200);
@@ -147,7 +149,9 @@ function takeStream(s: HeaderState, start: number, end: number): number {
   return end + 2;
 }
 
-/** The broker that speaks, in the names of Kafka's components: `[KafkaServer id=0]`, `[ReplicaManager broker=1]`. */
+/**
+ * The ID of the logging broker in a Kafka component name: `[KafkaServer id=0]`, `[ReplicaManager broker=1]`.
+ */
 function kafkaBrokerId(inner: string): string | undefined {
   return /^[A-Z]\w{1,60} (?:id|broker|brokerId|nodeId|replicaId)=(\d{1,9})(?:,|$)/.exec(inner)?.[1];
 }

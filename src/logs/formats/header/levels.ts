@@ -1,21 +1,23 @@
-import { type Level } from '../../event.ts';
+import type { Level } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import {
   CLOSE_BRACKET,
   COLON,
   COMMA,
+  EXCLAMATION,
   isDigit,
   isSpace,
   isUpper,
   MINUS,
   OPEN_BRACKET,
   PIPE,
+  SLASH,
   SPACE,
   skipSpaces,
   TAB,
 } from '../text/chars.ts';
 import { lettersEnd, levelBetween, levelOfLetter } from '../text/levels.ts';
-import { type HeaderState } from './state.ts';
+import type { HeaderState } from './state.ts';
 
 export function isUppercaseLevelAt(s: HeaderState, at: number): boolean {
   const text = s.text;
@@ -33,8 +35,8 @@ export function takeLevelWord(s: HeaderState, at: number, c: number): number {
   if (end === at + 1) return takeLevelLetter(s, at, c, after);
   const level = levelBetween(text, at, end);
   if (level === undefined) return takeNumberedDebug(s, at, end, after);
-  const shouted = isUpper(c) && isUpper(codeAt(text, at + 1));
-  if (!shouted && !isDelimited(s, at, end, after, level)) return -1;
+  const isUppercase = isUpper(c) && isUpper(codeAt(text, at + 1));
+  if (!isUppercase && !isDelimited(s, at, end, after, level)) return -1;
   if (
     !(
       isSpace(after) ||
@@ -42,22 +44,22 @@ export function takeLevelWord(s: HeaderState, at: number, c: number): number {
       after === COMMA ||
       after === PIPE ||
       after === CLOSE_BRACKET ||
-      after === 47 ||
+      after === SLASH ||
       after === MINUS ||
       after === OPEN_BRACKET ||
       after < 0
     )
   )
     return -1;
-  if (shouted && !s.timed && (s.tokens === 0 || (s.tokens === 1 && s.bracket !== undefined)))
+  if (isUppercase && !s.timed && (s.tokens === 0 || (s.tokens === 1 && s.bracket !== undefined)))
     s.levelFirst = true;
   else if (!s.timed) return -1;
   s.level = level;
   if (after === COLON && isSpace(codeAt(text, end + 1))) s.ended = true;
-  return after === COLON || after === COMMA || after === 47 ? end + 1 : end;
+  return after === COLON || after === COMMA || after === SLASH ? end + 1 : end;
 }
 
-/** A word in small letters is a level only where a layout sets it apart. */
+/** A lowercase word is a level only if the layout sets it apart. */
 function isDelimited(s: HeaderState, at: number, end: number, after: number, level: Level): boolean {
   const text = s.text;
   if (after === COLON || after === COMMA || after === TAB || after === PIPE || codeAt(text, at - 1) === TAB)
@@ -76,7 +78,7 @@ function takeLevelLetter(s: HeaderState, at: number, c: number, after: number): 
   const text = s.text;
   const level = levelOfLetter(c);
   if (level === undefined || !s.timed) return -1;
-  if (after === 33 && isSpace(codeAt(text, at + 2))) {
+  if (after === EXCLAMATION && isSpace(codeAt(text, at + 2))) {
     s.level = level;
     return at + 2;
   }

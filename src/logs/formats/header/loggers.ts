@@ -1,7 +1,10 @@
 import { codeAt } from '../../times/code-at.ts';
 import {
+  ASTERISK,
   CLOSE_BRACKET,
   COLON,
+  DOLLAR,
+  DOT,
   EQUALS,
   GREATER,
   isDigit,
@@ -13,8 +16,10 @@ import {
   MINUS,
   OPEN_BRACKET,
   PIPE,
+  SLASH,
   skipSpaces,
   TAB,
+  UNDERSCORE,
 } from '../text/chars.ts';
 import { levelBetween } from '../text/levels.ts';
 import { isSecretName } from '../text/secrets.ts';
@@ -26,11 +31,11 @@ export function takeLogger(s: HeaderState, at: number, end: number, equals: numb
   const text = s.text;
   const last = codeAt(text, end - 1);
   let next = skipSpaces(text, end);
-  if (codeAt(text, next) === 42 && text.startsWith('*64 - ', next)) next += 4;
+  if (codeAt(text, next) === ASTERISK && text.startsWith('*64 - ', next)) next += 4;
   const after = codeAt(text, next);
   if (s.open) return takeWordInBracket(s, at, end, after);
   if (equals > 0) return takePair(s, at, end, equals);
-  // Erlang's node before the process that writes, or before what writes for the runtime itself.
+  // An Erlang node name precedes a process ID, or `emulator` for the runtime itself.
   const isErlang = (after === LESS && isDigit(codeAt(text, next + 1))) || text.startsWith('emulator ', next);
   if (isErlang && text.slice(at, end).includes('@')) {
     s.node = text.slice(at, end);
@@ -70,7 +75,7 @@ function setComponent(s: HeaderState, at: number, end: number, next: number): nu
 /** `[2017-11-09T02:12:24Z ERROR main]`. */
 function takeWordInBracket(s: HeaderState, at: number, end: number, after: number): number {
   if (after !== CLOSE_BRACKET && !s.timed) return -1;
-  const start = codeAt(s.text, at) === 47 ? at + 1 : at;
+  const start = codeAt(s.text, at) === SLASH ? at + 1 : at;
   return setComponent(s, start, end, end);
 }
 
@@ -96,7 +101,7 @@ function takeLoggerWithColon(s: HeaderState, at: number, end: number, next: numb
   if (name.includes(',')) return -1;
   s.ended = true;
   const plain = isSpace(codeAt(text, end)) && isLower(codeAt(name, 0)) && !isLoggerName(name);
-  // `DB_PASSWORD: x` is no logger with a message: without its name the value could not be masked.
+  // `DB_PASSWORD: x` stays in the message, since the value could not be masked without its name.
   const kept = (plain && !s.pipes && s.bracket === undefined) || (!name.includes('.') && isSecretName(name));
   return setComponent(s, at, end - 1, kept ? at : end);
 }
@@ -124,7 +129,7 @@ function takeLoggerBeforeDash(s: HeaderState, at: number, end: number, next: num
   return setComponent(s, at, end, next + 1);
 }
 
-/** Without a level: a source (`spid51      `, `Server      `) set off by a wide gap. */
+/** A source in its own column, in a header without a level: `spid51      `, `Server      `. */
 function takeColumn(s: HeaderState, at: number, end: number, next: number): number {
   if (!s.timed || next - end < 4 || s.component !== undefined || !isIdentifier(s.text, at, end)) return -1;
   s.ended = true;
@@ -141,21 +146,22 @@ function isLocation(s: HeaderState, at: number, end: number): boolean {
   return dot > at && start - 1 - dot <= 6 && isLetter(codeAt(text, dot + 1));
 }
 
-/** `QuorumPeer[myid=1]/0:0:0:0:0:0:0:0:2181:FastLeaderElection@774` names the class behind the last colon. */
+/** The class after the last colon in ZooKeeper's `QuorumPeer[myid=1]/0.0.0.0:2181:FastLeaderElection@774`. */
 export function sourceOfThread(inner: string): string {
   const sign = inner.lastIndexOf('@');
   if (sign <= 0 || !isDigit(codeAt(inner, sign + 1))) return inner;
   return inner.slice(inner.lastIndexOf(':', sign) + 1, sign) || inner;
 }
 
-/** Dotted, slashed, camel-cased or numbered: a name that is no English word before a colon. */
+/** Whether a name has dots, slashes, digits or camel case, unlike an English word before a colon. */
 export function isLoggerName(name: string): boolean {
   const first = codeAt(name, 0);
-  if (!isLetter(first) && first !== 47 && first !== 95) return false;
+  if (!isLetter(first) && first !== SLASH && first !== UNDERSCORE) return false;
   let before = first;
   for (let at = 1; at < name.length; at++) {
     const c = name.charCodeAt(at);
-    if (c === 46 || c === 47 || c === COLON || c === 95 || c === 36 || isDigit(c)) return true;
+    if (c === DOT || c === SLASH || c === COLON || c === UNDERSCORE || c === DOLLAR || isDigit(c))
+      return true;
     if (c === EQUALS || c === GREATER) return false;
     if (isUpper(c) && !isUpper(before)) return true;
     before = c;
@@ -164,12 +170,12 @@ export function isLoggerName(name: string): boolean {
 }
 
 /** A Java class with its package: two dots or more. */
-export function isQualified(text: string, at: number, end: number): boolean {
+function isQualified(text: string, at: number, end: number): boolean {
   let dots = 0;
   for (let i = at; i < end; i++) {
     const c = text.charCodeAt(i);
-    if (c === 46) dots++;
-    else if (!isLetter(c) && !isDigit(c) && c !== 95 && c !== 36) return false;
+    if (c === DOT) dots++;
+    else if (!isLetter(c) && !isDigit(c) && c !== UNDERSCORE && c !== DOLLAR) return false;
   }
   return dots >= 2 && isLetter(codeAt(text, end - 1));
 }
@@ -179,21 +185,22 @@ export function isIdentifier(text: string, at: number, end: number): boolean {
   if (end - at > 30) return false;
   for (let i = at; i < end; i++) {
     const c = text.charCodeAt(i);
-    if (!isLetter(c) && !isDigit(c) && c !== 95 && c !== MINUS && c !== 46) return false;
+    if (!isLetter(c) && !isDigit(c) && c !== UNDERSCORE && c !== MINUS && c !== DOT) return false;
   }
   return true;
 }
 
-/** A thread of a pool that is named after its node: `node-3-raft-7`, `broker-2/network-1`. */
+/** A pool thread that is named after its node: `node-3-raft-7`, `broker-2/network-1`. */
 const NODE_THREAD =
   /^((?:node|host|server|broker|replica|member)[-_]?\d{1,4})[-_./: ][A-Za-z][\w.-]{0,30}[-_#]\d{1,4}$/;
 
 /**
- * The node that a thread's name begins with. It must end as the threads of a pool do, in a number: a thread for another
- * node (`node-2-sender`) does not, and workers and peers are seldom nodes that write the log.
+ * The node that a thread name starts with. The name must end in a number, as pool threads do and threads that
+ * serve another node (`node-2-sender`) do not. `worker` and `peer` are left out, since they rarely name the
+ * logging node.
  */
 export function nodeOfThread(inner: string): string | undefined {
   const first = codeAt(inner, 0);
-  if (first < 98 || first > 115 || !isDigit(codeAt(inner, inner.length - 1))) return undefined;
+  if (!isLower(first) || !isDigit(codeAt(inner, inner.length - 1))) return undefined;
   return NODE_THREAD.exec(inner)?.[1];
 }

@@ -1,6 +1,6 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
-import { readDotnetConsole } from '../dotnet-console.ts';
+import { readDotnetConsole } from '../dotnet.ts';
 import { createEvent, type FormatContext, type ReadResult } from '../format.ts';
 import { raftMember } from '../json/record.ts';
 import { CLOSE_PAREN, COLON, firstQuoted, isLetter, OPEN_BRACKET, QUOTE, trimEnd } from '../text/chars.ts';
@@ -13,9 +13,9 @@ const scan = new HeaderState();
 const WORDS_SEARCHED = 6;
 
 /**
- * Reads a line by the general grammar of headers, from behind a timestamp that is already read.
- * @param prefix a name that stands in front of the time; the component where the header names none.
- * @param open whether the timestamp stands in a bracket that is still open (`[2024-01-01T00:00:00Z INFO main]`).
+ * Parses the rest of a header, after a timestamp that has already been read.
+ * @param open whether the timestamp is in a bracket that is still open (`[2024-01-01T00:00:00Z INFO main]`)
+ * @param prefix a name before the timestamp, used as the component if the header has none
  */
 export function readTimed(
   text: string,
@@ -24,10 +24,10 @@ export function readTimed(
   context: FormatContext,
   prefix?: string,
 ): LogEvent {
-  const ofDotnet = codeAt(text, pos + 5) === COLON ? readDotnetConsole(text.slice(pos + 1)) : undefined;
-  if (ofDotnet !== undefined) {
-    ofDotnet.timeMs = context.time.ms;
-    return ofDotnet;
+  const dotnet = codeAt(text, pos + 5) === COLON ? readDotnetConsole(text.slice(pos + 1)) : undefined;
+  if (dotnet !== undefined) {
+    dotnet.timeMs = context.time.ms;
+    return dotnet;
   }
   scan.reset(text, pos, context.time, context.time.ms, open);
   scanHeader(scan);
@@ -35,7 +35,10 @@ export function readTimed(
   return recordOfScan(text);
 }
 
-/** Reads a line that begins with a level, a process or a name, with or without a time behind; undefined without an unmistakable header. */
+/**
+ * Parses a header that starts with a level, a process or a name. Undefined unless it has a time or a leading
+ * level.
+ */
 export function readUntimed(text: string, pos: number, context: FormatContext): ReadResult {
   scan.reset(text, pos, context.time, undefined, false);
   scanHeader(scan);
@@ -80,7 +83,7 @@ function bunyanPrefix(message: string): RegExpExecArray | null {
     : null;
 }
 
-/** Loggers of hclog (`agent.server.raft`) and Rust's tracing (`my_crate::net`) write pairs behind their messages. */
+/** Rust's tracing (`my_crate::net`) writes pairs after its messages. */
 function mayHavePairs(component: string): boolean {
   return component.includes('::');
 }

@@ -1,9 +1,14 @@
 import { codeAt } from '../../times/code-at.ts';
 import {
+  APOSTROPHE,
   CLOSE_BRACKET,
   COLON,
   COMMA,
+  DOLLAR,
+  DOT,
   digitsEnd,
+  EQUALS,
+  HASH,
   isDigit,
   isLetter,
   isSpace,
@@ -15,7 +20,12 @@ import {
   OPEN_BRACKET,
   OPEN_PAREN,
   PIPE,
+  QUOTE,
+  SLASH,
+  SPACE,
   skipSpaces,
+  TAB,
+  UNDERSCORE,
 } from '../text/chars.ts';
 import { levelBetween, levelOfLetter } from '../text/levels.ts';
 import { takeAngle, takeGroup, takeParenthesized } from './brackets.ts';
@@ -23,13 +33,16 @@ import { isUppercaseLevelAt, takeLevelWord } from './levels.ts';
 import { takeLogger } from './loggers.ts';
 import { type HeaderState, takeProcess, takeTime } from './state.ts';
 
+// A scanner for headers of any layout. In this folder, a `take` function consumes one token into the state
+// and returns the position after it, or -1 if the token belongs to the message.
+
 const MAX_TOKENS = 14;
 const MAX_LOGGER = 120;
 const MAX_PIPE_FIELD = 80;
 
 /**
- * Takes the header off a line: time, level, process, thread, logger, source location, in whatever order a layout puts them,
- * bracketed, bare or between separators. Begins where `s` was reset to; afterwards `s.pos` is where the message begins.
+ * Consumes time, level, process, thread, logger and source location, in any order, bare or between brackets
+ * or separators. Afterwards `s.pos` is the start of the message.
  */
 export function scanHeader(s: HeaderState): void {
   for (; s.tokens < MAX_TOKENS && !s.ended; s.tokens++) {
@@ -42,13 +55,12 @@ export function scanHeader(s: HeaderState): void {
   s.component ??= s.bracket;
 }
 
-/** Takes the token at `at`; gives the position behind it, or -1 where the message begins. */
 function takeToken(s: HeaderState, at: number, c: number): number {
   if (s.pipes) {
     const end = takePipeField(s, at);
     if (end > 0) return end;
   }
-  if (isLetter(c) || c === 95 || c === 47 || c === 36 || c === 46) return takeWord(s, at, c);
+  if (isLetter(c) || c === UNDERSCORE || c === SLASH || c === DOLLAR || c === DOT) return takeWord(s, at, c);
   if (c === OPEN_BRACKET) return takeGroup(s, at);
   if (isDigit(c)) return takeNumber(s, at);
   if (c === MINUS) return takeDash(s, at);
@@ -61,7 +73,7 @@ function takeToken(s: HeaderState, at: number, c: number): number {
   if (c === COMMA) return at + 1;
   if (c === CLOSE_BRACKET && s.open) return closeBracket(s, at);
   if (c === OPEN_PAREN || c === OPEN_BRACE) return takeParenthesized(s, at, c);
-  if (c === 35 && isDigit(codeAt(s.text, at + 1))) return takeProcess(s, at + 1);
+  if (c === HASH && isDigit(codeAt(s.text, at + 1))) return takeProcess(s, at + 1);
   return -1;
 }
 
@@ -71,7 +83,7 @@ function closeBracket(s: HeaderState, at: number): number {
   return at + 1;
 }
 
-/** `LEVEL | module:function:12 - `, `| CORE | INFO | (file) |`: a short field between bars. */
+/** A short field between bars: `LEVEL | module:function:12 - `, `| CORE | INFO | (file) |`. */
 function takePipeField(s: HeaderState, at: number): number {
   const text = s.text;
   const bar = text.indexOf('|', at);
@@ -95,7 +107,7 @@ function takeNumber(s: HeaderState, at: number): number {
   }
   const end = digitsEnd(text, at);
   const after = codeAt(text, end);
-  if (after === 35 && isDigit(codeAt(text, end + 1))) {
+  if (after === HASH && isDigit(codeAt(text, end + 1))) {
     const colon = digitsEnd(text, end + 1);
     if (codeAt(text, colon) !== COLON) return -1;
     takeProcess(s, at);
@@ -110,7 +122,7 @@ function takeNumber(s: HeaderState, at: number): number {
   return end;
 }
 
-/** Whether a header goes on at `at`: a level, a bracket, a dash row, or another number before one of these. */
+/** Whether the header continues at `at` with a level, a bracket, dashes, or a number before one of these. */
 function headerContinues(s: HeaderState, at: number, number: boolean): boolean {
   const text = s.text;
   const c = codeAt(text, at);
@@ -158,9 +170,9 @@ function takeWord(s: HeaderState, at: number, c: number): number {
   let equals = 0;
   for (; end < limit; end++) {
     const d = text.charCodeAt(end);
-    if (d === 32 || d === 9 || (d === 93 && s.open)) break;
-    if (d === 61) equals ||= end;
-    else if (d === 34 || d === 40 || d === 39 || d === 124) return -1;
+    if (d === SPACE || d === TAB || (d === CLOSE_BRACKET && s.open)) break;
+    if (d === EQUALS) equals ||= end;
+    else if (d === QUOTE || d === OPEN_PAREN || d === APOSTROPHE || d === PIPE) return -1;
   }
   if (end >= limit) return -1;
   return takeLogger(s, at, end, equals);

@@ -1,8 +1,8 @@
-import { type Level } from '../../event.ts';
-import { type TimestampParser } from '../../times/timestamp-parser.ts';
+import type { Level } from '../../event.ts';
+import type { TimestampParser } from '../../times/timestamp-parser.ts';
 import { digitsEnd, numberBetween } from '../text/chars.ts';
 
-/** What a scan has taken off a line's header so far. One state is reused for all lines; read it before the next scan. */
+/** The progress of a header scan. One instance is reused for all lines, so read it before the next scan. */
 export class HeaderState {
   level: Level | undefined;
   component: string | undefined;
@@ -10,32 +10,31 @@ export class HeaderState {
   pid: number | undefined;
   timed = false;
   timeMs = 0;
-  /** Position where the message begins. */
+  /** The scan position. After the scan, the start of the message. */
   pos = 0;
-  /** Whether the line begins with an unmistakable level. */
+  /** The line starts with an unambiguous level. */
   levelFirst = false;
-  /** The line. */
   text = '';
   time: TimestampParser | undefined;
-  /** The first name in brackets, a thread or a logger. */
+  /** The first name in brackets: a thread or a logger. */
   bracket: string | undefined;
-  /** Bracketed parts seen since the level. */
-  bracketsBehindLevel = 0;
+  /** Number of bracket groups since the level. */
+  bracketsAfterLevel = 0;
   tokens = 0;
-  /** Whether the message begins here. */
+  /** The header is complete. */
   ended = false;
-  /** Whether the time's bracket is still open. */
+  /** The bracket around the timestamp is still open. */
   open = false;
-  /** Whether fields stand between bars. */
+  /** Fields are separated by `|`. */
   pipes = false;
-  /** Whether a process id has been passed. */
+  /** A bare process ID has been read. */
   numbered = false;
-  /** Whether `pid=` has begun pairs. */
+  /** `pid=` has started a run of pairs. */
   pairs = false;
-  /** Whether a row of dashes has been passed, behind which Spring puts application, thread and trace. */
+  /** `---` has been read, after which Spring puts application, thread and trace. */
   dashes = false;
 
-  /** Begins a scan of `text` at `pos`; `timeMs` where the caller has read a time before. */
+  /** Starts a scan of `text` at `pos`. `timeMs` is given if the caller has already read the timestamp. */
   reset(text: string, pos: number, time: TimestampParser, timeMs: number | undefined, open: boolean): void {
     this.level = this.component = this.node = this.pid = this.bracket = undefined;
     this.timed = timeMs !== undefined;
@@ -44,20 +43,20 @@ export class HeaderState {
     this.time = time;
     this.open = open;
     this.ended = this.pipes = this.numbered = this.pairs = this.dashes = this.levelFirst = false;
-    this.bracketsBehindLevel = 0;
+    this.bracketsAfterLevel = 0;
     this.tokens = 0;
     this.pos = pos;
   }
 }
 
-/** Takes the digits at `at` for the process id; gives the position behind them. */
+/** Consumes the digits at `at` as the process ID. Returns the position after them. */
 export function takeProcess(s: HeaderState, at: number): number {
   const end = digitsEnd(s.text, at);
   s.pid ??= numberBetween(s.text, at, end);
   return end;
 }
 
-/** Takes a timestamp at `at`, where none was taken before; gives the position behind it, or -1. */
+/** Consumes a timestamp at `at`, unless the header already has one. Returns the position after it, or -1. */
 export function takeTime(s: HeaderState, at: number): number {
   const time = s.time;
   if (s.timed || time === undefined || !time.readAt(s.text, at)) return -1;

@@ -1,4 +1,4 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { type FormatContext, setRawJson } from '../format.ts';
 import { isAmbiguousNode } from './keys.ts';
@@ -7,7 +7,7 @@ import { recordsOfOtlp } from './otlp.ts';
 import { isObject, type JsonObject } from './parse.ts';
 import { isTargetHost, levelOfMembers, recordOfMembers, timeOfValue } from './record.ts';
 
-/** The record or records of a parsed object; `text` is the message when no member is one. */
+/** The record or records in a parsed object. `text` is the message if no member holds one. */
 export function recordOfObject(
   object: JsonObject,
   text: string,
@@ -16,11 +16,11 @@ export function recordOfObject(
   return readJsonEnvelope(object, context) ?? recordOfMembers(object, text, context);
 }
 
-/** Reads an object that only carries other records: container logs, Loki, CloudWatch, OTLP, shippers. Undefined for a plain record. */
-export function readJsonEnvelope(
-  object: JsonObject,
-  context: FormatContext,
-): LogEvent | LogEvent[] | undefined {
+/**
+ * Reads an object that wraps other records: container logs, Loki, CloudWatch, OTLP, shippers. Undefined for a
+ * plain record.
+ */
+function readJsonEnvelope(object: JsonObject, context: FormatContext): LogEvent | LogEvent[] | undefined {
   if (isObject(object.resourceLogs) || Array.isArray(object.resourceLogs))
     return recordsOfOtlp(object, context);
   if (typeof object.log === 'string' && object.message === undefined && object.msg === undefined)
@@ -54,7 +54,7 @@ export function readJsonEnvelope(
   return readExport(object, context);
 }
 
-/** Reads what a search in a log store gives for a record: Elasticsearch's and OpenSearch's hits, Splunk's results, Datadog's events. */
+/** Reads search results: Elasticsearch and OpenSearch hits, Splunk results and Datadog events. */
 function readExport(object: JsonObject, context: FormatContext): LogEvent | LogEvent[] | undefined {
   const { _source: source, result, content, hits } = object;
   if (isObject(source)) return recordOfObject(source, JSON.stringify(source), context);
@@ -68,10 +68,13 @@ function readExport(object: JsonObject, context: FormatContext): LogEvent | LogE
     .flatMap((hit) => setRawJson(recordOfObject(hit, JSON.stringify(hit), context), hit));
 }
 
-/** A record or a date and time at the very beginning of a message. */
+/** A JSON record or a timestamp at the start of a message. */
 const HEADER = /^(?:\{"|\[?\d{4}-\d\d-\d\d[T ]\d)/;
 
-/** A shipper's record around a line of text: Filebeat, Vector, Fluent Bit say where the line came from, or the line has a header of its own. */
+/**
+ * Whether a shipper (Filebeat, Vector, Fluent Bit) wrapped a line: it added source fields, or the line has
+ * its own header.
+ */
 function isShipped(object: JsonObject, message: string): boolean {
   if ('log.level' in object || 'level' in object || 'severity' in object || 'logger_name' in object)
     return false;
@@ -89,7 +92,7 @@ function isShipped(object: JsonObject, message: string): boolean {
 const hasMessage = (value: unknown): value is JsonObject =>
   isObject(value) && typeof value.message === 'string';
 
-/** The record inside an envelope; what the inside does not tell is taken from the envelope. */
+/** The record inside an envelope. The envelope supplies the fields that it lacks. */
 function unwrapMember(object: JsonObject, inner: string, format: string, context: FormatContext): LogEvent {
   const outer = recordOfMembers(object, inner, context);
   const record = unwrap(inner, format, { ...outer, level: outer.level }, context);
@@ -98,7 +101,9 @@ function unwrapMember(object: JsonObject, inner: string, format: string, context
   return record;
 }
 
-/** The members of a record and, behind them, those of its envelope that it has not: a service, a trace. */
+/**
+ * The members of a record, followed by the other members of its envelope, such as a service or a trace ID.
+ */
 function mergeEnvelope(members: JsonObject, envelope: JsonObject, inner: string): JsonObject {
   const all = { ...members };
   for (const key in envelope) if (!(key in all) && envelope[key] !== inner) all[key] = envelope[key];
@@ -130,12 +135,15 @@ function lokiStreams(streams: unknown[], context: FormatContext): LogEvent[] | u
   return events.length > 0 ? events : undefined;
 }
 
-/** The members that a record was read from; `labels`: those that its level, stream and format follow from. */
+/** The members that a record was built from. `labels` determine its level, node and format. */
 export interface HeadMembers extends Pick<Members, 'time' | 'message' | 'pid'> {
   labels: Member[];
 }
 
-/** Undefined where it is not that simple: for an envelope, a time in two members, a level or a stream that the message tells. */
+/**
+ * For the fast path. Undefined for an envelope, a time in two members, or a level or node that comes from the
+ * message.
+ */
 export function findHeadMembers(object: unknown, context: FormatContext): HeadMembers | undefined {
   if (!isObject(object) || ('date' in object && 'time' in object)) return undefined;
   if (readJsonEnvelope(object, { ...context }) !== undefined) return undefined;

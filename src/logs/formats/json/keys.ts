@@ -1,16 +1,17 @@
-/** What a member of a structured record tells. */
+/** The meanings that a member of a structured record can have. */
 export const ROLES = ['time', 'level', 'message', 'node', 'service', 'component', 'pid'] as const;
+
 export type Role = (typeof ROLES)[number];
 
-/** A role and how surely the key has it: the lowest rank in a record wins. */
+/** The role of a key. If several keys of a record have the same role, the lowest rank wins. */
 export interface KeyRole {
   role: Role;
-  /** Its place in `ROLES`. */
+  /** The index in `ROLES`. */
   slot: number;
   rank: number;
 }
 
-/** Keys of each role, surest first; spelled in lower case. */
+/** The keys of each role in lower case, most reliable first. */
 const KEYS: Record<Role, string> = {
   time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time timereported asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal received_at _time syslog_timestamp time_stamp timegenerated timecreated systemtime unixtime epoch eventtimestamp created creationtime lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant',
   level:
@@ -30,10 +31,13 @@ for (const [slot, role] of ROLES.entries())
   for (const [rank, key] of KEYS[role].split(' ').entries())
     if (!BY_KEY.has(key)) BY_KEY.set(key, { role, slot, rank });
 
-/** Keys under which records name the one they are about as often as the one who speaks: `machine=press-2`. `node` and `instance` are mostly labels. */
+/**
+ * Keys that name the subject of a record as often as its writer: `machine=press-2`. `node` and `instance`
+ * usually name the writer.
+ */
 const AMBIGUOUS = new Set('machine member server replica broker'.split(' '));
 
-/** Whether a key that may hold the stream may as well hold another. */
+/** Whether a node key may name another node than the writer. */
 export function isAmbiguousNode(key: string): boolean {
   return AMBIGUOUS.has(key.toLowerCase());
 }
@@ -42,7 +46,7 @@ const NONE: KeyRole = { role: 'pid', slot: -1, rank: -1 };
 const CACHE_LIMIT = 20_000;
 const cache = new Map<string, KeyRole>();
 
-/** The role of a key, in any case, or undefined. Spellings met before are remembered. */
+/** The role of a key, in any case. Lookups are cached. */
 export function roleOfKey(key: string): KeyRole | undefined {
   let found = cache.get(key);
   if (found === undefined) {
@@ -92,7 +96,7 @@ const CONTAINERS = new Map<string, string>(
   }),
 );
 
-/** Prefix that the members of a nested object get, or undefined when they tell nothing of the record. */
+/** The key prefix for the members of a nested object. Undefined if the object is not searched. */
 export function prefixOfContainer(key: string): string | undefined {
   return CONTAINERS.get(key) ?? CONTAINERS.get(key.toLowerCase());
 }

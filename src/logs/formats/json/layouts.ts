@@ -1,21 +1,21 @@
 import { Literal, viewOf } from '../../text-search.ts';
 import { BACKSLASH, isDigit, MINUS, QUOTE } from '../text/chars.ts';
 
-/** Where a value stands in an object: `['http', 'status']`. In an array the key is empty. */
+/** The location of a value in an object: `['http', 'status']`. Array elements have an empty key. */
 export type Path = readonly string[];
 
 const MAX_VALUES = 64;
 const MAX_LAYOUTS = 512;
 
-/** Where the texts and numbers of one line of JSON stand in its bytes, by their place in the line. */
+/** The byte ranges of the strings and numbers in one line of JSON, in order. */
 export class JsonValues {
   bytes: Buffer = Buffer.alloc(0);
   readonly starts = new Int32Array(MAX_VALUES);
   readonly ends = new Int32Array(MAX_VALUES);
-  /** 1 for a text that does not stand there as it is meant. */
+  /** 1 for a string that contains escapes. */
   readonly escaped = new Uint8Array(MAX_VALUES);
 
-  /** Decodes a value, as `JSON.parse` does; a broken escape stays as it is written. */
+  /** Decodes a value as `JSON.parse` does. A string with an invalid escape is returned as written. */
   at(place: number): string | number {
     const { bytes } = this;
     const start = this.starts[place] ?? 0;
@@ -31,24 +31,28 @@ export class JsonValues {
   }
 }
 
-/** What stands between two values, and how lines have gone on from there. */
+/** A trie node: the literal text between two values, and the steps that have followed it. */
 interface Step<T> {
   literal: Literal;
   before: 'text' | 'number' | 'end';
   next: Step<T>[];
-  known: T | undefined;
+  payload: T | undefined;
 }
 
 /**
- * Knows lines of JSON again by their layout: all but their numbers and the texts that are not empty. A logger writes few
- * layouts, and to follow one takes a third of the time of parsing (speculation on the order of members, as in Li et al.,
- * "Mison: a fast JSON parser for data analytics", 2017). They are kept in a trie; `T` is what is known of each.
+ * Recognizes lines of JSON by their layout, which is everything except numbers and non-empty strings. A
+ * logger writes few layouts, and matching one takes a third of the time of parsing (speculation on member
+ * order, as in Li et al., "Mison: a fast JSON parser for data analytics", 2017). Layouts are kept in a trie,
+ * each with a value of type `T`.
  */
 export class JsonLayouts<T> {
   readonly #first: Step<T>[] = [];
   #size = 0;
 
-  /** What is known of the layout of the line in `[start, end)`, whose values are noted in `values`; undefined for a new layout. */
+  /**
+   * Returns what is stored for the layout of the line in `[start, end)`, and fills `values`. Undefined for a
+   * new layout.
+   */
   find(bytes: Buffer, start: number, end: number, values: JsonValues): T | undefined {
     const { starts, ends, escaped } = values;
     values.bytes = bytes;
@@ -56,7 +60,7 @@ export class JsonLayouts<T> {
     let steps = this.#first;
     for (let at = start, place = 0; ; place++) {
       const step = stepAt(steps, bytes, view, at, end);
-      if (step === undefined || step.before === 'end') return step?.known;
+      if (step === undefined || step.before === 'end') return step?.payload;
       at += step.literal.length;
       starts[place] = at;
       escaped[place] = 0;
@@ -73,8 +77,11 @@ export class JsonLayouts<T> {
     }
   }
 
-  /** Learns the layout of a line of valid JSON, unless it has too many values or there are too many; `know` gets the path of each value. */
-  add(line: string, know: (paths: readonly Path[]) => T): void {
+  /**
+   * Stores the layout of a line of valid JSON, within the size limits. `describe` gets the path of each
+   * value.
+   */
+  add(line: string, describe: (paths: readonly Path[]) => T): void {
     if (this.#size >= MAX_LAYOUTS) return;
     const { literals, paths } = parseLayout(line);
     if (paths.length > MAX_VALUES) return;
@@ -88,7 +95,7 @@ export class JsonLayouts<T> {
           literal: new Literal(text),
           before,
           next: [],
-          known: before === 'end' ? know(paths) : undefined,
+          payload: before === 'end' ? describe(paths) : undefined,
         };
         steps.push(step);
       }
@@ -108,7 +115,10 @@ function skip(table: Uint8Array, bytes: Buffer, from: number): number {
   return at;
 }
 
-/** Up to a quote, a backslash or a control character, four bytes at a time (Warren, "Hacker's Delight", 6-1). */
+/**
+ * Skips to a quote, a backslash or a control character, four bytes at a time (Warren, "Hacker's Delight",
+ * 6-1).
+ */
 function skipText(bytes: Buffer, view: DataView, from: number, end: number): number {
   let at = from;
   for (; at + 4 <= end; at += 4) {
@@ -142,7 +152,7 @@ function stepAt<T>(
 
 const beginsNumber = (code: number): boolean => isDigit(code) || code === MINUS;
 
-/** Whole numbers of so many digits add up exactly. */
+/** Integers with up to this many digits are exact in a double. */
 const EXACT_DIGITS = 15;
 
 function numberBetween(bytes: Buffer, start: number, end: number): number {
@@ -155,7 +165,7 @@ function numberBetween(bytes: Buffer, start: number, end: number): number {
   return value;
 }
 
-/** A text, with the colon that makes it a key; a number; any other character. */
+/** A string, with a colon if it is a key; a number; or any other character. */
 const TOKEN = /("(?:[^"\\]|\\.)*")(\s*:)?|(-?\d[\d.eE+-]*)|[^"]/gy;
 
 function parseLayout(line: string): { literals: string[]; paths: Path[] } {

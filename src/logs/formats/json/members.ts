@@ -5,22 +5,24 @@ import { levelOfWord } from '../text/levels.ts';
 import { type KeyRole, prefixOfContainer, ROLES, type Role, roleOfKey } from './keys.ts';
 import { isObject, type JsonObject } from './parse.ts';
 
-/** A member that has a role, and how surely: the lowest rank wins. */
+/** A member that has a role. The lowest rank wins. */
 export interface Member {
   key: string;
   value: unknown;
   rank: number;
 }
 
-/** The surest member of each role; `undefined` where none has it. */
+/** The most reliable member for each role. */
 export type Members = Record<Role, Member | undefined>;
 
-/** The same in the order of `ROLES`: to store under a name that changes from key to key is slow. */
+/** `Members` in the order of `ROLES`. Stores under a computed property name are slow. */
 type Slots = (Member | undefined)[];
 
 const TIME = ROLES.indexOf('time');
 
-/** Finds time, level, message and stream among the members of a structured record, nested ones too. */
+/**
+ * Finds the time, level, message and source among the members of a structured record, including nested ones.
+ */
 export function findMembers(object: JsonObject): Members {
   const slots: Slots = [undefined, undefined, undefined, undefined, undefined, undefined, undefined];
   collect(object, '', slots, 0);
@@ -36,7 +38,7 @@ export function findMembers(object: JsonObject): Members {
 }
 
 const MAX_DEPTH = 3;
-/** Rank of the last of the keys that loggers themselves give to a time. */
+/** Time keys up to this rank are the ones that loggers use themselves. */
 const MAX_LOGGER_TIME_RANK = 7;
 const LEADING_DATE = /^\d{4}-\d\d-\d\d[T ]/;
 
@@ -64,7 +66,10 @@ function collect(object: JsonObject, prefix: string, slots: Slots, depth: number
   }
 }
 
-/** The time that opens a record is its own: `time=... msg="data loaded" timestamp=1970-01-01T00:00:00Z`. */
+/**
+ * A time in the first member is the record's own: `time=... msg="data loaded"
+ * timestamp=1970-01-01T00:00:00Z`.
+ */
 function isOwnTime({ role, rank }: KeyRole, value: unknown): boolean {
   if (role !== 'time' || rank > MAX_LOGGER_TIME_RANK) return false;
   return typeof value === 'string' ? LEADING_DATE.test(value) : epochToMs(Number(value)) !== undefined;
@@ -80,20 +85,23 @@ function collectNested(key: string, value: object, prefix: string, slots: Slots,
   if (nested !== undefined && isObject(value)) collect(value, nested, slots, depth + 1);
 }
 
-/** `"timestamp": { "seconds": 1700000000, "nanos": 5000000 }`, as protocol buffers and Google Cloud's agents write it. */
+/**
+ * `"timestamp": { "seconds": 1700000000, "nanos": 5000000 }`, as protocol buffers and Google Cloud's agents
+ * write it.
+ */
 function isProtobufTime(key: string, value: object): boolean {
   return 'seconds' in value && 'nanos' in value && roleOfKey(key)?.role === 'time';
 }
 
 const VAGUE_LEVEL_KEYS = new Set(['status', 'Status', 'STATUS', 'type', 'Type', 'TYPE']);
 
-/** `status` and `type` tell a level only where a level's name stands there. */
+/** `status` and `type` count as a level only if their value is a level name. */
 function canBeLevel(key: string, value: unknown): boolean {
   if (!VAGUE_LEVEL_KEYS.has(key)) return true;
   return typeof value === 'string' && levelOfWord(value) !== undefined && !/^\d/.test(value);
 }
 
-/** A node has a name: neither a version (`v20.1.0`), a flag nor a fraction. */
+/** Rejects versions (`v20.1.0`), booleans and fractions. */
 function canBeNode(value: unknown): boolean {
   if (typeof value === 'number') return Number.isInteger(value);
   if (typeof value !== 'string' || value.length > 200) return false;

@@ -1,10 +1,10 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { createEvent, type FormatContext, setRawJson } from '../format.ts';
 import { levelOfMessage, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { isObject, type JsonObject } from './parse.ts';
 import { timeOfValue } from './record.ts';
 
-/** Resource attributes that name the stream, surest first (OpenTelemetry's semantic conventions). */
+/** Resource attributes that name the node, most reliable first (OpenTelemetry's semantic conventions). */
 const NODE_KEYS = [
   'host.name',
   'k8s.pod.name',

@@ -1,15 +1,24 @@
 import { codeAt } from '../../times/code-at.ts';
-import { BACKSLASH, CLOSE_BRACE, CLOSE_BRACKET, OPEN_BRACE, OPEN_BRACKET, QUOTE } from '../text/chars.ts';
+import {
+  BACKSLASH,
+  CLOSE_BRACE,
+  CLOSE_BRACKET,
+  COMMA,
+  OPEN_BRACE,
+  OPEN_BRACKET,
+  QUOTE,
+  SPACE,
+} from '../text/chars.ts';
 
 export type JsonObject = Record<string, unknown>;
 
 export const isObject = (value: unknown): value is JsonObject =>
   typeof value === 'object' && value !== null && !Array.isArray(value);
 
-/** The object or array of a line, which may end in a comma; undefined where it is broken. */
+/** Parses an object or an array, which may be followed by a comma. Undefined if it is invalid. */
 export function parseJson(text: string): unknown {
   let last = text.length - 1;
-  while (last > 0 && (codeAt(text, last) <= 32 || codeAt(text, last) === 44)) last--;
+  while (last > 0 && (codeAt(text, last) <= SPACE || codeAt(text, last) === COMMA)) last--;
   const close = codeAt(text, last);
   if (close !== CLOSE_BRACE && close !== CLOSE_BRACKET) return undefined;
   try {
@@ -36,8 +45,8 @@ export function parseLooseJson(text: string): unknown {
 const MAX_DEPTH = 16;
 
 /**
- * Closes a JSON object that was cut off within a string, as collectors cut long records, or that goes on after a comma on the
- * next lines, as Elasticsearch prints a stack trace; undefined where that mends nothing.
+ * Closes and parses an object that ends inside a string, as when a collector truncates a long record, or
+ * after a comma, as when Elasticsearch continues with a stack trace on the next lines.
  */
 export function parseTruncatedJson(text: string): unknown {
   if (codeAt(text, 0) !== OPEN_BRACE) return undefined;
@@ -56,10 +65,10 @@ export function parseTruncatedJson(text: string): unknown {
     if (open.length > MAX_DEPTH) return undefined;
   }
   if (!inString && !text.endsWith(',')) return undefined;
-  // A cut right after a backslash leaves half an escape.
-  const whole = at > text.length || !inString ? text.slice(0, -1) : text;
+  // Truncation right after a backslash leaves half an escape.
+  const complete = at > text.length || !inString ? text.slice(0, -1) : text;
   try {
-    return JSON.parse(`${whole}${inString ? '"' : ''}${open.reverse().join('')}`);
+    return JSON.parse(`${complete}${inString ? '"' : ''}${open.reverse().join('')}`);
   } catch {
     return undefined;
   }

@@ -1,17 +1,17 @@
-import { type Level, type LogEvent } from '../../event.ts';
+import type { Level, LogEvent } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type FormatContext } from '../format.ts';
-import { OPEN_BRACKET } from '../text/chars.ts';
+import { OPEN_BRACKET, SPACE } from '../text/chars.ts';
 import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { isAmbiguousNode } from './keys.ts';
 import { findMembers, type Member, type Members } from './members.ts';
 import { isObject, type JsonObject } from './parse.ts';
 
-/** Reads the members of a structured record by their names. */
+/** Builds a record from the members of an object. `text` is the message if no member holds one. */
 export function recordOfMembers(object: JsonObject, text: string, context: FormatContext): LogEvent {
   const members = findMembers(object);
-  // Who labels its records does so from the first on; else such a key names one that the record is about.
+  // A log that names its node does so from the first record on. Otherwise such a key names the subject.
   context.isLabelled ??= members.node !== undefined && !isPeerAddress(members);
   context.namesService ??= members.service !== undefined || members.node !== undefined;
   if (!context.isLabelled && members.node !== undefined && isAmbiguousNode(members.node.key))
@@ -28,7 +28,7 @@ export function recordOfMembers(object: JsonObject, text: string, context: Forma
   });
 }
 
-/** Whether a service names itself, and beside that an address under a key that may as well be another's: `app=shop broker=10.0.0.3`. */
+/** Whether a service names itself and has an address under an ambiguous key: `app=shop broker=10.0.0.3`. */
 function isPeerAddress({ node, service }: Members): boolean {
   return (
     service !== undefined &&
@@ -43,7 +43,6 @@ function asText(value: unknown): string | undefined {
   return typeof value === 'number' ? String(value) : undefined;
 }
 
-/** The id of a process in a member. */
 export function parsePid(value: unknown): number | undefined {
   const pid = typeof value === 'string' && /^\d{1,10}$/.test(value) ? Number(value) : value;
   return typeof pid === 'number' && Number.isInteger(pid) ? pid : undefined;
@@ -65,12 +64,14 @@ function findMessage(members: Members, object: JsonObject, text: string): string
   return text;
 }
 
-/** UTC ms of a time member: text of any family, a number by its magnitude, `{ $date }`, seconds with nanoseconds. */
+/**
+ * Converts text in any timestamp format, an epoch number, `{ $date }` or seconds with nanoseconds to UTC ms.
+ */
 export function timeOfValue(value: unknown, context: FormatContext): number | undefined {
   if (typeof value === 'number') return epochToMs(value);
   if (typeof value === 'string') {
     const first = codeAt(value, 0);
-    if (first === 32 || first === OPEN_BRACKET) return timeOfValue(value.replace(/^[\s[]+/, ''), context);
+    if (first === SPACE || first === OPEN_BRACKET) return timeOfValue(value.replace(/^[\s[]+/, ''), context);
     if (context.time.readAt(value, 0)) return context.time.ms;
     return epochTextToMs(value);
   }
@@ -118,7 +119,7 @@ function levelOfFoundationDb(severity: number): Level {
   return severity >= 10 ? 'info' : 'debug';
 }
 
-/** Whether `host` is that of a request, as web servers and routers log it: with its port, or beside method and path. */
+/** Whether `host` is the target of a request: it has a port, or comes with a method and a path. */
 export function isTargetHost(found: Member | undefined, object: JsonObject): boolean {
   if (found?.key !== 'host') return false;
   if (typeof found.value === 'string' && WITH_PORT.test(found.value)) return true;
@@ -127,15 +128,11 @@ export function isTargetHost(found: Member | undefined, object: JsonObject): boo
 
 const WITH_PORT = /^[\w.-]{1,253}:\d{2,5}$/;
 
-/** The stream; in Raft's own messages the member id that they begin with. */
+/** The node member, or the member ID that a message of etcd's raft library starts with. */
 function findNode(members: Members, object: JsonObject, message: string): string | undefined {
   const node = isTargetHost(members.node, object) ? undefined : asText(members.node?.value);
   if (node !== undefined) return node;
-  if (members.component?.value === 'raft') {
-    const member = raftMember(message);
-    if (member !== undefined) return member;
-  }
-  return undefined;
+  return members.component?.value === 'raft' ? raftMember(message) : undefined;
 }
 
 function findService({ service }: Members, { namesService }: FormatContext): string | undefined {
@@ -144,7 +141,9 @@ function findService({ service }: Members, { namesService }: FormatContext): str
   return name?.includes('@') ? undefined : name;
 }
 
-/** The member id that a message of etcd's raft library begins with, such as `85e911e1606da1d3 became leader`. */
+/**
+ * The member id that a message of etcd's raft library begins with, such as `85e911e1606da1d3 became leader`.
+ */
 export function raftMember(message: string): string | undefined {
   const match = /^(?:raft\.node: )?([0-9a-f]{8,16}) [a-z[]/.exec(message);
   return match?.[1];

@@ -3,16 +3,16 @@ import { type Located, type OpenContent, openContent, readPart } from '../../fil
 import { toUtf8 } from '../../files/encoding.ts';
 import { readHead } from '../../files/inspect-file.ts';
 
-/** Bytes of a file's beginning or end that are looked at before it is read. */
+/** Bytes at each end of a file that are sampled before it is read. */
 export const END_BYTES = 16_384;
 const BYTE_ORDER_MARK = /^\xef\xbb\xbf/;
 
-/** The first part of a file's text, one character per byte of UTF-8; empty where it cannot be read. */
+/** The start of a file's text, one character per UTF-8 byte. Empty if the file cannot be read. */
 export function fileHead(file: Located): string {
   return peek(file, (content) => toUtf8(readHead(content, END_BYTES).head)).replace(BYTE_ORDER_MARK, '');
 }
 
-/** The last part of a file's text, likewise, with a truncated first line left blank. Also empty for a compressed file. */
+/** The end of a file's text, likewise. A truncated first line is left blank. Empty for a compressed file. */
 export function fileTail(file: Located & { bytes: number }): string {
   return peek(file, (content) => {
     if (detectCompression(readPart(content, 0, 16)) !== undefined) return Buffer.alloc(0);
@@ -23,7 +23,7 @@ export function fileTail(file: Located & { bytes: number }): string {
   }).replace(BYTE_ORDER_MARK, '');
 }
 
-/** At most `length` bytes of a file as they are stored, a character each; empty where it cannot be read. */
+/** Up to `length` stored bytes of a file, one character each. Empty if the file cannot be read. */
 export function filePart(file: Located, from: number, length: number): string {
   return peek(file, (content) => readPart(content, from, length));
 }

@@ -1,12 +1,15 @@
 import { isUtf8 } from 'node:buffer';
 import { DAY_MS } from '../../times/calendar.ts';
-import { type FormatContext } from '../format.ts';
+import type { FormatContext } from '../format.ts';
 import { createRecordJoiner } from '../records/joiner.ts';
 import { END_BYTES } from './file-ends.ts';
 
+// What the last lines of a log show before it is read: its margin, and the year or date that its timestamps
+// omit.
+
 /**
- * The times of the records in some lines that are looked at before a log is read, UTC ms. Of the context only its parser
- * of times learns from them.
+ * The times of the records in some sample lines, UTC ms. Only the context's timestamp parser keeps state from
+ * them.
  */
 export function recordTimes(lines: readonly string[], context: FormatContext): number[] {
   const { margin } = context;
@@ -20,7 +23,7 @@ export function recordTimes(lines: readonly string[], context: FormatContext): n
   return times;
 }
 
-/** The ends of a file come one character per byte, but month names and the space before `PM` need not be ASCII. */
+/** File ends are read one character per byte, but month names and the space before `PM` may be non-ASCII. */
 function decodeUtf8(line: string): string {
   if (!/[\xc2-\xf4][\x80-\xbf]/.test(line) || /[\u0100-\uffff]/.test(line)) return line;
   const bytes = Buffer.from(line, 'latin1');
@@ -29,16 +32,16 @@ function decodeUtf8(line: string): string {
 
 /** `12:` and `13-` of `grep -n`; `    12<tab>` of `cat -n` and `nl`; `12→` and `12 | ` of editors. */
 const NUMBER = /^ {0,8}(\d{1,9})(?:[:\t→-]| [|│] ?|$)/;
-/** Of the lines around a match; where there is no match, that is a year. */
+/** A context line of `grep`. If all lines look like this, the number is a year. */
 const CONTEXT_LINE = /^\d{1,9}-/;
-/** What a paste into a ticket or a mail puts before each line. */
+/** The prefix that text gets when it is pasted into a ticket or an email. */
 const INDENT = /^[ \t>]{1,16}/;
-/** What `grep` writes between two places. */
+/** The line that `grep` prints between groups of matches. */
 const GROUP_SEPARATOR = '--';
 
 /**
- * What stands before every line at the end of a log and is no part of it: numbers that rise, or an indentation. It is a
- * margin where no fewer records have a time without it.
+ * Finds a prefix of all lines that is not part of the log: increasing line numbers or an indentation. It is
+ * accepted if at least as many records have a time without it.
  */
 export function detectMargin(tail: string, context: FormatContext): RegExp | undefined {
   const lines = tail
@@ -74,16 +77,16 @@ function indentMargin(lines: readonly string[]): RegExp | undefined {
 const FARTHEST_ZONE_MS = (14 / 24) * DAY_MS;
 
 /**
- * Takes the year of times that carry none from the end of a log: its newest time cannot be later than `latestMs`,
- * and earlier ones are not later than that by more than a day. Where the end has no date either, it is of the day on which
- * the log was written last, by its own clock. Changes nothing where the end has a year.
+ * Sets the upper bound for timestamps without a year from the end of a log. The newest is not after
+ * `latestMs`, and no earlier line is more than a day after the newest. If the end has no date either, it is
+ * placed on the day of the last write, by the log's own clock. Does nothing if the end has a year.
  */
 export function inferYear(tail: string, context: FormatContext): void {
   const { time } = context;
   const lines = tail.slice(-END_BYTES).split('\n').slice(1);
   const newestMs = Math.max(...recordTimes(lines, context));
   if (time.sawYearless && newestMs + DAY_MS < time.latestMs) time.setLatest(newestMs + DAY_MS, false);
-  // An end without times leaves what the clocks of the world allow.
+  // Without times at the end, allow for any time zone.
   if (newestMs === Number.NEGATIVE_INFINITY) time.setLatest(time.latestMs - DAY_MS + FARTHEST_ZONE_MS, false);
   else if (time.sawDateless)
     time.setLatest(datedEndMs(lines, context) ?? nearestDay(newestMs, time.latestMs - DAY_MS), false);
@@ -93,8 +96,8 @@ export function inferYear(tail: string, context: FormatContext): void {
 const HOUR_MS = DAY_MS / 24;
 
 /**
- * The end of a log in which one logger writes dates and another a clock alone, where both wrote in its last hour: the time of
- * a file that was copied tells nothing.
+ * The end of a log in which one logger writes dates and another only the time of day, if both wrote in its
+ * last hour. This is more reliable than the modification time, which copying changes.
  */
 function datedEndMs(lines: readonly string[], context: FormatContext): number | undefined {
   const times = lines.flatMap((line) => {
@@ -108,7 +111,10 @@ function datedEndMs(lines: readonly string[], context: FormatContext): number | 
   return Math.abs(endMs - dated.ms) <= HOUR_MS ? Math.max(endMs, dated.ms) : undefined;
 }
 
-/** The time that a clock showed when a log was written last: a zone sets it apart by half a day at the most. */
+/**
+ * Moves a time of day to the day on which it is nearest to `writtenMs`. A zone shifts it by at most half a
+ * day.
+ */
 function nearestDay(clockMs: number, writtenMs: number): number {
   return clockMs - Math.round((clockMs - writtenMs) / DAY_MS) * DAY_MS;
 }

@@ -1,4 +1,4 @@
-import { type EventReceiver, type LogEvent } from '../../event.ts';
+import type { EventReceiver, LogEvent } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
@@ -6,7 +6,7 @@ import { PartialLines } from '../envelopes/partial-lines.ts';
 import { isContinuation } from '../envelopes/unwrap.ts';
 import { createEvent, type FormatContext } from '../format.ts';
 import { readLine } from '../registry.ts';
-import { type TableHeader } from '../tables/columns.ts';
+import type { TableHeader } from '../tables/columns.ts';
 import { recordOfRow } from '../tables/exports.ts';
 import { recordOfW3cRow } from '../tables/w3c.ts';
 import { EQUALS, GREATER, isSpace, trimEnd } from '../text/chars.ts';
@@ -32,24 +32,24 @@ import {
   takesLine,
 } from './open-record.ts';
 
-/** A record of so many lines goes on only with what is plainly a part of it. */
+/** A record with this many lines takes only obvious continuation lines. */
 const MAX_REST = 200;
-/** What a program prints at once, a collector takes in within so long. */
+/** A collector stamps the lines of one write within this time. */
 const SAME_WRITE_MS = 100;
-/** A record's own trace is not later than this, though envelopes tell the time to the second. */
+/** A record's own stack trace follows within this time, even if envelopes have whole seconds. */
 const MAX_TRACE_DELAY_MS = 1_000;
 
-/** Gives the records of a file's lines, in order. */
+/** Turns the lines of a file into records, in order. */
 export interface RecordJoiner {
   /** Takes the next line; false when the receiver wants no more. */
   push(text: string, line: number): boolean;
-  /** Gives the open record; false where a line that has a header of its own may yet belong to it. */
+  /** Emits the open record. False if a line with its own header may still belong to it. */
   endsHere(): boolean;
-  /** Takes a whole record that was read elsewhere. */
+  /** Emits a complete record that was parsed elsewhere. */
   add(event: LogEvent): void;
-  /** Gives the last record. */
+  /** Emits the last record. */
   end(): void;
-  /** Records in which no known header was recognised. */
+  /** Number of records without a known header. */
   unparsed: number;
   events: number;
   /** Lines by format. */
@@ -58,24 +58,24 @@ export interface RecordJoiner {
   oversized: readonly number[];
 }
 
-/** Joins lines to records: a line with a known header begins one, others continue it. */
+/** Joins lines into records. A line with a known header starts a record, and other lines continue it. */
 export function createRecordJoiner(context: FormatContext, onEvent: EventReceiver): RecordJoiner {
   let current: LogEvent | undefined;
   let headersKnown = false;
-  /** Whether the open record has no header but its envelope. */
+  /** The open record has no header except its envelope. */
   let isBare = false;
-  /** Whether it came in one: so do its further lines. */
+  /** The open record is in an envelope, so its further lines are too. */
   let isInEnvelope = false;
-  /** The time of the envelope of its last line. */
+  /** The envelope time of its last line. */
   let lastMs: number | undefined;
-  /** The latest line without escapes, so that it is not searched for them twice. */
+  /** The latest line that had no escapes, so that it is not searched twice. */
   let lastPlain = '';
   let stopped = false;
   let countedFormat = '';
   let countedLines = 0;
   let block: JsonBlock | undefined;
   const traces = new TraceJoiner(finish);
-  const partials = new PartialLines(pushWhole);
+  const partials = new PartialLines(pushComplete);
 
   const joiner: RecordJoiner = {
     push,
@@ -90,10 +90,10 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   return joiner;
 
   function push(raw: string, line: number): boolean {
-    return partials.take(raw, line) ? !stopped : pushWhole(raw, line);
+    return partials.take(raw, line) ? !stopped : pushComplete(raw, line);
   }
 
-  function pushWhole(raw: string, line: number): boolean {
+  function pushComplete(raw: string, line: number): boolean {
     const plain = stripEscapes(raw);
     if (plain === raw) lastPlain = raw;
     const text = trimEnd(plain);
@@ -120,7 +120,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return found === undefined ? pushUnknown(text, raw, line) : pushFound(found, raw, line);
   }
 
-  /** A row may hold several lines, of which the first is the record's. */
+  /** A row may span several lines. The first one starts the record. */
   function pushRow(header: TableHeader, text: string, raw: string, line: number): boolean {
     context.continues = context.isBare = false;
     const [first = raw, ...rest] = raw.split('\n');
@@ -162,7 +162,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return !stopped;
   }
 
-  /** Whether a line in an envelope goes on with the open record, as it would without one; `laterMs`: than its last line. */
+  /** Whether a wrapped line continues the open record. `laterMs` is the time since the record's last line. */
   function continues(open: LogEvent, found: LogEvent, laterMs: number): boolean {
     if (!isSameStream(found, open)) return false;
     const text = found.own?.raw;
@@ -177,7 +177,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
       : !isBare && laterMs <= SAME_WRITE_MS;
   }
 
-  /** Collects an object that is printed over several lines; one that is no record goes on as the lines it is made of. */
+  /** Collects a pretty-printed JSON object. If it is not a record, its lines are processed as text. */
   function pushToBlock(open: JsonBlock, text: string, raw: string): boolean {
     open.lines.push(raw);
     if (opensList(text, open.lines[1])) {
@@ -291,7 +291,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 }
 
-/** Whether the records that share a line stand as a search in a log store gives them. */
+/** Whether the records of one line are sorted newest first, as log stores return them. */
 function isNewestFirst(found: readonly LogEvent[]): boolean {
   return (found[0]?.timeMs ?? 0) > (found.at(-1)?.timeMs ?? Number.POSITIVE_INFINITY);
 }

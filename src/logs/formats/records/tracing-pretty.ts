@@ -1,15 +1,18 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 
-/** The format of a record of Rust's `tracing` whose first line ends with its module; message and fields follow, indented. */
+/**
+ * The pretty format of Rust's `tracing`. The first line ends with the module, and message and fields follow
+ * indented. It is recognized only when the record is complete, so it is not in the registry.
+ */
 export const TRACING_PRETTY = 'tracing-pretty';
 
-/** `raft::node::election`, `my_crate`; not `pg_controldata:`, which announces what a command printed. */
+/** `raft::node::election` or `my_crate`, but not `pg_controldata:`, which introduces a command's output. */
 const MODULE = /^[a-z][a-z\d]{0,60}(?:_|::)[\w:]{0,200}\w$/;
 const INDENTED = /^ {2}\S/;
 const FIELD = /^ {4}([\w.]{1,40}): (.{1,200})/;
 const MAX_LINES = 20;
 
-/** Takes the message of a record from its second line, where what passed for it is only the name of a module. */
+/** Takes the message from the second line if the parsed message is only a module name. */
 export function finishTracingPretty(event: LogEvent): void {
   const second = (event.own ?? event).rest?.[0] ?? '';
   if (!INDENTED.test(second) || !MODULE.test(event.message)) return;
@@ -18,7 +21,7 @@ export function finishTracingPretty(event: LogEvent): void {
   event.message = second.trim();
 }
 
-/** The value of the first field of such a record, or of a span that it is in, whose name fits. */
+/** The value of the first field of the record, or of one of its spans, whose name matches. */
 export function prettyField(event: LogEvent, name: RegExp): string | undefined {
   if (event.format !== TRACING_PRETTY) return undefined;
   for (const line of (event.own ?? event).rest?.slice(0, MAX_LINES) ?? []) {

@@ -49,7 +49,10 @@ export function opensCell(line: string, separator: string): boolean {
   return line.includes('"') && splitCells(line, separator).at(-1)?.quoting === 'open';
 }
 
-/** The state of a row after a line that starts inside a quoted cell. `malformed`: text follows the closing quote. */
+/**
+ * The state of a row after a line that starts inside a quoted cell. `malformed`: text follows the closing
+ * quote.
+ */
 export function continueCell(line: string, separator: string): 'open' | 'closed' | 'malformed' {
   const close = closingQuote(line, 0);
   if (close < 0) return 'open';

@@ -3,7 +3,9 @@ import { isSecretName } from '../text/secrets.ts';
 
 /** The columns of a table. */
 export interface TableHeader {
-  /** `export`: has a time and a message column. `w3c`: declared by `#Fields`. `unknown`: read as plain text. */
+  /**
+   * `export`: has a time and a message column. `w3c`: declared by `#Fields`. `unknown`: read as plain text.
+   */
   kind: 'export' | 'w3c' | 'unknown';
   /** Line number of the header row. */
   line: number;

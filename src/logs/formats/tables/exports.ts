@@ -1,10 +1,10 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { createEvent, type FormatContext } from '../format.ts';
 import { isObject, type JsonObject, parseJson } from '../json/parse.ts';
 import { recordOfMembers, timeOfValue } from '../json/record.ts';
-import { type Cell } from './cells.ts';
-import { type TableHeader } from './columns.ts';
+import type { Cell } from './cells.ts';
+import type { TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';
 
 /**
@@ -29,7 +29,9 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
 
-/** The columns other than time and message. A JSON object in a cell (Grafana's `labels`) gives its members. */
+/**
+ * The columns other than time and message. A JSON object in a cell (Grafana's `labels`) gives its members.
+ */
 function rowLabels(cells: readonly Cell[], { keys, message, times }: TableHeader): JsonObject {
   const members: JsonObject = {};
   for (const [i, key] of keys.entries()) {

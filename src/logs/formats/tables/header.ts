@@ -18,7 +18,10 @@ const DATA = /\d:\d|=|: |^\{/;
 const NAME = /^(?![\d+-])[^\n]{0,120}$/;
 const TABLE_FILE = /\.[ct]sv(?:\.|$)/i;
 
-/** Whether the first lines of a file are enough for `findHeader`. Most logs are recognised by their first line. */
+/**
+ * Whether the first lines of a file are enough for `findHeader`. Most logs are recognized by their first
+ * line.
+ */
 export function isHeadComplete(lines: readonly string[]): boolean {
   if (lines.length >= HEAD_LINES || (lines.at(-1) ?? '').length >= MAX_HEAD_LINE_CHARS) return true;
   return lines.length === 1 && DATA.test(lines[0] ?? '') && holdsRecords(lines);
@@ -55,7 +58,9 @@ function parseHeader(text: string, separators: readonly string[], line: number):
 
 const PLAIN_NAME = /^(?:[\p{L}@_#][\p{L}\p{N} _.@()/%-]{0,40})?$/u;
 
-/** A log without times may have tab-separated lines too, but they do not consist of three or more short names. */
+/**
+ * A log without times may have tab-separated lines too, but they do not consist of three or more short names.
+ */
 function hasPlainNames({ names }: TableHeader): boolean {
   return names.length >= 3 && names.every((name) => PLAIN_NAME.test(name));
 }

@@ -1,5 +1,5 @@
 import { type Cell, continueCell, opensCell, splitCells } from './cells.ts';
-import { type TableHeader } from './columns.ts';
+import type { TableHeader } from './columns.ts';
 
 /** Takes a row and the number of its first line; false stops the reading. */
 type RowReceiver = (row: string, line: number) => boolean;
@@ -39,7 +39,10 @@ export class TableRows {
     return state === 'open' || this.#give(this.#lines.splice(0).join('\n'), this.#firstLine);
   }
 
-  /** Gives up on an open quote. Its lines are passed on one by one, so that a truncated row does not swallow others. */
+  /**
+   * Gives up on an open quote. Its lines are passed on one by one, so that a truncated row does not swallow
+   * others.
+   */
   end(): boolean {
     return this.#lines.splice(0).every((text, index) => this.#give(text, this.#firstLine + index));
   }
@@ -55,7 +58,10 @@ export class TableRows {
   }
 }
 
-/** The cells of a row by column. Surplus cells come from unquoted separators in the message and are put back into it. */
+/**
+ * The cells of a row by column. Surplus cells come from unquoted separators in the message and are put back
+ * into it.
+ */
 export function cellsOfRow(row: string, { kind, names, message, separator }: TableHeader): Cell[] {
   // CloudFront separates the names by spaces and the values by tabs.
   const cells = splitCells(row, kind === 'w3c' && row.includes('\t') ? '\t' : separator);
@@ -68,7 +74,10 @@ export function cellsOfRow(row: string, { kind, names, message, separator }: Tab
   return cells;
 }
 
-/** Replaces the cells of secret columns with `[REDACTED]`. Line breaks stay, so that line numbers remain right. */
+/**
+ * Replaces the cells of secret columns with `[REDACTED]`. Line breaks stay, so that line numbers remain
+ * right.
+ */
 export function maskSecretCells(row: string, header: TableHeader): string {
   if (header.secrets.length === 0) return row;
   const cells = cellsOfRow(row, header);

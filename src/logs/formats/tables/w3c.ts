@@ -1,6 +1,6 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { createEvent, type FormatContext } from '../format.ts';
-import { type JsonObject } from '../json/parse.ts';
+import type { JsonObject } from '../json/parse.ts';
 import { timeOfValue } from '../json/record.ts';
 import { createHeader, type TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';
@@ -39,7 +39,9 @@ export function isW3cDirective(text: string): boolean {
   return DIRECTIVE.test(text);
 }
 
-/** The record of a line below a `#Fields` directive. Undefined if the line has no time in the declared place. */
+/**
+ * The record of a line below a `#Fields` directive. Undefined if the line has no time in the declared place.
+ */
 export function recordOfW3cRow(
   row: string,
   header: TableHeader,

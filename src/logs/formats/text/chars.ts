@@ -1,20 +1,30 @@
 import { codeAt } from '../../times/code-at.ts';
 
-/** Character classes and small scans that the readers share. */
+// Character codes, and the small scans that all parsers share.
+
 export const TAB = 9;
 export const SPACE = 32;
+export const EXCLAMATION = 33;
 export const QUOTE = 34;
+export const HASH = 35;
+export const DOLLAR = 36;
+export const APOSTROPHE = 39;
 export const OPEN_PAREN = 40;
 export const CLOSE_PAREN = 41;
+export const ASTERISK = 42;
 export const COMMA = 44;
 export const MINUS = 45;
+export const DOT = 46;
 export const SLASH = 47;
 export const COLON = 58;
 export const LESS = 60;
 export const EQUALS = 61;
 export const UNDERSCORE = 95;
 export const GREATER = 62;
+export const AT = 64;
+export const LETTER_T = 84;
 export const OPEN_BRACKET = 91;
+export const BACKSLASH = 92;
 export const CLOSE_BRACKET = 93;
 export const OPEN_BRACE = 123;
 export const PIPE = 124;
@@ -25,10 +35,11 @@ export const isUpper = (c: number): boolean => c >= 65 && c <= 90;
 export const isLower = (c: number): boolean => c >= 97 && c <= 122;
 export const isLetter = (c: number): boolean => isUpper(c) || isLower(c);
 export const isSpace = (c: number): boolean => c === 32 || c === 9;
+export const isLetterOrDigit = (c: number): boolean => isLetter(c) || isDigit(c);
 
-// The scans below run on every line: plain `charCodeAt` inside the text's bounds and bare codes are what V8 does best.
+// The scans below run on every line. V8 is fastest with in-bounds `charCodeAt` and literal codes.
 
-/** Position of the first character at or behind `pos` that is no space or tab. */
+/** The position of the first character from `pos` on that is not a space or a tab. */
 export function skipSpaces(text: string, pos: number): number {
   const end = text.length;
   for (let at = pos; at < end; at++) {
@@ -38,7 +49,7 @@ export function skipSpaces(text: string, pos: number): number {
   return Math.max(end, pos);
 }
 
-/** Position behind the digits at `pos`. */
+/** The position after the digits at `pos`. */
 export function digitsEnd(text: string, pos: number): number {
   const end = text.length;
   for (let at = pos; at < end; at++) {
@@ -48,14 +59,14 @@ export function digitsEnd(text: string, pos: number): number {
   return Math.max(end, pos);
 }
 
-/** The number that the digits in `[start, end)` make. */
+/** The value of the digits in `[start, end)`. */
 export function numberBetween(text: string, start: number, end: number): number {
   let value = 0;
   for (let at = start; at < end; at++) value = value * 10 + codeAt(text, at) - 48;
   return value;
 }
 
-/** Position of the next space or tab, or the text's end. */
+/** The position of the next space or tab, or the end of the text. */
 export function tokenEnd(text: string, pos: number): number {
   const end = text.length;
   for (let at = pos; at < end; at++) {
@@ -65,7 +76,7 @@ export function tokenEnd(text: string, pos: number): number {
   return end;
 }
 
-/** Position of the bracket that closes the one at `pos`, nested ones skipped; -1 when it is not within `limit` characters. */
+/** The position of the bracket that closes the one at `pos`, or -1 if it is not within `limit` characters. */
 export function closingBracket(text: string, pos: number, limit = 300): number {
   const open = codeAt(text, pos);
   const close = open === OPEN_PAREN ? CLOSE_PAREN : open + 2;
@@ -79,18 +90,15 @@ export function closingBracket(text: string, pos: number, limit = 300): number {
   return -1;
 }
 
-/** Text without trailing spaces and tabs. */
+/** Trims only if needed, which is faster than `String.trimEnd` for most lines. */
 export function trimEnd(text: string): string {
   const last = codeAt(text, text.length - 1);
   return last <= SPACE ? text.trimEnd() : text;
 }
 
-/** The first quoted text of a line, or the line. */
+/** The first text in double quotes, or the line if it has none. */
 export function firstQuoted(text: string): string {
   const open = text.indexOf('"');
   const close = open < 0 ? -1 : text.indexOf('"', open + 1);
   return close < 0 ? text : text.slice(open + 1, close);
 }
-
-export const BACKSLASH = 92;
-export const AT = 64;

@@ -7,12 +7,13 @@ const COLORS_IN_JSON = /(?<!\\)\\u001b\[[0-9;?]*[A-Za-z]/g;
 /** rsyslog writes a control character as `#` and three octal digits. */
 const OCTAL = '#0';
 const COLORS_IN_OCTAL = /#033\[[0-9;?]*[A-Za-z]/g;
-/** A tab or a line break, where text follows at once or it ends a word and the line; `order #012 paid` has none. */
+/** A tab or line break that text follows directly, or that ends the line. `order #012 paid` has none. */
 const SPACE_IN_OCTAL = /#01[125](?=[A-Za-z#{[<]| {2})|(?<=\S)#01[25]$/g;
 
 /**
- * A line without the codes that colour a terminal (ECMA-48), also as JSON and rsyslog spell them, and with white space
- * for rsyslog's `#011` and `#012` and for the no-break spaces of text copied from a web page: all these hide where words begin.
+ * Removes terminal color codes (ECMA-48), also as JSON and rsyslog escape them. Replaces rsyslog's `#011` and
+ * `#012` and the no-break spaces of text copied from a web page with white space. All of these hide word
+ * boundaries.
  */
 export function stripEscapes(line: string): string {
   let text = line.includes(ESCAPE) ? line.replace(COLORS, '') : line;

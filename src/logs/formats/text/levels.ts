@@ -1,4 +1,4 @@
-import { type Level } from '../../event.ts';
+import type { Level } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import {
   CLOSE_BRACKET,
@@ -31,7 +31,7 @@ interface Entry {
   level: Level;
 }
 
-/** Words by their first five letters and length, packed into one number. */
+/** Level words, keyed by their first five letters and their length packed into one number. */
 const BY_KEY = new Map<number, Entry>();
 for (const level of ['trace', 'debug', 'info', 'warn', 'error', 'fatal'] as const) {
   for (const word of WORDS[level].split(' ')) {
@@ -48,7 +48,7 @@ function packWord(text: string, start: number, end: number): number {
   return (key << 4) | (end - start);
 }
 
-/** Position behind the letters that begin at `pos`, at most 14 of them. */
+/** The position after the letters at `pos`, at most 14 of them. */
 export function lettersEnd(text: string, pos: number): number {
   const end = Math.min(text.length, pos + 14);
   for (let at = pos; at < end; at++) {
@@ -58,7 +58,7 @@ export function lettersEnd(text: string, pos: number): number {
   return Math.max(end, pos);
 }
 
-/** The level that the word in `[start, end)` names, in any case; undefined when it is no level. */
+/** The level that the word in `[start, end)` names, in any case. */
 export function levelBetween(text: string, start: number, end: number): Level | undefined {
   if (end - start < 3 || end - start > 13 || end > text.length) return undefined;
   const entry = BY_KEY.get(packWord(text, start, end));
@@ -68,17 +68,20 @@ export function levelBetween(text: string, start: number, end: number): Level | 
   return entry.level;
 }
 
-const LETTERS: ReadonlyMap<number, Level> = new Map([
-  [86, 'trace'], // V
-  [84, 'trace'],
-  [68, 'debug'],
-  [73, 'info'],
-  [78, 'info'], // N, notice
-  [87, 'warn'],
-  [69, 'error'],
-  [70, 'fatal'],
-  [67, 'fatal'], // C, critical
-]);
+/** `V` is verbose, `N` notice and `C` critical. */
+const LETTERS: ReadonlyMap<number, Level> = new Map(
+  Object.entries({
+    V: 'trace',
+    T: 'trace',
+    D: 'debug',
+    I: 'info',
+    N: 'info',
+    W: 'warn',
+    E: 'error',
+    F: 'fatal',
+    C: 'fatal',
+  } as const).map(([letter, level]) => [letter.charCodeAt(0), level]),
+);
 
 /** The level of a single capital letter, as klog, logcat, MongoDB and others write it. */
 export function levelOfLetter(code: number): Level | undefined {
@@ -92,7 +95,10 @@ export function levelOfSeverity(severity: number): Level | undefined {
   return SEVERITIES[severity];
 }
 
-/** The level of a number in a JSON record: pino and bunyan (10 to 60), java.util.logging and logback (hundreds up), syslog (0 to 7). */
+/**
+ * The level of a number in a JSON record: pino and bunyan (10 to 60), java.util.logging and logback (hundreds
+ * up), syslog (0 to 7).
+ */
 export function levelOfNumber(value: number): Level | undefined {
   if (value < 8) return levelOfSeverity(value);
   if (value < 10) return undefined;
@@ -117,7 +123,7 @@ function byThresholds(
   return value < fatal ? 'error' : 'fatal';
 }
 
-/** The level that a whole word names, as in a JSON member or a logfmt value. */
+/** The level that a JSON or logfmt value names. */
 export function levelOfWord(word: string): Level | undefined {
   const direct = levelBetween(word, 0, word.length);
   if (direct !== undefined) return direct;
@@ -133,29 +139,32 @@ function levelOfDigits(word: string): Level | undefined {
   return /^\d{1,5}$/.test(word) ? levelOfNumber(Number(word)) : undefined;
 }
 
-/** The level that a message itself begins with, such as `ERROR: ...`, `[warn] ...`, `error: ...`; a word inside a sentence is none. */
+/** The level at the start of a message: `ERROR: ...`, `[warn] ...`, `error: ...`. */
 export function levelOfMessage(message: string): Level | undefined {
   const first = codeAt(message, 0);
-  const bracketed = first === 91;
+  const bracketed = first === OPEN_BRACKET;
   const start = bracketed ? 1 : 0;
   const end = lettersEnd(message, start);
   if (end - start < 3) return undefined;
   const after = codeAt(message, end);
-  if (bracketed ? after !== 93 : after !== 58 && !isUppercaseWord(message, start, end, after))
+  if (bracketed ? after !== CLOSE_BRACKET : after !== COLON && !isUppercaseWord(message, start, end, after))
     return undefined;
   return levelBetween(message, start, end);
 }
 
-/** All capitals and a space behind: `ERROR db timeout`. */
+/** An uppercase word followed by white space: `ERROR db timeout`. */
 function isUppercaseWord(text: string, start: number, end: number, after: number): boolean {
-  if (after !== 32 && after !== 9) return false;
+  if (after !== SPACE && after !== TAB) return false;
   for (let i = start; i < end; i++) if (codeAt(text, i) > 90) return false;
   return true;
 }
 
 const MAX_CHARS = 120;
 
-/** Tarantool's `main/103/init.lua E> `. `C>` is what it wants seen at any level, such as its version; `!>` an error of the system. */
+/**
+ * Tarantool's marks, as in `main/103/init.lua E> `. `C>` is printed at any log level, for example the
+ * version. `!>` is a system error.
+ */
 const MARKS = new Map<string, Level>([
   ['F', 'fatal'],
   ['!', 'error'],
@@ -168,9 +177,9 @@ const MARKS = new Map<string, Level>([
 ]);
 
 /**
- * Finds a level among the first words of a text whose layout set none apart: `unbound[1:0] error: ...`, `queue.cpp: [ERROR] ...`,
- * `kid1| WARNING: ...`, `PHP Fatal error:  ...`. A small-letter word counts only behind a separator, so that sentences have none.
- * @param words how many words are looked at.
+ * Finds a level in the first `words` words of a text without a level field: `unbound[1:0] error: ...`,
+ * `queue.cpp: [ERROR] ...`, `kid1| WARNING: ...`, `PHP Fatal error:  ...`. A lowercase word counts only after
+ * a separator, so that sentences do not match.
  */
 export function levelInside(text: string, words: number): Level | undefined {
   const limit = Math.min(text.length, MAX_CHARS);
@@ -209,8 +218,8 @@ function isSetApart(text: string, start: number, end: number, word: number): boo
   if (before === TAB && after === TAB) return true;
   if (before === LESS) return after === GREATER;
   if (start > 0 && !isSpace(before) && before !== PIPE) return false;
-  const shouted = isUpper(codeAt(text, start + 1));
-  if (shouted) return isSpace(after) || after === COLON || after === PIPE || after === COMMA;
+  const isUppercase = isUpper(codeAt(text, start + 1));
+  if (isUppercase) return isSpace(after) || after === COLON || after === PIPE || after === COMMA;
   if (end - start === 3 && text.startsWith('log', start)) return false;
   const previous = lastBefore(text, start);
   const separated = previous === COLON || previous === CLOSE_BRACKET || previous === CLOSE_PAREN;
@@ -222,7 +231,7 @@ function isSetApart(text: string, start: number, end: number, word: number): boo
   return (word === 0 || previous === COLON) && isProcess(text, end + 1);
 }
 
-/** A capital, as in `TLS Error: ...`, or a line that begins with a number. */
+/** The word is capitalized, as in `TLS Error: ...`, or the line starts with a number. */
 function beginsColumn(text: string, start: number): boolean {
   return isUpper(codeAt(text, start)) || isDigit(codeAt(text, 0));
 }
@@ -233,7 +242,7 @@ function isProcess(text: string, pos: number): boolean {
   return bracket > pos && isDigit(codeAt(text, bracket + 1)) && text.lastIndexOf(' ', bracket) < pos;
 }
 
-/** The last character before `pos` that is no space; 0 at the text's start. */
+/** The last character before `pos` that is not white space, or 0. */
 function lastBefore(text: string, pos: number): number {
   let at = pos - 1;
   while (at >= 0 && isSpace(codeAt(text, at))) at--;
@@ -245,7 +254,7 @@ function isFatalError(text: string, pos: number): boolean {
   return text.startsWith('atal ', pos - 5);
 }
 
-/** The level in the mnemonic of a router's or switch's message, `%FACILITY-SEVERITY-NAME`; undefined for other words. */
+/** The level in a router's or switch's mnemonic, `%FACILITY-SEVERITY-NAME`. */
 export function levelOfMnemonic(word: string): Level | undefined {
   const severity = /^%[A-Z][\w-]{0,40}-([0-7])-[A-Z]\w{0,60}$/.exec(word)?.[1];
   return severity === undefined ? undefined : levelOfSeverity(Number(severity));

@@ -1,27 +1,51 @@
 import { codeAt } from '../../times/code-at.ts';
-import { type JsonObject } from '../json/parse.ts';
-import { COLON, COMMA, EQUALS, isDigit, isLetter, isSpace, QUOTE, SPACE } from './chars.ts';
+import type { JsonObject } from '../json/parse.ts';
+import {
+  AT,
+  BACKSLASH,
+  COLON,
+  COMMA,
+  DOT,
+  EQUALS,
+  isDigit,
+  isLetter,
+  isSpace,
+  MINUS,
+  QUOTE,
+  SLASH,
+  SPACE,
+  UNDERSCORE,
+} from './chars.ts';
 
 export function keyEndAt(text: string, pos: number): number {
   let at = pos;
   for (; at < pos + 64; at++) {
     const c = codeAt(text, at);
-    if (!isLetter(c) && !isDigit(c) && c !== 95 && c !== 45 && c !== 46 && c !== 47 && c !== 64) break;
+    if (
+      !isLetter(c) &&
+      !isDigit(c) &&
+      c !== UNDERSCORE &&
+      c !== MINUS &&
+      c !== DOT &&
+      c !== SLASH &&
+      c !== AT
+    )
+      break;
   }
   return at;
 }
 
 /**
- * The pairs of `key=value` text from `pos` on; values in double quotes may hold spaces and `\"`.
- * @param strict undefined unless most of the text is pairs; else whatever pairs stand at the end are given.
+ * Parses `key=value` pairs from `pos` on. Quoted values may contain spaces and `\"`. Undefined unless most of
+ * the text is pairs.
  */
-export function logfmtFields(text: string, pos: number, strict: boolean): JsonObject | undefined {
+export function logfmtFields(text: string, pos: number): JsonObject | undefined {
   const fields: JsonObject = {};
   let pairs = 0;
   let bare = 0;
   let at = pos;
   while (at < text.length) {
-    while (isSpace(codeAt(text, at)) || codeAt(text, at) === 44) at++;
+    while (isSpace(codeAt(text, at)) || codeAt(text, at) === COMMA) at++;
     if (at >= text.length) break;
     const keyEnd = keyEndAt(text, at);
     if (keyEnd > at && codeAt(text, keyEnd) === EQUALS) {
@@ -36,7 +60,7 @@ export function logfmtFields(text: string, pos: number, strict: boolean): JsonOb
       at = valueEnd(text, Math.max(keyEnd, at + 1));
     }
   }
-  if (pairs === 0 || (strict && bare > pairs)) return undefined;
+  if (pairs === 0 || bare > pairs) return undefined;
   return fields;
 }
 
@@ -47,11 +71,11 @@ function valueEnd(text: string, pos: number): number {
   return tab >= 0 && tab < stop ? tab : stop;
 }
 
-/** Position behind the quote that closes the one at `pos`. */
+/** The position after the quote that closes the one at `pos`. */
 function quoteEnd(text: string, pos: number): number {
   for (let at = pos + 1; at < text.length; at++) {
     const c = codeAt(text, at);
-    if (c === 92) at++;
+    if (c === BACKSLASH) at++;
     else if (c === QUOTE) return at + 1;
   }
   return text.length;
@@ -70,7 +94,10 @@ export function unquote(quoted: string): string {
 
 const isSeparator = (c: number): boolean => isSpace(c) || c === COMMA || c === COLON;
 
-/** The message and the pairs behind it, as hclog, klog and Rust's tracing write: `text: key=value ...` or `text key=value`. */
+/**
+ * Splits a message from the pairs after it, as hclog, klog and Rust's tracing write them: `text: key=value`
+ * or `text key=value`.
+ */
 export function splitTrailingPairs(text: string): { message: string; fields: JsonObject | undefined } {
   const equals = text.indexOf('=');
   if (equals <= 0) return { message: text, fields: undefined };
@@ -81,6 +108,6 @@ export function splitTrailingPairs(text: string): { message: string; fields: Jso
   let end = start - 1;
   while (end > 0 && isSeparator(codeAt(text, end - 1))) end--;
   const message = text.slice(0, end);
-  const fields = logfmtFields(text, start, true);
+  const fields = logfmtFields(text, start);
   return fields && message ? { message, fields } : { message: text, fields: undefined };
 }

@@ -1,5 +1,5 @@
-// Answers are masked line by line. Where a secret's name stands on another line than its value, or would be parsed
-// away, only the reader still sees both.
+// Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
+// parsing, only the parser still sees both.
 
 /** Matches the end of a name, so `access_token` is a secret and `token_count` is not. */
 const SECRET_NAME =
@@ -15,7 +15,9 @@ export function isSecretName(name: string): boolean {
   return SECRET_NAME.test(name.slice(-MAX_NAME_CHARS));
 }
 
-/** Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them. */
+/**
+ * Masks the values of name/value pairs that are printed over several lines, as Kubernetes and OTLP have them.
+ */
 export class SecretPairs {
   #isPending = false;
 

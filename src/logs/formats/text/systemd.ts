@@ -1,7 +1,6 @@
-// How systemd words what becomes of a unit (src/core/job.c, unit.c). Since version 250 or so it calls one by name and
-// description, before that by its description alone where it tells of a job.
+// systemd's messages about units (src/core/job.c, unit.c). Since about version 250, job messages give the
+// unit's name and description. Older versions give only the description.
 
-/** What systemd says of a unit. */
 export type UnitEvent =
   | 'starting'
   | 'started'
@@ -16,7 +15,7 @@ export type UnitEvent =
 
 export interface UnitMessage {
   event: UnitEvent;
-  /** With its suffix: `etcd.service`; else the unit's description. */
+  /** The name with its suffix (`etcd.service`) if `isNamed`, else the description. */
   unit: string;
   isNamed: boolean;
 }
@@ -40,12 +39,12 @@ const NAME =
   /^([\w@:.\\-]{1,200}\.(?:service|timer|mount|socket|scope|target|slice|path))(?:: | - |\.{0,3}$)/;
 const MAX_DESCRIPTION = 200;
 
-/** Reads a message of systemd, without the header of its record; undefined where it is of no unit. */
+/** Parses a systemd message without its header. Undefined if it is not about a unit. */
 export function readUnitMessage(message: string): UnitMessage | undefined {
-  const [whole, name] = NAME.exec(message) ?? [];
-  if (whole !== undefined && name !== undefined) {
+  const [prefix, name] = NAME.exec(message) ?? [];
+  if (prefix !== undefined && name !== undefined) {
     const [, event = 'other'] =
-      STATE_MESSAGES.find(([words]) => message.startsWith(words, whole.length)) ?? [];
+      STATE_MESSAGES.find(([words]) => message.startsWith(words, prefix.length)) ?? [];
     return { event, unit: name, isNamed: true };
   }
   const [words, event] = JOB_MESSAGES.find(([first]) => message.startsWith(first)) ?? [];

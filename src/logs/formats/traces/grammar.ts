@@ -1,12 +1,11 @@
-import { type LogEvent } from '../../event.ts';
-import { isProblem } from '../../event.ts';
+import { isProblem, type LogEvent } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import { CLOSE_BRACKET, CLOSE_PAREN, isDigit, SPACE } from '../text/chars.ts';
 import { isPythonError, linksTraces, PYTHON_TITLE, startsPythonTrace } from './python.ts';
 
-// The grammar of a stack trace, for traces whose lines arrive one by one under a log header.
-
-/** A frame starts its message, or is indented behind a part of the header that the parser left in the message. */
+/**
+ * A frame starts the message, or is indented after a part of the header that the parser left in the message.
+ */
 const FRAME_START = /(?:^ ?|\t| {2})(?=File "|at )/;
 const PYTHON_FRAME = /^File "[^"]{1,500}", line \d/;
 /** Java and .NET, then V8 with and without a function name. */
@@ -35,7 +34,9 @@ export function parseFrame(message: string): Frame | undefined {
   return AT_FRAME.test(text) ? { text, isPython: false } : undefined;
 }
 
-/** A cheap test, since every line is asked: an `at` frame ends in a bracket or a line number, or in white space behind them. */
+/**
+ * A quick test, since it runs on every line. An `at` frame ends in a bracket, a line number or white space.
+ */
 function mayEndAtFrame(message: string): boolean {
   const last = codeAt(message, message.length - 1);
   const isEnd = last === CLOSE_PAREN || last === CLOSE_BRACKET || isDigit(last) || last <= SPACE;
@@ -45,7 +46,7 @@ function mayEndAtFrame(message: string): boolean {
 /** Whether a warning or error reads like the line above the first frame: Python's title, or an exception. */
 export function isTraceTitle({ level, message, component }: LogEvent): boolean {
   if (!isProblem(level)) return false;
-  // Under a header without a logger, the parser takes the class in `TypeError: x` for one.
+  // If the header has no logger, the parser takes the class in `TypeError: x` for one.
   return message.endsWith(PYTHON_TITLE) || namesException(message) || namesException(component ?? '');
 }
 
@@ -78,7 +79,10 @@ export class TraceGrammar {
     return this.#state === 'error';
   }
 
-  /** Takes the next line without its header; returns it as the runtime printed it, or undefined if it is no part of the trace. */
+  /**
+   * Takes the next line without its header; returns it as the runtime printed it, or undefined if it is no
+   * part of the trace.
+   */
   take(text: string): string | undefined {
     if (this.#state === 'at-frames') {
       if (AT_FRAME.test(text)) return `\t${text}`;

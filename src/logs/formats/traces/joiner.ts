@@ -1,4 +1,4 @@
-import { type LogEvent } from '../../event.ts';
+import type { LogEvent } from '../../event.ts';
 import { codeAt } from '../../times/code-at.ts';
 import { appendLine, hasContinuationRules, isSameStream } from '../records/open-record.ts';
 import { digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../text/chars.ts';
@@ -42,12 +42,18 @@ export class TraceJoiner {
     return this.#trace !== undefined;
   }
 
-  /** Adds `line` to a trace and returns the record that now holds it and `current`; undefined if it is no part of one. */
+  /**
+   * Adds `line` to a trace and returns the record that now holds it and `current`; undefined if it is no part
+   * of one.
+   */
   join(current: LogEvent, line: LogEvent): LogEvent | undefined {
     return this.#trace === undefined ? this.#open(current, line) : this.#extend(this.#trace, current, line);
   }
 
-  /** Emits `current` and what was held before it, unless `next`, the record that starts now, may yet join them. */
+  /**
+   * Emits `current` and what was held before it, unless `next`, the record that starts now, may yet join
+   * them.
+   */
   close(current: LogEvent, next?: LogEvent): void {
     const trace = this.#trace;
     if (trace !== undefined && next !== undefined && this.#mayContinueMessage(trace, next)) {
@@ -141,7 +147,7 @@ function isSameLogger(a: LogEvent, b: LogEvent): boolean {
   return a.pid !== undefined && (a.component ?? b.component) === (b.component ?? a.component);
 }
 
-/** A Python trace with no error line above it has its exception for a message. */
+/** A Python trace with no error line above it gets its exception as the message. */
 function nameByError(record: LogEvent): void {
   const { raw, rest = [] } = record.own ?? record;
   const error = startsPythonTrace(raw) ? rest[pythonErrorOffset(rest)] : undefined;
@@ -150,10 +156,13 @@ function nameByError(record: LogEvent): void {
 
 const PYTHON_INDENT = 2;
 const GROUP_MARGIN = '|';
-/** What stands before a number that is part of a name (`worker-2`, `pool3`) and not of a time. */
+/** The text before a number that is part of a name (`worker-2`, `pool3`) and not of a time. */
 const NAME_BEFORE_NUMBER = /(?:[A-Za-z]{2}|[A-Za-z][-_#])$/;
 
-/** Removes from a line the header that all lines of one trace carry; undefined where the line has another header. */
+/**
+ * Removes from a line the header that all lines of one trace carry; undefined where the line has another
+ * header.
+ */
 export type HeaderStripper = (line: LogEvent) => string | undefined;
 
 /**
@@ -161,7 +170,7 @@ export type HeaderStripper = (line: LogEvent) => string | undefined;
  * format. Undefined if the lines have no header of their own, only a collector's envelope.
  * @param title the line above the frame, which shows how much white space belongs to the header
  */
-export function headerStripper(title: LogEvent, first: LogEvent, frame: Frame): HeaderStripper | undefined {
+function headerStripper(title: LogEvent, first: LogEvent, frame: Frame): HeaderStripper | undefined {
   const isWrapped = title.own !== undefined && first.own !== undefined;
   const textOf = ({ raw, own }: LogEvent): string => trimEnd((isWrapped && own?.raw) || stripEscapes(raw));
   const text = textOf(first);
@@ -178,10 +187,10 @@ export function headerStripper(title: LogEvent, first: LogEvent, frame: Frame): 
   const isGroup = titleText.endsWith(PYTHON_GROUP_TITLE);
   const gap = isIndented || isGroup ? Math.max(0, spaces - PYTHON_INDENT) : Math.min(spaces, titleSpaces);
   return (line) => {
-    const whole = textOf(line);
-    const end = headerEnd(header, whole);
-    if (end < 0 || (gap > 0 && end < whole.length && !isSpace(codeAt(whole, end)))) return undefined;
-    return whole.slice(Math.min(end + gap, skipSpaces(whole, end)));
+    const full = textOf(line);
+    const end = headerEnd(header, full);
+    if (end < 0 || (gap > 0 && end < full.length && !isSpace(codeAt(full, end)))) return undefined;
+    return full.slice(Math.min(end + gap, skipSpaces(full, end)));
   };
 }
 

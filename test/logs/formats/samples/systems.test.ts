@@ -1,21 +1,20 @@
-import { expectSamples, type Sample } from './expect-samples.ts';
+import { expectSamples, type Sample } from '../expect-samples.ts';
 
-/** Members that a sample leaves out are expected to be absent. */
 const SAMPLES: Sample[] = [
   {
-    name: 'process number in front of the date',
+    name: 'process ID in front of the date',
     text: '   812:20240123:004605.123 cannot reach "web"\n  1812:20240123:004606.123 reached it',
     time: '2024-01-23T00:46:05.123Z',
     message: 'cannot reach "web"',
     events: 2,
   },
   {
-    name: 'numbers that are no date',
+    name: 'numbers that are not a date',
     text: '812:20249923:004605 laps',
     message: '812:20249923:004605 laps',
   },
   {
-    name: 'process number in parentheses in front of the date',
+    name: 'process ID in parentheses in front of the date',
     text: '(812) [Tue Jan 23 00:46:05 2024] cannot reach "web"',
     time: '2024-01-23T00:46:05.000Z',
     message: 'cannot reach "web"',
@@ -190,7 +189,7 @@ const SAMPLES: Sample[] = [
     level: 'error',
   },
   {
-    name: 'a router of its own clock',
+    name: 'the local log of a router',
     text: '000042: *Jan 15 10:30:45.123: %BGP-5-ADJCHANGE: neighbor 10.0.0.2 Down',
     time: '2024-01-15T10:30:45.123Z',
     level: 'info',
@@ -275,7 +274,7 @@ const SAMPLES: Sample[] = [
     message: '4F2A: removed',
   },
   {
-    name: 'an error that is passed to syslog as news',
+    name: 'an error that is passed to syslog at level info',
     text: 'Jan 15 10:30:45 web1 user.notice shop[17]: error: no stock left',
     time: '2024-01-15T10:30:45.000Z',
     level: 'error',
@@ -283,7 +282,7 @@ const SAMPLES: Sample[] = [
     message: 'error: no stock left',
   },
   {
-    name: 'Pacemaker in syslog, its levels set flush right',
+    name: 'Pacemaker in syslog, with right-aligned levels',
     text: '2024-01-15T10:30:45Z ha1 pacemaker-based[43]:  warning: Continuing with an empty configuration.',
     time: '2024-01-15T10:30:45.000Z',
     level: 'warn',
@@ -301,4 +300,4 @@ const SAMPLES: Sample[] = [
   },
 ];
 
-expectSamples('machines and their buses', SAMPLES);
+expectSamples('system and device logs', SAMPLES);

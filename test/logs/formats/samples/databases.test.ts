@@ -1,6 +1,5 @@
-import { expectSamples, type Sample } from './expect-samples.ts';
+import { expectSamples, type Sample } from '../expect-samples.ts';
 
-/** Members that a sample leaves out are expected to be absent. */
 const SAMPLES: Sample[] = [
   {
     name: 'clickhouse',
@@ -443,14 +442,14 @@ const SAMPLES: Sample[] = [
     events: 2,
   },
   {
-    name: 'a client that quotes the hint of pg in its line',
+    name: 'a client that quotes a PostgreSQL hint',
     text: '2024-01-15 10:30:45.123 ERROR save failed: disk full\\nHINT:  Check free disk space.',
     time: '2024-01-15T10:30:45.123Z',
     level: 'error',
     message: 'save failed: disk full\\nHINT:  Check free disk space.',
   },
   {
-    name: 'a client that quotes the error of pg behind words of its own',
+    name: 'a client that quotes a PostgreSQL error',
     text: '2024-01-15 10:30:45,123 WARNING [13] connection to server at "db", port 5432 failed: FATAL:  too many clients',
     time: '2024-01-15T10:30:45.123Z',
     level: 'warn',
@@ -479,13 +478,13 @@ const SAMPLES: Sample[] = [
     message: 'master not discovered',
   },
   {
-    name: 'kvrocks, whose place in the source is no logger before a node',
+    name: 'kvrocks, whose source location is not a logger',
     text: '[2024-01-15T10:30:45.123456+00:00][I][storage.cc:407] [storage] Success to load the data from disk',
     time: '2024-01-15T10:30:45.123Z',
     level: 'info',
   },
   {
-    name: 'levels that are flush right',
+    name: 'right-aligned levels',
     text: '   INFO 2024-01-15 10:30:45.123456 [  main ] Listening\n  ERROR 2024-01-15 10:30:46.000000 [  proc ] lost',
     time: '2024-01-15T10:30:45.123Z',
     level: 'info',

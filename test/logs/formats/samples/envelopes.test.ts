@@ -1,6 +1,5 @@
-import { expectSamples, type Sample } from './expect-samples.ts';
+import { expectSamples, type Sample } from '../expect-samples.ts';
 
-/** Members that a sample leaves out are expected to be absent. */
 const SAMPLES: Sample[] = [
   {
     name: 'grep over several files',
@@ -11,7 +10,7 @@ const SAMPLES: Sample[] = [
     message: 'deadlock detected',
   },
   {
-    name: 'grep over logs of Redis, whose pid is no number of a line',
+    name: 'grep over logs of Redis, whose pid is not a line number',
     text: 'cache-1.log:71:M 15 Jan 2024 10:30:45.123 # Connection with master lost.',
     time: '2024-01-15T10:30:45.123Z',
     level: 'warn',
@@ -25,7 +24,7 @@ const SAMPLES: Sample[] = [
     node: 'cache-1',
   },
   {
-    name: 'grep over files without an ending',
+    name: 'grep over files without an extension',
     text: 'mail-1/messages:2024-01-15 10:30:45,123 ERROR boom\nmail-1/messages:\tat a.B.c(B.java:1)',
     time: '2024-01-15T10:30:45.123Z',
     level: 'error',
@@ -40,23 +39,23 @@ const SAMPLES: Sample[] = [
     node: 'db-1',
   },
   {
-    name: 'a line behind the name of a piece that is called by a time of day',
+    name: 'a line after a file name that ends in a time of day',
     text: 'api.log.1.2024-01-15_13:53:08 2024-01-15 10:30:45.123 812 ERROR boom',
     time: '2024-01-15T10:30:45.123Z',
     level: 'error',
   },
   {
-    name: 'an exception of a module that is called like the ending of a log',
+    name: 'an exception of a module named like a log extension',
     text: 'pymysql.err.OperationalError: (1045, "Access denied")',
   },
   {
-    name: 'a sentence behind a time, which looks like a host and a tag',
+    name: 'a sentence after a time, which looks like a host and a tag',
     text: '2024-01-15T10:30:45Z Requested flags: forwardable',
     time: '2024-01-15T10:30:45.000Z',
     message: 'Requested flags: forwardable',
   },
   {
-    name: 'two words behind a time without a zone',
+    name: 'two words after a time without a zone',
     text: '2024-01-15T10:30:45 AS-REQ authtime: unset',
     time: '2024-01-15T10:30:45.000Z',
   },
@@ -66,7 +65,7 @@ const SAMPLES: Sample[] = [
     time: '2024-01-15T10:30:45.000Z',
     node: 'Orion',
   },
-  { name: 'a place in a source file', text: 'pkg/store.go:12:3: undefined: x' },
+  { name: 'a source location', text: 'pkg/store.go:12:3: undefined: x' },
   {
     name: 'grep over the folders of nodes',
     text: './etcd-2/output.log:{"level":"warn","ts":"2024-01-15T10:30:45.123Z","msg":"lost leader"}',
@@ -108,7 +107,7 @@ const SAMPLES: Sample[] = [
     events: 2,
   },
   {
-    name: "the prefix of a logger of Go's",
+    name: 'the prefix of a Go logger',
     text: 'raft: 2024/01/15 10:30:45 lost the leader',
     time: '2024-01-15T10:30:45.000Z',
     message: 'lost the leader',
@@ -143,7 +142,7 @@ const SAMPLES: Sample[] = [
     message: 'boom',
   },
   {
-    name: 'a logger behind the time, and fields without a time',
+    name: 'a logger after the time, and fields without a time',
     text: '2024-01-15T10:30:45.123Z orders {"id":7,"state":"paid"}',
     time: '2024-01-15T10:30:45.123Z',
   },

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { diagnoseLogs } from '../../synthetic/diagnose-logs.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { diagnoseLogs } from '../../../synthetic/diagnose-logs.ts';
 
 const eventsOf = (...lines: string[]) => eventsOfText(`${lines.join('\n')}\n`).events;
 const stamp = (second: number): string => `2026-01-15T10:30:${second}.123456789Z`;
@@ -11,16 +11,16 @@ const syslog = (text: string, tag = 'shop'): string =>
   `2026-01-15T10:30:45.123456+00:00 web1 ${tag}[7]: ${text}`;
 const RECORD = '2026-01-15 10:30:45,123 ERROR cannot write "orders"';
 const REQUEST = '10.0.0.1:4312 [15/Jan/2026:10:30:45.123] pg pg/db1 1/0/5007 212 -- 0/0/0/0/3 0/0';
-const PAINTED = '2026-01-15 10:30:45,123 \u001b[31mERROR\u001b[0m \u001b[1mcannot write "orders"\u001b[0m';
+const COLORED = '2026-01-15 10:30:45,123 \u001b[31mERROR\u001b[0m \u001b[1mcannot write "orders"\u001b[0m';
 
-describe('what a program wrote itself', () => {
+describe('the unwrapped text of a record', () => {
   it.each([
-    ['colours', PAINTED],
+    ['colors', COLORED],
     ["a container runtime's line", cri(RECORD)],
-    ["Docker's JSON, in colours", docker(PAINTED)],
+    ["Docker's JSON, in colours", docker(COLORED)],
     ['two envelopes', `[pod/shop-0/app] ${stamp(45)} ${RECORD}`],
-    ['syslog, which took its output', syslog(RECORD)],
-    ['colours as rsyslog spells them', syslog(PAINTED.replaceAll('\u001b', '#033'))],
+    ['a syslog envelope', syslog(RECORD)],
+    ['colors escaped by rsyslog', syslog(COLORED.replaceAll('\u001b', '#033'))],
     ['a stamp of `ts`', `2026-01-15 10:30:45 ${RECORD}`],
   ])('is kept beside a line with %s', (_, line) => {
     const [event] = eventsOf(line);
@@ -37,7 +37,7 @@ describe('what a program wrote itself', () => {
     expect(eventsOf(line)[0]?.own).toBeUndefined();
   });
 
-  it('is read behind its indentation', () => {
+  it('is parsed after its indentation', () => {
     const events = eventsOf(
       cri('==> Starting agent'),
       cri('    2026-01-15T10:30:45.200Z [WARN]  raft: no leader'),
@@ -61,19 +61,19 @@ describe('a line without a header inside an envelope', () => {
 
   it.each([
     ['it comes seconds later', cri(RECORD), cri('Shop 2.1 is starting', 52)],
-    ['that has no header either', cri('one'), cri('two')],
+    ['the record before has no header either', cri('one'), cri('two')],
     ['another container wrote it', `shop-1  | ${RECORD}`, 'shop-2  | Shop 2.1 is starting'],
-    ['that tells of a request', cri(REQUEST), cri('Server web2 is UP')],
-    ['a proxy told syslog of one', syslog(REQUEST), syslog('Server web2 is UP')],
+    ['the record before is a request', cri(REQUEST), cri('Server web2 is UP')],
+    ['the record before is a request in syslog', syslog(REQUEST), syslog('Server web2 is UP')],
     ['another process wrote it', syslog(RECORD), syslog('worker died').replace('[7]', '[8]')],
-    ['another program told it to syslog', syslog(RECORD), syslog('link is down', 'kernel')],
+    ['another program sent it to syslog', syslog(RECORD), syslog('link is down', 'kernel')],
   ])('is a record of its own where %s', (_, ...lines) => {
     expect(eventsOf(...lines)).toHaveLength(2);
   });
 });
 
-describe('spelled control characters', () => {
-  it('are no part of the level and the message of a JSON record', () => {
+describe('escaped control characters', () => {
+  it('are not part of the level and the message of a JSON record', () => {
     const line = JSON.stringify({
       level: '\u001b[31merror\u001b[39m',
       message: '\u001b[1mfull',
@@ -82,11 +82,11 @@ describe('spelled control characters', () => {
     expect(eventsOf(line)).toMatchObject([{ raw: line, level: 'error', message: 'full' }]);
   });
 
-  it('part the words of a message that rsyslog put on one line', () => {
+  it('separate the words of a message that rsyslog put on one line', () => {
     expect(eventsOf(syslog('it broke:#012OSError: full#015'))[0]?.message).toBe('it broke: OSError: full');
   });
 
-  it('indent a frame, which goes on with its record', () => {
+  it('indent a frame, which continues its record', () => {
     expect(eventsOf(syslog('it broke'), syslog('#011at shop.Cart.add(Cart.java:7)'))).toHaveLength(1);
   });
 

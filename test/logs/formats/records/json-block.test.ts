@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
 
 describe('objects printed over several lines', () => {
   it('are one record each, at the line of its message, also inside an array', () => {
@@ -17,7 +17,7 @@ describe('objects printed over several lines', () => {
     ]);
   });
 
-  it('open into the records of an export', () => {
+  it('are split into the records of an export', () => {
     const logRecords = [1, 2].map((n) => ({
       timeUnixNano: `170531464512345678${n}`,
       severityNumber: 17,
@@ -45,7 +45,7 @@ describe('objects printed over several lines', () => {
         },
       }),
     ],
-  ])('are taken out of the answer of %s, however long it is', (_, answerOf) => {
+  ])('are extracted from a response of %s, however long it is', (_, answerOf) => {
     const whole = JSON.stringify(answerOf('disk is full'), null, 2);
     const cut = whole.slice(0, whole.lastIndexOf(']'));
     expect(eventsOfText(cut).events).toMatchObject([
@@ -61,12 +61,12 @@ describe('objects printed over several lines', () => {
     expect(events.filter(({ timeMs }) => timeMs !== undefined).map(({ line }) => line)).toEqual([3, 11]);
   });
 
-  it.each(['events', 'hits'])('stay whole where a record has %s of its own', (key) => {
+  it.each(['events', 'hits'])('stay one record if %s is an ordinary member', (key) => {
     const record = { time: '2024-01-15T10:30:45Z', msg: 'span ended', [key]: [{ name: 'retry' }] };
     expect(eventsOfText(JSON.stringify(record, null, 2)).events).toMatchObject([{ message: 'span ended' }]);
   });
 
-  it('stay with the record before when they are no record', () => {
+  it('stay with the record before if they are not a record', () => {
     const text = '2024-01-15T10:30:45Z INFO a.b.C: got\n{\n  a: 1,\n}\n2024-01-15T10:30:46Z INFO a.b.C: next';
     expect(eventsOfText(text).events.map((event) => [event.line, event.rest?.length ?? 0])).toEqual([
       [1, 3],

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { at, scanLines } from '../../scan/scan-lines.ts';
-import { readFile } from './read-file.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { at, scanLines } from '../../../scan/scan-lines.ts';
+import { readFile } from '../read-file.ts';
 
 const cri = (rest: string, second = 0): string => `${at(second)} ${rest}`;
 const docker = (log: string, stream = 'stdout'): string => JSON.stringify({ log, stream, time: at(0) });

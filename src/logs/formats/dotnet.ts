@@ -1,6 +1,7 @@
-import { type Level, type LogEvent } from '../event.ts';
+import type { Level, LogEvent } from '../event.ts';
 import { codeAt } from '../times/code-at.ts';
-import { createEvent } from './format.ts';
+import { createEvent, type LogFormat } from './format.ts';
+import { COLON } from './text/chars.ts';
 
 const DOTNET: ReadonlyMap<string, Level> = new Map([
   ['trce', 'trace'],
@@ -11,12 +12,20 @@ const DOTNET: ReadonlyMap<string, Level> = new Map([
   ['crit', 'fatal'],
 ]);
 
-/** Reads .NET's console logger: `fail: Category.Name[13]`, the message indented on the next line. */
 export function readDotnetConsole(text: string): LogEvent | undefined {
-  if (codeAt(text, 4) !== 58) return undefined;
+  if (codeAt(text, 4) !== COLON) return undefined;
   const level = DOTNET.get(text.slice(0, 4));
   if (level === undefined) return undefined;
   const match = /^: ([\w.`+-]{1,200})\[\d+\](?: |$)/.exec(text.slice(4, 260));
   if (!match) return undefined;
   return createEvent('dotnet-console', text.slice(4 + match[0].length), { level, component: match[1] });
 }
+
+/** The .NET console logger. With a timestamp in front, the generic format calls this parser. */
+export const dotnetConsoleFormat: LogFormat = {
+  name: 'dotnet-console',
+  lead: /^(?:tr|db|in|wa|fa|cr)/,
+  parse: readDotnetConsole,
+  isMessageBelow: (firstLine) => firstLine.endsWith(']'),
+  samples: [{ text: 'fail: Shop.Orders[13]\n      boom', level: 'error', message: 'boom' }],
+};

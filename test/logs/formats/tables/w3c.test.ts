@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
-import { readFile } from './read-file.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { createRequestReader } from '../../../../src/logs/requests/request-reader.ts';
+import { readFile } from '../read-file.ts';
 
 const IIS = [
   '#Software: Microsoft Internet Information Services 10.0',

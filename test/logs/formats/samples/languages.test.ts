@@ -1,8 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { expectSamples, type Sample } from './expect-samples.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { expectSamples, type Sample } from '../expect-samples.ts';
 
-/** Members that a sample leaves out are expected to be absent. */
 const SAMPLES: Sample[] = [
   {
     name: 'serilog compact',
@@ -20,14 +19,14 @@ const SAMPLES: Sample[] = [
     message: 'disk is slow',
   },
   {
-    name: 'slog as text, whose record tells of another time',
+    name: 'slog as text, with a second time field',
     text: 'time=2024-01-15T10:30:45.123Z level=INFO msg="loaded user data" version=0 timestamp=1970-01-01T00:00:00.000Z',
     time: '2024-01-15T10:30:45.123Z',
     level: 'info',
     message: 'loaded user data',
   },
   {
-    name: 'a time that opens a record and is none of its own: how long it took',
+    name: 'a leading time field that is a duration',
     text: '{"time":12,"level":"info","msg":"loaded user data","timestamp":"2024-01-15T10:30:45.123Z"}',
     time: '2024-01-15T10:30:45.123Z',
     level: 'info',
@@ -454,15 +453,15 @@ const SAMPLES: Sample[] = [
 
 expectSamples('Python, Ruby, PHP, Go, Rust, Node and .NET', SAMPLES);
 
-describe('records of a service that names whom it speaks of', () => {
+describe('records with a broker field', () => {
   const nodes = (text: string): (string | undefined)[] => eventsOfText(text).events.map(({ node }) => node);
   const at = 'time=2026-11-20T10:00:01Z level=info';
 
-  it('are its own, not of the broker that it calls', () => {
+  it('belong to the service if the broker is its peer', () => {
     const log = `${at} app=desk msg=connected broker=10.0.0.3\n${at} app=desk msg="order taken"`;
     expect(nodes(log)).toEqual(['desk', 'desk']);
   });
-  it('are of the broker that all of them are labelled with', () => {
+  it('belong to the broker if it labels all of them', () => {
     const log = `${at} broker=b1 msg=connected\n${at} broker=b2 msg="order taken"`;
     expect(nodes(log)).toEqual(['b1', 'b2']);
   });

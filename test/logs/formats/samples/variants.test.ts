@@ -1,4 +1,4 @@
-import { expectSamples } from './expect-samples.ts';
+import { expectSamples } from '../expect-samples.ts';
 
 // The samples are written for this test, after the layouts of these programs.
 
@@ -29,7 +29,7 @@ expectSamples('the headers of libraries', [
     message: 'gone',
   },
   {
-    name: 'PyTorch, behind a rank and with a month of one digit',
+    name: 'PyTorch, after a rank and with a month of one digit',
     text: '[rank3]:[E115 10:30:45.123456789 ProcessGroupNCCL.cpp:616] Watchdog caught collective operation timeout',
     time,
     level: 'error',
@@ -68,7 +68,7 @@ expectSamples('the headers of libraries', [
 const RECORD = '2024-01-15 10:30:45,123 ERROR boom';
 const boom = { time, level: 'error', message: 'boom' };
 
-expectSamples('what launchers write before a line', [
+expectSamples('launcher prefixes', [
   {
     name: 'pm2',
     text: `2|api      | ${RECORD}\n2|api      |     at main (api.js:1:1)`,
@@ -90,7 +90,7 @@ expectSamples('what launchers write before a line', [
   },
 ]);
 
-expectSamples('layouts that somebody has made up', [
+expectSamples('custom layouts', [
   { name: 'a name', text: `OrderService: ${RECORD}`, ...boom, component: 'OrderService' },
   { name: 'a name and a pid', text: `Orders[812] ${RECORD}`, ...boom, component: 'Orders' },
   {
@@ -105,8 +105,8 @@ expectSamples('layouts that somebody has made up', [
   { name: 'words in brackets', text: `[web-1 app] ${RECORD}`, ...boom },
   { name: 'a host and a level', text: 'web-1 ERROR 2024-01-15 10:30:45.123 boom', ...boom },
   { name: 'level and time in one bracket', text: '[ERROR 2024-01-15 10:30:45,123 main.py:12] boom', ...boom },
-  { name: 'a time in angles', text: '<2024-01-15 10:30:45.123> <ERROR> boom', ...boom },
-  { name: 'a level in small letters', text: 'error: 2024-01-15 10:30:45.123 boom', ...boom },
+  { name: 'a time in angle brackets', text: '<2024-01-15 10:30:45.123> <ERROR> boom', ...boom },
+  { name: 'a lowercase level', text: 'error: 2024-01-15 10:30:45.123 boom', ...boom },
   { name: 'the same before a bracket', text: 'error [2024-01-15T10:30:45.123Z] boom', ...boom },
 ]);
 
@@ -132,5 +132,36 @@ expectSamples('a record that begins with the class of an exception', [
     text: '2024-01-15T10:30:45.123Z ERROR boom\n2024-01-15T10:30:48.123Z ERROR System.Net.SocketException: refused',
     ...boom,
     events: 2,
+  },
+]);
+
+const TIME = '2024-01-15T10:30:45.000Z';
+const ERROR = { time: TIME, level: 'error', message: 'boom', events: 1 };
+
+expectSamples('ordinary variants of a format', [
+  {
+    name: 'padded JSON values',
+    text: `{"time":"${TIME}","host":" db1 ","level":" error ","msg":"boom"}`,
+    ...ERROR,
+    node: 'db1',
+  },
+  { name: 'a capitalized HTTP status', text: `{"Time":"${TIME}","Status":200,"Message":"done"}`, time: TIME },
+  {
+    name: 'NaN, Infinity and a trailing comma',
+    text: `{"time":"${TIME}","level":"error","msg":"got NaN,}","a":NaN,"b":[-Infinity],}`,
+    ...ERROR,
+    message: 'got NaN,}',
+  },
+  { name: 'no-break spaces in logfmt', text: `time=${TIME}\u00a0level=error\u00a0msg=boom`, ...ERROR },
+  {
+    name: 'no-break spaces in text',
+    text: '2024-01-15 10:30:45 ERROR boom'.replaceAll(' ', '\u00a0'),
+    ...ERROR,
+  },
+  { name: 'a code fence', text: `\`\`\`log\n${TIME} ERROR boom\n\`\`\``, ...ERROR },
+  {
+    name: 'a precise time on a whole second, inside an envelope',
+    text: `2024-01-15T10:30:45.123456789Z stdout F ts=${TIME} level=error msg=boom`,
+    ...ERROR,
   },
 ]);

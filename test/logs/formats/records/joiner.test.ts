@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
 
 const HEADER = '2024-01-15 10:30:45,123 ERROR [main] com.example.App: failed';
 const shape = (text: string) =>
@@ -14,7 +14,7 @@ describe('records of several lines', () => {
     ]);
   });
 
-  it('join what was printed at once, by a journal that tells the time to the second', () => {
+  it('join the lines of one write in a journal with whole-second timestamps', () => {
     const journal = (second: number, text: string) => `2024-01-15T10:30:${second}+0000 db1 app[7]: ${text}`;
     const lines = [journal(45, HEADER), journal(45, 'with these settings'), journal(47, 'cache warmed')];
     expect(shape(lines.join('\n'))).toEqual([
@@ -23,7 +23,7 @@ describe('records of several lines', () => {
     ]);
   });
 
-  it('join a stack trace of which each line bears the time of its container', () => {
+  it('join a stack trace with a container timestamp on each line', () => {
     const stamp = '2024-01-15T10:30:45.123456789Z ';
     const lines = (header: string) =>
       `${header}\njava.net.UnknownHostException: db-2\n\tat a.B.c(B.java:1)\n${header}`
@@ -45,7 +45,7 @@ describe('records of several lines', () => {
     ]);
   });
 
-  it('keep blank lines inside, so that line numbers hold', () => {
+  it('keep blank lines inside, so that line numbers stay correct', () => {
     const [event] = eventsOfText(
       'panic: boom\n\ngoroutine 1 [running]:\nmain.main()\n\t/app/main.go:17 +0x1d',
     ).events;
@@ -57,7 +57,7 @@ describe('records of several lines', () => {
     expect(eventsOfText(text).events.map((event) => event.format)).toEqual(['text', 'json', 'klog']);
   });
 
-  it('end where a stack trace follows JSON, which holds its own, or a trace that ended with its error', () => {
+  it('do not take a stack trace after a JSON record or a finished trace', () => {
     const trace = 'Traceback (most recent call last):\n  File "a.py", line 1\nKeyError: 7';
     expect(shape(`{"ts":1705314645,"msg":"bye"}\n${trace}\n${trace}`)).toEqual([
       [1, 0],
@@ -72,7 +72,7 @@ describe('records of several lines', () => {
     expect(shape(`${HEADER}\n${trace}`)).toEqual([[1, 3]]);
   });
 
-  it('end where Python dies once more, whatever the words of its error', () => {
+  it('end at the next Python crash, whatever its error is called', () => {
     const trace =
       'Traceback (most recent call last):\n  File "a.py", line 1\nValidationError: 1 error\n  not a number';
     expect(shape(`${HEADER}\n${trace}\n${trace}\n${trace}`)).toEqual([
@@ -85,7 +85,7 @@ describe('records of several lines', () => {
     ]);
   });
 
-  it('end where a process that was started again dies again', () => {
+  it('end where a restarted process crashes again', () => {
     const death = "thread 'main' (7) panicked at src/main.rs:63:70:\ncurve: Invalid\nstack backtrace:";
     expect(shape(`${HEADER}\n${death}\n\n${death}`)).toEqual([
       [1, 0],
@@ -95,7 +95,7 @@ describe('records of several lines', () => {
     expect(shape('panic: a [recovered]\n\tpanic: a\n[signal SIGSEGV: x]')).toEqual([[1, 2]]);
   });
 
-  it('hold a bounded number of lines; what is beyond becomes a record of its own', () => {
+  it('have a line limit, after which a new record starts', () => {
     const { events, report } = eventsOfText(`${HEADER}\n${'noise\n'.repeat(250)}`);
     expect(events[0]?.rest).toHaveLength(200);
     expect(events.map((event) => [event.line, event.format])).toEqual([
@@ -105,7 +105,7 @@ describe('records of several lines', () => {
     expect(report.lines).toBe(251);
   });
 
-  it('keep apart what process after process says word for word before it can write a header', () => {
+  it('keep apart identical lines that successive processes print without a header', () => {
     const said = 'Error parsing /srv/hub.json: invalid character';
     expect(shape(`${HEADER}\n${said}\n${said}\n${said}`)).toEqual([
       [1, 1],
@@ -120,7 +120,7 @@ describe('records of several lines', () => {
     expect(eventsOfText(text).events.map((event) => event.level)).toEqual(['error', 'fatal']);
   });
 
-  it('join the exception that a container prints behind its message, but no other line without a header', () => {
+  it('join the exception that a container prints after its message, but no other line without a header', () => {
     const line = (log: string, i: number) =>
       JSON.stringify({ log, stream: 'stdout', time: `2024-01-15T10:30:45.${i < 3 ? 5 : 9}Z` });
     const inner = [HEADER, 'java.io.IOException: x', '\tat a.B.c(B.java:1)', 'Listening on port 80'];
@@ -151,7 +151,7 @@ describe('records of several lines', () => {
     ]);
   });
 
-  it('lose their colours but not their raw text', () => {
+  it('lose their colors but not their raw text', () => {
     const raw = '\u001b[2m2024-01-15T10:30:45Z\u001b[0m \u001b[31mERROR\u001b[0m app: boom';
     expect(eventsOfText(raw).events[0]).toMatchObject({ level: 'error', raw });
   });
@@ -163,5 +163,81 @@ describe('records of several lines', () => {
       'ORA-00600: internal error',
       'Second',
     ]);
+  });
+});
+
+const first = (text: string) => eventsOfText(text).events[0];
+
+describe('lines without a header', () => {
+  it.each([
+    ['a sentence with the word error', 'an error occurred in the payment service'],
+    ['a title with the word Warning inside', 'See the Warning in chapter two'],
+    ['a broken JSON object', '{"level":"error","msg":"boo'],
+    ['a brace of text', '{ not json }'],
+    ['pairs that tell no time and no level', 'a=1 b=2 c=3'],
+    ['one pair', 'key=value junk'],
+    ['a bracketed word', '[something] happened'],
+    ['a path', '/usr/bin/env node'],
+    ['a number', '12345 bottles'],
+    ['an address', '10.0.0.1 is up'],
+    ['a ruler', '-----------------'],
+    ['a shell prompt', '$ ls -la'],
+  ])('takes %s for an unknown record without level and time', (_, text) => {
+    expect(first(text)).toMatchObject({
+      format: 'unknown',
+      level: undefined,
+      timeMs: undefined,
+      message: text,
+    });
+  });
+
+  it('makes each line of a file without headers a record, except indented ones', () => {
+    const { events, report } = eventsOfText('one\ntwo\n  more of two\nthree\n');
+    expect(events.map((event) => [event.line, event.message, event.rest])).toEqual([
+      [1, 'one', undefined],
+      [2, 'two', ['  more of two']],
+      [4, 'three', undefined],
+    ]);
+    expect(report).toMatchObject({ lines: 4, events: 3, unparsed: 3 });
+  });
+});
+
+describe('levels', () => {
+  it.each([
+    ['a word inside the sentence', '2024-01-15 10:30:45 connection error while reading', undefined],
+    [
+      'a word that begins the sentence in small letters',
+      '2024-01-15 10:30:45 error handling was improved',
+      undefined,
+    ],
+    ['a status code', '10.0.0.1 - - [15/Jan/2024:10:30:45 +0000] "GET / HTTP/1.1" 500 12', undefined],
+    ['a numeric status in JSON', '{"time":"2024-01-15T10:30:45Z","status":500,"msg":"request"}', undefined],
+    [
+      'a type in JSON that is no level',
+      '{"time":"2024-01-15T10:30:45Z","type":"server","msg":"request"}',
+      undefined,
+    ],
+    ['a shouted word', '2024-01-15 10:30:45 ERROR while reading', 'error'],
+    ['a word before a colon', '2024-01-15 10:30:45 warning: disk nearly full', 'warn'],
+  ])('of %s', (_, text, level) => {
+    expect(first(text)?.level).toBe(level);
+  });
+});
+
+describe('nodes', () => {
+  it.each([
+    ['a version under the key node', '{"time":"2024-01-15T10:30:45Z","node":"v20.1.0","msg":"up"}'],
+    ['an empty host', '{"time":"2024-01-15T10:30:45Z","host":"","msg":"up"}'],
+    ['a thread in brackets', '2024-01-15 10:30:45,123 INFO [main] com.example.App: up'],
+    ['a peer in the message', '2024-01-15 10:30:45,123 INFO raft: lost peer node-3'],
+  ])('are not found in %s', (_, text) => {
+    expect(first(text)?.node).toBeUndefined();
+  });
+
+  it('prefers the machine to the service', () => {
+    expect(
+      first('{"time":"2024-01-15T10:30:45Z","service":"orders","hostname":"web1","msg":"up"}')?.node,
+    ).toBe('web1');
+    expect(first('{"time":"2024-01-15T10:30:45Z","service":"orders","msg":"up"}')?.node).toBe('orders');
   });
 });

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { thrownIn } from '../../../src/facts/thrown-in.ts';
-import { errorLine } from '../../../src/logs/stack-trace.ts';
-import type { LogEvent } from '../../../src/logs/event.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { at, scanLines } from '../../scan/scan-lines.ts';
+import { thrownIn } from '../../../../src/facts/thrown-in.ts';
+import type { LogEvent } from '../../../../src/logs/event.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
+import { errorLine } from '../../../../src/logs/stack-trace.ts';
+import { at, scanLines } from '../../../scan/scan-lines.ts';
 
 const TITLE = 'Traceback (most recent call last):';
 const FRAME = '  File "/srv/mill/grind.py", line 12, in grind';
@@ -126,7 +126,7 @@ describe('a trace with a header on every line', () => {
     ['at 10:00:01'],
     ['at least (3) sacks are left'],
     ['java.io.IOException: disk full'],
-  ])('is not seen in repeats of "%s"', (text) => {
+  ])('is not detected in repeats of "%s"', (text) => {
     expect(firstLines(under(oslo, [text, text, text]))).toEqual([1, 2, 3]);
   });
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { parseTruncatedJson } from '../../../src/logs/formats/json/parse.ts';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { parseTruncatedJson } from '../../../../src/logs/formats/json/parse.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
 
-describe('JSON that was cut off', () => {
-  it('is closed where it ends within a string', () => {
+describe('truncated JSON', () => {
+  it('is closed if it ends inside a string', () => {
     expect(parseTruncatedJson('{"level":"warn","at":{"n":[1,"a]{')).toEqual({
       level: 'warn',
       at: { n: [1, 'a]{'] },
@@ -11,12 +11,12 @@ describe('JSON that was cut off', () => {
     expect(parseTruncatedJson('{"msg":"a quote \\')).toEqual({ msg: 'a quote ' });
   });
 
-  it('is left alone where nothing is cut, or more than a string', () => {
+  it('is not repaired if it is complete or ends outside a string', () => {
     for (const text of ['{"a":1', '{"a":', 'no object "', '{a: "b', `${'{"a":'.repeat(20)}"b`])
       expect(parseTruncatedJson(text)).toBeUndefined();
   });
 
-  it('is a record whose stack trace goes on in the next lines, where it ends in a comma', () => {
+  it('takes the stack trace on the next lines if it ends in a comma', () => {
     const head =
       '{"timestamp": "2026-11-20T10:00:10,588+0000", "level": "WARN", "message": "check failed" , ';
     const trace = [
@@ -31,7 +31,7 @@ describe('JSON that was cut off', () => {
     ]);
   });
 
-  it('is a record of its own where it bears a time, else it goes on with the record before', () => {
+  it('starts a record only if it has a time', () => {
     const whole = '{"time":"2026-11-20T10:00:00Z","level":"warn","msg":"no leader"}';
     const cut = '{"time":"2026-11-20T10:00:10Z","level":"warn","msg":"no lea';
     const { events } = eventsOfText(`${whole}\n${cut}\n{"detail":"a bod`);
@@ -50,19 +50,30 @@ describe('JSON records with no line break between them', () => {
       .events.slice(1)
       .map(({ message, raw, line }) => [message, raw, line]);
 
-  it('are each a record of that line', () =>
+  it('become separate records of that line', () =>
     expect(read(record(11, 'no leader') + record(12, 'a }{ b'))).toEqual([
       ['no leader', record(11, 'no leader'), 2],
       ['a }{ b', record(12, 'a }{ b'), 2],
     ]));
 
-  it('are both kept where a process died amid the first', () =>
+  it('are both kept if a process crashed while writing the first', () =>
     expect(read(record(11, 'no leader').slice(0, -5) + record(12, 'starting')).map(([text]) => text)).toEqual(
       ['no lea', 'starting'],
     ));
 
-  it('are not looked for in a record that holds another', () =>
+  it('are not split out of a nested record', () =>
     expect(read(`${record(11, 'copied').slice(0, -1)},"of":${record(12, 'inner')}}`)).toHaveLength(1));
 
-  it('are none without a time', () => expect(read('{"id":1}{"id":2}')).toEqual([]));
+  it('are not records without a time', () => expect(read('{"id":1}{"id":2}')).toEqual([]));
 });
+
+const levelOf = (members: string): string | undefined =>
+  eventsOfText(`{ ${members}, "msg" : "a message", "time" : "2026-11-20T10:00:00.000000Z" }`).events[0]
+    ?.level;
+
+it("reads the priorities of MySQL's error log by its own scale", () => {
+  const levels = [0, 1, 2, 3].map((prio) => levelOf(`"prio" : ${prio}, "err_code" : 10584`));
+  expect(levels).toEqual(['info', 'error', 'warn', 'info']);
+});
+
+it('reads other priorities as those of syslog', () => expect(levelOf('"prio" : 3')).toBe('error'));

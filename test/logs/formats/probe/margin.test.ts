@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
 
 const LINES = [
   'Jan 15 10:30:45 web1 shop[7]: cannot write "orders"',
@@ -17,7 +17,7 @@ describe('a margin', () => {
     ['an editor', (line, number) => `${number} | ${line}`],
     ['a ticket', (line) => `    ${line}`],
     ['a mail', (line) => `> ${line}`.trimEnd()],
-  ])('as %s writes it is no part of the records', (_, withMargin) => {
+  ])('from %s is not part of the records', (_, withMargin) => {
     const found = read(LINES.map((line, i) => withMargin(line, 98 + i)));
     expect(found).toMatchObject([
       { line: 1, raw: LINES[0], node: 'web1', pid: 7, timeMs: Date.parse('2026-01-15T10:30:45Z') },
@@ -31,13 +31,13 @@ describe('a margin', () => {
       ['7:M 15 Jan 2026 10:30:45.123 * ready', '7:M 15 Jan 2026 10:30:46.123 * saved'],
     ],
     [
-      'rising ids of processes',
+      'increasing process IDs',
       ['7:M 15 Jan 2026 10:30:45.123 * ready', '8:C 15 Jan 2026 10:30:46.123 * saved'],
     ],
     ['the hours of a clock', ['10:30:45 INFO ready', '11:30:45 INFO saved']],
-    ['a year that turns', ['2025-12-31 23:59:59 INFO ready', '2026-01-01 00:00:01 INFO saved']],
+    ['a change of year', ['2025-12-31 23:59:59 INFO ready', '2026-01-01 00:00:01 INFO saved']],
     ['the indentation of a stack trace alone', ['  at a (a.js:1)', '  at b (b.js:2)']],
-  ])('is not seen in %s', (_, lines) => {
+  ])('is not detected in %s', (_, lines) => {
     expect(read(lines)[0]?.raw).toBe(lines[0]);
   });
 });

@@ -1,6 +1,5 @@
-import { expectSamples, type Sample } from './expect-samples.ts';
+import { expectSamples, type Sample } from '../expect-samples.ts';
 
-/** Members that a sample leaves out are expected to be absent. */
 const SAMPLES: Sample[] = [
   {
     name: 'nats',

@@ -1,0 +1,68 @@
+import { describe, expect, it } from 'vitest';
+import type { LogEvent } from '../../../src/logs/event.ts';
+import { createContext } from '../../../src/logs/file-context.ts';
+import { createLineParser } from '../../../src/logs/formats/dispatch.ts';
+import { streamName } from '../../../src/logs/formats/envelopes/origin.ts';
+import { createEvent, type FormatContext, type LogFormat } from '../../../src/logs/formats/format.ts';
+import { FORMATS } from '../../../src/logs/formats/registry.ts';
+import { eventsOfText } from '../../../src/logs/read-events.ts';
+
+const NOW_MS = Date.parse('2024-06-01T00:00:00Z');
+
+const parsers = new Map<LogFormat, FormatContext['readLine']>();
+
+/** Parses a line with one format alone. The content of an envelope is still parsed with all formats. */
+function parseWith(format: LogFormat, line: string): LogEvent | undefined {
+  const parse = parsers.get(format) ?? createLineParser([format]);
+  parsers.set(format, parse);
+  const found = parse(line, createContext('', 'UTC', NOW_MS));
+  return Array.isArray(found) ? found[0] : found;
+}
+
+it('has a unique name for each format', () => {
+  expect(new Set(FORMATS.map(({ name }) => name)).size).toBe(FORMATS.length);
+});
+
+describe.each(FORMATS)('the format $name', (format) => {
+  it.each(format.samples)('parses $text', ({ text, ...expected }) => {
+    const event = eventsOfText(text, { nowMs: NOW_MS }).events.at(-1);
+    expect({
+      time: event?.timeMs === undefined ? undefined : new Date(Math.floor(event.timeMs)).toISOString(),
+      level: event?.level,
+      node: event && streamName(event),
+      message: event?.message,
+    }).toEqual(expected);
+  });
+
+  it.each(format.samples)('is the first to take $text', ({ text }) => {
+    const start = eventsOfText(text, { nowMs: NOW_MS }).events.at(-1)?.raw ?? '';
+    expect(parseWith(format, start)).toBeDefined();
+    const earlier = FORMATS.slice(0, FORMATS.indexOf(format));
+    const takers = earlier.filter((other) => parseWith(other, start) !== undefined);
+    expect(takers.map(({ name }) => name)).toEqual([]);
+  });
+});
+
+describe('the dispatcher', () => {
+  const matching = (lead: RegExp): LogFormat => ({
+    name: 'test',
+    lead,
+    parse: (text) => createEvent('test', text, {}),
+    samples: [{ text: '', message: '' }],
+  });
+
+  it.each([
+    [/^#!/, '#! x', true],
+    [/^#!/, '# !', false],
+    [/^#$/, '#', true],
+    [/^#$/, '#\0', false],
+    [/^\x7f!/, '→!', true],
+    [/^i/, 'é', false],
+  ])('with the lead %s offers %j: %s', (lead, line, isOffered) => {
+    expect(parseWith(matching(lead), line) !== undefined).toBe(isOffered);
+  });
+
+  it('offers a line that starts with a timestamp only to formats that expect one', () => {
+    expect(parseWith(matching(/^/), '2024-01-15 10:30:45 boom')).toBeUndefined();
+  });
+});
