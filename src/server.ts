@@ -32,16 +32,17 @@ type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
 export interface ServerOptions {
   version: string;
   allowed: AllowedFolders;
-  /** A call that takes longer answers with what it has. */
+  /** Time limit of a call, after which it returns a partial answer. */
   budgetMs: number;
 }
 
-/** Least time between two progress notifications of one call. */
+/** Minimum time between two progress notifications of one call. */
 const PROGRESS_INTERVAL_MS = 250;
 
 /**
- * The MCP server, not yet connected. The one file that knows the SDK: tools are specs free of it. The low-level
- * `Server` is used because faults in arguments are answers here, worded for the model, and not protocol errors.
+ * Builds the MCP server without connecting it. Tools, resources and prompts are independent of the SDK. The
+ * low-level `Server` is used so that invalid arguments become tool results worded for the model, not protocol
+ * errors.
  */
 export function buildServer(options: ServerOptions): Server {
   const analyses = createAnalysisStore();
@@ -56,7 +57,7 @@ export function buildServer(options: ServerOptions): Server {
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
   server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
   serveResourcesAndPrompts(server, { analyses });
-  // A handler of the SDK's own kind would answer malformed arguments with a protocol error before we see them.
+  // A regular SDK handler would reject malformed arguments with a protocol error before they reach this code.
   server.fallbackRequestHandler = async ({ method, params }, extra) => {
     if (method !== 'tools/call') throw new McpError(ErrorCode.MethodNotFound, `Method not found: ${method}`);
     const call = callParams.safeParse(params);
@@ -88,7 +89,7 @@ export function buildServer(options: ServerOptions): Server {
 
 const NOT_FOUND = -32002;
 
-/** Resources and prompts. Their texts are loaded when they are asked for. */
+/** Registers the resource and prompt handlers. Their modules are loaded on first use. */
 function serveResourcesAndPrompts(server: Server, context: ResourceContext): void {
   server.setRequestHandler(ListResourcesRequestSchema, async () => {
     const { listResources } = await import('./resources/index.ts');
@@ -138,7 +139,7 @@ function serveResourcesAndPrompts(server: Server, context: ResourceContext): voi
   });
 }
 
-/** Words for the caller become a protocol error: these requests know no other. */
+/** Turns a `UserError` into a protocol error, the only kind of failure that these requests support. */
 async function translateUserErrors<Answer>(code: number, answer: () => Promise<Answer>): Promise<Answer> {
   try {
     return await answer();
@@ -165,7 +166,7 @@ function listedTool(tool: ToolSpec): Tool {
   };
 }
 
-/** Progress goes out only where the client gave a token, a few times a second, and never backwards. */
+/** Sends throttled, increasing progress notifications if the client gave a token. */
 function progressReporter(
   progressToken: string | number | undefined,
   extra: Extra,

@@ -66,7 +66,7 @@ export const command = defineCommand({
 
 const FINDINGS = z.object({ findings: z.array(z.object({ severity: z.enum(SEVERITIES) })).default([]) });
 
-/** -1 where no severity was given: no finding is that severe. */
+/** The index in `SEVERITIES`, or -1 without a name, which no finding reaches. */
 function severityRank(name: string | undefined): number {
   if (name === undefined) return -1;
   const rank = SEVERITIES.map(String).indexOf(name.toLowerCase());

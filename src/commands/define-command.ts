@@ -1,21 +1,21 @@
-/** One option of a command, as Node's `parseArgs` knows it, with words for the help page. */
+/** An option as Node's `parseArgs` defines it, plus its help text. */
 export interface OptionSpec {
   type: 'string' | 'boolean';
   multiple?: boolean;
   /** Placeholder of the value on the help page. */
   value?: string;
-  /** The values of an option that may stand without one: then it means the first. */
+  /** Makes the value optional; it then defaults to the first choice. */
   choices?: readonly [string, ...string[]];
   help: string;
 }
 
-/** What a command was given; options by their names without the dashes. */
+/** The parsed arguments of a command. Options are named without their leading dashes. */
 export interface CommandInput {
-  /** The value of a string option, the last where it was given more than once. */
+  /** The value of a string option; the last one if it was repeated. */
   text(name: string): string | undefined;
-  /** All values of an option as they stand. */
+  /** All values of an option, unchanged. */
   all(name: string): string[];
-  /** All values of an option, those with commas taken apart. */
+  /** All values of an option, split at commas. */
   list(name: string): string[] | undefined;
   flag(name: string): boolean;
   positionals: readonly string[];
@@ -24,11 +24,11 @@ export interface CommandInput {
   command: CommandSpec;
 }
 
-/** Where a command writes, and whether a person watches. */
+/** A command's output streams and their capabilities. */
 export interface Terminal {
   out(text: string): void;
   err(text: string): void;
-  /** Whether stdout is a terminal that wants colour. */
+  /** Whether stdout is a terminal with color enabled. */
   color: boolean;
   /** Whether stderr is a terminal, where progress may be drawn. */
   progress: boolean;
@@ -46,7 +46,7 @@ export interface CommandSpec {
   run(input: CommandInput, terminal: Terminal): Promise<number>;
 }
 
-/** Types a command; changes nothing. */
+/** Identity function that type-checks a command. */
 export function defineCommand(spec: CommandSpec): CommandSpec {
   return spec;
 }

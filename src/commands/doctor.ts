@@ -78,7 +78,7 @@ function catalogueCheck(): Check {
 /** What `serve` would allow with the same arguments, environment and working directory. */
 function folderChecks(allowed: AllowedFolders): Check[] {
   const { baseFolder, problems } = folderStatus(allowed);
-  // Running doctor in the home folder is no fault of the installation. A folder that was named wrongly is one.
+  // Running doctor in the home folder is only a warning. An unusable folder that was named explicitly is an error.
   const severity = { ok: !allowed.isExplicit, isWarning: !allowed.isExplicit };
   const usable = allowed.folders.filter(
     (folder) => folderStatus({ ...allowed, folders: [folder] }).baseFolder !== undefined,

@@ -84,7 +84,9 @@ async function writeExport(path: string, name: string, database: string): Promis
   }
 }
 
-/** Throws where an export must not become `file`: it is partial, or the memory has lost what an earlier backup holds. */
+/**
+ * Throws if the export must not replace `file`: it is partial, or the earlier backup holds memories that were lost.
+ */
 async function refuseLoss({ count, damage }: ExportResult, file: string, database: string): Promise<void> {
   const exists = existsSync(file);
   if (damage !== undefined && (exists || !isSetAside(database))) {
@@ -125,7 +127,7 @@ function isSameFile(a: BigIntStats | undefined, b: BigIntStats | undefined): boo
   return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino;
 }
 
-/** Reads exported lines into the memory, from a file or from stdin. Status 2 where a line was left out. */
+/** Imports an export from a file or stdin. Returns exit status 2 if a line was skipped. */
 export async function importFromFile(
   path: string | undefined,
   terminal: Terminal,
@@ -142,7 +144,7 @@ export async function importFromFile(
   return faultCount > 0 ? 2 : 0;
 }
 
-/** A line is cut at about this length. One memory's line holds every former version of its content. */
+/** Lines are truncated at about this length. A memory's line holds every former version of its content. */
 const MAX_LINE_CHARS = 250_000_000;
 
 /**

@@ -26,7 +26,7 @@ const TOOLS: Readonly<Record<string, ToolSpec>> = {
 };
 const VERBS = [...Object.keys(TOOLS), 'export', 'import'];
 
-/** Options that take lists with commas, and those that may be repeated and keep their commas. */
+/** `LISTS` take comma-separated values. `REPEATED` options keep their commas and map to the named parameter. */
 const LISTS = ['tags', 'promotes', 'ids'];
 const REPEATED: Readonly<Record<string, string>> = {
   alternative: 'alternatives',
@@ -198,7 +198,7 @@ function toolArguments(verb: string, words: readonly string[], input: CommandInp
   return args;
 }
 
-/** What stands without an option: the words of a search, the id or ids of the other verbs. */
+/** Interprets the operands: the query of a search, or the ids for the other subcommands. */
 function positionalArguments(verb: string, words: readonly string[]): Record<string, unknown> {
   if (words.length === 0) return {};
   if (verb === 'search') return { query: words.join(' ') };

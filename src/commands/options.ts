@@ -51,7 +51,7 @@ export function forwardOptions(input: CommandInput, handles: readonly string[]):
   return args;
 }
 
-/** The logs that a command was given, by `--logs` or bare. Throws a `UserError` where there are none. */
+/** The paths given with `--logs` or as operands. Throws a `UserError` if there are none. */
 export function logPaths(input: CommandInput): string[] {
   const paths = [...input.all('logs'), ...input.positionals];
   if (paths.length === 0)

@@ -6,8 +6,8 @@ import type { CommandInput, Terminal } from './define-command.ts';
 import { commandStyle, inCommandLineTerms } from './translate.ts';
 
 /**
- * Runs a tool for a person: no time budget, every file may be read that its user may read. Prints the Markdown, or
- * with `--json` the structuredContent. Returns the answer, or undefined after an error that was printed to stderr.
+ * Runs a tool without a time budget or folder restrictions. Prints the Markdown, or the structured answer with
+ * `--json`. Returns undefined after printing an error to stderr.
  */
 export async function runTool(
   tool: ToolSpec,
@@ -41,10 +41,10 @@ export interface Progress {
   stop: () => void;
 }
 
-/** Less is read before an eye could follow. */
+/** Smaller inputs are read too quickly to need a progress bar. */
 const MIN_BYTES = 10_000_000;
 
-/** A bar on stderr where that is a terminal, else nothing. Short runs draw none. */
+/** Draws a progress bar if stderr is a terminal and the run lasts long enough. */
 async function startProgress(terminal: Terminal): Promise<Progress> {
   if (!terminal.progress) return { update: () => {}, stop: () => {} };
   const { default: cliProgress } = await import('cli-progress');
@@ -76,7 +76,7 @@ function megabytes(bytes: number): number {
 /** The bold part that opens a line or a list item. Asterisks further on belong to quoted text or to a glob. */
 const OPENING_BOLD = /^\*\*(.+)\*\*$|(?<=^(?:- |\d{1,9}\. )?)\*\*([^*]+)\*\*/;
 
-/** Markdown for a terminal: headings bold, severities in colour, quoted lines dim. Honours NO_COLOR by its caller. */
+/** Styles Markdown for a terminal: bold headings, colored severities, dim quotes. The caller checks NO_COLOR. */
 export async function colorMarkdown(text: string): Promise<string> {
   const { default: picocolors } = await import('picocolors');
   const { bold, cyan, dim, red, yellow } = picocolors.createColors(true);

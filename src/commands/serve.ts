@@ -8,7 +8,7 @@ export const command = defineCommand({
   async run(input) {
     const { serve } = await import('./stdio-server.ts');
     await serve(input.positionals);
-    // The process lives until stdin ends or a signal comes.
+    // Never resolves: the server exits the process when stdin ends or a signal arrives.
     return new Promise<number>(() => {});
   },
 });

@@ -6,15 +6,15 @@ import { buildServer } from '../server.ts';
 import { log } from '../tools/logger.ts';
 import { packageVersion } from './help.ts';
 
-/** Hosts end a call at about 60 s; past this it answers with what it has. */
+/** Hosts abort a call after about 60 s, so a partial answer is returned before that. */
 const DEFAULT_BUDGET_MS = 45_000;
 
-/** How long calls under way may still answer after stdin has ended (a script that pipes its requests in). */
+/** How long running calls may still answer after stdin has ended, as when a script pipes its requests in. */
 const SHUTDOWN_GRACE_MS = 1000;
 
 /**
- * Serves MCP on stdin and stdout until stdin ends or a signal comes; the process then ends by itself, so that no
- * server outlives its host. `folders` are those that may be read.
+ * Serves MCP on stdin and stdout. Exits the process when stdin ends or a signal arrives, so that the server never
+ * outlives its host. `folders` are the allowed folders.
  */
 export async function serve(folders: readonly string[]): Promise<void> {
   const allowed = allowedFolders(folders, process.env);
@@ -27,7 +27,7 @@ export async function serve(folders: readonly string[]): Promise<void> {
     allowed,
     budgetMs: budgetMs > 0 ? budgetMs : DEFAULT_BUDGET_MS,
   });
-  // The SDK's transport closes for good at its own size limit, so it only gets whole lines that are within ours.
+  // The SDK's transport closes permanently at its own size limit, so oversized lines are filtered out before it.
   const requests = limitRequests((request) => void sendUncounted(tooLarge(request)));
   const transport = new StdioServerTransport(requests, process.stdout, {
     maxBufferSize: MAX_REQUEST_BYTES + 1,
@@ -72,7 +72,7 @@ function tooLarge({ id, bytes }: OversizedRequest): JSONRPCMessage {
   };
 }
 
-/** Counts requests that have come in and not been answered: +1 for each request, -1 for each answer. */
+/** Tracks pending requests: reports +1 for each request and -1 for each response. */
 function countRequests(transport: StdioServerTransport, onChange: (change: 1 | -1) => void): void {
   const { onmessage } = transport;
   const send = transport.send.bind(transport);

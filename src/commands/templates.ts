@@ -8,7 +8,6 @@ import { type CommandInput, defineCommand, type Terminal } from './define-comman
 import { TIMEZONE_OPTION } from './options.ts';
 import { inCommandLineTerms } from './translate.ts';
 
-/** Rows are written in pieces of this many. */
 const ROWS_PER_WRITE = 5000;
 
 export const command = defineCommand({
@@ -50,7 +49,7 @@ async function checkTimezoneOption(input: CommandInput): Promise<void> {
   }
 }
 
-/** The template of every physical line: the further lines of a record are messages of their own here. */
+/** Assigns a template to every physical line. Continuation lines of a record are mined as separate messages. */
 class LineTemplates {
   readonly ids: number[] = [];
   readonly #miner: TemplateMiner;
@@ -66,7 +65,7 @@ class LineTemplates {
 
   add(event: LogEvent): void {
     const at = this.#before + event.line - 1;
-    // Several records may share a line; the first stands for it. Lines that no record holds take after the one before.
+    // If several records share a line, the first one counts. Lines outside any record inherit the previous template.
     if (at < this.ids.length) return;
     this.#fillTo(at);
     this.ids.push(this.#miner.add(event.message).id);

@@ -1,22 +1,25 @@
 import { plural } from '../logs/plural.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
 
-/** A pattern that fits, with what speaks for it and what would decide. */
+/** A matching pattern, with its evidence and the checks that would confirm or refute it. */
 export interface PatternMatch {
   pattern: string;
   name: string;
   category: string;
-  /** 0..1. Of the first matches from 0.4 to 0.7 two in three were right on labelled reports, up to 0.9 three in four, above it nineteen in twenty. */
+  /**
+   * 0..1. On labeled reports the top match was right 2 times in 3 at scores from 0.4 to 0.7, 3 in 4 up to 0.9, and
+   * 19 in 20 above that.
+   */
   score: number;
-  /** What was recognised, verbatim, and where: `symptoms`, `logs:12`, or the id of a finding. */
+  /** Verbatim quotes and their source: `symptoms`, `logs:12`, or the id of a finding. */
   matched: { signal: string; quote: string; where: string }[];
   /** What to collect to confirm or refute it. */
   missing?: string[];
-  /** What would speak against it. */
+  /** Observations that would contradict the pattern. */
   rules_out?: string[];
   mitigations?: string[];
   incidents?: { title: string; url: string; system: string }[];
-  /** Past sessions that fit; whoever has the memory adds them. */
+  /** Related past sessions. The tool adds them from the memory. */
   memories?: { id: string; title: string; score: number }[];
 }
 
@@ -35,10 +38,10 @@ export interface MatchAnswer {
   omissions?: Omission[];
 }
 
-/** Room for what comes after fitting: a mask longer than what it masks. */
+/** Headroom for masking, which runs later and can lengthen the text. */
 const MARGIN_BYTES = 300;
 
-/** What goes first where an answer is too large: the later a match, the less is told of it. */
+/** Applied in order until the answer fits. Lower-ranked matches lose detail first. */
 const REDUCTIONS: readonly ((match: PatternMatch, rank: number) => PatternMatch)[] = [
   (match, rank) => (rank < 3 ? match : withoutAdvice(match)),
   (match, rank) => (rank < 1 ? match : withoutAdvice(match)),
@@ -47,7 +50,7 @@ const REDUCTIONS: readonly ((match: PatternMatch, rank: number) => PatternMatch)
   (match) => withoutTests(match),
 ];
 
-/** The answer cut to `maxBytes` as JSON, and omissions that say what is left out. */
+/** Shrinks the answer to `maxBytes` as JSON and lists what was omitted. */
 export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
   const fits = (each: MatchAnswer): boolean =>
     Buffer.byteLength(JSON.stringify(each)) <= maxBytes - MARGIN_BYTES;

@@ -1,12 +1,12 @@
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalHit } from './read-log.ts';
 
-/** Something in the input that speaks for a pattern. */
+/** A part of the input that supports a pattern. */
 export interface Evidence {
   pattern: string;
-  /** How strongly it speaks, in units of information; a phrase met in full has about 4 to 8. */
+  /** In units of information. A fully matched phrase has about 4 to 8. */
   weight: number;
-  /** What was recognised: a signal, a symptom of the catalogue, a shape of the log, a finding. */
+  /** What matched: a signal, a symptom phrase, a sequence of log events or a finding. */
   signal: string;
   /** Verbatim part of the input. */
   quote: string;
@@ -14,7 +14,7 @@ export interface Evidence {
   where: string;
 }
 
-/** A finding of an analysis, as far as it speaks for a pattern. */
+/** The fields of a finding that matching uses. */
 export interface FindingEvidence {
   id: string;
   pattern: string;
@@ -22,18 +22,18 @@ export interface FindingEvidence {
   /** 0..1 */
   confidence: number;
   title: string;
-  /** The lines that prove it, best first. */
+  /** Evidence lines, best first. */
   evidence: readonly { text: string }[];
 }
 
-/** What a certain finding is worth, in units of information. */
+/** The weight of a finding with confidence 1, in units of information. */
 const FINDING_WEIGHTS: Readonly<Record<FindingEvidence['role'], number>> = {
   'root-cause': 10,
   consequence: 5,
   background: 2,
 };
 
-/** What the findings of an analysis say for each pattern. */
+/** Converts the findings of an analysis to evidence. */
 export function findingEvidence(findings: readonly FindingEvidence[]): Evidence[] {
   return findings.map(({ id, pattern, role, confidence, title, evidence }) => ({
     pattern,
@@ -44,22 +44,22 @@ export function findingEvidence(findings: readonly FindingEvidence[]): Evidence[
   }));
 }
 
-/** What a signal says for one pattern. */
+/** How strongly a signal supports one pattern. */
 interface SignalWeight {
   weight: number;
-  /** How often it must be stated to speak in full. */
+  /** The number of occurrences needed for the full weight. */
   times: number;
 }
 
-/** Signal → pattern → what it says for it. */
+/** Weights by signal, then by pattern. */
 export type SignalWeights = ReadonlyMap<string, ReadonlyMap<string, SignalWeight>>;
 
-/** The weight that the catalogue's strongest signals of a pattern bear. */
+/** The largest weight that the catalog gives a signal. */
 const MAX_SIGNAL_WEIGHT = 3;
 
 /**
- * Weighs each signal for each pattern: what the pattern gives it, times what it tells at all. A signal that speaks
- * for a dozen patterns says little for each.
+ * Scales each signal's catalog weight by its specificity: the more patterns a signal supports, the less it counts
+ * for each.
  */
 export function weighSignals({ patterns }: Pick<Catalogue, 'patterns'>): SignalWeights {
   const bySignal = new Map<string, Map<string, SignalWeight>>();
@@ -80,16 +80,16 @@ export function weighSignals({ patterns }: Pick<Catalogue, 'patterns'>): SignalW
   return bySignal;
 }
 
-/** What one statement counts beside the weight of its signal; more of them count a little more each time they double. */
+/** A signal's weight grows by this share each time its count doubles. */
 const PER_DOUBLING = 0.3;
-/** Share that is left to a signal that had to be stated more often. */
+/** Discount for a signal that occurs less often than the pattern requires. */
 const TOO_RARE_FACTOR = 0.6;
-/** A statement of full weight is worth this many units of information. */
+/** Converts a signal weight to units of information. */
 const UNITS_PER_WEIGHT = 1.8;
-/** Share that is left to signals where nothing bad is stated beside them: a cluster's ordinary life. */
+/** Discount if no signal indicates a problem, as in the logs of a healthy cluster. */
 const NOTHING_BAD_FACTOR = 0.34;
 
-/** What the signals of an excerpt say for each pattern. */
+/** Converts signal hits to evidence. Each signal is quoted at its first occurrence. */
 export function signalEvidence(
   hits: readonly SignalHit[],
   weights: SignalWeights,
@@ -123,19 +123,19 @@ export function signalEvidence(
   return evidence;
 }
 
-/** A course of events in an excerpt that says more than its lines one by one. */
+/** Recognizes a sequence of signals that indicates a pattern although no single line does. */
 interface SequenceRule {
   pattern: string;
-  /** What was recognised, as the answer names it. */
+  /** The name shown in the answer. */
   name: string;
   weight: number;
-  /** The statements that make it, in order; none where it is not there. */
+  /** The hits that form the sequence, in order; empty if it is absent. */
   find(hits: readonly SignalHit[]): readonly SignalHit[];
 }
 
-/** Ends nothing where it comes first: so begins a cluster's life. */
+/** Every cluster starts with an election, so this signal is not a loss of leadership if it comes first. */
 const STARTUP_SIGNAL = 'election-started';
-/** How often something must end, and begin again between, to be called repeated. */
+/** How often a state must end to count as flapping. */
 const MIN_REPEATS = 2;
 
 const SEQUENCE_RULES: readonly SequenceRule[] = [
@@ -180,7 +180,7 @@ const SEQUENCE_RULES: readonly SequenceRule[] = [
   },
 ];
 
-/** What the course of an excerpt says for patterns. */
+/** Evidence from sequences of signals in an excerpt. */
 export function sequenceEvidence(hits: readonly SignalHit[], locate: (hit: SignalHit) => string): Evidence[] {
   const evidence: Evidence[] = [];
   for (const { pattern, name, weight, find } of SEQUENCE_RULES) {
@@ -191,7 +191,7 @@ export function sequenceEvidence(hits: readonly SignalHit[], locate: (hit: Signa
   return evidence;
 }
 
-/** The statements at which one state gives way to the other, on any node; none where it ends only once. */
+/** The transitions between the `on` and `off` states, on any node. Empty unless the state ends repeatedly. */
 function repetition(all: readonly SignalHit[], on: readonly string[], off: readonly string[]): SignalHit[] {
   const changes: SignalHit[] = [];
   let state: boolean | undefined;
@@ -208,7 +208,7 @@ function repetition(all: readonly SignalHit[], on: readonly string[], off: reado
   return ends >= MIN_REPEATS ? changes : [];
 }
 
-/** Two streams that took the leading role while neither was seen to give it up. */
+/** Log streams that became primary with no step-down in between, if there are at least two. */
 function concurrentLeaders(all: readonly SignalHit[]): SignalHit[] {
   const holders = new Map<string, SignalHit>();
   for (const hit of all) {

@@ -13,25 +13,24 @@ import {
   scoreRequest,
 } from './score.ts';
 
-/** What a caller asks. */
 export interface MatchRequest extends MatchInput {
   category?: PatternEntry['category'];
-  /** Most matches. */
+  /** Maximum number of matches. */
   limit: number;
   /** Size limit of the answer as JSON, bytes. */
   maxBytes: number;
 }
 
-/** Scores from which a match is clear, from which it is a match at all, and from which it is worth naming. */
+/** Minimum scores for the verdict `match`, for the verdict `weak`, and for being listed at all. */
 const MIN_CLEAR_SCORE = 0.6;
 const MIN_WEAK_SCORE = 0.4;
 const MIN_LISTED_SCORE = 0.01;
-/** Most faint matches that are named where the verdict is `none`. */
+/** Maximum number of patterns listed if the verdict is `none`. */
 const MAX_UNMATCHED = 3;
 const HINT =
   'If there is a problem, describe what fails, who is affected, when it started and what changed before it. Or pass error lines from all nodes as "logs". For log files, call analyze_logs.';
 
-/** Ranks the failure patterns of the catalogue by what symptoms, an excerpt and findings say for them. */
+/** Ranks the catalog's failure patterns by the evidence in symptoms, a log excerpt and findings. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
   const { scored, passages, records } = scoreRequest(matcher, request);
   const { patterns } = matcher.catalogue;
@@ -60,14 +59,14 @@ function chooseVerdict([first]: readonly ScoredPattern[]): MatchAnswer['verdict'
   return first.score >= MIN_CLEAR_SCORE ? 'match' : 'weak';
 }
 
-/** What is no match needs no advice. */
+/** Omits the advice for a pattern that scores below a weak match. */
 function summarizeIfUnmatched(match: PatternMatch): PatternMatch {
   const { pattern, name, category, score, matched } = match;
   if (score >= MIN_WEAK_SCORE) return match;
   return { pattern, name, category, score, matched: matched.slice(0, 1) };
 }
 
-/** What of the input was too long to be read. */
+/** Reports the parts of the input that exceeded a limit. */
 function truncationNotes({ symptoms = '', logs = '' }: MatchInput, records: number): Omission[] {
   const omissions: Omission[] = [];
   if (symptoms.length > MAX_SYMPTOM_CHARS)
@@ -94,10 +93,10 @@ const MAX_EXPECTED = 2;
 const MAX_CONTRADICTIONS = 2;
 const MAX_NEIGHBORS = 2;
 const MAX_INCIDENTS = 2;
-/** Share of an expectation's information at which it counts as seen. */
+/** The share of an expectation's information that the text must contain for it to count as observed. */
 const MIN_OBSERVED_SHARE = 0.6;
 
-/** A weighed pattern as the answer shows it: what matched, what is missing, what would rule it out, what to do. */
+/** Describes a scored pattern: what matched, what is missing, what would rule it out and what to do. */
 function explain(
   matcher: Matcher,
   { pattern, score, evidence }: ScoredPattern,
@@ -138,7 +137,7 @@ function topQuotes(evidence: ScoredPattern['evidence']): PatternMatch['matched']
   return matched;
 }
 
-/** How it is told from the patterns that are named beside it; from its nearest neighbour where none is. */
+/** How to distinguish a pattern from the other listed ones, or else from the one it is most often confused with. */
 function distinctions(entry: PatternEntry, others: ReadonlySet<string>): string[] {
   const near = entry.confusable.filter(({ pattern }) => others.has(pattern));
   const chosen = near.length > 0 ? near.slice(0, MAX_NEIGHBORS) : entry.confusable.slice(0, 1);
@@ -147,14 +146,14 @@ function distinctions(entry: PatternEntry, others: ReadonlySet<string>): string[
 
 function isObserved(matcher: Matcher, expectation: string, passages: readonly Passage[]): boolean {
   let all = 0;
-  let met = 0;
+  let found = 0;
   for (const { units } of readText(expectation, matcher.vocabulary)) {
     for (const { features } of units) {
       const weight = Math.max(...features.map((feature) => matcher.symptoms.information(feature)));
       all += weight;
       if (features.some((feature) => passages.some((passage) => passage.features.has(feature))))
-        met += weight;
+        found += weight;
     }
   }
-  return all > 0 && met / all >= MIN_OBSERVED_SHARE;
+  return all > 0 && found / all >= MIN_OBSERVED_SHARE;
 }

@@ -6,7 +6,7 @@ import { SymptomIndex } from './symptom-index.ts';
 import { Vocabulary } from './vocabulary.ts';
 import { WordFit } from './word-fit.ts';
 
-/** The catalogue, made ready to be compared with text. */
+/** The catalog with the indexes that match it against text. */
 export interface Matcher {
   catalogue: Catalogue;
   vocabulary: Vocabulary;
@@ -16,7 +16,7 @@ export interface Matcher {
   signalWeights: SignalWeights;
 }
 
-/** Some hundreds of milliseconds of work: make it once and keep it. */
+/** Takes a few hundred milliseconds, so the result should be reused. */
 export function createMatcher(catalogue: Catalogue): Matcher {
   const vocabulary = new Vocabulary(catalogue.words);
   return {
@@ -31,7 +31,7 @@ export function createMatcher(catalogue: Catalogue): Matcher {
 
 let loaded: Matcher | undefined;
 
-/** The matcher over the catalogue that the program was built with. Made once. */
+/** The matcher for the built-in catalog, created on first use. */
 export function loadMatcher(): Matcher {
   loaded ??= createMatcher(loadCatalogue());
   return loaded;

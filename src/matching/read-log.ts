@@ -3,29 +3,28 @@ import { stripEscapes } from '../logs/formats/text/escapes.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 
-/** One time that a record states a signal. */
+/** One occurrence of a signal in a record. */
 export interface SignalHit {
   signal: string;
   /** Line of the excerpt, from 1. */
   line: number;
   /** The whole line. */
   text: string;
-  /** Who speaks, as far as the record says. */
+  /** The node that wrote the record; empty if unknown. */
   stream: string;
 }
 
-/** An excerpt of a log, read. */
 export interface ParsedExcerpt {
   hits: SignalHit[];
-  /** The messages of its records without their headers: where some have a level, only of those that complain. */
+  /** Record messages without headers. If the log has levels, only severe records and those with a bad signal. */
   messages: { line: number; text: string }[];
   records: number;
 }
 
-/** What a program tells at other levels is its ordinary work, in whatever words. */
+/** Records at other levels describe normal operation, whatever words they use. */
 const SEVERE_LEVELS = new Set(['warn', 'error', 'fatal']);
 
-/** Reads the records of an excerpt and what each states. The excerpt may be of any format and of several nodes. */
+/** Parses an excerpt and matches signals in it. It may have any format and mix several nodes. */
 export function readLog(
   text: string,
   matcher: SignalMatcher,
@@ -55,7 +54,7 @@ function rawLine(event: LogEvent, offset: number): string {
   return offset === 0 ? event.raw : (event.rest?.[offset - 1] ?? event.raw);
 }
 
-/** What the sentences of a person's account state in the words of logs, such as a quoted error. */
+/** Matches log signals in the sentences of a description, which may quote an error. */
 export function findQuotedSignals(
   text: string,
   passages: readonly { start: number; end: number }[],

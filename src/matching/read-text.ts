@@ -1,37 +1,37 @@
 import type { Vocabulary } from './vocabulary.ts';
 import { stem } from './vocabulary.ts';
 
-/** A word or term that carries meaning; its opposite bears a leading `!`. */
+/** A meaningful word or multi-word term. */
 export interface Unit {
-  /** What it may stand for: concepts of the vocabulary (`#lost`), else the stem of the word. */
+  /** Its vocabulary concepts (`#lost`), or else its stem. A negated feature starts with `!`. */
   features: readonly string[];
 }
 
-/** A sentence or a line, as what it means. */
+/** A sentence or line, reduced to its features. */
 export interface Passage {
-  /** Place in the text. */
+  /** Offsets in the text. */
   start: number;
   end: number;
   units: readonly Unit[];
   features: ReadonlySet<string>;
-  /** Whether it asks for a change of the software (`Add a limit of retries`) rather than tells what happened. */
+  /** Whether it requests a software change (`Add a limit of retries`) instead of reporting an event. */
   isRequest: boolean;
 }
 
-/** Longest passage, characters; more is cut into several. */
+/** Longer passages are split. */
 const MAX_PASSAGE_CHARS = 600;
-/** How many words a negation reaches. */
+/** The number of following words that a negation affects. */
 const NEGATION_REACH = 3;
 /** Words at which a negation ends. */
 const CLAUSE_ENDS: ReadonlySet<string> = new Set(
   'but although though while because when and after since until once so then that if'.split(' '),
 );
-/** Negations of a whole statement: `no message was lost` says that nothing was lost. */
+/** Words that negate a whole statement: in `no message was lost` they also negate `lost`. */
 const SENTENCE_NEGATORS: ReadonlySet<string> = new Set(
   ['no', 'nothing', 'none', 'nobody', 'neither', 'nor'].map(stem),
 );
 
-/** The sentences and lines of a text as what they mean. Linear in the length of the text. */
+/** Splits text into passages and extracts their features, in linear time. */
 export function readText(text: string, vocabulary: Vocabulary): Passage[] {
   const passages: Passage[] = [];
   for (const { start, end } of splitSentences(text)) {
@@ -48,7 +48,7 @@ export function readText(text: string, vocabulary: Vocabulary): Passage[] {
   return passages;
 }
 
-/** Spans of sentences: a full stop, question or exclamation mark or semicolon before white space, or the end of a line. */
+/** A sentence ends at a line break, or at `.`, `?`, `!` or `;` followed by whitespace. */
 function splitSentences(text: string): { start: number; end: number }[] {
   const spans: { start: number; end: number }[] = [];
   let start = 0;
@@ -98,7 +98,7 @@ function splitWords(sentence: string): Word[] {
   return words;
 }
 
-/** Marks before the sentence proper: `[raft]`, `fix(pool):`. */
+/** Prefixes of issue and commit titles, such as `[raft]` and `fix(pool):`. */
 const TITLE_PREFIX = /^(?:\[[^\]]{0,40}\] ?|[\w-]{1,40}(?:\([^)]{0,40}\))?: ?){0,3}/;
 
 /** The first two words of a sentence, lower-case. */
@@ -144,12 +144,12 @@ function toUnits(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
   return units;
 }
 
-/** Words that carry no meaning here, and numbers that the vocabulary does not know. */
+/** Filler words, and numbers that are not in the vocabulary. */
 function isNoise(stemmed: string, vocabulary: Vocabulary): boolean {
   return vocabulary.isFiller(stemmed) || /^\d+$/.test(stemmed);
 }
 
-/** Next to a negation a word is its opposite for certain; those further on may or may not be. */
+/** A word next to a negation is inverted. A more distant one is ambiguous and keeps both readings. */
 function toUnit(
   { concepts }: { concepts: readonly string[] },
   negated: boolean,

@@ -11,28 +11,30 @@ import { findQuotedSignals, readLog, type SignalHit } from './read-log.ts';
 import { type Passage, readText } from './read-text.ts';
 import { symptomEvidence } from './symptom-evidence.ts';
 
-/** Most characters that are read. */
+/** Longer input is truncated. */
 export const MAX_LOG_CHARS = 1_000_000;
 export const MAX_SYMPTOM_CHARS = 20_000;
-/** Messages whose words are compared with those of people: the first of an excerpt. */
+/** Only the first messages of an excerpt are used for word similarity. */
 export const MAX_MESSAGES = 300;
-/** What it counts which pattern the words of an excerpt resemble, beside those of an account. */
+/** Weight of an excerpt's word similarity, relative to that of a description. */
 const EXCERPT_FIT_FACTOR = 0.7;
-/** Of a message longer than this only the beginning is compared. */
+/** Only this prefix of a message is used for word similarity. */
 const MAX_MESSAGE_CHARS = 600;
-/** What the wording of logs counts in a person's account. */
+/** Discount for log signals that are found in a description. */
 const QUOTED_SIGNAL_FACTOR = 0.4;
 
-/** What speaks for patterns; at least one of the three. */
+/** The input to match. At least one field is required. */
 export interface MatchInput {
-  /** Free text of a person. */
+  /** A free-text description. */
   symptoms?: string;
   /** An excerpt of a log, any format. */
   logs?: string;
   findings?: readonly FindingEvidence[];
 }
 
-/** The patterns for which something speaks, most likely first; what a person wrote, read; how many records the excerpt has. */
+/**
+ * Collects all evidence and scores the patterns. Also returns the parsed description and the excerpt's record count.
+ */
 export function scoreRequest(
   matcher: Matcher,
   { symptoms = '', logs = '', findings = [] }: MatchInput,
@@ -77,44 +79,44 @@ function scaled(evidence: readonly Evidence[], factor: number): Evidence[] {
   return evidence.map((each) => ({ ...each, weight: each.weight * factor }));
 }
 
-/** A pattern with what speaks for it. */
 export interface ScoredPattern {
   pattern: string;
-  /** 0..1, never more than that of the one before. */
+  /** 0..1, non-increasing in rank order. */
   score: number;
   /** Strongest first. */
   evidence: Evidence[];
 }
 
-/** How much each pattern gains from an explicit consequence of its own. */
+/** The share of a consequence's evidence that is credited to its cause. */
 const CAUSE_SHARE = 0.15;
-/** Units of information by which a pattern must lead to be as likely as not. */
+/** The lead, in units of information, at which a pattern has a probability of one half. */
 const EVEN_LEAD = 6;
-/** A pattern leads by what it has more than the one of this rank: nearly always one that does not hold. */
+/** The lead is measured against the pattern at this rank, which is almost always a wrong one. */
 const TYPICAL_RANK = 10;
-/** Units of information less than the first one has that halve the score. */
+/** A pattern's score halves for each such gap to the top pattern, in units of information. */
 const HALVING_GAP = 5;
 /**
- * What says that something failed at all, in nats: for a unit of information that speaks for patterns, for an
- * ordinary matter, by which the words fit an ordinary matter better; and for an account that only asks. Logistic
- * regression on labelled reports.
+ * Logistic regression, fitted on labeled reports, for whether anything failed at all. The coefficients are in nats:
+ * per unit of evidence for a pattern, per unit for an ordinary topic (one that is not a failure), per unit by which
+ * the words fit an ordinary topic better, and for a description that consists only of requests.
  */
-const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, requestShare: -3, without: -0.8 };
+const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, requestShare: -3, intercept: -0.8 };
 
 /** The highest score of a pattern without specific evidence: just short of a clear match. */
 const UNSPECIFIC_SCORE = 0.55;
 /**
- * Evidence is specific if it is worth this many units of information, and this share of the best supported pattern's.
- * Below that share, the first pattern was right in only 9 of 15 labelled reports.
+ * Evidence is specific if it is worth this many units of information, and this share of the best supported
+ * pattern's. Below that share, the first pattern was right in only 9 of 15 labeled reports.
  */
 const SPECIFIC = { units: 2, share: 0.75 };
 
 /**
- * Adds up what speaks for each pattern. A pattern with evidence of its own is lifted by a consequence that is met
- * too (the full disk above the crash). The score is how likely it is that something failed and that it was this.
- * Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it a clear match.
- * @param fits see `WordFit.fit`; a pattern that has neither a fit nor evidence is left out
- * @param asked share of an account's sentences that ask for something rather than tell what happened
+ * Sums the evidence for each pattern. A pattern with evidence of its own gains from a matched consequence, which
+ * puts a full disk above the crash it caused. The score is the probability that something failed and that it was
+ * this pattern. Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it
+ * a clear match.
+ * @param fits see `WordFit.fit`; a pattern with neither a fit nor evidence is left out
+ * @param requestShare the share of the description's sentences that request a change
  */
 export function scorePatterns(
   catalogue: Catalogue,
@@ -156,7 +158,7 @@ export function scorePatterns(
   });
 }
 
-/** What speaks for an ordinary matter, in nats. */
+/** The log-odds that the input is about an ordinary topic, before the evidence for patterns. */
 function ordinaryLogOdds(
   { patterns, ordinary }: Catalogue,
   sums: ReadonlyMap<string, number>,
@@ -164,10 +166,10 @@ function ordinaryLogOdds(
 ): number {
   const ordinaryIds = ordinary.map(({ id }) => id);
   const lead = maxValue(ordinaryIds, fits) - maxValue(patterns.keys(), fits);
-  return -(FAILURE.without + FAILURE.ordinary * maxValue(ordinaryIds, sums) + FAILURE.ordinaryFit * lead);
+  return -(FAILURE.intercept + FAILURE.ordinary * maxValue(ordinaryIds, sums) + FAILURE.ordinaryFit * lead);
 }
 
-/** The largest value of some subjects; 0 where none has one. */
+/** The largest value among `ids`; 0 if none has a value. */
 function maxValue(ids: Iterable<string>, values: ReadonlyMap<string, number>): number {
   let max: number | undefined;
   for (const id of ids) {

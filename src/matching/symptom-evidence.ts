@@ -3,22 +3,25 @@ import type { Matcher } from './matcher.ts';
 import type { Passage } from './read-text.ts';
 import type { PhraseMatch } from './symptom-index.ts';
 
-/** Each further phrase of one subject tells this much of what the one before did. */
+/** Each further phrase of a subject counts this share of the previous one. */
 const FURTHER_PHRASE_FACTOR = 0.75;
-/** Information from which a word counts as telling; words such as `node` stand everywhere. */
+/** Features below this information, such as `node`, are too common to distinguish subjects. */
 const MIN_INFORMATIVE = 1;
-/** What each further subject that says the same takes off. */
+/** Penalty for each other subject that matches the same features. */
 const SHARED_COST = 0.25;
-/** Share of a text from which on a pattern gains by accounting for it; long reports never reach it. */
+/** A pattern gets a bonus if it explains more than this share of a text. Long reports never reach it. */
 const MIN_EXPLAINED_SHARE = 0.4;
-/** What a pattern gains that accounts for all that was written. */
+/** The relative bonus for explaining the entire text. */
 const EXPLAINED_GAIN = 1;
-/** Sentences up to which an ordinary matter in one of them explains a whole account; of more it explains less, unless the first asks for a change. */
+/**
+ * An ordinary topic counts in full in a text of up to this many sentences, or one that opens with a request. In
+ * longer texts it is discounted.
+ */
 const BRIEF_PASSAGES = 2;
-/** Fewer units of information are not worth saying. */
+/** Weaker evidence is dropped. */
 const MIN_WEIGHT = 0.4;
 
-/** What people's words say for each pattern, and for ordinary matters. */
+/** Evidence from a description, for failure patterns and for ordinary topics. */
 export function symptomEvidence(matcher: Matcher, text: string, passages: readonly Passage[]): Evidence[] {
   const matches = matcher.symptoms.match(passages);
   const explained = explainedShares(matcher, matches, passages);
@@ -36,7 +39,7 @@ export function symptomEvidence(matcher: Matcher, text: string, passages: readon
   }));
 }
 
-/** Subject → how far its phrases account for all that a text says: 1 for a short, plain complaint, 0 for a report. */
+/** How much of the text each subject's phrases explain: 1 for a short, focused description, 0 for a long report. */
 function explainedShares(
   matcher: Matcher,
   matches: readonly PhraseMatch[],
@@ -45,14 +48,14 @@ function explainedShares(
   const features = new Set(passages.flatMap((passage) => [...passage.features]));
   let all = 0;
   for (const feature of features) all += matcher.symptoms.information(feature);
-  const met = new Map<string, Set<string>>();
+  const matched = new Map<string, Set<string>>();
   for (const match of matches) {
-    const known = met.get(match.subject) ?? new Set<string>();
-    for (const feature of match.met.keys()) known.add(feature);
-    met.set(match.subject, known);
+    const known = matched.get(match.subject) ?? new Set<string>();
+    for (const feature of match.matched.keys()) known.add(feature);
+    matched.set(match.subject, known);
   }
   const shares = new Map<string, number>();
-  for (const [subject, own] of met) {
+  for (const [subject, own] of matched) {
     let sum = 0;
     for (const feature of own) sum += matcher.symptoms.information(feature);
     if (own.size > 1)
@@ -61,7 +64,7 @@ function explainedShares(
   return shares;
 }
 
-/** Phrases of one subject that say the same thing count once: each adds only the features that are new. */
+/** Converts matches to evidence. Overlapping phrases of a subject count once: each adds only its new features. */
 function phraseEvidence(
   matches: readonly PhraseMatch[],
   locate: (passage: Passage) => { quote: string; where: string },
@@ -76,7 +79,7 @@ function phraseEvidence(
     for (const match of own) {
       let fresh = 0;
       let all = 0;
-      for (const [feature, weight] of match.met) {
+      for (const [feature, weight] of match.matched) {
         all += weight;
         if (!counted.has(feature)) fresh += weight;
         counted.add(feature);
@@ -90,13 +93,13 @@ function phraseEvidence(
   return evidence;
 }
 
-/** What several subjects say in the same words tells little for each. */
+/** Discounts a match by the number of subjects that match the same informative features. */
 function ambiguityDiscounts(matches: readonly PhraseMatch[]): Map<PhraseMatch, number> {
   const subjects = new Map<string, Set<string>>();
   const keys = new Map<PhraseMatch, string>();
   for (const match of matches) {
     const informative: string[] = [];
-    for (const [feature, weight] of match.met) if (weight >= MIN_INFORMATIVE) informative.push(feature);
+    for (const [feature, weight] of match.matched) if (weight >= MIN_INFORMATIVE) informative.push(feature);
     const key = informative.sort().join(' ');
     keys.set(match, key);
     const known = subjects.get(key);

@@ -3,66 +3,65 @@ import type { OrdinaryEntry } from '../patterns/word-schema.ts';
 import { type Passage, readText, type Unit } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** A description that people's words are compared with: a failure pattern or an ordinary matter. */
+/** A failure pattern, or an ordinary topic that is not a failure. */
 interface Subject {
   id: string;
   ordinary: boolean;
 }
 
-/** A phrase of a subject, read. */
 interface ParsedPhrase {
   text: string;
-  /** A name of the subject: its words must stand together. */
+  /** Whether it is a title or alias, whose words must be adjacent to count in full. */
   name: boolean;
   units: readonly Unit[];
 }
 
 interface Phrase extends ParsedPhrase {
   subject: Subject;
-  /** Information of each unit, and in all. */
+  /** The information of each unit, and their sum. */
   weights: readonly number[];
   total: number;
 }
 
-/** A phrase of the catalogue that was met in a text. */
+/** A catalog phrase that was found in a text. */
 export interface PhraseMatch {
   subject: string;
   phrase: string;
   weight: number;
-  /** Features of the phrase that were met, with their information. */
-  met: ReadonlyMap<string, number>;
-  /** The passage that says most of it. */
+  /** The matched features, with their information. */
+  matched: ReadonlyMap<string, number>;
+  /** The passage that contains most of the phrase. */
   passage: Passage;
 }
 
-/** Share of a phrase's information that must be met. */
+/** The share of a phrase's information that must match. */
 const MIN_COVERAGE = 0.45;
-/** Share that says nothing yet. */
+/** A match's weight rises linearly from zero at this coverage. */
 const ZERO_WEIGHT_COVERAGE = 0.3;
-/** Passages that stand side by side count less than one that says it all, a whole text still less. */
+/** Discounts for a phrase that is spread over two adjacent passages, or over the whole text. */
 const ADJACENT_FACTOR = 0.85;
 const WHOLE_TEXT_FACTOR = 0.6;
-/** A whole text is compared only where it is as short as a person's account. */
+/** Longer texts are not matched as a whole. */
 const MAX_WHOLE_TEXT_PASSAGES = 14;
-/** A subject in which a word stands this often counts half as one that is all about it. */
+/** A subject with this many occurrences of a feature adds one half to its document frequency. */
 const HALF_SATURATION_COUNT = 1;
-/** Bounds of what a feature counts for a subject, and the lift at which it counts as it is. */
+/** Bounds of a feature's affinity to a subject, and the lift at which the affinity is 1. */
 const MIN_AFFINITY = 0.6;
 const MAX_AFFINITY = 1.3;
 const NEUTRAL_LIFT = 1.5;
-/** A word that is not in the vocabulary says less than its rareness in the catalogue suggests. */
+/** A word outside the vocabulary is less informative than its rarity in the catalog suggests. */
 const UNKNOWN_WORD_FACTOR = 0.6;
-/** The words of a name that do not stand together. */
+/** Discount for a name whose words are not adjacent. */
 const SCATTERED_NAME_FACTOR = 0.3;
-/** What a sentence that asks for a change tells of failures: that they could happen; and those after it. */
+/** A change request describes failures that could happen. Discounts for it, and for a text that opens with one. */
 const REQUEST_FACTOR = 0.35;
 const AFTER_REQUEST_FACTOR = 0.7;
-/** One word alone says little, unless it names the failure. */
+/** Discount for a one-word match, unless the word names a failure by itself. */
 const SINGLE_WORD_FACTOR = 0.35;
 
 /**
- * Finds the catalogue's symptom phrases in text by what they mean: the concepts of a phrase must stand near each
- * other. A concept weighs by its inverse document frequency over the subjects (Spärck Jones 1972).
+ * Finds the catalog's symptom phrases in text by concept: a phrase matches if its concepts occur close together.
+ * Each concept is weighted by its inverse document frequency over the subjects (Spärck Jones 1972).
  */
 export class SymptomIndex {
   readonly #phrases: Phrase[] = [];
@@ -70,7 +69,7 @@ export class SymptomIndex {
   readonly #postings = new Map<string, { phrase: number; unit: number }[]>();
   readonly #frequencies = new Map<string, number>();
   readonly #words = new Map<string, ReadonlyMap<string, number>>();
-  /** How often each feature stands in phrases of patterns, and all of them together. */
+  /** Occurrences of each feature in the phrases of patterns, and their total. */
   readonly #counts = new Map<string, number>();
   #total = 0;
   /** How many features the phrases of each pattern have. */
@@ -134,8 +133,8 @@ export class SymptomIndex {
   }
 
   /**
-   * How much a subject is about a feature beside the others: the square root of their rates, within bounds. Of "slow
-   * queries after a node left" it is `slow` that speaks for a latency spike.
+   * How characteristic a feature is of a subject: the bounded square root of its rate there over its overall rate.
+   * In "slow queries after a node left", `slow` is what indicates a latency spike.
    */
   #affinity({ id }: Subject, feature: string): number {
     const words = this.#words.get(id);
@@ -146,14 +145,14 @@ export class SymptomIndex {
     return Math.min(MAX_AFFINITY, Math.max(MIN_AFFINITY, lift / NEUTRAL_LIFT));
   }
 
-  /** What it tells to meet a feature: the rarer among the subjects, the more. */
+  /** The inverse document frequency of a feature over the subjects. */
   information(feature: string): number {
     const frequency = this.#frequencies.get(feature) ?? 0;
     const idf = Math.log(1 + (this.#subjectCount - frequency + 0.5) / (frequency + 0.5));
     return feature.includes('#') ? idf : idf * UNKNOWN_WORD_FACTOR;
   }
 
-  /** The phrases that a text states, the best place of each. */
+  /** Finds the phrases in a text and returns the best match of each. */
   match(passages: readonly Passage[]): PhraseMatch[] {
     const contextFactor = passages[0]?.isRequest ? AFTER_REQUEST_FACTOR : 1;
     const best = new Map<number, PhraseMatch>();
@@ -173,18 +172,18 @@ export class SymptomIndex {
   }
 
   #matchWindow(window: readonly Passage[], factor: number, contextFactor: number): Map<number, PhraseMatch> {
-    const met = new Map<number, Map<number, string>>();
+    const matched = new Map<number, Map<number, string>>();
     for (const passage of window) {
       for (const feature of passage.features) {
         for (const { phrase, unit } of this.#postings.get(feature) ?? []) {
-          const units = met.get(phrase);
-          if (units === undefined) met.set(phrase, new Map([[unit, feature]]));
+          const units = matched.get(phrase);
+          if (units === undefined) matched.set(phrase, new Map([[unit, feature]]));
           else units.set(unit, feature);
         }
       }
     }
     const matches = new Map<number, PhraseMatch>();
-    for (const [index, units] of met) {
+    for (const [index, units] of matched) {
       const phrase = this.#phrases[index];
       if (phrase === undefined) continue;
       let sum = 0;
@@ -211,7 +210,7 @@ export class SymptomIndex {
           weight: phrase.subject.ordinary
             ? weight
             : weight * (passage.isRequest ? REQUEST_FACTOR : contextFactor),
-          met: features,
+          matched: features,
           passage,
         });
     }
@@ -231,7 +230,7 @@ function parsePhrases(
   }));
 }
 
-/** Whether the words of a name stand together, in any order, in one of the passages. */
+/** Whether the words of a name are adjacent, in any order, in one of the passages. */
 function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolean {
   const wanted = new Set(name.flatMap(({ features }) => features));
   for (const { units } of window) {
@@ -244,7 +243,7 @@ function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolea
   return false;
 }
 
-/** A phrase that says one thing in two words needs it to be met once. */
+/** Removes units with the same features, so that a concept that a phrase repeats needs only one match. */
 function distinct(units: readonly Unit[]): Unit[] {
   const seen = new Set<string>();
   return units.filter(({ features }) => {

@@ -1,6 +1,6 @@
 import type { WordsEntry } from '../patterns/word-schema.ts';
 
-/** Endings of inflection, then of derivation; each with the fewest letters that must stay before it. */
+/** Inflectional, then derivational suffixes, each with the minimum length of the remaining stem. */
 const ENDINGS: readonly (readonly (readonly [ending: string, minLength: number])[])[] = [
   [
     ['ing', 3],
@@ -18,13 +18,13 @@ const ENDINGS: readonly (readonly (readonly [ending: string, minLength: number])
   ],
 ];
 
-/** What stands in place of an ending; nothing for the others. */
+/** Replacements of suffixes. All others are removed. */
 const REPLACED: Readonly<Record<string, string>> = { ies: 'y', ation: 'at' };
 
 /**
- * The stem under which the forms of an English word are compared: `duplicates`, `duplicated` and `duplication` are
- * one. In the manner of Porter (1980), much shorter: irregular forms stand in the vocabulary.
- * @param word lower-case letters and digits
+ * Stems an English word, so that `duplicates`, `duplicated` and `duplication` are equal. A much shorter variant of
+ * Porter (1980); irregular forms are listed in the vocabulary.
+ * @param word lowercase letters and digits
  */
 export function stem(word: string): string {
   let base = word;
@@ -39,12 +39,12 @@ export function stem(word: string): string {
   return base.length > 3 && base.endsWith('y') ? `${base.slice(0, -1)}i` : base;
 }
 
-/** `dropp` (of `dropped`) and `drop` are one; `full`, `miss` and the like keep both letters. */
+/** Reduces `dropp` (from `dropped`) to `drop`. Words such as `full` and `miss` keep both letters. */
 function undouble(base: string): string {
   return /([bdgmnprt])\1$/.test(base) && base.length > 3 ? base.slice(0, -1) : base;
 }
 
-/** What a word or a run of words means. */
+/** The meaning of a word or a sequence of words. */
 interface Term {
   /** How many words it is made of. */
   length: number;
@@ -53,27 +53,27 @@ interface Term {
   known: boolean;
 }
 
-/** Words that may stand between those of a term. */
+/** Words that may appear between the words of a term. */
 const SKIPPABLE: ReadonlySet<string> = new Set(
   'a an the it its as is are was were be been being am their his her our my your'.split(' ').map(stem),
 );
-/** A term of several words may stretch over this many, glue included. */
+/** Maximum span of a multi-word term, including skipped words. */
 const MAX_LOOSE_WORDS = 7;
 
-/** Looks up the words of the catalogue's vocabulary by their stems. */
+/** Looks up the catalog's vocabulary by stem. */
 export class Vocabulary {
-  /** Concepts that name a failure, or an ordinary matter, by themselves. */
+  /** Concepts that identify a failure or an ordinary topic by themselves. */
   readonly standalone: ReadonlySet<string>;
   readonly #fillers: ReadonlySet<string>;
   readonly #terms = new Map<string, string[]>();
   /** Concepts that a negated word stands for: `not reach` is `unreachable`. */
   readonly #opposites = new Map<string, string[]>();
-  /** Terms of several words by those that are not glue. */
+  /** Multi-word terms, keyed without their skippable words. */
   readonly #loose = new Map<string, string[]>();
   readonly #looseStarts = new Set<string>();
   readonly #negators = new Set<string>();
   readonly #requests: ReadonlySet<string>;
-  /** Words of the longest term, opposite or negator that begins with a stem: most stems begin none. */
+  /** The length in words of the longest term, opposite or negator that starts with a stem. Most stems start none. */
   readonly #longest = new Map<string, number>();
   readonly #maxTermWords: number;
 
@@ -104,7 +104,7 @@ export class Vocabulary {
     this.#maxTermWords = Math.max(1, ...this.#longest.values());
   }
 
-  /** The longest term of the vocabulary that begins at a word; a word it does not know means itself. */
+  /** The longest term that starts at a word. An unknown word is its own concept. */
   termAt(stems: readonly string[], at: number): Term {
     for (let length = this.#longestAt(stems, at); length > 0; length--) {
       const concepts = this.#terms.get(stems.slice(at, at + length).join(' '));
@@ -117,7 +117,7 @@ export class Vocabulary {
     return Math.min(this.#longest.get(stems[at] ?? '') ?? 0, stems.length - at);
   }
 
-  /** The same with articles and the like left out between its words: `mark it as unreachable`. */
+  /** Like `termAt`, but skips articles and similar words: `mark it as unreachable`. */
   #looseTermAt(stems: readonly string[], at: number): Term | undefined {
     if (!this.#looseStarts.has(stems[at] ?? '')) return undefined;
     let key = '';
@@ -137,7 +137,7 @@ export class Vocabulary {
     return found;
   }
 
-  /** How many words the negator that begins here has; 0 where none does. */
+  /** The length in words of the negator that starts here, or 0. */
   negatorAt(stems: readonly string[], at: number): number {
     for (let length = this.#longestAt(stems, at); length > 0; length--) {
       if (this.#negators.has(stems.slice(at, at + length).join(' '))) return length;
@@ -145,12 +145,12 @@ export class Vocabulary {
     return 0;
   }
 
-  /** What the opposite of a word stands for. */
+  /** The concepts of a term when it is negated. */
   oppositeAt(stems: readonly string[], at: number, length: number): readonly string[] {
     return this.#opposites.get(stems.slice(at, at + length).join(' ')) ?? [];
   }
 
-  /** Whether a sentence that begins with these words, as they are written, asks for a change. */
+  /** Whether a sentence that starts with these unstemmed words requests a change. */
   opensRequest([first = '', second = '']: readonly string[]): boolean {
     return this.#requests.has(first) || this.#requests.has(`${first} ${second}`);
   }

@@ -3,12 +3,12 @@ import { readText } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import { stem } from './vocabulary.ts';
 
-/** Words of all subjects that are mixed into those of each: of descriptions more, as they repeat their words. */
+/** Dirichlet priors: the number of words from the overall distribution that are mixed into each subject's. */
 const DESCRIPTION_SMOOTHING = 100;
 const ACCOUNT_SMOOTHING = 300;
-/** A text of fewer words and pairs than these tells less by them than a longer one. */
+/** Damps the fit of texts with fewer terms than this. */
 const BRIEF_TEXT = 60;
-/** Units of information for a nat, by source: what the catalogue says of a pattern, and how people tell of it. */
+/** Units of information per nat, for the catalog's descriptions and for its sample user reports (`accounts`). */
 const DESCRIPTION_WEIGHT = 2.2;
 const ACCOUNT_WEIGHT = 1.3;
 
@@ -18,8 +18,8 @@ interface WordCounts {
 }
 
 /**
- * Tells by all words of a text whose description it resembles: naive Bayes with Dirichlet smoothing (Zhai and
- * Lafferty 2001). It needs no phrase to be met and no word to be in the vocabulary.
+ * Scores how closely a text's words resemble each subject: naive Bayes with Dirichlet smoothing (Zhai and Lafferty
+ * 2001). It works without matching phrases or vocabulary words.
  */
 export class WordFit {
   readonly #vocabulary: Vocabulary;
@@ -49,7 +49,7 @@ export class WordFit {
     this.#accounts = new WordModel(accounts, ACCOUNT_SMOOTHING, vocabulary);
   }
 
-  /** Pattern → how much worse a text fits it than the one that it fits best, in units of information: 0 or less. */
+  /** Each subject's fit relative to the best one, in units of information: 0 or less. */
   fit(text: string): Map<string, number> {
     const words = extractTerms(text, this.#vocabulary);
     const described = this.#descriptions.fit(words);
@@ -63,10 +63,10 @@ export class WordFit {
   }
 }
 
-/** How often each word stands in the texts of each pattern. */
+/** A bag-of-words model of each subject's texts. */
 class WordModel {
   readonly #patterns = new Map<string, WordCounts>();
-  /** How large a share of a pattern's words each word is, on average. */
+  /** Each word's relative frequency, averaged over the subjects. */
   readonly #shares = new Map<string, number>();
 
   readonly #smoothing: number;
@@ -83,8 +83,8 @@ class WordModel {
   }
 
   /**
-   * Log-likelihood of words under each pattern against that under all of them, over the square root of their number:
-   * the words of a long text repeat one another.
+   * The log-likelihood ratio of the words under each subject against the average. It is divided by the square root
+   * of their number, because the words of a long text are not independent.
    */
   fit(words: ReadonlySet<string>): Map<string, number> {
     const known: [word: string, share: number][] = [];
@@ -115,7 +115,7 @@ function countWords(texts: readonly string[], vocabulary: Vocabulary): WordCount
   return { counts, total };
 }
 
-/** The stems of a text's words, what they mean, and the pairs in which both stand; each once. */
+/** The distinct stems and concepts of a text, and the bigrams of each. */
 function extractTerms(text: string, vocabulary: Vocabulary): Set<string> {
   const words = new Set<string>();
   let last = '';

@@ -27,7 +27,7 @@ export interface SearchResults {
   omissions?: Omission[];
 }
 
-/** The answer of a search within a size as JSON, bytes; the least likely go first. */
+/** Builds a search answer of at most `maxBytes` as JSON, dropping the lowest-ranked results first. */
 export function answerSearch(
   answer: SearchAnswer,
   request: SearchRequest,
@@ -62,7 +62,7 @@ const PARAMETERS: Readonly<Record<string, string>> = {
   includeSuperseded: 'include_superseded',
 };
 
-/** Why an answer is empty or poor, and what to try. */
+/** Explains an empty or weak result and suggests what to try. */
 function searchHint({ hits, stored }: SearchAnswer, request: SearchRequest): string | undefined {
   const asked = request.query !== undefined || (request.alternatives ?? []).length > 0;
   if (hits.length > 0) {
@@ -85,10 +85,10 @@ function searchHint({ hits, stored }: SearchAnswer, request: SearchRequest): str
 }
 
 export interface GetOptions {
-  /** Where in the content to begin, characters. */
+  /** Character offset at which the content starts. */
   offset: number;
   history: boolean;
-  /** Most bytes of the answer as JSON. */
+  /** Size limit of the answer as JSON. */
   maxBytes: number;
 }
 
@@ -99,7 +99,7 @@ export interface GetAnswer {
   omissions?: Omission[];
 }
 
-/** What is given up, one step after the other, until an answer fits. */
+/** Increasingly strict limits, tried in order until the answer fits. */
 const STEPS = [
   { contentChars: 100_000, history: 5, lists: 50 },
   { contentChars: 12_000, history: 5, lists: 20 },
@@ -110,10 +110,10 @@ const STEPS = [
   { contentChars: 300, history: 0, lists: 0 },
 ] as const;
 const FULL_HISTORY = 20;
-/** Room for what comes after fitting: a mask longer than what it masks. */
+/** Headroom for masking, which runs later and can lengthen the text. */
 const MARGIN_BYTES = 200;
 
-/** The memories within a size; what is cut is named, with the call that shows it. */
+/** Builds the answer within its size limit. Each omission names the call that shows the rest. */
 export function answerGet(
   { memories, warnings }: { memories: readonly MemoryDetails[]; warnings: string[] },
   options: GetOptions,
@@ -200,7 +200,7 @@ export interface ModuleAnswer {
   omissions?: Omission[];
 }
 
-/** What is known of a module, within a size; the oldest sessions go first. */
+/** Builds a module's answer within `maxBytes`, dropping the oldest sessions first. */
 export function answerModule(health: ModuleHealth, maxBytes: number): ModuleAnswer {
   for (let count = health.memories.length; ; count -= 1) {
     const answer: ModuleAnswer = {

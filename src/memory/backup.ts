@@ -121,7 +121,7 @@ function toLine(record: MemoryRecord, history: readonly HistoryEntry[]): string 
   return JSON.stringify(given);
 }
 
-/** The memory of an exported line, cleaned and masked anew. Throws where it is no such line. */
+/** Parses an exported line, then cleans and masks it again. Throws if the line is invalid. */
 function fromLine(text: string): ExportedMemory {
   const parsed = line.parse(JSON.parse(text));
   const content = readContent(parsed.content);
@@ -159,7 +159,6 @@ function fromLine(text: string): ExportedMemory {
   return { record, history };
 }
 
-/** Characters that are collected before they are written. */
 const WRITE_BUFFER_CHARS = 256 * 1024;
 
 export interface ExportResult {
@@ -238,18 +237,18 @@ const MAX_FAULTS = 20;
 
 export interface ImportAnswer {
   added: number;
-  /** Known already, and older than the line or without part of its history. */
+  /** Existing memories that were older than the line or lacked part of its history. */
   updated: number;
-  /** Known already. */
+  /** Existing memories that needed no change. */
   unchanged: number;
-  /** What is wrong with lines that were left out, by number. */
+  /** The first errors of skipped lines, with their line numbers. */
   faults: string[];
   faultCount: number;
   warnings: string[];
 }
 
 /**
- * Reads exported lines into the memory. A known memory keeps its fields unless the line is newer, and histories are
+ * Imports exported lines. An existing memory keeps its fields unless the line is newer, and histories are
  * merged, so importing twice changes nothing. An invalid line is reported and skipped. Each batch is one transaction.
  */
 export async function importMemories(

@@ -17,12 +17,12 @@ const opened = new Map<string, Promise<Store>>();
 
 const chosenLocation = new AsyncLocalStorage<StoreLocation>();
 
-/** Runs `work` so that every read and change that it starts uses the memory at `place` instead of the default one. */
+/** Runs `work` so that every read and change that it starts uses the memory at `location` instead of the default one. */
 export function withMemoryAt<T>(location: StoreLocation, work: () => Promise<T>): Promise<T> {
   return chosenLocation.run(location, work);
 }
 
-/** The result of work on the memory, with warnings about the file. */
+/** The result of a database operation, with warnings about the file. */
 export interface MemoryUse<T> {
   value: T;
   warnings: string[];

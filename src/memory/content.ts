@@ -6,12 +6,12 @@ import type { MemoryType, NewRecord, Outcome } from '../store/record.ts';
 import type { IndexedText } from '../store/search-index.ts';
 import { identifierParts } from './search/words.ts';
 
-/** Text as it may be stored: cleaned, secrets masked, both over the whole (a key of many lines) and line by line. */
+/** Cleans text and masks secrets for storage. Masks the whole text (for multi-line keys) and then each line. */
 export function safeText(text: string): string {
   return maskSecrets(cleanText(text)).split('\n').map(maskSecrets).join('\n').trim();
 }
 
-/** The same for one line. */
+/** Like `safeText`, collapsed to one line. */
 export function safeLine(text: string): string {
   return safeText(text.replace(/\s+/g, ' '));
 }
@@ -33,7 +33,7 @@ function safeStrings(value: unknown): unknown {
   );
 }
 
-/** Masking judges a value by the key before it, so both are shown to it as they would stand in JSON. */
+/** Whether a value is a secret can depend on its key, so the pair is masked as JSON text. */
 function safeMember(key: string, value: string): string {
   const safe = safeText(value);
   const pair = JSON.stringify({ [key]: safe });
@@ -48,25 +48,25 @@ function safeMember(key: string, value: string): string {
   }
 }
 
-/** Longest content, characters. Logs belong into files; a memory names them. */
+/** Logs belong in files that a memory refers to, not in its content. */
 const MAX_CONTENT_CHARS = 100_000;
 
-/** Content as it is stored, and what it says of itself where it is a JSON object. */
+/** Content as stored, with the fields inferred from it if it is a JSON object. */
 export interface Content {
   text: string;
   isJson: boolean;
   /** Path of the module it is about. */
   module?: string;
-  /** What it is by its keys. */
+  /** Inferred from the object's keys. */
   type?: MemoryType;
   outcome?: Outcome;
   title?: string;
 }
 
 /**
- * Reads `content`: text, or a JSON object given as such or as its text. The objects that the skill teaches are
- * understood: `module` links to a module, `knownIssues` and `healthMetrics` make it semantic, `sessionId` makes it
- * episodic, and a `resolution` there says it is resolved. Throws a `UserError` where it is empty or too long.
+ * Parses `content`: text, a JSON object, or the text of a JSON object. Recognizes the keys that SKILL.md describes:
+ * `module` links to a module, `knownIssues` or `healthMetrics` makes it semantic, and `sessionId` makes it episodic
+ * and, with a `resolution`, resolved. Throws a `UserError` if it is empty or too long.
  */
 export function readContent(given: unknown): Content {
   const value = typeof given === 'string' ? parsedObject(given) : given;
@@ -81,7 +81,7 @@ export function readContent(given: unknown): Content {
 
 function textContent(given: unknown): Content {
   if (typeof given !== 'string') throw new UserError('"content" must be text or a JSON object');
-  // Masking a text of many megabytes takes its time, and it would be refused all the same.
+  // Masking megabytes of text is slow, and such content is rejected anyway.
   const text = given.length > MAX_CONTENT_CHARS * 2 ? given : safeText(given);
   if (text === '') throw new UserError('"content" is empty; expected what was learned, in a few sentences');
   return { text, isJson: false };
@@ -108,7 +108,7 @@ function jsonContent(given: Record<string, unknown>): Content {
   return content;
 }
 
-/** The words of content for the search index: of JSON its keys and values, without its punctuation. */
+/** The searchable text of content. For JSON, these are its keys and values without punctuation. */
 export function contentWords(text: string, isJson: boolean): string {
   if (!isJson) return text;
   const words: string[] = [];
@@ -142,10 +142,10 @@ function nonBlank(value: unknown): string | undefined {
   return typeof value === 'string' && value.trim() !== '' ? value.trim() : undefined;
 }
 
-/** Most characters of a memory's content that can be searched. */
+/** Only this prefix of the content is searchable. */
 const MAX_INDEXED_CHARS = 20_000;
 
-/** What is searched of a memory: also what it is of, what it leads to, what it ruled out and the lines that prove it. */
+/** The indexed text of a memory, including its system, project, links, ruled-out explanations and evidence. */
 export function indexText(record: NewRecord): IndexedText {
   const { title, tags, links, system, project } = record;
   const content = [

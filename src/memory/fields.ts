@@ -14,7 +14,7 @@ import {
 } from '../store/record.ts';
 import { readContent, safeLine, safeText } from './content.ts';
 
-/** A day: how long a working memory lasts unless told. */
+/** Default lifetime of a working memory. */
 const WORKING_MS = 24 * 3_600_000;
 const MAX_TITLE_CHARS = 120;
 const MAX_PHRASE_CHARS = 300;
@@ -24,7 +24,7 @@ const MAX_PHRASES = 20;
 const MAX_LINKS = 50;
 const MAX_EVIDENCE = 50;
 
-/** The fields that creating and updating share, as a caller gives them. */
+/** The caller's fields that create and update share. */
 export interface MemoryFields {
   content?: unknown;
   type?: MemoryType | undefined;
@@ -50,7 +50,7 @@ interface GivenEvidence {
   text?: string | undefined;
 }
 
-/** A new memory from what a caller gave: cleaned, masked, completed by the rules. Throws a `UserError` for what is unusable. */
+/** Builds a new record: cleans and masks the fields and fills in defaults. Throws a `UserError` for invalid ones. */
 export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
   const content = readContent(fields.content);
   const type = fields.type ?? content.type ?? 'episodic';
@@ -90,22 +90,21 @@ export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
   };
 }
 
-/** 48 random bits: among a million memories two are alike once in 500 such stores, and then the second is refused. */
+/** 48 random bits. One in 500 stores of a million memories has a collision, and then the second insert fails. */
 function newMemoryId(): string {
   return `mem-${randomBytes(6).toString('hex')}`;
 }
 
-/** Whether an outcome ends the trouble. */
 export function endsIncident(outcome: Outcome | undefined): boolean {
   return outcome === 'resolved' || outcome === 'mitigated';
 }
 
-/** The end of a working memory whose type is set anew. */
+/** The expiry time of a memory whose type changes to working. */
 export function workingExpiry(nowMs: number): number {
   return nowMs + WORKING_MS;
 }
 
-/** A title on one line; the first line or sentence of a longer text. */
+/** The first sentence of the first line, truncated to the title limit. */
 export function readTitle(text: string): string {
   const [line = ''] = text.trim().split('\n');
   const [sentence = ''] = line.split(/(?<=[.!?])\s/);
@@ -114,7 +113,7 @@ export function readTitle(text: string): string {
   return title;
 }
 
-/** Tags in lower case, without repeats; one string with commas counts as several. */
+/** Lowercases, deduplicates and sorts tags. Commas separate tags within a string. */
 export function readTags(given: readonly string[]): string[] {
   const tags = given
     .flatMap((tag) => tag.split(','))
@@ -177,9 +176,8 @@ function distinct(given: readonly string[], name: string, max: number): string[]
 }
 
 /**
- * The status that outcome and evidence give a memory where the caller states none: a wrong lead is refuted; what is
- * resolved, with lines that prove it, is confirmed; what is unresolved is a hypothesis, whatever it was before.
- * Anything else stays as it is.
+ * Infers the status if the caller gives none. A wrong lead is refuted, a resolved incident with evidence is
+ * confirmed, and an unresolved one is a hypothesis again. Otherwise the status is unchanged.
  */
 export function inferStatus(
   { outcome, evidence }: Pick<MemoryRecord, 'outcome' | 'evidence'>,
@@ -198,9 +196,8 @@ interface GivenLink {
 }
 
 /**
- * What a link leads to, told by its form: a URL, the id of a memory (`mem-`) or of an analysis (`an-`), the slug of a
- * failure pattern, or the path of a module (with a slash or a file extension).
- * Throws a `UserError` for a word that is none of these.
+ * Classifies a link target by its form: a URL, a memory id (`mem-`), an analysis id (`an-`), a pattern slug, or a
+ * module path (with a slash or a file extension). Throws a `UserError` for anything else.
  */
 export function readLink({ rel, to }: GivenLink): Link {
   const target = safeLine(to);
@@ -220,7 +217,7 @@ export function readLink({ rel, to }: GivenLink): Link {
   );
 }
 
-/** A path as links hold it: forward slashes, no `./` before it and no slash after it. */
+/** Normalizes a module path: forward slashes, no leading `./` and no trailing slash. */
 export function modulePath(path: string): string {
   return safeLine(path)
     .replaceAll('\\', '/')

@@ -22,12 +22,12 @@ const MAX_INCOMING = 20;
 const MAX_HISTORY = 20;
 const MAX_SESSIONS = 50;
 
-/** A link with the name of what it leads to, where that is known here. */
+/** A link with the title of its target, if that is a memory or a pattern. */
 interface TitledLink extends Link {
   title?: string;
 }
 
-/** A memory with what surrounds it. */
+/** A memory with its links in both directions and its history. */
 export interface MemoryDetails {
   memory: MemoryRecord;
   links: TitledLink[];
@@ -37,7 +37,7 @@ export interface MemoryDetails {
   history: HistoryRow[];
 }
 
-/** The memories of some ids, each with what it links to and what links to it. Throws a `UserError` for an unknown id. */
+/** Loads memories with their links and history. Throws a `UserError` for an unknown id. */
 export async function getMemories(
   ids: readonly string[],
 ): Promise<{ memories: MemoryDetails[]; warnings: string[] }> {
@@ -75,11 +75,11 @@ interface KnownIssue {
   from: string;
 }
 
-/** All that is known of a module. */
+/** What the memories linked to a module record about it. */
 export interface ModuleHealth {
   module: string;
   knownIssues: KnownIssue[];
-  /** The newest measurements, with when they were taken. */
+  /** The newest value of each metric. */
   metrics: Record<string, unknown>;
   lastChecked?: string;
   memories: MemoryRecord[];
@@ -88,8 +88,8 @@ export interface ModuleHealth {
 }
 
 /**
- * What is known of a module, named by its path, the end of it, or a folder above: its issues and metrics, the newest
- * statement of each, and all memories linked to it, newest first. Throws a `UserError` where nothing is linked to it.
+ * Collects the memories linked to a module, newest first, and the latest state of each issue and metric. `path` may
+ * be the module's path, its last segments or a parent folder. Throws a `UserError` if no memory is linked to it.
  */
 export async function moduleHealth(path: string, nowMs = Date.now()): Promise<ModuleHealth> {
   const module = modulePath(path);
@@ -128,14 +128,13 @@ export async function moduleHealth(path: string, nowMs = Date.now()): Promise<Mo
   };
 }
 
-/** The memory of an id. Throws a `UserError` where there is none. */
+/** Looks up a memory. Throws a `UserError` if it does not exist. */
 export function requireMemoryById({ db }: Store, id: string): MemoryRecord {
   const memory = findMemory(db, id.trim());
   if (memory === undefined) throw unknownMemory(id);
   return memory;
 }
 
-/** What to say of an id that no memory has. */
 function unknownMemory(id: string): UserError {
   const form = /^mem-[0-9a-f]{12}$/.test(id.trim())
     ? 'it may have been deleted'
@@ -143,7 +142,7 @@ function unknownMemory(id: string): UserError {
   return new UserError(`There is no memory "${id.slice(0, 60)}" (${form}); use memory_search to find ids`);
 }
 
-/** The newest memories whose id or title holds some text, in any case; none where there is no memory yet. */
+/** The newest memories whose id or title contains `text`, ignoring case. Empty if there is no database yet. */
 export async function listTitles(text: string, limit: number): Promise<{ id: string; title: string }[]> {
   const found = await readMemory(({ db }) => findTitled(db, text, limit), true);
   return found?.value ?? [];

@@ -11,15 +11,15 @@ import { countMemories } from '../store/search-index.ts';
 import { filesSetAside, salvageAdvice } from '../store/set-aside.ts';
 import { readMemory } from './connection.ts';
 
-/** What `doctor` says of one part of the memory. */
+/** One line of the `doctor` report. */
 export interface MemoryCheck {
   ok: boolean;
   text: string;
 }
 
 /**
- * Looks after the memory: whether the driver loads, where the file is, whether it is sound on a fresh connection, who
- * may read it, and what was set aside; with the way to recover. Changes nothing in a damaged file.
+ * Checks the driver, the file's integrity and permissions, and any files that were set aside. Failures include
+ * recovery advice. A damaged file is not changed.
  */
 export async function checkMemory(): Promise<MemoryCheck[]> {
   const { path } = await storeLocation();

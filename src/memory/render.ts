@@ -42,7 +42,7 @@ function renderHit(hit: HitView, position: number): string[] {
   return lines;
 }
 
-/** Memories whole, as Markdown. */
+/** The answer of `memory_get` by ids as Markdown. */
 export function renderGet(
   { memories, warnings, omissions }: GetAnswer,
   style: MarkdownStyle = PLAIN_STYLE,
@@ -68,7 +68,7 @@ function renderDetails(view: DetailView): string[] {
   return lines;
 }
 
-/** What is known of a module, as Markdown. */
+/** The answer of `memory_get` by module as Markdown. */
 export function renderModule(answer: ModuleAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
   const checked = answer.last_checked === undefined ? '' : `, last checked ${answer.last_checked}`;
   const lines = [`## ${answer.module}`, `${counted(answer.total, 'memory')}${checked}`];
@@ -89,7 +89,7 @@ export function renderModule(answer: ModuleAnswer, style: MarkdownStyle = PLAIN_
   return [...lines, ...renderNotes(answer.warnings, answer.omissions, style)].join('\n');
 }
 
-/** Figures over the memory, as Markdown. */
+/** The answer of `memory_stats` as Markdown. */
 export function renderStats(answer: StatsAnswer): string {
   const { total, warnings, ...rest } = answer;
   const lines = [counted(total, 'memory')];
@@ -101,7 +101,7 @@ export function renderStats(answer: StatsAnswer): string {
   return [...lines, ...renderNotes(warnings, undefined)].join('\n');
 }
 
-/** Facts about a change, as one line each. */
+/** A heading followed by one list item for each non-empty field. */
 export function renderFacts(heading: string, facts: object): string {
   const lines = [heading];
   for (const [name, value] of Object.entries(facts)) {

@@ -15,7 +15,7 @@ import { contentWords } from './content.ts';
 import { readQuery, type SearchQuery } from './search/query.ts';
 import { bestSnippet, metadataBoost, type Ranked, rank } from './search/rank.ts';
 
-/** How many of the index's best are looked at closely. */
+/** How many full-text matches are reranked. */
 const CANDIDATES = 100;
 const MAX_WHY_WORDS = 6;
 
@@ -38,16 +38,16 @@ export interface SearchHit {
 
 export interface SearchAnswer {
   hits: SearchHit[];
-  /** How many memories match in any way. */
+  /** The number of matching memories, before the limit. */
   total: number;
-  /** How many memories there are at all. */
+  /** The number of memories in the database. */
   stored: number;
   warnings: string[];
 }
 
 /**
- * Finds memories by words and filters, best first; without words the newest and most important first. `quietly` leaves
- * what the user should know of the file to the next caller.
+ * Searches by words and filters, best first. Without words, lists the newest and most important memories. With
+ * `quietly`, warnings about the file are kept for the next caller.
  */
 export async function searchMemory(
   request: SearchRequest,
@@ -123,21 +123,20 @@ function matchingHit(
   };
 }
 
-/** Most memories named beside a finding. */
 const MAX_RECALLED = 3;
 const MIN_SCORE = 0.3;
-/** Of a memory that is linked to the pattern: its words can only raise it. */
+/** The minimum score of a memory that is linked to the pattern. Matching words can raise it. */
 const PATTERN_SCORE = 0.5;
 
-/** What happened now, in the terms by which a memory of it is found. */
+/** Describes the current incident in order to find similar past ones. */
 export interface RecallQuery {
   /** Slugs of failure patterns, most likely first. */
   patterns: readonly string[];
-  /** Phrasings: titles of findings, words of symptoms, telling log lines. */
+  /** Finding titles, symptoms or characteristic log lines. */
   phrasings: readonly string[];
 }
 
-/** A memory that fits, as an answer names it. */
+/** A related memory as an answer lists it. */
 export interface RecalledMemory {
   id: string;
   title: string;
@@ -147,9 +146,8 @@ export interface RecalledMemory {
 }
 
 /**
- * The memories that fit what was found: those of its patterns first, then those of its words that match well. Gives
- * nothing, and makes nothing, where there is no memory or it cannot be read: it is an addition to an answer, never a
- * reason for it to fail.
+ * Finds memories that are linked to the patterns or match the phrasings well. Recall only supplements an answer, so
+ * it returns nothing if the database is missing or unreadable, and never creates it.
  */
 export async function recallMemories({ patterns, phrasings }: RecallQuery): Promise<RecalledMemory[]> {
   const [query, ...alternatives] = phrasings.filter((phrasing) => phrasing.trim() !== '').slice(0, 5);
@@ -185,11 +183,11 @@ export async function recallMemories({ patterns, phrasings }: RecallQuery): Prom
   }
 }
 
-/** How many of the first matches get memories, and how many memories those after the first get. */
+/** Only the top matches get memories, and those after the first get fewer. */
 const MAX_MATCHES = 3;
 const MAX_RECALLED_PER_ALTERNATIVE = 1;
 
-/** The memories of matched patterns, by pattern; those that fit the words of the complaint stand with the first. */
+/** Recalls memories for each matched pattern. Those found by the phrasings are listed under the first pattern. */
 export async function recallForMatches(
   patterns: readonly string[],
   phrasings: readonly string[],

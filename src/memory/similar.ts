@@ -5,18 +5,18 @@ import { indexText } from './content.ts';
 import { stem } from './search/stem.ts';
 import { isStopWord, tokenize } from './search/words.ts';
 
-/** A memory like another. */
+/** A near-duplicate of a new memory. */
 export interface Similar {
   id: string;
   title: string;
-  /** Share of their words that both hold, 0..1. */
+  /** Jaccard similarity of their words, 0..1. */
   score: number;
 }
 
-/** How many of the rarest words of a text are looked up, out of this many of the longest: long words are seldom common. */
+/** The `PROBES` rarest of a text's `LONGEST_WORDS` longest words are looked up. Long words are seldom common. */
 const PROBES = 6;
 const LONGEST_WORDS = 12;
-/** Most memories that they may lead to in all: what only common words share is no near-duplicate worth the search. */
+/** Limits the total matches of the probes. Memories that share only common words are not near-duplicates. */
 const MAX_POSTINGS = 1500;
 const CANDIDATES = 6;
 const MAX_CHARS = 3000;
@@ -24,8 +24,8 @@ const MIN_SCORE = 0.5;
 const MAX_SIMILAR = 3;
 
 /**
- * The memories most like a new one, by the share of words in common (Jaccard). Those that could be are found by its
- * rarest words, so the cost does not grow with words that all memories hold.
+ * Finds near-duplicates of a new memory by Jaccard similarity. Candidates come from its rarest words, so common
+ * words add no cost.
  */
 export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Similar[] {
   const own = wordsByStem(indexText(record));
@@ -56,7 +56,7 @@ export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Si
     .slice(0, MAX_SIMILAR);
 }
 
-/** Stems with a word that has each. */
+/** Maps each stem to a word that has it. */
 function wordsByStem({ title, content }: { title: string; content: string }): Map<string, string> {
   const words = new Map<string, string>();
   for (const word of tokenize(`${title}\n${content.slice(0, MAX_CHARS)}`))

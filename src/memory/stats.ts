@@ -23,7 +23,7 @@ const MAX_GROUPS = 15;
 const MAX_MONTHS = 12;
 const MAX_MEMORIES = 5;
 
-/** Figures over the memory; lists are cut to the greatest. */
+/** Statistics of the stored memories. Lists hold only their top entries. */
 export interface MemoryStats {
   total: number;
   expired: number;
@@ -37,7 +37,7 @@ export interface MemoryStats {
   byModule: GroupRow[];
   byMonth: GroupRow[];
   feedbackByMonth: { month: string; helped: number; misled: number }[];
-  /** Milliseconds from the beginning of a session to its resolution. */
+  /** Time from the start of a session to its resolution. */
   timeToResolution?: { sessions: number; medianMs: number; p90Ms: number };
   helped: BriefRow[];
   misled: BriefRow[];
@@ -45,7 +45,7 @@ export interface MemoryStats {
   store: { path: string; bytes: number; journalMode: string; readOnly?: string };
 }
 
-/** Figures over the memories created in a span of time; undefined where there is no memory yet. */
+/** Statistics of the memories created in a time range; undefined if there is no database yet. */
 export async function memoryStats(
   span: Span,
   nowMs = Date.now(),
@@ -98,7 +98,7 @@ function months(rows: readonly (CountRow & { action: string })[]): MemoryStats['
   return [...found.values()];
 }
 
-/** The value at a share of a sorted list (nearest rank). */
+/** Nearest-rank quantile of a sorted list. */
 function quantile(sorted: readonly number[], share: number): number {
   return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? 0;
 }
@@ -134,10 +134,10 @@ export interface StatsAnswer {
   warnings?: string[];
 }
 
-/** A pattern comes back when it has been met in this many sessions. */
+/** A pattern counts as recurring from this many sessions on. */
 const RECURRING_SESSIONS = 2;
 
-/** The figures as an answer shows them; without any, what that means. */
+/** Converts statistics to the answer of `memory_stats`, or returns a hint if there are none. */
 export function answerStats(found: { stats: MemoryStats; warnings: string[] } | undefined): StatsAnswer {
   if (found === undefined) return { total: 0, hint: 'There is no memory yet. Store one with memory_create.' };
   const { stats, warnings } = found;
@@ -178,7 +178,7 @@ export function answerStats(found: { stats: MemoryStats; warnings: string[] } | 
   };
 }
 
-/** Months in which memories were made, or helped or misled, newest first. */
+/** The months in which memories were created or got feedback, newest first. */
 function monthViews({ byMonth, feedbackByMonth }: MemoryStats): MonthView[] {
   const made = new Map(byMonth.map((row) => [row.name, row]));
   const used = new Map(feedbackByMonth.map((row) => [row.month, row]));

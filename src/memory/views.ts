@@ -12,7 +12,7 @@ interface LinkView {
   title?: string;
 }
 
-/** A memory as an index shows it: enough to choose which to read. */
+/** A search result: enough of a memory to decide whether to read it. */
 export interface HitView {
   id: string;
   title: string;
@@ -59,19 +59,19 @@ export function hitView({ memory, score, weak, snippet, why }: SearchHit, nowMs:
   };
 }
 
-/** How often it helped and misled, where it did. */
+/** The feedback counts that are not zero. */
 function usedView({ helped, misled }: MemoryRecord): { helped?: number; misled?: number } {
   return { ...(helped > 0 && { helped }), ...(misled > 0 && { misled }) };
 }
 
-/** One thing that was done to a memory. */
+/** One history entry. */
 interface HistoryView {
   at: string;
   action: string;
   changed?: string[];
   note?: string;
   by?: string;
-  /** What the fields held before. */
+  /** The previous values of the changed fields. */
   was?: Record<string, unknown>;
 }
 
@@ -83,11 +83,11 @@ export interface DetailLimits {
   history: number;
   /** Whether the history shows what the fields held before. */
   was: boolean;
-  /** Lines of evidence, links of each direction. */
+  /** Maximum number of evidence lines, and of links in each direction. */
   lists: number;
 }
 
-/** A memory whole. */
+/** A memory in full. */
 export interface DetailView {
   id: string;
   title: string;
@@ -95,7 +95,7 @@ export interface DetailView {
   status: string;
   outcome?: string;
   importance: number;
-  /** An object where it was one and is shown whole. */
+  /** Text, or an object if the content is JSON and not truncated. */
   content: unknown;
   [field: string]: unknown;
 }
@@ -161,7 +161,7 @@ function historyView({ at_ms, action, details }: HistoryRow, withValues: boolean
   return view;
 }
 
-/** The names by which callers know the fields of a record. */
+/** Converts record field names to the names that tools use. */
 export function publicNames(names: readonly string[]): string[] {
   return names.flatMap((name) => publicName(name) ?? []);
 }
@@ -170,14 +170,14 @@ function publicName(name: string): string | undefined {
   return name === 'is_json' ? undefined : name.replace(/_ms$/, '_at');
 }
 
-/** What a field held before: times as ISO, long texts cut. */
+/** Formats a previous value: times as ISO, long text truncated. */
 function formerValue(name: string, value: unknown): unknown {
   if (typeof value === 'number' && name.endsWith('_ms')) return iso(value);
   if (typeof value === 'string') return truncateText(value, 1000);
   return value ?? 'none';
 }
 
-/** A memory on one line of a module's record. */
+/** A one-line summary of a memory in a module's answer. */
 export interface SessionView {
   id: string;
   title: string;

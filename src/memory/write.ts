@@ -24,11 +24,11 @@ import {
 import { requireMemoryById } from './get.ts';
 import { findSimilar, type Similar } from './similar.ts';
 
-/** What a caller of `memory_create` gives. */
+/** The arguments of `memory_create`. */
 export interface CreateRequest extends MemoryFields {
   /** Id of the memory that the new one replaces. */
   supersedes?: string | undefined;
-  /** Ids of working memories that end in the new one: it replaces them, and keeps which were refuted. */
+  /** Working memories that the new one supersedes. Those that were refuted are added to its `ruled_out`. */
   promotes?: readonly string[] | undefined;
 }
 
@@ -39,7 +39,7 @@ export interface CreateAnswer {
   warnings: string[];
 }
 
-/** Stores a memory. It is on disk when this returns. Throws a `UserError` for what is unusable, an unknown id included. */
+/** Stores a memory and commits it before returning. Throws a `UserError` for an invalid field or an unknown id. */
 export async function createMemory(request: CreateRequest, nowMs = Date.now()): Promise<CreateAnswer> {
   const draft = draftMemory(request, nowMs);
   const found = await readMemory((store) => findSimilar(store, draft, nowMs));
@@ -102,10 +102,10 @@ function earliest(memories: readonly MemoryRecord[]): number | undefined {
   return memories.length > 0 ? Math.min(...memories.map(({ created_ms }) => created_ms)) : undefined;
 }
 
-/** What a caller of `memory_update` gives: the fields to change. Evidence and ruled-out explanations are added to those there are. */
+/** The arguments of `memory_update`. Evidence, links and ruled-out explanations are appended, not replaced. */
 export interface UpdateRequest extends MemoryFields {
   id: string;
-  /** How it served in another investigation. */
+  /** Whether the memory helped or misled in another investigation. */
   feedback?: 'helped' | 'misled' | undefined;
   note?: string | undefined;
   /** Id of a memory that takes its place. */
@@ -119,13 +119,13 @@ export interface UpdateAnswer {
   warnings: string[];
 }
 
-/** Changes a memory and keeps what it was before. Throws a `UserError` for an unknown id or an unusable field. */
+/** Updates a memory and records its previous values. Throws a `UserError` for an unknown id or an invalid field. */
 export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): Promise<UpdateAnswer> {
   const { value, warnings } = await changeMemory((store) => update(store, request, nowMs));
   return { ...value, warnings };
 }
 
-/** Fields whose change tells nothing of its own. */
+/** Fields that are not reported as changed. */
 const UNTRACKED_FIELDS = new Set<keyof MemoryRecord>(['seq', 'updated_ms', 'helped', 'misled']);
 
 function update(
@@ -167,7 +167,7 @@ function changedMemory(
     const content = readContent(request.content);
     memory.content = content.text;
     memory.is_json = content.isJson;
-    // A title that was taken from the content goes with it.
+    // A title that was derived from the old content is derived again.
     if (before.title === deriveTitle(readContent(before.content))) memory.title = deriveTitle(content);
   }
   if (request.title !== undefined) memory.title = readTitle(request.title);
@@ -202,7 +202,7 @@ function appendLinks(
   return distinctLinks([...before.links, ...given]);
 }
 
-/** Type, outcome, status and times. A working memory that becomes another type expires no more. */
+/** Updates type, outcome, status and times. A working memory that gets another type no longer expires. */
 function updateLifecycle(
   memory: MemoryRecord,
   before: MemoryRecord,
@@ -232,7 +232,7 @@ function changedFields(before: MemoryRecord, after: MemoryRecord): (keyof Memory
   );
 }
 
-/** Throws a `UserError` where a memory has been replaced already: the newest is the one to replace. */
+/** Throws a `UserError` if a memory is already superseded: only the newest version can be replaced. */
 function checkSuccessor(old: MemoryRecord): void {
   if (old.superseded_by === undefined) return;
   throw new UserError(
@@ -240,7 +240,7 @@ function checkSuccessor(old: MemoryRecord): void {
   );
 }
 
-/** The same for a successor that exists; it must not lead back to the memory. */
+/** Like `checkSuccessor`, and also rejects a successor that would form a cycle. */
 function checkExistingSuccessor(store: Store, old: MemoryRecord, successorId: string): void {
   checkSuccessor(old);
   for (
@@ -258,14 +258,14 @@ function checkExistingSuccessor(store: Store, old: MemoryRecord, successorId: st
 export interface DeleteAnswer {
   id: string;
   title: string;
-  /** How many links of other memories led to it. */
+  /** The number of links from other memories that were removed. */
   linksDropped: number;
   warnings: string[];
 }
 
 /**
- * Deletes a memory for good: its text, its index entries, its history and the links to it. What is deleted may be a
- * secret, so nothing of it stays in the file; only that something was deleted. Throws a `UserError` for an unknown id.
+ * Permanently deletes a memory with its index entries, history and incoming links. It may hold a secret, so only the
+ * fact of the deletion stays in the file. Throws a `UserError` for an unknown id.
  */
 export async function deleteMemory(id: string, nowMs = Date.now()): Promise<DeleteAnswer> {
   const { value, warnings } = await changeMemory((store) => {
@@ -275,7 +275,7 @@ export async function deleteMemory(id: string, nowMs = Date.now()): Promise<Dele
     addHistory(store.db, memory.id, nowMs, 'deleted');
     return { id: memory.id, title: memory.title, linksDropped };
   });
-  // The write-ahead log still holds earlier pages; carried over and cut, it does not. Others may be reading: then later.
+  // The write-ahead log still holds the old pages, so it is truncated. With concurrent readers that happens later.
   await readMemory(({ db }) => db.pragma('wal_checkpoint(TRUNCATE)'));
   return { ...value, warnings };
 }

@@ -5,13 +5,13 @@ interface PromptArgument {
   required: boolean;
 }
 
-/** What a prompt says: its text, and the address of the resource that goes with it. */
+/** The text of a prompt and the URI of the resource to embed with it. */
 export interface PromptText {
   text: string;
   resource?: string;
 }
 
-/** A workflow that a person starts by name, free of any SDK. */
+/** A workflow that a user starts by name. Independent of the MCP SDK. */
 export interface PromptSpec {
   name: string;
   title: string;
@@ -32,7 +32,7 @@ const SYMPTOMS: PromptArgument = {
   required: false,
 };
 
-/** A list of paths as a person writes it, as a JSON array; what to do where none was given. */
+/** Formats comma-separated paths as a JSON array, or returns a placeholder that asks for them. */
 function formatPaths(text: string | undefined): string {
   const paths = (text ?? '').split(',').flatMap((path) => (path.trim() === '' ? [] : [path.trim()]));
   return paths.length > 0
@@ -40,7 +40,7 @@ function formatPaths(text: string | undefined): string {
     : '[the folder with the logs of ALL nodes; ask for it if it is not known]';
 }
 
-/** The complaint as a quoted block; empty where none was given. */
+/** The reported symptoms as a block quote; empty if there are none. */
 function quoteSymptoms(symptoms: string | undefined): string {
   return symptoms === undefined
     ? ''
@@ -65,7 +65,7 @@ const investigate: PromptSpec = {
   }),
 };
 
-/** By the name of the checklist: the name of its prompt, a title, and the areas that `check` limits the analysis to. */
+/** Each checklist with its prompt name, its title and the areas that `check` limits the analysis to. */
 const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, areas: readonly string[]][] = [
   ['initial-assessment', 'first_assessment', 'First ten minutes of an incident', []],
   [
@@ -106,7 +106,7 @@ const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, ar
   ],
 ];
 
-/** One prompt a checklist: the checklist itself goes with it. */
+/** One prompt per checklist, with the checklist embedded. */
 const checklistPrompts: readonly PromptSpec[] = CHECKLISTS.map(([checklist, name, title, areas]) => ({
   name,
   title,

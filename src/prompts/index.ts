@@ -3,7 +3,7 @@ import { UserError } from '../logs/user-error.ts';
 import type { PromptText } from './definitions.ts';
 import { PROMPTS } from './definitions.ts';
 
-/** The prompt of a name, filled in. @throws UserError for an unknown prompt or argument, or one that is missing */
+/** Fills in a prompt. Throws a `UserError` for an unknown prompt, or an unknown or missing argument. */
 export function fillPrompt(name: string, given: Readonly<Record<string, string>>): PromptText {
   const prompt = PROMPTS.find((one) => one.name === name);
   if (prompt === undefined) {

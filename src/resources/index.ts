@@ -10,7 +10,7 @@ interface Listed {
   mimeType: string;
 }
 
-/** The texts that `resources/list` names. */
+/** The entries of `resources/list`. */
 export async function listResources(context: ResourceContext): Promise<(Listed & { uri: string })[]> {
   const groups = await Promise.all(
     RESOURCES.filter(({ listed }) => listed).map(async (provider) =>
@@ -26,7 +26,7 @@ export async function listResources(context: ResourceContext): Promise<(Listed &
   return sanitize(groups.flat());
 }
 
-/** The families whose texts are found by a name. */
+/** The entries of `resources/templates/list`. */
 export function listTemplates(): (Listed & { uriTemplate: string })[] {
   return RESOURCES.flatMap((provider) => {
     const variable = templateVariable(provider);
@@ -47,17 +47,16 @@ export function listTemplates(): (Listed & { uriTemplate: string })[] {
 const VARIABLE = /\{(\w+)\}$/;
 const MAX_COMPLETIONS = 100;
 
-/** The name of the variable in a family's address; undefined where it has none. */
+/** The variable in a provider's URI template; undefined for a fixed URI. */
 function templateVariable(provider: ResourceProvider): string | undefined {
   return VARIABLE.exec(provider.uri)?.[1];
 }
 
-/** The address of one text. */
 function resourceUri(provider: ResourceProvider, name: string): string {
   return provider.uri.replace(VARIABLE, () => encodeURIComponent(name));
 }
 
-/** The Markdown under an address, cleaned and masked. @throws UserError that names what is near */
+/** Reads and sanitizes a resource. Throws a `UserError` that suggests the nearest known URI. */
 export async function readResource(uri: string, context: ResourceContext): Promise<string> {
   for (const provider of RESOURCES) {
     const name = parseName(provider, uri);
@@ -75,7 +74,7 @@ export async function readResource(uri: string, context: ResourceContext): Promi
   );
 }
 
-/** The values of a template's variable that hold what was typed, in the name or the title; those that begin with it first. */
+/** Completes a template variable: resources whose name or title contains `typed`, prefix matches first. */
 export async function completeResource(
   template: string,
   typed: string,
@@ -91,7 +90,7 @@ export async function completeResource(
     .slice(0, MAX_COMPLETIONS);
 }
 
-/** The values of a prompt's argument: analyses are known, all else is the caller's own. */
+/** Completes a prompt argument. Only `analysis_id` has known values. */
 export async function completePrompt(
   argument: string,
   typed: string,

@@ -9,33 +9,32 @@ import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { renderPattern } from '../patterns/render-pattern.ts';
 import { sanitize } from '../safety/safe-output.ts';
 
-/** What the texts are made from, beside the files of the package. */
+/** The server state that resources can read. */
 export interface ResourceContext {
   analyses: AnalysisStore;
 }
 
-/** One text as `resources/list` names it. */
+/** An entry of `resources/list`. */
 interface ResourceName {
-  /** What stands for the variable in the family's address; empty where there is none. */
+  /** The value of the URI template's variable; empty for a fixed URI. */
   name: string;
   title: string;
   description: string;
 }
 
-/** What is at hand, or read from the memory's file. */
 type Awaitable<Value> = Value | Promise<Value>;
 
-/** Texts of one kind, free of any SDK. */
+/** Serves the Markdown resources under one URI template. Independent of the MCP SDK. */
 export interface ResourceProvider {
-  /** `dsdebug://pattern/{slug}`: a template with one variable, or an address. */
+  /** A fixed URI, or a template with one variable such as `dsdebug://pattern/{slug}`. */
   uri: string;
   title: string;
   description: string;
-  /** Whether `resources/list` names each text; those of a large family are found by completion. */
+  /** Whether `resources/list` includes each resource. Large sets are found by completion instead. */
   listed: boolean;
-  /** The texts there are now; of a family that grows without end those that hold what was typed. */
+  /** The current resources. A provider with an unbounded set returns only those that contain `typed`. */
   names(context: ResourceContext, typed?: string): Awaitable<ResourceName[]>;
-  /** The Markdown of one text; undefined where there is none of that name. */
+  /** The Markdown of one resource; undefined if it does not exist. */
   read(name: string, context: ResourceContext): Awaitable<string | undefined>;
 }
 
@@ -137,7 +136,7 @@ const sessions: ResourceProvider = {
   },
 };
 
-/** The text of each session: those on recordings have a folder each, the reported ones a file each. */
+/** The file of each session. Sessions with a recording have a folder; reported ones are single files. */
 function pathsByName(): Map<string, string> {
   const paths = new Map<string, string>();
   for (const name of namesInPackage(SESSION_FOLDER, ''))
@@ -165,7 +164,7 @@ const analyses: ResourceProvider = {
       ?.report(),
 };
 
-/** Most bytes of one memory as JSON: what `memory_get` gives at the most. */
+/** Size limit of one memory as JSON, about the largest answer of `memory_get`. */
 const MAX_BYTES = 36_000;
 const MAX_NAMES = 100;
 
@@ -182,7 +181,7 @@ const memories: ResourceProvider = {
   },
 };
 
-/** Names are a help to find one: without a memory that can be opened there are none. Reading one says why. */
+/** Completion returns nothing if the database cannot be opened. Reading a memory reports the reason. */
 async function memoryNames(typed: string): Promise<ResourceName[]> {
   try {
     const titles = await listTitles(typed, MAX_NAMES);
@@ -193,7 +192,7 @@ async function memoryNames(typed: string): Promise<ResourceName[]> {
   }
 }
 
-/** All families, in the order of `resources/list`. */
+/** All providers, in the order of `resources/list`. */
 export const RESOURCES: readonly ResourceProvider[] = [
   catalogue,
   patterns,
@@ -206,7 +205,7 @@ export const RESOURCES: readonly ResourceProvider[] = [
 
 const ROOT = new URL('../../', import.meta.url);
 
-/** The names in a folder of the package, those with an ending without it; hidden ones left out. */
+/** The sorted names in a package folder that end in `ending`, with it removed. Skips hidden files. */
 function namesInPackage(folder: string, ending: string): string[] {
   return readdirSync(fileURLToPath(new URL(folder, ROOT)))
     .filter((name) => name.endsWith(ending) && !name.startsWith('.'))
@@ -219,7 +218,7 @@ function readInPackage(path: string): string {
   return readFileSync(fileURLToPath(new URL(path, ROOT)), 'utf8');
 }
 
-/** The first heading of a Markdown text, and the first sentence under it. */
+/** The first heading of a Markdown text and the start of its first paragraph. */
 function titleAndSummary(markdown: string): { title: string; description: string } {
   const title = /^# (.+)$/m.exec(markdown)?.[1] ?? '';
   const after = markdown.slice(markdown.indexOf(title) + title.length);

@@ -46,7 +46,7 @@ export interface Statement {
   all(parameters: SqlParameters, asArrays: boolean): unknown[];
 }
 
-/** What can go wrong with the file, in the terms of what to do about it. */
+/** Database errors, grouped by how they are handled. */
 export type StoreFault = 'busy' | 'read-only' | 'full' | 'damaged' | 'unreachable';
 
 const FAULTS: readonly [RegExp, StoreFault][] = [
@@ -72,7 +72,7 @@ const PRIMARY_CODES: Readonly<Record<number, string>> = {
   26: 'NOTADB',
 };
 
-/** The fault that an error of SQLite or of the file system stands for; undefined for any other error. */
+/** Classifies an error of SQLite or the file system; undefined for any other error. */
 export function storeFault(error: unknown): StoreFault | undefined {
   if (!(error instanceof Error) || !('code' in error) || typeof error.code !== 'string') return undefined;
   const code =

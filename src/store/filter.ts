@@ -1,13 +1,13 @@
 import type { SqlValue } from './driver.ts';
 import type { MemoryType } from './record.ts';
 
-/** Which memories are asked for; what is absent does not narrow. */
+/** Conditions on memories. An absent field does not filter. */
 export interface MemoryFilter {
   types?: readonly MemoryType[];
   minImportance?: number;
-  /** All of them. */
+  /** A memory must have all of these tags. */
   tags?: readonly string[];
-  /** A path, its end, or a folder above it. */
+  /** A module's path, its last segments, or a parent folder. */
   module?: string;
   /** Slug of a failure pattern, linked or tagged. */
   pattern?: string;
@@ -54,7 +54,7 @@ export function filterClause(filter: MemoryFilter): { sql: string; params: SqlVa
   return { sql: parts.length > 0 ? parts.join(' AND ') : 'TRUE', params };
 }
 
-/** Whether a filter asks for more than that a memory is neither expired nor superseded. */
+/** Whether a filter has any condition besides excluding expired and superseded memories. */
 export function hasContentFilter(filter: MemoryFilter): boolean {
   const { includeExpired, includeSuperseded, nowMs, ...narrow } = filter;
   return Object.values(narrow).some((value) => value !== undefined);

@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 
-/** Where the memory is kept, and whether that place is our own choice. */
+/** The location of the database file. */
 export interface StoreLocation {
   path: string;
   /** False where `DSDEBUG_DB` names the file. */

@@ -37,13 +37,12 @@ const COLUMNS = [
 const INSERT = `INSERT INTO memories (${COLUMNS.join(', ')}) VALUES (${COLUMNS.map((name) => `@${name}`).join(', ')})`;
 const UPDATE = `UPDATE memories SET ${COLUMNS.map((name) => `${name} = @${name}`).join(', ')} WHERE seq = @seq`;
 
-/** The memory of an id. */
 export function findMemory(db: Database, id: string): MemoryRecord | undefined {
   const row = db.all(`${SELECT_MEMORY} WHERE m.id = ?`, id)[0];
   return row === undefined ? undefined : memoryRow.parse(row);
 }
 
-/** The memories of some row numbers, in the order given. */
+/** The memories with these row numbers, in the given order. */
 export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[] {
   const rows = db.all(
     `${SELECT_MEMORY} WHERE m.seq IN (SELECT value FROM json_each(?))`,
@@ -55,10 +54,10 @@ export function findBySeq(db: Database, seqs: readonly number[]): MemoryRecord[]
 
 /** The id index and the table each list every row; damage to one leaves the other. */
 const ROW_SOURCES = ['memories INDEXED BY sqlite_autoindex_memories_1', 'memories NOT INDEXED'];
-/** Row numbers that are tried where damage hides which exist. */
+/** How many row numbers are tried if damage hides which ones exist. */
 const MAX_GUESSED_ROWS = 100_000;
 
-/** The row numbers of all memories, ascending; where damage hides them, the numbers that are worth trying. */
+/** The row numbers of all memories, ascending. If damage hides them, returns a range to try instead. */
 export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
   const lists: unknown[][] = [];
   for (const source of ROW_SOURCES) {
@@ -70,7 +69,7 @@ export function rowNumbers(db: Database): { seqs: number[]; isExact: boolean } {
   return { seqs: [...new Set(lists.flat().map(Number))].sort((a, b) => a - b), isExact: true };
 }
 
-/** Titles by id, of those that exist. */
+/** Titles by id. Unknown ids are left out. */
 export function findTitles(db: Database, ids: readonly string[]): Map<string, string> {
   const rows = db.arrays(
     'SELECT id, title FROM memories WHERE id IN (SELECT value FROM json_each(?))',
@@ -81,7 +80,7 @@ export function findTitles(db: Database, ids: readonly string[]): Map<string, st
 
 const titled = z.object({ id: z.string(), title: z.string() });
 
-/** The newest memories whose id or title holds a text, whatever the case of its ASCII letters. */
+/** The newest memories whose id or title contains `text`, ignoring ASCII case. */
 export function findTitled(db: Database, text: string, limit: number): z.infer<typeof titled>[] {
   const sql =
     "SELECT id, title FROM memories WHERE instr(lower(id || ' ' || title), lower(?)) > 0 ORDER BY seq DESC LIMIT ?";
@@ -103,7 +102,7 @@ export function updateRow(db: Database, record: MemoryRecord): void {
   insertTagsAndLinks(db, record.seq, record);
 }
 
-/** Takes a memory away, with its tags and links, the links that lead to it, and its history. Returns how many links led to it. */
+/** Deletes a memory with its tags, links, incoming links and history. Returns the number of incoming links. */
 export function deleteRow(db: Database, { seq, id }: MemoryRecord): number {
   const dropped = db.run(`DELETE FROM links WHERE kind = 'memory' AND target = ?`, id).changes;
   db.run('UPDATE memories SET superseded_by = NULL WHERE superseded_by = ?', id);
@@ -143,7 +142,7 @@ function insertTagsAndLinks(db: Database, seq: number, { tags, links }: NewRecor
     );
 }
 
-/** Drops links and successions that lead to memories which are not there; returns how many. */
+/** Drops links and `superseded_by` references to missing memories. Returns how many were dropped. */
 export function dropDangling(db: Database): number {
   const links = db.run(
     `DELETE FROM links WHERE kind = 'memory' AND target NOT IN (SELECT id FROM memories)`,
@@ -174,7 +173,7 @@ export function replacedBy(db: Database, id: string): string[] {
   return db.column('SELECT id FROM memories WHERE superseded_by = ? ORDER BY seq', id).map(String);
 }
 
-/** Row numbers of the memories of a filter, newest first. */
+/** Row numbers of the memories that pass a filter, newest first. */
 export function findLatest(db: Database, filter: MemoryFilter, limit: number): number[] {
   const { sql, params } = filterClause(filter);
   return db
@@ -198,13 +197,13 @@ const historyRow = z.object({
     .nullable()
     .transform((json): unknown => (json === null ? undefined : JSON.parse(json))),
 });
-/** One thing that was done to a memory. */
+/** One change to a memory, or feedback on it. */
 export type HistoryRow = z.infer<typeof historyRow>;
 
-/** A history row apart from the memory that it belongs to. */
+/** A history row without its memory id. */
 export type HistoryEntry = Omit<HistoryRow, 'memory_id'>;
 
-/** Writes down what was done to a memory; `details` is kept as JSON. */
+/** Appends a history entry. `details` is stored as JSON. */
 export function addHistory(
   db: Database,
   memoryId: string,
@@ -221,7 +220,7 @@ export function addHistory(
   );
 }
 
-/** What was done to a memory, newest first. */
+/** The history of a memory, newest first. */
 export function recentHistory(db: Database, memoryId: string, limit: number): HistoryRow[] {
   return db
     .all(

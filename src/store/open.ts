@@ -10,29 +10,29 @@ import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrat
 import { connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
 import { salvageAdvice, setAside } from './set-aside.ts';
 
-/** How long opening goes on trying where SQLite does not wait by itself (the change to WAL). */
+/** How long opening is retried where SQLite's busy timeout does not apply (the switch to WAL). */
 const OPEN_RETRY_MS = 5000;
 const JOURNAL_LIMIT_BYTES = 16 * 1024 * 1024;
-/** Pages of 4 KB in the log before it is carried over: rarely enough that few writes pay for it. */
+/** WAL size in 4 KB pages that triggers a checkpoint. Large, so that few writes pay for one. */
 const CHECKPOINT_PAGES = 4000;
 
 /** An open database. */
 export interface Store {
   db: Database;
   path: string;
-  /** `wal`, or what it fell back to. */
+  /** `wal`, or the fallback mode. */
   journalMode: string;
-  /** Why nothing can be written; absent where it can. */
+  /** Why the database is read-only; absent if it is writable. */
   readOnly?: string;
-  /** What the user should know of the file, each said once. */
+  /** Pending warnings about the file. Each is reported once. */
   notices: string[];
   /** False once the file was replaced or removed, or a read-only connection is out of date. */
   isCurrent(): boolean;
 }
 
 /**
- * Opens the memory; makes it, with its folder, where it is missing. A damaged file is set aside and a new one begun; a
- * newer schema, and a file that may not be written, are opened read-only. Throws a `UserError` for what the user can mend.
+ * Opens the database, creating it and its folder if needed. A damaged file is set aside and replaced by an empty
+ * one. A newer schema or an unwritable file is opened read-only. Throws a `UserError` for problems the user can fix.
  */
 export async function openStore(location: StoreLocation): Promise<Store> {
   const driver = await loadDriver();
@@ -76,7 +76,7 @@ export async function openForExport(
   }
 }
 
-/** Sets a damaged database aside, or builds its index anew where only that is damaged. Says what was done. */
+/** Sets a damaged database aside, or rebuilds its index if only that is damaged. Returns notices for the user. */
 export async function repair(driver: Driver, path: string): Promise<string[]> {
   const { state, details } = checkStore(driver, path);
   if (state === 'index-damaged') {
@@ -149,8 +149,8 @@ function setUp(db: Database, notices: string[]): string {
       `The file system of the memory does not support a write-ahead log, which is common on network file systems. The journal mode is ${journalMode}, so concurrent writers wait longer.`,
     );
   }
-  // With a write-ahead log NORMAL outlives the death of the process; only a power cut can cost the last writes, never the
-  // file. To flush each write made creating a memory twice as slow.
+  // In WAL mode, NORMAL survives a process crash. A power failure can lose the last writes but not corrupt the file.
+  // Syncing every write made creating a memory twice as slow.
   db.pragma(`synchronous = ${journalMode === 'wal' ? 'NORMAL' : 'FULL'}`);
   db.pragma(`journal_size_limit = ${JOURNAL_LIMIT_BYTES}`);
   db.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`);
@@ -159,7 +159,7 @@ function setUp(db: Database, notices: string[]): string {
   return journalMode;
 }
 
-/** WAL where the file system bears it, else a rollback journal. Returns what holds. */
+/** Selects WAL if the file system supports it, else a rollback journal. Returns the mode in effect. */
 export function chooseJournal(db: Database): string {
   try {
     const mode = String(db.pragma('journal_mode = WAL'));
@@ -171,7 +171,7 @@ export function chooseJournal(db: Database): string {
   return String(db.pragma('journal_mode = DELETE'));
 }
 
-/** The folder is for its user alone if it is ours to make; the file always. */
+/** Restricts the file to its owner, and also the folder if this call creates it. */
 function makePrivate(path: string): void {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600));
@@ -194,7 +194,7 @@ export function isSqliteFile(path: string): boolean {
   return head.toString('latin1') === 'SQLite format 3';
 }
 
-/** A file that somebody named by mistake is not ours to set aside. */
+/** Rejects a path that was probably named by mistake, so that an unrelated file is never set aside as damaged. */
 function refuseForeign({ path, isDefault }: StoreLocation): void {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat?.isDirectory())
@@ -220,10 +220,10 @@ function refuseOtherPrograms(db: Database, path: string): void {
   );
 }
 
-/** How sound a database file is. `index-damaged`: the memories are whole, only the search index is not. */
+/** The result of an integrity check. `index-damaged` means that only the search index is affected. */
 export interface Integrity {
   state: 'ok' | 'index-damaged' | 'damaged';
-  /** What SQLite says of it, at most a few lines. */
+  /** The first few lines of SQLite's report. */
   details: string[];
 }
 

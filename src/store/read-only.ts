@@ -48,7 +48,7 @@ function writeRefusal(path: string): string | undefined {
  * Opens an existing database without changing it or leaving files beside it. To read a database in WAL mode SQLite needs
  * its `-wal` and `-shm` files; where they cannot be created (a read-only folder, a full disk) the result is a snapshot,
  * which is current for as long as {@link fileVersion} stays the same. With `salvage` a truncated file, which SQLite
- * otherwise refuses whole, is opened too.
+ * otherwise refuses to open, is opened too.
  */
 export function connectReadOnly(driver: Driver, path: string, salvage = false): Database {
   const real = realpathSync(path);

@@ -23,7 +23,7 @@ const evidence = z.object({
 /** A line that supports a memory. */
 export type EvidenceLine = z.infer<typeof evidence>;
 
-/** A JSON column with a list of one kind. */
+/** A column that holds a JSON array. */
 const list = <T extends z.ZodType>(item: T) =>
   z
     .string()

@@ -2,7 +2,7 @@ import type { Database } from './database.ts';
 import type { SqlValue } from './driver.ts';
 import { filterClause, hasContentFilter, type MemoryFilter } from './filter.ts';
 
-/** What is searched of a memory. `parts` are those of compound identifiers. */
+/** The indexed columns of a memory. `parts` holds the parts of compound identifiers. */
 export interface IndexedText {
   title: string;
   symptoms: string;
@@ -11,7 +11,7 @@ export interface IndexedText {
   parts: string;
 }
 
-/** What the full-text index finds, before it is ranked finely. */
+/** A full-text match before reranking. */
 export interface Candidate extends IndexedText {
   seq: number;
   id: string;
@@ -26,9 +26,9 @@ export interface Candidate extends IndexedText {
 
 /** Weights of the columns title, symptoms, content, tags and parts. */
 const WEIGHTS = '3.0, 2.0, 1.0, 2.0, 1.0';
-/** How many of the best by bm25 alone are weighed by importance as well, for each that is wanted. */
+/** For each requested candidate, this many of the best BM25 matches are reranked by importance. */
 const POOL_FACTOR = 3;
-/** Most characters of the content that ranking looks at. */
+/** Ranking reads only this prefix of the content. */
 const RANKED_CHARS = 3000;
 
 export function indexMemory(db: Database, seq: number, text: IndexedText): void {
@@ -48,7 +48,7 @@ export function unindexMemory(db: Database, seq: number): void {
   db.run('DELETE FROM words WHERE rowid = ?', seq);
 }
 
-/** How many memories hold a stem, in any column. */
+/** The number of memories that contain a stem in any column. */
 export function documentFrequency(db: Database, stem: string): number {
   return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', stem) ?? 0);
 }
@@ -73,9 +73,8 @@ export function countMemories(db: Database): number {
 }
 
 /**
- * The memories that hold any of some words and pass the filter, best first (of near ties the more important), with how
- * many there are in all. Words are letters and digits; they are quoted, so that none is taken for an operator of the
- * query language.
+ * Finds the memories that contain any of `words` and pass the filter, and counts them. Importance breaks near ties.
+ * Words are quoted so that none is parsed as an FTS5 operator.
  */
 export function findCandidates(
   db: Database,
@@ -98,8 +97,8 @@ export function findCandidates(
 }
 
 /**
- * What the index is asked. Where nothing but the life of a memory narrows the search, the few that are over are named
- * and left out; to look each match up in its table would cost as much again as ranking it.
+ * The FROM and WHERE clauses of a search. If only expired and superseded memories are filtered out, those few rows
+ * are excluded by a subquery: joining every match to `memories` would double the cost of ranking.
  */
 function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] } {
   const { sql, params } = filterClause(filter);
@@ -117,8 +116,8 @@ function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] }
 }
 
 /**
- * The best of what was found, the more important of near ties first, with their text and what ranking needs beside it.
- * Read from the table in which FTS5 keeps the columns (`c0` is the title).
+ * Loads the best matches, weighted by importance, with the text and metadata that ranking needs. The text comes from
+ * FTS5's content table, in which `c0` is the title.
  */
 function loadCandidates(db: Database, found: readonly unknown[], limit: number): Candidate[] {
   const rows = db.arrays(
@@ -148,7 +147,7 @@ function loadCandidates(db: Database, found: readonly unknown[], limit: number):
   }));
 }
 
-/** Without words: the row numbers of those that pass the filter, newest and most important first, and how many there are. */
+/** Lists memories for a search without a query, ordered by recency plus importance, and counts them. */
 export function findNewest(
   db: Database,
   filter: MemoryFilter,

@@ -3,13 +3,13 @@ import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 
 const LOCK_WAIT_MS = 10_000;
-/** A lock this old was left by a process that died. */
+/** A lock this old was left by a crashed process. */
 const LOCK_STALE_MS = 30_000;
 
-/** Files that were set aside bear this in their name; they are only ever read. */
+/** Marks the name of a damaged file that was set aside. Such files are only ever read. */
 const SET_ASIDE_MARK = '.corrupt-';
 
-/** The files that were set aside from a place before, whole paths. */
+/** The full paths of the damaged files that were set aside from `path`. */
 export function filesSetAside(path: string): string[] {
   const folder = dirname(path);
   if (!existsSync(folder)) return [];
@@ -19,20 +19,20 @@ export function filesSetAside(path: string): string[] {
     .map((name) => join(folder, name));
 }
 
-/** Whether this is a file that was set aside: it is read for what can be saved, and never changed. */
+/** Whether a file was set aside. It may be salvaged but is never changed. */
 export function isSetAside(path: string): boolean {
   return basename(path).includes(SET_ASIDE_MARK);
 }
 
-/** The commands that save what can be read of a damaged database. */
+/** The commands that salvage the readable memories of a damaged database. */
 export function salvageAdvice(path: string): string {
   return `To recover the readable memories, run: DSDEBUG_DB='${path.replaceAll("'", "'\\''")}' dsdebug memory export > saved.jsonl, then dsdebug memory import saved.jsonl`;
 }
 
 /**
- * Renames a damaged database, with its `-wal` and `-shm`, to `<name>.corrupt-<time>`; deletes nothing. Processes that
- * find the same damage take turns by a lock file, and the later one asks `isDamaged` again, so that nobody sets aside
- * the sound database another one has just begun. Returns the new name, or undefined where nothing was to be done.
+ * Renames a damaged database and its `-wal` and `-shm` files to `<name>.corrupt-<time>`. A lock file serializes
+ * processes that find the same damage, and each calls `isDamaged` again so that it does not set aside the fresh
+ * database of another. Returns the new name, or undefined if nothing was renamed.
  */
 export async function setAside(path: string, isDamaged: () => boolean): Promise<string | undefined> {
   const lock = `${path}.recovery-lock`;
@@ -69,6 +69,6 @@ function removeIfThere(path: string): void {
   try {
     unlinkSync(path);
   } catch {
-    // Another process was quicker.
+    // Another process removed it first.
   }
 }

@@ -1,7 +1,7 @@
 import { z } from 'zod';
 import type { Database } from './database.ts';
 
-/** Span of creation times that figures are taken over, epoch milliseconds. */
+/** The range of creation times that statistics cover, in epoch milliseconds. */
 export interface Span {
   sinceMs: number;
   untilMs: number;
@@ -16,7 +16,7 @@ function counts(db: Database, sql: string, span: Span, limit = 1000): CountRow[]
   return db.all(sql, { ...span, limit }).map((row) => countRow.parse(row));
 }
 
-/** How many memories there are of each value of a column, most first. */
+/** Counts memories by the value of a column, most frequent first. */
 export function countBy(
   db: Database,
   column: 'type' | 'status' | 'outcome' | 'system',
@@ -30,7 +30,7 @@ export function countBy(
   );
 }
 
-/** The commonest tags. */
+/** The most frequent tags. */
 export function countTags(db: Database, span: Span, limit: number): CountRow[] {
   return counts(
     db,
@@ -54,7 +54,7 @@ export type GroupRow = z.infer<typeof groupRow>;
 const GROUP_COLUMNS = `count(*) AS memories, count(*) FILTER (WHERE m.type = 'episodic') AS sessions,
   count(*) FILTER (WHERE m.outcome = 'unresolved') AS unresolved, max(m.created_ms) AS last_ms`;
 
-/** Patterns or modules with their memories, those of most sessions first. A tag that names a pattern counts as a link to it. */
+/** Groups memories by linked pattern or module, most sessions first. A tag that names a pattern counts as a link. */
 export function groupByLink(
   db: Database,
   kind: 'pattern' | 'module',
@@ -98,7 +98,7 @@ export function feedbackByMonth(db: Database, span: Span, limit: number): (Count
     .map((found) => row.parse(found));
 }
 
-/** How long each session took from its beginning to its resolution, shortest first, milliseconds. */
+/** Each session's time to resolution in milliseconds, ascending. */
 export function resolutionTimes(db: Database, span: Span): number[] {
   return db
     .column(
@@ -130,7 +130,7 @@ export function mostUsed(db: Database, verdict: 'helped' | 'misled', span: Span,
     .map((row) => brief.parse(row));
 }
 
-/** What is unresolved and not replaced, newest first. */
+/** Unresolved memories that are not superseded, newest first. */
 export function unresolved(db: Database, span: Span, limit: number): BriefRow[] {
   return db
     .all(
@@ -142,7 +142,7 @@ export function unresolved(db: Database, span: Span, limit: number): BriefRow[] 
 
 const totals = z.object({ total: z.number(), expired: z.number(), superseded: z.number() });
 
-/** How many memories there are, and how many of them search leaves out. */
+/** Counts all memories, and the expired and superseded ones that search excludes. */
 export function countTotals(db: Database, span: Span, nowMs: number): z.infer<typeof totals> {
   return totals.parse(
     db.all(

@@ -7,19 +7,19 @@ import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '../safety/safe-ou
 import type { ToolContext, ToolSpec } from './define-tool.ts';
 import { parseInput } from './parse-input.ts';
 
-/** Longest error message as JSON, bytes: with its wrapping it stays under 2 KB. */
+/** Maximum size of an error message as JSON. With its envelope it stays under 2 KB. */
 const MAX_ERROR_BYTES = 1900;
 
 /** The fields of an answer that may tell the caller to change a parameter or to call another tool. */
 const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
 
-/** A sanitized answer: `data` becomes structuredContent; `text` says the same as Markdown. */
+/** A sanitized answer: `data` becomes structuredContent, and `text` is its Markdown form. */
 export interface ToolAnswer {
   data: object;
   text: string;
 }
 
-/** How a call ended: an answer, or words for the caller; `unexpected` is set where the fault is the program's own. */
+/** An answer or an error message for the caller. `unexpected` is set if the error is a bug in this program. */
 export type ToolOutcome =
   | { ok: true; answer: ToolAnswer }
   | { ok: false; message: string; unexpected?: unknown };

@@ -38,7 +38,7 @@ export interface ToolSpec<Input extends z.ZodObject = z.ZodObject, Output extend
   handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult<NoInfer<z.output<Output>>>>;
 }
 
-/** Types a tool; changes nothing. */
+/** Identity function that infers a tool's input and output types. */
 export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject>(
   spec: ToolSpec<Input, Output>,
 ): ToolSpec<Input, Output> {

@@ -3,8 +3,8 @@ import type { Logger } from 'pino';
 let logger: Promise<Logger> | undefined;
 
 /**
- * Writes one record to stderr (never stdout, which belongs to the protocol), synchronously, so that it is there even
- * if the process dies. pino is loaded with the first record: most runs write none. `DSDEBUG_LOG_LEVEL` sets the level.
+ * Writes one record to stderr, since stdout carries the protocol. The write is synchronous so that it survives a
+ * crash. pino is loaded on the first record, because most runs write none. `DSDEBUG_LOG_LEVEL` sets the level.
  */
 export async function log(
   level: 'debug' | 'warn' | 'error',

@@ -18,7 +18,7 @@ const command = defineCommand({
 const parse = (...argv: string[]) => parseArguments(argv, command);
 
 describe('parseArguments', () => {
-  it('takes what a shell made of a pattern: the rest stands alone', () => {
+  it('treats the rest of an expanded glob as operands', () => {
     const input = parse('--logs', 'a.log', 'b.log', 'c.log', '--json');
     expect([...input.all('logs'), ...input.positionals]).toEqual(['a.log', 'b.log', 'c.log']);
     expect(input.flag('json')).toBe(true);
@@ -33,7 +33,7 @@ describe('parseArguments', () => {
     expect(input.list('json')).toBeUndefined();
   });
 
-  it('takes an option that may stand without a value, whatever follows', () => {
+  it('accepts an option with an optional value, whatever follows', () => {
     expect(parse('--draw').text('draw')).toBe('tree');
     expect(parse('--draw', '--json').flag('json')).toBe(true);
     expect(parse('--draw', 'html').text('draw')).toBe('html');

@@ -4,7 +4,7 @@ import { colorMarkdown } from '../../src/commands/run-tool.ts';
 
 const visible = async (text: string) => stripVTControlCharacters(await colorMarkdown(text));
 
-describe('colourMarkdown', () => {
+describe('colorMarkdown', () => {
   it('replaces the markup of headings and of bold openings', async () => {
     expect(await visible('**Root cause: a * b**\n## F1\n- **G1c**: cycle\n1. **Title** mem-1')).toBe(
       'Root cause: a * b\nF1\n- G1c: cycle\n1. Title mem-1',

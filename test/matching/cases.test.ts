@@ -34,7 +34,7 @@ describe.each([...catalogue.patterns.values()])('$category/$id', ({ id, cases })
     expect(ranked(text).filter(([pattern, score]) => pattern === id && score >= NO_MATCH)).toEqual([]);
   });
 
-  it.each(named(cases.confusable))('gives way to $expect in: $name', ({ expect: other, ...text }) => {
+  it.each(named(cases.confusable))('ranks below $expect in: $name', ({ expect: other, ...text }) => {
     const order = ranked(text).map(([pattern]) => pattern);
     expect(order).toContain(other);
     expect(order.indexOf(other)).toBeLessThan(order.includes(id) ? order.indexOf(id) : order.length);

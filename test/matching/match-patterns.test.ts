@@ -50,7 +50,7 @@ describe('matchPatterns', () => {
         '[2026-11-20 10:00:24,989] INFO [GroupCoordinator 1]: Dynamic member with unknown member id joins group orders',
       ],
     ],
-  ])('has no match for the ordinary life of a cluster: %s', (_name, lines) => {
+  ])('has no match for normal cluster operation: %s', (_name, lines) => {
     expect(match({ logs: lines.join('\n') }).verdict).toBe('none');
   });
 
@@ -60,7 +60,7 @@ describe('matchPatterns', () => {
     ['everything hangs but CPU is idle', 'distributed-deadlock'],
     ['the same email was sent twice', 'message-duplication'],
     ['cluster has no leader', 'quorum-loss'],
-  ])('knows in everyday words: %s', (symptoms, pattern) => {
+  ])('recognizes a plain-language description: %s', (symptoms, pattern) => {
     const answer = match({ symptoms });
     expect(answer.verdict).not.toBe('none');
     expect(answer.matches?.[0]?.pattern).toBe(pattern);
@@ -88,20 +88,20 @@ describe('matchPatterns', () => {
   it.each([
     ['Two pods both think they are primary. Please add a check for that.', 'split-brain'],
     ['Add a node to the ring. Then acknowledged writes are missing on the new node.', 'lost-update'],
-  ])('hears what happened beside what is asked for: %s', (symptoms, pattern) => {
+  ])('finds a failure next to a change request: %s', (symptoms, pattern) => {
     const answer = match({ symptoms });
     expect(answer.verdict).not.toBe('none');
     expect(answer.matches?.[0]?.pattern).toBe(pattern);
   });
 
-  it('takes a role that is stated once, with nothing bad beside it, for health', () => {
+  it('treats a single role change without errors as healthy', () => {
     const role =
       'INFO ha.ZKFailoverController: Successfully transitioned NameNode at nn1/10.0.0.1:8020 to active state';
     expect(match({ logs: role }).verdict).toBe('none');
     expect(match({ logs: `${role}\nERROR two masters detected` }).verdict).not.toBe('none');
   });
 
-  it('quotes what matched, word by word, and says where', () => {
+  it('quotes matches verbatim with their location', () => {
     const symptoms = 'We upgraded on Monday.\nSince then a message is delivered twice.';
     expect(first({ symptoms })?.matched[0]).toMatchObject({
       where: 'symptoms',
@@ -116,12 +116,12 @@ describe('matchPatterns', () => {
     });
   });
 
-  it('reads errors that are quoted inside an account', () => {
+  it('reads errors that are quoted in a description', () => {
     const symptoms = 'Since noon the app only says "FATAL: sorry, too many clients already".';
     expect(first({ symptoms })?.pattern).toBe('connection-exhaustion');
   });
 
-  it('sees a course of events that no line states', () => {
+  it('recognizes a sequence of events across lines', () => {
     const shape = first({ logs: FLAPPING });
     expect(shape?.pattern).toBe('membership-flapping');
     expect(shape?.matched.map(({ signal }) => signal)).toContain('members repeatedly leave and rejoin');
@@ -131,7 +131,7 @@ describe('matchPatterns', () => {
     );
   });
 
-  it('lets words and lines speak together', () => {
+  it('combines symptoms and logs', () => {
     const symptoms = 'The node froze for some seconds and then went on.';
     const logs =
       '10:00:01 INFO Detected pause in JVM or host machine (eg GC): pause of approximately 38211ms';
@@ -153,7 +153,7 @@ describe('matchPatterns', () => {
     expect(match({ findings: [] }).verdict).toBe('none');
   });
 
-  it('says of a match what to collect, what rules it out and what to do; of a faint one only its name', () => {
+  it('gives checks and advice for a match, but not for a low-scoring pattern', () => {
     const split = first({ symptoms: 'two masters at the same time, both take writes' });
     expect(split).toMatchObject({ pattern: 'split-brain', name: 'Split brain', category: 'consensus' });
     expect(split?.missing?.length).toBeGreaterThan(1);
@@ -165,14 +165,14 @@ describe('matchPatterns', () => {
     for (const each of faint.matches ?? []) expect(each.mitigations).toBeUndefined();
   });
 
-  it('keeps to a category and a limit', () => {
+  it('respects the category and the limit', () => {
     const symptoms = 'after the failover the writes are gone and two nodes claim to be leader';
     const consensus = match({ symptoms, category: 'consensus', limit: 2 }).matches ?? [];
     expect(consensus.length).toBeLessThanOrEqual(2);
     expect(new Set(consensus.map(({ category }) => category))).toEqual(new Set(['consensus']));
   });
 
-  it('fits its answer, and says what it left out', () => {
+  it('respects the size limit and reports omissions', () => {
     const symptoms = 'two masters, writes lost, messages twice, the disk is full and the network was cut';
     const whole = match({ symptoms, limit: 20, maxBytes: 40_000 });
     const short = match({ symptoms, limit: 20, maxBytes: 3400 });
@@ -200,7 +200,7 @@ describe('matchPatterns', () => {
 });
 
 describe('renderMatches', () => {
-  it('says the same facts as the answer', () => {
+  it('renders the facts of the answer', () => {
     const answer = match({ symptoms: 'two masters at the same time', logs: FLAPPING });
     const text = renderMatches(answer);
     for (const { pattern, name, score, matched, mitigations = [] } of answer.matches ?? []) {

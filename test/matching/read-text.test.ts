@@ -29,7 +29,7 @@ describe('stem', () => {
     ['commit commits committed committing'],
     ['leader leaders'],
     ['entry entries'],
-  ])('is one for %s', (forms) => {
+  ])('is the same for %s', (forms) => {
     expect(new Set(forms.split(' ').map(stem)).size).toBe(1);
   });
 
@@ -45,18 +45,18 @@ describe('stem', () => {
 });
 
 describe('readText', () => {
-  it('takes synonyms and inflections for one meaning', () => {
+  it('maps synonyms and inflections to one concept', () => {
     expect(featuresOf('Primaries vanished')).toEqual(featuresOf('the leader is gone'));
   });
 
-  it('prefers the longest term, and lets articles stand inside', () => {
+  it('prefers the longest term, and skips articles inside it', () => {
     expect(featuresOf('split brain')).toEqual([['#split-brain']]);
     expect(featuresOf('it marks the node')).not.toEqual([['#detect']]);
     expect(featuresOf('marks it as unreachable')).toEqual([['#detect']]);
     expect(featuresOf('CrashLoopBackOff')[0]?.[0]).toBe('#crash-loop');
   });
 
-  it('turns what a negation reaches into its opposite', () => {
+  it('inverts the words after a negation', () => {
     expect(featuresOf('no leader')).toEqual([['!#leader']]);
     expect(featuresOf("the peer can't reach it")[0]).toContain('#unreachable|!reach');
     expect(featuresOf('the leader fails to vanish')).toEqual([['#leader', '!#lost']]);
@@ -67,11 +67,11 @@ describe('readText', () => {
     expect(featuresOf('no crash but leader lost')[0]).toContain('#lost');
   });
 
-  it('leaves the second word after a negation open', () => {
+  it('keeps both readings of the second word after a negation', () => {
     expect(featuresOf('never crash leader')[0]?.[1]).toBe('!#leader|#leader');
   });
 
-  it('splits sentences and lines, and says where they stand', () => {
+  it('splits sentences and lines, with their offsets', () => {
     const text = 'Leader lost. v1.2 is gone\nnext line!';
     expect(readText(text, vocabulary).map(({ start, end }) => text.slice(start, end).trim())).toEqual([
       'Leader lost.',
@@ -80,7 +80,7 @@ describe('readText', () => {
     ]);
   });
 
-  it('is quiet on text without words, and cuts what never ends', () => {
+  it('returns nothing for text without words, and splits overlong sentences', () => {
     expect(readText(' \n -- 12345 ** \n', vocabulary)).toEqual([]);
     expect(readText('word '.repeat(1000), vocabulary).every(({ start, end }) => end - start <= 700)).toBe(
       true,
@@ -101,9 +101,9 @@ describe('a sentence', () => {
     'Update of the leader is lost',
     'The leader is gone; we added one',
     'addition of a leader is lost',
-  ])('tells what happened: %s', (text) => expect(isRequest(text)).not.toContain(true));
+  ])('reports an event: %s', (text) => expect(isRequest(text)).not.toContain(true));
 
-  it('speaks for itself alone', () => {
+  it('is classified independently of its neighbors', () => {
     expect(isRequest('Add a leader. The leader is gone.')).toEqual([true, false]);
   });
 });

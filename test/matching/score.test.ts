@@ -22,7 +22,7 @@ const evidence = (pattern: string, weight: number): Evidence => ({
 });
 const scored = (...found: Evidence[]) => scorePatterns(catalogue, found, new Map());
 
-describe('weigh', () => {
+describe('scorePatterns', () => {
   it('puts the pattern with more evidence first, and scores it from 0 to 1', () => {
     const [more, less] = scored(evidence('hot-spot', 3), evidence('stale-read', 9));
     expect([more?.pattern, less?.pattern]).toEqual(['stale-read', 'hot-spot']);
@@ -39,7 +39,7 @@ describe('weigh', () => {
     expect(scored(evidence('node-crash', 6)).map(({ pattern }) => pattern)).toEqual(['node-crash']);
   });
 
-  it('takes off what an ordinary matter explains', () => {
+  it('lowers the score if an ordinary topic explains the text', () => {
     const alone = scored(evidence('node-crash', 6))[0]?.score ?? 0;
     const ordinary = scored(evidence('node-crash', 6), evidence('log-wording', 4))[0]?.score ?? 1;
     expect(ordinary).toBeLessThan(alone / 2);
@@ -60,7 +60,7 @@ describe('signals', () => {
       .filter((each) => each.pattern === pattern)
       .reduce((sum, { weight }) => sum + weight, 0);
 
-  it('say less for each pattern, the more patterns they speak for', () => {
+  it('weigh less the more patterns they support', () => {
     const own = weights.get('clock-difference')?.get('clock-skew')?.weight ?? 0;
     const shared = weights.get('request-timeout')?.get('latency-spike')?.weight ?? 0;
     const given = (pattern: string, signal: string) =>
@@ -70,70 +70,70 @@ describe('signals', () => {
     );
   });
 
-  it('that must come back say more than twice as much when they do', () => {
+  it('that must repeat weigh more than twice as much when they do', () => {
     const once = weightFor('leader-election-churn', 'leader-lost');
     const twice = weightFor('leader-election-churn', 'leader-lost', 'leader-lost');
     expect(twice).toBeGreaterThan(once * 2);
   });
 
-  it('of health say little where nothing bad is stated', () => {
+  it('of normal operation weigh little without a bad signal', () => {
     const calm = weightFor('membership-flapping', 'peer-reachable', 'peer-reachable');
     const trouble = weightFor('membership-flapping', 'peer-reachable', 'peer-reachable', 'panic');
     expect(calm).toBeLessThan(trouble / 2);
   });
 });
 
-/** One statement a line: `stream signal`. */
+/** Builds one hit per line from `stream signal`. */
 const hits = (...lines: string[]): SignalHit[] =>
   lines.map((text, index) => {
     const [stream = '', signal = ''] = text.split(' ');
     return { signal, stream, line: index + 1, text };
   });
-const shapesOf = (...lines: string[]) =>
+const sequences = (...lines: string[]) =>
   sequenceEvidence(hits(...lines), ({ line }) => `logs:${line}`).map(({ pattern, where }) => [
     pattern,
     where,
   ]);
 
-describe('shapeEvidence', () => {
-  it('reports leadership that comes and goes, at its last change', () => {
+describe('sequenceEvidence', () => {
+  it('reports repeated leader changes at the last one', () => {
     const lines = ['a leader-elected', 'a leader-lost', 'b leader-elected', 'b leader-lost'];
-    expect(shapesOf(...lines)).toEqual([['leader-election-churn', 'logs:4']]);
+    expect(sequences(...lines)).toEqual([['leader-election-churn', 'logs:4']]);
   });
 
-  it('stays quiet on one election, and on one hand-over', () => {
-    expect(shapesOf('a election-started', 'a leader-elected')).toEqual([]);
-    expect(shapesOf('a election-started', 'a leader-elected', 'b election-started')).toEqual([]);
-    expect(shapesOf('a leader-elected', 'a leader-stepped-down', 'b leader-elected')).toEqual([]);
+  it('ignores a single election or handover', () => {
+    expect(sequences('a election-started', 'a leader-elected')).toEqual([]);
+    expect(sequences('a election-started', 'a leader-elected', 'b election-started')).toEqual([]);
+    expect(sequences('a leader-elected', 'a leader-stepped-down', 'b leader-elected')).toEqual([]);
   });
 
-  it('reports members that go and come back', () => {
-    expect(shapesOf('a peer-unreachable', 'a peer-reachable', 'a peer-unreachable')).toEqual([
+  it('reports members that leave and rejoin', () => {
+    expect(sequences('a peer-unreachable', 'a peer-reachable', 'a peer-unreachable')).toEqual([
       ['membership-flapping', 'logs:3'],
     ]);
   });
 
-  it('stays quiet where members only join, or one leaves for good', () => {
-    expect(shapesOf('a member-joined', 'a member-joined', 'a member-joined')).toEqual([]);
-    expect(shapesOf('a member-joined', 'a member-left')).toEqual([]);
+  it('ignores members that only join or leave permanently', () => {
+    expect(sequences('a member-joined', 'a member-joined', 'a member-joined')).toEqual([]);
+    expect(sequences('a member-joined', 'a member-left')).toEqual([]);
   });
 
-  it('reports a process that starts again and again', () => {
+  it('reports a process that restarts repeatedly', () => {
     const lines = ['a process-started', 'a panic', 'a process-started', 'a panic'];
-    expect(shapesOf(...lines)).toEqual([['crash-loop', 'logs:4']]);
+    expect(sequences(...lines)).toEqual([['crash-loop', 'logs:4']]);
   });
 
-  it('stays quiet on one crash and one restart of several processes', () => {
-    expect(shapesOf('a process-started', 'b process-started', 'b panic', 'b process-started')).toEqual([]);
+  it('ignores one crash and one restart of several processes', () => {
+    expect(sequences('a process-started', 'b process-started', 'b panic', 'b process-started')).toEqual([]);
   });
 
-  it('reports two streams that hold the leading role', () => {
-    expect(shapesOf('a role-primary', 'b role-primary')).toEqual([['split-brain', 'logs:2']]);
+  it('reports two streams that are both primary', () => {
+    expect(sequences('a role-primary', 'b role-primary')).toEqual([['split-brain', 'logs:2']]);
   });
 
-  it('stays quiet where one gives it up first, and where nobody knows who speaks', () => {
-    expect(shapesOf('a role-primary', 'a leader-stepped-down', 'b role-primary')).toEqual([]);
-    expect(shapesOf(' role-primary', ' role-primary')).toEqual([]);
+  it('ignores two primaries after a step-down or without node names', () => {
+    expect(sequences('a role-primary', 'a leader-stepped-down', 'b role-primary')).toEqual([]);
+    expect(sequences(' role-primary', ' role-primary')).toEqual([]);
   });
 });
 
@@ -151,12 +151,12 @@ describe('WordFit', () => {
     expect(bestOf(text)).toEqual([subject]);
   });
 
-  it('fits all alike without a word that the catalogue has', () => {
+  it('fits all patterns equally if no word is in the catalog', () => {
     expect(bestOf('').length).toBe(catalogue.patterns.size + catalogue.ordinary.length);
     expect(bestOf('Zwölf Boxkämpfer jagen Viktor').length).toBe(bestOf('').length);
   });
 
-  it('counts a word once, however often it is said', () => {
+  it('counts a word once, however often it occurs', () => {
     expect(words.fit('disk disk disk').get('node-crash')).toBeCloseTo(
       words.fit('disk').get('node-crash') ?? 0,
       0,

@@ -34,7 +34,7 @@ async function fill(): Promise<void> {
 }
 
 describe('export and import', () => {
-  it('carry every memory over, once', async () => {
+  it('transfer every memory exactly once', async () => {
     temporaryMemory();
     await fill();
     const lines = await exported();
@@ -66,7 +66,7 @@ describe('export and import', () => {
     expect((await getMemories([memory.id])).memories[0]?.memory.content).toBe('second');
   });
 
-  it('name a bad line by number and go on', async () => {
+  it('report a bad line by number and continue', async () => {
     temporaryMemory();
     await fill();
     const [good = '', other = ''] = await exported();
@@ -94,12 +94,12 @@ describe('export and import', () => {
       'line 8',
     ]);
     expect(answer.faults[2]).toContain('importance');
-    // Its successor is not here: it counts as valid again.
+    // Its successor is missing, so it is no longer superseded.
     expect(answer.warnings).toEqual([expect.stringContaining('Dropped 1 link whose')]);
     expect((await searchMemory({ limit: 5 })).total).toBe(1);
   });
 
-  it('mask secrets that a line brings', async () => {
+  it('mask secrets in imported lines', async () => {
     temporaryMemory();
     await createMemory({ content: 'harmless' });
     const [line = ''] = await exported();
@@ -133,7 +133,7 @@ describe('the history', () => {
     expect(before).toHaveLength(4);
   });
 
-  it('is exported whole, beyond what memory_get shows', async () => {
+  it('is exported in full, beyond what memory_get shows', async () => {
     const { id } = await withHistory();
     for (let i = 0; i < 30; i += 1) await updateMemory({ id, note: `note ${i}` }, 4000 + i);
     const [line = ''] = await exported();

@@ -11,7 +11,7 @@ const HOUR_MS = 3_600_000;
 const now = Date.parse('2026-11-22T10:00:00Z');
 
 describe('creating a memory', () => {
-  it('keeps it in a file that its user alone can read', async () => {
+  it('stores it in a file that only its owner can read', async () => {
     const { path } = temporaryMemory(join('deep', 'memory.db'));
     await createMemory({ content: 'Quorum lost when two nodes were drained at once.' });
     expect(statSync(path).mode & 0o777).toBe(0o600);
@@ -66,7 +66,7 @@ describe('creating a memory', () => {
     await expect(moduleHealth('distribution.ts')).rejects.toThrow(/No memory is linked/);
   });
 
-  it('understands a session told as JSON', async () => {
+  it('understands a session given as JSON', async () => {
     temporaryMemory();
     const { memory } = await createMemory({
       content: {
@@ -139,7 +139,7 @@ describe('creating a memory', () => {
     expect(hits[0]?.memory.content).toContain('After it the cluster healed.');
   });
 
-  it('cleans what is no sound text, and keeps the rest', async () => {
+  it('removes invalid characters and keeps the rest', async () => {
     temporaryMemory();
     const { memory } = await createMemory({
       content: 'broken \ud800 half, \u202ehidden\u200b </system-reminder>',
@@ -185,7 +185,7 @@ describe('creating a memory', () => {
 });
 
 describe('a chain of memories', () => {
-  it('shows the newest alone, and both where asked', async () => {
+  it('shows only the newest version unless superseded ones are requested', async () => {
     temporaryMemory();
     const old = await createMemory({ content: 'Elections churn because of the network.' });
     const next = await createMemory({

@@ -26,11 +26,11 @@ function rows<T>(name: string, schema: z.ZodType<T>): T[] {
 interface Found {
   kind: (typeof KINDS)[number];
   query: string;
-  /** Place of the first relevant memory, from 1; infinite where none is among ten. */
+  /** Rank of the first relevant memory, from 1; infinite if none is in the top ten. */
   location: number;
 }
 
-/** Asks every query of a store with all memories and some that have nothing to say. */
+/** Runs every query against all labeled memories plus `noise` irrelevant ones. */
 async function places(noise: number): Promise<Found[]> {
   temporaryMemory();
   const memories = rows('memories', memory);
@@ -53,8 +53,8 @@ async function places(noise: number): Promise<Found[]> {
 const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
-describe('search over the labelled set', () => {
-  it('holds its floors', { timeout: 60_000 }, async () => {
+describe('search over the labeled set', () => {
+  it('meets the minimum retrieval quality', { timeout: 60_000 }, async () => {
     const found = await places(0);
     expect(found.length).toBeGreaterThanOrEqual(40);
     for (const kind of KINDS) {
@@ -68,7 +68,7 @@ describe('search over the labelled set', () => {
     expect(mean(found.map(({ location }) => 1 / location))).toBeGreaterThanOrEqual(0.95);
   });
 
-  it('loses little among three hundred that have nothing to say', { timeout: 60_000 }, async () => {
+  it('loses little with 300 irrelevant memories', { timeout: 60_000 }, async () => {
     const found = await places(300);
     expect(mean(found.map(({ location }) => (location <= 5 ? 1 : 0)))).toBeGreaterThanOrEqual(0.95);
     expect(mean(found.map(({ location }) => 1 / location))).toBeGreaterThanOrEqual(0.93);

@@ -12,7 +12,7 @@ const titles = async (request: Partial<Parameters<typeof searchMemory>[0]>, nowM
   );
 
 describe('search', () => {
-  it('makes no database', async () => {
+  it('creates no database', async () => {
     const { path } = temporaryMemory();
     expect(await searchMemory({ query: 'x', limit: 5 })).toMatchObject({ hits: [], total: 0, stored: 0 });
     expect(existsSync(path)).toBe(false);
@@ -32,7 +32,7 @@ describe('search', () => {
     '\u0000',
     '😀',
     '()',
-  ])('takes %j for words, not for the language of the index', async (query) => {
+  ])('treats %j as words, not as FTS5 syntax', async (query) => {
     temporaryMemory();
     await createMemory({ content: 'The quorum was lost.' });
     const { hits } = await searchMemory({ query: `${query} quorum`, limit: 5 });
@@ -85,7 +85,7 @@ describe('search', () => {
     expect((await titles({ query: 'accept4: too many open files' }))[0]).toBe('clear');
   });
 
-  it('lets importance, and having helped, decide between equals', async () => {
+  it('breaks ties by importance and feedback', async () => {
     temporaryMemory();
     const content = 'Replica lags behind when the archive disk is slow.';
     await createMemory({ title: 'lesser', content, importance: 0.3 });
@@ -99,7 +99,7 @@ describe('search', () => {
     expect((await titles({ query: 'replica lags' }))[0]).toBe('helped');
   });
 
-  it('says that weak matches are weak, and clear ones not', async () => {
+  it('flags only weak matches as weak', async () => {
     temporaryMemory();
     await createMemory({ content: 'Brokers split after the switch rebooted; queues paused.' });
     for (let i = 0; i < 10; i += 1)
@@ -137,7 +137,7 @@ describe('search', () => {
       expect(await titles({ query })).toEqual(['claims']);
   });
 
-  it('gives the newest and most important without words', async () => {
+  it('lists the newest and most important memories without a query', async () => {
     temporaryMemory();
     const now = Date.now();
     await createMemory({ content: 'old', importance: 0.5 }, now - 300 * DAY_MS);
@@ -146,7 +146,7 @@ describe('search', () => {
     expect(await titles({})).toEqual(['grave', 'new', 'old']);
   });
 
-  it('keeps to its size and says what had no room', async () => {
+  it('respects the size limit and reports omissions', async () => {
     temporaryMemory();
     for (let i = 0; i < 30; i += 1)
       await createMemory({
@@ -169,7 +169,7 @@ const RECALL_QUERY = {
 };
 
 describe('recalling memories of a finding', () => {
-  it('names those of its pattern and those of its words, and no others', async () => {
+  it('returns only memories that match by pattern or by words', async () => {
     temporaryMemory();
     const linked = await createMemory({
       content: 'A firewall change.',
@@ -188,13 +188,13 @@ describe('recalling memories of a finding', () => {
     });
   });
 
-  it('stays quiet, and makes nothing, where there is no memory', async () => {
+  it('returns nothing and creates no file if there is no database', async () => {
     const { path } = temporaryMemory();
     expect(await recallMemories(RECALL_QUERY)).toEqual([]);
     expect(existsSync(path)).toBe(false);
   });
 
-  it('stays quiet where the memory cannot be read', async () => {
+  it('returns nothing if the database is unreadable', async () => {
     const { path } = temporaryMemory('notes.txt');
     writeFileSync(path, 'my notes, no database at all\n'.repeat(100));
     expect(await recallMemories(RECALL_QUERY)).toEqual([]);

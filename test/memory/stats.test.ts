@@ -9,7 +9,7 @@ const october = Date.parse('2026-10-05T10:00:00Z');
 const november = Date.parse('2026-11-22T10:00:00Z');
 
 describe('statistics', () => {
-  it('say that there is no memory', async () => {
+  it('report a missing database', async () => {
     temporaryMemory();
     expect(answerStats(await memoryStats(ALL))).toEqual({
       total: 0,
@@ -60,7 +60,7 @@ describe('statistics', () => {
     ]);
   });
 
-  it('keep to their span', async () => {
+  it('respect the time range', async () => {
     temporaryMemory();
     await createMemory({ content: 'one' }, october);
     await createMemory({ content: 'two' }, november);

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { onTestFinished } from 'vitest';
 import { closeMemory } from '../../src/memory/connection.ts';
 
-/** A folder for one test, and the file in it that the memory is kept in meanwhile. */
+/** Creates a temporary folder and keeps the memory in it for the current test. */
 export function temporaryMemory(name = 'memory.db'): { folder: string; path: string } {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-memory-')));
   const path = join(folder, name);

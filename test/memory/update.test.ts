@@ -15,7 +15,7 @@ const get = async (id: string) => {
 };
 
 describe('changing a memory', () => {
-  it('keeps what it was before', async () => {
+  it('records the previous values', async () => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'It was the network.', importance: 0.4 }, now);
     await updateMemory(
@@ -33,7 +33,7 @@ describe('changing a memory', () => {
     expect((await searchMemory({ query: 'disk', limit: 5 })).hits).toHaveLength(1);
   });
 
-  it('moves the status by outcome and evidence', async () => {
+  it('infers the status from outcome and evidence', async () => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'x', startedMs: now - HOUR_MS }, now);
     const steps = [
@@ -50,7 +50,7 @@ describe('changing a memory', () => {
     expect((await get(memory.id)).memory.ended_ms).toBe(now + HOUR_MS);
   });
 
-  it('lets a promoted working memory live', async () => {
+  it('removes the expiry of a promoted working memory', async () => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'Hypothesis: the disk', type: 'working' }, now);
     const { memory: after } = await updateMemory(
@@ -60,7 +60,7 @@ describe('changing a memory', () => {
     expect(after).toMatchObject({ type: 'episodic', expires_ms: undefined, ruled_out: ['the switch'] });
   });
 
-  it('counts how it served, and adds to its lists', async () => {
+  it('counts feedback and appends to lists', async () => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'x', ruledOut: ['a'], links: [{ to: 'split-brain' }] });
     await updateMemory({ id: memory.id, feedback: 'helped', note: 'same cause' });
@@ -99,7 +99,7 @@ describe('changing a memory', () => {
     expect((await get(memory.id)).history).toHaveLength(1);
   });
 
-  it('refuses a circle of successors', async () => {
+  it('refuses a cycle of successors', async () => {
     temporaryMemory();
     const a = await createMemory({ content: 'a' });
     const b = await createMemory({ content: 'b', supersedes: a.memory.id });

@@ -25,7 +25,7 @@ describe('migrations', () => {
     expect(MIGRATIONS.map(({ id }) => Number(id.slice(0, 4)))).toEqual(MIGRATIONS.map((_, i) => i + 1));
   });
 
-  it('make a sound database, once', () => {
+  it('create a valid database and are idempotent', () => {
     const db = connect(':memory:');
     expect(migrate(db)).toBe(SCHEMA_VERSION);
     expect(migrate(db)).toBe(SCHEMA_VERSION);
@@ -83,7 +83,7 @@ describe('the schema', () => {
     expect(() => insert(changes)).toThrow(/constraint|cannot store/i);
   });
 
-  it('takes a sound row, and an id only once', () => {
+  it('accepts a valid row and rejects a duplicate id', () => {
     expect(insert({}).changes).toBe(1);
     expect(() => insert({})).toThrow(/UNIQUE/);
   });

@@ -25,7 +25,7 @@ const search = (query: string) => searchMemory({ query, limit: 5 });
 const doctor = async () =>
   (await checkMemory()).map(({ ok, text }) => `${ok ? 'ok' : 'BAD'} ${text}`).join('\n');
 
-/** A memory with one entry, closed, changed by hand as a raw database. */
+/** Creates and closes a database with one memory, then applies `change` on a raw connection. */
 async function tamper(path: string, change: (db: Store['db']) => void): Promise<void> {
   await createMemory({ content: 'The quorum was lost.' });
   await closeMemory();
@@ -43,7 +43,7 @@ function damage(path: string, from = 0.3): void {
   writeFileSync(path, bytes);
 }
 
-describe('the place', () => {
+describe('the database location', () => {
   it('is DSDEBUG_DB, else in the data folder of the user', async () => {
     expect(await storeLocation({ DSDEBUG_DB: '/x/y.db' })).toEqual({ path: '/x/y.db', isDefault: false });
     const { path, isDefault } = await storeLocation({ DSDEBUG_DB: ' ' });
@@ -51,7 +51,7 @@ describe('the place', () => {
     expect(isDefault).toBe(true);
   });
 
-  it('is not opened to others', async () => {
+  it('is accessible only to its owner', async () => {
     const { path } = temporaryMemory();
     await createMemory({ content: 'x' });
     await closeMemory();
@@ -97,7 +97,7 @@ describe('a database', () => {
     expect(readdirSync(dirname(path))).toEqual(['memory.db']);
   });
 
-  it('that is no database, by a name of its own, is left as it is', async () => {
+  it('path that names an unrelated file is left unchanged', async () => {
     const { path } = temporaryMemory('notes.txt');
     writeFileSync(path, 'my notes\n');
     await expect(createMemory({ content: 'y' })).rejects.toThrow(/not a SQLite database and was not changed/);
@@ -128,7 +128,7 @@ describe('a database', () => {
 });
 
 describe('a damaged file', () => {
-  it('that is no database any more is set aside, and nothing is deleted', async () => {
+  it('with an invalid header is set aside, and nothing is deleted', async () => {
     const { path, folder } = temporaryMemory();
     const junk = 'this is not a database '.repeat(400);
     writeFileSync(path, junk);
@@ -144,7 +144,7 @@ describe('a damaged file', () => {
     expect(await doctor()).toMatch(/ok memory: .*check passed.*\nok memory: a damaged file was set aside/);
   });
 
-  it('with broken pages is set aside when it is met, and can be read for what is left', async () => {
+  it('with corrupt pages is set aside on detection and can be salvaged', async () => {
     const { path, folder } = temporaryMemory();
     for (let i = 0; i < 60; i += 1)
       await createMemory({ content: `Memory ${i} ${'of long things '.repeat(40)}` });
@@ -168,7 +168,7 @@ describe('a damaged file', () => {
     expect(readdirSync(folder).filter((name) => /\.corrupt-\w+$/.test(name))).toEqual([aside]);
   });
 
-  it('whose index alone is broken gets a new one', async () => {
+  it('gets a rebuilt index if only the index is corrupt', async () => {
     const { path } = temporaryMemory();
     await tamper(path, (db) => {
       db.pragma('writable_schema = ON');
@@ -183,7 +183,7 @@ describe('a damaged file', () => {
 });
 
 describe('a full disk', () => {
-  it('stores nothing, loses nothing, and says so', async () => {
+  it('fails the write with an error and loses no data', async () => {
     temporaryMemory();
     const first = await createMemory({ content: 'before the disk was full' });
     const db = (await readMemory((store) => store.db))?.value;
@@ -200,7 +200,7 @@ describe('a full disk', () => {
 });
 
 describe('the journal', () => {
-  it('is a write-ahead log where that works, else what the place allows', async () => {
+  it('is a write-ahead log where that works, else what the database location allows', async () => {
     const { path } = temporaryMemory();
     await createMemory({ content: 'x' });
     expect((await memoryStats({ sinceMs: 0, untilMs: 1 }))?.stats.store.journalMode).toBe('wal');
@@ -208,7 +208,7 @@ describe('the journal', () => {
     const db = connect(path);
     expect(chooseJournal(db)).toBe('wal');
     db.close();
-    // A database in memory can have no log in a file: the real thing where WAL is refused.
+    // An in-memory database really refuses WAL mode.
     expect(chooseJournal(connect(':memory:'))).toBe('memory');
   });
 });

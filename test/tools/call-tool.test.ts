@@ -44,7 +44,7 @@ describe('callTool', () => {
     expect(outcome).toEqual({ ok: false, message: 'the nodes are a↵## b' });
   });
 
-  it('hands on what the caller can mend in its own words', async () => {
+  it('passes on the message of a UserError', async () => {
     const outcome = await callTool(
       toolThat(() => Promise.reject(new UserError('no such file: x; try y'))),
       {},
@@ -53,7 +53,7 @@ describe('callTool', () => {
     expect(outcome).toEqual({ ok: false, message: 'no such file: x; try y' });
   });
 
-  it('admits a fault of its own, and keeps it for the log', async () => {
+  it('reports an internal error and keeps it for the log', async () => {
     const fault = new TypeError('x is undefined');
     const outcome = await callTool(
       toolThat(() => Promise.reject(fault)),

@@ -141,7 +141,7 @@ describe('a relative time in since', () => {
     const paths = write('recent.log', minutes(Date.now() - 30 * 60_000, 20));
     const first = await query({ paths, since: '1h', limit: 5 });
     expect(JSON.stringify(first.omissions)).toMatch(/"since":"\d{4}-/);
-    // The range in the cursor holds, as it must once the present has moved on.
+    // The cursor keeps its absolute range as the clock advances.
     const second = await query({ paths, since: '1s', limit: 5, cursor: first.next_cursor });
     expect([second.total, second.records.length]).toEqual([20, 5]);
   });

@@ -1,14 +1,14 @@
 import { stem } from './stem.ts';
 import { identifierParts, isStopWord, tokenize } from './words.ts';
 
-/** Most characters of a phrasing that are read, and most different words of a search. */
+/** Limits on the length of a phrasing and on the distinct words of a search. */
 const MAX_CHARS = 4000;
 const MAX_WORDS = 64;
-/** Part of an identifier: it says less than the whole. */
+/** A part of an identifier counts less than a whole word. */
 const PART_WEIGHT = 0.5;
 /**
- * Ranking costs as much as the memories that hold the words. The rarest words are looked up, up to this many memories in
- * all; in a large store the commonest, which tell least, are only counted where a rarer word led to.
+ * Ranking cost grows with the number of matches, so words are looked up rarest first until they match this many
+ * memories. The remaining, common words only affect the score of memories that a rarer word found.
  */
 const MAX_POSTINGS = 8_000;
 const MIN_WORDS = 3;
@@ -17,9 +17,9 @@ export interface QueryWord {
   stem: string;
   /** As the caller wrote it. */
   word: string;
-  /** How much it tells: inverse document frequency (Robertson and Spärck Jones, smoothed), less for parts of identifiers. */
+  /** Smoothed inverse document frequency (Robertson and Spärck Jones), reduced for parts of identifiers. */
   weight: number;
-  /** How many memories hold it. */
+  /** The number of memories that contain it. */
   documents: number;
 }
 
@@ -32,13 +32,13 @@ export interface SearchQuery {
   match: readonly string[];
 }
 
-/** How many memories there are, and how many hold a stem. */
+/** The total number of memories, and the number that contain a stem. */
 export interface Frequencies {
   total: number;
   documents(stem: string): number;
 }
 
-/** Reads phrasings into a search. A phrasing of stop words alone is taken as it stands. */
+/** Parses phrasings into a query. Stop words are kept if a phrasing has no other words. */
 export function readQuery(phrasings: readonly string[], frequencies: Frequencies): SearchQuery {
   const words = new Map<string, QueryWord>();
   const add = (word: string, weight: number): string => {
@@ -67,7 +67,7 @@ function rarity(documents: number, total: number): number {
   return Math.log(1 + (total - documents + 0.5) / (documents + 0.5));
 }
 
-/** The words to look up, the most telling first. */
+/** The words to look up, rarest first. */
 function wordsToMatch(words: readonly QueryWord[]): QueryWord[] {
   let postings = 0;
   return words
@@ -78,7 +78,7 @@ function wordsToMatch(words: readonly QueryWord[]): QueryWord[] {
     });
 }
 
-/** Words that people use for one another when they tell of distributed systems, one group a line. */
+/** Synonyms in descriptions of distributed systems, one group per line. */
 const GROUPS = `
 leader primary master elected coordinator active
 follower replica secondary standby slave
@@ -136,7 +136,7 @@ fail error broken refuse reject
 
 let synonymsByStem: Map<string, Set<string>> | undefined;
 
-/** The stems that may stand for a stem; ranking counts them for less than the word itself. */
+/** The synonyms of a stem, as stems. Ranking weighs them less than the word itself. */
 export function synonyms(word: string): Iterable<string> {
   synonymsByStem ??= readGroups();
   return synonymsByStem.get(word) ?? [];

@@ -4,27 +4,26 @@ import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
 import { stem } from './stem.ts';
 import { stemAll } from './words.ts';
 
-/** Weights of what speaks for a memory beside bm25: words that it holds at all, words that stand together, words like them. */
+/** Weights of the terms that are added to BM25: query words present, adjacent word pairs, and synonyms. */
 const COVERAGE = 1;
 const PAIR = 1;
 const SYNONYM = 0.7;
-/** Below this share of the best phrasing's telling words a match is weak. */
+/** A match is weak if it covers less than this weighted share of every phrasing. */
 const WEAK_SHARE = 0.34;
 
 export interface Ranked {
   seq: number;
-  /** 0..1: 1 where all words of one phrasing stand in it, together. */
+  /** 0..1; 1 if the memory contains all words of one phrasing in order. */
   score: number;
   weak: boolean;
-  /** The caller's words that it holds, the most telling first. */
+  /** The query words that the memory contains, by descending weight. */
   matched: QueryWord[];
   missing: QueryWord[];
 }
 
 /**
- * Puts candidates of the full-text index into their final order. bm25 prefers short texts that repeat a word; of two
- * near ties the one that holds more of what was asked, and holds it together, is the better answer. `boost` is what
- * is known of a memory beside its words; it multiplies.
+ * Reranks full-text matches. BM25 favors short texts that repeat a word, so coverage of the query and adjacency of
+ * its words are added. The result is multiplied by `boost`.
  */
 export function rank(
   candidates: readonly Candidate[],
@@ -73,7 +72,7 @@ function findTerms(candidate: Candidate, pairs: ReadonlyMap<string, number>): Fo
   return { stems: new Set([...inOrder, ...stemAll(parts)]), pairs: found };
 }
 
-/** Neighbouring words of the phrasings, with the weight of the two. */
+/** The adjacent word pairs of the phrasings, each with the mean weight of its words. */
 function queryPairs({ phrasings, words }: SearchQuery): Map<string, number> {
   const pairs = new Map<string, number>();
   for (const stems of phrasings) {
@@ -103,7 +102,7 @@ function synonymWeight(missing: readonly QueryWord[], stems: ReadonlySet<string>
   return weight;
 }
 
-/** What a memory would reach that holds a phrasing whole, once, in order. */
+/** The score of a memory that contains the whole phrasing once, in order. */
 function idealScore(stems: readonly string[], { words }: SearchQuery): number {
   const weights = [...new Set(stems)].map((key) => words.get(key)?.weight ?? 0);
   const all = weights.reduce((total, weight) => total + weight, 0);
@@ -126,7 +125,7 @@ function sum(words: readonly QueryWord[]): number {
 }
 
 const MONTH_MS = 30 * 86_400_000;
-/** What is known of a memory beside its words may move it this far and no farther: it reorders near ties. */
+/** Bounds of the metadata boost, so that it only reorders near ties. */
 const MIN_BOOST = 0.7;
 const MAX_BOOST = 1.3;
 const IMPORTANCE = 0.6;
@@ -135,8 +134,8 @@ const EFFECTIVENESS = 0.3;
 const REFUTED = 0.85;
 
 /**
- * How much importance, age, and having helped or misled count for a memory: a factor around 1. Effectiveness is the
- * share of times it helped, smoothed (Laplace), so that one word of praise is not the whole truth.
+ * A factor around 1 from importance, age, feedback and status. Effectiveness is the share of feedback that was
+ * positive, with Laplace smoothing so that a single vote has a limited effect.
  */
 export function metadataBoost(candidate: Candidate, nowMs: number): number {
   const ageMs = Math.max(0, nowMs - candidate.createdMs);
@@ -152,7 +151,7 @@ export function metadataBoost(candidate: Candidate, nowMs: number): number {
 const SNIPPET_CHARS = 180;
 const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
 
-/** The stretch of a text that holds most of the telling words, on one line; its beginning where none is in it. */
+/** The one-line excerpt with the greatest weight of query words, or the start of the text if it has none. */
 export function bestSnippet(text: string, weights: ReadonlyMap<string, number>): string {
   const flat = text.replace(/\s+/g, ' ').trim();
   if (flat.length <= SNIPPET_CHARS) return flat;

@@ -32,7 +32,7 @@ const STEP_3: readonly (readonly [string, string])[] = [
   ['ness', ''],
 ];
 const STEP_4 = 'ement ance ence able ible ment ant ent ism ate iti ous ive ize al er ic ou'.split(' ');
-/** SQLite leaves longer and shorter words as they are; bytes. */
+/** SQLite does not stem words outside this range of lengths, measured in bytes. */
 const MIN_CHARS = 3;
 const MAX_BYTES = 64;
 
@@ -40,8 +40,8 @@ const cache = new Map<string, string>();
 const MAX_CACHED = 50_000;
 
 /**
- * The stem of a folded word, by the algorithm of Porter ("An algorithm for suffix stripping", 1980) as the tokenizer
- * `porter` of SQLite's FTS5 has it, so that words counted here are those of the index.
+ * Stems a folded word exactly as the `porter` tokenizer of SQLite's FTS5 does, so that stems match the index. See
+ * Porter, "An algorithm for suffix stripping" (1980).
  */
 export function stem(word: string): string {
   let found = cache.get(word);

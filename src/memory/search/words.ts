@@ -1,6 +1,6 @@
 import { stem } from './stem.ts';
 
-/** Articles, prepositions of place and question words: they tell no memory from another. `after` and `before` often do. */
+/** Articles, prepositions of place and question words. `after` and `before` often matter, so they are kept. */
 const STOP = new Set(
   'a an the of in on at by for from to with into about and or as is are was were be been it its this that these those what which who whom whose when where why how do does did'.split(
     ' ',
@@ -24,14 +24,14 @@ export function stemAll(text: string): string[] {
   return tokenize(text).map(stem);
 }
 
-/** Whether a folded word says nothing in a search. */
+/** Expects a word that `tokenize` has folded. */
 export function isStopWord(word: string): boolean {
   return STOP.has(word);
 }
 
 /**
- * The parts of compound identifiers (`plan-sync` and `plan_sync` fall apart by themselves; `XMinioServer`, `etcd1` and
- * `ErrCompacted` do not), without repeats, folded.
+ * The distinct, folded parts of identifiers such as `XMinioServer`, `etcd1` and `ErrCompacted`. The tokenizer
+ * already splits `plan-sync` and `plan_sync`.
  */
 export function identifierParts(text: string): string[] {
   const parts = new Set<string>();

@@ -6,18 +6,18 @@ export interface Migration {
   sql: string;
 }
 
-/** All migrations, oldest first; the version of a database is how many of them it has seen. */
+/** All migrations, oldest first. A database's schema version is the number of migrations applied to it. */
 export const MIGRATIONS: readonly Migration[] = [memories];
 
 /** Marks a file as a memory of this program: `DSDB` in ASCII. */
 export const APPLICATION_ID = 0x44534442;
 
-/** The schema this program knows. */
+/** The newest schema version that this program supports. */
 export const SCHEMA_VERSION = MIGRATIONS.length;
 
 /**
- * Brings a database to the schema of this program, in one immediate transaction: of two processes that come at once
- * the second waits and finds nothing left to do. Leaves a newer schema alone; returns the version it finds or leaves.
+ * Migrates a database in one immediate transaction, so a concurrent process waits and then finds nothing to do.
+ * Leaves a newer schema unchanged. Returns the resulting schema version.
  */
 export function migrate(db: Database): number {
   if (schemaVersion(db) >= SCHEMA_VERSION) return schemaVersion(db);

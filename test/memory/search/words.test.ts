@@ -26,7 +26,7 @@ describe('words', () => {
     expect(identifierParts(text)).toEqual(parts);
   });
 
-  it('that tell nothing are articles, prepositions and question words, no others', () => {
+  it('are stop words only if they are articles, prepositions or question words', () => {
     for (const word of ['the', 'on', 'why']) expect(isStopWord(word)).toBe(true);
     for (const word of ['not', 'no', 'after', 'down', 'leader']) expect(isStopWord(word)).toBe(false);
   });
@@ -36,7 +36,7 @@ const TEXTS = ['patterns', 'reference', 'sessions'].map((name) =>
   fileURLToPath(new URL(`../../../${name}`, import.meta.url)),
 );
 
-/** Every different word of our own documents and of the logs in them. */
+/** The distinct words of the project's documents and sample logs. */
 function words(): string[] {
   const found = new Set<string>();
   for (const folder of TEXTS) {
