@@ -1,7 +1,7 @@
 import type { Change, DigestInput, NodeLog, Reference } from '../changes/change.ts';
 import { parseKeptSample, parseSample } from '../changes/record-text.ts';
 import { formatQuantity } from '../changes/values.ts';
-import type { Pending } from '../facts/pending-record.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { Episode, Variant } from '../scan/variants.ts';
 import { groupBy } from '../statistics/collections.ts';
@@ -16,9 +16,9 @@ export function digestInput(
 ): DigestInput {
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
   const factsOf = groupBy(built.input.facts, ({ node }) => node);
-  const nodes = [...built.collectors].map(([node, { activity, kinds }]): NodeLog => {
-    const records = new Map<number, Pending[]>();
-    for (const [id, { kept }] of kinds)
+  const nodes = [...built.collectors].map(([node, { activity, templates }]): NodeLog => {
+    const records = new Map<number, KeptRecord[]>();
+    for (const [id, { kept }] of templates)
       records.set(finalId(id), [...(records.get(finalId(id)) ?? []), ...kept]);
     for (const kept of records.values()) kept.sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
     return {
@@ -112,7 +112,7 @@ function templateAt(
   template: string,
 ): Pick<Change, 'sample' | 'templateId' | 'count'> {
   for (const { facts, files } of streams.values()) {
-    for (const [id, { kept, count }] of files.has(file) ? facts.kinds : []) {
+    for (const [id, { kept, count }] of files.has(file) ? facts.templates : []) {
       const record = kept.find((each) => each.file === file && each.event.line === line);
       if (record !== undefined)
         return { sample: parseKeptSample(record), templateId: miner.resolve(id), count };

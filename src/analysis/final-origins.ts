@@ -23,7 +23,7 @@ export function finalOrigins({ origins, miner, streams }: LogScan): Map<number, 
       final.set(key, { streams: new Set(), rates: [], isProblem: false, ...origin });
   }
   for (const [key, stream] of streams)
-    for (const [id, { level, rate }] of factCollectors(stream).flatMap(({ kinds }) => [...kinds])) {
+    for (const [id, { level, rate }] of factCollectors(stream).flatMap(({ templates }) => [...templates])) {
       const origin = final.get(miner.resolve(id));
       if (origin === undefined) continue;
       origin.streams.add(key);

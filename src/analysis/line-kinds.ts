@@ -1,7 +1,7 @@
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { type ClusterEvidence, factsOf } from '../evidence/evidence.ts';
 import { SUSTAINED_MS } from '../evidence/time.ts';
-import type { Kind } from '../facts/kind.ts';
+import type { TemplateStats } from '../facts/template-stats.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type FinalOrigin, finalOrigins } from './final-origins.ts';
@@ -44,8 +44,8 @@ export function lineKinds(
   );
   const calmMs = input.startMs + SUSTAINED_MS;
   const later = new Set<number>();
-  for (const [node, { kinds }] of collectors)
-    for (const [id, kind] of kinds)
+  for (const [node, { templates }] of collectors)
+    for (const [id, kind] of templates)
       if (timesOf(kind).some((timeMs) => !isPlanned(node, timeMs))) later.add(scan.miner.resolve(id));
   return scan.miner.templates().flatMap(({ id, text, count }) => {
     const origin = origins.get(id);
@@ -80,9 +80,9 @@ function complaintsOf({ observations }: ClusterEvidence): Set<number> {
 }
 
 /** Times at which a kind was written, to the precision of its histogram: after each pause, and last. */
-function timesOf({ openings, rate }: Kind): number[] {
+function timesOf({ afterPauses, rate }: TemplateStats): number[] {
   return [
-    ...openings.flatMap(({ timeMs }) => timeMs ?? []),
+    ...afterPauses.flatMap(({ timeMs }) => timeMs ?? []),
     ...(rate.length > 0 ? [rate.startOf(rate.length - 1)] : []),
   ];
 }

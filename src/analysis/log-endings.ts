@@ -81,5 +81,5 @@ function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsM
 function wasBusy(activity: Activity): boolean {
   const { firstMs = 0, lastMs = 0 } = activity;
   const spanMs = lastMs - firstMs;
-  return spanMs >= BUSY.ms && activity.busyStretches(firstMs, lastMs, spanMs / 10).busy >= BUSY.stretches;
+  return spanMs >= BUSY.ms && activity.activeWindows(firstMs, lastMs, spanMs / 10).busy >= BUSY.stretches;
 }

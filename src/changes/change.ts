@@ -1,5 +1,5 @@
 import type { Fact } from '../facts/fact.ts';
-import type { Pending } from '../facts/pending-record.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
 import type { RecordSample, Variant } from '../scan/variants.ts';
 
 /** The digest's input for one node. */
@@ -15,7 +15,7 @@ export interface NodeLog {
   /** How many records it wrote. */
   count: number;
   /** The first records of each template, by final template id. */
-  records: ReadonlyMap<number, readonly Pending[]>;
+  records: ReadonlyMap<number, readonly KeptRecord[]>;
   /** The facts that the scan derived from its rates and numbers. */
   facts: readonly Fact[];
 }

@@ -31,8 +31,8 @@ export function surges({ nodes, finalId, phaseOf }: DigestInput): Change[] {
       };
       if (fact.kind === 'bad-requests') {
         const before = fact.usualShare === undefined ? 'unknown' : percent(fact.usualShare);
-        const field = fact.trouble === 'slow' ? 'slow requests' : 'failed requests';
-        const severity = fact.trouble === 'slow' || fact.trouble === 'rejected' ? 'warning' : 'error';
+        const field = fact.problem === 'slow' ? 'slow requests' : 'failed requests';
+        const severity = fact.problem === 'slow' || fact.problem === 'rejected' ? 'warning' : 'error';
         const value = { field, before, during: percent(count / fact.among) };
         return [{ ...common, severity, templateId: undefined, value }];
       }

@@ -1,5 +1,5 @@
 import type { Excerpt } from '../facts/excerpt.ts';
-import type { Pending } from '../facts/pending-record.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
 import { createEvent } from '../logs/formats/format.ts';
 import { roleOfKey } from '../logs/formats/json/keys.ts';
 import { eventsOfText } from '../logs/read-events.ts';
@@ -87,7 +87,7 @@ export function parseSample({ file, line, timeMs, text }: Excerpt): RecordSample
 export function parseKeptSample({
   file,
   event: { line, timeMs, raw, message, fields },
-}: Pending): RecordSample {
+}: KeptRecord): RecordSample {
   return { ...parseSample({ file, line, timeMs, text: raw }), message, fields };
 }
 

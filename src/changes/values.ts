@@ -1,7 +1,7 @@
 import type { Fact } from '../facts/fact.ts';
-import { toValue } from '../facts/field-value.ts';
-import type { Pending } from '../facts/pending-record.ts';
-import { scanFields } from '../facts/text-fields.ts';
+import { scanFields } from '../facts/fields/text-fields.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
+import { toValue } from '../facts/fields/values.ts';
 import type { Quantity } from '../logs/quantity.ts';
 import { maskSecrets } from '../safety/mask-secrets.ts';
 import { REDACTED } from '../safety/secrets/redaction.ts';
@@ -14,7 +14,7 @@ type Value = Quantity | string;
 
 /** A record with the values of its fields. */
 interface Row {
-  record: Pending;
+  record: KeptRecord;
   values: Map<string, Value>;
 }
 
@@ -101,7 +101,7 @@ function sampleEvenly<Item>(items: readonly Item[], limit: number): readonly Ite
   return items.filter((_, i) => Math.floor(i * step) > Math.floor((i - 1) * step));
 }
 
-function toRow(record: Pending): Row {
+function toRow(record: KeptRecord): Row {
   const values = new Map<string, Value>();
   scanFields(record.event.message, {
     number: (name, value, unit) => values.set(name, { value, unit }),

@@ -1,8 +1,9 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import type { Said } from '../facts/excerpt.ts';
-import { isRequestName, isWaitName } from '../facts/field-role.ts';
-import { isStalled, type Pace } from '../facts/flows/queue.ts';
+import { isStalled } from '../facts/cross-stream/queues.ts';
+import type { StreamExcerpt } from '../facts/excerpt.ts';
+import type { Pace } from '../facts/fact.ts';
+import { isRequestName, isWaitName } from '../facts/fields/names.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
@@ -35,11 +36,11 @@ const SLOW_SHARE = 0.8;
 const ERRORS_PER_MESSAGE = 0.7;
 
 /** Whether the messages only seem to be unprocessed. */
-function isArtifact({ fate, field, cameFurther }: Queue): boolean {
+function isArtifact({ outcome, field, reachedDownstream }: Queue): boolean {
   // A request that ends early never reaches the later services, and is not lost.
-  if (fate === 'lost') return isRequestName(field);
+  if (outcome === 'lost') return isRequestName(field);
   // Later stages have messages that the consumer's log lacks: that log was collected earlier.
-  return fate === 'growing' && cameFurther;
+  return outcome === 'growing' && reachedDownstream;
 }
 
 function explainQueue(timeline: ClusterTimeline, queue: Queue): Candidate {
@@ -61,7 +62,7 @@ function explainQueue(timeline: ClusterTimeline, queue: Queue): Candidate {
       features: { sameMessage: queue.stuckAt !== undefined },
       caveats: { nonspecific: queue.stuckAt === undefined },
     };
-  if (queue.fate === 'lost') return as('message-loss', 'skipped');
+  if (queue.outcome === 'lost') return as('message-loss', 'skipped');
   return isStopped && !queue.isFlood
     ? as('throughput-collapse', 'stalled-consumer')
     : as('message-delay', 'backlog');
@@ -79,7 +80,7 @@ function measureQueue(
   queue: Queue,
   paces: readonly Pace[],
 ): Omit<Candidate, 'pattern'> {
-  const { startMs, endMs, untilMs, fate, depth, isFlood, longestWaitMs } = queue;
+  const { startMs, endMs, untilMs, outcome, depth, isFlood, longestWaitMs } = queue;
   const consumers = nodesNamed(
     timeline,
     paces.map(({ stream }) => stream),
@@ -100,16 +101,16 @@ function measureQueue(
     expected: sumOf('expected'),
     wait: longestWaitMs,
     usualWait: queue.usualWaitMs,
-    drained: fate === 'drained' ? untilMs : undefined,
+    drained: outcome === 'drained' ? untilMs : undefined,
     tries: queue.stuckAt?.tries,
   };
   return {
     message: { id: 'backlog', data },
     culprits: consumers,
-    affected: [...senders, ...nodesNamed(timeline, queue.behind)],
-    interval: { startMs, endMs: fate === 'growing' ? undefined : endMs },
+    affected: [...senders, ...nodesNamed(timeline, queue.downstream)],
+    interval: { startMs, endMs: outcome === 'growing' ? undefined : endMs },
     evidence: [
-      ...queue.undone.flatMap((line) => citeSaid(timeline, line, WEIGHT.key, 'sent, never processed')),
+      ...queue.unprocessed.flatMap((line) => citeSaid(timeline, line, WEIGHT.key, 'sent, never processed')),
       ...pairs.flatMap(([, processed]) => citeSaid(timeline, processed, WEIGHT.key)),
     ],
     pairs,
@@ -120,10 +121,10 @@ function measureQueue(
       slowerHandler: factsOf(timeline, 'latency-shift').some(
         (shift) => consumers.includes(shift.node) && !isWaitName(shift.field) && overlap(shift, queue),
       ),
-      absorbedBurst: isFlood && fate === 'drained',
-      logEndsEarly: fate === 'growing' && consumers.every(endsEarly),
+      absorbedBurst: isFlood && outcome === 'drained',
+      logEndsEarly: outcome === 'growing' && consumers.every(endsEarly),
       duringMaintenance:
-        fate !== 'growing' &&
+        outcome !== 'growing' &&
         consumers.every((node) => isInMaintenance(timeline.maintenance, node, (startMs + endMs) / 2)),
     },
     // A consumer falls behind in any fault of its own, of its broker or of a dependency.
@@ -154,7 +155,7 @@ function retriesAtHead(
 
 function citeSaid(
   timeline: ClusterTimeline,
-  { stream, ...line }: Said,
+  { stream, ...line }: StreamExcerpt,
   weight: number,
   note?: string,
 ): EvidenceLine[] {

@@ -1,7 +1,7 @@
 import { type FactOf, factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation, ObservationFilter } from '../evidence/observation.ts';
 import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
-import { isIdName } from '../facts/field-role.ts';
+import { isIdName } from '../facts/fields/names.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -181,8 +181,8 @@ const MIN_CLASHES = 2;
 
 /** Two updates of one key start from the same value, so the second overwrites the first. */
 function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): Candidate[] {
-  const { node, clashes, keyField, beforeField, writers, excerpts } = fact;
-  if (clashes < MIN_CLASHES) return [];
+  const { node, conflicts, keyField, beforeField, writers, excerpts } = fact;
+  if (conflicts < MIN_CLASHES) return [];
   const evidence = excerpts.flatMap((line, i) =>
     citeLine(line, nodesNamed(timeline, [writers?.[i]])[0] ?? node, WEIGHT.key),
   );
@@ -190,15 +190,15 @@ function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): 
     {
       ...fromFact(fact, ['one update', 'starts from the same value as']),
       pattern: 'lost-update',
-      message: { id: 'racing-updates', data: { clashes, key: keyField, field: beforeField } },
+      message: { id: 'racing-updates', data: { clashes: conflicts, key: keyField, field: beforeField } },
       culprits: distinct(evidence.map((line) => line.node)),
       evidence,
-      support: clashes,
+      support: conflicts,
       features: {
-        many: ramp(clashes, MIN_CLASHES, 10),
+        many: ramp(conflicts, MIN_CLASHES, 10),
         rolledBack: factsOf(timeline, 'bad-requests').some(
           (bad) =>
-            bad.node === node && bad.trouble === 'error' && overlap(bad, fact) && bad.count >= clashes / 2,
+            bad.node === node && bad.problem === 'error' && overlap(bad, fact) && bad.count >= conflicts / 2,
         ),
         redelivered: isRedelivery(timeline, fact),
         acrossRestart: isAcrossRestart(timeline, fact),
@@ -213,7 +213,7 @@ function isRedelivery(timeline: ClusterTimeline, fact: FactOf<'same-before'>): b
     fact.beforeField === fact.afterField &&
     factsOf(timeline, 'duplicate').some(
       ({ node, templateId, field, extra }) =>
-        node === fact.node && templateId === fact.templateId && isIdName(field) && extra >= fact.clashes,
+        node === fact.node && templateId === fact.templateId && isIdName(field) && extra >= fact.conflicts,
     )
   );
 }

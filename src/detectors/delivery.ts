@@ -2,7 +2,7 @@ import { type FactOf, factsOf, type NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { GENERIC_FAILURE } from '../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
-import { isIdName, isRequestName, isWaitName } from '../facts/field-role.ts';
+import { isIdName, isRequestName, isWaitName } from '../facts/fields/names.ts';
 import { lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers } from '../topology/node.ts';
@@ -99,14 +99,14 @@ function repeatedIds(timeline: ClusterTimeline, fact: FactOf<'duplicate'>): Cand
 
 /** Values are missing from a sequence that normally has no gaps. */
 function sequenceGap(timeline: ClusterTimeline, fact: FactOf<'sequence-hole'>): Candidate[] {
-  const { node, missing, seen, field, sentBy, startMs } = fact;
+  const { node, missing, received, field, sentBy, startMs } = fact;
   if (missing < MIN_IDS || lacksLogLines(timeline, fact)) return [];
   const logStartMs = timeline.activity.get(node)?.firstMs ?? timeline.startMs;
   return [
     {
       ...fromFact(fact),
       pattern: 'message-loss',
-      message: { id: 'sequence-gap', data: { missing, total: seen + missing, field, sender: sentBy } },
+      message: { id: 'sequence-gap', data: { missing, total: received + missing, field, sender: sentBy } },
       affected: nodesNamed(timeline, [sentBy]),
       support: missing,
       features: {
@@ -128,7 +128,7 @@ function lacksLogLines(timeline: ClusterTimeline, { node, field, sentBy }: FactO
 
 /** IDs of one template never appear in the template that normally follows it. */
 function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'missing-answer'>): Candidate[] {
-  const { node, missing, field, sent, ofSender, startMs, endMs } = fact;
+  const { node, missing, field, sent, isSenderSpecific, startMs, endMs } = fact;
   if (missing < MIN_IDS || isDuringBacklog(timeline, fact)) return [];
   const base = fromFact(fact);
   const senders = nodesNamed(timeline, [sent.stream]);
@@ -138,9 +138,9 @@ function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'missing-answer'>)
       pattern: 'message-loss',
       message: {
         id: 'unhandled',
-        data: { receiver: node, senders, missing, total: sent.ids, field, ofSender },
+        data: { receiver: node, senders, missing, total: sent.ids, field, ofSender: isSenderSpecific },
       },
-      culprits: ofSender && senders.length > 0 ? senders : [node],
+      culprits: isSenderSpecific && senders.length > 0 ? senders : [node],
       affected: [node, ...senders],
       evidence: base.evidence.map((line) => ({ ...line, note: `never reached ${node.name}` })),
       support: missing,
@@ -184,7 +184,7 @@ function outOfOrder(timeline: ClusterTimeline, fact: FactOf<'out-of-order'>): Ca
 
 /** The time between the sender's and the receiver's line for an ID is much longer than usual. */
 function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'late-transfer'>): Candidate[] {
-  const { node, from, field, usualMs, lateMs, count, ofSender, startMs, endMs } = fact;
+  const { node, from, field, usualMs, lateMs, count, isSenderSpecific, startMs, endMs } = fact;
   if (isDuringBacklog(timeline, fact)) return [];
   const senders = nodesNamed(timeline, [from]);
   const isSameTime = (other: NodeFact): boolean => other.node === node && overlap(other, fact);
@@ -196,13 +196,13 @@ function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'late-transfer'>):
         id: 'late-arrivals',
         data: { receiver: node, from, usual: Math.max(0, usualMs), late: lateMs, count },
       },
-      culprits: ofSender && senders.length > 0 ? senders : [node],
+      culprits: isSenderSpecific && senders.length > 0 ? senders : [node],
       affected: [node, ...senders],
       support: count,
       features: {
         delay: ramp(lateMs, SAME_MOMENT_MS, MIN_OUTAGE_MS),
         sustained: ramp(endMs - startMs, MIN_OUTAGE_MS, QUIET_GAP_MS),
-        oneSender: ofSender,
+        oneSender: isSenderSpecific,
         betweenPeers: senders.some((sender) => arePeers(sender, node)),
         requestIds: isRequestName(field),
         // A receiver logs a message when it is done with it, so its own processing time looks like a delay.
@@ -234,7 +234,7 @@ function failuresDuring(timeline: ClusterTimeline, fact: NodeFact): number {
   const bursts = factsOf(timeline, 'burst').filter(
     ({ node, level }) => node === fact.node && level === 'error',
   );
-  return [...requests.filter(({ trouble }) => trouble === 'error'), ...bursts]
+  return [...requests.filter(({ problem }) => problem === 'error'), ...bursts]
     .filter((failed) => overlap(failed, fact))
     .reduce((sum, { count }) => sum + count, 0);
 }

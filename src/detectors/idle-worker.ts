@@ -1,6 +1,6 @@
 import { CLOCK_TOLERANCE_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
 import { excerptOf } from '../facts/excerpt.ts';
-import type { Attempt, WorkerPool } from '../facts/tasks/worker-pools.ts';
+import type { Attempt, WorkerPool } from '../facts/tasks.ts';
 import { distinct } from '../statistics/collections.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';

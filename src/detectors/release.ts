@@ -128,7 +128,7 @@ function failuresOf(episode: Episode, count: number): Failures {
 /** Periods in which an access log shows unusually many error responses. */
 function failedRequests(timeline: ClusterTimeline): Failures[] {
   return [...factsOf(timeline, 'bad-requests'), ...factsOf(timeline, 'bad-route')]
-    .filter(({ trouble }) => trouble === 'error' || trouble === 'rejected')
+    .filter(({ problem }) => problem === 'error' || problem === 'rejected')
     .map((fact) => ({
       kind: 'other',
       nodes: [fact.node],

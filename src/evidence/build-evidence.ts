@@ -1,5 +1,5 @@
 import { FactCollector } from '../facts/fact-collector.ts';
-import { taskLedger } from '../facts/tasks/task-ledger.ts';
+import { taskLedger } from '../facts/tasks.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
@@ -124,7 +124,6 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined): Collec
     observations,
     wrongClocks: [],
     facts: nodeFacts(written, startMs, endMs),
-    usualRequests: new Map([...written].map(([node, { requests }]) => [node, requests.usual()])),
     serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
     callGraph: callGraph(written),
     tasks: taskLedger([...collectors.values()]),
@@ -149,7 +148,7 @@ function serviceRecords(
     const span = { startMs: own?.keptFromMs ?? startMs, endMs: own?.lastMs ?? endMs };
     const parts = splitBaseline(excerpts, streams, logs.catalogue, span);
     const starts = streams.map(({ facts }) =>
-      facts.activity.tellsTimes ? facts.activity.firstMs : undefined,
+      facts.activity.hasTimestamps ? facts.activity.firstMs : undefined,
     );
     const firstMs = extreme(Math.min, starts);
     baseline.push({ observer, firstMs, excerpts: parts.baseline });

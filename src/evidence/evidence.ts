@@ -1,7 +1,6 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Fact } from '../facts/fact.ts';
-import type { UsualRequest } from '../facts/requests/request-track.ts';
-import type { TaskLedger } from '../facts/tasks/task-ledger.ts';
+import type { TaskLedger } from '../facts/tasks.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { Node } from '../topology/node.ts';
 import type { Observation } from './observation.ts';
@@ -21,8 +20,6 @@ export interface ClusterEvidence {
   /** In time order. */
   readonly observations: readonly Observation[];
   readonly facts: readonly NodeFact[];
-  /** The typical request of each node that logs request durations. */
-  readonly usualRequests: ReadonlyMap<Node, UsualRequest | undefined>;
   /** The nodes that log the requests which they serve. */
   readonly serving: ReadonlySet<Node>;
   /** The direct callees of each node according to request logs, in call order. */

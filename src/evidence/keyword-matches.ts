@@ -1,8 +1,8 @@
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
-import type { FurtherLine } from '../facts/further-lines.ts';
-import type { Kind } from '../facts/kind.ts';
-import type { Row } from '../facts/pending-record.ts';
+import type { RecordData } from '../facts/fields/values.ts';
+import type { ContinuationLine } from '../facts/stack-traces.ts';
+import type { TemplateStats } from '../facts/template-stats.ts';
 import { isProblem } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
@@ -45,10 +45,10 @@ export function keywordExcerpts(
   const matchesOf = keywordMatcher(hints, vocabulary.matcher);
   const texts = new Map(miner.templates().map(({ id, text }) => [id, stripExceptionClass(text)]));
   const isNew = noveltyTest(phrases, signals);
-  return [...collectors].map(([observer, { kinds, activity }]) => ({
+  return [...collectors].map(([observer, { templates, activity }]) => ({
     observer,
     firstMs: activity.firstMs,
-    excerpts: rarestTemplates(kinds).flatMap(([templateId, kind]) =>
+    excerpts: rarestTemplates(templates).flatMap(([templateId, kind]) =>
       sampleLines(kind, texts.get(templateId) ?? '').flatMap(({ excerpt, words }) => {
         const matches = matchesOf(words, excerpt.text, kind).filter((match) => isNew(excerpt, match));
         if (matches.length === 0 || excerpt.timeMs === undefined || quotedDataStart(excerpt.text) >= 0)
@@ -116,12 +116,12 @@ const EXCERPT_DEFAULTS = {
   previous: undefined,
 };
 
-function rarestTemplates(kinds: ReadonlyMap<number, Kind>): [number, Kind][] {
+function rarestTemplates(kinds: ReadonlyMap<number, TemplateStats>): [number, TemplateStats][] {
   let records = 0;
   return [...kinds]
     .sort(([, a], [, b]) => a.count - b.count)
-    .filter(([, { kept, count, openings }]) => {
-      records += kept.length === count ? Math.min(count, MAX_PER_TEMPLATE) : openings.length;
+    .filter(([, { kept, count, afterPauses }]) => {
+      records += kept.length === count ? Math.min(count, MAX_PER_TEMPLATE) : afterPauses.length;
       return records <= MAX_RECORDS;
     });
 }
@@ -133,7 +133,7 @@ function momentOf({ file, timeMs }: { file: string; timeMs?: number | undefined 
 
 /** A line and the text in which to look for keywords. */
 interface SampledLine {
-  excerpt: Excerpt | FurtherLine;
+  excerpt: Excerpt | ContinuationLine;
   words: string;
 }
 
@@ -143,10 +143,10 @@ const MAX_PER_TEMPLATE = 100;
 const EXCEPTION_CLASS = /^\s{0,8}[\w.:]{1,140}: /;
 
 /** A sample of a template's first lines and continuation lines. `template` is its text. */
-function sampleLines(kind: Kind, template: string): SampledLine[] {
+function sampleLines(kind: TemplateStats, template: string): SampledLine[] {
   return [
     ...sampleRecords(kind, template),
-    ...kind.further.map((excerpt) => ({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') })),
+    ...kind.continuations.map((excerpt) => ({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') })),
   ];
 }
 
@@ -154,8 +154,8 @@ function sampleLines(kind: Kind, template: string): SampledLine[] {
  * Evenly spaced records with their own text, if all were kept. Otherwise the first record after each gap, with the
  * template's text.
  */
-function sampleRecords({ kept, count, openings }: Kind, template: string): SampledLine[] {
-  if (kept.length < count) return openings.map((excerpt) => ({ excerpt, words: template }));
+function sampleRecords({ kept, count, afterPauses }: TemplateStats, template: string): SampledLine[] {
+  if (kept.length < count) return afterPauses.map((excerpt) => ({ excerpt, words: template }));
   const stride = Math.ceil(count / MAX_PER_TEMPLATE);
   const taken = kept.filter((_, i) => i % stride === 0);
   const thrown = taken.map(({ event }) => thrownWords(event));
@@ -177,7 +177,7 @@ const shapeOf = (words: string): string => words.replace(/\d+/g, '');
 const REASONS = ['err', 'error', 'reason', 'cause'];
 
 /** The message and the reason fields of a record, without logger and thread names. */
-function wordsOf({ message, fields }: Row): string {
+function wordsOf({ message, fields }: RecordData): string {
   return [
     message,
     ...REASONS.map((name) => fields?.[name]).filter((value) => typeof value === 'string'),
@@ -185,7 +185,7 @@ function wordsOf({ message, fields }: Row): string {
 }
 
 /** The message of the error object in a structured record, or an empty string. */
-function thrownWords({ fields }: Row): string {
+function thrownWords({ fields }: RecordData): string {
   const error = fields?.err ?? fields?.error ?? fields?.exception;
   const hasMessage = typeof error === 'object' && error !== null && 'message' in error;
   return hasMessage && typeof error.message === 'string' ? error.message : '';
@@ -214,7 +214,7 @@ const LOCK_SIGNAL = 'lock-wait';
 function keywordMatcher(
   hints: Catalogue['hints'],
   matcher: SignalMatcher,
-): (words: string, line: string, kind: Kind) => KeywordMatch[] {
+): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
   const hintIn = hintMatcher(
     hints.filter(({ signal }) => signal !== TIMER_SIGNAL && !START_SIGNALS.has(signal)),
   );

@@ -16,7 +16,7 @@ export function activityOf(
   kept: Coverage,
 ): [Node, NodeActivity][] {
   const { firstMs, lastMs } = activity;
-  if (firstMs === undefined || lastMs === undefined || !activity.tellsTimes) return [];
+  if (firstMs === undefined || lastMs === undefined || !activity.hasTimestamps) return [];
   const count = (fromMs: number, toMs: number): number => Math.round(activity.countBetween(fromMs, toMs));
   const lastBefore = (ms: number): number | undefined => {
     if (ms < firstMs) return undefined;

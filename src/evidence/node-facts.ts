@@ -1,10 +1,9 @@
-import { crossStreamFacts } from '../facts/compare-streams.ts';
-import { dropSharedCounts } from '../facts/drop-shared-counts.ts';
+import { crossStreamFacts } from '../facts/cross-stream/compare-streams.ts';
+import { dropPerClientIds, isSharedCounter } from '../facts/cross-stream/counters.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
-import { isSharedCounter } from '../facts/is-shared-counter.ts';
-import { nestedCalls } from '../facts/requests/nested-calls.ts';
 import type { RequestLog } from '../facts/requests/request-log.ts';
-import type { Span } from '../facts/requests/request-spans.ts';
+import type { Span } from '../facts/requests/spans.ts';
+import { nestedCalls } from '../facts/requests/spans.ts';
 import { isProblem } from '../logs/event.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { baseName, instancesCalled } from '../topology/names.ts';
@@ -18,7 +17,7 @@ export function nodeFacts(
   endMs: number,
 ): NodeFact[] {
   const all = [...collectors.values()];
-  dropSharedCounts(all);
+  dropPerClientIds(all);
   const byName = new Map([...collectors.keys()].map((node) => [node.name, node]));
   const single = [...collectors].flatMap(([node, collector]) =>
     collector
@@ -81,13 +80,15 @@ export function hasOnlyErrors(nodes: readonly FactCollector[]): boolean {
   const records = count(({ activity }) => activity.total);
   if (records < MIN_RECORDS) return false;
   const problems = count(({ activity }) => activity.warnings + activity.errors);
-  const levelless = count(({ activity }) => activity.levelless);
+  const levelless = count(({ activity }) => activity.withoutLevel);
   const isByLevel = problems + levelless === records && levelless <= records * MAX_LEVELLESS_SHARE;
-  return isByLevel || (nodes.some(({ kinds }) => kinds.size >= MIN_TEMPLATES) && nodes.every(looksGrepped));
+  return (
+    isByLevel || (nodes.some(({ templates }) => templates.size >= MIN_TEMPLATES) && nodes.every(looksGrepped))
+  );
 }
 
-function looksGrepped({ kinds }: FactCollector): boolean {
-  return [...kinds.values()].every(
+function looksGrepped({ templates }: FactCollector): boolean {
+  return [...templates.values()].every(
     ({ level, kept }) =>
       isProblem(level) ||
       kept.every(({ event }) => GREP_TERMS.test(event.message + JSON.stringify(event.fields ?? ''))),

@@ -1,5 +1,5 @@
-import { WARM_UP } from '../facts/column-set.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
+import { WARM_UP } from '../facts/fields/column-set.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -57,7 +57,7 @@ export function identifyNodes(
     const stream = scan.streams.get(key);
     // System logs look the same on a database's machine and on those of its clients.
     if (stream === undefined || stream.programs.isSystemOnly) return [];
-    return [...stream.facts.kinds.keys()].map((id) => scan.miner.resolve(id));
+    return [...stream.facts.templates.keys()].map((id) => scan.miner.resolve(id));
   };
   const errorsOf = (key: string): string[] =>
     (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
@@ -113,8 +113,8 @@ function describeNodes(
 }
 
 /** The first lines of each frequent template. */
-function firstLines({ kinds }: FactCollector): string[] {
-  return [...kinds.values()].flatMap(({ kept }) =>
+function firstLines({ templates }: FactCollector): string[] {
+  return [...templates.values()].flatMap(({ kept }) =>
     kept.length < WARM_UP ? [] : kept.slice(0, WARM_UP).map(({ event }) => event.raw),
   );
 }
@@ -159,8 +159,8 @@ const MAX_TEMPLATES = 60;
 
 /** The known server that wrote some logs, by its signatures. */
 function detectServer(streams: readonly StreamScan[]): string | undefined {
-  const kinds = streams.flatMap(({ facts }) => [...facts.kinds.values()]).slice(0, MAX_TEMPLATES);
+  const kinds = streams.flatMap(({ facts }) => [...facts.templates.values()]).slice(0, MAX_TEMPLATES);
   return serverBySignature(
-    kinds.flatMap(({ kept, openings }) => kept[0]?.event.raw ?? openings[0]?.text ?? []),
+    kinds.flatMap(({ kept, afterPauses }) => kept[0]?.event.raw ?? afterPauses[0]?.text ?? []),
   );
 }

@@ -52,7 +52,7 @@ export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): r
 function isHeartbeatLog({ facts: { activity }, hints }: StreamScan, endMs: number): boolean {
   const { firstMs = 0, lastMs = 0, timed, errors, warnings } = activity;
   if (timed < MIN_RECORDS || errors + warnings > 0 || hints.addresses.size > 0) return false;
-  const { busy, all } = activity.busyStretches(firstMs, endMs, (SILENCE_GAPS * (lastMs - firstMs)) / timed);
+  const { busy, all } = activity.activeWindows(firstMs, endMs, (SILENCE_GAPS * (lastMs - firstMs)) / timed);
   return all > 0 && busy === all;
 }
 

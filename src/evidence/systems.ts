@@ -1,7 +1,6 @@
 import { basename, dirname } from 'node:path/posix';
 import type { StreamScan } from '../scan/stream-scan.ts';
-import { groupBy } from '../statistics/collections.ts';
-import { componentsOf } from '../statistics/components-of.ts';
+import { connectedComponents, groupBy } from '../statistics/collections.ts';
 import { referToEachOther } from '../topology/clusters.ts';
 import type { Node } from '../topology/node.ts';
 import { protocolCalledIn } from '../topology/products.ts';
@@ -75,7 +74,7 @@ function relatedGroups(input: ClusterEvidence, streamsOf: StreamsOf): Node[][] {
       before = before && other ? joined(before, one) : one;
     }
   }
-  return componentsOf(input.nodes, links);
+  return connectedComponents(input.nodes, links);
 }
 
 /** The nodes that share each feature: a cluster, a machine, an address or a mentioned node. */

@@ -14,24 +14,24 @@ export interface Excerpt {
 }
 
 /** A line with the stream that wrote it. */
-export type Said = Excerpt & { stream: string };
+export type StreamExcerpt = Excerpt & { stream: string };
 
 /** Two records that show a fact only side by side, as an id and its repetition do: the earlier first. */
-export type Contrast = readonly [Said, Said];
+export type Contrast = readonly [StreamExcerpt, StreamExcerpt];
 
 /** A reader checks one or two, and believes the rest. */
 const MAX_CONTRASTS = 2;
 
-type Side = { seen: Excerpt | undefined; stream: string };
+type Side = { excerpt: Excerpt | undefined; stream: string };
 
 /** The first few of some pairs of which both records were kept. */
-export function contrastsOf(pairs: readonly (readonly [Side, Side])[]): Contrast[] {
+export function toContrasts(pairs: readonly (readonly [Side, Side])[]): Contrast[] {
   const contrasts: Contrast[] = [];
   for (const [a, b] of pairs) {
-    if (a.seen === undefined || b.seen === undefined) continue;
+    if (a.excerpt === undefined || b.excerpt === undefined) continue;
     contrasts.push([
-      { ...a.seen, stream: a.stream },
-      { ...b.seen, stream: b.stream },
+      { ...a.excerpt, stream: a.stream },
+      { ...b.excerpt, stream: b.stream },
     ]);
     if (contrasts.length === MAX_CONTRASTS) break;
   }
@@ -43,11 +43,11 @@ const MAX_TEXT = 800;
 const LONG_TEXT = 2000;
 
 /** Where a record stands and what its first line says. */
-export type Spot = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
+export type RecordRef = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
   Partial<Pick<LogEvent, 'format' | 'rest' | 'isTurned' | 'own'>>;
 
 /** Remembers a record by its first line, or by its second where the first is only a header. Of a long one the beginning is kept. */
-export function excerptOf(file: string, event: Spot): Excerpt {
+export function excerptOf(file: string, event: RecordRef): Excerpt {
   const message = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
   return message === undefined
     ? makeExcerpt(file, event.line, event.timeMs, event.raw)
@@ -71,7 +71,7 @@ export function compareExcerpts(a: Excerpt, b: Excerpt): number {
 
 /** The first and the last of some records of one stream, side by side. */
 export function firstAndLast(excerpts: readonly (Excerpt | undefined)[], stream: string): Contrast[] {
-  const [first, ...later] = excerpts.map((seen) => ({ seen, stream }));
+  const [first, ...later] = excerpts.map((excerpt) => ({ excerpt, stream }));
   const last = later.at(-1);
-  return first && last ? contrastsOf([[first, last]]) : [];
+  return first && last ? toContrasts([[first, last]]) : [];
 }

@@ -1,36 +1,36 @@
 import type { LogEvent } from '../logs/event.ts';
 import { Activity } from './activity.ts';
-import { clockStepsOf } from './clock-jumps.ts';
-import { ColumnSet } from './column-set.ts';
 import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
-import { fieldShiftsOf } from './field-shifts.ts';
-import { growthOf } from './growth.ts';
-import { Kind } from './kind.ts';
-import { lateArrivalsOf } from './late-arrivals.ts';
-import { noProgressOf } from './no-progress.ts';
-import { burstsOf, rateDropsOf } from './rates.ts';
+import { ColumnSet } from './fields/column-set.ts';
+import { findDuplicates } from './fields/duplicates.ts';
+import { findGrowth } from './fields/growth.ts';
+import { findNoProgress } from './fields/no-progress.ts';
+import type { Sequence } from './fields/sequence.ts';
+import { findLateArrivals, findSequenceHoles } from './fields/sequence-facts.ts';
+import { findFieldShifts } from './fields/shifts.ts';
+import { findLostUpdates } from './fields/update-chains.ts';
+import { findVersionFields, VersionLog } from './fields/version-log.ts';
+import { FileClock, findClockSteps } from './file-clock.ts';
+import { findBursts, findRateDrops } from './rates.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
-import { duplicatesOf, sameBeforeOf, sequenceHolesOf } from './repeats.ts';
 import { RequestLog } from './requests/request-log.ts';
-import type { Sequence } from './sequence.ts';
-import { silencesOf } from './silence.ts';
-import { Strand } from './strand.ts';
-import { VersionLog, versionMembersOf } from './version-log.ts';
+import { findSilences } from './silence.ts';
+import { TemplateStats } from './template-stats.ts';
 
 /** Kinds of record beyond this are counted for the stream alone. */
-const MAX_KINDS = 20_000;
+const MAX_TEMPLATES = 20_000;
 /** Kinds whose fields are looked at. */
-const MAX_KINDS_WITH_FIELDS = 200;
-const MAX_KINDS_OF_LONG = 64;
+const MAX_TEMPLATES_WITH_FIELDS = 200;
+const MAX_TEMPLATES_WITH_FIELDS_LONG = 64;
 /** Beyond so many records of a stream the numbers of every eighth record of a kind are looked at. */
 const DENSE_RECORDS = 20_000;
 /** So many records of a kind are searched for a version. */
 const PROBED = 32;
-const PROBED_OF_LONG = 4;
+const PROBED_LONG = 4;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
 /** So many new kinds of record within two seconds belong to a start. */
-const NEW_KINDS = 3;
+const STARTUP_TEMPLATES = 3;
 const STARTUP_PAUSE_MS = 10_000;
 const MAX_STARTUP_MS = 60_000;
 
@@ -38,7 +38,7 @@ const MAX_STARTUP_MS = 60_000;
 export class FactCollector {
   readonly stream: string;
   readonly activity = new Activity();
-  kinds = new Map<number, Kind>();
+  templates = new Map<number, TemplateStats>();
   /** Sequences by the name of their field, over all kinds of record. */
   readonly sequences = new Map<string, Sequence>();
   /** In which versions its records name things. */
@@ -46,52 +46,60 @@ export class FactCollector {
   /** How the requests went that its records are of. */
   readonly requests = new RequestLog();
   readonly #errors = new RepeatedErrors();
-  #own: Strand;
+  #current: FileClock;
   readonly #isLong: boolean;
-  #strands: Strand[];
+  #clocks: FileClock[];
 
   /** `stream`: any key that tells streams apart; `file`: name for the excerpts; `isLong`: whether a sample of its records is enough. */
   constructor(stream: string, file: string, isLong = false) {
     this.stream = stream;
     this.#isLong = isLong;
-    this.#own = new Strand(file);
-    this.#strands = [this.#own];
+    this.#current = new FileClock(file);
+    this.#clocks = [this.#current];
   }
 
   /** Goes on in the next piece of a rotated log. */
-  turnTo(file: string): void {
-    if (file === this.#own.file) return;
-    this.#own = new Strand(file);
-    this.#strands.push(this.#own);
-    for (const kind of this.kinds.values()) kind.file = file;
+  switchFile(file: string): void {
+    if (file === this.#current.file) return;
+    this.#current = new FileClock(file);
+    this.#clocks.push(this.#current);
+    for (const template of this.templates.values()) template.file = file;
   }
 
   /** Takes in the next record of the file. */
   add(event: LogEvent, templateId: number): void {
     this.activity.add(event.timeMs, event.level);
-    this.#own.add(event);
-    this.#errors.add(event, this.#own.file);
-    let kind = this.kinds.get(templateId);
-    if (kind === undefined) {
-      if (this.kinds.size >= MAX_KINDS) return;
-      const withFields = this.kinds.size < (this.#isLong ? MAX_KINDS_OF_LONG : MAX_KINDS_WITH_FIELDS);
-      const { file } = this.#own;
-      kind = new Kind(file, withFields ? new ColumnSet(this.sequences, this.#isLong) : undefined);
-      this.kinds.set(templateId, kind);
+    this.#current.add(event);
+    this.#errors.add(event, this.#current.file);
+    let template = this.templates.get(templateId);
+    if (template === undefined) {
+      if (this.templates.size >= MAX_TEMPLATES) return;
+      const readsFields =
+        this.templates.size < (this.#isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
+      const { file } = this.#current;
+      template = new TemplateStats(
+        file,
+        readsFields ? new ColumnSet(this.sequences, this.#isLong) : undefined,
+      );
+      this.templates.set(templateId, template);
     }
     const sparse = this.#isLong || this.activity.total > DENSE_RECORDS;
-    kind.add(event, sparse);
-    if (kind.count <= (sparse ? PROBED_OF_LONG : PROBED)) kind.versionMembers ??= versionMembersOf(event);
-    const members = kind.versionMembers;
-    if (members && !(sparse && members.inText)) this.versions.add(event, members, templateId, this.#own.file);
+    template.add(event, sparse);
+    if (template.count <= (sparse ? PROBED_LONG : PROBED))
+      template.versionFields ??= findVersionFields(event);
+    const members = template.versionFields;
+    if (members && !(sparse && members.inText))
+      this.versions.add(event, members, templateId, this.#current.file);
   }
 
   /** Whether of the next record of that template its time alone is of interest. */
-  passesOverNext(templateId: number): boolean {
-    const kind = this.kinds.get(templateId);
-    if (kind === undefined) return this.kinds.size >= MAX_KINDS;
+  skipsNext(templateId: number): boolean {
+    const template = this.templates.get(templateId);
+    if (template === undefined) return this.templates.size >= MAX_TEMPLATES;
     const sparse = this.#isLong || this.activity.total >= DENSE_RECORDS;
-    return kind.columns === undefined || (!kind.keepsNext(sparse) && kind.columns.passesOverNext(sparse));
+    return (
+      template.columns === undefined || (!template.keepsNext(sparse) && template.columns.skipsNext(sparse))
+    );
   }
 
   /** Joins what another collector saw of the same stream (another file, another chunk), in any order. Template ids must mean the same in both. */
@@ -100,8 +108,8 @@ export class FactCollector {
     this.versions.merge(other.versions);
     this.requests.merge(other.requests);
     this.#errors.merge(other.#errors);
-    this.#strands = this.#strands.concat(other.#strands);
-    for (const [id, kind] of other.kinds) this.#join(id, kind);
+    this.#clocks = this.#clocks.concat(other.#clocks);
+    for (const [id, template] of other.templates) this.#join(id, template);
     for (const [name, sequence] of other.sequences) {
       const own = this.sequences.get(name);
       if (own === undefined) this.sequences.set(name, sequence);
@@ -112,66 +120,66 @@ export class FactCollector {
   /** Renames the templates; kinds that get one name become one. */
   remap(ids: (templateId: number) => number): void {
     this.versions.remap(ids);
-    const kinds = this.kinds;
-    this.kinds = new Map();
-    for (const [id, kind] of kinds) this.#join(ids(id), kind);
+    const templates = this.templates;
+    this.templates = new Map();
+    for (const [id, template] of templates) this.#join(ids(id), template);
   }
 
-  #join(id: number, kind: Kind): void {
-    const own = this.kinds.get(id);
-    if (own === undefined) this.kinds.set(id, kind);
-    else own.merge(kind);
+  #join(id: number, template: TemplateStats): void {
+    const own = this.templates.get(id);
+    if (own === undefined) this.templates.set(id, template);
+    else own.merge(template);
   }
 
   /** The facts, given the time range of all logs. */
   facts(span: { startMs: number; endMs: number }): Fact[] {
     const { stream, activity } = this;
-    const clock = clockStepsOf(stream, this.#strands);
+    const clock = findClockSteps(stream, this.#clocks);
     const facts: Fact[] = [
       ...clock.facts,
       ...this.#errors.facts(stream),
       ...this.requests.facts(stream),
-      ...silencesOf(stream, this.#strands, clock.forward, activity, span.endMs),
+      ...findSilences(stream, this.#clocks, clock.forward, activity, span.endMs),
     ];
-    for (const kind of this.kinds.values()) kind.columns?.settle();
+    for (const template of this.templates.values()) template.columns?.finishWarmUp();
     const startMs = activity.firstMs ?? span.startMs;
     const startedMs = this.#startedMs(startMs);
     const bursts: BurstFact[] = [];
     const drops: RateDropFact[] = [];
     // A sequence is shared by kinds of record and told of once.
-    const told = new Set<string>();
-    for (const [id, kind] of this.kinds) {
-      bursts.push(...burstsOf(stream, id, kind, activity, startedMs));
-      drops.push(...rateDropsOf(stream, id, kind, activity));
-      if (kind.columns === undefined) continue;
-      for (const fact of this.#factsOfFields(id, kind.columns, startMs, told)) {
-        if (fact.excerpts.length === 0) fact.excerpts = kind.linesBetween(fact.startMs, fact.endMs, 4);
+    const reported = new Set<string>();
+    for (const [id, template] of this.templates) {
+      bursts.push(...findBursts(stream, id, template, activity, startedMs));
+      drops.push(...findRateDrops(stream, id, template, activity));
+      if (template.columns === undefined) continue;
+      for (const fact of this.#fieldFacts(id, template.columns, startMs, reported)) {
+        if (fact.excerpts.length === 0) fact.excerpts = template.linesBetween(fact.startMs, fact.endMs, 4);
         if (fact.excerpts.length > 0) facts.push(fact);
       }
     }
-    facts.push(...bursts.sort((a, b) => weightOf(b) - weightOf(a)).slice(0, MAX_BURSTS));
+    facts.push(...bursts.sort((a, b) => burstWeight(b) - burstWeight(a)).slice(0, MAX_BURSTS));
     facts.push(...drops.sort((a, b) => b.expected - b.count - (a.expected - a.count)).slice(0, MAX_DROPS));
     return facts;
   }
 
-  #factsOfFields(id: number, set: ColumnSet, startMs: number, told: Set<string>): Fact[] {
+  #fieldFacts(id: number, set: ColumnSet, startMs: number, reported: Set<string>): Fact[] {
     const { stream } = this;
     const facts: Fact[] = [
-      ...noProgressOf(stream, id, set.columns),
-      ...sameBeforeOf(stream, id, set.chain, startMs),
+      ...findNoProgress(stream, id, set.columns),
+      ...findLostUpdates(stream, id, set.chain, startMs),
     ];
     let duplicates: DuplicateFact[] = [];
-    const idsOf = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);
+    const idCount = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);
     for (const column of set.columns) {
-      facts.push(...fieldShiftsOf(stream, id, column, startMs), ...growthOf(stream, id, column));
-      facts.push(...(column.shares?.hotKeysOf(stream, id, column.label) ?? []));
-      const again = duplicatesOf(stream, id, column);
-      if (idsOf(again) > idsOf(duplicates)) duplicates = again;
-      if (column.sequence !== undefined && !told.has(column.name)) {
-        told.add(column.name);
+      facts.push(...findFieldShifts(stream, id, column, startMs), ...findGrowth(stream, id, column));
+      facts.push(...(column.shares?.findHotKeys(stream, id, column.label) ?? []));
+      const found = findDuplicates(stream, id, column);
+      if (idCount(found) > idCount(duplicates)) duplicates = found;
+      if (column.sequence !== undefined && !reported.has(column.name)) {
+        reported.add(column.name);
         facts.push(
-          ...sequenceHolesOf(stream, id, column.name, column.sequence),
-          ...lateArrivalsOf(stream, id, column.name, column.sequence),
+          ...findSequenceHoles(stream, id, column.name, column.sequence),
+          ...findLateArrivals(stream, id, column.name, column.sequence),
         );
       }
     }
@@ -181,12 +189,12 @@ export class FactCollector {
   /** When start-up was over: until then new kinds of record keep coming. */
   #startedMs(startMs: number): number {
     const times: number[] = [];
-    for (const kind of this.kinds.values()) times.push(kind.firstMs);
+    for (const template of this.templates.values()) times.push(template.firstMs);
     times.sort((a, b) => a - b);
     let startedMs = startMs;
-    for (let i = 0; i + NEW_KINDS - 1 < times.length; i++) {
+    for (let i = 0; i + STARTUP_TEMPLATES - 1 < times.length; i++) {
       const timeMs = times[i] ?? 0;
-      const together = (times[i + NEW_KINDS - 1] ?? 0) - timeMs <= 2000;
+      const together = (times[i + STARTUP_TEMPLATES - 1] ?? 0) - timeMs <= 2000;
       if (timeMs - startedMs > STARTUP_PAUSE_MS || timeMs - startMs > MAX_STARTUP_MS) break;
       if (together) startedMs = Math.max(startedMs, timeMs);
     }
@@ -195,7 +203,7 @@ export class FactCollector {
 }
 
 /** How much a burst deserves to be told. */
-function weightOf(burst: BurstFact): number {
-  const gravity = burst.level === 'error' || burst.level === 'fatal' ? 3 : burst.level === 'warn' ? 2 : 1;
-  return gravity * Math.log2(burst.count);
+function burstWeight(burst: BurstFact): number {
+  const severity = burst.level === 'error' || burst.level === 'fatal' ? 3 : burst.level === 'warn' ? 2 : 1;
+  return severity * Math.log2(burst.count);
 }

@@ -1,7 +1,6 @@
 import type { Level } from '../logs/event.ts';
-import type { Contrast, Excerpt } from './excerpt.ts';
-import type { Queue } from './flows/queue.ts';
-import type { BadRequests, BadRoute } from './requests/bad-requests.ts';
+import type { Failure } from '../logs/requests/served-request.ts';
+import type { Contrast, Excerpt, StreamExcerpt } from './excerpt.ts';
 
 interface FactBase {
   /** Opaque key that the caller gave the stream. */
@@ -35,7 +34,6 @@ export interface BurstFact extends FactBase {
   templateId: number;
   count: number;
   usualPerMinute: number;
-  peakPerMinute: number;
   level: Level | undefined;
 }
 
@@ -46,8 +44,6 @@ export interface RateDropFact extends FactBase {
   /** Records in the interval, and how many the usual rate would have written. */
   count: number;
   expected: number;
-  usualPerMinute: number;
-  lowPerMinute: number;
 }
 
 /** Durations in one field of one kind of record that are much longer than usual for a time. */
@@ -60,7 +56,7 @@ export interface LatencyShiftFact extends FactBase {
   /** Median within it. */
   shiftedMs: number;
   /** Median of its first stretch. */
-  openingMs: number;
+  initialMs: number;
   /** Records within it that were looked at. */
   count: number;
 }
@@ -110,7 +106,6 @@ export interface DuplicateFact extends FactBase {
   ids: number;
   /** Surplus excerpts. */
   extra: number;
-  total: number;
 }
 
 /** Values missing from a sequence that is usually without holes. */
@@ -119,7 +114,7 @@ export interface SequenceHoleFact extends FactBase {
   templateId: number;
   field: string;
   missing: number;
-  seen: number;
+  received: number;
   /** Whether another stream logged the missing values (it sent them). */
   sentBy?: string;
 }
@@ -149,7 +144,7 @@ export interface LateTransferFact extends FactBase {
   lateMs: number;
   count: number;
   /** Whether what another sends of the same kind came in time meanwhile. */
-  ofSender: boolean;
+  isSenderSpecific: boolean;
 }
 
 /** One value of a key takes most of the records of a kind, for a time. */
@@ -172,7 +167,7 @@ export interface SameBeforeFact extends FactBase {
   keyField: string;
   beforeField: string;
   afterField: string;
-  clashes: number;
+  conflicts: number;
   /** Who wrote each of the excerpts, where several streams update the value. */
   writers?: string[];
 }
@@ -180,12 +175,7 @@ export interface SameBeforeFact extends FactBase {
 /** Errors say the same of the same things again and again. */
 export interface RepeatedErrorFact extends FactBase {
   kind: 'repeated-error';
-  /** What they say, with `#` for the things. */
-  what: string;
-  things: number;
   times: number;
-  /** Of several things and so often that no passing trouble explains it. */
-  many: boolean;
 }
 
 /** Records of a kind hold older versions of things than were seen long before. */
@@ -216,10 +206,10 @@ export interface TimeForwardsFact extends FactBase {
 export interface MissingAnswerFact extends FactBase {
   kind: 'missing-answer';
   field: string;
-  sent: KindReference;
-  answered: KindReference;
+  /** The sender, and the number of distinct ids that it logged. */
+  sent: { stream: string; ids: number };
   /** Whether all came that another sent of the same kind. */
-  ofSender: boolean;
+  isSenderSpecific: boolean;
   missing: number;
 }
 
@@ -232,7 +222,6 @@ export interface SharedIdFact extends FactBase {
   templateId: number;
   field: string;
   ids: number;
-  total: number;
 }
 
 /** Pieces of work that two streams hand to each other again and again. */
@@ -261,13 +250,6 @@ export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
 export type BadRouteFact = FactBase & BadRoute;
 
-/** A kind of record of a stream, and how many distinct ids were seen in it. */
-export interface KindReference {
-  stream: string;
-  templateId: number;
-  ids: number;
-}
-
 /** A structural fact: read off times, rates, numbers and ids, without knowing what the words mean. */
 export type Fact =
   | SilenceFact
@@ -294,3 +276,77 @@ export type Fact =
   | BadRequestsFact
   | BadRouteFact
   | ClockOffsetFact;
+
+/** How many messages one instance got done while a queue grew, and how many it would have at its pace before. */
+export interface Pace {
+  stream: string;
+  done: number;
+  expected: number;
+}
+
+/**
+ * Messages pile up between two services. `startMs` is when the first was sent that had to wait, `endMs` when the queue was
+ * longest; the stream is an instance of the receiver.
+ */
+export interface Queue {
+  kind: 'queue';
+  /** The instances of the sender. */
+  senders: string[];
+  field: string;
+  /** The instances of the receiver. */
+  paces: Pace[];
+  /** It grew because more was sent, not because less was done. */
+  isFlood: boolean;
+  /** Messages sent in a second, before and while it grew. */
+  usualPerS: number;
+  sentPerS: number;
+  /** Messages that waited at `endMs`. */
+  depth: number;
+  usualWaitMs: number;
+  longestWaitMs: number;
+  /** What became of them: all were done, it shrinks or grows as the logs end, or the receiver went on with later ones. */
+  outcome: 'drained' | 'draining' | 'growing' | 'lost';
+  /** When the last of them was done, or the logs end. */
+  untilMs: number;
+  /** The sender's records of some that were never done. */
+  unprocessed: StreamExcerpt[];
+  /** One message that the receiver fails at again and again meanwhile, by its first such record. */
+  stuckAt: { tries: number; first: StreamExcerpt } | undefined;
+  /** Who gets its messages by way of the receiver. */
+  downstream: string[];
+  /** Whether some that the receiver has not logged stand in the logs of these. */
+  reachedDownstream: boolean;
+}
+
+/** Requests that a stream served or passed on went far worse than otherwise, for a time. */
+export interface BadRequests {
+  kind: 'bad-requests';
+  /** Why they got no answer; or that it was a server error, late, or a client error. */
+  problem: Failure | 'error' | 'slow' | 'rejected';
+  /** The status of most of them, where one has the majority. */
+  status: number;
+  /** As the stream calls the group of servers, those of them that had the trouble, and those in use that had not. */
+  service: string | undefined;
+  servers: string[];
+  healthyServers: string[];
+  /** Bad requests, all of that time, and bad ones that another server answered. */
+  count: number;
+  among: number;
+  retried: number;
+  /** Of all other requests for the service; undefined where there are hardly any. */
+  usualShare: number | undefined;
+  /** Median duration of the service's requests, and geometric mean of the bad ones'. */
+  usualMs: number | undefined;
+  tookMs: number;
+}
+
+/** The same of the requests for one route. */
+export interface BadRoute extends Omit<BadRequests, 'kind'> {
+  kind: 'bad-route';
+  /** `GET /books/*`. */
+  route: string;
+  /** Other routes of its service that were in use then, and had no trouble. */
+  healthyRoutes: number;
+  /** How many requests for it that time would have had at their mean pace. */
+  expected: number;
+}

@@ -2,14 +2,14 @@ import { isProblem } from '../logs/event.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import type { Activity } from './activity.ts';
 import type { BurstFact, RateDropFact } from './fact.ts';
-import type { Kind } from './kind.ts';
+import type { TemplateStats } from './template-stats.ts';
 
 /** Fewer stretches with records are a single batch of lines, not a burst. */
 const MIN_BURST_MS = 2500;
 const STARTUP_MS = 5000;
-const MIN_LIFE_MS = 25_000;
-const MIN_CALM_MS = 10_000;
-const LONG_CALM_MS = 90_000;
+const MIN_LOG_MS = 25_000;
+const MIN_BASELINE_MS = 10_000;
+const LONG_BASELINE_MS = 90_000;
 const BRIDGE_MS = 5000;
 const MIN_BURST = 10;
 const TIMES_USUAL = 4;
@@ -27,9 +27,9 @@ interface Rate {
   counts: number[];
 }
 
-function rateOf(kind: Kind, activity: Activity): Rate | undefined {
+function toRate(kind: TemplateStats, activity: Activity): Rate | undefined {
   const { firstMs, lastMs } = activity;
-  if (firstMs === undefined || lastMs === undefined || lastMs - firstMs < MIN_LIFE_MS) return undefined;
+  if (firstMs === undefined || lastMs === undefined || lastMs - firstMs < MIN_LOG_MS) return undefined;
   const bins = kind.rate;
   const first = bins.indexOf(firstMs);
   const last = bins.indexOf(lastMs);
@@ -40,34 +40,34 @@ function rateOf(kind: Kind, activity: Activity): Rate | undefined {
 }
 
 /** Times in which a kind of record comes many times as often as usual; start-up chatter (until `startedMs`) is usual. */
-export function burstsOf(
+export function findBursts(
   stream: string,
   templateId: number,
-  kind: Kind,
+  kind: TemplateStats,
   activity: Activity,
   startedMs: number,
 ): BurstFact[] {
   if (kind.count < MIN_BURST) return [];
-  const rate = rateOf(kind, activity);
+  const rate = toRate(kind, activity);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
   // Errors that begin after a long calm are no rate of this system's, however much of the log they fill.
-  const isNew = isProblem(kind.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_CALM_MS;
+  const isNew = isProblem(kind.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_BASELINE_MS;
   const base = isNew ? 0 : lowMean(counts);
   const threshold = Math.max(1, TIMES_USUAL * base + Math.sqrt(base));
   const startup = Math.ceil((startedMs - rate.startMs + STARTUP_MS) / widthMs);
   const atStart = Math.max(0, ...counts.slice(0, startup));
   const facts: BurstFact[] = [];
-  for (const [from, to] of runsOf(counts, (n) => n >= threshold, Math.ceil(BRIDGE_MS / widthMs))) {
+  for (const [from, to] of findRuns(counts, (n) => n >= threshold, Math.ceil(BRIDGE_MS / widthMs))) {
     const within = counts.slice(from, to);
     const count = sum(within);
     const peak = Math.max(...within);
-    const calm = counts.length - within.length;
+    const outside = counts.length - within.length;
     if (count < MIN_BURST || from < startup || peak <= atStart * 1.5) continue;
     if (
       within.length * widthMs < MIN_BURST_MS ||
-      from * widthMs < MIN_CALM_MS ||
-      (calm < within.length / 2 && !isNew)
+      from * widthMs < MIN_BASELINE_MS ||
+      (outside < within.length / 2 && !isNew)
     )
       continue;
     const usual = base / widthMs;
@@ -84,7 +84,6 @@ export function burstsOf(
       excerpts,
       count,
       usualPerMinute: usual * 60_000,
-      peakPerMinute: (peak / widthMs) * 60_000,
       level: kind.level,
     });
   }
@@ -92,21 +91,21 @@ export function burstsOf(
 }
 
 /** Times in which a steady kind of record (nearly) stops although its stream writes on. */
-export function rateDropsOf(
+export function findRateDrops(
   stream: string,
   templateId: number,
-  kind: Kind,
+  kind: TemplateStats,
   activity: Activity,
 ): RateDropFact[] {
   if (kind.count < 30) return [];
-  const fine = rateOf(kind, activity);
+  const fine = toRate(kind, activity);
   if (fine === undefined) return [];
-  const rate = steady(fine);
+  const rate = steadyRate(fine);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
   const usual = median(counts);
   const facts: RateDropFact[] = [];
-  for (const [from, to] of runsOf(counts, (n) => n < usual * LOW, 0)) {
+  for (const [from, to] of findRuns(counts, (n) => n < usual * LOW, 0)) {
     const startMs = rate.startMs + from * widthMs;
     const endMs = rate.startMs + to * widthMs;
     const count = sum(counts.slice(from, to));
@@ -125,15 +124,13 @@ export function rateDropsOf(
       ],
       count,
       expected,
-      usualPerMinute: (usual * 60_000) / widthMs,
-      lowPerMinute: (count * 60_000) / (endMs - startMs),
     });
   }
   return facts.sort((a, b) => b.expected - a.expected).slice(0, MAX_FACTS);
 }
 
 /** The rate in stretches just long enough to hold 4 records usually; undefined where it varies too much to be steady. */
-function steady(rate: Rate): Rate | undefined {
+function steadyRate(rate: Rate): Rate | undefined {
   let { counts, widthMs } = rate;
   while (isMostlyBelow(counts, 4)) {
     if (counts.length < 20) return undefined;
@@ -163,7 +160,7 @@ function lowMean(counts: readonly number[]): number {
 }
 
 /** Ranges [from, to) of counts that hold, holes of up to `bridge` in them bridged. */
-function runsOf(
+function findRuns(
   counts: readonly number[],
   holds: (count: number) => boolean,
   bridge: number,

@@ -1,12 +1,12 @@
 import type { Activity } from './activity.ts';
 import type { SilenceFact } from './fact.ts';
-import type { Gap, Strand } from './strand.ts';
+import type { FileClock, Gap } from './file-clock.ts';
 
 /** Silences reported of one stream, the most surprising ones. */
 const MAX_FACTS = 12;
 const MIN_SURPRISE = 0.8;
 const MAX_SURPRISE_AT_END = 5;
-const LIFE_MS = 60_000;
+const LONG_RUN_MS = 60_000;
 /** So many of the longest gaps may be out of the ordinary; the others say what is usual. */
 const MAX_UNUSUAL = 10;
 /** Start-up chatter says nothing of the usual rate. */
@@ -18,24 +18,24 @@ const MIN_PACE_WINDOW_MS = 20_000;
  * Gaps much longer than this stream usually leaves, while it was speaking steadily before.
  * `endMs`: end of all logs, so that a stream that stopped before the others is silent to the end.
  */
-export function silencesOf(
+export function findSilences(
   stream: string,
-  strands: readonly Strand[],
+  clocks: readonly FileClock[],
   explained: ReadonlySet<Gap>,
   activity: Activity,
   endMs: number,
 ): SilenceFact[] {
-  const gaps = commonGaps(strands, explained, endMs);
+  const gaps = commonGaps(clocks, explained, endMs);
   if (gaps.length === 0) return [];
   const longest = longestUsualGap(gaps);
-  const times = timesInGaps(strands);
+  const times = timesInGaps(clocks);
   let perSecond: number | undefined;
   const facts: SilenceFact[] = [];
   for (const gap of gaps) {
     const gapMs = gap.toMs - gap.fromMs;
     if (gap.before === undefined || gapMs < longest * 1.5) break;
     const typicalGapMs = Math.min(...timesAround(times, gap).map(({ time }) => typicalGap(time, gapMs)));
-    const surprise = surpriseOf(gap, Math.max(longest, typicalGapMs), activity);
+    const surprise = scoreSurprise(gap, Math.max(longest, typicalGapMs), activity);
     if (surprise < MIN_SURPRISE) continue;
     perSecond ??= activity.usualPerSecond();
     const fact: SilenceFact = {
@@ -57,11 +57,11 @@ export function silencesOf(
 }
 
 /** Gaps in which none of the strands wrote, longest first; the one at the end included. */
-function commonGaps(strands: readonly Strand[], explained: ReadonlySet<Gap>, endMs: number): Gap[] {
+function commonGaps(clocks: readonly FileClock[], explained: ReadonlySet<Gap>, endMs: number): Gap[] {
   let common: Gap[] | undefined;
-  for (const strand of strands) {
-    if (strand.records === 0) continue;
-    const own = withEdges(strand, explained);
+  for (const clock of clocks) {
+    if (clock.records === 0) continue;
+    const own = gapsWithEdges(clock, explained);
     common = common === undefined ? own : intersect(common, own);
   }
   const gaps: Gap[] = [];
@@ -74,13 +74,13 @@ function commonGaps(strands: readonly Strand[], explained: ReadonlySet<Gap>, end
 }
 
 /** The gaps of a strand in order of time, with the time before its first and after its last record. */
-function withEdges(strand: Strand, explained: ReadonlySet<Gap>): Gap[] {
-  const gaps = strand.gaps.filter((gap) => !explained.has(gap)).sort((a, b) => a.fromMs - b.fromMs);
-  const { first, last } = strand;
-  gaps.unshift({ fromMs: Number.NEGATIVE_INFINITY, toMs: strand.minMs, before: undefined, after: first });
+function gapsWithEdges(clock: FileClock, explained: ReadonlySet<Gap>): Gap[] {
+  const gaps = clock.gaps.filter((gap) => !explained.has(gap)).sort((a, b) => a.fromMs - b.fromMs);
+  const { first, last } = clock;
+  gaps.unshift({ fromMs: Number.NEGATIVE_INFINITY, toMs: clock.minMs, before: undefined, after: first });
   // Where the clock was put back, the last record is not the latest, and it is not silence that follows.
-  if (last?.timeMs !== undefined && last.timeMs >= strand.maxMs) {
-    gaps.push({ fromMs: strand.maxMs, toMs: Number.POSITIVE_INFINITY, before: last, after: undefined });
+  if (last?.timeMs !== undefined && last.timeMs >= clock.maxMs) {
+    gaps.push({ fromMs: clock.maxMs, toMs: Number.POSITIVE_INFINITY, before: last, after: undefined });
   }
   return gaps;
 }
@@ -120,7 +120,7 @@ function longestUsualGap(gaps: readonly Gap[]): number {
 }
 
 /** Of several strands, one with so small a part of the busiest one's records says nothing of the usual gap. */
-const SELDOM = 0.05;
+const MIN_RECORD_SHARE = 0.05;
 
 /** How long one file of a stream was silent: the time spent in gaps of 2^i to 2^(i+1) ms. */
 interface FileTimes {
@@ -129,11 +129,11 @@ interface FileTimes {
   maxMs: number;
 }
 
-function timesInGaps(strands: readonly Strand[]): FileTimes[] {
+function timesInGaps(clocks: readonly FileClock[]): FileTimes[] {
   const byFile = new Map<string, FileTimes>();
-  const most = Math.max(...strands.map(({ records }) => records));
-  for (const { file, records, timeInGaps, minMs, maxMs } of strands) {
-    if (records < most * SELDOM) continue;
+  const maxRecords = Math.max(...clocks.map(({ records }) => records));
+  for (const { file, records, timeInGaps, minMs, maxMs } of clocks) {
+    if (records < maxRecords * MIN_RECORD_SHARE) continue;
     const own = byFile.get(file) ?? { time: new Float64Array(40), minMs, maxMs };
     own.minMs = Math.min(own.minMs, minMs);
     own.maxMs = Math.max(own.maxMs, maxMs);
@@ -168,14 +168,14 @@ function typicalGap(time: Float64Array, gapMs: number): number {
 }
 
 /** How much longer than usual, as far as the stream's steady pace before the gap bears it out. */
-function surpriseOf(gap: Gap, usualMs: number, activity: Activity): number {
+function scoreSurprise(gap: Gap, usualMs: number, activity: Activity): number {
   const gapMs = gap.toMs - gap.fromMs;
   const longer = 4 * Math.log10(gapMs / usualMs);
   const earliest = (activity.firstMs ?? gap.fromMs) + STARTUP_MS;
   const from = Math.max(earliest, gap.fromMs - Math.max(4 * gapMs, MIN_PACE_WINDOW_MS));
-  const before = activity.busyStretches(from, gap.fromMs, usualMs);
+  const before = activity.activeWindows(from, gap.fromMs, usualMs);
   if (before.busy < 3) return 0;
-  const always = activity.busyStretches(earliest, activity.lastMs ?? gap.toMs, usualMs);
+  const always = activity.activeWindows(earliest, activity.lastMs ?? gap.toMs, usualMs);
   const others = Math.max(
     1,
     always.all - Math.max(0, Math.min(gap.toMs, activity.lastMs ?? 0) - gap.fromMs) / usualMs,
@@ -185,5 +185,5 @@ function surpriseOf(gap: Gap, usualMs: number, activity: Activity): number {
   const surprise = Math.min(longer, expected * 0.6);
   if (gap.after !== undefined) return surprise;
   // A stream that never came back may have been a job that was done, the more so the shorter it lived.
-  return Math.min(MAX_SURPRISE_AT_END, surprise) * Math.min(1, (gap.fromMs - earliest) / LIFE_MS);
+  return Math.min(MAX_SURPRISE_AT_END, surprise) * Math.min(1, (gap.fromMs - earliest) / LONG_RUN_MS);
 }

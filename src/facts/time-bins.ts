@@ -114,3 +114,21 @@ export class TimeBins {
     this.widthMs *= 2;
   }
 }
+
+/** What is further apart belongs to different troubles. */
+const MAX_PAUSE_MS = 15_000;
+
+/** Groups things by time: each group has no pause longer than 15 s. Groups and members come in order of time. */
+export function groupEpisodes<T>(items: readonly T[], timeOf: (item: T) => number): T[][] {
+  const sorted = [...items].sort((a, b) => timeOf(a) - timeOf(b));
+  const groups: T[][] = [];
+  let lastMs = Number.NEGATIVE_INFINITY;
+  for (const item of sorted) {
+    const timeMs = timeOf(item);
+    const group = groups.at(-1);
+    if (group === undefined || timeMs - lastMs > MAX_PAUSE_MS) groups.push([item]);
+    else group.push(item);
+    lastMs = timeMs;
+  }
+  return groups;
+}

@@ -116,7 +116,7 @@ function wasDown({ candidate: { culprits, interval }, timeline }: Scored): boole
 
 function failedRequestsDuring({ candidate, timeline }: Scored): number {
   return factsOf(timeline, 'bad-requests')
-    .filter(({ trouble }) => trouble !== 'slow' && trouble !== 'rejected')
+    .filter(({ problem }) => problem !== 'slow' && problem !== 'rejected')
     .filter((fact) => overlap(candidate.interval, fact, REACTION_MS))
     .reduce((sum, { count, retried }) => sum + count - retried, 0);
 }

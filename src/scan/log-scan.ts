@@ -1,5 +1,5 @@
 import { FactCollector } from '../facts/fact-collector.ts';
-import { LONG_LOG_BYTES } from '../facts/thinning.ts';
+import { LONG_LOG_BYTES } from '../facts/fields/column-set.ts';
 import type { FileReport, LogEvent } from '../logs/event.ts';
 import type { FastPathParser } from '../logs/fast-path.ts';
 import { createRequestReader } from '../logs/requests/request-reader.ts';
@@ -125,7 +125,7 @@ export class LogScan {
     if (program !== undefined) stream.programs.add(program, event, info.signals);
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
       stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#isLong);
-      stream.colocatedFacts.turnTo(file);
+      stream.colocatedFacts.switchFile(file);
       stream.colocatedFacts.add(withOwnFields(event), info.template.id);
       this.#addSignals(stream, event, info);
     } else this.#addServiceRecord(file, stream, event, info);
@@ -170,7 +170,7 @@ export class LogScan {
   fastPathFor(file: string, source: string): FastPathParser {
     this.#fastPath = new FastPath(this.vocabulary.kept, (info, node) => {
       const stream = this.#streams.find(file, source, node);
-      return stream?.facts.passesOverNext(info.template.id) === true;
+      return stream?.facts.skipsNext(info.template.id) === true;
     });
     return this.#fastPath;
   }

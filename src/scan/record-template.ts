@@ -1,5 +1,5 @@
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
-import { classThrownIn, thrownIn } from '../facts/thrown-in.ts';
+import { exceptionClass, exceptionLine } from '../facts/stack-traces.ts';
 import type { LogEvent } from '../logs/event.ts';
 import type { RequestReader } from '../logs/requests/served-request.ts';
 import type { Rule } from '../signals/phrase-index.ts';
@@ -40,7 +40,7 @@ const EXCEPTION_SEPARATOR = ' <- ';
 export function templateInput(event: LogEvent): string {
   const { message, level } = event;
   if (level !== 'error' && level !== 'fatal') return message;
-  const thrown = classThrownIn(event.own ?? event);
+  const thrown = exceptionClass(event.own ?? event);
   // Many programs begin an ordinary continuation line with `Error:`.
   return thrown === undefined || thrown === 'Error' ? message : message + EXCEPTION_SEPARATOR + thrown;
 }
@@ -58,6 +58,6 @@ export interface TemplateOrigin extends Excerpt {
 }
 
 export function templateOrigin(file: string, event: LogEvent): TemplateOrigin {
-  const raw = thrownIn(event);
+  const raw = exceptionLine(event);
   return { ...excerptOf(file, event), thrown: raw && excerptOf(file, { ...event, raw }).text };
 }

@@ -92,7 +92,7 @@ export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | 
   if (gapMs < MIN_RESTART_GAP_MS && !isOutOfOrder) return undefined;
   if (endsWithShutdownLine(stream, Math.min(previousMs, timeMs))) return 'farewell';
   if (isOutOfOrder || previousInfoTemplate === undefined) return undefined;
-  const count = facts.kinds.get(previousInfoTemplate)?.count ?? 0;
+  const count = facts.templates.get(previousInfoTemplate)?.count ?? 0;
   return count > Math.max(MAX_RARE_COUNT, recurrences[0] ?? 0) ? 'talk' : undefined;
 }
 
@@ -105,7 +105,7 @@ function endsWithShutdownLine(stream: StreamScan, endMs: number): boolean {
   if (
     lastRare === undefined ||
     records < MIN_RECORDS ||
-    facts.kinds.size * MIN_RECORDS_PER_TEMPLATE > records
+    facts.templates.size * MIN_RECORDS_PER_TEMPLATE > records
   )
     return false;
   const isLast = Math.abs(previousLine - lastRare.line) <= DRAIN_LINES && endMs - lastRare.timeMs <= DRAIN_MS;
@@ -120,6 +120,6 @@ function endsWithShutdownLine(stream: StreamScan, endMs: number): boolean {
   const restarts = recurrences[0] ?? 0;
   // If the log opens with routine output, the recurrences of its first line are not restarts.
   const ends = restarts > MAX_RESTARTS ? 1 : Math.max(1, restarts);
-  const count = facts.kinds.get(lastRare.templateId)?.count ?? 0;
+  const count = facts.templates.get(lastRare.templateId)?.count ?? 0;
   return isLast && count <= ends && (previousInfoTemplate !== undefined || (count === ends && ends > 1));
 }

@@ -1,6 +1,6 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
-import { thrownIn } from '../facts/thrown-in.ts';
+import { exceptionLine } from '../facts/stack-traces.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { isProblem } from '../logs/event.ts';
@@ -258,7 +258,7 @@ export function readNames(hints: IdentityHints, event: LogEvent): boolean {
   const into = isSystemProgram(event.program) ? { ...hints, ports: new Set<number>() } : hints;
   const foundNew = readIdentityHints(into, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
   const continuation =
-    level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [thrownIn({ rest })];
+    level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [exceptionLine({ rest })];
   for (const line of continuation ?? [])
     if (line !== undefined && line.length <= MAX_SIGNAL_TEXT) readIdentityHints(hints, line, timeMs);
   return foundNew;
@@ -336,7 +336,7 @@ export function substreamKey(key: string, server: string): string {
 
 function turnTo(stream: StreamScan, file: string): StreamScan {
   stream.file = file;
-  stream.facts.turnTo(file);
+  stream.facts.switchFile(file);
   stream.files.add(file);
   return stream;
 }

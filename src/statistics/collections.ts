@@ -16,12 +16,12 @@ export function maxBy<T>(items: Iterable<T>, valueOfItem: (item: T) => number): 
 /** Items by what `keyOf` gives for them, in their order. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
-  keyOf: (item: Item, place: number) => Key,
+  keyOf: (item: Item, index: number) => Key,
 ): Map<Key, Item[]> {
   const groups = new Map<Key, Item[]>();
-  let place = 0;
+  let index = 0;
   for (const item of items) {
-    const key = keyOf(item, place++);
+    const key = keyOf(item, index++);
     const group = groups.get(key);
     if (group === undefined) groups.set(key, [item]);
     else group.push(item);
@@ -33,4 +33,22 @@ export function groupBy<Item, Key>(
 export function soleItem<T>(items: readonly T[]): T | undefined {
   const [first] = items;
   return items.every((item) => item === first) ? first : undefined;
+}
+
+/**
+ * The connected components of a graph, each in the order of `all` (union-find: Galler and Fischer 1964).
+ * @param links groups whose members are all connected; one that is not among `all` connects those linked to it
+ */
+export function connectedComponents<T>(all: readonly T[], links: Iterable<readonly T[]>): T[][] {
+  const parents = new Map<T, T>();
+  const rootOf = (one: T): T => {
+    let root = one;
+    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) root = next;
+    if (root !== one) parents.set(one, root);
+    return root;
+  };
+  for (const [first, ...others] of links)
+    for (const other of others)
+      if (first !== undefined && rootOf(other) !== rootOf(first)) parents.set(rootOf(other), rootOf(first));
+  return [...groupBy(all, rootOf).values()];
 }

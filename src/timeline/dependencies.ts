@@ -44,13 +44,13 @@ export function deepestOf(dependencies: Dependencies, nodes: readonly Node[]): N
  */
 export function upstreamsOf(
   { knownNodes }: Pick<Observed, 'knownNodes'>,
-  { node: proxy, service, servers, spared }: FactOf<'bad-requests' | 'bad-route'>,
+  { node: proxy, service, servers, healthyServers }: FactOf<'bad-requests' | 'bad-route'>,
 ): Node[] {
   // A sidecar's inbound requests go to the application beside it.
   if (service !== undefined && serviceCalled(service) === undefined) return [proxy];
   const others = knownNodes.filter((node) => node !== proxy);
   const named = distinct(servers.flatMap((server) => nodeAt(server, others) ?? []));
-  if (spared.length > 0 || named.some(hasOwnLog)) return named;
+  if (healthyServers.length > 0 || named.some(hasOwnLog)) return named;
   const instances = instancesCalled(service, others);
   return instances.length > 0 ? instances : named;
 }

@@ -1,6 +1,5 @@
 import { dirname } from 'node:path/posix';
-import { groupBy } from '../statistics/collections.ts';
-import { componentsOf } from '../statistics/components-of.ts';
+import { connectedComponents, groupBy } from '../statistics/collections.ts';
 import { baseName } from './names.ts';
 import type { Node } from './node.ts';
 import { products } from './products.ts';
@@ -207,10 +206,10 @@ function clustersAmong(members: readonly Node[], references: References): Node[]
     ...groupsBySharedId(members, references),
   ];
   const folderOf = (node: Node): unknown => dirname(streamsOf.get(node)?.[0]?.source ?? `${node.name}/`);
-  const byFolder = componentsOf(members, [...links, ...groupBy(members, folderOf).values()]);
+  const byFolder = connectedComponents(members, [...links, ...groupBy(members, folderOf).values()]);
   const logged = byFolder.filter((nodes) => isCluster(nodes, 1));
   if (logged.length > 1 && logged.every((nodes) => isCluster(nodes))) return logged;
-  return componentsOf(members, links).filter((nodes) => isCluster(nodes));
+  return connectedComponents(members, links).filter((nodes) => isCluster(nodes));
 }
 
 /** Whether any of the nodes refers to a peer among them. Instances of a stateless service do not. */

@@ -14,7 +14,6 @@ describe('bursts', () => {
     const [fact, ...others] = factsOf('burst', events);
     expect(others).toEqual([]);
     expect(fact?.count).toBe(500);
-    expect(fact?.peakPerMinute).toBeGreaterThan(2000);
     expect(fact?.excerpts.length).toBeGreaterThan(0);
   });
 

@@ -26,7 +26,7 @@ export function record(seconds: number, message: string, fields?: Record<string,
 }
 
 /** A kind is a message with its digits masked, as template mining would have it. */
-const kinds = new Map<string, number>();
+const templateIds = new Map<string, number>();
 
 export function collect(
   events: readonly LogEvent[],
@@ -37,8 +37,8 @@ export function collect(
   const collector = new FactCollector(stream, file, isLong);
   for (const event of events) {
     const shape = event.message.replace(/\S*\d\S*/g, '*');
-    const id = kinds.get(shape) ?? kinds.size;
-    kinds.set(shape, id);
+    const id = templateIds.get(shape) ?? templateIds.size;
+    templateIds.set(shape, id);
     collector.add(event, id);
   }
   return collector;

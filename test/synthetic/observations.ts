@@ -71,7 +71,6 @@ export function timelineWith(
     emptyLogs: [],
     observations: observations.toSorted((a, b) => a.timeMs - b.timeMs),
     facts: [],
-    usualRequests: new Map(),
     serving: new Set(),
     callGraph: new Map(),
     tasks: { pools: [], mentions: new Map() },

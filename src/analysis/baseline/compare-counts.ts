@@ -93,7 +93,7 @@ function countsOf(run: Run, baseline: Run, templates: SharedTemplates): Map<numb
 function levelsOf({ scan }: Run): Map<number, Level> {
   const levels = new Map<number, Level>();
   for (const { facts } of scan.streams.values()) {
-    for (const [id, { level }] of facts.kinds)
+    for (const [id, { level }] of facts.templates)
       if (level !== undefined) levels.set(scan.miner.resolve(id), level);
   }
   return levels;

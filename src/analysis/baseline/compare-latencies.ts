@@ -1,6 +1,6 @@
-import type { Series } from '../../facts/series.ts';
+import type { Series } from '../../facts/fields/series.ts';
 import { quantile } from '../../statistics/quantile.ts';
-import { rankSum } from '../../statistics/rank-sum.ts';
+import { rankSum } from '../../statistics/significance.ts';
 import type { LatencyChange } from '../finding.ts';
 import type { Run, SharedTemplates } from './share-templates.ts';
 
@@ -79,7 +79,7 @@ function durationsOf(
 ): Map<string, { id: number; field: string; durations: Durations }> {
   const all = new Map<string, { id: number; field: string; durations: Durations }>();
   for (const [node, collector] of run.built.collectors) {
-    for (const [templateId, kind] of collector.kinds) {
+    for (const [templateId, kind] of collector.templates) {
       const id = templates.sharedId(run, run.scan.miner.resolve(templateId));
       if (id === undefined) continue;
       for (const column of kind.columns?.columns ?? []) {

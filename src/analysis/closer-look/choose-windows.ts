@@ -1,10 +1,10 @@
 import { type ClusterEvidence, factsOf } from '../../evidence/evidence.ts';
 import { ObservationIndex } from '../../evidence/observation.ts';
 import type { Activity } from '../../facts/activity.ts';
-import type { Excursion } from '../../facts/excursions.ts';
 import type { Fact } from '../../facts/fact.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
-import { isStockName } from '../../facts/field-role.ts';
+import { isGaugeName } from '../../facts/fields/names.ts';
+import type { Excursion } from '../../facts/fields/series.ts';
 import { quantile } from '../../statistics/quantile.ts';
 import { overlap, type Window } from './time-index.ts';
 
@@ -72,8 +72,8 @@ function withWindow(windows: readonly Window[], added: Window): Window[] {
   ];
 }
 
-function hasGapsInIds({ kinds }: FactCollector): boolean {
-  return [...kinds.values()].some(({ columns }) => columns?.columns.some(({ ids }) => ids?.sampled));
+function hasGapsInIds({ templates }: FactCollector): boolean {
+  return [...templates.values()].some(({ columns }) => columns?.columns.some(({ ids }) => ids?.sampled));
 }
 
 /** So many records are lacking in a lull in which a queue may have grown. */
@@ -87,10 +87,10 @@ function lullsOf(input: ClusterEvidence): Excursion[] {
 }
 
 /** Of durations, and of what can be used up. */
-function excursionsOf({ kinds }: FactCollector): Excursion[] {
-  return [...kinds.values()]
+function excursionsOf({ templates }: FactCollector): Excursion[] {
+  return [...templates.values()]
     .flatMap((kind) => kind.columns?.columns ?? [])
-    .filter(({ role, name }) => role === 'duration' || (role === 'number' && isStockName(name)))
+    .filter(({ role, name }) => role === 'duration' || (role === 'number' && isGaugeName(name)))
     .flatMap(({ series }) => series?.excursions.all() ?? []);
 }
 

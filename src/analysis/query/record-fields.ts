@@ -1,4 +1,4 @@
-import { scanFields } from '../../facts/text-fields.ts';
+import { scanFields } from '../../facts/fields/text-fields.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isObject, type JsonObject, parseJson } from '../../logs/formats/json/parse.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';

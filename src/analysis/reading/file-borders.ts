@@ -42,7 +42,7 @@ function dropFalseStarts(streams: readonly StreamScan[], { miner }: LogScan): vo
   const later = continuations(streams);
   if (later.length === 0) return;
   const recurring = new Set(
-    later.flatMap(({ facts }) => [...facts.kinds.keys()].map((id) => miner.resolve(id))),
+    later.flatMap(({ facts }) => [...facts.templates.keys()].map((id) => miner.resolve(id))),
   );
   for (const stream of streams) {
     const isLater = later.includes(stream);

@@ -66,7 +66,7 @@ function serverErrors(timeline: ClusterTimeline): Failure[] {
   return factsOf(timeline, 'bad-requests')
     .filter(
       (fact) =>
-        fact.trouble === 'error' &&
+        fact.problem === 'error' &&
         !namesUpstream(fact) &&
         fact.count >= Math.max(MIN_SERVER_ERRORS.count, fact.among * MIN_SERVER_ERRORS.share) &&
         isLasting(fact) &&
@@ -126,7 +126,7 @@ function cascadingFailure(timeline: ClusterTimeline, group: readonly Failure[]):
   const period = spanOf(own);
   // The access logs of the tiers above show the same requests.
   const accessLogs = factsOf(timeline, 'bad-requests').filter(
-    (fact) => fact.trouble !== 'slow' && fact.trouble !== 'rejected' && overlap(fact, period),
+    (fact) => fact.problem !== 'slow' && fact.problem !== 'rejected' && overlap(fact, period),
   );
   const affected = distinct(
     nodesOf(group),

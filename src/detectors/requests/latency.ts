@@ -2,7 +2,7 @@ import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence
 import type { Observation } from '../../evidence/observation.ts';
 import { PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
 import { AFTERMATH_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
-import { isBareDuration, isWaitName } from '../../facts/field-role.ts';
+import { isBareDuration, isWaitName } from '../../facts/fields/names.ts';
 import { maxBy } from '../../statistics/collections.ts';
 import { lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
@@ -81,7 +81,7 @@ function risingDurations(timeline: ClusterTimeline): Slowness[] {
     // Time spent in a queue is a delay of messages, not of the service that logs it.
     if (isWaitName(fact.field) || isExpected(timeline, [fact.node], fact)) return [];
     // An operation is logged when it ends, so the first slow one began earlier.
-    const startMs = fact.startMs - Math.min(fact.openingMs / unit, AFTERMATH_MS);
+    const startMs = fact.startMs - Math.min(fact.initialMs / unit, AFTERMATH_MS);
     return { ...symptomOf('durations', fact), startMs, usualMs, slowMs };
   });
 }
@@ -89,7 +89,7 @@ function risingDurations(timeline: ClusterTimeline): Slowness[] {
 /** Slow responses in a node's own request log. */
 function slowResponses(timeline: ClusterTimeline): Slowness[] {
   return factsOf(timeline, 'bad-requests')
-    .filter((fact) => fact.trouble === 'slow' && !namesUpstream(fact))
+    .filter((fact) => fact.problem === 'slow' && !namesUpstream(fact))
     .filter((fact) => isLasting(fact) && !isPlanned(timeline, [fact.node], fact))
     .map((fact) => ({ ...symptomOf('durations', fact), usualMs: fact.usualMs ?? 0, slowMs: fact.tookMs }));
 }
@@ -187,7 +187,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
   const load = loadFactor(timeline, source.suspect, period) ?? 1;
   // The access logs of the tiers above show the same requests.
   const accessLogs = factsOf(timeline, 'bad-requests').filter(
-    (fact) => (fact.trouble === 'slow' || fact.trouble === 'timeout') && overlap(fact, period),
+    (fact) => (fact.problem === 'slow' || fact.problem === 'timeout') && overlap(fact, period),
   );
   const features = {
     slowdown: ramp((measured?.slowMs ?? 0) - (measured?.usualMs ?? 0), MIN_SHIFT.ms, NOTICEABLE_MS),

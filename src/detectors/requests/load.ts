@@ -2,7 +2,7 @@ import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { TIMED_OUT } from '../../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import { isProgressName, isWaitName, stockOf } from '../../facts/field-role.ts';
+import { gaugeKind, isProgressName, isWaitName } from '../../facts/fields/names.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { deepestOf } from '../../timeline/dependencies.ts';
 import { lineCount } from '../../timeline/episodes.ts';
@@ -167,7 +167,7 @@ function overloads(timeline: ClusterTimeline): Candidate[] {
 function growthOf(timeline: ClusterTimeline, stock: 'backlog' | 'handles'): FactOf<'growth'>[] {
   return factsOf(timeline, 'growth').filter(
     ({ field, from, to }) =>
-      stockOf(field) === stock && to >= Math.max(MIN_GROWTH.size, from * MIN_GROWTH.factor),
+      gaugeKind(field) === stock && to >= Math.max(MIN_GROWTH.size, from * MIN_GROWTH.factor),
   );
 }
 

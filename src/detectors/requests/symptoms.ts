@@ -54,17 +54,17 @@ export function namesUpstream({ service, servers }: AccessFact): boolean {
 
 /** Shorter problems are restarts and hiccups. Responses that are only a little late must be so for longer. */
 export function isLasting(fact: AccessFact): boolean {
-  const isMild = fact.trouble === 'slow' && fact.tookMs < NOTICEABLE_MS;
+  const isMild = fact.problem === 'slow' && fact.tookMs < NOTICEABLE_MS;
   return lengthOf(fact) >= (isMild ? QUIET_GAP_MS : SUSTAINED_MS);
 }
 
 /** Message data on the route that suffered most in a period, if others were served normally. */
 export function worstRoute(timeline: ClusterTimeline, period: Period): MessageData {
   const routes = factsOf(timeline, 'bad-route').filter(
-    (fact) => fact.wellRoutes > 0 && fact.trouble !== 'rejected' && overlap(fact, period),
+    (fact) => fact.healthyRoutes > 0 && fact.problem !== 'rejected' && overlap(fact, period),
   );
   const worst = maxBy(routes, ({ count }) => count);
-  return { route: worst?.route, routeOn: worst?.node, otherRoutes: worst?.wellRoutes };
+  return { route: worst?.route, routeOn: worst?.node, otherRoutes: worst?.healthyRoutes };
 }
 
 /** The callee that a line names, otherwise its writer, which then waits for a callee that is unknown. */

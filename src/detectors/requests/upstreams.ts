@@ -22,7 +22,7 @@ import {
 } from './symptoms.ts';
 
 type BadRequests = FactOf<'bad-requests'>;
-type Outcome = BadRequests['trouble'];
+type Outcome = BadRequests['problem'];
 
 /** The patterns that fit each outcome of a forwarded request, the most typical first. */
 const UPSTREAM_PATTERNS: Readonly<Partial<Record<Outcome, readonly string[]>>> = {
@@ -65,7 +65,7 @@ export const upstreams: Detector = {
 function failingUpstreams(timeline: ClusterTimeline): Candidate[] {
   const facts = factsOf(timeline, 'bad-requests').filter(
     (fact) =>
-      fact.trouble !== 'rejected' && isLasting(fact) && !isPlanned(timeline, serversOf(timeline, fact), fact),
+      fact.problem !== 'rejected' && isLasting(fact) && !isPlanned(timeline, serversOf(timeline, fact), fact),
   );
   return groupConcurrent(facts).flatMap((group) => {
     const source = sourceOf(timeline, group);
@@ -75,7 +75,7 @@ function failingUpstreams(timeline: ClusterTimeline): Candidate[] {
 
 /** Errors and durations say nothing about another server unless the log names one; gateway failures always do. */
 function isAboutUpstream(fact: BadRequests): boolean {
-  return namesUpstream(fact) || (fact.trouble !== 'error' && fact.trouble !== 'slow');
+  return namesUpstream(fact) || (fact.problem !== 'error' && fact.problem !== 'slow');
 }
 
 /** The report closest to the fault. Undefined if the backends log the failed requests themselves, which says more. */
@@ -87,7 +87,7 @@ function sourceOf(timeline: ClusterTimeline, group: readonly BadRequests[]): Bad
       : reporters.size > 1;
   const deepest = group.filter((fact) => isAboutUpstream(fact) && !isPassedOn(fact));
   // Requests that got no response say more than the errors and delays that come with them.
-  const unanswered = deepest.filter(({ trouble }) => trouble !== 'error' && trouble !== 'slow');
+  const unanswered = deepest.filter(({ problem }) => problem !== 'error' && problem !== 'slow');
   return maxBy(unanswered.length > 0 ? unanswered : deepest, ({ count }) => count);
 }
 
@@ -100,7 +100,7 @@ function upstreamCandidates(
   const name = upstreamName(source, culprits);
   const same = group.filter((fact) => upstreamName(fact, upstreamsOf(timeline, fact)) === name);
   const keptLogging = culprits.length > 0 && culprits.every((node) => logsDuring(timeline, node, source));
-  return (UPSTREAM_PATTERNS[source.trouble] ?? []).map((pattern, rank) => ({
+  return (UPSTREAM_PATTERNS[source.problem] ?? []).map((pattern, rank) => ({
     pattern,
     message: {
       id: 'upstream',
@@ -122,9 +122,12 @@ function upstreamCandidates(
 }
 
 /** The backend by the name of its node, otherwise as the access log spells it. */
-function upstreamName({ service, servers, spared }: AccessFact, nodes: readonly Node[]): string | undefined {
+function upstreamName(
+  { service, servers, healthyServers }: AccessFact,
+  nodes: readonly Node[],
+): string | undefined {
   if (nodes.length > 0) return listNames(nodes);
-  return (spared.length === 0 && serviceCalled(service)) || listOf(servers);
+  return (healthyServers.length === 0 && serviceCalled(service)) || listOf(servers);
 }
 
 function listOf(names: readonly string[]): string | undefined {
@@ -139,9 +142,9 @@ function serversOf(timeline: ClusterTimeline, fact: AccessFact): Node[] {
 
 /** The numbers of a fact, and a flag for its outcome that selects the sentences. */
 function describe(fact: AccessFact): MessageData {
-  const { node, trouble, count, among, retried, status, tookMs, usualMs, spared } = fact;
+  const { node, problem, count, among, retried, status, tookMs, usualMs, healthyServers } = fact;
   return {
-    [trouble === 'none-healthy' ? 'noneHealthy' : trouble]: true,
+    [problem === 'none-healthy' ? 'noneHealthy' : problem]: true,
     reporter: node,
     count,
     among,
@@ -149,7 +152,7 @@ function describe(fact: AccessFact): MessageData {
     tookMs,
     usualMs,
     retried: retried || undefined,
-    spared: listOf(spared),
+    spared: listOf(healthyServers),
   };
 }
 
@@ -163,7 +166,7 @@ function failingRoutes(timeline: ClusterTimeline): Candidate[] {
   );
   return [...groupBy(facts, ({ route }) => route).values()].flatMap(groupConcurrent).flatMap((group) => {
     const worst = maxBy(group, ({ count }) => count);
-    const pattern = worst && ROUTE_PATTERNS[worst.trouble];
+    const pattern = worst && ROUTE_PATTERNS[worst.problem];
     if (worst === undefined || pattern === undefined) return [];
     const servers = distinct(group.flatMap((fact) => serversOf(timeline, fact)));
 
@@ -171,7 +174,7 @@ function failingRoutes(timeline: ClusterTimeline): Candidate[] {
       pattern,
       message: {
         id: 'route',
-        data: { ...describe(worst), route: worst.route, otherRoutes: worst.wellRoutes },
+        data: { ...describe(worst), route: worst.route, otherRoutes: worst.healthyRoutes },
       },
       culprits: servers.filter(({ kind }) => kind !== 'proxy'),
       affected: group.map(({ node }) => node),
@@ -193,10 +196,10 @@ function isServiceWide(timeline: ClusterTimeline, route: AccessFact): boolean {
 
 /** Requests beyond the usual number do not count: they may come from one client that repeats a failing request. */
 function isMostOfRoute(fact: FactOf<'bad-route'>): boolean {
-  const usual = Math.min(fact.among, fact.due);
+  const usual = Math.min(fact.among, fact.expected);
   const failed = fact.count - (fact.among - usual);
   return (
-    fact.wellRoutes > 0 &&
+    fact.healthyRoutes > 0 &&
     lengthOf(fact) >= SETTLE_MS &&
     failed >= Math.max(MIN_ROUTE_FAILURES.count, usual * MIN_ROUTE_FAILURES.share)
   );
@@ -205,7 +208,7 @@ function isMostOfRoute(fact: FactOf<'bad-route'>): boolean {
 /** A server that rejects most of its normal traffic as unauthorized or rate-limited. */
 function rejections(timeline: ClusterTimeline): Candidate[] {
   return factsOf(timeline, 'bad-requests').flatMap((fact) => {
-    const pattern = fact.trouble === 'rejected' ? REJECTION_PATTERNS[fact.status] : undefined;
+    const pattern = fact.problem === 'rejected' ? REJECTION_PATTERNS[fact.status] : undefined;
     const isMost = fact.count >= Math.max(MIN_REJECTIONS.count, fact.among * MIN_REJECTIONS.share);
     if (pattern === undefined || !isMost || lengthOf(fact) < QUIET_GAP_MS) return [];
     if ((loadFactor(timeline, fact.node, fact) ?? Infinity) > SURGE_FACTOR) return [];

@@ -1,5 +1,5 @@
 import { excerptOf } from '../../facts/excerpt.ts';
-import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';

@@ -1,6 +1,6 @@
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import { MAX_BACKOFF_MS, overlap } from '../../evidence/time.ts';
-import { isFailureName, stockOf } from '../../facts/field-role.ts';
+import { gaugeKind, isFailureName } from '../../facts/fields/names.ts';
 import { distinct } from '../../statistics/collections.ts';
 import { lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
@@ -51,7 +51,7 @@ function stalledCounter(fact: FactOf<'no-progress'>): Candidate[] {
   const { growing, stuck, grownBy } = fact;
   if (grownBy < MIN_ATTEMPTS) return [];
   // Failures and waiting work add up in any lasting fault.
-  const countsAttempts = !isFailureName(growing) && stockOf(growing) !== 'backlog';
+  const countsAttempts = !isFailureName(growing) && gaugeKind(growing) !== 'backlog';
   return [
     {
       ...fromFact(fact, ['start of the stall', 'no progress since']),

@@ -1,6 +1,6 @@
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import { contains, MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { median } from '../../statistics/quantile.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';

@@ -2,7 +2,7 @@ import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence
 import { type Observation, recordOf } from '../../evidence/observation.ts';
 import { UNREACHABLE } from '../../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import type { Attempt, WorkerPool } from '../../facts/tasks/worker-pools.ts';
+import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { durationOf, type Episode, episodesOf, lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';

@@ -1,34 +1,239 @@
 import type { Failure } from '../../logs/requests/served-request.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import { logLikelihoodRatio } from '../../statistics/significance.ts';
+import { compareExcerpts } from '../excerpt.ts';
+import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
+import { type BadRun, PROBLEMS, type Problem, type RequestTrack } from './request-track.ts';
 
-/** Requests that a stream served or passed on went far worse than otherwise, for a time. */
-export interface BadRequests {
-  kind: 'bad-requests';
-  /** Why they got no answer; or that it was a server error, late, or a client error. */
-  trouble: Failure | 'error' | 'slow' | 'rejected';
-  /** The status of most of them, where one has the majority. */
-  status: number;
-  /** As the stream calls the group of servers, those of them that had the trouble, and those in use that had not. */
+/** The requests for one service in one piece of a log: all, and those of each server. */
+export interface ServiceTracks {
   service: string | undefined;
-  servers: string[];
-  spared: string[];
-  /** Bad requests, all of that time, and bad ones that another server answered. */
-  count: number;
-  among: number;
-  retried: number;
-  /** Of all other requests for the service; undefined where there are hardly any. */
-  usualShare: number | undefined;
-  /** Median duration of the service's requests, and geometric mean of the bad ones'. */
-  usualMs: number | undefined;
-  tookMs: number;
+  all: RequestTrack;
+  servers: Map<string, RequestTrack>;
 }
 
-/** The same of the requests for one route. */
-export interface BadRoute extends Omit<BadRequests, 'kind'> {
-  kind: 'bad-route';
-  /** `GET /books/*`. */
-  route: string;
-  /** Other routes of its service that were in use then, and had no trouble. */
-  wellRoutes: number;
-  /** How many requests for it that time would have had at their mean pace. */
-  due: number;
+/** A run of one server, or of the service as a whole. */
+interface Run extends BadRun {
+  server: string | undefined;
+}
+
+/** Runs so close are of one trouble. */
+const NEAR_MS = 10_000;
+/** What chance brings about once in millions of stretches. */
+const MIN_LOG_RATIO = 16;
+/** Each further run was chosen among many stretches too. */
+const LOG_RATIO_PER_RUN = 7;
+const TIMES_USUAL = 3;
+/** So long before a server is stopped its successor may be in use. */
+const ROLLOUT_MS = 600_000;
+/** Fewer requests tell nothing of what is usual; then only this much of a log without an answer is told. */
+const MIN_BASELINE_REQUESTS = 20;
+const MOSTLY = 0.5;
+/** A server with less than this part of the worst one's share of bad requests has its everyday ones. */
+const MIN_RATE_SHARE = 0.25;
+/** A run of less than this part of the longest one's bad requests may be chance; it does not say when a trouble began. */
+const MIN_RUN_SHARE = 0.15;
+
+/** The times in which the requests for one service, or for some of its servers, went far worse than otherwise. */
+export function findBadRequests(stream: string, parts: readonly ServiceTracks[]): BadRequestsFact[] {
+  return PROBLEMS.flatMap((problem) =>
+    groupRuns(runsOf(parts, problem)).flatMap((group) => {
+      const { runs, servers, healthyServers } = blame(group, parts);
+      const count = sum(runs, ({ bad }) => bad);
+      const among = sum(runs, (run) => run.among);
+      // Servers of no known service may each do other work, and be slow or fail by nature.
+      const isOwn = problem !== 'unanswered' && parts[0]?.service === undefined && servers.length > 0;
+      const tracks = parts.flatMap((part) =>
+        isOwn ? servers.flatMap((name) => part.servers.get(name) ?? []) : part.all,
+      );
+      const baseline = {
+        bad: sum(tracks, (track) => track.badCount(problem)) - count,
+        among: sum(tracks, (track) => track.judgedCount(problem)) - among,
+      };
+      if (!standsOut(problem, { bad: count, among }, baseline, runs.length)) return [];
+      const last = runs.map((run) => run.last).sort(compareExcerpts);
+      const first = runs.flatMap((run) => run.excerpts).sort(compareExcerpts);
+      return {
+        kind: 'bad-requests',
+        stream,
+        startMs: Math.min(...runs.map(({ startMs }) => startMs)),
+        endMs: Math.max(
+          ...runs.map((run) => (problem === 'unanswered' ? ejectedUntil(run, parts) : run.endMs)),
+        ),
+        excerpts: [...new Set([...first.slice(0, 3), ...last.slice(-1)])],
+        problem: problem === 'unanswered' ? commonestFailure(runs) : problem,
+        status: runs[0]?.status ?? 0,
+        service: parts[0]?.service,
+        servers,
+        healthyServers,
+        count,
+        among,
+        retried: sum(runs, ({ retried }) => retried),
+        usualShare:
+          baseline.among < MIN_BASELINE_REQUESTS ? undefined : Math.max(0, baseline.bad) / baseline.among,
+        usualMs: tracks[0]?.usualMs,
+        tookMs: Math.exp(sum(runs, ({ logMs }) => logMs) / count),
+      };
+    }),
+  );
+}
+
+function runsOf(parts: readonly ServiceTracks[], problem: Problem): Run[] {
+  return parts.flatMap(({ all, servers }) =>
+    [[undefined, all] as const, ...servers].flatMap(([server, track]) =>
+      track.runsOf(problem).map((run) => ({ ...run, server })),
+    ),
+  );
+}
+
+/** The runs that share their time with a longer one, in groups around the longest. */
+function groupRuns(runs: readonly Run[]): Run[][] {
+  const groups: { max: number; startMs: number; endMs: number; runs: Run[] }[] = [];
+  for (const run of runs.toSorted((a, b) => b.bad - a.bad)) {
+    const { bad, startMs, endMs } = run;
+    const group = groups.find((each) => startMs <= each.endMs + NEAR_MS && endMs >= each.startMs - NEAR_MS);
+    if (group === undefined) groups.push({ max: bad, startMs, endMs, runs: [run] });
+    else if (bad >= group.max * MIN_RUN_SHARE || (startMs >= group.startMs && endMs <= group.endMs))
+      group.runs.push(run);
+  }
+  return groups.map((group) => group.runs);
+}
+
+/** Whose trouble it is: that of some servers where others of their service were in use and well, else that of all. */
+function blame(
+  group: readonly Run[],
+  parts: readonly ServiceTracks[],
+): { runs: Run[]; servers: string[]; healthyServers: string[] } {
+  const serviceRuns = group.filter(({ server }) => server === undefined);
+  const serverRuns = group.filter(({ server }) => server !== undefined);
+  const [longest] = serverRuns;
+  if (longest === undefined) return { runs: serviceRuns, servers: [], healthyServers: [] };
+  const runs = serverRuns.filter(
+    ({ bad, among }) =>
+      bad / among >= (longest.bad / longest.among) * MIN_RATE_SHARE && bad >= longest.bad * MIN_RUN_SHARE,
+  );
+  const servers = [...new Set(runs.flatMap(({ server }) => server ?? []))].sort();
+  const inUse = parts.flatMap((part) =>
+    [...part.servers].flatMap(([server, { firstMs, lastMs }]) =>
+      firstMs < longest.endMs && lastMs > longest.startMs ? server : [],
+    ),
+  );
+  const isServerSpecific = sum(runs, ({ bad }) => bad) >= sum(serviceRuns, ({ bad }) => bad) * MOSTLY;
+  if (!isServerSpecific)
+    return { runs: serviceRuns, servers: parts[0]?.service === undefined ? [] : servers, healthyServers: [] };
+  const healthyServers = [...new Set(inUse)].filter((server) => !servers.includes(server)).sort();
+  return {
+    runs: healthyServers.length > 0 || serviceRuns.length === 0 ? runs : serviceRuns,
+    servers,
+    healthyServers,
+  };
+}
+
+/** A server that would have got so many requests, and got none, was taken out. */
+const MIN_SKIPPED_REQUESTS = 10;
+
+/**
+ * When a server that stopped answering was in use again, where its proxy sent it nothing meanwhile. One that never is and
+ * has a successor was replaced, as in a deployment.
+ */
+function ejectedUntil({ server, endMs, backMs, bad, among }: Run, parts: readonly ServiceTracks[]): number {
+  const own = parts.flatMap(({ servers }) => (server === undefined ? [] : (servers.get(server) ?? [])));
+  const track = own.find(({ firstMs, lastMs }) => firstMs < endMs && lastMs >= endMs);
+  const part = parts.find(({ servers }) => server !== undefined && servers.get(server) === track);
+  if (track === undefined || part === undefined || bad < among * MOSTLY) return endMs;
+  const isReplaced = [...part.servers.values()].some(
+    ({ firstMs }) => firstMs > endMs - ROLLOUT_MS && firstMs > track.firstMs + NEAR_MS,
+  );
+  const untilMs = backMs ?? (isReplaced ? endMs : part.all.lastMs);
+  const perMs = track.total / (track.lastMs - track.firstMs);
+  return (untilMs - endMs) * perMs >= MIN_SKIPPED_REQUESTS ? untilMs : endMs;
+}
+
+type Share = Pick<BadRun, 'bad' | 'among'>;
+
+function standsOut(problem: Problem, then: Share, baseline: Share, runs: number): boolean {
+  const share = then.bad / then.among;
+  if (baseline.among < MIN_BASELINE_REQUESTS)
+    return problem === 'unanswered' && share >= MOSTLY && then.bad >= 10;
+  const bad = Math.min(baseline.among, Math.max(0, baseline.bad));
+  return (
+    share >= Math.min((bad / baseline.among) * TIMES_USUAL, (1 + bad / baseline.among) / 2) &&
+    logLikelihoodRatio(then.bad, then.among, bad, baseline.among) >=
+      MIN_LOG_RATIO + (runs - 1) * LOG_RATIO_PER_RUN
+  );
+}
+
+/** Of failures as common, the first tells more: when servers refuse, none is healthy soon after. */
+const FAILURES: readonly Failure[] = ['refused', 'unreachable', 'timeout', 'overflow'];
+
+function commonestFailure(runs: readonly Run[]): Failure {
+  const countOf = (failure: Failure): number => sum(runs, ({ failures }) => failures[failure] ?? 0);
+  const [max = 'refused'] = FAILURES.toSorted((a, b) => countOf(b) - countOf(a));
+  return countOf(max) > 0 ? max : 'none-healthy';
+}
+
+function sum<T>(items: readonly T[], of: (item: T) => number): number {
+  return items.reduce((all, item) => all + of(item), 0);
+}
+
+type Interval = Pick<BadRequestsFact, 'startMs' | 'endMs'>;
+
+/** A route that is asked for less often in a time says nothing of it. */
+const MIN_REQUESTS = 5;
+/** A route with more than this share of bad requests in a time was not well. */
+const MAX_BAD_SHARE = 0.2;
+
+/**
+ * The times in which the requests for single routes of one service went far worse than otherwise; a route that fails wholly may
+ * be one request in a hundred. `parts`: the tracks by route, of each piece of the log.
+ */
+export function findBadRoutes(
+  stream: string,
+  service: string | undefined,
+  parts: readonly ReadonlyMap<string, RequestTrack>[],
+): BadRouteFact[] {
+  const routes = [
+    ...groupBy(
+      parts.flatMap((tracks) => [...tracks]),
+      ([route]) => route,
+    ),
+  ].map(([route, own]) => ({
+    route,
+    tracks: own.map(([, track]) => track),
+  }));
+  return routes.flatMap(({ route, tracks }) =>
+    findBadRequests(
+      stream,
+      tracks.map((all) => ({ service, all, servers: new Map() })),
+    ).map((fact) => ({
+      ...fact,
+      kind: 'bad-route' as const,
+      route,
+      expected: expectedIn(tracks, fact),
+      healthyRoutes: routes.filter((other) => other.route !== route && isHealthy(other.tracks, fact)).length,
+    })),
+  );
+}
+
+/** Whether a route was in use in a time, and had no trouble of any kind then. */
+function isHealthy(tracks: readonly RequestTrack[], time: Interval): boolean {
+  const runs = tracks.flatMap((track) => PROBLEMS.flatMap((problem) => track.runsOf(problem)));
+  const bad = runs.reduce((sum, run) => sum + run.bad * shareIn(time, run), 0);
+  const expected = expectedIn(tracks, time);
+  return expected >= MIN_REQUESTS && bad <= expected * MAX_BAD_SHARE;
+}
+
+/** The requests of a time, at the mean pace of their tracks. */
+function expectedIn(tracks: readonly RequestTrack[], time: Interval): number {
+  return tracks.reduce(
+    (sum, { total, firstMs, lastMs }) => sum + total * shareIn(time, { startMs: firstMs, endMs: lastMs }),
+    0,
+  );
+}
+
+/** Which share of an interval lies in a time. */
+function shareIn(time: Interval, { startMs, endMs }: Interval): number {
+  return (
+    Math.max(0, Math.min(time.endMs, endMs) - Math.max(time.startMs, startMs) + 1) / (endMs - startMs + 1)
+  );
 }

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { thrownIn } from '../../../../src/facts/thrown-in.ts';
+import { exceptionLine } from '../../../../src/facts/stack-traces.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';
@@ -57,7 +57,7 @@ describe.each(Object.entries(HEADERS))('a trace under the header of %s', (_name,
   it('shows its error to the functions that read traces', () => {
     const [record] = recordsOf(under(header, ['Grinding failed', ...PYTHON]));
     expect(record && errorLine(record)).toBe(4);
-    expect(thrownIn(record?.own ?? { rest: [] })).toBe("KeyError: 'size'");
+    expect(exceptionLine(record?.own ?? { rest: [] })).toBe("KeyError: 'size'");
   });
 
   it('keeps chained tracebacks together and is named by the last error', () => {

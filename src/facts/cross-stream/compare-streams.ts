@@ -1,0 +1,60 @@
+import type { Fact } from '../fact.ts';
+import type { FactCollector } from '../fact-collector.ts';
+import { clockOffsets } from './clock-offsets.ts';
+import { sentHoles, sentInOrder } from './counters.ts';
+import type { IdSource, ServiceOf } from './id-sources.ts';
+import { lateTransfers } from './late-transfers.ts';
+import { missingAnswers } from './missing-answers.ts';
+import { queues } from './queues.ts';
+import { racingUpdates } from './racing-updates.ts';
+import { failingWork, handedBack, sharedIds } from './repeated-work.ts';
+import { versionFacts } from './versions.ts';
+
+/** Comparing grows with the square of this. */
+const MAX_LINKS = 64;
+const MIN_IDS = 10;
+
+/**
+ * Facts that only two streams (or two kinds of record) together show, by the ids and sequences they share. Without
+ * `serviceOf` each is a service of its own.
+ */
+export function crossStreamFacts(
+  collectors: readonly FactCollector[],
+  serviceOf: ServiceOf = (stream) => stream,
+): Fact[] {
+  const sources: IdSource[] = [];
+  const recurring: IdSource[] = [];
+  const all: IdSource[] = [];
+  for (const collector of collectors) {
+    for (const [templateId, template] of collector.templates) {
+      if (template.columns === undefined) continue;
+      template.columns.finishWarmUp();
+      for (const column of template.columns.columns) {
+        const { ids: set, recurringIds, label: field } = column;
+        if (recurringIds !== undefined) recurring.push({ collector, templateId, field, set: recurringIds });
+        if (set === undefined) continue;
+        const source = { collector, templateId, field, set };
+        all.push(source);
+        if (set.sampled || column.sequence !== undefined) continue;
+        // Where ids come again and again (attempts, steps), nothing is missing when one does not come.
+        if (set.ids.size * (set.mask + 1) < set.total / 3) recurring.push(source);
+        else if (set.ids.size >= MIN_IDS) sources.push(source);
+      }
+    }
+  }
+  sources.sort((a, b) => b.set.total - a.set.total);
+  const kept = sources.slice(0, MAX_LINKS);
+  return [
+    ...sentHoles(collectors),
+    ...sentInOrder(collectors),
+    ...missingAnswers(kept, sources),
+    ...lateTransfers(kept),
+    ...queues(all, recurring, serviceOf),
+    ...sharedIds(kept),
+    ...clockOffsets(kept),
+    ...racingUpdates(collectors),
+    ...versionFacts(collectors),
+    ...handedBack(recurring.slice(0, MAX_LINKS), kept, serviceOf),
+    ...failingWork(recurring, kept),
+  ];
+}

@@ -1,0 +1,82 @@
+import { type Contrast, toContrasts } from '../excerpt.ts';
+import type { FactCollector } from '../fact-collector.ts';
+import type { IdEntry, IdSet } from '../fields/id-set.ts';
+
+/** One id field of one kind of record of one stream. */
+export interface IdSource {
+  collector: FactCollector;
+  templateId: number;
+  field: string;
+  set: IdSet;
+}
+
+/** The service of which a stream is an instance. */
+export type ServiceOf = (stream: string) => string;
+
+type HashedEntry = IdEntry & { hash: number };
+
+/** Ids of one link, each with what the other link knows of it. */
+export interface IdPairs {
+  matched: { a: IdEntry; b: IdEntry }[];
+  /** Ids that the other link lacks, by their hash. */
+  alone: () => HashedEntry[];
+}
+
+const PROBES = 48;
+/** Fewer common ids, and the fields speak of different things. */
+const MIN_COMMON = 8;
+
+const pairCache = new WeakMap<IdSource, Map<IdSource, IdPairs | undefined>>();
+
+/** Looks each id of `a` up in `b`; undefined where they hardly share any. Looked up once for each two links. */
+export function pairIds(a: IdSource, b: IdSource): IdPairs | undefined {
+  let cached = pairCache.get(a);
+  if (cached === undefined) {
+    cached = new Map();
+    pairCache.set(a, cached);
+  }
+  if (!cached.has(b)) cached.set(b, lookUp(a, b));
+  return cached.get(b);
+}
+
+function lookUp(a: IdSource, b: IdSource): IdPairs | undefined {
+  const mask = a.set.mask | b.set.mask;
+  let probes = 0;
+  let hits = 0;
+  const step = Math.max(1, Math.floor(a.set.ids.size / PROBES));
+  let i = 0;
+  for (const hash of a.set.ids.keys()) {
+    if (i++ % step !== 0 || (hash & mask) !== 0) continue;
+    probes++;
+    if (b.set.ids.has(hash)) hits++;
+  }
+  if (hits === 0 || hits < probes * 0.02) return undefined;
+  const [own, theirs] = [hashedEntries(a), hashedEntries(b)];
+  const matched: IdPairs['matched'] = [];
+  for (const entry of own.values()) {
+    const other = theirs.get(entry.hash);
+    if (other !== undefined) matched.push({ a: entry, b: other });
+  }
+  const alone = () => [...own.values()].filter(({ hash }) => (hash & mask) === 0 && !theirs.has(hash));
+  return matched.length >= MIN_COMMON ? { matched, alone } : undefined;
+}
+
+const entryCache = new WeakMap<IdSource, Map<number, HashedEntry>>();
+
+/** The ids of a link as objects, made once: forty services that share request ids are thousands of pairs. */
+function hashedEntries(source: IdSource): Map<number, HashedEntry> {
+  const own =
+    entryCache.get(source) ?? new Map([...source.set.ids].map(([hash, entry]) => [hash, { hash, ...entry }]));
+  entryCache.set(source, own);
+  return own;
+}
+
+/** Records of two links about one id, side by side. */
+export function contrastsBetween(a: IdSource, b: IdSource, matched: IdPairs['matched']): Contrast[] {
+  return toContrasts(
+    matched.map((pair) => [
+      { excerpt: pair.a.excerpt, stream: a.collector.stream },
+      { excerpt: pair.b.excerpt, stream: b.collector.stream },
+    ]),
+  );
+}

@@ -1,0 +1,175 @@
+import { type Excerpt, excerptOf, toContrasts } from '../excerpt.ts';
+import type { SameBeforeFact } from '../fact.ts';
+import type { FactCollector } from '../fact-collector.ts';
+import { roleOfField } from '../fields/names.ts';
+import { recordValues, type Value } from '../fields/values.ts';
+import type { TemplateStats } from '../template-stats.ts';
+
+/** A record with its words and whole numbers by name. */
+export interface Update {
+  stream: string;
+  timeMs: number;
+  excerpt: Excerpt;
+  values: ReadonlyMap<string, Value>;
+}
+
+const MAX_UPDATES = 10_000;
+
+/** The kept records of one kind of several streams, in order of time, as long as those of all are kept. */
+export function updateTable(templates: ReadonlyMap<string, TemplateStats>): Update[] {
+  const truncated = [...templates.values()].filter(({ kept, count }) => kept.length < count);
+  const untilMs = Math.min(...truncated.map(({ kept }) => kept.at(-1)?.event.timeMs ?? 0));
+  return [...templates]
+    .flatMap(([stream, { kept }]) =>
+      kept.map(({ event, file }) => ({ stream, event, file, timeMs: event.timeMs ?? Number.NaN })),
+    )
+    .filter(({ timeMs }) => timeMs <= untilMs)
+    .sort((a, b) => a.timeMs - b.timeMs)
+    .slice(0, MAX_UPDATES)
+    .map(({ stream, timeMs, event, file }) => ({
+      stream,
+      timeMs,
+      excerpt: excerptOf(file, event),
+      values: recordValues(event),
+    }));
+}
+
+/** How records may tell of a value that is updated: whose it is, what it is afterwards, and from what it started. */
+interface Interpretation {
+  key: string | undefined;
+  after: string;
+  /** The name of the value before, or of the amount by which it changed; undefined for one. */
+  other: string | undefined;
+  startOf: (after: number, other: number) => number;
+}
+
+const MIN_RECORDS = 40;
+const MAX_NAMES = 8;
+const MAX_TEMPLATES = 24;
+/** So many updates start where the one before ended until the first does not; so many of them at another stream. */
+const MIN_CHAINED = 12;
+const MIN_CHAINED_ACROSS = 4;
+/** A reading that fails so often meanwhile is none. */
+const MAX_STRAY = 3;
+const MIN_CONFLICTS = 5;
+/** Updates further apart did not run at once. */
+const CONCURRENT_MS = 2_000;
+
+/**
+ * Instances of one service that update the same values: each update starts where the last, of whichever instance, ended,
+ * until two start from the same (the lost update, P4 of Berenson et al. 1995). No one log shows it.
+ */
+export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeFact[] {
+  const shared = new Map<number, Map<string, TemplateStats>>();
+  for (const { stream, templates } of collectors)
+    for (const [id, kind] of templates)
+      if (kind.mayCount && kind.kept.length >= MIN_RECORDS)
+        shared.set(id, (shared.get(id) ?? new Map()).set(stream, kind));
+  const compared = [...shared].filter(([, templates]) => templates.size > 1).slice(0, MAX_TEMPLATES);
+  return compared.flatMap(([templateId, templates]) => {
+    const updates = updateTable(templates);
+    for (const interpretation of interpretations(updates)) {
+      const conflicts = findConflicts(updates, interpretation);
+      if (conflicts.length >= MIN_CONFLICTS) return toFacts(templateId, interpretation, conflicts);
+    }
+    return [];
+  });
+}
+
+function interpretations(updates: readonly Update[]): Interpretation[] {
+  const varying = [...(updates[0]?.values ?? [])]
+    .filter(([name]) => ['plain', 'position'].includes(roleOfField(name).kind))
+    .filter(([name, value]) => updates.some(({ values }) => values.get(name) !== value))
+    .slice(0, MAX_NAMES);
+  const numbers = varying.flatMap(([name, value]) =>
+    typeof value === 'number' && roleOfField(name).kind === 'plain' ? name : [],
+  );
+  const amounts = numbers.filter((name) => isAmount(name, updates));
+  const starts: Interpretation['startOf'][] = [
+    (_, before) => before,
+    (to, by) => to - by,
+    (to, by) => to + by,
+  ];
+  return [undefined, ...varying.map(([name]) => name)].flatMap((key) =>
+    amounts.flatMap((after) =>
+      [...numbers, undefined].flatMap((other) =>
+        after === key || after === other ? [] : starts.map((startOf) => ({ key, after, other, startOf })),
+      ),
+    ),
+  );
+}
+
+/** With fewer values a number is a state, or names one of a few. */
+const MIN_VALUES = 10;
+
+function isAmount(name: string, updates: readonly Update[]): boolean {
+  return new Set(updates.map(({ values }) => values.get(name))).size >= MIN_VALUES;
+}
+
+/** Two updates that started from one value. */
+type Conflict = readonly [Update, Update];
+
+/** The last update of a key, and its clashes that count once the value moves on: one at its limit stands still too. */
+interface Last {
+  update: Update;
+  from: number;
+  to: number;
+  conflicts: Conflict[];
+}
+
+/** Pairs of updates that started from one value; none where the records before do not follow each other so. */
+function findConflicts(updates: readonly Update[], interpretation: Interpretation): Conflict[] {
+  const lasts = new Map<Value, Last>();
+  const found: Conflict[] = [];
+  const baseline = { chained: 0, across: 0, stray: 0 };
+  for (const update of updates) {
+    const { key, from, to } = readChange(update, interpretation);
+    if (from === to) continue;
+    const last = lasts.get(key);
+    const next: Last = { update, from, to, conflicts: [] };
+    lasts.set(key, next);
+    if (last === undefined) continue;
+    if (from === last.to) {
+      baseline.chained++;
+      if (update.stream !== last.update.stream) baseline.across++;
+      found.push(...last.conflicts);
+    } else if (baseline.chained < MIN_CHAINED || baseline.across < MIN_CHAINED_ACROSS) {
+      if (from === last.from || ++baseline.stray >= MAX_STRAY) return [];
+    } else if (from === last.from && update.timeMs - last.update.timeMs <= CONCURRENT_MS)
+      next.conflicts = [...last.conflicts, [last.update, update]];
+  }
+  return found;
+}
+
+function readChange({ values }: Update, { key, after, other, startOf }: Interpretation) {
+  const to = Number(values.get(after));
+  const from = startOf(to, other === undefined ? 1 : Number(values.get(other)));
+  return { key: key === undefined ? undefined : values.get(key), from, to };
+}
+
+function toFacts(
+  templateId: number,
+  { key = '', after }: Interpretation,
+  conflicts: Conflict[],
+): SameBeforeFact[] {
+  const all = [...new Set(conflicts.flat())].sort((a, b) => a.timeMs - b.timeMs);
+  const [first] = all;
+  if (first === undefined) return [];
+  const field = after.startsWith('#') ? '' : after;
+  return [
+    {
+      kind: 'same-before',
+      stream: first.stream,
+      templateId,
+      startMs: first.timeMs,
+      endMs: all.at(-1)?.timeMs ?? first.timeMs,
+      excerpts: all.slice(0, 8).map(({ excerpt }) => excerpt),
+      contrasts: toContrasts(conflicts),
+      writers: all.slice(0, 8).map(({ stream }) => stream),
+      keyField: key.split(' ').at(-1) ?? '',
+      beforeField: field,
+      afterField: field,
+      conflicts: conflicts.length,
+    },
+  ];
+}

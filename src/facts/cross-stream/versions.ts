@@ -1,0 +1,236 @@
+import { groupBy } from '../../statistics/collections.ts';
+import { median } from '../../statistics/quantile.ts';
+import { compareExcerpts, toContrasts } from '../excerpt.ts';
+import type { Fact, OutOfOrderFact, SameBeforeFact, StaleVersionFact } from '../fact.ts';
+import type { FactCollector } from '../fact-collector.ts';
+import { isIdName, isShardKeyName } from '../fields/names.ts';
+import { RESOURCE } from '../fields/values.ts';
+import type { VersionRecord } from '../fields/version-log.ts';
+
+/** What is read while it is written may be a little old. */
+const OLD_MS = 500;
+/** So many things must be seen to change for their versions to be an order. */
+const MIN_CHANGING = 10;
+const MIN_STALE = 5;
+const MIN_FRESH = 10;
+const MIN_SHARE = 0.1;
+/** Before the first old version a kind of record hardly ever holds one. */
+const MAX_STALE_BEFORE = 0.02;
+
+type StreamRecord = VersionRecord & { stream: string };
+
+interface Marked {
+  record: TracedRecord;
+  /** A record that named a newer version well before. */
+  newer: StreamRecord | undefined;
+}
+
+/**
+ * What the versions of things show over all streams: old ones that are read, versions made twice or out of order. Of the
+ * values that may name the things, it is the one under which versions least often go back.
+ */
+export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
+  const names = new Set(collectors.flatMap(({ versions }) => [...versions.records.keys()]));
+  const namings = [...names]
+    .map((field) => {
+      const entities = changingEntities(field, collectors);
+      const all = entities.flatMap(markStale);
+      return {
+        field,
+        entities,
+        all,
+        fit: consistency(all) * (isShardKeyName(field) || isIdName(field) ? 1 : UNNAMED_PENALTY),
+      };
+    })
+    .sort((a, b) => b.fit - a.fit);
+  // A gateway names in its paths what services name in members.
+  return namings.filter(({ field }, i) => i === 0 || field === RESOURCE).flatMap(factsUnder);
+}
+
+function factsUnder({
+  field,
+  entities,
+  all,
+}: {
+  field: string;
+  entities: StreamRecord[][];
+  all: Marked[];
+}): Fact[] {
+  all.sort((a, b) => compareExcerpts(a.record.excerpt, b.record.excerpt));
+  const groups = groupBy(all, ({ record }) => `${record.stream} ${record.templateId}`);
+  return [...groups.values()].flatMap<Fact>(
+    (marked) =>
+      versionStream(
+        field,
+        marked.map(({ record }) => record),
+      ) ??
+      (entities.length >= MIN_CHANGING ? findStaleReads(field, marked) : undefined) ??
+      [],
+  );
+}
+
+/** So many records are counted against any name: a few fit by chance. */
+const PRIOR_RECORDS = 50;
+/** An amount goes along with the version for a while; a name that tells of things is more likely. */
+const UNNAMED_PENALTY = 0.7;
+
+function consistency(all: readonly Marked[]): number {
+  return all.filter(({ newer }) => !newer).length / (all.length + PRIOR_RECORDS);
+}
+
+/** The records of each thing that is named in several versions, in order of time. */
+function changingEntities(field: string, collectors: readonly FactCollector[]): StreamRecord[][] {
+  const mask = collectors.reduce((all, { versions }) => all | versions.mask, 0);
+  const entities = new Map<number, StreamRecord[]>();
+  for (const { stream, versions } of collectors) {
+    for (const record of versions.records.get(field) ?? []) {
+      if ((record.hash & mask) !== 0) continue;
+      const known = entities.get(record.hash);
+      if (known === undefined) entities.set(record.hash, [{ ...record, stream }]);
+      else known.push({ ...record, stream });
+    }
+  }
+  return [...entities.values()]
+    .filter((own) => own.some(({ version }) => version !== own[0]?.version))
+    .map((own) => own.sort((a, b) => a.timeMs - b.timeMs));
+}
+
+/** Which records of one thing hold an older version than one that was seen well before. */
+function markStale(own: readonly StreamRecord[]): Marked[] {
+  const origins = new Map(own.toReversed().map((record) => [record.version, record]));
+  let newest: StreamRecord | undefined;
+  let settled = 0;
+  return own.map((record) => {
+    for (; (own[settled]?.timeMs ?? Number.POSITIVE_INFINITY) <= record.timeMs - OLD_MS; settled++)
+      if (newest === undefined || (own[settled]?.version ?? 0) > newest.version) newest = own[settled];
+    return {
+      record: { ...record, origin: origins.get(record.version) ?? record },
+      newer: newest && record.version < newest.version ? newest : undefined,
+    };
+  });
+}
+
+/** Records of a kind that hold the latest version of things, and for a time older ones. */
+function findStaleReads(field: string, marked: readonly Marked[]): StaleVersionFact | undefined {
+  const from = marked.findIndex(
+    ({ newer }, i) => newer && marked.slice(i, i + MIN_FRESH).filter((one) => one.newer).length > 1,
+  );
+  const to = marked.findLastIndex(({ newer }) => newer);
+  const first = marked[from]?.record;
+  const last = marked[to]?.record;
+  if (first === undefined || last === undefined || from < MIN_FRESH) return undefined;
+  const old = marked.slice(from, to + 1).filter(({ newer }) => newer);
+  const before = marked.slice(0, from).filter(({ newer }) => newer);
+  if (
+    old.length < MIN_STALE ||
+    old.length < (to + 1 - from) * MIN_SHARE ||
+    before.length > from * MAX_STALE_BEFORE
+  )
+    return undefined;
+  return {
+    kind: 'stale-version',
+    stream: first.stream,
+    templateId: first.templateId,
+    startMs: first.timeMs,
+    endMs: last.timeMs,
+    excerpts: old.slice(0, 8).map(({ record }) => record.excerpt),
+    contrasts: toContrasts(old.flatMap(({ record, newer }) => (newer ? [[newer, record] as const] : []))),
+    field,
+    stale: old.length,
+    among: to + 1 - from,
+  };
+}
+
+/** A version that a stream names, and the record of any stream that named it first. */
+export interface TracedRecord extends VersionRecord {
+  stream: string;
+  origin: { stream: string; templateId: number };
+}
+
+/** So many records in a row each name the next version of their thing. */
+const MIN_IN_ORDER = 20;
+const MIN_PAIRS = 5;
+/** Updates further apart did not run at once. */
+const CONCURRENT_MS = 2_000;
+
+/**
+ * What goes wrong in a kind of record that names each version of each thing once and in order, as who writes them and who
+ * gets their events do. A version that its writer makes twice is a lost update; one that comes after a higher one was
+ * overtaken. Undefined where the records (of one kind, in order of time) are no such stream.
+ */
+export function versionStream(
+  field: string,
+  records: readonly TracedRecord[],
+): (SameBeforeFact | OutOfOrderFact)[] | undefined {
+  const newest = new Map<number, TracedRecord>();
+  const named = new Set<string>();
+  const twice: Pair[] = [];
+  const late: Pair[] = [];
+  let inOrder = 0;
+  for (const record of records) {
+    const { hash, version } = record;
+    const last = newest.get(hash);
+    const isNew = named.size < named.add(`${hash} ${version}`).size;
+    if (last === undefined || version > last.version) newest.set(hash, record);
+    if (last === undefined) continue;
+    if (version === last.version + 1) inOrder++;
+    else if (inOrder < MIN_IN_ORDER) return undefined;
+    else if (version < last.version && isNew) late.push([last, record]);
+    else if (isWrittenAgain(last, record)) twice.push([last, record]);
+  }
+  return inOrder < MIN_IN_ORDER
+    ? undefined
+    : [...overwritten(field, twice), ...overtaken(field, late, records)];
+}
+
+type Pair = readonly [TracedRecord, TracedRecord];
+
+function isWrittenAgain(
+  last: TracedRecord,
+  { version, timeMs, origin, stream, templateId }: TracedRecord,
+): boolean {
+  const isWriter = origin.stream === stream && origin.templateId === templateId;
+  return isWriter && version === last.version && timeMs - last.timeMs <= CONCURRENT_MS;
+}
+
+function overwritten(keyField: string, pairs: readonly Pair[]): SameBeforeFact[] {
+  return commonFields(pairs).map((base) => ({
+    kind: 'same-before',
+    ...base,
+    keyField,
+    beforeField: 'version',
+    afterField: 'version',
+    conflicts: pairs.length,
+  }));
+}
+
+function overtaken(field: string, pairs: readonly Pair[], all: readonly TracedRecord[]): OutOfOrderFact[] {
+  const [sender, ...others] = new Set(pairs.map(([, { origin }]) => origin.stream));
+  return commonFields(pairs).map((base) => ({
+    kind: 'out-of-order',
+    ...base,
+    field: `version of ${field}`,
+    late: pairs.length,
+    among: all.filter(({ timeMs }) => timeMs >= base.startMs && timeMs <= base.endMs).length,
+    places: median(pairs.map(([newer, older]) => newer.version - older.version)),
+    ...(sender !== undefined && sender !== base.stream && others.length === 0 && { sentBy: sender }),
+  }));
+}
+
+/** Who, when and which lines; nothing where the pairs are too few. */
+function commonFields(pairs: readonly Pair[]) {
+  const records = [...new Set(pairs.flat())];
+  const [first] = records;
+  if (first === undefined || pairs.length < MIN_PAIRS) return [];
+  const { stream, templateId, timeMs: startMs } = first;
+  return [
+    {
+      stream,
+      templateId,
+      startMs,
+      endMs: records.at(-1)?.timeMs ?? startMs,
+      excerpts: records.slice(0, 8).map(({ excerpt }) => excerpt),
+      contrasts: toContrasts(pairs),
+    },
+  ];
+}

@@ -1,0 +1,337 @@
+import { getField } from '../../logs/fast-path.ts';
+import type { Quantity } from '../../logs/quantity.ts';
+import {
+  type Column,
+  classifyColumn,
+  createColumn,
+  isPartitionOffset,
+  markSampled,
+  mergeColumns,
+  varies,
+} from './column.ts';
+import { hashId, type IdSet } from './id-set.ts';
+import type { Sequence } from './sequence.ts';
+import { type FieldSink, scanFields } from './text-fields.ts';
+import {
+  addUpdate,
+  type ChainColumns,
+  findChain,
+  findCount,
+  RunningCount,
+  ValueChain,
+} from './update-chains.ts';
+import {
+  copyRecord,
+  hasVaryingText,
+  isRecord,
+  type KeptRecord,
+  type RecordData,
+  toValue,
+  type Value,
+} from './values.ts';
+
+/** A log of so many bytes tells in a sample of its records what it has to tell. */
+export const LONG_LOG_BYTES = 32 * 1024 * 1024;
+/** Up to here each record's numbers are looked at, then every second, every third, and at last every eighth. */
+const SAMPLING_STEP = 500;
+const MAX_STRIDE = 8;
+/** Up to here each text of a long log is searched for ids, then blocks of 256 records, further and further apart. */
+const TEXT_BLOCK = 256;
+
+/** Whether a record's numbers are looked at, by its place among those of its kind. */
+export function isSampled(count: number, sparse: boolean): boolean {
+  if (sparse) return count % MAX_STRIDE === 0;
+  return count < SAMPLING_STEP || count % Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)) === 0;
+}
+
+/** Whether a record's text is passed over in the search for ids. Of a short log none is: a queue shows only where all are known. */
+export function isBetweenBlocks(count: number, sparse: boolean): boolean {
+  return sparse && count > TEXT_BLOCK && (count >> 8) % (1 + Math.floor(count / TEXT_BLOCK)) !== 0;
+}
+
+/** So many records are kept to see what the fields are. */
+export const WARM_UP = 20;
+/** With fewer records a kind tells nothing. */
+const MIN_RECORDS = 4;
+const MAX_COLUMNS = 16;
+/** The fields of one kind of record: which there are, what they are, and what is collected of each. */
+export class ColumnSet implements FieldSink {
+  readonly columns: Column[] = [];
+  /** Updates that follow each other, where the kind records such. */
+  chain: ValueChain | undefined;
+  readonly #sequences: Map<string, Sequence>;
+  readonly #isLong: boolean;
+  readonly #byName = new Map<string, number>();
+  #pending: KeptRecord[] | undefined = [];
+  #discovering = false;
+  #values: Value[] = [];
+  #count = 0;
+  /** Whether records were passed over in the search for ids. */
+  #hasSkipped = false;
+  /** Columns that the sampled records are read for, and those that every record is read for. */
+  #all: number[] = [];
+  #always: number[] = [];
+  /** Whether a column of either list stands in the message. */
+  #allInText = false;
+  #alwaysInText = false;
+  #chainColumns: ChainColumns | undefined;
+  /** Ids of the record at hand that have come before. */
+  readonly #repeatedIn: IdSet[] = [];
+  /** Where the next value of a text is expected, since a kind names them in one order. */
+  #next = 0;
+
+  /** `sequences`: those of the stream by name, shared by its kinds; `isLong`: whether structured records are read for their members alone. */
+  constructor(sequences: Map<string, Sequence>, isLong = false) {
+    this.#sequences = sequences;
+    this.#isLong = isLong;
+  }
+
+  /** Takes in a record of the file. */
+  add(event: RecordData, file: string, sparse = false): void {
+    if (this.#pending !== undefined) {
+      this.#pending.push(copyRecord(event, file));
+      if (this.#pending.length >= WARM_UP) this.finishWarmUp();
+      return;
+    }
+    if (this.#all.length === 0) return;
+    const count = ++this.#count;
+    const sampled = isSampled(count, sparse);
+    const indexes = sampled ? this.#all : this.#always;
+    if (indexes.length === 0) return;
+    const inText = sampled ? this.#allInText : this.#alwaysInText;
+    if (inText && !sampled && this.#skips(count, sparse)) return;
+    for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
+    this.#readFields(event, indexes);
+    if (inText) {
+      this.#next = 0;
+      scanFields(event.message, this);
+    }
+    this.#collect(this.#values, indexes, event, file, sampled);
+  }
+
+  /** Whether the next record tells nothing that is collected. */
+  skipsNext(sparse: boolean): boolean {
+    if (this.#pending !== undefined) return false;
+    if (this.#all.length === 0) return true;
+    const count = this.#count + 1;
+    if (isSampled(count, sparse)) return false;
+    return this.#always.length === 0 || (this.#alwaysInText && isBetweenBlocks(count, sparse));
+  }
+
+  /** Decides what the columns are from the records kept so far. To be called before anything is read. */
+  finishWarmUp(): void {
+    const pending = this.#pending;
+    if (pending === undefined) return;
+    if (pending.length >= MIN_RECORDS) this.#inferColumns(pending);
+    this.#pending = undefined;
+  }
+
+  /** Joins what another collector saw of the same kind. */
+  merge(other: ColumnSet): void {
+    const theirs = other.#pending;
+    if (theirs !== undefined) {
+      for (const { event, file } of theirs) this.add(event, file);
+      return;
+    }
+    const ours = this.#pending;
+    if (ours !== undefined) {
+      this.#pending = undefined;
+      this.#chainColumns = other.#chainColumns;
+      this.#count = other.#count;
+      for (const column of other.columns) this.#append(column);
+      this.chain = other.chain;
+      this.#plan();
+      for (const { event, file } of ours) this.add(event, file);
+      return;
+    }
+    for (const column of other.columns) {
+      const own = this.columns[this.#byName.get(column.name) ?? -1];
+      if (own === undefined) this.#append(column);
+      else mergeColumns(own, column);
+    }
+    if (this.chain === undefined) this.chain = other.chain;
+    else if (other.chain !== undefined) this.chain.merge(other.chain);
+  }
+
+  number(name: string, value: number, unit: Quantity['unit']): void {
+    const index = this.#indexOf(name);
+    if (index < 0) return;
+    this.#values[index] = value;
+    if (this.#discovering) this.#setUnit(index, unit);
+  }
+
+  word(name: string, value: string): void {
+    const index = this.#indexOf(name);
+    if (index >= 0) this.#values[index] = value;
+  }
+
+  /** The column that a name in a text stands for; -1 for none. */
+  #indexOf(name: string): number {
+    if (this.#discovering) return this.#discoverColumn(name, undefined, undefined);
+    const next = this.columns[this.#next];
+    if (next !== undefined && next.name === name) return this.#next++;
+    const index = this.#byName.get(name);
+    if (index === undefined) return -1;
+    this.#next = index + 1;
+    return index;
+  }
+
+  #append(column: Column): number {
+    this.#byName.set(column.name, this.columns.length);
+    return this.columns.push(column) - 1;
+  }
+
+  #setUnit(index: number, unit: Quantity['unit']): void {
+    const column = this.columns[index];
+    if (column !== undefined && unit !== '') column.unit = unit;
+  }
+
+  #discoverColumn(name: string, key: string | undefined, sub: string | undefined): number {
+    const index = this.#byName.get(name);
+    if (index !== undefined) return index;
+    return this.columns.length >= MAX_COLUMNS ? -1 : this.#append(createColumn(name, key, sub));
+  }
+
+  /** Reads every field of a record but its message, one level deep. */
+  #discoverFields(fields: Record<string, unknown>, message: string): void {
+    for (const key in fields) {
+      const value = fields[key];
+      if (value === message) continue;
+      if (!isRecord(value)) this.#discoverField(key, key, undefined, value);
+      else for (const sub in value) this.#discoverField(`${key}.${sub}`, key, sub, value[sub]);
+    }
+  }
+
+  #discoverField(name: string, key: string, sub: string | undefined, raw: unknown): void {
+    const value = toValue(raw);
+    if (value === undefined) return;
+    const index = this.#discoverColumn(name, key, sub);
+    if (index < 0) return;
+    this.#values[index] = typeof value === 'object' ? value.value : value;
+    if (typeof value === 'object') this.#setUnit(index, value.unit);
+  }
+
+  /** Finds the columns of the first records, in their fields or else in their text, and takes the records in. */
+  #inferColumns(pending: readonly KeptRecord[]): void {
+    const hasFields = pending.some(({ event }) => event.fields !== undefined);
+    let rows = hasFields ? this.#discoverRows(pending, !this.#isLong && hasVaryingText(pending)) : [];
+    if (
+      !this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i))
+    ) {
+      this.columns.length = 0;
+      this.#byName.clear();
+      rows = this.#discoverRows(pending, true);
+    }
+    const chain = findChain(this.columns, rows) ?? findCount(this.columns, rows);
+    this.#chainColumns = chain;
+    if (chain !== undefined) {
+      const name = (index: number) => this.columns[index]?.label ?? '';
+      const Chain = chain.item === undefined ? ValueChain : RunningCount;
+      this.chain = new Chain(name(chain.key), name(chain.before), name(chain.after));
+    }
+    this.#plan();
+    for (let i = 0; i < rows.length; i++) {
+      const { event, file } = pending[i] ?? {};
+      if (event !== undefined && file !== undefined)
+        this.#collect(rows[i] ?? [], this.#all, event, file, true);
+    }
+  }
+
+  /** The values of each record by column; settles what the columns are. */
+  #discoverRows(pending: readonly KeptRecord[], readsText: boolean): Value[][] {
+    const rows: Value[][] = [];
+    this.#discovering = true;
+    for (const { event } of pending) {
+      this.#values = [];
+      if (event.fields !== undefined) this.#discoverFields(event.fields, event.message);
+      if (readsText) scanFields(event.message, this);
+      rows.push(this.#values);
+    }
+    this.#discovering = false;
+    const times = pending.map(({ event }) => event.timeMs);
+    for (let i = 0; i < this.columns.length; i++) {
+      const values = rows.map((row) => row[i]);
+      const column = this.columns[i];
+      if (column && isPartitionOffset(column, this.columns, rows)) column.role = 'none';
+      else if (column) classifyColumn(column, values, times, this.#sequences);
+    }
+    return rows;
+  }
+
+  /** Works out which columns have to be read, and of which records. */
+  #plan(): void {
+    const chain = this.#chainColumns;
+    this.#all = [];
+    this.#always = [];
+    for (let i = 0; i < this.columns.length; i++) {
+      const column = this.columns[i];
+      const inChain = chain !== undefined && (i === chain.key || i === chain.before || i === chain.after);
+      const kept = column?.ids ?? column?.recurringIds ?? column?.shares;
+      if (column === undefined || column.role === 'none' || (column.role === 'key' && !inChain && !kept))
+        continue;
+      this.#all.push(i);
+      if (inChain || column.ids !== undefined || column.sequence !== undefined) this.#always.push(i);
+    }
+    const isText = (index: number) => this.columns[index]?.key === undefined;
+    this.#allInText = this.#all.some(isText);
+    this.#alwaysInText = this.#always.some(isText);
+    this.#values = new Array<Value>(this.columns.length).fill(undefined);
+  }
+
+  /** Whether a record of a frequent kind lies between two blocks that are searched for ids. */
+  #skips(count: number, sparse: boolean): boolean {
+    if (!isBetweenBlocks(count, sparse)) return false;
+    if (!this.#hasSkipped) for (const index of this.#always) markSampled(this.columns[index]);
+    this.#hasSkipped = true;
+    return true;
+  }
+
+  /** Reads known columns of a structured record. */
+  #readFields(event: RecordData, indexes: readonly number[]): void {
+    for (let i = 0; i < indexes.length; i++) {
+      const index = indexes[i] ?? 0;
+      const column = this.columns[index];
+      if (column === undefined || column.key === undefined) continue;
+      const raw = getField(event, column.key, column.sub);
+      if (typeof raw === 'number') this.#values[index] = raw;
+      else {
+        const value = toValue(raw);
+        this.#values[index] = typeof value === 'object' ? value.value : value;
+      }
+    }
+  }
+
+  /** Puts the values of one record into what is collected. */
+  #collect(
+    values: readonly Value[],
+    indexes: readonly number[],
+    event: RecordData,
+    file: string,
+    sampled: boolean,
+  ): void {
+    const repeatedIn = this.#repeatedIn;
+    if (repeatedIn.length > 0) repeatedIn.length = 0;
+    let hasNew = false;
+    for (let i = 0; i < indexes.length; i++) {
+      const index = indexes[i] ?? 0;
+      const value = values[index];
+      const column = this.columns[index];
+      if (value === undefined || column === undefined) continue;
+      if (column.ids !== undefined) {
+        const isNew = column.ids.add(hashId(value), event, file);
+        if (isNew) hasNew = true;
+        else if (isNew === false) repeatedIn.push(column.ids);
+      }
+      if (sampled && column.recurringIds !== undefined) column.recurringIds.add(hashId(value), event, file);
+      if (sampled && column.shares !== undefined) column.shares.add(String(value), event, file);
+      if (typeof value !== 'number') continue;
+      if (column.sequence !== undefined) {
+        hasNew ||= column.sequence.isNext(value);
+        column.sequence.add(value, event, file);
+      }
+      if (sampled && column.series !== undefined) column.series.add(value * column.factor, event, file);
+    }
+    if (hasNew) for (const ids of repeatedIn) ids.repeatsWithNewValue++;
+    if (this.#chainColumns && this.chain) addUpdate(this.chain, this.#chainColumns, values, event, file);
+  }
+}

@@ -1,0 +1,230 @@
+import type { Quantity } from '../../logs/quantity.ts';
+import { KeyShares } from './hot-keys.ts';
+import { IdSet } from './id-set.ts';
+import { isIdName, isShardKeyName, isWorkName, roleOfField } from './names.ts';
+import { Sequence } from './sequence.ts';
+import { Series } from './series.ts';
+import type { Value } from './values.ts';
+
+/** One field of one kind of record, and what is collected of it. */
+export interface Column {
+  readonly name: string;
+  /** The name as facts tell it: without the punctuation that a text has between its words. */
+  readonly label: string;
+  /** Member of `fields`, and member of that member; undefined where the value stands in the message. */
+  readonly key: string | undefined;
+  readonly sub: string | undefined;
+  /** Unit that the values carry. */
+  unit: Quantity['unit'];
+  role: 'open' | 'none' | 'number' | 'duration' | 'sequence' | 'id' | 'key';
+  /** Turns a duration into milliseconds where only the name tells the unit. */
+  factor: number;
+  series: Series | undefined;
+  ids: IdSet | undefined;
+  /** The things that a record of this kind mostly tells of again: few names with numbers. */
+  recurringIds: IdSet | undefined;
+  sequence: Sequence | undefined;
+  shares: KeyShares | undefined;
+}
+
+/** A column of which nothing is known yet. */
+export function createColumn(name: string, key: string | undefined, sub: string | undefined): Column {
+  return {
+    name,
+    label: key === undefined ? name.replace(/^#\d+$/, '').replace(/[^\w.$-]+/g, ' ') : name,
+    key,
+    sub,
+    unit: '',
+    role: 'open',
+    factor: 1,
+    series: undefined,
+    ids: undefined,
+    recurringIds: undefined,
+    sequence: undefined,
+    shares: undefined,
+  };
+}
+
+/** Fewer values say nothing of ids and sequences. */
+const MIN_VALUES = 8;
+const MAX_WORD = 64;
+/** Shares of distinct values: a key has fewer, an id has more. */
+const KEY_SHARE = 0.75;
+const ID_SHARE = 0.2;
+
+/**
+ * Decides what a column is from its first values and the times they came at. `sequences` holds the
+ * sequences of the stream by name: kinds of record that share a sequence are missing a value together.
+ */
+export function classifyColumn(
+  column: Column,
+  values: readonly Value[],
+  timesMs: readonly (number | undefined)[],
+  sequences: Map<string, Sequence>,
+): void {
+  column.role = 'none';
+  const role = roleOfField(column.name);
+  if (role.kind === 'ignored' || isUrlPart(column)) return;
+  let numbers = 0;
+  let words = 0;
+  for (const value of values) {
+    if (typeof value === 'number') numbers++;
+    else if (value !== undefined) words++;
+  }
+  // Now and then a hexadecimal id has no letter.
+  if (numbers + words === 0 || (words > 0 && numbers > words / 4)) return;
+  if (words > 0) {
+    classifyWords(column, values);
+    return;
+  }
+  if (isTimeLike(values, timesMs)) return;
+  const known = sequences.get(column.name);
+  const mayCount = column.unit === '' && role.kind !== 'duration';
+  if (mayCount && (known !== undefined || (numbers >= MIN_VALUES && countsUp(values)))) {
+    column.role = 'sequence';
+    column.sequence = known ?? new Sequence();
+    sequences.set(column.name, column.sequence);
+    if (isWorkName(column.name)) column.ids = new IdSet();
+    column.series = new Series();
+    return;
+  }
+  if (numbers >= MIN_VALUES && column.unit === '' && isNumericId(column.name, values)) {
+    column.role = 'id';
+    column.ids = new IdSet();
+    return;
+  }
+  if (role.kind === 'position') return;
+  column.series = new Series();
+  column.role = 'number';
+  if (column.unit === 'ms') column.role = 'duration';
+  else if (role.kind === 'duration' && column.unit === '') {
+    column.role = 'duration';
+    column.factor = role.factorMs;
+  }
+}
+
+/** Whether it is part of an address, `/orders?id=7`: a resource may be asked for again and in any order. */
+function isUrlPart({ key, name }: Column): boolean {
+  return key === undefined && /^\/|\?/.test(name);
+}
+
+/** What each process counts for itself: `conn19` of one is not that of another. */
+const PROCESS_LOCAL_ID = /^(?:conn|connection|socket|session|thread)[-_#]?\d+$/i;
+
+/** A part of something from its beginning on, `0-1787`: what is as long has the same. */
+const RANGE_FROM_ZERO = /^0(?:-|\.\.)\d+$/;
+
+function looksLikeNonId(value: string): boolean {
+  return value.startsWith('0x') || PROCESS_LOCAL_ID.test(value) || RANGE_FROM_ZERO.test(value);
+}
+
+function classifyWords(column: Column, values: readonly Value[]): void {
+  const distinct = new Set<string>();
+  let present = 0;
+  let digits = 0;
+  for (const value of values) {
+    if (typeof value !== 'string') continue;
+    if (value.length > MAX_WORD || looksLikeNonId(value)) return;
+    present++;
+    distinct.add(value);
+    if (/\d/.test(value)) digits++;
+  }
+  if (present < MIN_VALUES) return;
+  if (distinct.size <= present * KEY_SHARE) column.role = 'key';
+  if (column.role === 'key' && isShardKeyName(column.name)) column.shares = new KeyShares();
+  if (digits < present * 0.8) return;
+  // Amid trouble the same ids come again and again; whether they are ids at all is seen later.
+  if (distinct.size < present * ID_SHARE) {
+    column.recurringIds = new IdSet();
+    return;
+  }
+  if (column.role === 'none') column.role = 'id';
+  column.ids = new IdSet();
+}
+
+/** Seconds or milliseconds since the epoch, near the record's own time. */
+function isTimeLike(values: readonly Value[], timesMs: readonly (number | undefined)[]): boolean {
+  const day = 86_400_000;
+  for (let i = 0; i < values.length; i++) {
+    const value = values[i];
+    const timeMs = timesMs[i];
+    if (typeof value !== 'number' || timeMs === undefined || value < 1e9) continue;
+    for (const factor of [1000, 1, 1e-3, 1e-6]) if (Math.abs(value * factor - timeMs) < day) return true;
+  }
+  return false;
+}
+
+/** Whole numbers that mostly go up by one. */
+function countsUp(values: readonly Value[]): boolean {
+  let previous: number | undefined;
+  let steps = 0;
+  let ones = 0;
+  let small = 0;
+  for (const value of values) {
+    if (typeof value !== 'number') continue;
+    if (!Number.isSafeInteger(value)) return false;
+    if (previous !== undefined) {
+      const step = value - previous;
+      steps++;
+      if (step === 1) ones++;
+      if (step >= -3 && step <= 4 && step !== 0) small++;
+    }
+    previous = value;
+  }
+  return steps > 0 && ones >= steps * 0.6 && small >= steps * 0.8;
+}
+
+function isNumericId(name: string, values: readonly Value[]): boolean {
+  if (!isIdName(name)) return false;
+  const distinct = new Set<number>();
+  let present = 0;
+  for (const value of values) {
+    if (typeof value !== 'number') continue;
+    if (!Number.isSafeInteger(value) || value < 0) return false;
+    present++;
+    distinct.add(value);
+  }
+  return distinct.size >= present * 0.9;
+}
+
+/** Notes that records were passed over in the search for values that stand in their text. */
+export function markSampled(column: Column | undefined): void {
+  if (column === undefined || column.key !== undefined) return;
+  if (column.ids !== undefined) column.ids.sampled = true;
+  if (column.sequence !== undefined) column.sequence.isUnusable = true;
+}
+
+/** Joins two columns of one name into the first. Sequences are joined by the stream, who shares them among kinds. */
+export function mergeColumns(own: Column, other: Column): void {
+  if (own.series === undefined) own.series = other.series;
+  else if (other.series !== undefined) own.series.merge(other.series);
+  if (own.ids === undefined) own.ids = other.ids;
+  else if (other.ids !== undefined) own.ids.merge(other.ids);
+  if (own.recurringIds === undefined) own.recurringIds = other.recurringIds;
+  else if (other.recurringIds !== undefined) own.recurringIds.merge(other.recurringIds);
+  own.sequence ??= other.sequence;
+  if (own.shares === undefined) own.shares = other.shares;
+  else if (other.shares !== undefined) own.shares.merge(other.shares);
+  if (own.role === 'none') own.role = other.role;
+}
+
+/** Whether a column holds more than one value. */
+export function varies(rows: readonly (readonly Value[])[], index: number): boolean {
+  let first: Value;
+  for (const row of rows) {
+    const value = row[index];
+    if (value === undefined || value === first) continue;
+    if (first !== undefined) return true;
+    first = value;
+  }
+  return false;
+}
+
+/** Whether a column holds offsets of several partitions: each counts for itself, so they are neither ids nor one sequence. */
+export function isPartitionOffset(
+  { name }: Column,
+  columns: readonly Column[],
+  rows: readonly (readonly Value[])[],
+): boolean {
+  return /offset/i.test(name) && columns.some((other, i) => /partition/i.test(other.name) && varies(rows, i));
+}

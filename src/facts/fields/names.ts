@@ -1,0 +1,229 @@
+/** What a field's name says of its values. `factorMs` turns a duration into milliseconds. */
+export type FieldRole =
+  | { kind: 'ignored' }
+  /** A place in an order (an index, an offset): counts up, and is no amount. */
+  | { kind: 'position' }
+  | { kind: 'duration'; factorMs: number }
+  | { kind: 'plain' };
+
+/** Words of names whose numbers and ids say where or when, not how much. */
+const IGNORED_WORDS = new Set(
+  (
+    'pid tid thread threadid ctx port time timestamp ts date datetime epochms line lineno linenumber version level ' +
+    'severity status statuscode code errno year uptime uptimesec caller pri facility uid gid host hostname ip addr ' +
+    'address url uri path v type kind trace span traceid spanid parentspanid parentid trace_id span_id src dst remote local ' +
+    'term logterm epoch round revision rev generation limit max min capacity size_limit timeout interval config priority protocol fd signal'
+  ).split(' '),
+);
+
+/** Words of what messages come over: its numbers tell who spoke, and those that are missing were not logged. */
+const CONNECTION_WORDS = new Set('connection conn socket session'.split(' '));
+/** Words of places in an order. */
+const POSITION_WORDS = new Set('index idx offset lsn zxid seq sequence no number nr id'.split(' '));
+
+/** Words that make a number a duration, by the unit at the end of the name. */
+const UNIT_MS = new Map<string, number>([
+  ['ns', 1e-6],
+  ['nanos', 1e-6],
+  ['nanoseconds', 1e-6],
+  ['us', 1e-3],
+  ['usec', 1e-3],
+  ['micros', 1e-3],
+  ['microseconds', 1e-3],
+  ['ms', 1],
+  ['msec', 1],
+  ['msecs', 1],
+  ['millis', 1],
+  ['milliseconds', 1],
+  ['s', 1000],
+  ['sec', 1000],
+  ['secs', 1000],
+  ['second', 1000],
+  ['seconds', 1000],
+  ['min', 60_000],
+  ['minutes', 60_000],
+]);
+
+/** Words of durations whose unit the name does not tell; taken for milliseconds. */
+const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.split(' '));
+
+/** Whether a field's name says that it is a duration, and nothing of its unit. */
+export function isBareDuration(name: string): boolean {
+  return DURATION_WORDS.has(name.toLowerCase());
+}
+
+/** Words of stocks: amounts that are held, and that fall again when all is well. */
+const GAUGE_WORDS = new Set(
+  (
+    'heap rss mem memory used usage usedmb bytes mb kb gb queue queued queuesize backlog pending connections conns ' +
+    'connection open sockets fds descriptors files handles goroutines threads lag behind depth waiting waiters inflight ' +
+    'outstanding buffer buffered cache cached sessions clients locks unacked unacknowledged messages_ready ready ' +
+    'allocated resident percent pct disk size keys entries'
+  ).split(' '),
+);
+
+/** Words of counters that grow when work gets done. */
+const PROGRESS_WORDS = new Set(
+  (
+    'completed complete done success succeeded successes successful ok finished committed commits applied acked acks ' +
+    'acknowledged confirmed delivered processed progress consumed resolved handled synced replicated served tps qps rps throughput'
+  ).split(' '),
+);
+
+/** Words of keys that load is spread over. */
+const SHARD_KEY_WORDS = new Set(
+  (
+    'key keys shard partition partitions slot bucket range region tablet table collection sku item product article ' +
+    'customer user tenant account org organization organisation project topic queue stream channel group room session ' +
+    'object resource document row entity device sensor symbol ticker category cart store warehouse ' +
+    'site station place city town zone location destination branch depot venue seat'
+  ).split(' '),
+);
+
+/** Words of names that tell one thing from all others of its kind. */
+const ID_WORDS = new Set(
+  'id ids uuid guid no number num key msg message order request req xid zxid tx txn transaction correlation event offset job task'.split(
+    ' ',
+  ),
+);
+
+/** Splits a name at case, digits and punctuation: `poolIdleMs`, `pool.idle_ms` → pool, idle, ms. */
+export function wordsOfName(name: string): string[] {
+  return name
+    .replace(/([a-z0-9])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .split(/[^a-z0-9]+/)
+    .filter((word) => word !== '');
+}
+
+/** What a name says. */
+interface NameInfo {
+  role: FieldRole;
+  isGauge: boolean;
+  isProgress: boolean;
+  isShardKey: boolean;
+}
+
+/** Names come back with every kind of record. */
+const cache = new Map<string, NameInfo>();
+const MAX_CACHED = 10_000;
+
+function nameInfo(name: string): NameInfo {
+  let info = cache.get(name);
+  if (info === undefined) {
+    const words = wordsOfName(name);
+    const factorMs = KNOWN_MS.get(name);
+    info = {
+      role: factorMs === undefined ? roleOfWords(words) : { kind: 'duration', factorMs },
+      isGauge: words.some((word) => GAUGE_WORDS.has(word)),
+      isProgress: words.some((word) => PROGRESS_WORDS.has(word)),
+      isShardKey: words.some((word) => SHARD_KEY_WORDS.has(word)),
+    };
+    if (cache.size < MAX_CACHED) cache.set(name, info);
+  }
+  return info;
+}
+
+/** Before `time` they make it a length and no moment: `responseTime`, `db_time_ms`. */
+const TIMED_WORDS = new Set(
+  'response resp request processing process execution exec elapsed service query db wait queue total trip handle handler'.split(
+    ' ',
+  ),
+);
+
+/** Units that nginx and the Elastic Common Schema fix for just these spellings. */
+const KNOWN_MS = new Map([
+  ['request_time', 1000],
+  ['upstream_response_time', 1000],
+  ['event.duration', 1e-6],
+]);
+
+function roleOfWords(given: readonly string[]): FieldRole {
+  const words = given.map((word, i) =>
+    word === 'time' && TIMED_WORDS.has(given[i - 1] ?? '') ? 'duration' : word,
+  );
+  for (const word of words) if (IGNORED_WORDS.has(word)) return { kind: 'ignored' };
+  if (IGNORED_WORDS.has(words.join(''))) return { kind: 'ignored' };
+  if (words.some((word) => POSITION_WORDS.has(word)))
+    return { kind: words.some((word) => CONNECTION_WORDS.has(word)) ? 'ignored' : 'position' };
+  const factorMs = UNIT_MS.get(words.at(-1) ?? '');
+  if (factorMs !== undefined) return { kind: 'duration', factorMs };
+  for (const word of words) if (DURATION_WORDS.has(word)) return { kind: 'duration', factorMs: 1 };
+  return { kind: 'plain' };
+}
+
+/** Reads the role of a field off its name. */
+export function roleOfField(name: string): FieldRole {
+  return nameInfo(name).role;
+}
+
+/** Whether a name speaks of a stock: memory, a queue, open handles. */
+export function isGaugeName(name: string): boolean {
+  return nameInfo(name).isGauge;
+}
+
+/** Whether a name speaks of work that got done. */
+export function isProgressName(name: string): boolean {
+  return nameInfo(name).isProgress;
+}
+
+/** Whether a name speaks of a key that load is spread over: a shard, an item, a customer. */
+export function isShardKeyName(name: string): boolean {
+  return nameInfo(name).isShardKey;
+}
+
+/** Whether a name says that its values tell one message, request or task from all others: `messageId`, `job`, `xid`. */
+export function isIdName(name: string): boolean {
+  return wordsOfName(name).some((word) => ID_WORDS.has(word));
+}
+
+const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
+
+/** Whether a name speaks of work that failed. */
+export function isFailureName(name: string): boolean {
+  return wordsOfName(name).some((word) => FAILURE_WORDS.has(word));
+}
+
+const BACKLOG_WORDS = new Set(
+  'queue queued queuesize backlog pending lag behind depth unacked ready'.split(' '),
+);
+const HANDLE_WORDS = new Set('connections conns sockets fds descriptors handles'.split(' '));
+/** Words of what is counted since the start, and so grows by itself. */
+const TOTAL_WORDS = new Set('total cumulative received accepted opened closed created'.split(' '));
+
+/** What a name says that a stock holds: work that waits, or open connections and files. */
+export function gaugeKind(name: string): 'backlog' | 'handles' | undefined {
+  const words = wordsOfName(name);
+  if (words.some((word) => TOTAL_WORDS.has(word))) return undefined;
+  if (words.some((word) => HANDLE_WORDS.has(word))) return 'handles';
+  return words.some((word) => BACKLOG_WORDS.has(word)) ? 'backlog' : undefined;
+}
+
+const WAIT_WORDS = new Set('age wait waited waiting queue queued lag delay'.split(' '));
+
+/** Whether a duration is by its name the time that work waited, and not the time that it took. */
+export function isWaitName(name: string): boolean {
+  return wordsOfName(name).some((word) => WAIT_WORDS.has(word));
+}
+
+const TOPOLOGY_WORDS = new Set('partition shard replica region tablet topic node peer member'.split(' '));
+
+/** Whether a name says that its ids are of parts of the data or of the cluster, which stay and are spoken of by all. */
+export function isTopologyName(name: string): boolean {
+  return wordsOfName(name).some((word) => TOPOLOGY_WORDS.has(word));
+}
+
+const WORK_WORDS = new Set('order job task message msg event'.split(' '));
+
+/** Whether a name says that its numbers are those of pieces of work: `order`, `jobId`, but not `jobCount`. */
+export function isWorkName(name: string): boolean {
+  return WORK_WORDS.has(wordsOfName(name).findLast((word) => word !== 'id') ?? '');
+}
+
+const REQUEST =
+  /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|correlation|session|conn/i;
+
+/** Whether a name says that its ids are of what a caller waits for: it asks again when no answer comes. */
+export function isRequestName(name: string): boolean {
+  return REQUEST.test(name);
+}

@@ -1,0 +1,79 @@
+import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
+import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
+import { parseQuantity, type Quantity } from '../../logs/quantity.ts';
+import type { RecordRef } from '../excerpt.ts';
+import { scanFields } from './text-fields.ts';
+
+/** A value of a field: a number (durations in ms), or a word. */
+export type Value = number | string | undefined;
+
+/** What is read of a record. */
+export type RecordData = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 'fields'>;
+
+/**
+ * A record that is kept until the columns are known. It is a copy of the event: were the events themselves kept, V8
+ * would take them for long-lived and allocate all later ones in the old generation (twice the time in garbage collection).
+ */
+export interface KeptRecord {
+  event: RecordData;
+  file: string;
+}
+
+/** A copy of a record, to be kept; of one whose first line is only a header, the second. */
+export function copyRecord(event: RecordData & RecordRef, file: string): KeptRecord {
+  const { timeMs, message, fields } = event;
+  const second = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
+  const [line, raw] = second === undefined ? [event.line, event.raw] : [lineNumberAt(event, 1), second];
+  return { event: { line, timeMs, raw, message, fields }, file };
+}
+
+/**
+ * Whether structured records of one kind tell something in the text of their messages as well as in their members:
+ * `{"message":"A7: 40 -> 39","ride":"9f1c"}`. A text that is always the same has nothing to tell.
+ */
+export function hasVaryingText(records: readonly KeptRecord[]): boolean {
+  const [first] = records;
+  return records.some(
+    ({ event }) => event.message !== first?.event.message && event.message.length < event.raw.length,
+  );
+}
+
+/** A plain object, not an array. */
+export function isRecord(value: unknown): value is Record<string, unknown> {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+/** A number, a word, or a number with its unit where a text says so (`"312.3ms"`). */
+export function toValue(raw: unknown): number | string | Quantity | undefined {
+  if (typeof raw === 'number') return raw;
+  if (typeof raw !== 'string' || raw === '' || raw.length > 200) return undefined;
+  const first = raw.charCodeAt(0);
+  if ((first >= 48 && first <= 57) || first === 45) return parseQuantity(raw) ?? raw;
+  return raw;
+}
+
+/** The name under which the id in the path of a request stands: `orders/7` of `/orders/7/items`. */
+export const RESOURCE = 'resource';
+const PATH = /^(?:url|uri|path)$/;
+const IN_PATH = /\/([a-z_-]{2,40}\/(?!v\d+\b)[a-z_-]{0,20}\d[\w-]{0,40})/i;
+
+/** The words and whole numbers of a record by name, of its members, theirs, and its text. */
+export function recordValues({ fields, message }: RecordData): Map<string, Value> {
+  const values = new Map<string, Value>();
+  const number = (name: string, value: number, unit = ''): void => {
+    if (unit === '' && Number.isSafeInteger(value)) values.set(name, value);
+  };
+  const members = Object.entries(fields ?? {}).flatMap((member) =>
+    isRecord(member[1]) ? Object.entries(member[1]) : [member],
+  );
+  for (const [name, raw] of members) {
+    const value = raw === message ? undefined : toValue(raw);
+    if (typeof value === 'string') values.set(name, value);
+    else if (typeof value === 'number') number(name, value);
+    else if (value !== undefined) number(name, value.value, value.unit);
+  }
+  const resource = IN_PATH.exec(String(members.find(([name]) => PATH.test(name))?.[1] ?? ''))?.[1];
+  if (resource !== undefined) values.set(RESOURCE, resource);
+  scanFields(message, { number, word: (name, value) => values.set(name, value) });
+  return values;
+}

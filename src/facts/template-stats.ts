@@ -1,0 +1,132 @@
+import type { Level, LogEvent } from '../logs/event.ts';
+import type { Excerpt } from './excerpt.ts';
+import { compareExcerpts } from './excerpt.ts';
+import { type ColumnSet, WARM_UP } from './fields/column-set.ts';
+import { copyRecord, type KeptRecord } from './fields/values.ts';
+import type { VersionFields } from './fields/version-log.ts';
+import {
+  type ContinuationLine,
+  continuationLines,
+  exceptionLine,
+  excerptWithException,
+} from './stack-traces.ts';
+import { isPlausibleTime, TimeBins } from './time-bins.ts';
+
+/** After so long without a record of the kind, the next one is worth remembering. */
+const PAUSE_MS = 4000;
+const MAX_AFTER_PAUSES = 16;
+const MAX_PEAKS = 24;
+const FIRST_PEAK = 8;
+const MAX_KEPT = 2000;
+const MAX_CONTINUATIONS = 64;
+
+/** One kind of record (template) of one stream: its rate over time, some of its lines, and its fields. */
+export class TemplateStats {
+  count = 0;
+  level: Level | undefined;
+  readonly rate = new TimeBins(1000, 512);
+  /** Records that came after a pause of the kind, in order of time. */
+  afterPauses: Excerpt[] = [];
+  /** Records at which the rate reached a new height. */
+  peaks: Excerpt[] = [];
+  /** Undefined where only the rate is collected. */
+  columns: ColumnSet | undefined;
+  /** Undefined where the kind tells no versions. */
+  versionFields: VersionFields | undefined;
+  /** Its first records, of a long log few: other streams may tell of the same counts and tasks. */
+  kept: KeptRecord[] = [];
+  /** What the first of these tell in later lines. */
+  continuations: ContinuationLine[] = [];
+  /** In which its next record stands. */
+  file: string;
+  #lastMs = 0;
+  #pauseMs = PAUSE_MS;
+  #nextPeak = FIRST_PEAK;
+
+  /** `columns`: what looks at the fields; undefined where the rate alone is of interest. */
+  constructor(file: string, columns: ColumnSet | undefined) {
+    this.file = file;
+    this.columns = columns;
+  }
+
+  /** Time of the first record, exact to a stretch of the rate. */
+  get firstMs(): number {
+    return this.rate.startOf(0);
+  }
+
+  /** Takes in a record; of a long log the numbers of few records are enough (`sparse`), ids and sequences of all are. */
+  add(event: LogEvent, sparse = false): void {
+    this.count++;
+    // Where records bear no level, a stack trace tells it; behind a later record it may be that of a crash.
+    this.level ??=
+      event.level ?? (this.count === 1 && exceptionLine(event) !== undefined ? 'error' : undefined);
+    const timeMs = event.timeMs;
+    if (timeMs !== undefined && isPlausibleTime(timeMs)) {
+      const inBin = this.rate.add(timeMs);
+      if (inBin >= this.#nextPeak && this.peaks.length < MAX_PEAKS) {
+        this.#nextPeak *= 2;
+        this.peaks.push(excerptWithException(this.file, event));
+      }
+      if (timeMs - this.#lastMs > this.#pauseMs) this.#keepAfterPause(event);
+      this.#lastMs = timeMs;
+    }
+    if (this.keepsNext(sparse)) this.#keep(event);
+    this.columns?.add(event, this.file, sparse);
+  }
+
+  /** Whether the next record is kept whole. */
+  keepsNext(sparse: boolean): boolean {
+    if (this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
+    return this.kept.length < WARM_UP || !sparse;
+  }
+
+  /** Whether one of its fields is a plain number. */
+  get mayCount(): boolean {
+    return this.columns?.columns.some(({ role, unit }) => role === 'number' && unit === '') ?? false;
+  }
+
+  #keep(event: LogEvent): void {
+    this.kept.push(copyRecord(event, this.file));
+    if (event.rest !== undefined && this.continuations.length < MAX_CONTINUATIONS)
+      this.continuations.push(...continuationLines(this.file, event));
+  }
+
+  #keepAfterPause(event: LogEvent): void {
+    this.afterPauses.push(excerptWithException(this.file, event));
+    if (this.afterPauses.length < MAX_AFTER_PAUSES) return;
+    this.afterPauses = this.afterPauses.filter((_, i) => i % 2 === 0);
+    this.#pauseMs *= 2;
+  }
+
+  merge(other: TemplateStats): void {
+    this.count += other.count;
+    this.level ??= other.level;
+    this.rate.merge(other.rate);
+    this.afterPauses = [...this.afterPauses, ...other.afterPauses]
+      .sort(compareExcerpts)
+      .slice(0, 2 * MAX_AFTER_PAUSES);
+    this.peaks = [...this.peaks, ...other.peaks].sort(compareExcerpts).slice(0, MAX_PEAKS);
+    this.kept = [...new Set([...this.kept, ...other.kept])].slice(0, MAX_KEPT);
+    this.continuations = [...new Set([...this.continuations, ...other.continuations])].slice(
+      0,
+      MAX_CONTINUATIONS,
+    );
+    if (other.columns === undefined) return;
+    if (this.columns === undefined) this.columns = other.columns;
+    else this.columns.merge(other.columns);
+  }
+
+  /** Lines of the kind between two times, at most `limit`. */
+  linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
+    const lines: Excerpt[] = [];
+    const quoted = new Set<number>();
+    for (const excerpt of [...this.afterPauses, ...this.peaks].sort(compareExcerpts)) {
+      const timeMs = excerpt.timeMs ?? 0;
+      if (timeMs < fromMs || timeMs > toMs || quoted.has(excerpt.line)) continue;
+      quoted.add(excerpt.line);
+      lines.push(excerpt);
+      if (lines.length >= limit) break;
+    }
+    return lines;
+  }
+}
