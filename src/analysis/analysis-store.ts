@@ -1,6 +1,6 @@
 import type { LogEvent, LogFile } from '../logs/event.ts';
 import { UserError } from '../logs/user-error.ts';
-import type { Finding } from './finding.ts';
+import type { Finding } from './types.ts';
 
 /** What later calls need of an analysis that was made: what it found, and enough to read the same records again. */
 export interface StoredAnalysis {

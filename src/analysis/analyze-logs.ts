@@ -17,32 +17,34 @@ import { prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
 import { buildTimeline, type ClusterTimeline } from '../timeline/timeline.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
-import { compareRuns } from './baseline/compare-runs.ts';
-import { readBaseline } from './baseline/read-baseline.ts';
-import { buildFindings, causeOutside } from './build-findings.ts';
-import { digestEntry, digestRows } from './change-rows.ts';
-import { readExitErrors } from './closer-look/exit-errors.ts';
-import { lookCloser } from './closer-look/look-closer.ts';
-import { baselineChanges, baselineReference, digestInput, earlierReference } from './digest-input.ts';
-import type { Analysis, AnalyzeRequest, Omission, RunContext } from './finding.ts';
-import { hasSureCause } from './has-sure-cause.ts';
-import { lineKinds } from './line-kinds.ts';
-import { logEndings } from './log-endings.ts';
-import { missingLogs, tellTailed } from './missing-logs.ts';
-import { neighboursTold } from './neighbours-told.ts';
+import { compareRuns } from './baseline.ts';
+import {
+  baselineChanges,
+  baselineReference,
+  digestEntry,
+  digestInput,
+  digestRows,
+  earlierReference,
+} from './digest.ts';
+import { listEvents } from './event-list.ts';
+import { buildFindings, causeOutside, hasSureCause } from './findings.ts';
+import { phaseTest } from './maintenance-phases.ts';
 import { stepsWhereQuiet } from './next-steps.ts';
 import { peersOf } from './peers.ts';
-import { phaseTest } from './planned-work.ts';
 import type { AskedRange, TimeRange } from './query/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from './query/time-range.ts';
-import { tellOutside } from './reading/read-around.ts';
-import { readOnOneClock } from './reading/read-on-one-clock.ts';
+import { readExitErrors } from './reading/exit-errors.ts';
+import { readBaseline } from './reading/read-baseline.ts';
+import { readOnOneClock, tellOutside } from './reading/read-logs.ts';
+import { lookCloser } from './reading/rescan.ts';
 import type { Pass } from './reading/scan-files.ts';
 import { isInVerdict } from './render/verdict.ts';
 import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
-import { summarize } from './summarize.ts';
+import { logEndings, summarize } from './summary.ts';
 import { templateReport } from './template-report.ts';
-import { listEvents } from './timeline/build-timeline.ts';
+import { lineKinds } from './template-stats.ts';
+import type { Analysis, AnalyzeRequest, Omission, RunContext } from './types.ts';
+import { missingLogs, neighboursTold, tellTailed } from './warnings.ts';
 
 /** An analysis, and what later questions about it need. */
 export interface AnalysisRun {

@@ -1,7 +1,7 @@
 import type { Onset } from '../detectors/detector.ts';
 import { traceIdInText } from '../traces/readers/trace-ids.ts';
-import type { DigestRows, Evidence, Finding, NextStep } from './finding.ts';
 import { iso } from './iso.ts';
+import type { DigestRows, Evidence, Finding, NextStep } from './types.ts';
 
 /** How far a next step looks before and after a beginning. */
 const LOOK_AROUND_MS = 10_000;

@@ -3,8 +3,8 @@ import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
 import { type Observation, recordOf } from '../evidence/observation.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { addressesIn } from '../topology/address.ts';
-import type { PeerReport } from './finding.ts';
 import { iso } from './iso.ts';
+import type { PeerReport } from './types.ts';
 
 /** The connection problem that a signal stands for. Of several in one record the first here is the most specific. */
 const PROBLEMS: readonly (readonly [signal: string, problem: PeerReport['problem']])[] = [

@@ -4,22 +4,19 @@ import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { UserError } from '../logs/user-error.ts';
 import { jsonBytes } from '../safety/safe-output.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
-import type { Omission, RunContext } from './finding.ts';
 import { compactText, RepeatFolder } from './query/compact-lines.ts';
-import { DataProfile } from './query/explain-empty.ts';
-import { FieldCatalog } from './query/field-catalog.ts';
+import { DataProfile, FieldCatalog } from './query/empty-result.ts';
+import type { TextSearch } from './query/filters.ts';
+import { type NamedTest, passes, type RecordFilters, recordTests } from './query/filters.ts';
 import { fitGroups, fitRecords, type QueryAnswer, showRows } from './query/fit-answer.ts';
-import type { Grouping } from './query/groupings.ts';
 import { fileNamed, type LogSource, sourceOfAnalysis, sourceOfPaths } from './query/log-source.ts';
-import type { TextSearch } from './query/match-text.ts';
 import type { AskedRange } from './query/parse-time.ts';
-import { readAround } from './query/read-around.ts';
+import { readAround, type Scan, scanRecords } from './query/read-records.ts';
 import type { QueryRecord } from './query/record-fields.ts';
-import { type NamedTest, passes, type RecordFilters, recordTests } from './query/record-filter.ts';
+import type { Grouping } from './query/record-groups.ts';
 import { FieldSummary, MAX_GROUPS, RecordGroups } from './query/record-groups.ts';
 import { type Position, parseGroupCursor, RecordPage } from './query/record-page.ts';
 import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './query/record-row.ts';
-import { type Scan, scanRecords } from './query/scan-records.ts';
 import {
   absoluteArguments,
   cursorSuffix,
@@ -27,6 +24,7 @@ import {
   resolveRange,
   splitCursor,
 } from './query/time-range.ts';
+import type { Omission, RunContext } from './types.ts';
 
 /** Most warnings of an answer. */
 const MAX_WARNINGS = 10;

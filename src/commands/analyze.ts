@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { SEVERITIES } from '../analysis/finding.ts';
+import { SEVERITIES } from '../analysis/types.ts';
 import { unknownValue } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';

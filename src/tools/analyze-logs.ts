@@ -1,5 +1,5 @@
 import type { z } from 'zod';
-import type { Finding } from '../analysis/finding.ts';
+import type { Finding } from '../analysis/types.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { RecalledMemory } from '../memory/search.ts';
 import type { Category } from '../patterns/categories.ts';
@@ -25,7 +25,7 @@ export const analyzeLogsTool = defineTool({
   async handler(args, context) {
     const { analyzeLogs } = await import('../analysis/analyze-logs.ts');
     const { fitSize } = await import('../analysis/size/fit-size.ts');
-    const { renderMarkdown } = await import('../analysis/render/render-markdown.ts');
+    const { renderMarkdown } = await import('../analysis/render/markdown.ts');
     const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
     const { checkReportPath, writeReport } = await import('../analysis/render/write-report.ts');
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');

@@ -1,6 +1,6 @@
 import type { z } from 'zod';
 import type { AnalysisStore } from '../analysis/analysis-store.ts';
-import type { RunContext } from '../analysis/finding.ts';
+import type { RunContext } from '../analysis/types.ts';
 import type { MarkdownStyle } from '../safety/markup.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */

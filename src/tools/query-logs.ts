@@ -35,9 +35,9 @@ export const queryLogsTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { queryLogs } = await import('../analysis/query-logs.ts');
-    const { renderRecords } = await import('../analysis/render/render-records.ts');
+    const { renderRecords } = await import('../analysis/render/records.ts');
     const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
-    const { parseGrouping } = await import('../analysis/query/groupings.ts');
+    const { parseGrouping } = await import('../analysis/query/record-groups.ts');
     if ((args.analysis_id === undefined) === (args.paths === undefined)) {
       throw new UserError(
         'query_logs: give either "analysis_id" (from analyze_logs) or "paths", exactly one of the two',

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import type { Analysis, AnalyzeRequest, RunContext } from '../../src/analysis/finding.ts';
 import { verdictOf } from '../../src/analysis/render/verdict.ts';
+import type { Analysis, AnalyzeRequest, RunContext } from '../../src/analysis/types.ts';
 import { cite } from '../../src/detectors/detector.ts';
 import type { Observation } from '../../src/evidence/observation.ts';
 import { UserError } from '../../src/logs/user-error.ts';

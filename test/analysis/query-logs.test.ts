@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type Grouping, parseGrouping } from '../../src/analysis/query/groupings.ts';
+import { type Grouping, parseGrouping } from '../../src/analysis/query/record-groups.ts';
 import { type QueryRequest, queryLogs } from '../../src/analysis/query-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'query-'));

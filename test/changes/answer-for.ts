@@ -1,7 +1,6 @@
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import type { AnalysisAnswer } from '../../src/analysis/answer.ts';
-import type { AnalyzeRequest } from '../../src/analysis/finding.ts';
 import { fitSize } from '../../src/analysis/size/fit-size.ts';
+import type { AnalysisAnswer, AnalyzeRequest } from '../../src/analysis/types.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 
 const DEFAULTS = { maxFindings: 10, detail: 'concise', maxBytes: 16_000 } as const;

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import type { AnalysisAnswer } from '../../src/analysis/answer.ts';
-import { renderHtml } from '../../src/analysis/render/render-html.ts';
-import { renderMarkdown } from '../../src/analysis/render/render-markdown.ts';
+import { renderHtml } from '../../src/analysis/render/html.ts';
+import { renderMarkdown } from '../../src/analysis/render/markdown.ts';
+import type { AnalysisAnswer } from '../../src/analysis/types.ts';
 import { shorten } from '../../src/changes/record-text.ts';
 import { atSecond, every, log4j, service } from '../synthetic/write-log.ts';
 import { answerFor } from './answer-for.ts';

@@ -3,7 +3,7 @@ import type { Logs } from '../synthetic/diagnose-logs.ts';
 import { every, redis, service, skewed } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 
-// A clock with a constant offset is found while reading: see `analysis/reading/read-on-one-clock.test.ts`.
+// A clock with a constant offset is found while reading: see `analysis/reading/read-logs.test.ts`.
 
 const start = '0 info "service starting" "version":"2.4.1"\n0.3 info "listening" "port":8080';
 const work = (fromS: number, toS: number): string => every(0.5, fromS, toS, 'info "job done" "n":#');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../src/analysis/finding.ts';
+import type { Finding } from '../../src/analysis/types.ts';
 import type { Detector } from '../../src/detectors/detector.ts';
 import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
 import { atSecond } from '../synthetic/write-log.ts';

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import type { Analysis } from '../../src/analysis/finding.ts';
+import type { Analysis } from '../../src/analysis/types.ts';
 import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { every, service } from '../synthetic/write-log.ts';
 

@@ -1,5 +1,5 @@
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import type { Analysis } from '../../src/analysis/finding.ts';
+import type { Analysis } from '../../src/analysis/types.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { atSecond, every, log4j } from '../synthetic/write-log.ts';

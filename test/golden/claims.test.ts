@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import type { Analysis } from '../../src/analysis/finding.ts';
+import type { Analysis } from '../../src/analysis/types.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 

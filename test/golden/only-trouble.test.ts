@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import { analyseFiles } from '../analysis/reading/analyse-files.ts';
+import { analyzeFiles } from '../analysis/analyze-files.ts';
 
 const TROUBLE = /"level":"(?:warn|error|fatal)"/;
 
@@ -55,7 +55,7 @@ describe('logs of which someone kept the warnings and errors alone', () => {
     ],
   ])('are not taken for such where %s', async (_, text) => {
     const lines = Array.from({ length: 30 }, (_, i) => `Nov 20 10:00:${10 + i} mill ${text(i)}\n`);
-    const { warnings } = await analyseFiles({ 'mill.log': lines.join('') });
+    const { warnings } = await analyzeFiles({ 'mill.log': lines.join('') });
     expect(warnings?.join() ?? '').not.toContain('only warnings and errors');
   });
 

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import { queryLogs } from '../../src/analysis/query-logs.ts';
-import { analyseFiles } from '../analysis/reading/analyse-files.ts';
+import { analyzeFiles } from '../analysis/analyze-files.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
@@ -80,11 +80,11 @@ describe('an end that a status has kept', () => {
   const logAfter = (ms: number): string => `${new Date(diedMs + ms).toISOString()} INFO sold\n`.repeat(3);
 
   it('counts where the logs begin soon after it', async () => {
-    const { findings } = await analyseFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
+    const { findings } = await analyzeFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
     expect(findings[0]?.pattern).toBe('memory-exhaustion');
   });
   it('is left out, and said to be, where they begin hours later', async () => {
-    const { findings, warnings } = await analyseFiles({
+    const { findings, warnings } = await analyzeFiles({
       'pods.yaml': status,
       'shop.log': logAfter(7_200_000),
     });
@@ -95,7 +95,7 @@ describe('an end that a status has kept', () => {
 
 it('reads the log that follows a status in one file', async () => {
   const log = '2026-11-20T10:00:00Z ERROR write /data/7.seg: no space left on device\n';
-  const { findings } = await analyseFiles({
+  const { findings } = await analyzeFiles({
     'mill.txt': textOf('healthy-steady', 'describe-pods.txt') + log,
   });
   expect(findings[0]?.pattern).toBe('disk-full');
@@ -133,14 +133,14 @@ it('names the one pod in trouble among thousands', async () => {
     (_, i) => `shop-${i}  1/1  Running  0  2d  10.244.${i >> 8}.${i & 255}\n`,
   );
   const table = `NAME  READY  STATUS  RESTARTS  AGE  IP\n${rows.join('')}mill-0  0/1  CrashLoopBackOff  5 (9s ago)  2d  10.244.9.9\n`;
-  expect((await analyseFiles({ 'pods.txt': table })).findings[0]?.culprits).toEqual(['mill-0']);
+  expect((await analyzeFiles({ 'pods.txt': table })).findings[0]?.culprits).toEqual(['mill-0']);
 });
 
 it('reads on behind the last words of a container, which describe prints at the margin', async () => {
   const words =
     '      Message:      starting\n2026-11-20T10:00:00Z INFO making the report\n\tat Report.make\n\n';
   const text = textOf('memory-limit', 'describe-pods.txt').replace(/(?<=OOMKilled\n)/, words);
-  const [first] = (await analyseFiles({ 'pods.txt': text })).findings;
+  const [first] = (await analyzeFiles({ 'pods.txt': text })).findings;
   expect(first).toMatchObject({
     pattern: 'memory-exhaustion',
     culprits: [expect.stringMatching(/^payments-/)],

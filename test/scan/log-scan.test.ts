@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../src/analysis/finding.ts';
+import type { Finding } from '../../src/analysis/types.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/excerpts.ts';
 import type { LogScan } from '../../src/scan/log-scan.ts';
 import { findingsOf, type Logs, scanLogs } from '../synthetic/diagnose-logs.ts';

@@ -1,5 +1,5 @@
-import { buildFindings } from '../../src/analysis/build-findings.ts';
-import type { AnalyzeRequest, Finding } from '../../src/analysis/finding.ts';
+import { buildFindings } from '../../src/analysis/findings.ts';
+import type { AnalyzeRequest, Finding } from '../../src/analysis/types.ts';
 import { type Candidate, cite } from '../../src/detectors/detector.ts';
 import type { Observation } from '../../src/evidence/observation.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';

@@ -1,5 +1,5 @@
-import { buildFindings } from '../../src/analysis/build-findings.ts';
-import type { Finding } from '../../src/analysis/finding.ts';
+import { buildFindings } from '../../src/analysis/findings.ts';
+import type { Finding } from '../../src/analysis/types.ts';
 import { DETECTORS } from '../../src/detectors/registry.ts';
 import { type BuiltEvidence, buildEvidence } from '../../src/evidence/build-evidence.ts';
 import type { ClusterEvidence } from '../../src/evidence/evidence.ts';

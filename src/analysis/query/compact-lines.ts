@@ -4,7 +4,7 @@ import { isObject, type JsonObject } from '../../logs/formats/json/parse.ts';
 import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { shapeOf } from '../../templates/shape.ts';
-import type { TextSearch } from './match-text.ts';
+import type { TextSearch } from './filters.ts';
 import { formatTime } from './parse-time.ts';
 import {
   exactNumber,

@@ -1,6 +1,6 @@
 import { counted } from '../../logs/plural.ts';
 import { jsonBytes } from '../../safety/safe-output.ts';
-import type { Omission } from '../finding.ts';
+import type { Omission } from '../types.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
 import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';
 import { groupCursor, type RecordPage } from './record-page.ts';

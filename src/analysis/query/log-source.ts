@@ -8,7 +8,7 @@ import { UserError } from '../../logs/user-error.ts';
 import { cleanName } from '../../safety/clean-text.ts';
 import { displayNames } from '../../topology/display-names.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
-import type { RunContext } from '../finding.ts';
+import type { RunContext } from '../types.ts';
 
 /** The files a query reads, and how records in them are named. */
 export interface LogSource {

@@ -1,14 +1,18 @@
 import { scanFields } from '../../facts/fields/text-fields.ts';
-import type { LogEvent } from '../../logs/event.ts';
+import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { isObject, type JsonObject, parseJson } from '../../logs/formats/json/parse.ts';
+import { continueCell, opensCell } from '../../logs/formats/tables/cells.ts';
+import type { TableHeader } from '../../logs/formats/tables/columns.ts';
+import { cellsOfRow } from '../../logs/formats/tables/rows.ts';
+import { unquote } from '../../logs/formats/text/pairs.ts';
+import { findUnit } from '../../logs/quantity.ts';
+import { readTableHeader } from '../../logs/record-lines.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';
 import { parseTarget } from '../../logs/requests/served-request.ts';
 import { cleanText } from '../../safety/clean-text.ts';
 import { isSecretField, maskSecrets } from '../../safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../../safety/quote-line.ts';
 import { REDACTED } from '../../safety/secrets/redaction.ts';
-import { type CsvHeader, cellsOf } from './csv-columns.ts';
-import { textPairs } from './text-pairs.ts';
 
 /** The value of a field. An object or array is given as its JSON text. */
 export type FieldValue = string | number | boolean;
@@ -179,4 +183,85 @@ function numbersInProse(message: string): JsonObject {
 
 function mask(text: string): string {
   return maskSecrets(cleanText(text));
+}
+
+/** The header row of a CSV or TSV file. */
+export type CsvHeader = TableHeader;
+
+/** Reads the header of a table. Undefined for other files, and for W3C logs, whose records carry their own fields. */
+export async function readCsvHeader(file: LogFile): Promise<CsvHeader | undefined> {
+  const header = await readTableHeader(file);
+  return header?.kind === 'w3c' ? undefined : header;
+}
+
+/** The non-empty cells of a record by column name. The header row and the title rows above it have none. */
+export function cellsOf(event: LogEvent, header: CsvHeader): Record<string, string> {
+  if (event.line <= header.line) return {};
+  const cells = cellsOfRow(rowOf(event, header), header);
+  return Object.fromEntries(
+    header.names.flatMap((name, i) => (name && cells[i]?.value ? [[name, cells[i].value]] : [])),
+  );
+}
+
+/** The first row of a record. Its further lines may be rows of their own, such as the frames of a stack trace. */
+function rowOf({ raw, rest = [] }: LogEvent, { separator }: CsvHeader): string {
+  if (rest.length === 0 || !opensCell(raw, separator)) return raw;
+  const last = rest.findIndex((line) => continueCell(line, separator) !== 'open');
+  return [raw, ...rest.slice(0, last < 0 ? undefined : last + 1)].join('\n');
+}
+
+/** A key starts a word, so the parameters of a URL (`?status=1`) are not fields. */
+const KEY = /(?<![^\s([{,;|:"'])([A-Za-z_@][\w.@/-]{0,63})=(?!=)/g;
+const QUOTED = /"(?:[^"\\]|\\.){0,4000}"|'[^']{0,4000}'/y;
+/** A separator with no space before the next pair: `a=1,b=2`. */
+const NEXT_PAIR = /[,;|][A-Za-z_][\w.-]{0,63}=/y;
+/** A unit written as a separate word: `took=12 ms`. */
+const UNIT_WORD = / ([A-Za-z]{1,12})(?![\w=:-])/y;
+const NUMBER = /^-?\d{1,15}(?:\.\d{1,15})?$/;
+const MAX_VALUE_CHARS = 1000;
+const MAX_PAIRS = 200;
+
+/**
+ * The `key=value` pairs anywhere in free text, including those in brackets: `Response(status=1, data={id=7})`.
+ * Unlike in logfmt, the punctuation around a value is not part of it. The first of two equal keys wins.
+ */
+export function textPairs(text: string): Record<string, string> {
+  const pairs: Record<string, string> = Object.create(null);
+  if (!text.includes('=')) return pairs;
+  KEY.lastIndex = 0;
+  for (let count = 0; count < MAX_PAIRS; count++) {
+    const key = KEY.exec(text)?.[1];
+    if (key === undefined) break;
+    const start = KEY.lastIndex;
+    const quoted = matchAt(QUOTED, text, start)?.[0];
+    if (quoted !== undefined) {
+      pairs[key] ??= quoted.startsWith('"') ? unquote(quoted) : quoted.slice(1, -1);
+      KEY.lastIndex = start + quoted.length;
+    } else pairs[key] ??= bareValue(text, start);
+  }
+  return pairs;
+}
+
+/** An unquoted value ends at a space outside its own brackets, at a bracket it did not open, or at the next pair. */
+function bareValue(text: string, start: number): string {
+  const limit = Math.min(text.length, start + MAX_VALUE_CHARS);
+  let depth = 0;
+  let end = start;
+  for (; end < limit; end++) {
+    const char = text.charAt(end);
+    if ('([{'.includes(char)) depth++;
+    else if (')]}'.includes(char)) {
+      if (depth-- === 0) break;
+    } else if (depth === 0 && (char <= ' ' || char === '"')) break;
+    else if (depth === 0 && ',;|'.includes(char) && matchAt(NEXT_PAIR, text, end) !== null) break;
+  }
+  const value = text.slice(start, end);
+  if (!NUMBER.test(value)) return value.replace(/[,;.:]$/, '');
+  const unit = matchAt(UNIT_WORD, text, end)?.[1];
+  return unit !== undefined && findUnit(unit) !== undefined ? value + unit : value;
+}
+
+function matchAt(sticky: RegExp, text: string, index: number): RegExpExecArray | null {
+  sticky.lastIndex = index;
+  return sticky.exec(text);
 }

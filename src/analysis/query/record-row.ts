@@ -2,7 +2,7 @@ import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { cleanText } from '../../safety/clean-text.ts';
 import { maskSecrets } from '../../safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine, truncateText } from '../../safety/quote-line.ts';
-import type { TextSearch } from './match-text.ts';
+import type { TextSearch } from './filters.ts';
 import { formatTime } from './parse-time.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
 

@@ -3,10 +3,10 @@ import { readTimeSpans, type TimeSpan } from '../../logs/time-spans.ts';
 import { DAY_MS } from '../../logs/times/calendar.ts';
 import { localClock, wallClockMs } from '../../logs/times/zones.ts';
 import { UserError } from '../../logs/user-error.ts';
-import type { RunContext } from '../finding.ts';
 import { iso } from '../iso.ts';
+import type { RunContext } from '../types.ts';
+import type { TimeOfDay } from './parse-time.ts';
 import { type AskedRange, checkOrder, type TimeRange } from './parse-time.ts';
-import type { TimeOfDay } from './relative-time.ts';
 
 /**
  * Gives times of day their date: the latest day on which they lie within a log, else the day of the logs on which they

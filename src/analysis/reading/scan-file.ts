@@ -3,13 +3,11 @@ import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import type { LogScan } from '../../scan/log-scan.ts';
-import { TimeIndex } from '../closer-look/time-index.ts';
-import type { AnalyzeRequest, RunContext } from '../finding.ts';
-import { DoubledRecords } from './doubled-records.ts';
-import { JoinedLogs } from './joined-logs.ts';
-import { canSort, sortedByTime } from './sort-records.ts';
+import type { AnalyzeRequest, RunContext } from '../types.ts';
+import { DoubledRecords, JoinedLogs } from './file-layout.ts';
+import { canSort, sortedByTime, withinTime } from './time-filters.ts';
+import { TimeIndex } from './time-index.ts';
 import { TimeOrder } from './time-order.ts';
-import { withinTime } from './within-time.ts';
 
 export interface ScanContext extends RunContext {
   onBytes: (bytes: number) => void;

@@ -2,10 +2,9 @@ import { extname } from 'node:path';
 import { renderEscaped } from '../../safety/markup.ts';
 import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
 import { sanitize } from '../../safety/safe-output.ts';
-import type { AnalysisAnswer } from '../answer.ts';
-import type { RunContext } from '../finding.ts';
-import { renderHtml } from './render-html.ts';
-import { renderMarkdown } from './render-markdown.ts';
+import type { AnalysisAnswer, RunContext } from '../types.ts';
+import { renderHtml } from './html.ts';
+import { renderMarkdown } from './markdown.ts';
 
 /** Where a report may be written. Throws a `UserError` where it may not. */
 export async function checkReportPath(path: string, context: RunContext): Promise<string> {

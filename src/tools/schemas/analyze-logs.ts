@@ -1,5 +1,5 @@
 import { z } from 'zod';
-import { SEVERITIES } from '../../analysis/finding.ts';
+import { SEVERITIES } from '../../analysis/types.ts';
 import { CATEGORIES } from '../../patterns/categories.ts';
 import {
   dateOrderParam,

@@ -1,0 +1,226 @@
+import type { Change, DigestInput, NodeLog, Reference, Routine } from '../changes/change.ts';
+import { type Digest, inTimeOrder } from '../changes/digest.ts';
+import {
+  formatField,
+  isAtLeast,
+  parseKeptSample,
+  parseSample,
+  quoteRecord,
+  quoteWithLogger,
+  shorten,
+} from '../changes/record-text.ts';
+import { formatQuantity } from '../changes/values.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import type { Episode, Variant } from '../scan/variants.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { type Run, shareTemplates } from './baseline.ts';
+import { iso } from './iso.ts';
+import type { BaselineComparison, ChangeRow, DigestEntry, DigestRows } from './types.ts';
+
+/** What the digest is computed from. Of the diagnosis it takes only when nodes were starting or in planned maintenance. */
+export function digestInput(
+  { scan, built }: Run,
+  phaseOf: DigestInput['phaseOf'],
+  reference: Reference | undefined,
+): DigestInput {
+  const finalId = (templateId: number): number => scan.miner.resolve(templateId);
+  const factsOf = groupBy(built.input.facts, ({ node }) => node);
+  const nodes = [...built.collectors].map(([node, { activity, templates }]): NodeLog => {
+    const records = new Map<number, KeptRecord[]>();
+    for (const [id, { kept }] of templates)
+      records.set(finalId(id), [...(records.get(finalId(id)) ?? []), ...kept]);
+    for (const kept of records.values()) kept.sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
+    return {
+      name: node.name,
+      cluster: node.cluster,
+      streams: node.streams,
+      startMs: activity.firstMs,
+      endMs: activity.lastMs,
+      count: activity.total,
+      records,
+      facts: factsOf.get(node) ?? [],
+    };
+  });
+  return {
+    nodes,
+    variants: [...scan.variants.byKey.values()],
+    finalId,
+    phaseOf,
+    isFailureSignal: (signal) => built.input.catalogue.signals.get(signal)?.tone === 'bad',
+    reference,
+  };
+}
+
+/** A healthy run as the reference. `scale`: records of this run for each one of the baseline. */
+export function baselineReference(run: Run, baseline: Run, scale: number): Reference {
+  const { sharedId } = shareTemplates(run, baseline);
+  const keyIn = (one: Run, { templateId, level, detail }: Variant): string =>
+    `${sharedId(one, templateId)} ${level} ${detail}`;
+  const alike = groupBy([...baseline.scan.variants.byKey.values()], (variant) => keyIn(baseline, variant));
+  return {
+    source: 'baseline',
+    scale,
+    countOf: (variants) =>
+      [...new Set(variants.map((variant) => keyIn(run, variant)))]
+        .flatMap((key) => alike.get(key) ?? [])
+        .flatMap(episodesOf)
+        .reduce((sum, { count }) => sum + count, 0),
+  };
+}
+
+/** Fewer seconds of logs say nothing of what is normal. */
+const MIN_EARLIER_MS = 5_000;
+
+/** What a wider reading holds before the time that was asked for, as the reference; undefined where that is too little. */
+export function earlierReference(run: Run, wider: Run, sinceMs: number | undefined): Reference | undefined {
+  if (sinceMs === undefined || sinceMs - wider.built.input.startMs < MIN_EARLIER_MS) return undefined;
+  const countBefore = ({ startMs = sinceMs, endMs = sinceMs, count }: Episode): number => {
+    if (startMs >= sinceMs) return 0;
+    return endMs < sinceMs ? count : Math.ceil((count * (sinceMs - startMs)) / (endMs - startMs));
+  };
+  return {
+    source: 'earlier',
+    scale: (run.built.input.endMs - sinceMs) / (sinceMs - wider.built.input.startMs),
+    countOf: (variants) =>
+      variants
+        .flatMap(({ key }) => wider.scan.variants.byKey.get(key) ?? [])
+        .flatMap(episodesOf)
+        .reduce((sum, episode) => sum + countBefore(episode), 0),
+  };
+}
+
+/** The durations that differ from the baseline's, and the templates that only the baseline has. */
+export function baselineChanges(
+  { latencies = [], gone = [] }: BaselineComparison,
+  run: LogScan,
+  baseline: LogScan,
+): Change[] {
+  const common = { startMs: undefined, endMs: undefined, severity: 'plain' as const, detail: '' };
+  const slower = latencies.flatMap(({ first, nodes, field, p50_ms, baseline_p50_ms, template }): Change[] => {
+    const found = templateAt(run, first, template);
+    const [before, during] = [
+      formatQuantity({ value: baseline_p50_ms, unit: 'ms' }),
+      formatQuantity({ value: p50_ms, unit: 'ms' }),
+    ];
+    const note = 'medians; before is the baseline';
+    return [{ ...common, ...found, change: 'value', nodes, value: { field, before, during }, note }];
+  });
+  const missing = gone.map(({ first, nodes, expected, template }): Change => {
+    const { sample } = templateAt(baseline, first, template);
+    const value = { field: 'lines', before: String(Math.round(expected)), during: '0' };
+    const note = 'only in the baseline; file and line refer to it';
+    return { ...common, change: 'stopped', sample, templateId: undefined, nodes, count: 0, value, note };
+  });
+  return [...slower, ...missing];
+}
+
+/** The template of a record that the scan has kept; its text stands in where it has not. */
+function templateAt(
+  { streams, miner }: LogScan,
+  { file, line }: { file: string; line: number },
+  template: string,
+): Pick<Change, 'sample' | 'templateId' | 'count'> {
+  for (const { facts, files } of streams.values()) {
+    for (const [id, { kept, count }] of files.has(file) ? facts.templates : []) {
+      const record = kept.find((each) => each.file === file && each.event.line === line);
+      if (record !== undefined)
+        return { sample: parseKeptSample(record), templateId: miner.resolve(id), count };
+    }
+  }
+  return {
+    sample: parseSample({ file, line, timeMs: undefined, text: template }),
+    templateId: undefined,
+    count: 1,
+  };
+}
+
+function episodesOf({ streams }: Variant): Episode[] {
+  return [...streams.values()].flatMap(({ episodes }) => episodes);
+}
+
+/** No answer, not even a report, shows more. */
+const MAX_ROWS = 400;
+const MAX_NODES = 3;
+const MAX_BRIEF_CHARS = 150;
+const MAX_DETAIL_CHARS = 160;
+
+const NOT_NEW: Readonly<Record<Routine, string>> = {
+  'start-up': 'only at the start of the log',
+  throughout: 'occurs throughout the log',
+  planned: 'during startup or planned maintenance',
+  siblings: 'most peers log it too',
+  baseline: 'also in the baseline',
+  earlier: 'also before the requested time',
+};
+
+/** A digest as an answer shows it, cleaned and masked. */
+export function digestRows({ changes, unchanged }: Digest): DigestRows {
+  const shown = changes.slice(0, MAX_ROWS);
+  const order = new Map(shown.toSorted(inTimeOrder).map((change, i) => [change, i]));
+  return {
+    total: changes.length,
+    changes: shown.map((change) => digestEntry(change, order.get(change))),
+    otherLines: unchanged?.toSorted(inTimeOrder).map(otherLine),
+  };
+}
+
+/** One change with what decides whether an answer shows it. `order`: its place in time order. */
+export function digestEntry(change: Change, order = 0): DigestEntry {
+  const { severity, sample, routine } = change;
+  return {
+    row: changeRow(change),
+    brief: quoteRecord(sample, MAX_BRIEF_CHARS),
+    order,
+    isError: isAtLeast(severity, 'exception'),
+    // Where there are no levels, words are all there is to go by.
+    isProblem: isAtLeast(severity, sample.level === undefined ? 'suspect' : 'warning'),
+    routine,
+  };
+}
+
+function changeRow(change: Change): ChangeRow {
+  const { sample, startMs, endMs, nodes, value, routine } = change;
+  const { trace, level, timeMs } = sample;
+  const text = quoteWithLogger(sample);
+  const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);
+  const isTimed = timeMs !== undefined && startMs !== undefined;
+  const note = change.isOutlier
+    ? 'at startup, but not on its peers'
+    : routine
+      ? NOT_NEW[routine]
+      : change.note;
+  return {
+    change: change.change,
+    ...(isTimed && { time: iso(startMs) }),
+    ...(isTimed && endMs !== undefined && endMs > startMs && { last: iso(endMs) }),
+    nodes: nodes.slice(0, MAX_NODES),
+    ...(nodes.length > MAX_NODES && { node_count: nodes.length }),
+    count: change.count,
+    ...(level !== undefined && { level }),
+    file: sample.file,
+    line: sample.line,
+    text,
+    ...(isWrapped &&
+      !sample.message.includes(trace.exception) && { exception: shorten(trace.exception, MAX_DETAIL_CHARS) }),
+    ...(trace?.frame !== undefined && { frame: shorten(trace.frame, MAX_DETAIL_CHARS / 2) }),
+    ...(value && {
+      field: shorten(value.field, MAX_DETAIL_CHARS / 2),
+      before: maskedValue(value.field, value.before),
+      during: maskedValue(value.field, value.during),
+      ...(value.after !== undefined && { after: maskedValue(value.field, value.after) }),
+    }),
+    ...(note !== undefined && { note }),
+  };
+}
+
+/** A value is masked with its key: by itself it would not look like a secret. */
+function maskedValue(field: string, value: string): string {
+  const pair = shorten(formatField(field, value));
+  return pair.slice(pair.indexOf('=') + 1);
+}
+
+function otherLine({ sample, count }: Change): string {
+  const time = sample.timeMs === undefined ? '' : ` ${iso(sample.timeMs).slice(11, 19)}`;
+  return `${sample.file}:${sample.line}${time}${count > 1 ? ` (${count}x)` : ''} ${quoteRecord(sample, 240)}`;
+}

@@ -1,0 +1,139 @@
+import type { LogEvent } from '../../logs/event.ts';
+import { nearestName } from '../../logs/nearest-name.ts';
+import { counted } from '../../logs/plural.ts';
+import { quoteLine } from '../../safety/quote-line.ts';
+import { shapeOf } from '../../templates/shape.ts';
+import { formatTime } from './parse-time.ts';
+import type { FieldValue, QueryRecord } from './record-fields.ts';
+
+/** What the data holds, seen as it streams by, so that an empty answer can say why it is empty. */
+export class DataProfile {
+  records = 0;
+  /** How many records passed each filter and those before it, in order of the filters' names. */
+  readonly #passed = new Map<string, number>();
+  readonly #nodes = new Map<string, number>();
+  readonly #levels = new Map<string, number>();
+  #startMs = Number.POSITIVE_INFINITY;
+  #endMs = Number.NEGATIVE_INFINITY;
+
+  constructor(filters: readonly string[]) {
+    for (const filter of filters) this.#passed.set(filter, 0);
+  }
+
+  see(event: LogEvent, node: string | undefined): void {
+    this.records += 1;
+    const { timeMs } = event;
+    if (timeMs !== undefined) {
+      if (timeMs < this.#startMs) this.#startMs = timeMs;
+      if (timeMs > this.#endMs) this.#endMs = timeMs;
+    }
+    const level = event.level ?? 'none';
+    this.#levels.set(level, (this.#levels.get(level) ?? 0) + 1);
+    if (node === undefined) return;
+    const count = this.#nodes.get(node);
+    if (count !== undefined || this.#nodes.size < 500) this.#nodes.set(node, (count ?? 0) + 1);
+  }
+
+  pass(filter: string): void {
+    this.#passed.set(filter, (this.#passed.get(filter) ?? 0) + 1);
+  }
+
+  /** Names of nodes that speak in the data, the most talkative first. */
+  nodes(): string[] {
+    return [...this.#nodes].sort((a, b) => b[1] - a[1]).map(([node]) => node);
+  }
+
+  /** The first filter that records reached but none passed. */
+  blockingFilter(): string | undefined {
+    return this.records === 0 ? undefined : [...this.#passed].find(([, count]) => count === 0)?.[0];
+  }
+
+  /** Why nothing matched, and what to try. */
+  explain(): string {
+    if (this.records === 0) return 'The input contains no records.';
+    const blocking = this.blockingFilter();
+    const steps = [...this.#passed].map(([filter, count]) => `${counted(count, 'passes', 'pass')} ${filter}`);
+    const range =
+      this.#startMs <= this.#endMs
+        ? `runs from ${formatTime(this.#startMs)} to ${formatTime(this.#endMs)}`
+        : 'has no timestamps';
+    const levels = [...this.#levels].sort((a, b) => b[1] - a[1]).map(([level, count]) => `${level} ${count}`);
+    const nodes = this.nodes();
+    return [
+      `No match in ${counted(this.records, 'record')}${steps.length > 0 ? ` (filters in order: ${steps.join(', then ')})` : ''}.`,
+      `The data ${range}; nodes: ${nodes.slice(0, 12).join(', ') || 'none identified'}${nodes.length > 12 ? `, ${nodes.length - 12} more` : ''}; levels: ${levels.join(', ')}.`,
+      blocking === undefined ? 'Relax one of the filters.' : `Change or remove ${blocking}.`,
+    ].join(' ');
+  }
+}
+
+const MAX_SHAPES = 5000;
+const MAX_NAMES = 2000;
+const NAMES_SHOWN = 30;
+const MAX_NAME_CHARS = 48;
+/** Besides the first record of each message shape, every nth record is sampled for field names. */
+const SAMPLE_EVERY = 50;
+const MAX_EXAMPLES = 5;
+/** Only the first values of a field are candidates for its examples. */
+const EXAMPLE_CANDIDATES = 200;
+
+/** Tracks which requested fields occur and which others exist, so that an empty result can be explained. */
+export class FieldCatalog {
+  readonly #found = new Map<string, { count: number; examples: Set<FieldValue> }>();
+  readonly #names = new Map<string, number>();
+  readonly #shapes = new Set<number>();
+  #misses = 0;
+
+  /** Reads a field of a record and notes the outcome. */
+  read(record: QueryRecord, name: string): FieldValue | undefined {
+    const value = record.field(name);
+    let found = this.#found.get(name);
+    if (value === undefined) {
+      if (found === undefined) this.#sample(record);
+      return undefined;
+    }
+    if (found === undefined) {
+      found = { count: 0, examples: new Set() };
+      this.#found.set(name, found);
+    }
+    if (found.count++ < EXAMPLE_CANDIDATES && found.examples.size < MAX_EXAMPLES)
+      found.examples.add(record.quote(name, value, 40));
+    return value;
+  }
+
+  has(name: string): boolean {
+    return this.#found.has(name);
+  }
+
+  /** A sentence with some values of a field, or with the fields that exist if no record had it. */
+  describe(name: string): string {
+    const found = this.#found.get(name);
+    if (found === undefined) return this.describeMissing([name]);
+    const examples = [...found.examples].join(', ');
+    return `Field '${quoteLine(name, MAX_NAME_CHARS)}' has values such as ${examples}.`;
+  }
+
+  /** Says that no record had these fields, and lists those that exist, most frequent first. */
+  describeMissing(missing: readonly string[]): string {
+    const names = [...this.#names].sort((a, b) => b[1] - a[1]).map(([name]) => name);
+    const described = missing.map((name) => {
+      const nested = names.find((other) => other.toLowerCase().endsWith(`.${name.toLowerCase()}`));
+      const near = nested ?? nearestName(name, names);
+      const suggestion = near === undefined ? '' : ` (did you mean '${quoteLine(near, 100)}'?)`;
+      return `'${quoteLine(name, MAX_NAME_CHARS)}'${suggestion}`;
+    });
+    const shown = names.slice(0, NAMES_SHOWN).map((name) => quoteLine(name, MAX_NAME_CHARS));
+    const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
+    return `No selected record has a field ${described.join(' or ')}. Fields found: ${shown.join(', ')}${more}.`;
+  }
+
+  #sample(record: QueryRecord): void {
+    const known = this.#shapes.size;
+    if (known < MAX_SHAPES) this.#shapes.add(shapeOf(record.event.message));
+    if (this.#misses++ % SAMPLE_EVERY !== 0 && this.#shapes.size === known) return;
+    for (const name of record.fieldNames()) {
+      const count = this.#names.get(name);
+      if (count !== undefined || this.#names.size < MAX_NAMES) this.#names.set(name, (count ?? 0) + 1);
+    }
+  }
+}

@@ -1,0 +1,204 @@
+import type { Level, LogEvent } from '../../logs/event.ts';
+import { UserError } from '../../logs/user-error.ts';
+import { REDACTED } from '../../safety/secrets/redaction.ts';
+import type { DataProfile, FieldCatalog } from './empty-result.ts';
+import { FieldCondition } from './field-conditions.ts';
+import type { QueryRecord } from './record-fields.ts';
+
+/** What a caller may ask of records; all that is given must hold. */
+export interface RecordFilters {
+  nodes?: readonly string[];
+  levels?: readonly Level[];
+  sinceMs?: number;
+  untilMs?: number;
+  text?: string;
+  template?: string;
+  traceId?: string;
+  /** Texts, regular expressions or templates; a record that matches any is left out. */
+  exclude?: readonly string[];
+  /** Conditions on fields, such as `status>=500`. */
+  where?: readonly string[];
+}
+
+/** One filter, named as messages refer to it: `"levels"`, `"where" status>=500`. */
+export interface NamedTest {
+  name: string;
+  test: (record: QueryRecord) => boolean;
+  /** Of a `where` entry. */
+  condition?: FieldCondition;
+}
+
+/**
+ * The tests of the filters given, the cheap ones first, and the compiled `text` filter.
+ * @throws UserError on a malformed regular expression or condition.
+ */
+export async function recordTests(
+  filters: RecordFilters,
+  catalog: FieldCatalog,
+): Promise<{ tests: NamedTest[]; search: TextSearch | undefined }> {
+  const tests: NamedTest[] = [];
+  const add = (name: string, test: NamedTest['test']): number => tests.push({ name: `"${name}"`, test });
+  const { nodes, levels, sinceMs, untilMs, text, template, traceId, exclude = [], where = [] } = filters;
+  if (levels !== undefined) {
+    const wanted = new Set<Level | undefined>(levels);
+    add('levels', ({ event }) => wanted.has(event.level));
+  }
+  if (sinceMs !== undefined)
+    add('since', ({ event }) => event.timeMs !== undefined && event.timeMs >= sinceMs);
+  if (untilMs !== undefined)
+    add('until', ({ event }) => event.timeMs !== undefined && event.timeMs <= untilMs);
+  if (nodes !== undefined) {
+    const wanted = new Set(nodes.map((node) => node.toLowerCase()));
+    const is = (name: string | undefined): boolean => name !== undefined && wanted.has(name.toLowerCase());
+    add('nodes', ({ event, node }) => is(node) || is(event.node));
+  }
+  if (traceId !== undefined) {
+    const matches = matchTraceId(traceId);
+    add('trace_id', ({ event }) => matches(event));
+  }
+  const search = text === undefined ? undefined : await textSearch(text, 'text');
+  if (search !== undefined) add('text', ({ event }) => recordHas(event, search.test));
+  if (template !== undefined) {
+    const matches = matchTemplate(template);
+    add('template', ({ event }) => matches(event));
+  }
+  if (exclude.length > 0) {
+    const excluded = await Promise.all(exclude.map(matchExcluded));
+    add('exclude', ({ event }) => !excluded.some((matches) => matches(event)));
+  }
+  for (const entry of new Set(where)) {
+    const condition = new FieldCondition(entry);
+    const test = (record: QueryRecord): boolean => {
+      const value = catalog.read(record, condition.field);
+      return value !== undefined && condition.test(value);
+    };
+    tests.push({ name: `"where" ${entry}`, test, condition });
+  }
+  return { tests, search };
+}
+
+/** Whether a record passes all tests; the profile learns how far each record came. */
+export function passes(tests: readonly NamedTest[], record: QueryRecord, profile: DataProfile): boolean {
+  for (const { name, test } of tests) {
+    if (!test(record)) return false;
+    profile.pass(name);
+  }
+  return true;
+}
+
+/** Says whether a record holds what was asked for. */
+export type RecordTest = (event: LogEvent) => boolean;
+
+/** A compiled substring or regular expression. */
+export interface TextSearch {
+  test(line: string): boolean;
+  /** Where the first match starts, or -1. */
+  indexIn(line: string): number;
+}
+
+const SLASHES = /^\/(.+)\/([a-z]*)$/s;
+
+/**
+ * Compiles `/regex/` with the flags i, m and s in RE2 syntax, linear in the length of the line. Anything else is a
+ * substring that ignores case.
+ * @param parameter names the option in the `UserError` thrown for a bad regular expression.
+ */
+export async function textSearch(text: string, parameter: string): Promise<TextSearch> {
+  const slashes = SLASHES.exec(text);
+  return slashes ? regexSearch(slashes[1] ?? '', slashes[2] ?? '', parameter) : substringSearch(text);
+}
+
+/** A test for one entry of `exclude`: a template as answers show it, a substring or a `/regex/`. */
+export async function matchExcluded(entry: string): Promise<RecordTest> {
+  // `/api/health` has the form of a regular expression with flags, but is a path.
+  const isRegex = /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
+  const { test } = isRegex ? await textSearch(entry, 'exclude') : substringSearch(entry);
+  if (isRegex || !(entry.includes('<*>') || entry.includes(REDACTED) || entry.endsWith('…')))
+    return (event) => recordHas(event, test);
+  return matchTemplate(entry);
+}
+
+/** A test for a trace id: the record shows it somewhere, with dashes or without, upper or lower case. */
+export function matchTraceId(traceId: string): RecordTest {
+  const wanted = traceId.trim().toLowerCase();
+  const plain = wanted.replaceAll('-', '');
+  return (event) =>
+    recordHas(event, (line) => {
+      const lower = line.toLowerCase();
+      return lower.includes(wanted) || (plain !== wanted && lower.includes(plain));
+    });
+}
+
+/**
+ * A test for a template as answers show them: its fixed parts in their order, anything where `<*>` or a mask stands.
+ * One that was cut (`…`) needs only its beginning to fit.
+ */
+export function matchTemplate(template: string): RecordTest {
+  const open = template.trim().replace(/<?\*?…$/, '<*>');
+  const parts = squeeze(open.replaceAll(REDACTED, '<*>')).split('<*>');
+  return (event) => fits(squeeze(event.message), parts) || fits(squeeze(event.raw), parts);
+}
+
+/** Whether any line of a record passes a test. */
+export function recordHas(event: LogEvent, has: (line: string) => boolean): boolean {
+  if (has(event.raw) || (event.message !== event.raw && has(event.message))) return true;
+  return event.rest?.some(has) ?? false;
+}
+
+function substringSearch(text: string): TextSearch {
+  const wanted = text.toLowerCase();
+  const indexIn = (line: string): number => line.toLowerCase().indexOf(wanted);
+  return { test: (line) => indexIn(line) >= 0, indexIn };
+}
+
+async function regexSearch(source: string, flagText: string, parameter: string): Promise<TextSearch> {
+  const { RE2JS } = await import('re2js');
+  const known: Record<string, number> = {
+    i: RE2JS.CASE_INSENSITIVE,
+    m: RE2JS.MULTILINE,
+    s: RE2JS.DOTALL,
+    g: 0,
+    u: 0,
+  };
+  let flags = 0;
+  for (const flag of flagText) {
+    const bit = known[flag];
+    if (bit === undefined)
+      throw new UserError(`"${parameter}": unknown regular expression flag "${flag}"; use i, m or s`);
+    flags |= bit;
+  }
+  try {
+    const regex = RE2JS.compile(source, flags);
+    return {
+      test: (line) => regex.test(line),
+      indexIn(line) {
+        const matcher = regex.matcher(line);
+        return matcher.find() ? matcher.start() : -1;
+      },
+    };
+  } catch (error) {
+    throw new UserError(
+      `"${parameter}" is not a valid RE2 regular expression: ${error instanceof Error ? error.message : String(error)}. ` +
+        'RE2 does not support lookaround or backreferences. Remove the slashes to search for the literal text.',
+    );
+  }
+}
+
+/** Words and marks without the spaces between them, repeated marks once: templates and lines may differ in these. */
+function squeeze(text: string): string {
+  return text.replace(/\s+/g, '').replace(/\.{2,}|-{2,}|={2,}|\*{2,}/g, (marks) => marks.charAt(0));
+}
+
+function fits(text: string, parts: readonly string[]): boolean {
+  const first = parts[0] ?? '';
+  const last = parts.length > 1 ? (parts.at(-1) ?? '') : '';
+  if (parts.length === 1) return text === first;
+  if (!text.startsWith(first) || !text.endsWith(last)) return false;
+  let at = first.length;
+  for (const part of parts.slice(1, -1)) {
+    const found = text.indexOf(part, at);
+    if (found < 0) return false;
+    at = found + part.length;
+  }
+  return at <= text.length - last.length;
+}

@@ -1,0 +1,194 @@
+import type { Change } from '../../changes/change.ts';
+import { isAtLeast, quoteRecord, recordSeverity } from '../../changes/record-text.ts';
+import { type EvidenceLine, WEIGHT } from '../../detectors/detector.ts';
+import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
+import { placeOf } from '../../evidence/evidence.ts';
+import { isStatusReport } from '../../evidence/observation.ts';
+import { writerOf } from '../../evidence/record-source.ts';
+import { overlap, REACTION_MS, SAME_MOMENT_MS } from '../../evidence/time.ts';
+import { EXIT_ERROR_CHARS, type ExitErrors } from '../../explain/explain.ts';
+import type { Excerpt } from '../../facts/excerpt.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
+import { readEvents } from '../../logs/read-events.ts';
+import { errorLine } from '../../logs/stack-trace.ts';
+import type { Ranked } from '../../ranking/rank.ts';
+import type { Scored } from '../../ranking/score.ts';
+import { quotedLine } from '../../scan/excerpt-log.ts';
+import { FIRST_LINES } from '../../scan/excerpts.ts';
+import { isSystemProgram } from '../../scan/programs.ts';
+import { shapeOf } from '../../templates/shape.ts';
+import type { Node } from '../../topology/node.ts';
+import { lastRecordOf } from '../summary.ts';
+import type { AnalyzeRequest, RunContext } from '../types.ts';
+import { isLate } from './scan-file.ts';
+import type { Pass } from './scan-files.ts';
+
+/** The note on the line that says why a process exited. */
+export const EXIT_ERROR_NOTE = 'error before exit';
+
+const CRASHES = new Set(['node-crash', 'crash-loop']);
+/** The number of findings for which a file is read again. */
+const MAX_REREAD = 3;
+/** The last moment of a process is within this many lines of its last line. */
+const NEAR_LINES = 2_048;
+/** A shorter error (`Aborting`, `BOOT FAILED`) says that the process ends, not why. */
+const MIN_WORDS = 4;
+/** Of the first error and the second. Both outweigh any line that only shows the exit. */
+const WEIGHTS = [WEIGHT.cause + 2, WEIGHT.cause + 0.5];
+
+/** The last seconds of a process that exited by itself. */
+interface LastMoment {
+  node: Node;
+  /** A record of that moment. */
+  last: Excerpt;
+  fromMs: number;
+  toMs: number;
+}
+
+/** What the search for exit errors reads. */
+export interface ExitContext {
+  built: BuiltEvidence;
+  changes: readonly Change[];
+  pass: Pass;
+  request: AnalyzeRequest;
+  run: RunContext;
+}
+
+/** The line that shows a crash rarely says why it happened. Finds the errors that each crashed process logged just before. */
+export async function readExitErrors(
+  findings: readonly Ranked[],
+  context: ExitContext,
+): Promise<Map<Ranked, ExitErrors>> {
+  const found = new Map<Ranked, ExitErrors>();
+  let reread = 0;
+  for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id))) {
+    const moment = lastMomentOf(finding.lead);
+    const canRead = moment !== undefined && reread++ < MAX_REREAD && !isLate(context.run);
+    const errors = canRead ? firstErrors(moment, await recordsOf(moment, context)) : [];
+    const [first = listedError(finding.lead, context), ...more] = errors;
+    if (first === undefined) continue;
+    const listed = context.changes.find(({ sample }) => placeOf(sample.quote) === placeOf(first));
+    found.set(finding, {
+      lines: [{ ...first, note: EXIT_ERROR_NOTE }, ...more],
+      summary: listed && quoteRecord(listed.sample, EXIT_ERROR_CHARS),
+    });
+  }
+  return found;
+}
+
+/** Undefined if the process may have been killed. In a crash loop the second exit counts: the first often only set it off. */
+function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
+  const exits = timeline.downtime.flatMap((down) =>
+    down.kind === 'exit' &&
+    candidate.culprits.includes(down.node) &&
+    overlap(candidate.interval, down, REACTION_MS)
+      ? down.incarnation
+      : [],
+  );
+  const exit =
+    candidate.pattern === 'crash-loop'
+      ? (exits[1] ?? exits[0])
+      : exits.find(({ ending }) => ending !== 'abrupt');
+  if (exit === undefined) return onlyRunOf(candidate);
+  const { node, startMs, endMs, lastLine, startLine } = exit;
+  const fatal = exit.endLine && !isStatusReport(exit.endLine) ? exit.endLine : undefined;
+  const last = fatal ?? lastLine ?? startLine;
+  const exitMs = fatal?.timeMs ?? endMs;
+  const previous = timeline.incarnations.get(node)?.findLast((one) => one.startMs < startMs);
+  // Timestamps to the second can put a start after its first errors, but not before a graceful shutdown.
+  const earliestMs = previous?.ending === 'graceful' ? previous.endMs + 1 : startMs - SAME_MOMENT_MS;
+  // Errors after a fatal record are its consequences.
+  const isRecord = fatal !== undefined && !fatal.untimed && fatal.head === undefined;
+  const toMs = isRecord ? exitMs : endMs + SAME_MOMENT_MS;
+  return last && { node, last, fromMs: Math.max(earliestMs, exitMs - REACTION_MS), toMs };
+}
+
+/** Of a loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
+function onlyRunOf({ evidence }: Scored['candidate']): LastMoment | undefined {
+  const last = evidence.find(({ observation }) => observation?.signal === FIRST_LINES);
+  if (last?.timeMs === undefined) return undefined;
+  return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
+}
+
+/** What the node wrote in its last moment. A line without a timestamp has that of the record before it. */
+async function recordsOf(
+  moment: LastMoment,
+  { built, pass, request, run }: ExitContext,
+): Promise<LogEvent[]> {
+  const [file, index] = [...pass.indexes].find(([{ name }]) => name === moment.last.file) ?? [];
+  const isWanted = index?.linesOf([moment]);
+  if (!file || !isWanted) return [];
+  const records: LogEvent[] = [];
+  let clockMs = Number.NaN;
+  const take = (event: LogEvent): undefined | false => {
+    const linesAfter = (event.line - moment.last.line) * (file.newestFirst ? -1 : 1);
+    clockMs = event.timeMs ?? clockMs;
+    const isNear = linesAfter >= -NEAR_LINES && clockMs >= moment.fromMs && clockMs <= moment.toMs;
+    if (
+      isNear &&
+      !isSystemProgram(event.program) &&
+      writerOf(built.directory, file, event)?.name === moment.node.name
+    )
+      records.push(event);
+    return linesAfter > NEAR_LINES ? false : undefined;
+  };
+  await readEvents(file, take, {
+    isWanted,
+    ...(request.timezone !== undefined && { timezone: request.timezone }),
+    ...(run.signal && { signal: run.signal }),
+  });
+  return records;
+}
+
+/** The first errors with different templates. Without any, a last record that is a warning or has a line printed after it. */
+function firstErrors({ node, last: { file } }: LastMoment, records: readonly LogEvent[]): EvidenceLine[] {
+  const errors = new Map<number, EvidenceLine>();
+  for (const event of records) {
+    const offset = errorLine(event);
+    const weight = WEIGHTS[errors.size];
+    if (offset === undefined || weight === undefined) continue;
+    const { raw, rest } = event.own ?? event;
+    const text = (rest?.[offset - 1] ?? event.message).trim();
+    const isReason =
+      event.fields || givesReason(text) || (offset > 0 && offset === unhandledErrorOffset(event));
+    if (!isReason || errors.has(shapeOf(text))) continue;
+    const quoted = { file, ...quotedLine(event, offset), head: offset > 0 ? raw : undefined };
+    errors.set(shapeOf(text), { ...quoted, timeMs: timeOfLine(event, offset), node, weight });
+  }
+  const final = records.at(-1);
+  if (errors.size > 0 || final === undefined) return [...errors.values()];
+  const offset = final.level === 'warn' ? 0 : final.rest?.length === 1 ? 1 : undefined;
+  if (offset === undefined) return [];
+  return [{ file, ...quotedLine(final, offset), timeMs: final.timeMs, node, weight: WEIGHT.cause }];
+}
+
+/** A line that ends in a colon only announces the next one. */
+function givesReason(text: string): boolean {
+  return !text.endsWith(':') && text.split(/\s+/, MIN_WORDS).length >= MIN_WORDS;
+}
+
+/** A new error that the node logged just before the crash, or its last line if that reports a failure. */
+function listedError({ candidate }: Scored, { built, changes }: ExitContext): EvidenceLine | undefined {
+  const [node] = candidate.culprits;
+  if (node === undefined) return undefined;
+  const crashMs = candidate.interval.startMs;
+  const error = changes.find(
+    ({ change, routine, severity, nodes, startMs = 0 }) =>
+      change === 'new' &&
+      !routine &&
+      isAtLeast(severity, 'error') &&
+      nodes[0] === node.name &&
+      startMs <= crashMs &&
+      crashMs - startMs <= REACTION_MS,
+  );
+  const [, streams = []] = [...built.streamsOf].find(([{ name }]) => name === node.name) ?? [];
+  const last = lastRecordOf(streams);
+  // A log with timestamps may end in a routine warning just before the process is killed.
+  const isLastFatal =
+    last !== undefined &&
+    isAtLeast(recordSeverity(last), last.timeMs === undefined ? 'suspect' : 'fatal') &&
+    (last.timeMs ?? crashMs) <= crashMs + REACTION_MS;
+  const quote = error?.sample.quote ?? (isLastFatal ? last.quote : undefined);
+  return quote && { ...quote, node, weight: WEIGHT.cause + 2 };
+}

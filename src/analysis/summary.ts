@@ -1,0 +1,175 @@
+import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { type ClusterEvidence, factsOf } from '../evidence/evidence.ts';
+import type { Activity } from '../facts/activity.ts';
+import type { FileReport } from '../logs/event.ts';
+import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
+import type { RecordSample } from '../scan/variants.ts';
+import { groupBy } from '../statistics/collections.ts';
+import { shapeOf } from '../templates/shape.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import { iso } from './iso.ts';
+import type { Analysis, NodeSummary } from './types.ts';
+
+/** Counts over all files and nodes; where no cause is sure, their unusual silences too. */
+export function summarize(
+  built: BuiltEvidence,
+  reports: readonly FileReport[],
+  endings: ReadonlyMap<Node, Ending>,
+  isSure: boolean,
+): Analysis['summary'] {
+  const formats = new Map<string, { files: number; lines: number }>();
+  const total = { lines: 0, bytes: 0, unparsed: 0 };
+  for (const report of reports) {
+    total.lines += report.lines;
+    total.bytes += report.bytes;
+    total.unparsed += report.unparsed;
+    for (const [format, lines] of report.formats) {
+      const known = formats.get(format) ?? { files: 0, lines: 0 };
+      formats.set(format, { files: known.files + 1, lines: known.lines + lines });
+    }
+  }
+  const { startMs, endMs } = built.input;
+  return {
+    files: reports.length,
+    lines: total.lines,
+    bytes: total.bytes,
+    events: recordsOf(built),
+    unparsed_lines: total.unparsed,
+    ...(endMs > 0 && { start: iso(startMs), end: iso(endMs) }),
+    formats: [...formats]
+      .map(([format, counts]) => ({ format, ...counts }))
+      .sort((a, b) => b.lines - a.lines),
+    nodes: [...built.streamsOf].map(([node, streams]) => {
+      const silence = isSure ? undefined : silenceOf(built.input, node);
+      return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
+    }),
+  };
+}
+
+/** Records that were analysed: those within the time asked for. */
+function recordsOf({ streamsOf }: BuiltEvidence): number {
+  let records = 0;
+  for (const streams of streamsOf.values()) for (const stream of streams) records += stream.records;
+  return records;
+}
+
+function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
+  const files = new Set<string>();
+  let lines = 0;
+  let errors = 0;
+  let warnings = 0;
+  let firstMs = Number.POSITIVE_INFINITY;
+  let lastMs = Number.NEGATIVE_INFINITY;
+  for (const stream of streams) {
+    for (const file of stream.files) files.add(file);
+    lines += stream.records;
+  }
+  for (const { activity } of streams.flatMap(factCollectors)) {
+    errors += activity.errors;
+    warnings += activity.warnings;
+    if (activity.firstMs !== undefined) firstMs = Math.min(firstMs, activity.firstMs);
+    if (activity.lastMs !== undefined) lastMs = Math.max(lastMs, activity.lastMs);
+  }
+  const timed = Number.isFinite(firstMs) && { start: iso(firstMs), end: iso(lastMs) };
+  return { node: node.name, files: [...files], lines, errors, warnings, ...timed };
+}
+
+const LEAST_MS = 5_000;
+const SURPRISING = 1;
+const AT_ONCE_MS = 1_000;
+/** A histogram may place a record a little before its time. */
+const SLACK_MS = 50;
+
+/** The longest time in which a node wrote nothing against its habit, and how it went on: no line of a log shows that. */
+export function silenceOf(input: ClusterEvidence, node: Node): NodeSummary['silence'] {
+  const [longest, ...others] = factsOf(input, 'silence')
+    .filter(
+      (fact) => fact.node === node && fact.gapMs >= LEAST_MS && fact.surprise >= SURPRISING && fact.after,
+    )
+    .sort((a, b) => b.gapMs - a.gapMs);
+  if (longest === undefined) return undefined;
+  const { startMs, endMs, expected } = longest;
+  return {
+    start: iso(startMs),
+    end: iso(endMs),
+    lines_expected: Math.round(expected),
+    lines_in_next_second: input.activity.get(node)?.count(endMs - SLACK_MS, endMs + AT_ONCE_MS) ?? 0,
+    ...(others.length > 0 && { others: others.length }),
+  };
+}
+
+/** How a node's log ends, and its last line where that is unusual. */
+export type Ending = Pick<NodeSummary, 'ending' | 'last_line'>;
+
+/** A log that ends so shortly before the last one, or within so many of its own usual gaps, ends with it. */
+const TOGETHER = { ms: 5_000, gaps: 10 };
+/** A busy node wrote in at least so many of ten equal stretches of its log, over at least so long. */
+const BUSY = { stretches: 6, ms: 10_000 };
+const MIN_ALIKE = 3;
+const MAX_LAST_LINE_CHARS = 200;
+
+/** How the log of each node ends. `files`: what reading each file gave, by its name. */
+export function logEndings(
+  { streamsOf, collectors, input }: BuiltEvidence,
+  timelines: readonly ClusterTimeline[],
+  files: ReadonlyMap<string, Pick<FileReport, 'endsMidLine' | 'lines'>>,
+): Map<Node, Ending> {
+  const lastIncarnation = new Map(
+    timelines.flatMap(({ incarnations }) =>
+      [...incarnations].map(([{ name }, own]) => [name, own.at(-1)] as const),
+    ),
+  );
+  const lasts = [...streamsOf].flatMap(([node, streams]) => {
+    const last = lastRecordOf(streams);
+    const activity = collectors.get(node)?.activity;
+    return last && activity ? [{ node, last, activity, shape: shapeOf(recordBody(last)) }] : [];
+  });
+  const alike = groupBy(lasts, ({ shape }) => shape);
+  // Where no file ends in a line break, that is how they were saved.
+  const isHabit = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
+  const endingOf = ({ node, last, activity, shape }: (typeof lasts)[number]): Ending['ending'] => {
+    const stated = lastIncarnation.get(node.name)?.ending;
+    const file = files.get(last.file);
+    if (stated === 'graceful') return 'graceful shutdown';
+    const isCut = file?.endsMidLine && file.lines === last.line && !last.quote.text.endsWith('}');
+    if (isCut && !isHabit) return 'mid-line';
+    if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
+    if (lasts.length === 1 || activity.lastMs === undefined) return undefined;
+    if (endsWithOthers(activity, input.endMs)) return 'with the others';
+    const same = alike.get(shape) ?? [];
+    if (same.length >= MIN_ALIKE && same.every((other) => !endsWithOthers(other.activity, input.endMs)))
+      return 'like its siblings';
+    return wasBusy(activity) ? 'abruptly' : 'idle';
+  };
+  return new Map(
+    lasts.map((entry) => {
+      const ending = endingOf(entry);
+      const { file, line } = entry.last;
+      const isUnusual = ending === 'abruptly' || ending === 'mid-line';
+      const last_line = { file, line, text: quoteRecord(entry.last, MAX_LAST_LINE_CHARS) };
+      return [entry.node, { ...(ending && { ending }), ...(isUnusual && { last_line }) }];
+    }),
+  );
+}
+
+/** The last record that a node wrote itself. */
+export function lastRecordOf(streams: readonly StreamScan[]): RecordSample | undefined {
+  const [latest] = streams
+    .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
+    .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
+  if (latest?.previousLine === undefined) return undefined;
+  const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
+  return parseSample({ file, line, timeMs, text: previousText.text });
+}
+
+function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsMs: number): boolean {
+  return endOfLogsMs - lastMs <= Math.max(TOGETHER.ms, (TOGETHER.gaps * (lastMs - firstMs)) / timed);
+}
+
+function wasBusy(activity: Activity): boolean {
+  const { firstMs = 0, lastMs = 0 } = activity;
+  const spanMs = lastMs - firstMs;
+  return spanMs >= BUSY.ms && activity.activeWindows(firstMs, lastMs, spanMs / 10).busy >= BUSY.stretches;
+}

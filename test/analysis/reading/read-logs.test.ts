@@ -1,0 +1,182 @@
+import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
+import { iso } from '../../../src/analysis/iso.ts';
+import { withinTime } from '../../../src/analysis/reading/time-filters.ts';
+import type { Analysis, AnalyzeRequest } from '../../../src/analysis/types.ts';
+import { eventsOfText } from '../../../src/logs/read-events.ts';
+import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { atSecond, etcd, every, hashicorp, service, skewed } from '../../synthetic/write-log.ts';
+
+/** For half an hour a shop calls a store, which is away from second 900 to 940. */
+function logs(lastWords: string): Record<string, string> {
+  const work = (from: number, to: number): string => every(0.25, from, to, 'info "item read" "n":#');
+  const start = (s: number): string => `${s} info "service starting"\n${s + 0.1} info "listening"`;
+  return {
+    'store-1.log': service('store-1')(start(0), work(1, 900), lastWords, start(940), work(941, 1_800)),
+    'shop.log': service('shop')(
+      start(0),
+      work(1, 1_800),
+      every(1, 901, 940, 'error "call failed" "err":"connect ECONNREFUSED store-1:8080"'),
+    ),
+  };
+}
+
+async function between(
+  from: number,
+  to: number,
+  lastWords = '',
+  more: Partial<AnalyzeRequest> = {},
+): Promise<Analysis> {
+  const request = { ...REQUEST, paths: ['.'], sinceMs: atSecond(from), untilMs: atSecond(to), ...more };
+  return (await analyzeLogs(request, { baseFolder: temporaryFolder(logs(lastWords)) })).analysis;
+}
+
+const GOODBYE = '900 info "received SIGTERM, shutting down"';
+
+describe('since and until', () => {
+  it('tell a fault that began before them from its beginning, and warn of that', async () => {
+    const { findings, warnings } = await between(910, 930);
+    expect(findings[0]).toMatchObject({ pattern: 'node-crash', culprits: ['store-1'] });
+    expect(Date.parse(findings[0]?.start ?? '')).toBeLessThanOrEqual(atSecond(901));
+    expect(warnings).toContainEqual(
+      expect.stringMatching(/^Evidence for F1 extends beyond the requested time/),
+    );
+  });
+
+  it('count what is between them alone', async () => {
+    const { summary } = await between(910, 930);
+    expect(summary).toMatchObject({ start: iso(atSecond(910)), end: iso(atSecond(930)), events: 102 });
+  });
+
+  it('stay quiet about a stop whose goodbye came before them', async () => {
+    expect((await between(910, 935, GOODBYE)).findings).toEqual([]);
+  });
+
+  it('take that stop for a fault where nothing around them is read', async () => {
+    expect((await between(910, 935, GOODBYE, { aroundMs: 0 })).findings).not.toEqual([]);
+  });
+
+  it.each([
+    ['was over before', 960, 1_100, /^Before the requested time, from .*: store-1 crashed/],
+    ['began after', 700, 890, /^After the requested time/],
+  ])('only warn of a fault that %s them', async (_, from, to, warning) => {
+    const { findings, timeline, warnings } = await between(from, to);
+    expect({ findings, timeline, warnings }).toEqual({
+      findings: [],
+      warnings: [expect.stringMatching(warning)],
+    });
+  });
+
+  it.each([
+    ['stay quiet about complaints that ceased before them', 96, []],
+    ['tell complaints that go on into them', 88, ['dns-failure']],
+  ])('%s, so shortly before the logs end that no end is known', async (_, from, patterns) => {
+    const lookups = every(7, 60, 96, 'error "call failed" "err":"getaddrinfo ENOTFOUND pay.internal"');
+    const log = service('shop')(every(1, 0, 104, 'info "item read" "n":#'), lookups);
+    const request = { ...REQUEST, paths: ['.'], sinceMs: atSecond(from) };
+    const { analysis } = await analyzeLogs(request, { baseFolder: temporaryFolder({ 'shop.log': log }) });
+    expect(analysis.findings.map(({ pattern }) => pattern)).toEqual(patterns);
+  });
+});
+
+const ELECTIONS = [10, 170, 400];
+
+/** Three members that hear of some elections; `third` changes the lines of the last, whose disk is slow from second 300 on. */
+async function analysed(
+  third: (lines: string) => string,
+  elections = ELECTIONS,
+  asked = {},
+): Promise<Analysis> {
+  const lines = [
+    every(1, 0.25, 480, 'info "applied request" "index":#'),
+    ...elections.map((second, i) => `${second}.125 info "a1 became follower at term ${i + 2}"`),
+  ].join('\n');
+  const slow = every(4, 300.5, 320, 'warn "slow fdatasync" "took":"2.5s"');
+  const baseFolder = temporaryFolder({
+    'etcd1.log': etcd(lines),
+    'etcd2.log': etcd(lines.replaceAll('applied request', 'applied entry')),
+    'etcd3.log': etcd(third(`${lines}\n${slow}`)),
+  });
+  return (await analyzeLogs({ ...REQUEST, paths: ['.'], ...asked }, { baseFolder })).analysis;
+}
+
+const ofClocks = ({ warnings = [] }: Analysis): string[] =>
+  warnings.filter((text) => text.includes('its clock'));
+
+describe('a clock that differs from the others all the time', () => {
+  it.each([
+    [7, '7.0 s ahead of'],
+    [-45, '45 s behind'],
+    [0.8, '0.8 s ahead of'],
+  ])('is put right and told where it is off by %d s', async (offS, words) => {
+    const analysis = await analysed((lines) => skewed(offS, lines));
+    expect(analysis.findings.map(({ role, pattern, culprits }) => `${role} ${pattern} ${culprits}`)).toEqual([
+      'root-cause slow-disk etcd3',
+      'background clock-skew etcd3',
+    ]);
+    expect(analysis.findings[0]?.evidence[0]).toMatchObject({
+      time: iso(atSecond(300.5)),
+      text: expect.stringContaining(iso(atSecond(300.5 + offS))),
+    });
+    expect(ofClocks(analysis)).toEqual([expect.stringContaining(`etcd3: its clock is ${words} the others'`)]);
+  });
+
+  it('is found by events that lie beside the time asked for', async () => {
+    const asked = { sinceMs: atSecond(290), untilMs: atSecond(330) };
+    const analysis = await analysed((lines) => skewed(7, lines), ELECTIONS, asked);
+    expect(analysis.findings[0]?.evidence[0]?.time).toBe(iso(atSecond(300.5)));
+    expect(ofClocks(analysis)).toHaveLength(1);
+  });
+
+  it('is none where the difference is what a message takes', async () =>
+    expect(ofClocks(await analysed((lines) => skewed(0.2, lines)))).toEqual([]));
+
+  it('is none where one event alone is told late', async () =>
+    expect(ofClocks(await analysed((lines) => skewed(7, lines), [10]))).toEqual([]));
+
+  it('is none where it was stepped back after them', async () => {
+    const analysis = await analysed((lines) =>
+      lines.replace(/^[\d.]+(?= )/gm, (second) => (Number(second) < 420 ? `${second}~45` : second)),
+    );
+    expect(ofClocks(analysis)).toEqual([]);
+    expect(analysis.findings).toContainEqual(
+      expect.objectContaining({ pattern: 'clock-skew', role: 'root-cause' }),
+    );
+  });
+
+  it('is none where one event is told in time', async () => {
+    const analysis = await analysed((lines) => lines.replace(/^(170|400)\.125 /gm, '$1.125~7 '));
+    expect(ofClocks(analysis)).toEqual([]);
+  });
+
+  it('is none where each is told late by another time', async () => {
+    const analysis = await analysed((lines) =>
+      lines.replace(/^(\d+)\.125 /gm, (_, second) => `${Math.round(Number(second) * 1.1)}.125 `),
+    );
+    expect(ofClocks(analysis)).toEqual([]);
+  });
+});
+
+const BANNER = '==> Starting Consul agent...\n';
+const LOG = BANNER + hashicorp('10 [INFO]  agent: one', '20 [INFO]  agent: two', '30 [INFO]  agent: three');
+
+function linesKept(text: string, sinceS: number, untilS: number): number[] {
+  const lines: number[] = [];
+  const { see, end } = withinTime(atSecond(sinceS), atSecond(untilS), ({ line }) => lines.push(line));
+  for (const event of eventsOfText(text).events) see(event);
+  end();
+  return lines;
+}
+
+it('leaves out a banner with the records that follow it', () => {
+  expect(linesKept(LOG, 15, 40)).toEqual([3, 4]);
+});
+
+it('keeps a banner with them, in its place', () => {
+  expect(linesKept(LOG, 5, 25)).toEqual([1, 2, 3]);
+});
+
+it.each([3, 300])('keeps all %i lines of a log without times', (count) => {
+  expect(linesKept('worker is ready\n'.repeat(count), 15, 40)).toHaveLength(count);
+});

@@ -1,0 +1,84 @@
+import { describe, expect, it } from 'vitest';
+import { missingLogs } from '../../src/analysis/warnings.ts';
+import { emptyLogs, emptyLogWarnings } from '../../src/evidence/log-coverage.ts';
+import { NodeDirectory } from '../../src/topology/node-directory.ts';
+import { buildLogs, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
+import { rabbitNode, rabbitStart } from '../synthetic/everyday-logs.ts';
+import { every, rabbitmq } from '../synthetic/write-log.ts';
+import { sampleFinding } from './sample-analysis.ts';
+
+const directory = new NodeDirectory();
+directory.add('node-1', ['node-1.log']);
+directory.atAddress('10.0.0.3', 2380);
+const known = { directory, activity: new Map() };
+
+describe('logs that are missing', () => {
+  it('are named where a root cause is put on a node that nobody speaks for', () => {
+    const [warning, ...more] = missingLogs([sampleFinding('F1', 1, { culprits: ['10.0.0.3'] })], known);
+    expect(warning).toMatch(/^10\.0\.0\.3: F1 blames it .* its own log is missing/);
+    expect(more).toEqual([]);
+  });
+  it('are named once a node', () => {
+    const findings = ['F1', 'F2'].map((id) => sampleFinding(id, 1, { culprits: ['10.0.0.3'] }));
+    expect(missingLogs(findings, known)).toHaveLength(1);
+  });
+  it('are no matter where the node speaks for itself', () => {
+    expect(missingLogs([sampleFinding('F1', 1, { culprits: ['node-1'] })], known)).toEqual([]);
+  });
+  it('are no matter for what follows or is background', () => {
+    for (const role of ['consequence', 'background'] as const)
+      expect(missingLogs([sampleFinding('F1', 1, { culprits: ['10.0.0.3'], role })], known)).toEqual([]);
+  });
+});
+
+describe('a log that begins late', () => {
+  const warningsFrom = (second: number): string[] => {
+    const lost = rabbitNode(1, '50 info node rabbit@rmq3 down: connection_closed');
+    const own = rabbitmq(
+      every(1, second, 50, 'info accepting AMQP connection #'),
+      rabbitStart(80, 'rabbit@rmq3'),
+    );
+    const logs = { 'rmq1.log': lost, 'rmq3.log': own };
+    return missingLogs(diagnoseLogs(logs), buildLogs(logs));
+  };
+
+  it('is named where the fault of its node began before', () =>
+    expect(warningsFrom(50)).toEqual([
+      expect.stringMatching(/^rmq3: its log begins at .*10:01:20.*after F1 began/),
+    ]));
+  it('is no matter where it holds that moment', () => expect(warningsFrom(30)).toEqual([]));
+});
+
+describe('where nothing is found', () => {
+  const warningsFrom = (second: number): string[] => {
+    const log = (fromS: number): string => rabbitmq(every(1, fromS, 200, 'info accepting AMQP connection #'));
+    return missingLogs([], buildLogs({ 'rmq1.log': log(0), 'rmq2.log': log(second) }));
+  };
+
+  it('a log is named that lacks most of the time of its fellows', () =>
+    expect(warningsFrom(150)).toEqual([expect.stringMatching(/^rmq2: no record before .*10:02:30/)]));
+
+  it('none is named that has most of it', () => expect(warningsFrom(60)).toEqual([]));
+});
+
+const warned = (sizes: Record<string, number>): string | undefined =>
+  emptyLogWarnings(emptyLogs(Object.entries(sizes).map(([name, bytes]) => ({ name, bytes }))))[0]?.split(
+    ':',
+  )[0];
+
+it.each([
+  ['one file a node', { 'db1.log': 0, 'db2.log': 90 }, 'db1.log'],
+  ['one folder a node', { 'db1/out.log': 0, 'db1/err.log': 0, 'db2/out.log': 90 }, 'db1/out.log'],
+  ['many', { a: 0, b: 0, c: 0, d: 0, e: 0, f: 9 }, 'a, b, c, d and 1 more'],
+])('warns of a node whose log is empty: %s', (_, sizes, named) => {
+  expect(warned(sizes)).toBe(named);
+});
+
+it.each([
+  ['its other stream is empty', { 'db1.log': 90, 'db1.err': 0 }],
+  ['one of the logs in its folder is empty', { 'db1/out.log': 90, 'db1/slow.log': 0 }],
+  ['its logs lie deeper', { 'db1/out.log': 0, 'db1/run-7/server.log': 90 }],
+  ['its log has just been rotated', { 'db1.log': 0, 'db1.log.1': 90 }],
+])('stays quiet where %s', (_, sizes) => {
+  expect(warned(sizes)).toBeUndefined();
+});
