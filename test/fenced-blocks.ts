@@ -1,6 +1,6 @@
 /** A fenced block of a Markdown file. */
 export interface FencedBlock {
-  /** What stands after the opening fence: language first, then our own words. */
+  /** The info string after the opening fence: the language, then optional markers. */
   info: string;
   /** Its lines, without the indentation of the fence. */
   lines: string[];

@@ -11,7 +11,7 @@ const README = readFileSync(join(LAB, 'README.md'), 'utf8');
 const SLUGS = CATEGORIES.flatMap((category) =>
   readdirSync(join(ROOT, 'patterns', category)).map((name) => name.replace('.yaml', '')),
 );
-const Pattern = z.string().refine((slug) => SLUGS.includes(slug), 'is no slug of the catalogue');
+const Pattern = z.string().refine((slug) => SLUGS.includes(slug), 'is not a pattern of the catalog');
 const Command = z.custom<(...arguments_: unknown[]) => unknown>((value) => typeof value === 'function');
 
 const Fault = z.object({
@@ -21,7 +21,7 @@ const Fault = z.object({
   culpritsAccepted: z.array(z.string()).optional(),
   pick: z.union([z.string(), z.array(z.string()), Command]),
 });
-/** What is there from the start is never healed, and a member that is not started needs nothing done to it. */
+/** A fault that is present from the start is never healed, and may need no injection. */
 const Scenario = z.union([
   Fault.extend({ inject: Command, heal: Command }),
   Fault.extend({ fromStart: z.literal(true), inject: Command.optional() }),
@@ -35,7 +35,7 @@ const System = z.object({
   startHost: Command,
   scenarios: z.record(z.string(), Scenario),
 });
-/** As the scorers of recorded incidents read it. */
+/** The label format that the evaluation scripts read. */
 const Truth = z.strictObject({
   system: z.string(),
   version: z.string(),
@@ -79,7 +79,7 @@ const truth = (scenario: z.infer<typeof Scenario>) => Truth.parse(truthOfRun(sce
 
 function truthOfRun(...scenarios: z.infer<typeof Scenario>[]): unknown {
   const [first] = systems;
-  const story = {
+  const run = {
     nodes: { n1: { ip: '10.90.1.1', log: 'logs/n1.log' } },
     timeline: [{ t: '2026-01-02T03:04:05.000Z', what: 'cluster up' }],
   };
@@ -91,7 +91,7 @@ function truthOfRun(...scenarios: z.infer<typeof Scenario>[]): unknown {
     upMs: start.getTime() - 20_400,
     endMs: end.getTime() + 15_800,
   };
-  return truthOf(first?.system, story, observed);
+  return truthOf(first?.system, run, observed);
 }
 
 describe('the README of the lab', () => {
@@ -113,27 +113,27 @@ describe('the README of the lab', () => {
 });
 
 describe.each(systems)('the script of $script', ({ script, system }) => {
-  it('is named as its file', () => {
+  it('has the name of its file', () => {
     expect(system.name).toBe(script);
   });
 
-  it('begins with a planned restart, and has faults besides', () => {
+  it('starts with a planned restart and also has faults', () => {
     const [first] = Object.values(system.scenarios);
     const others = Object.values(system.scenarios).map((scenario) => scenario.pattern);
     expect(first?.pattern).toBe('none');
     expect(others.filter((pattern) => pattern !== 'none').length).toBeGreaterThan(0);
   });
 
-  it('names its scenarios without a fault healthy, and no others', () => {
+  it('prefixes exactly the fault-free scenarios with healthy-', () => {
     for (const [name, { pattern }] of Object.entries(system.scenarios))
       expect(name.startsWith('healthy-'), name).toBe(pattern === 'none');
   });
 });
 
-describe('the truth of a recording', () => {
+describe('the labels of a recording', () => {
   const scenarios = systems.flatMap(({ system }) => Object.values(system.scenarios));
 
-  it('says which pattern, on which node, from when to when', () => {
+  it('give the pattern, the culprit, the start and the end', () => {
     const crash = scenarios.find((scenario) => scenario.pattern === 'node-crash');
     expect(crash && truth(crash)).toMatchObject({
       pattern: 'node-crash',
@@ -145,7 +145,7 @@ describe('the truth of a recording', () => {
     });
   });
 
-  it('names neither culprit nor time for a planned restart', () => {
+  it('give no culprit or time for a planned restart', () => {
     const restart = scenarios.find((scenario) => scenario.pattern === 'none');
     expect(restart && truth(restart)).toMatchObject({
       pattern: 'none',
@@ -155,11 +155,11 @@ describe('the truth of a recording', () => {
     });
   });
 
-  it('tells the faults of a long run apart from what was planned', () => {
+  it('separate the faults of a multi-fault run from planned operations', () => {
     const [restart, fault] = [true, false].map((planned) =>
       scenarios.find((scenario) => (scenario.pattern === 'none') === planned),
     );
-    if (!restart || !fault) throw new Error('there are both');
+    if (!restart || !fault) throw new Error('the lab needs a healthy and a faulty scenario');
     expect(truthOfRun(fault, restart, fault)).toMatchObject({
       end: '2026-01-02T03:05:00.800Z',
       incidents: [{ pattern: fault.pattern, culprits: ['n1'] }, { pattern: fault.pattern }],
@@ -167,7 +167,7 @@ describe('the truth of a recording', () => {
     });
   });
 
-  it('keeps who else may be named', () => {
+  it('keep the other accepted culprits', () => {
     const wide = scenarios.find((scenario) => scenario.culpritsAccepted !== undefined);
     expect(wide && truth(wide).culprits_accepted).toEqual(wide?.culpritsAccepted);
   });

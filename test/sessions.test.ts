@@ -6,7 +6,7 @@ import { fencedBlocks, prose } from './fenced-blocks.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const REPORTED = 'sessions/reported';
-const PARTS = [
+const SECTIONS = [
   'Symptom',
   'Observe',
   'Hypotheses, and what ruled them out',
@@ -24,29 +24,29 @@ function read(path: string): string {
   return readFileSync(join(ROOT, path), 'utf8');
 }
 
-function parts(markdown: string): string[] {
+function sections(markdown: string): string[] {
   return prose(markdown).match(/(?<=^## ).*$/gm) ?? [];
 }
 
-/** The lines of a log of a session: beside its text, else in the recording of that name among the golden tests. */
-function logOf(session: string, file: string): string[] {
-  const beside = `sessions/${session}/logs/${file}`;
-  return read(existsSync(join(ROOT, beside)) ? beside : `test/golden/${session}/logs/${file}`).split('\n');
+/** The lines of a session's log, from its own folder or else from the golden recording of the same name. */
+function readLog(session: string, file: string): string[] {
+  const ownPath = `sessions/${session}/logs/${file}`;
+  return read(existsSync(join(ROOT, ownPath)) ? ownPath : `test/golden/${session}/logs/${file}`).split('\n');
 }
 
-/** Items that begin with `file:line` and are no quote, or one that does not stand in that line. */
+/** List items that start with `file:line` but have no quote, or a quote that is not in that line. */
 function misquotes(markdown: string, log: (file: string) => string[]): string[] {
   const items = [...markdown.matchAll(/^ *- `([\w-]+\.log):(\d+)`(.*)$/gm)];
   return items.flatMap(([item, file = '', line = '', rest = '']) => {
     const quote = /^ `(.+)`$/.exec(rest)?.[1];
-    const said = log(file)[Number(line) - 1] ?? '';
-    return quote !== undefined && said.includes(quote) ? [] : [item];
+    const logged = log(file)[Number(line) - 1] ?? '';
+    return quote !== undefined && logged.includes(quote) ? [] : [item];
   });
 }
 
 describe('quotes', () => {
   const log = () => ['leader lost', 'leader elected'];
-  it('are taken when the line says so', () => {
+  it('are accepted when the line contains them', () => {
     expect(misquotes('- `a.log:2` `leader elected`\n   - `a.log:1` `lost`', log)).toEqual([]);
   });
   it.each([
@@ -54,7 +54,7 @@ describe('quotes', () => {
     '- `a.log:2` `Leader elected`',
     '- `a.log:3` `leader`',
     '- `a.log:2` is the election',
-  ])('are refused when it does not: %s', (item) => {
+  ])('are rejected otherwise: %s', (item) => {
     expect(misquotes(item, log)).toEqual([item]);
   });
 });
@@ -62,21 +62,21 @@ describe('quotes', () => {
 describe.each(recorded)('the recorded session %s', (name) => {
   const text = read(`sessions/${name}/README.md`);
 
-  it('has all its parts, in order', () => {
-    expect(parts(text)).toEqual(PARTS);
+  it('has all its sections, in order', () => {
+    expect(sections(text)).toEqual(SECTIONS);
   });
 
-  it('quotes log lines word by word', () => {
-    expect(misquotes(text, (file) => logOf(name, file))).toEqual([]);
+  it('quotes log lines verbatim', () => {
+    expect(misquotes(text, (file) => readLog(name, file))).toEqual([]);
     // A session on traces alone has no lines to quote.
-    const least = existsSync(join(ROOT, `sessions/${name}/traces`)) ? 0 : 6;
-    expect(text.match(/^ *- `[\w-]+\.log:\d+`/gm)?.length ?? 0).toBeGreaterThanOrEqual(least);
+    const minQuotes = existsSync(join(ROOT, `sessions/${name}/traces`)) ? 0 : 6;
+    expect(text.match(/^ *- `[\w-]+\.log:\d+`/gm)?.length ?? 0).toBeGreaterThanOrEqual(minQuotes);
   });
 
-  it('shows what the tool answers, and says how it was told what to find', () => {
-    const kinds = fencedBlocks(text).map(({ info }) => info);
-    expect(kinds.filter((kind) => kind === 'text').length).toBeGreaterThan(1);
-    expect(kinds.filter((kind, i) => kind === 'text' && kinds[i - 1] !== 'sh')).toEqual([]);
+  it('shows the output of its commands, and says how the labels were used', () => {
+    const languages = fencedBlocks(text).map(({ info }) => info);
+    expect(languages.filter((language) => language === 'text').length).toBeGreaterThan(1);
+    expect(languages.filter((language, i) => language === 'text' && languages[i - 1] !== 'sh')).toEqual([]);
     expect(text).toContain('the truth above served to check it');
   });
 });
@@ -84,21 +84,21 @@ describe.each(recorded)('the recorded session %s', (name) => {
 describe.each(reported)('the reported session %s', (name) => {
   const text = read(`${REPORTED}/${name}.md`);
 
-  it('says at once that it is reported', () => {
+  it('is marked as reported at the top', () => {
     const [title, , mark] = text.split('\n');
     expect(title).toMatch(/^# .+ \(reported\)$/);
     expect(mark).toMatch(/^\*\*As reported, not reproduced here\.\*\* There are no logs of it\./);
   });
 
-  it('keeps the report apart from what was added', () => {
-    expect(parts(text)).toEqual([
+  it('separates the report from the commentary', () => {
+    expect(sections(text)).toEqual([
       'As reported',
       'What the report leaves open',
       'How it would be tested here',
     ]);
   });
 
-  it('has no log line, no time and no analysis, for there are no logs', () => {
+  it('has no log lines, times or analysis, since there are no logs', () => {
     expect(text).not.toMatch(/\.log\b/);
     expect(text).not.toMatch(/\d\d:\d\d/);
     const blocks = fencedBlocks(text);

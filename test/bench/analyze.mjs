@@ -1,6 +1,7 @@
-// Measures an analysis: CPU seconds (all threads), wall seconds and peak resident memory, each file in a process of its own.
-// Run after a build: node test/bench/analyze.mjs [FILE...] [--mib 200] [--rounds 3]. Without files it generates a text log, a JSON log and a machine's syslog of that size.
-// On a busy machine the least of several rounds is the figure to compare.
+// Measures the CPU time (all threads), wall time and peak resident memory of an analysis, one process per file.
+// Run after a build: node test/bench/analyze.mjs [FILE...] [--mib 200] [--rounds 3]
+// Without files it generates a text log, a JSON log and a syslog of that size. On a busy machine, compare the best
+// round.
 import { spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -17,7 +18,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-/** In the child: analyses one file and prints what that took. */
+/** Runs in the child process: analyzes one file and prints the cost. */
 async function measure(file) {
   (await import('../../dist/commands/tune-engine.js')).tuneEngine();
   const { analyzeLogs } = await import('../../dist/analysis/analyze-logs.js');
@@ -48,15 +49,15 @@ function runOnGenerated(mib) {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-bench-'));
   try {
     const files = { 'server.log': textLine, 'app.jsonl': jsonLine, syslog: syslogLine };
-    for (const [name, lineOf] of Object.entries(files)) generate(join(folder, name), mib, lineOf);
+    for (const [name, formatLine] of Object.entries(files)) generate(join(folder, name), mib, formatLine);
     run(Object.keys(files).map((name) => join(folder, name)));
   } finally {
     rmSync(folder, { recursive: true, force: true });
   }
 }
 
-/** Writes lines of everyday life in a cluster; between 75 % and 77 % of them a node cannot be reached. */
-function generate(path, mib, lineOf) {
+/** Writes routine cluster logs. Between 75% and 77% of the file, one node is unreachable. */
+function generate(path, mib, formatLine) {
   const fd = openSync(path, 'w');
   const limit = mib * 2 ** 20;
   let written = 0;
@@ -65,8 +66,8 @@ function generate(path, mib, lineOf) {
     let chunk = '';
     for (let i = 0; i < 1000; i++) {
       timeMs += random(20);
-      const cutOff = written > limit * 0.75 && written < limit * 0.77 && random(5) === 0;
-      chunk += `${lineOf(new Date(timeMs).toISOString(), cutOff)}\n`;
+      const isFailure = written > limit * 0.75 && written < limit * 0.77 && random(5) === 0;
+      chunk += `${formatLine(new Date(timeMs).toISOString(), isFailure)}\n`;
     }
     written += writeSync(fd, chunk);
   }
@@ -81,33 +82,34 @@ const MESSAGES = [
   () => `Compacted ${random(900)} segments of partition orders-${random(64)}`,
   () => `Session 0x${hex(16)} closed by client ${hex(8)}`,
 ];
-const messageOf = (cutOff) =>
-  cutOff
+const nextMessage = (isFailure) =>
+  isFailure
     ? 'Failed to send to peer node-3 (10.0.0.3:2380): connection refused'
     : MESSAGES[random(MESSAGES.length)]();
 
-function textLine(time, cutOff) {
+function textLine(time, isFailure) {
   const clock = time.slice(0, 23).replace('T', ' ').replace('.', ',');
-  const level = cutOff ? 'WARN ' : 'INFO ';
-  return `${clock} ${level} [node-${1 + random(2)}-io-${random(16)}] org.example.store.Replica: ${messageOf(cutOff)}`;
+  const level = isFailure ? 'WARN ' : 'INFO ';
+  return `${clock} ${level} [node-${1 + random(2)}-io-${random(16)}] org.example.store.Replica: ${nextMessage(isFailure)}`;
 }
 
-function jsonLine(time, cutOff) {
-  const level = cutOff ? 'warn' : 'info';
+function jsonLine(time, isFailure) {
+  const level = isFailure ? 'warn' : 'info';
   const node = `node-${1 + random(2)}`;
   return JSON.stringify({
     level,
     ts: time,
     node,
     caller: 'store/replica.go:120',
-    msg: messageOf(cutOff),
+    msg: nextMessage(isFailure),
     trace_id: hex(32),
   });
 }
 
-/** Beside the server writes cron, whose lines are set apart. */
-function syslogLine(time, cutOff) {
-  const text = random(500) === 0 ? 'CRON[77]: (root) CMD (run-parts)' : `replica[412]: ${messageOf(cutOff)}`;
+/** Mixes in cron lines, so that the analysis has to separate two programs. */
+function syslogLine(time, isFailure) {
+  const text =
+    random(500) === 0 ? 'CRON[77]: (root) CMD (run-parts)' : `replica[412]: ${nextMessage(isFailure)}`;
   return `${time} node-${1 + random(2)} ${text}`;
 }
 
@@ -117,7 +119,7 @@ function hex(digits) {
   return text;
 }
 
-/** Below `limit`, from a fixed sequence (an LCG with the constants of Numerical Recipes), so that runs can be compared. */
+/** A reproducible random integer below `limit` (an LCG with the constants of Numerical Recipes). */
 function random(limit) {
   random.state = (Math.imul(random.state ?? 1, 1664525) + 1013904223) >>> 0;
   return Math.floor((random.state / 2 ** 32) * limit);

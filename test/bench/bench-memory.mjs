@@ -1,5 +1,5 @@
-// Measures the memory side by side with the reference memory server of MCP (fetched with npx; left out where it cannot
-// be had). Both get the same entries, one call each, then the same searches; times are as a client sees them.
+// Compares the memory tools with the MCP reference memory server (fetched with npx, skipped if unavailable). Both get
+// the same entries, one per call, then the same searches. Times are measured at the client.
 // Run after a build: node test/bench/bench-memory.mjs [--entries 10000] [--searches 200]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -42,24 +42,25 @@ const SERVERS = {
 
 async function measure({ start, create, search }) {
   const { child, exited, call } = await start();
-  const take = async (request) => {
+  const timedCall = async (request) => {
     const answer = await call(...request);
     if (answer.result?.isError) throw new Error(JSON.stringify(answer.result).slice(0, 300));
     return answer;
   };
-  const creates = [];
-  for (let i = 0; i < entries; i += 1) creates.push((await take(create(i))).ms);
-  const found = [];
-  for (let i = 0; i < searches; i += 1) found.push((await take(search(`c${(i * 7919) % entries}`))).ms);
-  const common = await take(search('node'));
+  const createTimes = [];
+  for (let i = 0; i < entries; i += 1) createTimes.push((await timedCall(create(i))).ms);
+  const searchTimes = [];
+  for (let i = 0; i < searches; i += 1)
+    searchTimes.push((await timedCall(search(`c${(i * 7919) % entries}`))).ms);
+  const common = await timedCall(search('node'));
   child.stdin.end();
   child.kill();
   await exited;
   return {
-    create_p50_ms: +quantile(creates.slice(-1000), 0.5).toFixed(2),
-    create_p99_ms: +quantile(creates.slice(-1000), 0.99).toFixed(2),
-    search_p50_ms: +quantile(found, 0.5).toFixed(2),
-    search_p99_ms: +quantile(found, 0.99).toFixed(2),
+    create_p50_ms: +quantile(createTimes.slice(-1000), 0.5).toFixed(2),
+    create_p99_ms: +quantile(createTimes.slice(-1000), 0.99).toFixed(2),
+    search_p50_ms: +quantile(searchTimes, 0.5).toFixed(2),
+    search_p99_ms: +quantile(searchTimes, 0.99).toFixed(2),
     common_word_bytes: common.bytes,
   };
 }

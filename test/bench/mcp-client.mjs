@@ -1,10 +1,10 @@
-// A client that speaks MCP to a child on stdio, for scripts that measure: no SDK, so that its cost is not measured too.
+// A minimal MCP client over stdio for benchmarks. It avoids the SDK, whose cost would be measured too.
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
-/** Starts a server and introduces itself. Rejects when the child ends before it has answered. */
+/** Starts and initializes a server. Rejects if the process exits before it answers. */
 export async function startClient(command, args, env = {}) {
   const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'ignore'] });
   const waiting = new Map();
@@ -43,7 +43,7 @@ export async function startClient(command, args, env = {}) {
   return {
     child,
     exited,
-    /** The result of a tool, how long it took as the client sees it, and the bytes of the answer. */
+    /** Calls a tool. Returns the result, the latency at the client and the size of the response. */
     call: async (name, args) => {
       const startMs = performance.now();
       const { answer, bytes } = await request('tools/call', { name, arguments: args });
@@ -52,7 +52,6 @@ export async function startClient(command, args, env = {}) {
   };
 }
 
-/** The value at a share of a list. */
 export function quantile(list, share) {
   const sorted = [...list].sort((a, b) => a - b);
   return sorted[Math.min(sorted.length - 1, Math.floor(sorted.length * share))];

@@ -1,5 +1,5 @@
-// Measures the time from start to an answered `initialize`, side by side with a bare one-tool server.
-// Run after a build: node test/bench/startup.mjs [ROUNDS]. Turns alternate, so that a busy machine troubles both alike.
+// Measures the time from process start to the response to `initialize`, compared with a minimal server.
+// Run after a build: node test/bench/startup.mjs [ROUNDS]. The servers alternate, so that load affects both equally.
 import { spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
@@ -13,7 +13,7 @@ const INITIALIZE = `${JSON.stringify({
   params: { protocolVersion: '2025-06-18', capabilities: {}, clientInfo: { name: 'bench', version: '1' } },
 })}\n`;
 
-/** One start: milliseconds until the answer, CPU milliseconds (Linux) and resident memory in MB at that moment. */
+/** Starts a server once. Returns the wall time, CPU time (Linux only) and resident memory at its first response. */
 function start(args) {
   return new Promise((resolve, reject) => {
     const startMs = performance.now();
@@ -21,15 +21,15 @@ function start(args) {
     child.on('error', reject);
     child.stdout.once('data', () => {
       const wallMs = performance.now() - startMs;
-      const figures = { wallMs, ...processFigures(child.pid) };
+      const usage = { wallMs, ...processUsage(child.pid) };
       child.kill('SIGKILL');
-      child.on('exit', () => resolve(figures));
+      child.on('exit', () => resolve(usage));
     });
     child.stdin.write(INITIALIZE);
   });
 }
 
-function processFigures(pid) {
+function processUsage(pid) {
   try {
     const fields = readFileSync(`/proc/${pid}/stat`, 'utf8').split(') ')[1].split(' ');
     return {

@@ -1,5 +1,5 @@
-// Several servers write to one memory while some are killed at random moments; then nothing that was answered may be
-// missing. Run after a build: node test/bench/stress-memory.mjs [--rounds 20] [--processes 4] [--creates 500]
+// Several servers write to one memory database while some are killed at random. No acknowledged write may be lost.
+// Run after a build: node test/bench/stress-memory.mjs [--rounds 20] [--processes 4] [--creates 500]
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -24,28 +24,28 @@ const WORDS = 'quorum leader election partition disk timeout replica lag clock s
 
 const folder = mkdtempSync(join(tmpdir(), 'dsdebug-stress-'));
 const db = join(folder, 'memory.db');
-const answered = new Set();
-const faults = [];
+const acknowledged = new Set();
+const errors = [];
 const times = [];
 
-/** One server that stores memories one after the other, until it is done or killed. */
+/** Runs a server that stores memories in sequence until it finishes or is killed. */
 async function work(name, killAfter) {
   const { child, exited, call } = await startClient(process.execPath, [CLI, 'serve', folder], {
     DSDEBUG_DB: db,
   });
   try {
     for (let i = 0; i < creates; i += 1) {
-      // The kill comes while a write is under way: some time after it was sent, before it is answered.
+      // The delay lands the kill during a write, between request and response.
       if (i === killAfter) setTimeout(() => child.kill('SIGKILL'), Math.random() * 8);
-      const content = `${name} note ${i}: ${WORDS.map((word, j) => ((i * 7 + j) % 3 === 0 ? word : `calm${i % 50}`)).join(' ')}`;
+      const content = `${name} note ${i}: ${WORDS.map((word, j) => ((i * 7 + j) % 3 === 0 ? word : `filler${i % 50}`)).join(' ')}`;
       const { result, ms } = await call('memory_create', { content, tags: [name] });
       times.push(ms);
-      if (result.isError) faults.push(result.content[0].text);
-      else answered.add(result.structuredContent.id);
+      if (result.isError) errors.push(result.content[0].text);
+      else acknowledged.add(result.structuredContent.id);
     }
     child.stdin.end();
   } catch (error) {
-    if (killAfter === undefined) faults.push(`${name}: ${error.message}`);
+    if (killAfter === undefined) errors.push(`${name}: ${error.message}`);
   }
   await exited;
 }
@@ -63,16 +63,18 @@ for (let round = 0; round < rounds; round += 1) {
   );
   const fresh = new Database(driver.open(db, { readOnly: true }));
   const stored = new Set(fresh.column('SELECT id FROM memories'));
-  const lost = [...answered].filter((id) => !stored.has(id)).length;
+  const lost = [...acknowledged].filter((id) => !stored.has(id)).length;
   const integrity = fresh.pragma('integrity_check');
   fresh.close();
   process.stdout.write(
-    `${JSON.stringify({ round: round + 1, kills, answered: answered.size, stored: stored.size, lost, integrity, faults: faults.length, create_p50_ms: +quantile(times, 0.5).toFixed(1), create_p99_ms: +quantile(times, 0.99).toFixed(1) })}\n`,
+    `${JSON.stringify({ round: round + 1, kills, acknowledged: acknowledged.size, stored: stored.size, lost, integrity, errors: errors.length, create_p50_ms: +quantile(times, 0.5).toFixed(1), create_p99_ms: +quantile(times, 0.99).toFixed(1) })}\n`,
   );
-  if (lost > 0 || integrity !== 'ok' || faults.length > 0) {
-    process.stdout.write(`FAILED; the memory is kept in ${folder}\n${faults.slice(0, 5).join('\n')}\n`);
+  if (lost > 0 || integrity !== 'ok' || errors.length > 0) {
+    process.stdout.write(`FAILED; the memory is kept in ${folder}\n${errors.slice(0, 5).join('\n')}\n`);
     process.exit(1);
   }
 }
 rmSync(folder, { recursive: true, force: true });
-process.stdout.write('ok: every answered memory is there, the file is sound, no client saw a fault\n');
+process.stdout.write(
+  'ok: no acknowledged write was lost, the database is intact, and no client got an error\n',
+);

@@ -1,7 +1,7 @@
-// Measures the reconstruction of traces: spans a second from bytes to trees (reading), and from spans to critical paths
-// (tree, path, own times), each file in a process of its own, with peak memory.
-// Run after a build: node test/bench/traces.mjs [FILE...] [--spans 300000] [--rounds 3]. Without files it generates an
-// OTLP export of that many spans. On a busy machine the best of several rounds is the figure to compare.
+// Measures trace reconstruction in spans per second, for reading and for analysis (tree, critical path, self times),
+// and its peak memory. Each file runs in its own process.
+// Run after a build: node test/bench/traces.mjs [FILE...] [--spans 300000] [--rounds 3]
+// Without files it generates an OTLP export of that many spans. On a busy machine, compare the best round.
 import { spawnSync } from 'node:child_process';
 import { closeSync, mkdtempSync, openSync, rmSync, statSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
@@ -18,7 +18,7 @@ const { values, positionals } = parseArgs({
   },
 });
 
-/** In the child: reads one file, reconstructs each trace, prints what that took. */
+/** Runs in the child process: reads one file, reconstructs each trace and prints the cost. */
 async function measure(file) {
   const { findFiles } = await import('../../dist/logs/files/find-files.js');
   const { loadTraces } = await import('../../dist/traces/load-traces.js');
@@ -68,13 +68,13 @@ function runOnGenerated(count) {
   }
 }
 
-/** Writes traces of about 40 spans over eight services, as a collector exports them: one request a line. */
+/** Writes traces of about 40 spans over eight services, as a collector exports them: one request per line. */
 function generate(path, count) {
   const fd = openSync(path, 'w');
   for (let made = 0, trace = 0; made < count; trace++) {
     const traceId = `f${trace.toString(16).padStart(31, '0')}`;
     const spans = Array.from({ length: 40 }, (_, i) =>
-      spanOf(traceId, i, 1_700_000_000_000_000 + trace * 1000),
+      makeSpan(traceId, i, 1_700_000_000_000_000 + trace * 1000),
     );
     const byService = Map.groupBy
       ? Map.groupBy(spans, (_, i) => i % 8)
@@ -89,7 +89,7 @@ function generate(path, count) {
   closeSync(fd);
 }
 
-function spanOf(traceId, i, startUs) {
+function makeSpan(traceId, i, startUs) {
   const id = (number) => `b${number.toString(16).padStart(15, '0')}`;
   return {
     traceId,

@@ -14,7 +14,7 @@ const log = (name: string, count: number): string =>
 const isRoot = process.getuid?.() === 0;
 const NOBODY = 65_534;
 
-/** Each file, and what a query for its records must say: how many there are, and a warning that names it. */
+/** Name, content, the minimum number of records that a query finds, and the expected warning. */
 const FILES: [string, string | Buffer, number, RegExp | undefined][] = [
   ['good.log', log('good', 20), 20, undefined],
   ['crlf.log', log('crlf', 5).replaceAll('\n', '\r\n'), 5, undefined],
@@ -78,8 +78,8 @@ afterAll(async () => {
   rmSync(base, { recursive: true, force: true });
 });
 
-describe('a file that is not as it should be', () => {
-  it.each(FILES)('is read as far as it can be: %s', async (name, _content, records, warning) => {
+describe('a damaged or unusual file', () => {
+  it.each(FILES)('is read as far as possible: %s', async (name, _content, records, warning) => {
     const result = await server.call('query_logs', { paths: [name], limit: 1 });
     expect(result.isError).not.toBe(true);
     expect(Number(result.structuredContent?.total)).toBeGreaterThanOrEqual(records);
@@ -91,14 +91,14 @@ describe('a file that is not as it should be', () => {
     ['binary.log', /binary/],
     ['pipe.log', /not a regular file/],
     ['empty.log', /empty/],
-  ])('is refused by name where it is the only one: %s', async (name, words) => {
+  ])('is rejected by name if it is the only input: %s', async (name, message) => {
     const result = await server.call('analyze_logs', { paths: [name] });
     expect(result.isError).toBe(true);
     expect(textOf(result)).toContain(name);
-    expect(textOf(result)).toMatch(words);
+    expect(textOf(result)).toMatch(message);
   });
 
-  it('spoils nothing for the others: all that is readable is analysed, once', async () => {
+  it('does not affect the others: each readable file is analyzed once', async () => {
     const result = await server.call('analyze_logs', { paths: ['.'], detail: 'full', max_bytes: 40_000 });
     expect(result.isError).not.toBe(true);
     const text = textOf(result);
@@ -110,14 +110,14 @@ describe('a file that is not as it should be', () => {
 });
 
 describe('files without permission', () => {
-  /** Root may read everything: the question is asked as somebody else. */
-  const ask = (folder: string, path: string) =>
+  /** Root can read everything, so the command runs as another user. */
+  const query = (folder: string, path: string) =>
     spawnSync(process.execPath, [CLI, 'query', path, '--json'], {
       cwd: folder,
       encoding: 'utf8',
       ...(isRoot && { uid: NOBODY, gid: NOBODY }),
     });
-  const canRun = process.platform !== 'win32' && ask('/', '--help').status === 0;
+  const canRun = process.platform !== 'win32' && query('/', '--help').status === 0;
 
   it.skipIf(!canRun)('are named, and the others are read', () => {
     const folder = temporaryFolder();
@@ -125,19 +125,19 @@ describe('files without permission', () => {
     writeFileSync(join(folder, 'closed.log'), log('closed', 3));
     chmodSync(folder, 0o755);
     chmodSync(join(folder, 'closed.log'), 0);
-    const { stdout } = ask(folder, '.');
+    const { stdout } = query(folder, '.');
     expect(JSON.parse(stdout)).toMatchObject({
       total: 3,
       warnings: [expect.stringMatching(/closed\.log.*permission denied/)],
     });
-    const alone = ask(folder, 'closed.log');
+    const alone = query(folder, 'closed.log');
     expect(alone.status).toBe(2);
     expect(alone.stderr).toMatch(/closed\.log.*permission denied/);
   });
 });
 
 describe('a file that changes between two calls', () => {
-  it('is read as it is now, and named where it is gone', async () => {
+  it('is read in its current state, or reported as missing', async () => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, 'a.log'), log('a', 30));
     writeFileSync(join(folder, 'b.log'), log('b', 30));

@@ -5,7 +5,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { openServer, type RunningServer, textOf } from './start-server.ts';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-')));
-/** One server for all of these: a refused call leaves it as it was. */
+/** The tests share one server, since a rejected call does not change its state. */
 let server: RunningServer;
 
 beforeAll(async () => {
@@ -25,7 +25,7 @@ afterAll(async () => {
   rmSync(base, { recursive: true, force: true });
 });
 
-describe('a call that cannot be served', () => {
+describe('an invalid call', () => {
   it.each<[string, string, Record<string, unknown>, RegExp]>([
     ['an unknown tool', 'analyse_logs', {}, /analyze_logs/],
     [
@@ -36,18 +36,18 @@ describe('a call that cannot be served', () => {
     ],
     ['no paths', 'analyze_logs', {}, /"paths" is missing/],
     ['neither paths nor analysis', 'query_logs', {}, /"analysis_id".*"paths"/],
-    ['both of them', 'query_logs', { paths: ['.'], analysis_id: 'x' }, /one of the two/],
+    ['both paths and analysis', 'query_logs', { paths: ['.'], analysis_id: 'x' }, /one of the two/],
     ['a missing file', 'analyze_logs', { paths: ['nothing.log'] }, /nothing\.log/],
     ['a glob that matches nothing', 'query_logs', { paths: ['*.nothing'] }, /\*\.nothing/],
     ['an empty folder', 'analyze_logs', { paths: ['empty'] }, /empty/],
     ['an empty file', 'analyze_logs', { paths: ['empty.log'] }, /record|empty/],
     ['a path outside the allowed folders', 'query_logs', { paths: ['/etc/passwd'] }, /allowed/],
-    ['a way out by dots', 'query_logs', { paths: ['../../../../etc/passwd'] }, /allowed/],
+    ['a path that escapes through ..', 'query_logs', { paths: ['../../../../etc/passwd'] }, /allowed/],
     ['a symbolic link that leads out', 'query_logs', { paths: ['link.log'] }, /allowed/],
     ['a linked folder that leads out', 'analyze_logs', { paths: ['linked/secret.log'] }, /allowed/],
     ['a malformed time', 'query_logs', { paths: ['app.log'], since: 'noon' }, /"since" is not a valid time/],
     [
-      'a range upside down',
+      'a reversed time range',
       'analyze_logs',
       { paths: ['app.log'], since: '2026-11-03', until: '2026-11-02' },
       /swap/,
@@ -63,31 +63,26 @@ describe('a call that cannot be served', () => {
     ],
     ['a number out of range', 'query_logs', { paths: ['app.log'], limit: 0 }, /"limit"/],
     [
-      'filters beside around',
+      'filters together with around',
       'query_logs',
       { paths: ['app.log'], around: { file: 'app.log', line: 1 }, text: 'x' },
       /leave out "text"/,
     ],
     [
-      'a line of no file',
+      'a line of an unknown file',
       'query_logs',
       { paths: ['app.log'], around: { file: 'b.log', line: 1 } },
       /app\.log/,
     ],
-    [
-      'a baseline that is not there',
-      'analyze_logs',
-      { paths: ['app.log'], baseline_paths: ['gone'] },
-      /gone/,
-    ],
-  ])('is told what is wrong: %s', async (_name, tool, args, words) => {
+    ['a missing baseline', 'analyze_logs', { paths: ['app.log'], baseline_paths: ['gone'] }, /gone/],
+  ])('gets an error that names the problem: %s', async (_name, tool, args, message) => {
     const result = await server.call(tool, args);
     expect(result.isError).toBe(true);
-    expect(textOf(result)).toMatch(words);
+    expect(textOf(result)).toMatch(message);
     expect(Buffer.byteLength(JSON.stringify(result))).toBeLessThanOrEqual(2048);
   });
 
-  it('is told why nothing was found', async () => {
+  it('gets a hint when nothing matches', async () => {
     const result = await server.call('query_logs', { paths: ['app.log'], text: 'no such words' });
     expect(result.structuredContent).toMatchObject({ total: 0, hint: expect.stringContaining('"text"') });
   });

@@ -3,19 +3,25 @@ import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { startServer, temporaryFolder, textOf } from './start-server.ts';
 
-const WRITTEN = `{:process 0, :type :invoke, :f :write, :value 1}
+const WRITE_THEN_READ = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}
 {:process 1, :type :invoke, :f :read, :value nil}`;
 
 describe('check_history', () => {
-  it('finds a sound history valid and names file, line and pattern of what is wrong in another', async () => {
+  it('accepts a valid history, and reports the file, lines and pattern of an anomaly', async () => {
     const folder = temporaryFolder();
-    writeFileSync(join(folder, 'sound.edn'), `${WRITTEN}\n{:process 1, :type :ok, :f :read, :value 1}\n`);
-    writeFileSync(join(folder, 'stale.edn'), `${WRITTEN}\n{:process 1, :type :ok, :f :read, :value nil}\n`);
+    writeFileSync(
+      join(folder, 'valid.edn'),
+      `${WRITE_THEN_READ}\n{:process 1, :type :ok, :f :read, :value 1}\n`,
+    );
+    writeFileSync(
+      join(folder, 'stale.edn'),
+      `${WRITE_THEN_READ}\n{:process 1, :type :ok, :f :read, :value nil}\n`,
+    );
     const server = await startServer(folder);
-    const sound = await server.call('check_history', { path: 'sound.edn' });
-    expect(sound.structuredContent).toMatchObject({ verdict: 'valid', model: 'register', operations: 2 });
-    expect(sound.structuredContent).not.toHaveProperty('anomalies');
+    const valid = await server.call('check_history', { path: 'valid.edn' });
+    expect(valid.structuredContent).toMatchObject({ verdict: 'valid', model: 'register', operations: 2 });
+    expect(valid.structuredContent).not.toHaveProperty('anomalies');
     const stale = await server.call('check_history', { path: 'stale.edn' });
     expect(stale.structuredContent).toMatchObject({
       verdict: 'invalid',
@@ -42,11 +48,11 @@ describe('check_history', () => {
       /did you mean serializable/,
     ],
     [{ history: '0 :invoke :txn [[:x :y nil]]', model: 'list-append' }, /not a valid transaction step/],
-  ])('says what is wrong with %j and what to do', async (args, words) => {
+  ])('rejects %j with advice', async (args, message) => {
     const server = await startServer(temporaryFolder());
     const result = await server.call('check_history', args);
     expect(result.isError).toBe(true);
-    expect(textOf(result)).toMatch(words);
+    expect(textOf(result)).toMatch(message);
   });
 
   it('masks secrets in what it quotes', async () => {

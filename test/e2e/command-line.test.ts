@@ -46,16 +46,16 @@ describe('dsdebug', () => {
     [['check-history'], /exactly one history file/],
     [['trace', PARTITION], /No spans/],
     [['trace', PARTITION, '--visualize', 'tree', '--output', 'x.txt'], /must end in \.html or \.svg/],
-  ])('refuses %j with status 2 and says why on stderr', (args, words) => {
+  ])('refuses %j with status 2 and says why on stderr', (args, message) => {
     const { status, stdout, stderr } = run(...args);
     expect(status).toBe(2);
     expect(stdout).toBe('');
-    expect(stderr).toMatch(words);
+    expect(stderr).toMatch(message);
   });
 });
 
 describe('dsdebug analyze', () => {
-  it('takes what a shell made of a pattern, and exits by severity', () => {
+  it('accepts an expanded glob, and sets the exit status by severity', () => {
     const files = ['rmq1.log', 'rmq2.log', 'rmq3.log'].map((name) => join(PARTITION, name));
     const plain = run('analyze', '--logs', ...files);
     expect(plain).toMatchObject({ status: 0, stderr: '' });
@@ -66,7 +66,7 @@ describe('dsdebug analyze', () => {
     expect(run('analyze', '--logs', ...files, '--fail-on', 'info').status).toBe(1);
   });
 
-  it('ends well where its reader has seen enough', () => {
+  it('exits cleanly when the reader closes the pipe', () => {
     const script = `"${process.execPath}" "${CLI}" query "${PARTITION}" --limit 500 --max-bytes 40000 | head -c 1`;
     const { status, stderr } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
     expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
@@ -84,7 +84,7 @@ describe('dsdebug analyze', () => {
 });
 
 describe('dsdebug query', () => {
-  it('prints one JSON document with --json, and lines around one without', () => {
+  it('prints JSON with --json, and the context of a line with --around', () => {
     const found = JSON.parse(run('query', PARTITION, '--levels', 'error', '--limit', '1', '--json').stdout);
     const [record] = found.records;
     const around = run(
@@ -102,7 +102,7 @@ describe('dsdebug query', () => {
 });
 
 describe('dsdebug check-history', () => {
-  it('tells a sound history from a broken one, by exit status where asked', () => {
+  it('distinguishes valid from invalid histories, by exit status on request', () => {
     const row = (process: number, type: string, f: string, value: number | null) =>
       JSON.stringify({ process, type, f, value });
     const write = [row(0, 'invoke', 'write', 1), row(0, 'ok', 'write', 1), row(1, 'invoke', 'read', null)];
@@ -143,7 +143,7 @@ describe('dsdebug templates', () => {
 });
 
 describe('dsdebug doctor', () => {
-  it('finds the installation sound and shows what a host needs', () => {
+  it('passes its checks and prints the host configuration', () => {
     const { status, stdout } = run('doctor', GOLDEN);
     expect(status).toBe(0);
     expect(stdout).toContain(GOLDEN);
@@ -153,7 +153,7 @@ describe('dsdebug doctor', () => {
 });
 
 describe.skipIf(spawnSync('prlimit', ['--version']).status !== 0)('a report on a full disk', () => {
-  it('is an error that leaves the earlier report whole', () => {
+  it('is an error that leaves the earlier report intact', () => {
     const folder = temporaryFolder();
     const logs = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
     const args = [CLI, 'analyze', logs, '--report', 'report.md'];

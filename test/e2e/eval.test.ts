@@ -26,19 +26,19 @@ function run(script: string, ...args: string[]) {
 }
 
 describe('labels of the project’s recordings', () => {
-  const labelled = ['sessions', 'test/golden'].flatMap((folder) =>
+  const labeled = ['sessions', 'test/golden'].flatMap((folder) =>
     readdirSync(join(ROOT, folder))
       .map((name) => `${folder}/${name}/truth.json`)
       .filter((path) => existsSync(join(ROOT, path))),
   );
 
-  it('are there for five systems and for a healthy run', () => {
-    const truths = labelled.map((path) => TRUTH.parse(JSON.parse(readFileSync(join(ROOT, path), 'utf8'))));
+  it('cover five systems and a healthy run', () => {
+    const truths = labeled.map((path) => TRUTH.parse(JSON.parse(readFileSync(join(ROOT, path), 'utf8'))));
     expect(new Set(truths.map(({ system }) => system)).size).toBeGreaterThanOrEqual(5);
     expect(truths.some(({ pattern }) => pattern === 'none')).toBe(true);
   });
 
-  it.each(labelled)('%s names a pattern, nodes and a time', (path) => {
+  it.each(labeled)('%s names a pattern, nodes and a time', (path) => {
     const truth = TRUTH.parse(JSON.parse(readFileSync(join(ROOT, path), 'utf8')));
     if (truth.pattern === 'none') {
       expect([truth.culprits, truth.start]).toEqual([[], null]);
@@ -60,34 +60,34 @@ describe('transformed recordings', () => {
   const WRAPPED = ['docker', 'journal', 'compose', 'kubectl', 'fluent-bit'];
   const COMBINED = ['among', 'twin', 'one-fails'];
   const TRANSFORMS = [
-    ...RENAMED.map((way) => ['rename.mjs', way, golden]),
-    ...['plain', ...WRAPPED].map((way) => ['wrap.mjs', way, golden]),
-    ...['rotated', 'lossy', 'pods'].map((way) => ['collect-badly.mjs', way, golden]),
+    ...RENAMED.map((mode) => ['rename.mjs', mode, golden]),
+    ...['plain', ...WRAPPED].map((mode) => ['wrap.mjs', mode, golden]),
+    ...['rotated', 'lossy', 'pods'].map((mode) => ['degrade.mjs', mode, golden]),
     ['excerpt.mjs', 'since', golden],
-    ...['culprit', 'member'].map((way) => ['leave-a-log-out.mjs', way, golden]),
-    ...['among', 'twin'].map((way) => ['combine.mjs', way, platform]),
+    ...['culprit', 'member'].map((mode) => ['leave-a-log-out.mjs', mode, golden]),
+    ...['among', 'twin'].map((mode) => ['combine.mjs', mode, platform]),
     ['share-machines.mjs', 'one-fails', platform],
   ];
   const reports = {};
-  const totalsOf = (way) => /^faults:.*/ms.exec(reports[way])?.[0];
-  const logsOf = (root, name) => readdirSync(join(root, name, 'logs'), { recursive: true });
+  const totals = (mode) => /^faults:.*/ms.exec(reports[mode])?.[0];
+  const listLogs = (root, name) => readdirSync(join(root, name, 'logs'), { recursive: true });
 
   // No timeout: the result must not depend on the speed of the machine.
   beforeAll(async () => {
     mkdirSync(platform);
     execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings/fixtures/combine.tar.gz'), '-C', platform]);
-    for (const [script, way, source] of TRANSFORMS)
-      expect(run(script, way, join(folder, way), source).status, way).toBe(0);
+    for (const [script, mode, source] of TRANSFORMS)
+      expect(run(script, mode, join(folder, mode), source).status, mode).toBe(0);
     for (const name of ['zookeeper-process-pause', 'etcd-healthy-rolling-restart'])
       expect(run('lengthen.mjs', join(folder, 'long'), golden, '--only', name).status).toBe(0);
-    const ways = ['original', 'long', ...TRANSFORMS.map(([, way]) => way)];
-    const incidentsOf = (way) => labelledIncidents([way === 'original' ? golden : join(folder, way)]);
+    const modes = ['original', 'long', ...TRANSFORMS.map(([, mode]) => mode)];
+    const loadIncidents = (mode) => labelledIncidents([mode === 'original' ? golden : join(folder, mode)]);
     // Each combined recording holds whole systems, and the same ones recur, so a sample is enough.
     const sampled = (incidents) => incidents.filter((_, i) => i % Math.ceil(incidents.length / 12) === 0);
     const texts = await missReports(
-      ways.map((way) => (COMBINED.includes(way) ? sampled(incidentsOf(way)) : incidentsOf(way))),
+      modes.map((mode) => (COMBINED.includes(mode) ? sampled(loadIncidents(mode)) : loadIncidents(mode))),
     );
-    for (const [i, way] of ways.entries()) reports[way] = texts[i];
+    for (const [i, mode] of modes.entries()) reports[mode] = texts[i];
   }, 0);
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -95,44 +95,47 @@ describe('transformed recordings', () => {
     expect(reports.long).toMatch(/^\nfaults: 1\n.*healthy runs: 1\n/s);
   });
 
-  it.each(RENAMED)('keep their diagnosis under other names and addresses: %s', (way) => {
-    expect(totalsOf(way) ?? 'none').toBe(totalsOf('original'));
+  it.each(RENAMED)('keep their diagnosis under other names and addresses: %s', (mode) => {
+    expect(totals(mode) ?? 'none').toBe(totals('original'));
   });
 
-  it.each(WRAPPED)('keep their diagnosis inside an envelope: %s', (way) => {
+  it.each(WRAPPED)('keep their diagnosis inside an envelope: %s', (mode) => {
     expect(reports.plain).toMatch(/faults: [1-9]/);
-    expect(reports[way]).toBe(reports.plain);
+    expect(reports[mode]).toBe(reports.plain);
   });
 
-  it.each(['rotated', 'lossy', 'since'])('raise no false alarm when lines are missing: %s', (way) => {
+  it.each(['rotated', 'lossy', 'since'])('raise no false alarm when lines are missing: %s', (mode) => {
     const name = 'etcd-healthy-rolling-restart';
     const sizeIn = (root) =>
-      logsOf(root, name).reduce((sum, file) => sum + readFileSync(join(root, name, 'logs', file)).length, 0);
-    expect(sizeIn(join(folder, way))).toBeLessThan(sizeIn(golden));
-    expect(reports[way]).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
+      listLogs(root, name).reduce(
+        (sum, file) => sum + readFileSync(join(root, name, 'logs', file)).length,
+        0,
+      );
+    expect(sizeIn(join(folder, mode))).toBeLessThan(sizeIn(golden));
+    expect(reports[mode]).toMatch(/healthy runs: [1-9]\d*\nwith an alarm: 0\n/);
   });
 
   it.each([
     ['culprit', 'zookeeper-process-pause'],
     ['member', 'etcd-healthy-rolling-restart'],
-  ])('can be scored without the log of a %s', (way, name) => {
-    expect(logsOf(join(folder, way), name).length).toBeLessThan(logsOf(golden, name).length);
-    expect(reports[way]).toMatch(/^faults: [1-9]/m);
+  ])('can be scored without the log of a %s', (mode, name) => {
+    expect(listLogs(join(folder, mode), name).length).toBeLessThan(listLogs(golden, name).length);
+    expect(reports[mode]).toMatch(/^faults: [1-9]/m);
   });
 
   it('keep their diagnosis when each start is a new pod', () => {
-    expect(logsOf(join(folder, 'pods'), 'redis-crash-loop').join()).toContain('-x2bbc.log');
+    expect(listLogs(join(folder, 'pods'), 'redis-crash-loop').join()).toContain('-x2bbc.log');
     expect(reports.pods).toMatch(/faults: [1-9].*healthy runs: [1-9]/s);
     expect(reports.pods).not.toMatch(/WRONG|CULPRIT|ALARM|accepted/);
   });
 
-  it.each(COMBINED)('get no invented finding beside other systems: %s', (way) => {
-    expect(reports[way]).toMatch(/faults: [1-9]/);
-    expect(reports[way]).not.toMatch(/ALARM|split-brain|leader-election-churn/);
+  it.each(COMBINED)('get no invented finding beside other systems: %s', (mode) => {
+    expect(reports[mode]).toMatch(/faults: [1-9]/);
+    expect(reports[mode]).not.toMatch(/ALARM|split-brain|leader-election-churn/);
   });
 });
 
-describe('the scripts that judge findings', () => {
+describe('the calibration script', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
   beforeAll(() => {
     for (const name of ['redis-crash-loop', 'etcd-healthy-rolling-restart']) {
@@ -142,7 +145,7 @@ describe('the scripts that judge findings', () => {
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  it('print the reliability of the confidences, and do not fit on so little', () => {
+  it('prints the reliability table, and writes no fit from too little data', () => {
     const before = readFileSync(join(ROOT, 'patterns/calibration.yaml'), 'utf8');
     const { status, stdout, stderr } = run('calibration.mjs', folder, '--write');
     expect([status, stderr]).toEqual([0, '']);
@@ -151,9 +154,9 @@ describe('the scripts that judge findings', () => {
     expect(readFileSync(join(ROOT, 'patterns/calibration.yaml'), 'utf8')).toBe(before);
   });
 
-  it('say so where a folder holds no labelled incident', () => {
+  it('rejects a folder without labeled incidents', () => {
     const { status, stderr } = run('calibration.mjs', join(ROOT, 'patterns'));
     expect(status).toBe(2);
-    expect(stderr).toContain('no labelled incident');
+    expect(stderr).toContain('no labeled incident');
   });
 });

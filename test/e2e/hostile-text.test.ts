@@ -65,12 +65,12 @@ function expectInert(text: string): void {
 }
 
 /** Every key and string of a JSON value. */
-function stringsOf(value: unknown): string[] {
+function allStrings(value: unknown): string[] {
   if (typeof value === 'string') return [value];
-  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(stringsOf) : [];
+  return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(allStrings) : [];
 }
 
-/** What a viewer interprets of a Markdown text: all but escaped characters and code spans. */
+/** The part of a Markdown text that a viewer interprets: everything but escaped characters and code spans. */
 const activeMarkdown = (text: string): string => text.replace(/\\.|(`+)(?!`).*?(?<!`)\1(?!`)/g, '');
 
 describe('hostile names and lines', () => {
@@ -96,14 +96,14 @@ describe('hostile names and lines', () => {
       const result = await call(tool, args);
       expect(result.isError, textOf(result)).not.toBe(true);
       expectInert(textOf(result));
-      expectInert(stringsOf(result.structuredContent).join('\n'));
+      expectInert(allStrings(result.structuredContent).join('\n'));
     }
     expectInert(textOf(await call('analyze_logs', { paths: [FILE], nodes: ['nobody'] })));
 
     const { resources } = await client.listResources();
     const analyses = resources.filter(({ uri }) => uri.startsWith('dsdebug://analysis/'));
-    expectInert(stringsOf(analyses).join('\n'));
-    for (const { uri } of analyses) expectInert(stringsOf(await client.readResource({ uri })).join('\n'));
+    expectInert(allStrings(analyses).join('\n'));
+    for (const { uri } of analyses) expectInert(allStrings(await client.readResource({ uri })).join('\n'));
 
     const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
     for (const name of ['report.html', 'trace.html', 'trace.svg', 'clocks.svg']) {
@@ -132,7 +132,7 @@ describe('hostile names and lines', () => {
       expectInert(stdout + stderr);
     }
     const rows = run(folder, 'templates', 'logs', '--jsonl').stdout.trimEnd().split('\n');
-    expectInert(rows.flatMap((row) => stringsOf(JSON.parse(row))).join('\n'));
+    expectInert(rows.flatMap((row) => allStrings(JSON.parse(row))).join('\n'));
   });
 
   it('are quoted as they are, beside suggested commands that run in a shell', () => {

@@ -185,7 +185,7 @@ describe('the tarball', { timeout: 0 }, () => {
 });
 
 describe('the bundle for Claude Desktop', { timeout: 0 }, () => {
-  it('diagnoses and remembers without native modules, started as its manifest says', async () => {
+  it('analyzes logs and stores memories without native modules, started from its manifest', async () => {
     const bundle = join(folder, 'bundle');
     assembleBundle(bundle);
     const { server, user_config } = readJson(join(bundle, 'manifest.json'));

@@ -12,30 +12,30 @@ const INITIALIZE = {
   params: { protocolVersion: '2025-06-18', capabilities: {}, clientInfo: { name: 'raw', version: '1' } },
 };
 
-/** The server as a bare process: what goes in and comes out is text. */
+/** Spawns the server without a client, to send and inspect raw text. */
 function spawnServer(folder: string, env: Record<string, string> = {}) {
   const child: ChildProcessWithoutNullStreams = spawn(process.execPath, [CLI, 'serve', folder], {
     env: { ...process.env, ...env },
   });
   onTestFinished(() => void child.kill('SIGKILL'));
-  const said = { out: '', err: '' };
+  const output = { out: '', err: '' };
   child.stdout.setEncoding('utf8').on('data', (text: string) => {
-    said.out += text;
+    output.out += text;
   });
   child.stderr.setEncoding('utf8').on('data', (text: string) => {
-    said.err += text;
+    output.err += text;
   });
   child.stdin.on('error', () => {});
   const exited = new Promise<number | null>((done) => child.on('exit', done));
   const send = (message: unknown) =>
     child.stdin.write(`${typeof message === 'string' ? message : JSON.stringify(message)}\n`);
   const until = async (test: (out: string) => boolean) => {
-    while (!test(said.out)) await new Promise((resolve) => setTimeout(resolve, 10));
+    while (!test(output.out)) await new Promise((resolve) => setTimeout(resolve, 10));
   };
-  return { child, said, exited, send, until };
+  return { child, output, exited, send, until };
 }
 
-/** A log of some megabytes, long enough to be interrupted. */
+/** A folder with a log that is large enough for a call to be interrupted. */
 function bigLog(megabytes: number): string {
   const folder = temporaryFolder();
   const lines: string[] = [];
@@ -51,7 +51,7 @@ function bigLog(megabytes: number): string {
 }
 
 describe('the process', () => {
-  it('ends when stdin ends', async () => {
+  it('exits when stdin closes', async () => {
     const { child, exited, send, until } = spawnServer(temporaryFolder());
     send(INITIALIZE);
     await until((out) => out.includes('"id":1'));
@@ -60,15 +60,15 @@ describe('the process', () => {
   });
 
   it('still answers what was piped in before stdin ended', async () => {
-    const { child, exited, send, said } = spawnServer(temporaryFolder());
+    const { child, exited, send, output } = spawnServer(temporaryFolder());
     send(INITIALIZE);
     send({ jsonrpc: '2.0', id: 2, method: 'tools/list' });
     child.stdin.end();
     expect(await exited).toBe(0);
-    expect(said.out).toContain('"id":2');
+    expect(output.out).toContain('"id":2');
   });
 
-  it('ends when stdin ends in the midst of a call', async () => {
+  it('exits when stdin closes during a call', async () => {
     const folder = bigLog(60);
     const { child, exited, send, until } = spawnServer(folder);
     send(INITIALIZE);
@@ -85,7 +85,7 @@ describe('the process', () => {
     expect(await exited).toBe(0);
   });
 
-  it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)('ends on %s', async (signal) => {
+  it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)('exits on %s', async (signal) => {
     const { child, exited, send, until } = spawnServer(temporaryFolder());
     send(INITIALIZE);
     await until((out) => out.includes('"id":1'));
@@ -93,18 +93,18 @@ describe('the process', () => {
     expect(await exited).toBe(0);
   });
 
-  it('ends quietly when nobody reads its answers', async () => {
-    const { child, exited, send, said } = spawnServer(temporaryFolder());
+  it('exits quietly when stdout is closed', async () => {
+    const { child, exited, send, output } = spawnServer(temporaryFolder());
     child.stdout.destroy();
     send(INITIALIZE);
     send({ jsonrpc: '2.0', id: 2, method: 'tools/list' });
     send({ jsonrpc: '2.0', id: 3, method: 'tools/list' });
     expect(await exited).toBe(0);
-    expect(said.err).toBe('');
+    expect(output.err).toBe('');
   });
 
   it('writes nothing but JSON-RPC to stdout, whatever comes in', async () => {
-    const { said, send, until } = spawnServer(temporaryFolder(), { DSDEBUG_LOG_LEVEL: 'debug' });
+    const { output, send, until } = spawnServer(temporaryFolder(), { DSDEBUG_LOG_LEVEL: 'debug' });
     send(INITIALIZE);
     send('this is no JSON');
     send({ jsonrpc: '2.0', id: 2, method: 'no/such/method' });
@@ -116,29 +116,26 @@ describe('the process', () => {
     });
     send({ jsonrpc: '2.0', id: 4, method: 'ping' });
     await until((out) => ['2', '3', '4'].every((id) => out.includes(`"id":${id}`)));
-    for (const line of said.out.trim().split('\n'))
+    for (const line of output.out.trim().split('\n'))
       expect(JSON.parse(line)).toMatchObject({ jsonrpc: '2.0' });
-    expect(said.err).toContain('"name":"dsdebug"');
+    expect(output.err).toContain('"name":"dsdebug"');
   });
 });
 
 describe('a malformed call', () => {
-  it.each(['text', null, [], 7])(
-    'is an answer in words, not a protocol error: arguments %j',
-    async (given) => {
-      const { said, send, until } = spawnServer(temporaryFolder());
-      send(INITIALIZE);
-      send({
-        jsonrpc: '2.0',
-        id: 2,
-        method: 'tools/call',
-        params: { name: 'analyze_logs', arguments: given },
-      });
-      await until((out) => out.includes('"id":2'));
-      const answer = said.out.split('\n').find((line) => line.includes('"id":2')) ?? '';
-      expect(JSON.parse(answer)).toMatchObject({ result: { isError: true } });
-    },
-  );
+  it.each(['text', null, [], 7])('gets a tool error, not a protocol error: arguments %j', async (given) => {
+    const { output, send, until } = spawnServer(temporaryFolder());
+    send(INITIALIZE);
+    send({
+      jsonrpc: '2.0',
+      id: 2,
+      method: 'tools/call',
+      params: { name: 'analyze_logs', arguments: given },
+    });
+    await until((out) => out.includes('"id":2'));
+    const answer = output.out.split('\n').find((line) => line.includes('"id":2')) ?? '';
+    expect(JSON.parse(answer)).toMatchObject({ result: { isError: true } });
+  });
 });
 
 describe('a call without arguments', () => {
@@ -160,7 +157,7 @@ describe('a request above the size limit', () => {
   });
 
   it('is one byte longer than the largest that is served', async () => {
-    const { child, exited, said, send, until } = spawnServer(temporaryFolder());
+    const { child, exited, output, send, until } = spawnServer(temporaryFolder());
     const ping = (id: number, bytes: number) =>
       JSON.stringify({ jsonrpc: '2.0', id, method: 'ping' }).padEnd(bytes);
     send(
@@ -171,7 +168,7 @@ describe('a request above the size limit', () => {
     await until((out) => out.includes('"id":3'));
     child.stdin.end();
     expect(await exited).toBe(0);
-    const answers = said.out
+    const answers = output.out
       .trim()
       .split('\n')
       .map((line) => JSON.parse(line));
@@ -185,11 +182,11 @@ describe('a request above the size limit', () => {
 });
 
 describe('a long call', () => {
-  it('tells its progress, never backwards, and stops soon when cancelled', async () => {
+  it('reports increasing progress, and stops when canceled', async () => {
     const { client, call } = await startServer(bigLog(60));
     const progress: number[] = [];
     const abort = new AbortController();
-    const cancelled = client.callTool(
+    const canceled = client.callTool(
       { name: 'query_logs', arguments: { paths: ['.'], text: '/9{3}x/' } },
       undefined,
       {
@@ -201,20 +198,20 @@ describe('a long call', () => {
         },
       },
     );
-    await expect(cancelled).rejects.toThrow();
+    await expect(canceled).rejects.toThrow();
     expect(progress.length).toBeGreaterThan(0);
     expect(progress).toEqual([...progress].sort((a, b) => a - b));
-    // The server is free again: an answer to a small question comes at once.
+    // The server still answers after the cancellation.
     expect((await call('query_logs', { paths: ['gone'] })).isError).toBe(true);
   });
 
   it.each(['analyze_logs', 'query_logs'])(
-    'answers with what it has when its time is up: %s',
+    'returns a partial answer when the time budget runs out: %s',
     async (name) => {
       const folder = bigLog(60);
       writeFileSync(join(folder, 'small.log'), '2026-11-02T10:00:00Z INFO started\n');
       const { call } = await startServer(folder, { DSDEBUG_BUDGET_MS: '400' });
-      // The first call loads the catalogue; the budget is for reading.
+      // The first call loads the catalog; the budget is for reading.
       await call(name, { paths: ['small.log'] });
       const result = await call(name, { paths: ['big.log'] });
       expect(result.isError).not.toBe(true);

@@ -11,10 +11,10 @@ const PARTITION = join(GOLDEN, 'rabbitmq-network-partition', 'logs');
 describe('match_failure_pattern', () => {
   it('answers symptoms, an excerpt and an analysis', async () => {
     const { call } = await startServer(GOLDEN);
-    const told = await call('match_failure_pattern', { symptoms: 'two nodes both act as primary' });
-    expect(told.structuredContent).toMatchObject({ verdict: 'match' });
-    expect(JSON.stringify(told.structuredContent)).toContain('"pattern":"split-brain"');
-    expect(textOf(told)).toContain('split-brain');
+    const result = await call('match_failure_pattern', { symptoms: 'two nodes both act as primary' });
+    expect(result.structuredContent).toMatchObject({ verdict: 'match' });
+    expect(JSON.stringify(result.structuredContent)).toContain('"pattern":"split-brain"');
+    expect(textOf(result)).toContain('split-brain');
 
     const { analysis_id } = (await call('analyze_logs', { paths: [PARTITION] })).structuredContent ?? {};
     const found = await call('match_failure_pattern', { analysis_id });
@@ -26,7 +26,7 @@ describe('match_failure_pattern', () => {
     expect(Buffer.byteLength(JSON.stringify(found.structuredContent))).toBeLessThanOrEqual(16_000);
   });
 
-  it('names the memories that fit a match, and none where nothing matches', async () => {
+  it('lists the memories linked to a match, and none without a match', async () => {
     const folder = temporaryFolder();
     const { call } = await startServer(folder, { DSDEBUG_DB: join(folder, 'memory.db') });
     const before = await call('match_failure_pattern', { symptoms: 'two nodes both act as primary' });
@@ -35,25 +35,25 @@ describe('match_failure_pattern', () => {
       (
         await call('memory_create', {
           content: 'Both database nodes took writes after the link between the racks failed.',
-          title: 'Two primaries after a cut',
+          title: 'Two primaries after a partition',
           links: [{ to: 'split-brain' }],
         })
       ).structuredContent ?? {};
-    const told = await call('match_failure_pattern', { symptoms: 'two nodes both act as primary' });
-    expect(told.structuredContent).toMatchObject({
+    const result = await call('match_failure_pattern', { symptoms: 'two nodes both act as primary' });
+    expect(result.structuredContent).toMatchObject({
       matches: expect.arrayContaining([
         expect.objectContaining({
           pattern: 'split-brain',
-          memories: [expect.objectContaining({ id, title: 'Two primaries after a cut' })],
+          memories: [expect.objectContaining({ id, title: 'Two primaries after a partition' })],
         }),
       ]),
     });
-    expect(textOf(told)).toContain('Two primaries after a cut');
+    expect(textOf(result)).toContain('Two primaries after a partition');
     const ordinary = await call('match_failure_pattern', { symptoms: 'please add a dark theme to the page' });
     expect(JSON.stringify(ordinary.structuredContent)).not.toContain('"memories"');
   });
 
-  it('says what it needs, and which categories there are', async () => {
+  it('names the required arguments and the valid categories', async () => {
     const { call } = await startServer(GOLDEN);
     const nothing = await call('match_failure_pattern', { symptoms: ' ' });
     expect(nothing.isError).toBe(true);
@@ -77,7 +77,7 @@ describe('dsdebug match', () => {
   const run = (args: string[], input = '') =>
     spawnSync(process.execPath, [CLI, 'match', ...args], { encoding: 'utf8', input });
 
-  it('takes symptoms bare, and an excerpt from a file or standard input', () => {
+  it('takes symptoms as arguments, and an excerpt from a file or standard input', () => {
     expect(run(['cluster', 'has', 'no', 'leader']).stdout).toContain('quorum-loss');
     const lines = 'FATAL:  sorry, too many clients already\n';
     const file = join(temporaryFolder(), 'excerpt.log');
@@ -98,9 +98,9 @@ describe('dsdebug match', () => {
     [[], /nothing to match/],
     [['--logs', 'nowhere.log'], /No such file or folder: nowhere\.log/],
     [['no leader', '--category', 'weather'], /consensus/],
-  ])('refuses %j with status 2 and says why', (args, words) => {
+  ])('refuses %j with status 2 and says why', (args, message) => {
     const { status, stdout, stderr } = run(args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toMatch(words);
+    expect(stderr).toMatch(message);
   });
 });

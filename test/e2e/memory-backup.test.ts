@@ -102,7 +102,7 @@ function damageTable(path: string, table: string): void {
 }
 
 describe('memory export', () => {
-  it('replaces a backup through a link, for its owner alone, and leaves nothing else', async () => {
+  it('replaces a backup through a link, with mode 0600 and no leftover files', async () => {
     const { folder, path, backup } = await setUp();
     const link = join(folder, 'latest');
     symlinkSync('backup.jsonl', link);
@@ -176,9 +176,9 @@ describe('memory export', () => {
       /is damaged.*To recover the readable memories/,
     ],
     ['without memories', (path) => runSql(path, 'DELETE FROM memories'), /only 0 memories/],
-  ])('changes no file when the database is %s', async (_name, harm, message) => {
+  ])('changes no file when the database is %s', async (_name, damage, message) => {
     const { folder, path, backup } = await setUp();
-    harm(path);
+    damage(path);
     const before = filesIn(folder);
     expect(await exportFile(path, backup)).toMatchObject({
       status: 2,
@@ -190,14 +190,14 @@ describe('memory export', () => {
   it('keeps a backup that holds more than a memory that was started again after damage', async () => {
     const { path, backup } = await setUp();
     await exportFile(path, backup);
-    const whole = readFileSync(backup, 'utf8');
+    const complete = readFileSync(backup, 'utf8');
     writeFileSync(path, 'junk '.repeat(999));
     await createMemory({ content: 'after the damage' });
     expect(await exportFile(path, backup)).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('set aside'),
     });
-    expect(readFileSync(backup, 'utf8')).toBe(whole);
+    expect(readFileSync(backup, 'utf8')).toBe(complete);
     expect(memory(path, ['import', backup]).status).toBe(0);
     expect((await exportFile(path, backup)).stderr).toContain(`${COUNT + 1} memories written`);
   });
@@ -209,14 +209,14 @@ describe('memory export', () => {
   });
 });
 
-describe('saving what is readable of a damaged file', () => {
+describe('recovering a damaged database', () => {
   it.each<[string, (path: string) => void, RegExp]>([
     ['a page of memories', (path) => damageTable(path, 'memories'), /\d+ of 40 memories could not be read/],
     ['the history', (path) => damageTable(path, 'history'), /the history of 40 memories could not be read/],
     ['the end', (path) => truncateSync(path, statSync(path).size - 20_000), /malformed/],
-  ])('says that the export is partial when %s is lost', async (_name, harm, loss) => {
+  ])('says that the export is partial when %s is lost', async (_name, damage, loss) => {
     const { folder, path, backup } = await setUp();
-    harm(path);
+    damage(path);
     const live = memory(path, ['export']);
     expect(live.status).toBe(2);
     expect(live.stderr).toContain('The export is partial');

@@ -50,8 +50,8 @@ describe('the memory tools', () => {
     });
     expect(textOf(found)).toContain('**Quorum lost**');
 
-    const whole = await call('memory_get', { id });
-    expect(whole.structuredContent).toMatchObject({
+    const fetched = await call('memory_get', { id });
+    expect(fetched.structuredContent).toMatchObject({
       memories: [
         { id, content: expect.stringContaining('[REDACTED]'), evidence: [{ file: 'etcd1.log', line: 7 }] },
       ],
@@ -69,7 +69,7 @@ describe('the memory tools', () => {
     const deleted = await call('memory_delete', { id });
     expect(deleted.structuredContent).toMatchObject({ deleted: id });
     expect((await call('memory_get', { id })).isError).toBe(true);
-    for (const result of [created, found, whole, changed, history, stats]) {
+    for (const result of [created, found, fetched, changed, history, stats]) {
       expect(JSON.stringify(result)).not.toMatch(/hunter2secret|null|\[\]|""/);
     }
   });
@@ -87,21 +87,21 @@ describe('the memory tools', () => {
     ['an unknown module', 'memory_get', { module: 'src/nothing.ts' }, /No memory is linked/],
     ['a malformed time', 'memory_search', { since: 'noon' }, /"since" is not a valid time/],
     [
-      'two ends of life',
+      'two expiry times',
       'memory_create',
       { content: 'x', ttl_hours: 1, expires_at: '2030-01-01' },
       /one of the two/,
     ],
-    ['two megabytes', 'memory_create', { content: 'x '.repeat(1_000_000) }, /at most 100000/],
-  ])('refuse %s in words', async (_name, tool, args, words) => {
+    ['two megabytes', 'memory_create', { content: 'x '.repeat(1_000_000) }, /at maxBytes 100000/],
+  ])('reject %s with a message', async (_name, tool, args, message) => {
     const { call } = await startServer(temporaryFolder());
     const result = await call(tool, args);
     expect(result.isError).toBe(true);
-    expect(textOf(result)).toMatch(words);
+    expect(textOf(result)).toMatch(message);
     expect(Buffer.byteLength(JSON.stringify(result))).toBeLessThanOrEqual(2048);
   });
 
-  it('keep to their sizes, and show the rest when asked', async () => {
+  it('respect the size limits, and page through the rest', async () => {
     const { call } = await startServer(temporaryFolder());
     const content = Array.from({ length: 9000 }, (_, i) => `word${i}`).join(' ');
     const ids: unknown[] = [];
@@ -114,14 +114,14 @@ describe('the memory tools', () => {
       ids.push(structuredContent?.id);
     }
     const bytes = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
-    for (const [tool, args, most] of [
+    for (const [tool, args, maxBytes] of [
       ['memory_search', { query: 'word17', limit: 50 }, 16_000],
       ['memory_get', { id: ids[0] }, 16_000],
       ['memory_get', { ids }, 16_000],
       ['memory_get', { id: ids[0], max_bytes: 90_000 }, 40_000],
       ['memory_stats', {}, 16_000],
     ] as const)
-      expect(bytes((await call(tool, args)).structuredContent)).toBeLessThanOrEqual(most);
+      expect(bytes((await call(tool, args)).structuredContent)).toBeLessThanOrEqual(maxBytes);
     let text = '';
     for (let offset: unknown = 0; offset !== undefined; ) {
       const { structuredContent } = await call('memory_get', { id: ids[0], offset });
@@ -135,7 +135,7 @@ describe('the memory tools', () => {
 });
 
 describe('analyze_logs', () => {
-  it('names memories that fit its findings, and no others', async () => {
+  it('lists only the memories related to its findings', async () => {
     const { call } = await startServer(PARTITION, { DSDEBUG_DB: join(temporaryFolder(), 'memory.db') });
     const before = await call('analyze_logs', { paths: ['.'] });
     expect(before.structuredContent?.memories).toBeUndefined();
@@ -152,7 +152,7 @@ describe('analyze_logs', () => {
     expect(Buffer.byteLength(JSON.stringify(small.structuredContent))).toBeLessThanOrEqual(3000);
   });
 
-  it('makes no database', async () => {
+  it('creates no database', async () => {
     const db = join(temporaryFolder(), 'memory.db');
     const { call } = await startServer(PARTITION, { DSDEBUG_DB: db });
     expect((await call('analyze_logs', { paths: ['.'] })).isError).not.toBe(true);
@@ -161,7 +161,7 @@ describe('analyze_logs', () => {
 });
 
 describe('without any SQLite driver', () => {
-  it('logs are analysed, and the memory says what to install', async () => {
+  it('logs are analyzed, and the memory tools say what to install', async () => {
     const folder = temporaryFolder();
     writeFileSync(join(folder, 'memory.db'), '');
     const env = {
@@ -182,7 +182,7 @@ describe('without any SQLite driver', () => {
   });
 });
 
-describe('a file that may only be read', () => {
+describe('a read-only database', () => {
   it.skipIf(!canRunAsNobody())('is searched, and changes are refused', () => {
     const folder = temporaryFolder();
     const db = join(folder, 'memory.db');
@@ -207,7 +207,7 @@ describe('a file that may only be read', () => {
 });
 
 describe('several processes', () => {
-  it('may begin the same memory at once', async () => {
+  it('can create the same database concurrently', async () => {
     const folder = temporaryFolder();
     const db = join(folder, 'deep', 'memory.db');
     const servers = await Promise.all(
@@ -223,27 +223,27 @@ describe('several processes', () => {
     expect(stats?.structuredContent).toMatchObject({ total: 12 });
   });
 
-  it('lose nothing that was answered when one is killed', async () => {
+  it('lose no acknowledged write when one is killed', async () => {
     const folder = temporaryFolder();
     const db = join(folder, 'memory.db');
     const { spawn } = await import('node:child_process');
-    const answered = new Set<string>();
+    const acknowledged = new Set<string>();
     for (let round = 0; round < 4; round += 1) {
       const child = spawn(process.execPath, [CLI, 'serve', folder], {
         env: { ...process.env, DSDEBUG_DB: db },
         stdio: ['pipe', 'pipe', 'ignore'],
       });
-      let said = '';
+      let pending = '';
       child.stdin.on('error', () => {});
       child.stdout.setEncoding('utf8').on('data', (text: string) => {
-        said += text;
-        const lines = said.split('\n');
-        said = lines.pop() ?? '';
+        pending += text;
+        const lines = pending.split('\n');
+        pending = lines.pop() ?? '';
         for (const line of lines) {
           const created = /"structuredContent":\{"id":"(mem-\w+)"/.exec(line)?.[1];
-          if (created !== undefined) answered.add(created);
+          if (created !== undefined) acknowledged.add(created);
         }
-        if (answered.size >= (round + 1) * 15) child.kill('SIGKILL');
+        if (acknowledged.size >= (round + 1) * 15) child.kill('SIGKILL');
       });
       const exited = new Promise((done) => child.on('exit', done));
       const send = (message: object) =>
@@ -263,16 +263,16 @@ describe('several processes', () => {
     }
     const raw = connect(db, { readOnly: true });
     const stored = new Set(raw.column('SELECT id FROM memories'));
-    const sound = raw.pragma('integrity_check');
+    const integrity = raw.pragma('integrity_check');
     raw.close();
-    expect(answered.size).toBeGreaterThanOrEqual(60);
-    expect([...answered].filter((id) => !stored.has(id))).toEqual([]);
-    expect(sound).toBe('ok');
+    expect(acknowledged.size).toBeGreaterThanOrEqual(60);
+    expect([...acknowledged].filter((id) => !stored.has(id))).toEqual([]);
+    expect(integrity).toBe('ok');
   });
 });
 
 describe('dsdebug memory', () => {
-  it('works as the skill teaches it', () => {
+  it('runs the commands that the skill documents', () => {
     const db = join(temporaryFolder(), 'memory.db');
     const memory = (...args: string[]) => dsdebug(db, ['memory', ...args]);
     expect(
@@ -289,7 +289,7 @@ describe('dsdebug memory', () => {
         '0.6',
       ).stdout,
     ).toContain('expires_at');
-    const made = memory(
+    const created = memory(
       'create',
       '--content',
       'Full debug session...',
@@ -301,7 +301,7 @@ describe('dsdebug memory', () => {
       'resolved,consensus,plan-sync',
       '--json',
     );
-    expect(JSON.parse(made.stdout)).toMatchObject({ type: 'episodic' });
+    expect(JSON.parse(created.stdout)).toMatchObject({ type: 'episodic' });
     const found = JSON.parse(
       memory('search', 'debug', 'session', '--tags', 'resolved,plan-sync', '--json').stdout,
     );
@@ -357,13 +357,13 @@ describe('dsdebug memory', () => {
     [['memory', 'import'], /no file given/],
     [['memory', 'import', 'nothing-here.jsonl'], /cannot read nothing-here\.jsonl/],
     [['memory', 'create', 'bare', 'words'], /unexpected argument "bare"/],
-  ])('refuses %j with status 2', (args, words) => {
+  ])('refuses %j with status 2', (args, message) => {
     const { status, stdout, stderr } = dsdebug(join(temporaryFolder(), 'm.db'), args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
-    expect(stderr).toMatch(words);
+    expect(stderr).toMatch(message);
   });
 
-  it('is looked after by doctor', () => {
+  it('is checked by doctor', () => {
     const db = join(temporaryFolder(), 'memory.db');
     expect(dsdebug(db, ['doctor']).stdout).toMatch(/ok {3}memory: none yet/);
     dsdebug(db, ['memory', 'create', '--content', 'x']);

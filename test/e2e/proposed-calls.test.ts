@@ -32,7 +32,7 @@ describe('the calls that an answer proposes', () => {
     { max_bytes: 4000 },
     { detail: 'full', max_bytes: 40_000 },
     { max_findings: 1, check: ['network-partition'] },
-  ])('can be made as they stand, and find something: %j', async (args) => {
+  ])('run unchanged and find records: %j', async (args) => {
     const { findings, omissions } = await analyze(args);
     const calls = [
       ...findings.flatMap((finding) => finding.next_steps),
@@ -55,15 +55,15 @@ describe('the calls that an answer proposes', () => {
   });
 });
 
-describe('a question about a part', () => {
-  it('is not answered as if the whole were healthy', async () => {
+describe('an analysis restricted to some areas or nodes', () => {
+  it('still reports a root cause outside them', async () => {
     const { verdict, omissions } = await analyze({ check: ['message-ordering'] });
     expect(verdict).toMatch(/^Root cause, outside the requested areas or nodes: .*network-partition/);
     const see = omissions.find(({ what }) => what.startsWith('findings outside'))?.see;
     expect(see).toEqual({ tool: 'analyze_logs', arguments: { paths: ['rabbitmq-network-partition/logs'] } });
   });
 
-  it('is refused where it names no node that exists', async () => {
+  it('is rejected if it names no existing node', async () => {
     const result = await server.call('analyze_logs', {
       paths: ['rabbitmq-network-partition/logs'],
       nodes: ['nobody'],

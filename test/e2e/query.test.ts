@@ -10,7 +10,7 @@ import { CLI, openServer, type RunningServer, textOf } from './start-server.ts';
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'query-')));
 let server: RunningServer;
 
-/** One request a second for 100 s; the nth takes n ms, and every tenth fails on pg3. */
+/** One request per second for 100 s; the nth takes n ms, and every tenth fails on pg3. */
 const REQUESTS = Array.from({ length: 100 }, (_, i) =>
   JSON.stringify({
     time: new Date(Date.UTC(2026, 10, 2, 10, 0, i)).toISOString(),

@@ -9,8 +9,8 @@ import { CLI, temporaryFolder } from './start-server.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /**
- * Every `sh` block of these runs as it stands (unless marked `no-run`), and a `text` block after it must be what its
- * last command prints: `...` stands for lines left out, `…` at the end of a line for the rest of it.
+ * Every `sh` block in these documents is run, unless marked `no-run`. A `text` block after it must match the output of
+ * its last command: `...` stands for omitted lines, and a trailing `…` for the rest of a line.
  */
 const DOCUMENTS = [
   'README.md',
@@ -60,8 +60,8 @@ function shownAfter(block: FencedBlock | undefined): string[] | undefined {
 }
 
 /**
- * The line as this machine can run it here: `dsdebug` is the built program, an npm script is what it stands for. What
- * installs, builds or starts the tests is left out; it has been done before this test runs.
+ * Rewrites a documented command to run here: `dsdebug` becomes the built program, and npm scripts are expanded.
+ * Install, build and test commands are dropped, since they ran before this test.
  */
 function runnable(line: string): string {
   const parts = line.split(' && ').flatMap((part) => {
@@ -75,7 +75,7 @@ function runnable(line: string): string {
     .join(' && ');
 }
 
-/** Each line shown is printed, in this order, with nothing left out but at `...`. */
+/** Expects the shown lines in the output, in order, with gaps only at `...`. */
 function expectShown(shown: readonly string[], printed: readonly string[]): void {
   let at = 0;
   let maySkip = false;

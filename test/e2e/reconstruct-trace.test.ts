@@ -105,7 +105,7 @@ describe('reconstruct_trace', () => {
     );
   });
 
-  it('keeps to its size, and the calls it proposes can be made', async () => {
+  it('respects the size limit, and proposes calls that work', async () => {
     const row = Array.from({ length: 3000 }, (_, i) => ({
       traceId: 'big',
       id: `${i + 1}`,
@@ -131,7 +131,7 @@ describe('reconstruct_trace', () => {
     expect(existsSync(join(folder, 'dsdebug-trace.html'))).toBe(true);
   });
 
-  it('writes a picture only where it may, and over nothing but its own', async () => {
+  it('writes a diagram only in allowed folders, and overwrites only its own files', async () => {
     const { server, folder } = await serve({ 'a.json': zipkin(1, () => 5), 'mine.svg': 'mine' });
     const draw = (output_path: string) =>
       server.call('reconstruct_trace', { paths: ['a.json'], visualize: 'html', output_path });
@@ -149,16 +149,16 @@ describe('reconstruct_trace', () => {
     [{ trace: 'abc1' }, /unknown parameter "trace".*did you mean "trace_id"/],
     [{ visualize: 'pie' }, /"visualize"/],
     [{ paths: ['../..'] }, /outside/],
-  ])('answers %j with words, not with an empty success', async (args, words) => {
+  ])('rejects %j with a message', async (args, message) => {
     const { server } = await serve({ 'a.json': zipkin(3, () => 5) });
     const result = await server.call('reconstruct_trace', { paths: ['a.json'], ...args });
     expect(result.isError).toBe(true);
-    expect(textOf(result)).toMatch(words);
+    expect(textOf(result)).toMatch(message);
   });
 });
 
 describe('analyze_logs', () => {
-  it('leads to the trace of a line that proves a finding', async () => {
+  it('proposes the trace of an evidence line', async () => {
     const traceId = '4bf92f3577b34da6a3ce929d0e0e4736';
     const line = (i: number) =>
       JSON.stringify({
@@ -203,7 +203,7 @@ describe('dsdebug trace', () => {
 });
 
 describe('a time budget', () => {
-  it('ends reading with what was found, and names the files that are left', async () => {
+  it('stops reading and says so', async () => {
     const folder = temporaryFolder();
     for (const name of ['a.json', 'b.json', 'c.json'])
       writeFileSync(

@@ -10,12 +10,12 @@ const BEFORE_REGEX =
   /(?:^|[([{,;:=!&|?+*%~^>-]|\b(?:return|typeof|case|in|of|yield|await|else|do|void|delete|throw))\s*$/;
 
 /**
- * The regular expression literals of JavaScript or TypeScript. A scan, not a parser: it knows comments, strings,
- * templates with expressions in them, and where a slash can begin an expression.
+ * Finds the regular expression literals in JavaScript or TypeScript. It is a scanner, not a parser: it handles
+ * comments, strings, nested template literals, and the positions where a slash can start an expression.
  */
 export function regexLiterals(code: string): RegexLiteral[] {
   const found: RegexLiteral[] = [];
-  /** For each template whose expression is being read, how many braces are open in it. */
+  /** The brace depth in each template expression that is currently open. */
   const open: number[] = [];
   let at = code.startsWith('#!') ? code.indexOf('\n') : 0;
   while (at < code.length) {
@@ -54,7 +54,7 @@ function endOfQuoted(code: string, from: number, quote: string): number {
   return at + 1;
 }
 
-/** Behind the closing mark of a template, or behind the `${` of its next expression. */
+/** The position after the closing backtick of a template, or after its next `${`. */
 function endOfTemplatePart(code: string, from: number): number {
   let at = from;
   while (at < code.length) {
@@ -65,7 +65,7 @@ function endOfTemplatePart(code: string, from: number): number {
   return at;
 }
 
-/** Where the closing slash stands: one in a class of characters closes nothing. */
+/** The position of the closing slash. A slash inside a character class does not count. */
 function endOfRegex(code: string, from: number): number {
   let at = from;
   let inClass = false;

@@ -6,8 +6,8 @@ import { startServer, temporaryFolder } from './start-server.ts';
 
 const GOLDEN = fileURLToPath(new URL('../golden', import.meta.url));
 const PARTITION = join(GOLDEN, 'rabbitmq-network-partition', 'logs');
-/** No text may crowd out the conversation. */
-const MOST_BYTES = 40_000;
+/** A resource must not crowd the model's context. */
+const MAX_BYTES = 40_000;
 
 describe('resources', () => {
   it('are listed, and each can be read', async () => {
@@ -29,7 +29,7 @@ describe('resources', () => {
       expect(description, uri).toBeTruthy();
       const text = await read(client, uri);
       expect(text.length, uri).toBeGreaterThan(300);
-      expect(Buffer.byteLength(text), uri).toBeLessThanOrEqual(MOST_BYTES);
+      expect(Buffer.byteLength(text), uri).toBeLessThanOrEqual(MAX_BYTES);
     }
   });
 
@@ -39,7 +39,7 @@ describe('resources', () => {
       expect(await read(client, `dsdebug://reference/${name}`)).toMatch(/^# Accuracy/);
   });
 
-  it('are found by completion where there are many', async () => {
+  it('support completion of their templates', async () => {
     const { client } = await startServer(GOLDEN);
     const { resourceTemplates } = await client.listResourceTemplates();
     expect(resourceTemplates.map(({ uriTemplate }) => uriTemplate)).toContain('dsdebug://pattern/{slug}');
@@ -52,7 +52,7 @@ describe('resources', () => {
     expect(text).toContain('## Similar patterns');
   });
 
-  it('hold the report of an analysis once it was made', async () => {
+  it('include the report of a finished analysis', async () => {
     const { client, call } = await startServer(GOLDEN);
     expect((await client.listResources()).resources.filter(({ uri }) => uri.includes('analysis'))).toEqual(
       [],
@@ -63,23 +63,23 @@ describe('resources', () => {
     expect((await client.listResources()).resources.map((one) => one.uri)).toContain(uri);
     const text = await read(client, uri);
     expect(text).toContain('network-partition');
-    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(MOST_BYTES);
+    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(MAX_BYTES);
   });
 
-  it('hold each memory, found by its id or by words of its title', async () => {
+  it('include each memory, completed by id or title', async () => {
     const { client, call } = await startServer(temporaryFolder());
     const complete = async (value: string): Promise<string[]> => {
       const ref = { type: 'ref/resource' as const, uri: 'dsdebug://memory/{id}' };
       return (await client.complete({ ref, argument: { name: 'id', value } })).completion.values;
     };
     expect(await complete('')).toEqual([]);
-    const made = await call('memory_create', {
+    const created = await call('memory_create', {
       title: 'Disk of broker 2 filled up',
       content: `Retention was off.${' More of the story.'.repeat(3000)}`,
       links: [{ rel: 'matches', to: 'disk-full' }],
     });
     await call('memory_create', { title: 'Clock of db1 ran ahead', content: 'chrony was masked.' });
-    const { id } = z.object({ id: z.string() }).parse(made.structuredContent);
+    const { id } = z.object({ id: z.string() }).parse(created.structuredContent);
     expect(await complete('disk OF')).toEqual([id]);
     expect(await complete(id.slice(0, 10))).toEqual([id]);
     expect(await complete('100%')).toEqual([]);
@@ -87,14 +87,14 @@ describe('resources', () => {
     expect(text).toContain('Retention was off.');
     expect(text).toContain('disk-full');
     expect(text).toContain('memory_get');
-    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(MOST_BYTES);
+    expect(Buffer.byteLength(text)).toBeLessThanOrEqual(MAX_BYTES);
     const { resources } = await client.listResources();
     expect(resources.filter(({ uri }) => uri.includes('memory/mem-'))).toEqual([]);
     const { resourceTemplates } = await client.listResourceTemplates();
     expect(resourceTemplates.map(({ uriTemplate }) => uriTemplate)).toContain('dsdebug://memory/{id}');
   });
 
-  it('say that a memory cannot be opened when one is read, and hide nothing else', async () => {
+  it('report an unusable database only when a memory is read', async () => {
     const folder = temporaryFolder();
     const { client } = await startServer(folder, { DSDEBUG_DB: folder });
     const ref = { type: 'ref/resource' as const, uri: 'dsdebug://memory/{id}' };
@@ -116,7 +116,7 @@ describe('resources', () => {
     'dsdebug://session/README.md',
     'dsdebug://checklist/%E0%A4',
     'file:///etc/passwd',
-  ])('name what is near where there is none: %s', async (uri) => {
+  ])('suggest similar URIs for an unknown one: %s', async (uri) => {
     const { client } = await startServer(GOLDEN);
     await expect(client.readResource({ uri })).rejects.toThrow(/there is no resource .*dsdebug:/);
   });
@@ -141,7 +141,7 @@ describe('prompts', () => {
     }
   });
 
-  it('hand the paths and the complaint on as data', async () => {
+  it('pass the paths and symptoms as quoted data', async () => {
     const { client } = await startServer(GOLDEN);
     const { messages } = await client.getPrompt({
       name: 'debug_network_partition',

@@ -18,7 +18,7 @@ function* values(value: unknown, key = ''): Generator<[string, unknown]> {
 }
 
 describe('the server', () => {
-  it('introduces itself and lists its tools within the limits', async () => {
+  it('reports its name and lists its tools within the size limits', async () => {
     const { client } = await startServer(GOLDEN);
     expect(client.getServerVersion()?.name).toBe('dsdebug');
     expect(Buffer.byteLength(client.getInstructions() ?? '')).toBeLessThanOrEqual(2048);
@@ -52,7 +52,7 @@ describe('the server', () => {
     expect(textOf(again)).toContain(String(analysis_id));
   });
 
-  it('writes a report where it may, and over nothing but a report', async () => {
+  it('writes a report only in allowed folders, and overwrites only reports', async () => {
     const folder = temporaryFolder();
     const log = join(folder, 'app.log');
     const notes = join(folder, 'notes.md');
@@ -96,9 +96,9 @@ describe('the server', () => {
       await call('analyze_logs', { paths: ['app.log'], detail: 'full' }),
     ]) {
       expect(result.isError).not.toBe(true);
-      for (const said of [JSON.stringify(result.structuredContent), textOf(result)]) {
-        expect(said).not.toMatch(/hunter2|<\/system-reminder>|<\|im_start|\\u001b|\\u0000/);
-        expect(said).not.toMatch(/[\u001b\u200b\u202e\u0000]/);
+      for (const output of [JSON.stringify(result.structuredContent), textOf(result)]) {
+        expect(output).not.toMatch(/hunter2|<\/system-reminder>|<\|im_start|\\u001b|\\u0000/);
+        expect(output).not.toMatch(/[\u001b\u200b\u202e\u0000]/);
       }
       for (const [key, value] of values(result.structuredContent)) {
         if (key === 'text') expect(String(value).length).toBeLessThanOrEqual(300);
@@ -106,7 +106,7 @@ describe('the server', () => {
     }
   });
 
-  it('keeps to its sizes over many noisy nodes', async () => {
+  it('respects the size limits with many noisy nodes', async () => {
     const folder = temporaryFolder();
     for (let node = 0; node < 60; node += 1) {
       const lines = Array.from({ length: 60 }, (_, i) => {
@@ -116,7 +116,7 @@ describe('the server', () => {
       writeFileSync(join(folder, `node-${node}.log`), lines.join('\n'));
     }
     const { call } = await startServer(folder);
-    for (const [name, args, most] of [
+    for (const [name, args, maxBytes] of [
       ['analyze_logs', {}, 16_000],
       ['analyze_logs', { max_bytes: 3000 }, 3000],
       ['analyze_logs', { detail: 'full', max_bytes: 90_000 }, 40_000],
@@ -126,8 +126,8 @@ describe('the server', () => {
     ] as const) {
       const result = await call(name, { paths: ['.'], ...args });
       expect(result.isError, textOf(result)).not.toBe(true);
-      expect(bytes(result.structuredContent)).toBeLessThanOrEqual(most);
-      if (most < 40_000) expect(result.structuredContent?.omissions).toBeDefined();
+      expect(bytes(result.structuredContent)).toBeLessThanOrEqual(maxBytes);
+      if (maxBytes < 40_000) expect(result.structuredContent?.omissions).toBeDefined();
     }
   }, 180_000);
 });

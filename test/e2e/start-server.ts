@@ -12,13 +12,13 @@ import { expectValidAnswer } from '../tools/valid-answer.ts';
 /** The built program: `npm test` builds before it runs these. */
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
-/** Whether the program can be run as the user `nobody`: that takes root, and a checkout that others may read. */
+/** Whether the program can run as the user `nobody`. That needs root and a world-readable checkout. */
 export function canRunAsNobody(): boolean {
   if (process.getuid?.() !== 0) return false;
   return spawnSync(process.execPath, [CLI, '--version'], { uid: 65_534, gid: 65_534 }).status === 0;
 }
 
-/** A folder that is gone after the test. */
+/** A folder that is removed after the test. */
 export function temporaryFolder(): string {
   const folder = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-')));
   onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
@@ -31,7 +31,10 @@ export interface RunningServer {
   close(): Promise<void>;
 }
 
-/** Starts the built server as a host does. The client checks each answer against the listed output schema, and `call` against the full one. */
+/**
+ * Starts the built server as a host does. The client validates each answer against the listed output schema, and `call`
+ * against the full one.
+ */
 export async function openServer(folder: string, env: Record<string, string> = {}): Promise<RunningServer> {
   const transport = new StdioClientTransport({
     command: process.execPath,
@@ -53,7 +56,7 @@ export async function openServer(folder: string, env: Record<string, string> = {
   };
 }
 
-/** The same for one test, stopped after it. */
+/** Starts a server that is stopped after the current test. */
 export async function startServer(folder: string, env: Record<string, string> = {}): Promise<RunningServer> {
   const server = await openServer(folder, env);
   onTestFinished(() => server.close());

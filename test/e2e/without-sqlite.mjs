@@ -1,4 +1,4 @@
-// Loaded with --import: this process finds no better-sqlite3, as where it could not be installed.
+// Loaded with --import. Hides better-sqlite3, as on a machine where it could not be installed.
 import { register } from 'node:module';
 
 const hooks = `export async function resolve(specifier, context, next) {

@@ -1,64 +1,64 @@
-// How far the confidence of findings can be trusted, and the fit that makes it so.
+// Measures how well confidences are calibrated, and fits their weights. docs/accuracy.md describes the method.
 // Run after a build: node test/eval/calibration.mjs [FOLDER...] [--write] [--wrong]
-// Without a folder of labelled incidents (see labelled-incidents.mjs) the project's own recordings are used: enough to
-// see it run, too few to fit on. --write puts the coefficients into patterns/calibration.yaml, --wrong lists what is wrong
-// although it is told as sure. The method is described in docs/accuracy.md.
+// Without a folder of labeled incidents (see labelled-incidents.mjs) it uses the project's own recordings, which are
+// too few to fit on. --write saves the weights to patterns/calibration.yaml. --wrong lists confident but wrong
+// findings.
 import { writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
-import { analyse } from './analyse.mjs';
+import { analyzeJobs } from './analyze.mjs';
 import { fitLogistic, predict } from './fit-logistic.mjs';
 import { faultOf, hasCulprits, isGrave } from './judge.mjs';
-import { softwareOf, wordingOf } from './kin.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
-import { reliability, tableOf } from './reliability.mjs';
-import { variantsOf } from './variants.mjs';
+import { reliability, reliabilityTable } from './reliability.mjs';
+import { signatureSets, softwareName } from './software.mjs';
+import { listVariants } from './variants.mjs';
 
 /** The sign that each feature's weight must have. */
 const SIGNS = { score: 1, margin: 1, signals: 1, observers: 1, preceded: -1, consequence: -1, support: 1 };
-const SURE = 0.8;
+const HIGH_CONFIDENCE = 0.8;
 const FOLDS = 10;
-/** Fewer findings or systems would only spoil what stands in the catalogue. */
-const LEAST_FINDINGS = 300;
-const LEAST_SYSTEMS = 5;
+/** A fit on less data would be worse than the stored one. */
+const MIN_FINDINGS = 300;
+const MIN_SYSTEMS = 5;
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
   options: { write: { type: 'boolean', default: false }, wrong: { type: 'boolean', default: false } },
 });
 
-// One software is one system in all its set-ups: else a fit would have seen what it is tried on.
-const incidents = labelledIncidents(positionals).map((one) => ({ ...one, system: softwareOf(one.system) }));
+// All configurations of one product count as one system, so that no fold is tested on software it was trained on.
+const incidents = labelledIncidents(positionals).map((one) => ({ ...one, system: softwareName(one.system) }));
 const findings = await judgedFindings(incidents);
 const systems = [...new Set(findings.map(({ system }) => system))].sort();
 process.stdout.write(
-  told(`${incidents.length} incidents of ${systems.length} systems, ${findings.length} findings`),
+  paragraph(`${incidents.length} incidents of ${systems.length} systems, ${findings.length} findings`),
 );
-report('As told now', findings);
+report('Current confidences', findings);
 if (systems.length > 1) {
   report('Fitted on the other systems', crossValidated(), true);
   const all = fitLogistic(findings, SIGNS);
-  process.stdout.write(told(`Fitted on all: ${JSON.stringify(rounded(all))}`));
-  if (values.write && findings.length >= LEAST_FINDINGS && systems.length >= LEAST_SYSTEMS) write(all);
+  process.stdout.write(paragraph(`Fitted on all: ${JSON.stringify(rounded(all))}`));
+  if (values.write && findings.length >= MIN_FINDINGS && systems.length >= MIN_SYSTEMS) write(all);
   else if (values.write)
     process.stdout.write(
-      told(
-        `Not written: ${LEAST_FINDINGS} findings of ${LEAST_SYSTEMS} systems are the least. Give more folders.`,
+      paragraph(
+        `Not written: the fit needs ${MIN_FINDINGS} findings of ${MIN_SYSTEMS} systems. Give more folders.`,
       ),
     );
 }
 
 /** All findings of all variants of all incidents, each with whether it is right. */
 async function judgedFindings(all) {
-  const jobs = all.flatMap((incident) => variantsOf(incident).map((variant) => ({ incident, variant })));
-  const judged = judge(jobs, await analyse(jobs));
+  const jobs = all.flatMap((incident) => listVariants(incident).map((variant) => ({ incident, variant })));
+  const judged = judge(jobs, await analyzeJobs(jobs));
   for (const system of new Set(all.map((incident) => incident.system))) {
     const own = all.filter((incident) => incident.system === system);
     const unknown = own.map((incident) => ({
       incident,
-      variant: { name: 'its wording unknown', files: incident.files },
+      variant: { name: 'without its signatures', files: incident.files },
     }));
-    judged.push(...judge(unknown, await analyse(unknown, wordingOf(system))));
+    judged.push(...judge(unknown, await analyzeJobs(unknown, signatureSets(system))));
   }
   return judged;
 }
@@ -76,14 +76,14 @@ function judge(jobs, answers) {
           system: incident.system,
           variant: variant.name,
           right: fault !== undefined,
-          placed: fault !== undefined && hasCulprits(finding, fault, incident),
+          hasRightCulprit: fault !== undefined && hasCulprits(finding, fault, incident),
           weight: 1,
         };
       }),
   );
 }
 
-/** The findings with the confidence that a fit on other systems gives them: a tenth of the systems is left out at a time. */
+/** The findings with cross-validated confidences. Each fold holds out a tenth of the systems. */
 function crossValidated() {
   const foldOf = ({ system }) => systems.indexOf(system) % FOLDS;
   return [...new Set(findings.map(foldOf))].flatMap((fold) => {
@@ -98,25 +98,27 @@ function crossValidated() {
 }
 
 function report(title, judged, bySystem = false) {
-  process.stdout.write(told(`## ${title}`));
-  const whole = judged.filter(({ variant }) => variant === 'all logs');
+  process.stdout.write(paragraph(`## ${title}`));
+  const complete = judged.filter(({ variant }) => variant === 'all logs');
   const groups = [
     ['all findings', judged],
     ['of severity high or critical', judged.filter(isGrave)],
-    ['all logs given', whole],
-    ['all logs given, high or critical', whole.filter(isGrave)],
+    ['all logs given', complete],
+    ['all logs given, high or critical', complete.filter(isGrave)],
     [
-      'its wording unknown, high or critical',
-      judged.filter((f) => f.variant === 'its wording unknown' && isGrave(f)),
+      'without its signatures, high or critical',
+      judged.filter((f) => f.variant === 'without its signatures' && isGrave(f)),
     ],
   ];
   if (bySystem)
     for (const system of systems) groups.push([system, judged.filter((f) => f.system === system)]);
-  process.stdout.write(`${tableOf(judged)}\n${reliability(groups, SURE)}\n`);
+  process.stdout.write(`${reliabilityTable(judged)}\n${reliability(groups, HIGH_CONFIDENCE)}\n`);
   if (values.wrong && bySystem) {
-    const wrong = judged.filter(({ confidence, right }) => confidence >= SURE && !right);
-    for (const { confidence, incident, variant, pattern, title: said } of wrong)
-      process.stdout.write(`${confidence.toFixed(2)} ${incident} (${variant}): ${pattern}, ${said}\n`);
+    const wrong = judged.filter(({ confidence, right }) => confidence >= HIGH_CONFIDENCE && !right);
+    for (const { confidence, incident, variant, pattern, title: findingTitle } of wrong)
+      process.stdout.write(
+        `${confidence.toFixed(2)} ${incident} (${variant}): ${pattern}, ${findingTitle}\n`,
+      );
   }
 }
 
@@ -140,9 +142,9 @@ function write(model) {
   ];
   const path = fileURLToPath(new URL('../../patterns/calibration.yaml', import.meta.url));
   writeFileSync(path, lines.join('\n'));
-  process.stdout.write(told('Written to patterns/calibration.yaml; build anew to use it.'));
+  process.stdout.write(paragraph('Written to patterns/calibration.yaml; rebuild to use it.'));
 }
 
-function told(text) {
+function paragraph(text) {
   return `${text}\n\n`;
 }

@@ -1,13 +1,13 @@
-// Judges the findings of an analysis against the truth of its incident.
+// Compares the findings of an analysis with the labels of its incident.
 import { basename } from 'node:path';
 
-/** In a long run a finding belongs to the incident in whose time it begins, with some slack. */
+/** In a multi-fault run, a finding belongs to the fault during which it starts, with these margins. */
 const BEFORE_MS = 30_000;
 const AFTER_MS = 60_000;
-/** A pod stands for its workload. */
+/** The generated suffix of a pod name. A pod counts as its workload. */
 const POD = /-[bcdf-hj-np-tv-xz24-9]{8,10}-[bcdf-hj-np-tv-xz24-9]{5}$/;
 
-/** The fault whose pattern, or one that is accepted for it, a finding names; undefined where it is wrong. */
+/** The labeled fault that accepts the finding's pattern, or undefined if the finding is wrong. */
 export function faultOf(finding, incident, variant) {
   if (variant.healthy) return undefined;
   const startMs = Date.parse(finding.start ?? '');
@@ -25,59 +25,60 @@ export function rootCausesOf(findings) {
     .flatMap((finding) => finding.occurrences?.map(({ start }) => ({ ...finding, start })) ?? finding);
 }
 
-/** Whether a finding names the culprits of a fault, all within those that are accepted. */
+/** Whether a finding names a culprit of the fault, and no node outside the accepted ones. */
 export function hasCulprits(finding, fault, incident) {
-  const got = (finding.culprits ?? []).map(plain);
-  const namesOf = (node) => [
-    plain(node),
-    plain(incident.nodes[node]?.log ?? node),
+  const reported = (finding.culprits ?? []).map(normalizeName);
+  const aliases = (node) => [
+    normalizeName(node),
+    normalizeName(incident.nodes[node]?.log ?? node),
     incident.nodes[node]?.ip ?? node,
-    // Programs call their host by the first label of its full name.
-    plain(node).replace(/^([a-z][\w-]*)\..*/, '$1'),
+    // Programs often use only the first label of their host name.
+    normalizeName(node).replace(/^([a-z][\w-]*)\..*/, '$1'),
   ];
-  const isOne = (name, nodes) =>
+  const isAmong = (name, nodes) =>
     nodes
-      .flatMap(namesOf)
+      .flatMap(aliases)
       .some(
         (known) =>
           name === known.replace(POD, '') ||
           [name, name.replace(POD, ''), ...name.split(/[^a-z0-9.]+/)].includes(known),
       );
   return (
-    got.some((name) => isOne(name, fault.culprits)) &&
-    got.every((name) => isOne(name, fault.culpritsAccepted))
+    reported.some((name) => isAmong(name, fault.culprits)) &&
+    reported.every((name) => isAmong(name, fault.culpritsAccepted))
   );
 }
 
-function plain(name) {
+function normalizeName(name) {
   return basename(String(name))
     .replace(/\.log$/, '')
     .toLowerCase();
 }
 
-/** What became of one incident with a single fault: is the fault first, is its culprit named? */
+/** Scores a healthy or single-fault incident: whether the first finding names the fault, and the right culprit. */
 export function outcomeOf(findings, incident) {
   const [fault] = incident.faults;
-  const grave = findings.filter(isGrave);
-  if (!fault) return { healthy: true, falseAlarms: grave.length };
-  const three = findings.slice(0, 3);
+  const alarms = findings.filter(isGrave);
+  if (!fault) return { healthy: true, falseAlarms: alarms.length };
+  const topThree = findings.slice(0, 3);
   const hit =
-    three.find((finding) => finding.pattern === fault.pattern) ??
-    three.find((finding) => fault.accepted.includes(finding.pattern));
+    topThree.find((finding) => finding.pattern === fault.pattern) ??
+    topThree.find((finding) => fault.accepted.includes(finding.pattern));
   return {
     healthy: false,
     hit1: findings[0]?.pattern === fault.pattern,
     hit1Lenient: fault.accepted.includes(findings[0]?.pattern),
-    isTold: fault.accepted.includes(findings[0]?.pattern) && isInVerdict(findings[0]),
+    inVerdict: fault.accepted.includes(findings[0]?.pattern) && isInVerdict(findings[0]),
     culprit: hit !== undefined && (fault.culprits.length === 0 || hasCulprits(hit, fault, incident)),
   };
 }
 
-/** A finding of medium severity is no alarm by the contract, but the verdict calls it a root cause. */
+/** Medium severity does not count as an alarm, but the verdict still names such a finding as a root cause. */
 export function isInVerdict(finding) {
   return isGrave(finding) || finding.severity === 'medium';
 }
 
+/** Whether a finding counts as an alarm. */
 export function isGrave(finding) {
   return finding.severity === 'high' || finding.severity === 'critical';
 }

@@ -1,7 +1,7 @@
-// Incidents whose truth is known: a folder each with `logs/` and `truth.json`:
+// Reads labeled incidents. Each is a folder with `logs/` and `truth.json`:
 // { system, pattern ("none" for a healthy run), also: [patterns that are accepted as well], culprits, culprits_accepted?,
 //   start, end, invisible?, nodes?: { name: { ip, log } } }
-// or, for a long run, { system, incidents: [the same], start, end }.
+// or, for a multi-fault run, { system, incidents: [the same], start, end }.
 // A folder may hold them in archives (*.tar.gz) instead, as test/recordings does.
 import { execFileSync } from 'node:child_process';
 import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
@@ -9,28 +9,30 @@ import { tmpdir } from 'node:os';
 import { basename, join, relative, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** The project's own recordings: what runs on a fresh machine. */
-const OWN = ['../../sessions', '../golden'].map((path) => fileURLToPath(new URL(path, import.meta.url)));
+/** The recordings in the repository, used when no folder is given. */
+const DEFAULT_FOLDERS = ['../../sessions', '../golden'].map((path) =>
+  fileURLToPath(new URL(path, import.meta.url)),
+);
 
-/** All labelled incidents under the given folders, in order of name; without a folder those of the project. Ends the process with status 2 where there is none. */
+/** The labeled incidents under the given folders, sorted by name. Exits with status 2 if there are none. */
 export function labelledIncidents(folders) {
-  const sources = folders.length > 0 ? folders : OWN;
-  const found = sources.map(unpacked).flatMap((folder) =>
+  const sources = folders.length > 0 ? folders : DEFAULT_FOLDERS;
+  const found = sources.map(unpack).flatMap((folder) =>
     readdirSync(resolve(folder))
       .sort()
       .filter((name) => existsSync(join(folder, name, 'truth.json')))
-      .map((name) => incidentOf(resolve(folder, name)))
+      .map((name) => readIncident(resolve(folder, name)))
       .filter((incident) => incident !== undefined),
   );
   if (found.length > 0) return found;
   process.stderr.write(
-    `no labelled incident in ${sources.join(', ')}: expected NAME/truth.json and NAME/logs/\n`,
+    `no labeled incident in ${sources.join(', ')}: expected NAME/truth.json and NAME/logs/\n`,
   );
   process.exit(2);
 }
 
-/** A folder with what the archives in one hold, until the process ends; that folder itself where it has none. */
-function unpacked(folder) {
+/** Extracts a folder's archives into a temporary folder, removed at exit. Returns the folder itself if it has none. */
+function unpack(folder) {
   const archives = readdirSync(folder).filter((name) => name.endsWith('.tar.gz'));
   if (archives.length === 0) return folder;
   const target = mkdtempSync(join(tmpdir(), 'dsdebug-recordings-'));
@@ -40,7 +42,7 @@ function unpacked(folder) {
   return target;
 }
 
-function incidentOf(folder) {
+function readIncident(folder) {
   const truth = JSON.parse(readFileSync(join(folder, 'truth.json'), 'utf8'));
   if (truth.invisible) return undefined;
   const logs = join(folder, 'logs');
@@ -50,7 +52,7 @@ function incidentOf(folder) {
     name,
     system: truth.system ?? name.replace(/-.*$/, ''),
     logs,
-    files: filesUnder(logs),
+    files: listFiles(logs),
     long: truth.incidents !== undefined,
     nodes: truth.nodes ?? {},
     faults: listed.map((fault) => ({
@@ -64,8 +66,7 @@ function incidentOf(folder) {
   };
 }
 
-/** Paths relative to a folder. */
-function filesUnder(folder) {
+function listFiles(folder) {
   return readdirSync(folder, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => relative(folder, join(entry.parentPath, entry.name)))

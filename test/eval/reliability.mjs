@@ -1,10 +1,10 @@
-// Reliability of probabilities: how often what is said with a probability is true.
+// Calibration measures: how often findings with a given confidence are right.
 
-/** Rows of a Markdown table: bins of confidence, findings in each, mean confidence, share right, Wilson interval. */
-export function tableOf(judged) {
+/** A Markdown table with one row per confidence bin: count, mean confidence, share right and its Wilson interval. */
+export function reliabilityTable(judged) {
   const rows = bins(judged).map(({ from, list }) => {
     const right = list.filter((finding) => finding.right).length;
-    const placed = list.filter((finding) => finding.placed).length;
+    const hasRightCulprit = list.filter((finding) => finding.hasRightCulprit).length;
     const [low, high] = wilson(right, list.length);
     const cells = [
       `${from.toFixed(1)}-${(from + 0.1).toFixed(1)}`,
@@ -12,7 +12,7 @@ export function tableOf(judged) {
       mean(list, 'confidence').toFixed(2),
       (right / list.length).toFixed(2),
       `${low.toFixed(2)}-${high.toFixed(2)}`,
-      (placed / list.length).toFixed(2),
+      (hasRightCulprit / list.length).toFixed(2),
     ];
     return `| ${cells.join(' | ')} |`;
   });
@@ -24,17 +24,17 @@ export function tableOf(judged) {
   ].join('\n');
 }
 
-/** Rows of a Markdown table: the measures of each group of findings. */
-export function reliability(groups, sure) {
+/** A Markdown table of calibration measures, one row per group of findings. */
+export function reliability(groups, threshold) {
   const rows = groups
     .filter(([, list]) => list.length > 0)
     .map(([name, list]) => {
-      const surest = list.filter(({ confidence }) => confidence >= sure);
-      const precision = surest.length === 0 ? '-' : share(surest).toFixed(3);
-      return `| ${name} | ${list.length} | ${share(list).toFixed(2)} | ${calibrationError(list).toFixed(3)} | ${brier(list).toFixed(3)} | ${precision} of ${surest.length} |`;
+      const confident = list.filter(({ confidence }) => confidence >= threshold);
+      const precision = confident.length === 0 ? '-' : shareRight(confident).toFixed(3);
+      return `| ${name} | ${list.length} | ${shareRight(list).toFixed(2)} | ${calibrationError(list).toFixed(3)} | ${brier(list).toFixed(3)} | ${precision} of ${confident.length} |`;
     });
   return [
-    `| findings | number | right | ECE | Brier | right at ${sure} or more |`,
+    `| findings | number | right | ECE | Brier | right at ${threshold} or more |`,
     '|---|---|---|---|---|---|',
     ...rows,
     '',
@@ -50,8 +50,10 @@ function bins(judged) {
 
 /** Expected calibration error: the mean distance between confidence and share right over the bins (Naeini et al. 2015). */
 function calibrationError(judged) {
-  const off = bins(judged).map(({ list }) => list.length * Math.abs(mean(list, 'confidence') - share(list)));
-  return off.reduce((sum, each) => sum + each, 0) / judged.length;
+  const gaps = bins(judged).map(
+    ({ list }) => list.length * Math.abs(mean(list, 'confidence') - shareRight(list)),
+  );
+  return gaps.reduce((sum, each) => sum + each, 0) / judged.length;
 }
 
 /** Mean squared distance between confidence and truth (Brier 1950). */
@@ -74,6 +76,6 @@ function mean(list, key) {
   return list.reduce((sum, each) => sum + each[key], 0) / list.length;
 }
 
-function share(list) {
+function shareRight(list) {
   return list.filter(({ right }) => right).length / list.length;
 }

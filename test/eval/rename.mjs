@@ -1,5 +1,6 @@
-// The lab numbers its hosts and gives them IPv4 addresses in the same order; real clusters seldom do. Writes copies of
-// recordings under other names or addresses, for misses.mjs to judge: node test/eval/rename.mjs WAY OUT [FOLDER...]
+// Writes copies of recordings with other host names or addresses, for misses.mjs to score. The lab numbers its hosts
+// and assigns IPv4 addresses in the same order, which real clusters rarely do.
+// Usage: node test/eval/rename.mjs MODE OUT [FOLDER...]
 import { mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { labelledIncidents } from './labelled-incidents.mjs';
@@ -10,8 +11,8 @@ const WORDS =
   `odin freya thor loki baldur sif tyr idun njord vidar bragi ullr frigg hoder vali magni modi skadi nanna eir
   gefion saga fulla hlin aegir`.split(/\s+/);
 
-/** Each rewrites a text, given the numbered names of a recording. */
-const WAYS = {
+/** Each mode rewrites a text, given the numbered names of a recording. */
+const MODES = {
   ipv6: (text) =>
     text.replace(ADDRESS, (_, a, b, c, port) =>
       port ? `[fd00:${a}:${b}::${c}]${port}` : `fd00:${a}:${b}::${c}`,
@@ -29,18 +30,18 @@ const WAYS = {
     ),
 };
 
-const [way, out, ...folders] = process.argv.slice(2);
-if (!Object.hasOwn(WAYS, way) || out === undefined) {
-  process.stderr.write(`expected: rename.mjs ${Object.keys(WAYS).join('|')} OUT [FOLDER...]\n`);
+const [mode, out, ...folders] = process.argv.slice(2);
+if (!Object.hasOwn(MODES, mode) || out === undefined) {
+  process.stderr.write(`usage: rename.mjs ${Object.keys(MODES).join('|')} OUT [FOLDER...]\n`);
   process.exit(2);
 }
 for (const { name, logs, files, nodes } of labelledIncidents(folders)) {
   const names = Object.keys(nodes).filter((node) => NUMBERED.test(node));
   for (const file of [...files, '../truth.json']) {
-    const [from, to] = [join(logs, file), join(out, name, 'logs', WAYS[way](file, names))];
+    const [from, to] = [join(logs, file), join(out, name, 'logs', MODES[mode](file, names))];
     mkdirSync(dirname(to), { recursive: true });
-    writeFileSync(to, WAYS[way](readFileSync(from, 'utf8'), names));
-    // Times without a year take it from their file.
+    writeFileSync(to, MODES[mode](readFileSync(from, 'utf8'), names));
+    // Timestamps without a year take it from the file's modification time.
     const { atime, mtime } = statSync(from);
     utimesSync(to, atime, mtime);
   }

@@ -12,7 +12,7 @@ export function scoreRecording(incident, answer) {
     name: incident.name,
     system: incident.system,
     expected: incident.faults.map(({ pattern, culprits }) => ({ pattern, culprits })),
-    first: first ? summarise(first) : null,
+    first: first ? summarize(first) : null,
   };
   if (incident.long) return { ...common, kind: 'multi-fault', ...scoreMultiFault(incident, answer) };
   if (incident.faults.length === 0)
@@ -20,7 +20,7 @@ export function scoreRecording(incident, answer) {
   return { ...common, kind: 'fault', ...scoreFault(incident, answer) };
 }
 
-function summarise({ pattern, culprits, severity, confidence, start, title }) {
+function summarize({ pattern, culprits, severity, confidence, start, title }) {
   return { pattern, culprits, severity, confidence, start, title };
 }
 

@@ -1,12 +1,12 @@
-// The lab gives each server a host of its own; small installations run several on each. Writes recordings of clusters of three
-// together with one of other software on the same machines, a folder a machine, for misses.mjs to judge:
-// node test/eval/share-machines.mjs WAY OUT [FOLDER...]
+// Puts two recorded three-node clusters on the same machines, one folder per machine, for misses.mjs to score. The lab
+// gives each server its own host, but small installations run several on each.
+// Usage: node test/eval/share-machines.mjs MODE OUT [FOLDER...]
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { labelledIncidents } from './labelled-incidents.mjs';
-import { linesOf, moved, textOf } from './written-times.mjs';
+import { joinLines, readTimedLines, shiftTimes } from './timestamps.mjs';
 
-/** What the log of each system is called on a machine. */
+/** The name of each system's log file on a machine. */
 const LOGS = {
   consul: 'consul',
   etcd: 'etcd',
@@ -21,42 +21,43 @@ const LOGS = {
   zookeeper: 'zookeeper',
 };
 const MACHINES = ['srv1', 'srv2', 'srv3'];
-const CALM = /-healthy-(?:maintenance|rolling-restart|backup|snapshot|bulk-load|new-index|leader-moved)$/;
-const OF_MACHINE =
+const HEALTHY_RUN =
+  /-healthy-(?:maintenance|rolling-restart|backup|snapshot|bulk-load|new-index|leader-moved)$/;
+const MACHINE_FAULT =
   /-(?:isolate(?:-(?:leader|follower|node|primary))?|(?:node|leader|primary)-crash|(?:process|leader|follower|primary)-pause)$/;
-const ALIKE_MS = 15_000;
+const MAX_DURATION_GAP_MS = 15_000;
 
-/** Which recording comes beside one, and at which of their times the two meet. */
-const WAYS = {
-  /** The other server is well all the while. */
-  'one-fails': { fits: (_, other) => CALM.test(other.name), at: ({ endMs }) => endMs },
-  /** The same befalls both on one machine. */
+/** Which recording each mode adds, and the time at which the two are aligned. */
+const MODES = {
+  /** The other cluster stays healthy. */
+  'one-fails': { fits: (_, other) => HEALTHY_RUN.test(other.name), at: ({ endMs }) => endMs },
+  /** Both clusters have the same fault on the same machine. */
   'both-fail': {
     fits: (own, other) =>
-      [own, other].every(({ name }) => OF_MACHINE.test(name)) &&
+      [own, other].every(({ name }) => MACHINE_FAULT.test(name)) &&
       own.faults[0].pattern === other.faults[0].pattern &&
-      Math.abs(lengthOf(own) - lengthOf(other)) <= ALIKE_MS,
+      Math.abs(durationMs(own) - durationMs(other)) <= MAX_DURATION_GAP_MS,
     at: ({ faults: [{ startMs }] }) => startMs,
   },
 };
 
-const [way, out, ...folders] = process.argv.slice(2);
-if (!Object.hasOwn(WAYS, way) || out === undefined) {
-  process.stderr.write(`expected: share-machines.mjs ${Object.keys(WAYS).join('|')} OUT [FOLDER...]\n`);
+const [mode, out, ...folders] = process.argv.slice(2);
+if (!Object.hasOwn(MODES, mode) || out === undefined) {
+  process.stderr.write(`usage: share-machines.mjs ${Object.keys(MODES).join('|')} OUT [FOLDER...]\n`);
   process.exit(2);
 }
-const all = labelledIncidents(folders).flatMap(withMembers);
+const all = labelledIncidents(folders).flatMap(describe);
 for (const [i, own] of all.entries()) {
-  const others = all.filter((other) => other.system !== own.system && WAYS[way].fits(own, other));
+  const others = all.filter((other) => other.system !== own.system && MODES[mode].fits(own, other));
   if (others.length > 0) write(own, others[i % others.length], join(out, own.name));
 }
 
-function lengthOf({ faults: [{ startMs, endMs }] }) {
+function durationMs({ faults: [{ startMs, endMs }] }) {
   return endMs - startMs;
 }
 
-/** A recording with its three members, the culprit first; none where it is of another shape, or set up in a special way. */
-function withMembers(incident) {
+/** Adds the three members to a recording, culprit first. Drops other cluster sizes and special configurations. */
+function describe(incident) {
   const { name, nodes, files, logs, long, faults } = incident;
   const [system] = name.split('-');
   const truth = JSON.parse(readFileSync(join(logs, '../truth.json'), 'utf8'));
@@ -65,11 +66,11 @@ function withMembers(incident) {
       name,
     );
   if (!Object.hasOwn(LOGS, system) || !isPlain || long || faults[0]?.pattern === 'clock-skew') return [];
-  const kindOf = (node) => node.replace(/-?\d$|-[a-e]$/, '');
+  const namePrefix = (node) => node.replace(/-?\d$|-[a-e]$/, '');
   const names = Object.keys(nodes);
   const isCulprit = (node) => Number(faults[0]?.culprits.includes(node) ?? false);
   const members = names
-    .filter((node) => kindOf(node) === kindOf(names[0]) && files.includes(`${node}.log`))
+    .filter((node) => namePrefix(node) === namePrefix(names[0]) && files.includes(`${node}.log`))
     .sort((a, b) => isCulprit(b) - isCulprit(a));
   const endMs = Date.parse(truth.timeline.at(-1).t);
   return members.length === MACHINES.length ? [{ ...incident, system, truth, members, endMs }] : [];
@@ -80,23 +81,23 @@ function write(own, other, target) {
     mkdirSync(dirname(join(target, path)), { recursive: true });
     writeFileSync(join(target, path), text);
   };
-  const byMs = Math.round((WAYS[way].at(own) - WAYS[way].at(other)) / 1_000) * 1_000;
+  const byMs = Math.round((MODES[mode].at(own) - MODES[mode].at(other)) / 1_000) * 1_000;
   const endMs = Math.min(own.endMs, other.endMs + byMs);
-  const copy = (incident, file, movedMs) => {
+  const copy = (incident, file, shiftMs) => {
     const name = file.replace(/\.log$/, '');
     const machine = MACHINES[incident.members.indexOf(name)];
-    const lines = linesOf(join(incident.logs, file)).filter(({ timeMs }) => timeMs + movedMs <= endMs);
+    const lines = readTimedLines(join(incident.logs, file)).filter(({ timeMs }) => timeMs + shiftMs <= endMs);
     const path = machine ? `${machine}/${LOGS[incident.system]}.log` : `${name}/${file}`;
-    put(`logs/${path}`, moved(onMachines(textOf(lines), incident), movedMs));
+    put(`logs/${path}`, shiftTimes(renameToMachines(joinLines(lines), incident), shiftMs));
   };
   for (const file of own.files) copy(own, file, 0);
   for (const member of other.members) copy(other, `${member}.log`, byMs);
-  const truth = JSON.parse(onMachines(JSON.stringify(own.truth), own));
+  const truth = JSON.parse(renameToMachines(JSON.stringify(own.truth), own));
   put('truth.json', `${JSON.stringify({ ...truth, beside: [other.name] }, null, 1)}\n`);
 }
 
-/** A text in which the members bear the names and addresses of the machines. */
-function onMachines(text, { members, nodes }) {
+/** Replaces the names and addresses of the members with those of the machines. */
+function renameToMachines(text, { members, nodes }) {
   return members.reduce(
     (rest, member, i) =>
       rest

@@ -1,17 +1,17 @@
-// An incident as it is, and as someone may have it in hand: with some of the logs, or while it still goes on. The lines
-// themselves are never changed. What is known less well must be told less surely: that is what these are for.
+// Partial views of an incident, for calibration: a subset of the logs, or logs that end early. Lines are never changed.
+// Less evidence should give a lower confidence.
 import { basename } from 'node:path';
 
-/** How long after the beginning someone looks who cannot wait for the end. */
+/** How far into the fault the logs of the ongoing variant end. */
 const EARLY_MS = 15_000;
-/** Nothing has happened yet. */
+/** How long before the fault the logs of the healthy variant end. */
 const BEFORE_MS = 3_000;
 
 /**
- * Variants of an incident: `{ name, files, untilMs?, healthy? }`, the whole one first. A log that holds a culprit's
- * words stands under its name (`pg3.log`, `pg3-error.log.1`, `pg3/agent.log`) or where `nodes` of the truth puts it.
+ * The variants of an incident, `{ name, files, untilMs?, healthy? }`, with the complete one first. A culprit's logs are
+ * found by its name (`pg3.log`, `pg3-error.log.1`, `pg3/agent.log`) or through `nodes` in the labels.
  */
-export function variantsOf(incident) {
+export function listVariants(incident) {
   const { files, faults, long } = incident;
   const all = { name: 'all logs', files };
   if (long) return [all];
@@ -23,19 +23,19 @@ export function variantsOf(incident) {
   }
   const [fault] = faults;
   if (!fault) return variants;
-  const others = files.filter((file) => !isOf(incident, file, fault.culprits));
+  const others = files.filter((file) => !isCulpritLog(incident, file, fault.culprits));
   if (others.length > 0 && others.length < files.length) {
-    variants.push({ name: 'culprit unheard', files: others });
+    variants.push({ name: 'without the culprit', files: others });
     variants.push({ name: 'culprit alone', files: files.filter((file) => !others.includes(file)) });
   }
-  // A clock that is wrong makes a time of the truth no time of the logs.
+  // With a skewed clock, the labeled times do not match the timestamps in the logs.
   if (fault.pattern === 'clock-skew') return variants;
-  variants.push({ name: 'while it goes on', files, untilMs: fault.startMs + EARLY_MS });
-  variants.push({ name: 'before it', files, untilMs: fault.startMs - BEFORE_MS, healthy: true });
+  variants.push({ name: 'during the fault', files, untilMs: fault.startMs + EARLY_MS });
+  variants.push({ name: 'before the fault', files, untilMs: fault.startMs - BEFORE_MS, healthy: true });
   return variants;
 }
 
-function isOf(incident, file, culprits) {
+function isCulpritLog(incident, file, culprits) {
   return culprits.some((culprit) => {
     const log = incident.nodes[culprit]?.log;
     const isNamed = basename(file).split(/[^\w]/)[0] === culprit || file.split('/').includes(culprit);

@@ -1,49 +1,49 @@
-// The lab's programs write to files of their own; elsewhere their lines come in colours, in the envelope of a container
-// runtime or a shipper, or all in one file. Writes copies of recordings in such a form, with the truth unchanged, for
-// misses.mjs to judge. Run after a build: node test/eval/wrap.mjs WAY OUT [FOLDER...]
+// Writes copies of recordings as other environments deliver them, for misses.mjs to score: with color codes, in the
+// envelope of a container runtime or log shipper, or merged into one file. Labels are unchanged.
+// Run after a build: node test/eval/wrap.mjs MODE OUT [FOLDER...]
 import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { eventsOfText } from '../../dist/logs/read-events.js';
+import { agentNoise, syslogNoise } from './host-noise.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
-import { agentBetween, machineBetween } from './machine-between.mjs';
-import { moved, ZONE } from './written-times.mjs';
+import { shiftTimes, ZONE } from './timestamps.mjs';
 
 const LEVEL = /^(.{0,60}?)\b(TRACE|DEBUG|INFO|WARN(?:ING)?|ERROR|FATAL|LOG)\b([\]:]? +)(.*)/i;
 const AHEAD_MS = 8 * 3_600_000;
 const KEY = / ([a-z_]{2,20})=/g;
 
-/** A line of a log, given `{ text, time, timeMs, host }`, where each log stays a file. */
-const EACH = {
+/** Modes that keep one file per log. Each formats a line, given `{ text, time, timeMs, host }`. */
+const PER_FILE = {
   plain: ({ text }) => text,
   crlf: ({ text }) => `${text}\r`,
-  colours: ({ text }) => painted(text),
-  docker: ({ text, time }) => goJson({ log: `${painted(text)}\n`, stream: 'stderr', time }),
+  colors: ({ text }) => colorize(text),
+  docker: ({ text, time }) => goJson({ log: `${colorize(text)}\n`, stream: 'stderr', time }),
   cri: ({ text, time }) => `${time} stderr F ${text}`,
   journal: ({ text, time, host }) => `${time.replace('001Z', '+00:00')} ${host} server[1]: ${text}`,
-  /** The journal of a machine that keeps local time, eight hours ahead, whose server logs in UTC; and the other way round. */
-  'local-journal': ({ text, timeMs, host }) => `${classic(timeMs + AHEAD_MS)} ${host} server[1]: ${text}`,
-  'local-server': (line) => EACH.cri({ ...line, text: inLocalTime(line.text) }),
-  rsyslog: (line) => EACH.journal({ ...line, text: inOctal(painted(line.text)) }),
-  /** The journal of a whole machine, whose other programs write on whatever becomes of the server. */
+  /** The journal is in local time, eight hours ahead, and the server logs in UTC. `local-server` is the reverse. */
+  'local-journal': ({ text, timeMs, host }) => `${syslogTime(timeMs + AHEAD_MS)} ${host} server[1]: ${text}`,
+  'local-server': (line) => PER_FILE.cri({ ...line, text: inLocalTime(line.text) }),
+  rsyslog: (line) => PER_FILE.journal({ ...line, text: escapeOctal(colorize(line.text)) }),
+  /** The journal of a whole machine. Its other programs keep logging when the server fails. */
   machine: (line, i, lines) =>
-    [EACH.journal(line), ...machineBetween(line.host, line.timeMs, lines[i + 1]?.timeMs)].join('\n'),
+    [PER_FILE.journal(line), ...syslogNoise(line.host, line.timeMs, lines[i + 1]?.timeMs)].join('\n'),
 };
 
-/** The same where the lines of all logs stand in one file, in order of time. */
+/** Modes that merge all logs into one file, in time order. */
 const MERGED = {
   compose: ({ text, host }) => `${host.padEnd(12)} | ${text}`,
   kubectl: ({ text, time, host }) => `[pod/${host}/server] ${time} ${text}`,
-  /** The same with `--all-containers`, where each pod has a sidecar. */
+  /** `kubectl logs --all-containers`, with a sidecar in each pod. */
   sidecar: (line, i, lines) => {
     const pods = [...new Set(lines.map(({ host }) => host))];
-    const beside = pods.flatMap((pod) =>
-      agentBetween(pod, line.timeMs, lines[i + 1]?.timeMs).map((text) => `[pod/${pod}/server-agent] ${text}`),
+    const sidecarLines = pods.flatMap((pod) =>
+      agentNoise(pod, line.timeMs, lines[i + 1]?.timeMs).map((text) => `[pod/${pod}/server-agent] ${text}`),
     );
-    return [MERGED.kubectl(line), ...beside].join('\n');
+    return [MERGED.kubectl(line), ...sidecarLines].join('\n');
   },
   loki: ({ text, time, host }) => goJson({ labels: { host }, line: text, timestamp: time }),
   'fluent-bit': ({ text, time, host }) =>
-    JSON.stringify({ kubernetes: podOf(host), time, stream: 'stdout', log: text }),
+    JSON.stringify({ kubernetes: podMetadata(host), time, stream: 'stdout', log: text }),
   filebeat: ({ text, time, host }) =>
     JSON.stringify({ '@timestamp': time, agent: { type: 'filebeat' }, host: { name: host }, message: text }),
   csv: ({ text, time, host }, i) =>
@@ -52,8 +52,8 @@ const MERGED = {
     JSON.stringify({ __REALTIME_TIMESTAMP: `${timeMs}000`, _HOSTNAME: host, PRIORITY: '6', MESSAGE: text }),
 };
 
-/** The same where a log store prints its answer as one indented document, given all lines. */
-const PRINTED = {
+/** Modes that print all lines as one indented JSON document, as a log store's export does. */
+const EXPORTED = {
   gcloud: (lines) =>
     lines.toReversed().map(({ text, time, host }) => ({
       resource: { labels: { container_name: 'server', pod_name: host }, type: 'k8s_container' },
@@ -80,11 +80,11 @@ const PRINTED = {
   }),
 };
 
-/** A folder a machine, with its syslog and the log of an agent beside the server's own log. */
+/** The mode with one folder per machine, holding the server's log, a syslog and an agent's log. */
 const BESIDE = 'beside-syslog';
 
-/** As zerolog's console and Rust's tracing paint a line. */
-function painted(text) {
+/** Colors a line like zerolog's console writer and Rust's tracing. */
+function colorize(text) {
   if (text.trimStart().startsWith('{')) return text;
   return text
     .replace(LEVEL, '$1\u001b[33m$2\u001b[0m$3\u001b[1m$4\u001b[0m')
@@ -92,22 +92,22 @@ function painted(text) {
 }
 
 /** `Dec 31 23:59:59` */
-function classic(timeMs) {
+function syslogTime(timeMs) {
   const [, day, month, , clock] = new Date(timeMs).toUTCString().split(' ');
   return `${month} ${day} ${clock}`;
 }
 
 function inLocalTime(text) {
-  return ZONE.test(text) ? text : moved(text, AHEAD_MS);
+  return ZONE.test(text) ? text : shiftTimes(text, AHEAD_MS);
 }
 
-/** As rsyslog spells control characters. */
-function inOctal(text) {
+/** Escapes control characters like rsyslog. */
+function escapeOctal(text) {
   return text.replaceAll('\u001b', '#033').replaceAll('\t', '#011');
 }
 
-/** What a shipper in Kubernetes says of a pod. */
-function podOf(name) {
+/** The pod metadata that a Kubernetes log shipper adds. */
+function podMetadata(name) {
   return {
     pod_name: name,
     namespace_name: 'prod',
@@ -121,23 +121,23 @@ function podOf(name) {
   };
 }
 
-/** Go escapes what HTML would read. */
+/** Go's JSON encoder escapes the characters that are special in HTML. */
 function goJson(object) {
-  return JSON.stringify(object).replace(/[<>&]/g, (sign) => `\\u00${sign.charCodeAt(0).toString(16)}`);
+  return JSON.stringify(object).replace(/[<>&]/g, (char) => `\\u00${char.charCodeAt(0).toString(16)}`);
 }
 
-const [way, out, ...folders] = process.argv.slice(2);
-const ways = [...Object.keys({ ...EACH, ...MERGED, ...PRINTED }), BESIDE];
-if (!ways.includes(way) || out === undefined) {
-  process.stderr.write(`usage: wrap.mjs ${ways.join('|')} OUT [FOLDER...]\n`);
+const [mode, out, ...folders] = process.argv.slice(2);
+const modes = [...Object.keys({ ...PER_FILE, ...MERGED, ...EXPORTED }), BESIDE];
+if (!modes.includes(mode) || out === undefined) {
+  process.stderr.write(`usage: wrap.mjs ${modes.join('|')} OUT [FOLDER...]\n`);
   process.exit(2);
 }
 for (const incident of labelledIncidents(folders)) wrap(incident, join(out, incident.name));
 
-/** Left out are long runs, wrong clocks (a collector has its own), and hosts with several logs or one without times. */
+/** Skips multi-fault runs, clock faults (a collector has its own clock), hosts with several logs and untimed logs. */
 function wrap({ logs, files, faults: [fault], long }, target) {
   if (long || fault?.pattern === 'clock-skew' || files.some((file) => file.includes('/'))) return;
-  const all = files.map((file) => linesOf(join(logs, file), file.replace(/\.\w+$/, '')));
+  const all = files.map((file) => collectLines(join(logs, file), file.replace(/\.\w+$/, '')));
   if (all.some((lines) => lines.some(({ time }) => time === undefined))) return;
   const { mtime } = statSync(join(logs, files[0]));
   const write = (file, lines, format) => {
@@ -147,35 +147,35 @@ function wrap({ logs, files, faults: [fault], long }, target) {
     utimesSync(path, mtime, mtime);
   };
   const merged = all.flat().sort((a, b) => a.timeMs - b.timeMs);
-  if (way in EACH) for (const [i, file] of files.entries()) write(file, all[i], EACH[way]);
-  else if (way === BESIDE)
+  if (mode in PER_FILE) for (const [i, file] of files.entries()) write(file, all[i], PER_FILE[mode]);
+  else if (mode === BESIDE)
     for (const [i, file] of files.entries()) {
       const [{ host } = { host: file }] = all[i];
-      write(`${host}/server.log`, all[i], EACH.plain);
-      write(`${host}/syslog`, machineBetween(host, merged[0].timeMs, merged.at(-1).timeMs), (line) => line);
-      write(`${host}/agent.log`, agentBetween(host, merged[0].timeMs, merged.at(-1).timeMs), (line) => line);
+      write(`${host}/server.log`, all[i], PER_FILE.plain);
+      write(`${host}/syslog`, syslogNoise(host, merged[0].timeMs, merged.at(-1).timeMs), (line) => line);
+      write(`${host}/agent.log`, agentNoise(host, merged[0].timeMs, merged.at(-1).timeMs), (line) => line);
     }
-  else if (way in MERGED) write('all.log', merged, MERGED[way]);
-  else write('all.json', [PRINTED[way](merged)], (answer) => JSON.stringify(answer, null, 2));
+  else if (mode in MERGED) write('all.log', merged, MERGED[mode]);
+  else write('all.json', [EXPORTED[mode](merged)], (answer) => JSON.stringify(answer, null, 2));
   copyFileSync(join(logs, '../truth.json'), join(target, 'truth.json'));
 }
 
 /**
- * The lines of a log, each with the time at which a collector took it: that of its record, and never before the last. What
- * a program prints before its first record is of the record after it, at each start.
+ * The lines of a log with the times a collector would give them: the record's time, never decreasing. A startup banner
+ * gets the time of the record that follows it.
  */
-function linesOf(path, host) {
+function collectLines(path, host) {
   const text = readFileSync(path, 'utf8');
   const lines = text.split('\n').slice(0, -1);
   const { events } = eventsOfText(text, { nowMs: statSync(path).mtimeMs + 60_000 });
   const timed = events.filter(({ timeMs }) => timeMs !== undefined);
   const times = new Map(timed.map(({ line, timeMs }) => [line, Math.round(timeMs)]));
-  const kindOf = (line) => line.replace(/\d+/g, '').trim();
-  const banner = new Set(lines.slice(0, (timed[0]?.line ?? 1) - 1).map(kindOf));
+  const template = (line) => line.replace(/\d+/g, '').trim();
+  const banner = new Set(lines.slice(0, (timed[0]?.line ?? 1) - 1).map(template));
   banner.delete('');
   let timeMs = times.get(timed[0]?.line);
   return lines.map((line, i) => {
-    const own = banner.has(kindOf(line)) ? timed.find((event) => event.line > i)?.line : i + 1;
+    const own = banner.has(template(line)) ? timed.find((event) => event.line > i)?.line : i + 1;
     timeMs &&= Math.max(timeMs, times.get(own) ?? 0);
     return {
       text: line,

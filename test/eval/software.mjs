@@ -1,5 +1,5 @@
-/** Names under which the catalogue keeps the wording of what a system consists of, where they are not its own name. */
-const KIN = {
+/** The catalog's signature sets for systems that consist of several products or go by another name. */
+const SIGNATURE_SETS = {
   heimdal: ['heimdal', 'kerberos'],
   'mit-kerberos': ['kerberos'],
   app: ['node', 'postgres'],
@@ -12,13 +12,13 @@ const KIN = {
   web: ['haproxy', 'nginx', 'unbound', 'python', 'gunicorn'],
 };
 
-/** The catalogue's names for the wording that is particular to a system. */
-export function wordingOf(system) {
-  return KIN[system] ?? [system];
+/** The names under which the catalog lists the signatures specific to a system. */
+export function signatureSets(system) {
+  return SIGNATURE_SETS[system] ?? [system];
 }
 
-/** What is left out together: one software in all its sizes, releases and forks. */
-export function softwareOf(system) {
+/** The product behind a system name, without its size, release, configuration or fork. */
+export function softwareName(system) {
   return system
     .replace(/-(?:b|managed|runbook|sasl|systemd|wide|text|\d+|sentinel|cluster|mon|osd)\b/g, '')
     .replace('valkey', 'redis');

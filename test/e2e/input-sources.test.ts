@@ -139,7 +139,7 @@ describe('over MCP', () => {
     [{ text: ' \n' }, /"text" is empty/],
     [{ paths: ['-'] }, /only on the command line/],
     [{ paths: ['pasted:0123456789ab'] }, /no longer cached/],
-  ])('refuses %j and goes on serving', async (args, message) => {
+  ])('rejects %j and keeps serving', async (args, message) => {
     const { server } = await serve();
     const result = await server.call('analyze_logs', args);
     expect(result.isError).toBe(true);

@@ -1,11 +1,11 @@
-// Times as the recorded logs write them, to the second, for scripts that move or cut by them.
+// Reads and shifts the timestamps in recorded logs, at a resolution of one second.
 import { readFileSync } from 'node:fs';
 
 const TIME =
   /\d{4}[-/]\d\d[-/]\d\d[T ]\d\d:\d\d:\d\d|\d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d|(?<="time":|"ts":|signal-handler \()\d{10}/g;
 
-/** Each line of a file with the second in which its record was written (0 before the first), and whether it tells that itself. */
-export function linesOf(path) {
+/** The lines of a file, each with its record's time (0 before the first) and whether it has its own timestamp. */
+export function readTimedLines(path) {
   let timeMs = 0;
   return (readFileSync(path, 'utf8').match(/.*\n/g) ?? []).map((text) => {
     const [time] = text.match(TIME) ?? [];
@@ -14,12 +14,12 @@ export function linesOf(path) {
   });
 }
 
-/** A text with all its times moved by whole seconds. */
-export function moved(text, byMs) {
-  return text.replace(TIME, (time) => writtenLike(time, new Date(parse(time) + byMs)));
+/** Shifts all timestamps in a text by whole seconds. */
+export function shiftTimes(text, byMs) {
+  return text.replace(TIME, (time) => formatLike(time, new Date(parse(time) + byMs)));
 }
 
-export function textOf(lines) {
+export function joinLines(lines) {
   return lines.map(({ text }) => text).join('');
 }
 
@@ -28,11 +28,11 @@ function parse(time) {
   return Date.parse(`${time.replace('T', ' ')} GMT`);
 }
 
-function writtenLike(time, date) {
+function formatLike(time, date) {
   if (!time.includes(':')) return String(date.getTime() / 1000);
   if (time[2] === ' ') return date.toUTCString().slice(5, 25);
   return date.toISOString().slice(0, 19).replaceAll('-', time[4]).replace('T', time[10]);
 }
 
-/** A time that names its zone. */
+/** A timestamp with a time zone. */
 export const ZONE = /:\d\d(?:[.,]\d+)?(?:Z| UTC| ?[+-]\d\d:?\d\d)|"(?:time|ts)":\d{10}/;

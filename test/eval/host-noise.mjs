@@ -1,8 +1,8 @@
-// What the programs of an ordinary Linux machine write beside its server, for wrap.mjs. The lines are written after those
-// of Debian and Ubuntu; they come far more often than there, so that a recording of a minute holds them all.
+// Background log lines of an ordinary Linux host, for wrap.mjs. They are modeled on Debian and Ubuntu, but are far more
+// frequent, so that a recording of one minute contains them all.
 
-/** Every so many seconds, these lines; `#` stands for a number that changes each time. */
-const HABITS = [
+/** Pairs of a period in seconds and the lines logged each period. `#` stands for a number that changes. */
+const PERIODIC_LINES = [
   [5, ['metrics-agent[412]: pushed # series']],
   [
     7,
@@ -79,25 +79,25 @@ const HABITS = [
   ],
 ];
 
-/** The lines of a machine after one time and up to another, in ms; no two machines keep step. */
-export function machineBetween(host, afterMs, untilMs = afterMs) {
-  const phase = [...host].reduce((sum, sign) => sum * 7 + sign.charCodeAt(0), 0) % 1_000;
+/** A host's syslog lines in (afterMs, untilMs]. Each host has its own phase. */
+export function syslogNoise(host, afterMs, untilMs = afterMs) {
+  const phase = [...host].reduce((sum, char) => sum * 7 + char.charCodeAt(0), 0) % 1_000;
   const lines = [];
   for (let second = Math.floor(afterMs / 1_000) + 1; second * 1_000 <= untilMs; second++) {
     const head = `${new Date(second * 1_000).toISOString().replace('Z', '+00:00')} ${host}`;
-    for (const [everyS, said] of HABITS)
-      if ((second + phase) % everyS === 0)
-        lines.push(...said.map((text) => `${head} ${text.replaceAll('#', 1_000 + (second % 9_000))}`));
+    for (const [periodS, messages] of PERIODIC_LINES)
+      if ((second + phase) % periodS === 0)
+        lines.push(...messages.map((text) => `${head} ${text.replaceAll('#', 1_000 + (second % 9_000))}`));
   }
   return lines;
 }
 
-const AGENT_MS = 4_000;
+const AGENT_PERIOD_MS = 4_000;
 
-/** The same of an agent that has a log of its own. */
-export function agentBetween(host, afterMs, untilMs = afterMs) {
+/** The lines of a log shipping agent in (afterMs, untilMs]. */
+export function agentNoise(host, afterMs, untilMs = afterMs) {
   const lines = [];
-  for (let ms = afterMs - (afterMs % AGENT_MS) + AGENT_MS; ms <= untilMs; ms += AGENT_MS)
+  for (let ms = afterMs - (afterMs % AGENT_PERIOD_MS) + AGENT_PERIOD_MS; ms <= untilMs; ms += AGENT_PERIOD_MS)
     lines.push(`${new Date(ms).toISOString()} INFO shipped ${200 + (ms % 17)} lines of ${host}`);
   return lines;
 }

@@ -1,5 +1,6 @@
-// Analyses incidents in processes of their own, one a core, so that the vocabulary can be cut before it is first used.
-// A child process is sent { jobs: [{ incident, variant }], leaveOut: [systems] } and replies with the answer of each job.
+// Analyzes incidents in child processes, one per core, so that signatures can be removed from the catalog before they
+// are compiled. A child receives { jobs: [{ incident, variant }], leaveOut: [systems] } and replies with one answer per
+// job.
 
 import { fork } from 'node:child_process';
 import { cpSync, linkSync, mkdirSync, mkdtempSync, rmSync } from 'node:fs';
@@ -7,24 +8,24 @@ import { availableParallelism, tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 
-/** Fewer jobs than these take less time than another process takes to start. */
-const JOBS_A_PROCESS = 20;
-/** Most of what an analysis makes ends with it: room for that saves a fifth of the time of thousands. */
+/** Fewer jobs than this finish faster than another process starts. */
+const MIN_JOBS_PER_PROCESS = 20;
+/** Most objects of an analysis are short-lived. A larger young generation saves a fifth of the time of a long batch. */
 const YOUNG_GENERATION = ['--min-semi-space-size=64', '--max-semi-space-size=64'];
 
 /**
  * The answer of each job, in order: `{ findings, alternatives }`. A finding is `{ pattern, severity, confidence, role,
  * culprits, start, end, isOver, occurrences, title, features }`; the alternatives are the answer's `ruled_out`.
- * The catalogue's phrases for the systems in `leaveOut` are removed first.
+ * The catalog's phrases for the systems in `leaveOut` are removed first.
  */
-export async function analyse(jobs, leaveOut = []) {
-  const count = Math.min(availableParallelism(), Math.ceil(jobs.length / JOBS_A_PROCESS));
-  const shares = Array.from({ length: count }, (_, share) => jobs.filter((_, i) => i % count === share));
-  const answers = await Promise.all(shares.map((share) => inChild({ jobs: share, leaveOut })));
+export async function analyzeJobs(jobs, leaveOut = []) {
+  const count = Math.min(availableParallelism(), Math.ceil(jobs.length / MIN_JOBS_PER_PROCESS));
+  const batches = Array.from({ length: count }, (_, batch) => jobs.filter((_, i) => i % count === batch));
+  const answers = await Promise.all(batches.map((batch) => runInChild({ jobs: batch, leaveOut })));
   return jobs.map((_, i) => answers[i % count][Math.floor(i / count)]);
 }
 
-function inChild(request) {
+function runInChild(request) {
   const child = fork(fileURLToPath(import.meta.url), { execArgv: YOUNG_GENERATION });
   return new Promise((resolve, reject) => {
     child.once('message', resolve);
@@ -39,7 +40,7 @@ async function work({ jobs, leaveOut }) {
   tuneEngine();
   const { loadCatalogue } = await import('../../dist/patterns/load-catalogue.js');
   const { analyzeLogs } = await import('../../dist/analysis/analyze-logs.js');
-  forget(loadCatalogue(), leaveOut);
+  removeSignatures(loadCatalogue(), leaveOut);
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-'));
   const answers = [];
   try {
@@ -51,11 +52,11 @@ async function work({ jobs, leaveOut }) {
         maxFindings: 10,
         detail: 'concise',
         maxBytes: 16_384,
-        // `untilMs` stands for a log that ends there, so nothing beyond it is read.
+        // `untilMs` simulates logs that end there, so no context is read beyond it.
         aroundMs: 0,
         ...(variant.untilMs !== undefined && { untilMs: variant.untilMs }),
       };
-      answers.push(await answerOf(analyzeLogs, request, folder, incident.name));
+      answers.push(await analyzeOne(analyzeLogs, request, folder, incident.name));
       rmSync(logs, { recursive: true });
     }
   } finally {
@@ -64,11 +65,11 @@ async function work({ jobs, leaveOut }) {
   process.send(answers, () => process.exit(0));
 }
 
-function forget(catalogue, systems) {
+function removeSignatures(catalogue, systems) {
   for (const { phrases } of catalogue.signals.values()) for (const system of systems) delete phrases[system];
 }
 
-async function answerOf(analyzeLogs, request, baseFolder, name) {
+async function analyzeOne(analyzeLogs, request, baseFolder, name) {
   try {
     const { analysis, ranking } = await analyzeLogs(request, { baseFolder });
     const findings = analysis.findings.map(
@@ -91,7 +92,7 @@ async function answerOf(analyzeLogs, request, baseFolder, name) {
     );
     return { findings, alternatives: analysis.ruled_out ?? [] };
   } catch (error) {
-    // Too little is left of a log: nothing is found.
+    // The variant has too little log text left to analyze.
     if (error instanceof Error && error.name === 'UserError') return { findings: [], alternatives: [] };
     throw new Error(`the analysis of ${name} failed`, { cause: error });
   }
