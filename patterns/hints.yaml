@@ -499,17 +499,9 @@
   says: [Stopped]
   silent: [stopwatch reset]
 
-# Only beside a duration as long as the silence before the record: see tell-lost-time.ts.
-- signal: pause-noted
-  words:
-    - [timer, timers, tick, ticks, loop, watchdog, heartbeat, keepalive, scheduled, slept, sleep, woke, wakeup, jumped, delay,
-       late, overdue, inactive, stall*, paused, suspended, frozen, no event, no events]
-  says: [the main loop overran by 21.3 s]
-  silent: [the export was written in 21.3 s]
-
-# Only as a log's new words after a silence: see with-hinted-starts.ts. What a process does but once, a step to each entry:
-# it says what it is, that it starts, makes its parts ready, takes its ports, is up, and reads its settings. A part that is
-# started anew takes one or two of these steps, however many lines it writes.
+# These count only in a rare template after a gap in the log. Each entry is one startup step: logging the version,
+# announcing the start, initializing components, binding ports, becoming ready, reading the configuration.
+# A restarted component shows only one or two of these steps, however many lines it logs.
 - signal: process-started
   words:
     - [version, versions, build info, build context, built with, built on, built by, copyright, welcome, argv, command line]
@@ -548,10 +540,3 @@
     - [load, loading, loaded, read, reading, parsing, parsed, using, initial, values, recognized]
   says: [Loading configuration...]
   silent: [configuration was sent to db2]
-
-# The same, of what a process also does in the middle of its life.
-- signal: process-ready
-  words:
-    - [start, starting, started, ready, running, opening, opened, created, loading, loaded, recovering, enabled, disabled, using]
-  says: [relayd started a compaction]
-  silent: [relayd sent 4 blocks]

@@ -6,7 +6,7 @@ import type { TemplateStats } from '../facts/template-stats.ts';
 import { isProblem } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { PROBLEM, START_KEYWORD, TIMER_DELAY, WEAK_START_KEYWORD } from '../scan/excerpts.ts';
+import { PROBLEM, START_KEYWORD } from '../scan/excerpts.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { stripExceptionClass } from '../scan/record-template.ts';
 import { longestDurationMs } from '../signals/captures.ts';
@@ -34,7 +34,7 @@ const MAX_RECORDS = 2_000;
 
 /**
  * Matches keywords in the records that no phrase explains, rarest templates first and up to a limit. Other warnings and
- * errors become `PROBLEM`, long timer durations `TIME_TOLD`, and startup words `START_TOLD` or `START_LIKE`.
+ * errors become `PROBLEM` and startup words `START_KEYWORD`.
  */
 export function keywordExcerpts(
   collectors: ReadonlyMap<Node, FactCollector>,
@@ -194,15 +194,8 @@ function thrownWords({ fields }: RecordData): string {
 /** A signal that the keywords of a line suggest. */
 type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
 
-/** Shorter durations occur in normal operation. */
-const MIN_DURATION_MS = 5_000;
-/** Its keywords count only with a duration. */
-const TIMER_SIGNAL = 'pause-noted';
-/** Their keywords count only in a rare template, and only after a gap in the log. */
-const START_SIGNALS = new Map([
-  ['process-started', START_KEYWORD],
-  ['process-ready', WEAK_START_KEYWORD],
-]);
+/** Its keywords count only in a rare template, and only after a gap in the log. */
+const START_SIGNAL = 'process-started';
 const MAX_START_RECORDS = 40;
 /** Its match carries the duration, because a longer wait is stronger evidence. */
 const LOCK_SIGNAL = 'lock-wait';
@@ -216,10 +209,9 @@ function keywordMatcher(
   matcher: SignalMatcher,
 ): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
   const hintIn = hintMatcher(
-    hints.filter(({ signal }) => signal !== TIMER_SIGNAL && !START_SIGNALS.has(signal)),
+    hints.filter(({ signal }) => signal !== START_SIGNAL),
   );
-  const startIn = hintMatcher(hints.filter(({ signal }) => START_SIGNALS.has(signal)));
-  const timerIn = hintMatcher(hints.filter(({ signal }) => signal === TIMER_SIGNAL));
+  const startIn = hintMatcher(hints.filter(({ signal }) => signal === START_SIGNAL));
   return (words, line, { level, count }) => {
     const hinted = hintIn(words)?.signal;
     const isValid = hinted !== undefined && ![words, line].some((text) => matcher.rulesOut(hinted, text));
@@ -227,12 +219,10 @@ function keywordMatcher(
     // Some programs log their startup as a warning, so that it appears at any log level.
     const mayBeStart = !isProblem(level) || (level === 'warn' && !isValid);
     const hint = count <= MAX_START_RECORDS && mayBeStart ? startIn(words) : undefined;
-    const start = hint && START_SIGNALS.get(hint.signal);
-    const ms = longestDurationMs(words) ?? 0;
+    const attrs = signal === LOCK_SIGNAL ? { ms: longestDurationMs(words) ?? 0 } : {};
     return [
-      ...(signal === undefined ? [] : [{ signal, attrs: signal === LOCK_SIGNAL ? { ms } : {} }]),
-      ...(ms < MIN_DURATION_MS || !timerIn(words) ? [] : [{ signal: TIMER_DELAY, attrs: { ms } }]),
-      ...(start === undefined ? [] : [{ signal: start, attrs: {}, step: hint && hints.indexOf(hint) }]),
+      ...(signal === undefined ? [] : [{ signal, attrs }]),
+      ...(hint === undefined ? [] : [{ signal: START_KEYWORD, attrs: {}, step: hints.indexOf(hint) }]),
     ];
   };
 }

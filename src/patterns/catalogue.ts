@@ -5,21 +5,21 @@ import type { ProductsEntry } from './product-schema.ts';
 import type { SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
-/** What to look for: the words systems log, by signal type, the failure patterns, by slug, and the words people use. */
+/** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */
 export interface Catalogue {
   signals: ReadonlyMap<string, SignalEntry>;
-  /** What single words hint at where no phrase of a signal fits. */
+  /** Keyword heuristics for records that match no phrase. */
   hints: readonly HintEntry[];
   patterns: ReadonlyMap<string, PatternEntry>;
   words: WordsEntry;
   products: ProductsEntry;
-  /** What people write that is no failure. */
+  /** Descriptions that are not failures. */
   ordinary: readonly OrdinaryEntry[];
-  /** How the traits of a finding become its confidence; without it the strength that its rule states is taken. */
+  /** Maps a finding's features to its confidence. Without it, the score is used. */
   calibration?: Calibration | undefined;
 }
 
-/** The compiled catalogue, one JSON file. Its entries were checked when it was compiled, so start-up does not. */
+/** The catalog as one JSON file. It is validated at build time, not at startup. */
 interface CompiledCatalogue {
   format: typeof FORMAT;
   signals: SignalEntry[];
@@ -33,7 +33,7 @@ interface CompiledCatalogue {
 
 const FORMAT = 'dsdebug catalogue 3';
 
-/** Writes a catalogue as JSON text for `catalogueFromJson`. */
+/** Serializes a catalog for `catalogueFromJson`. */
 export function catalogueToJson(catalogue: Catalogue): string {
   const compiled: CompiledCatalogue = {
     format: FORMAT,
@@ -48,7 +48,7 @@ export function catalogueToJson(catalogue: Catalogue): string {
   return JSON.stringify(compiled);
 }
 
-/** Reads what `catalogueToJson` wrote. @throws Error where it is something else */
+/** Parses the output of `catalogueToJson`. @throws Error for any other input */
 export function catalogueFromJson(json: string): Catalogue {
   const compiled: unknown = JSON.parse(json);
   if (!isCompiledCatalogue(compiled)) {

@@ -1,4 +1,4 @@
-/** The folders of the catalogue, each with the failure patterns of one area; what `check` names. */
+/** The folders of the catalog, one per area of failure. They are also the values of the `check` argument. */
 export const CATEGORIES = [
   'consensus',
   'message-ordering',

@@ -1,6 +1,6 @@
 import type { Catalogue } from './catalogue.ts';
 
-/** One line for each signal or pattern that a failure pattern or a hint names and the catalogue does not have. */
+/** One problem for each reference from a pattern or hint to a signal or pattern that does not exist. */
 export function checkReferences(catalogue: Catalogue): string[] {
   const problems = catalogue.hints.flatMap(({ signal }, index) =>
     catalogue.signals.has(signal)

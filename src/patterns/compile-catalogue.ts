@@ -5,8 +5,8 @@ import { checkReferences } from './check-references.ts';
 import { CatalogueError, readCatalogue } from './read-catalogue.ts';
 
 /**
- * Reads and checks the catalogue in a folder and writes it to one JSON file.
- * @throws CatalogueError with all problems; nothing is written then
+ * Validates the catalog in a folder and writes it to one JSON file.
+ * @throws CatalogueError with all problems, without writing anything
  */
 export function compileCatalogue(folder: string, target: string): void {
   const catalogue = readCatalogue(folder);

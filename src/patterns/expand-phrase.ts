@@ -1,11 +1,11 @@
-/** `{a|b c|d}`: texts one of which stands there. */
+/** Alternatives: `{a|b c|d}`. */
 const CHOICE = /\{([^{}|]+(?:\|[^{}|]+)+)\}/;
-/** One phrase that stands for more is surely a mistake. */
+/** A larger expansion is almost certainly a mistake. */
 export const MAX_EXPANSION = 400;
 
 /**
- * The phrases that one with choices stands for: `{no|lost} {leader|primary}` stands for four.
- * Braces without a bar mean themselves. Past `MAX_EXPANSION` the rest is left out.
+ * Expands the alternatives in a phrase: `{no|lost} {leader|primary}` gives four phrases. Braces without a bar are
+ * literal. Expansion stops past `MAX_EXPANSION`.
  */
 export function expandPhrase(source: string): string[] {
   let phrases = [source];
@@ -13,7 +13,7 @@ export function expandPhrase(source: string): string[] {
     const choice = CHOICE.exec(phrases[0] ?? '');
     if (choice === null || phrases.length > MAX_EXPANSION) return phrases;
     const texts = (choice[1] ?? '').split('|');
-    // All phrases hold the same choices from here on, but not at the same place.
+    // All phrases have the same remaining choices, but at different positions.
     phrases = phrases.flatMap((phrase) => texts.map((text) => phrase.replace(choice[0], () => text)));
   }
 }

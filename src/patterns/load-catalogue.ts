@@ -6,14 +6,14 @@ export type { Catalogue } from './catalogue.ts';
 
 const compiled = new URL('../catalogue.json', import.meta.url);
 const sources = new URL('../../patterns', import.meta.url);
-/** Only a run from the sources needs YAML; a built program starts without its parser. */
+/** Only a run from source needs the YAML parser. The built program starts without it. */
 const fromSources = existsSync(compiled) ? undefined : await import('./read-catalogue.ts');
 
 let loaded: Catalogue | undefined;
 
 /**
- * The catalogue that the program was built with, or, in a run from the sources, the one in `/patterns`. Read once.
- * @throws CatalogueError where a source file is malformed
+ * The compiled catalog or, in a run from source, the one in `/patterns`. It is read once.
+ * @throws CatalogueError if a source file is malformed
  */
 export function loadCatalogue(): Catalogue {
   loaded ??=

@@ -1,10 +1,13 @@
 /**
- * What a phrase can read out of a record:
- * `ms` a duration with or without unit, in milliseconds (`2.5s`, `1m2s`, `120µs`, `PT30S`, `250`);
- * `s` a bare number of seconds; `bytes` a size with or without unit; `n` a number; `term` an integer, `0x` too;
- * `peer` a host, host:port, URL, id or name, quoted or not; `word` a name without `:` and `/`;
- * `any` a run without white space, of which nothing is kept.
- * Right after a gap, `ms` and `bytes` need a unit.
+ * The captures of a phrase. Directly after a gap, `ms` and `bytes` need a unit.
+ * - `ms`: a duration in milliseconds, with or without a unit (`2.5s`, `1m2s`, `120µs`, `PT30S`, `250`)
+ * - `s`: a bare number of seconds
+ * - `bytes`: a size, with or without a unit
+ * - `n`: a number
+ * - `term`: an integer, decimal or `0x`
+ * - `peer`: a host, host:port, URL, ID or name, optionally quoted
+ * - `word`: a name without `:` or `/`
+ * - `any`: text without white space, which is discarded
  */
 const CAPTURES = ['ms', 's', 'bytes', 'n', 'term', 'peer', 'word', 'any'] as const;
 export type CaptureName = (typeof CAPTURES)[number];
@@ -15,49 +18,48 @@ type PhrasePart = { kind: 'text'; text: string } | { kind: 'capture'; capture: C
 /** Parts that follow each other directly. */
 interface PhraseSegment {
   parts: PhrasePart[];
-  /** A word must begin where the segment begins (where that is a letter or digit). */
+  /** Requires a word boundary at the start, if the segment starts with a letter or digit. */
   wordStart: boolean;
-  /** A word must end where the segment ends (where that is a letter or digit). */
+  /** Requires a word boundary at the end, if the segment ends with a letter or digit. */
   wordEnd: boolean;
 }
 
-/** A phrase of the catalogue: segments with gaps of up to 80 characters between them. */
+/** A parsed phrase: segments with gaps of up to 80 characters between them. */
 export interface Phrase {
   source: string;
   segments: PhraseSegment[];
 }
 
-/** A phrase that breaks the grammar; the message quotes it and says what was expected. */
+/** A syntax error in a phrase. The message quotes the phrase and says what was expected. */
 export class PhraseError extends Error {
   override readonly name = 'PhraseError';
 }
 
-/** The shortest text that may stand for a whole phrase; shorter ones would be candidates on most lines. */
+/** The minimum length of a phrase's longest literal. A shorter anchor would occur in most lines. */
 const MIN_ANCHOR_CHARS = 3;
 
-/** Characters that mean themselves wherever they stand. */
+/** Characters that are always literal. */
 const PLAIN = /[^\\.<]+/y;
 const ALL_PLAIN = /^[^\\.<]+$/;
 
 /**
- * Reads one phrase of the catalogue's vocabulary:
- * text is literal and case-insensitive, a space stands for any white space, `...` for up to 80 characters,
- * `<name>` captures; a backslash makes the next character literal. White space beside `...` belongs to the gap
- * and asks for a word boundary there.
+ * Parses one phrase. Text is literal and case-insensitive, a space matches any white space, `...` matches up to 80
+ * characters, `<name>` captures, and a backslash escapes the next character. White space next to `...` belongs to
+ * the gap and requires a word boundary there.
  * @throws PhraseError
  */
 export function parsePhrase(source: string): Phrase {
-  const segments = ALL_PLAIN.test(source) ? [segmentOf(source)] : segmentsOf(source);
+  const segments = ALL_PLAIN.test(source) ? [literalSegment(source)] : parseSegments(source);
   check(source, segments);
   return { source, segments };
 }
 
-/** Most phrases are no more than one text. */
-function segmentOf(text: string): PhraseSegment {
+/** Most phrases are a single literal. */
+function literalSegment(text: string): PhraseSegment {
   return { parts: [{ kind: 'text', text: canonicalText(text) }], wordStart: true, wordEnd: true };
 }
 
-function segmentsOf(source: string): PhraseSegment[] {
+function parseSegments(source: string): PhraseSegment[] {
   const segments: PhraseSegment[] = [{ parts: [], wordStart: true, wordEnd: true }];
   let text = '';
   let i = 0;

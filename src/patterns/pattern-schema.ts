@@ -4,26 +4,26 @@ import { slug } from './signal-schema.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
 const texts = z.array(text).default([]);
-/** Observations stand each by itself: what goes on from the one before cannot be looked for. */
+/** Each observation is checked separately, so none may continue the previous one. */
 const observation = text.refine(
   (each) => !/^(?:or|and)\s/i.test(each),
   'must be a complete observation, not a continuation of the previous one',
 );
-const ofNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
-const atLeast = <Item extends z.ZodType>(least: number, item: Item) =>
-  z.array(item).min(least, `needs at least ${least}`);
+const textWithNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
+const atLeast = <Item extends z.ZodType>(minimum: number, item: Item) =>
+  z.array(item).min(minimum, `needs at minimum ${minimum}`);
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
 
 const reason = z.strictObject({
   signal: slug.describe('A signal that a record of the fault also matches'),
   mostly: z.boolean().default(false).describe('One such record is not enough: most must match'),
   title: text.describe('Title of the finding; <title> is the default title, <node> the nodes at fault'),
-  advice: z.tuple([ofNode], text).describe('Replaces the default advice, during the fault and after it'),
-  over: ofNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
+  advice: z.tuple([textWithNode], text).describe('Replaces the default advice, during the fault and after it'),
+  over: textWithNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
   verify: z.tuple([text, text]).optional().describe('Replaces the default verification steps'),
 });
 
-/** One way in which a failure comes about, with what to do about it. */
+/** One cause of a failure, with its remediation. */
 export type Reason = z.infer<typeof reason>;
 
 const templates = z.union([text, z.array(text).min(1)]);
@@ -63,15 +63,15 @@ const caseText = {
     .describe('Where it was reported; a case without a source was written for the test')
     .optional(),
 };
-const saysSomething = (each: { symptoms?: string | undefined; logs?: string | undefined }): boolean =>
+const hasText = (each: { symptoms?: string | undefined; logs?: string | undefined }): boolean =>
   each.symptoms !== undefined || each.logs !== undefined;
 const needsText = 'needs symptoms or logs';
-const matchCase = z.strictObject(caseText).refine(saysSomething, needsText);
+const matchCase = z.strictObject(caseText).refine(hasText, needsText);
 const confusableCase = z
   .strictObject({ ...caseText, expect: slug.describe('The pattern that must rank higher') })
-  .refine(saysSomething, needsText);
+  .refine(hasText, needsText);
 
-/** A failure pattern as its file states it. */
+/** The content of a failure pattern's file. */
 export const patternFile = z
   .strictObject({
     id: slug.describe('Must equal the file name'),
@@ -110,10 +110,10 @@ export const patternFile = z
     mitigations: atLeast(3, text).describe('What to do, in this order'),
     advice: z
       .strictObject({
-        lasting: ofNode
+        lasting: textWithNode
           .refine((each) => !each.includes('<time>'), 'must not contain <time>: not every log has timestamps')
           .describe('Replaces the first mitigation while the fault is ongoing'),
-        over: z.tuple([ofNode], text).describe('What to do after it has ended; <time> is when it began'),
+        over: z.tuple([textWithNode], text).describe('What to do after it has ended; <time> is when it began'),
       })
       .optional()
       .describe('Advice for a finding in logs; <node> is the nodes at fault'),
@@ -143,7 +143,7 @@ export const patternFile = z
   })
   .describe('A failure pattern');
 
-/** A failure pattern with the category that its folder gives it. */
+/** A failure pattern with the category of its folder. */
 const patternEntry = patternFile.extend({ category: z.enum(CATEGORIES) });
 
 export type PatternEntry = z.infer<typeof patternEntry>;

@@ -12,7 +12,7 @@ import { readYaml } from './read-yaml.ts';
 import { type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
 
-/** Files of the catalogue that cannot be used; the message has one line for each problem. */
+/** An invalid catalog. The message has one line per problem. */
 export class CatalogueError extends Error {
   override readonly name = 'CatalogueError';
   readonly problems: readonly string[];
@@ -66,14 +66,14 @@ function readOne<T extends z.ZodType>(
 
 function readSignals(folder: string, problems: string[]): Map<string, SignalEntry> {
   const signals = new Map<string, SignalEntry>();
-  const homes = new Map<string, string>();
+  const definedIn = new Map<string, string>();
   for (const file of yamlFiles(join(folder, 'signals'))) {
     const name = `signals/${file}`;
     const entries = readYaml(signalFile, name, readFileSync(join(folder, name), 'utf8'), problems) ?? [];
     for (const entry of entries) {
-      const home = homes.get(entry.signal);
-      if (home !== undefined) problems.push(`${name}: signal ${entry.signal} is already defined in ${home}`);
-      homes.set(entry.signal, name);
+      const earlier = definedIn.get(entry.signal);
+      if (earlier !== undefined) problems.push(`${name}: signal ${entry.signal} is already defined in ${earlier}`);
+      definedIn.set(entry.signal, name);
       signals.set(entry.signal, entry);
     }
   }

@@ -2,10 +2,10 @@ import { LineCounter, parseDocument } from 'yaml';
 import type * as z from 'zod';
 
 /**
- * Reads YAML text and checks it against a schema.
- * @param name how the file is called in problems
- * @param problems gets one line for each thing that is wrong: file, line, place, what was expected
- * @returns the content, or undefined where there were problems
+ * Parses YAML text and validates it against a schema.
+ * @param name the file name to use in problems
+ * @param problems receives one line per problem: file, line, path and what was expected
+ * @returns the content, or undefined if there were problems
  */
 export function readYaml<T extends z.ZodType>(
   schema: T,
@@ -23,7 +23,7 @@ export function readYaml<T extends z.ZodType>(
   if (checked.success) return checked.data;
   for (const issue of checked.error.issues) {
     const line = lines.linePos(offsetOf(document, issue.path)).line;
-    problems.push(`${name}:${line}: ${placeOf(document, issue.path)}${describe(issue)}`);
+    problems.push(`${name}:${line}: ${describePath(document, issue.path)}${describe(issue)}`);
   }
   return undefined;
 }
@@ -31,7 +31,7 @@ export function readYaml<T extends z.ZodType>(
 type Document = ReturnType<typeof parseDocument>;
 type Path = readonly PropertyKey[];
 
-/** Where the deepest existing node of the path starts. */
+/** The offset of the deepest node on the path that exists. */
 function offsetOf(document: Document, path: Path): number {
   for (let length = path.length; length > 0; length--) {
     const node = document.getIn(path.slice(0, length), true);
@@ -44,7 +44,7 @@ function offsetOf(document: Document, path: Path): number {
 }
 
 /** `entry 3 (peer-unreachable), phrases.any[2] ` */
-function placeOf(document: Document, path: Path): string {
+function describePath(document: Document, path: Path): string {
   const [first, ...rest] = path;
   const keys = typeof first === 'number' ? rest : path;
   let place = '';

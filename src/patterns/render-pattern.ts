@@ -1,16 +1,15 @@
 import { counted } from '../logs/plural.ts';
 import type { PatternEntry, Reason } from './pattern-schema.ts';
 
-/** A person needs no more wordings of the same complaint than these. */
 const MAX_SYMPTOMS = 20;
 
-/** A failure pattern as Markdown, in the order in which a person in trouble needs it. */
+/** Renders a failure pattern as Markdown, in the order needed during an incident. */
 export function renderPattern(entry: PatternEntry): string {
   const parts = [
     `# ${entry.title}`,
     `${entry.id} (${entry.category}), ${entry.severity} as a root cause${entry.aliases.length > 0 ? `; also called ${entry.aliases.join(', ')}` : ''}`,
     entry.summary,
-    list('Symptoms', firstOf(entry.symptoms)),
+    list('Symptoms', limitSymptoms(entry.symptoms)),
     list(
       'Signals in logs',
       entry.signals.map(({ signal, from }) => `${signal}${from === 'any' ? '' : ` (from the ${from})`}`),
@@ -46,7 +45,7 @@ function adviceFor({ signal, advice }: Reason): string {
   return `${signal}: ${advice.join('; ').replaceAll('<node>', 'the node')}`;
 }
 
-function firstOf(symptoms: readonly string[]): string[] {
+function limitSymptoms(symptoms: readonly string[]): string[] {
   const more = symptoms.length - MAX_SYMPTOMS;
   return [...symptoms.slice(0, MAX_SYMPTOMS), ...(more > 0 ? [`and ${counted(more, 'more phrasing')}`] : [])];
 }

@@ -13,14 +13,14 @@ export const slug = z
 const text = z.string().trim().min(1, 'must not be empty');
 
 const phrase = z.string().superRefine((source, context) => {
-  const meant = expandPhrase(source);
-  if (meant.length > MAX_EXPANSION)
+  const expanded = expandPhrase(source);
+  if (expanded.length > MAX_EXPANSION)
     context.addIssue({
       code: 'custom',
       message: `phrase "${source}" expands to more than ${MAX_EXPANSION} phrases`,
     });
   try {
-    for (const each of meant) parsePhrase(each);
+    for (const each of expanded) parsePhrase(each);
   } catch (error) {
     if (!(error instanceof PhraseError)) throw error;
     context.addIssue({ code: 'custom', message: error.message });
@@ -29,7 +29,7 @@ const phrase = z.string().superRefine((source, context) => {
 
 const phrases = z.array(phrase).min(1, 'needs at least one phrase').transform(expandAll);
 
-/** A kind of fact that log lines state, and the wording by which systems state it. */
+/** An event that logs report, and the phrases that systems use for it. */
 const signalEntry = z
   .strictObject({
     signal: slug.describe('Name of the signal, unique across all files'),

@@ -24,12 +24,8 @@ export const CRASH_REPORT = 'crash-report';
 /** A warning or error that matches no signal of the catalog. */
 export const PROBLEM = 'problem';
 
-export const TIMER_DELAY = 'time-told';
-
 /** Keywords that a process rarely logs except at startup. */
 export const START_KEYWORD = 'start-told';
-/** Keywords that a process logs at startup and at other times too. */
-export const WEAK_START_KEYWORD = 'start-like';
 
 /** Whether a signal is derived from the structure of a log instead of its text. */
 export function isStructuralSignal(signal: string): boolean {
