@@ -208,9 +208,7 @@ function keywordMatcher(
   hints: Catalogue['hints'],
   matcher: SignalMatcher,
 ): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
-  const hintIn = hintMatcher(
-    hints.filter(({ signal }) => signal !== START_SIGNAL),
-  );
+  const hintIn = hintMatcher(hints.filter(({ signal }) => signal !== START_SIGNAL));
   const startIn = hintMatcher(hints.filter(({ signal }) => signal === START_SIGNAL));
   return (words, line, { level, count }) => {
     const hinted = hintIn(words)?.signal;

@@ -1,8 +1,7 @@
 import type { Calibration } from './calibration-schema.ts';
-import type { HintEntry } from './hint-schema.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import type { ProductsEntry } from './product-schema.ts';
-import type { SignalEntry } from './signal-schema.ts';
+import type { HintEntry, SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
 /** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */

@@ -1,8 +1,7 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { catalogueToJson } from './catalogue.ts';
-import { checkReferences } from './check-references.ts';
-import { CatalogueError, readCatalogue } from './read-catalogue.ts';
+import { CatalogueError, checkReferences, readCatalogue } from './read-catalogue.ts';
 
 /**
  * Validates the catalog in a folder and writes it to one JSON file.

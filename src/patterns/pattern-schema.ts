@@ -18,7 +18,9 @@ const reason = z.strictObject({
   signal: slug.describe('A signal that a record of the fault also matches'),
   mostly: z.boolean().default(false).describe('One such record is not enough: most must match'),
   title: text.describe('Title of the finding; <title> is the default title, <node> the nodes at fault'),
-  advice: z.tuple([textWithNode], text).describe('Replaces the default advice, during the fault and after it'),
+  advice: z
+    .tuple([textWithNode], text)
+    .describe('Replaces the default advice, during the fault and after it'),
   over: textWithNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
   verify: z.tuple([text, text]).optional().describe('Replaces the default verification steps'),
 });
@@ -113,7 +115,9 @@ export const patternFile = z
         lasting: textWithNode
           .refine((each) => !each.includes('<time>'), 'must not contain <time>: not every log has timestamps')
           .describe('Replaces the first mitigation while the fault is ongoing'),
-        over: z.tuple([textWithNode], text).describe('What to do after it has ended; <time> is when it began'),
+        over: z
+          .tuple([textWithNode], text)
+          .describe('What to do after it has ended; <time> is when it began'),
       })
       .optional()
       .describe('Advice for a finding in logs; <node> is the nodes at fault'),

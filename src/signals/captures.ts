@@ -1,5 +1,5 @@
 import { allMatches } from '../logs/text-search.ts';
-import type { CaptureName } from '../patterns/parse-phrase.ts';
+import type { CaptureName } from '../patterns/phrase.ts';
 import { isAlphanumeric } from './canonical-line.ts';
 
 export interface CaptureValue extends Quantity {

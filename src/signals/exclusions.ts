@@ -1,4 +1,4 @@
-import type { Phrase } from '../patterns/parse-phrase.ts';
+import type { Phrase } from '../patterns/phrase.ts';
 
 /**
  * Endings of countable things: `timeouts`, `dropped`, `queue full`. After other words a zero is a value: `lost

@@ -1,4 +1,4 @@
-import { type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
+import { type Phrase, parsePhrase } from '../patterns/phrase.ts';
 import type { SignalEntry } from '../patterns/signal-schema.ts';
 import { CanonicalLine } from './canonical-line.ts';
 import { compilePhrase, PhraseFinder } from './phrase-finder.ts';

@@ -1,4 +1,4 @@
-import type { HintEntry } from '../patterns/hint-schema.ts';
+import type { HintEntry } from '../patterns/signal-schema.ts';
 
 const MAX_CHARS = 400;
 /** A word that a zero or false value negates: `failed=0`, `0 errors`, `"lost":false`. */

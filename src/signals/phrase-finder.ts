@@ -1,4 +1,4 @@
-import type { CaptureName, Phrase } from '../patterns/parse-phrase.ts';
+import type { CaptureName, Phrase } from '../patterns/phrase.ts';
 import { type CanonicalLine, isAlphanumeric } from './canonical-line.ts';
 import { type CaptureValue, scanCapture } from './captures.ts';
 

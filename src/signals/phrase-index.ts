@@ -1,4 +1,4 @@
-import { parsePhrase } from '../patterns/parse-phrase.ts';
+import { parsePhrase } from '../patterns/phrase.ts';
 import type { CanonicalLine } from './canonical-line.ts';
 import { type CompiledPhrase, compilePhrase, type PhraseFinder } from './phrase-finder.ts';
 

@@ -2,7 +2,7 @@ import type { LogEvent } from '../logs/event.ts';
 import { isProblem } from '../logs/event.ts';
 import { isReplayed } from '../logs/formats/ceph.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
-import { type CaptureName, type Phrase, parsePhrase } from '../patterns/parse-phrase.ts';
+import { type CaptureName, type Phrase, parsePhrase } from '../patterns/phrase.ts';
 import { CanonicalLine } from './canonical-line.ts';
 import { isInPath, isNegated, isQuotedData, negatingZeros, quotedDataStart } from './exclusions.ts';
 import { PhraseFinder, phraseAnchor } from './phrase-finder.ts';

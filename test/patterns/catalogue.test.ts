@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { checkReferences } from '../../src/patterns/check-references.ts';
-import { readCatalogue } from '../../src/patterns/read-catalogue.ts';
+import { checkReferences, readCatalogue } from '../../src/patterns/read-catalogue.ts';
 import { explainMiss } from '../../src/signals/explain-miss.ts';
 import type { Rule } from '../../src/signals/phrase-index.ts';
 import { SignalMatcher } from '../../src/signals/signal-matcher.ts';

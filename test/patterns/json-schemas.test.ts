@@ -2,10 +2,9 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import * as z from 'zod';
 import { calibrationFile } from '../../src/patterns/calibration-schema.ts';
-import { hintsFile } from '../../src/patterns/hint-schema.ts';
 import { patternFile } from '../../src/patterns/pattern-schema.ts';
 import { productsFile } from '../../src/patterns/product-schema.ts';
-import { signalFile } from '../../src/patterns/signal-schema.ts';
+import { hintsFile, signalFile } from '../../src/patterns/signal-schema.ts';
 import { ordinaryFile, wordsFile } from '../../src/patterns/word-schema.ts';
 
 /** Editors check the YAML files against these. `npx vitest run test/patterns -u` regenerates them. */

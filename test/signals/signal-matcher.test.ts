@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { canonicalText } from '../../src/patterns/parse-phrase.ts';
+import { canonicalText } from '../../src/patterns/phrase.ts';
 import type { Rule } from '../../src/signals/phrase-index.ts';
 import type { SignalMatch } from '../../src/signals/signal.ts';
 import { expandErrorCode } from '../../src/signals/signal-matcher.ts';
