@@ -45,7 +45,7 @@ export interface StreamScan {
   /** The main server among them. Set when the pass is over. */
   server: KnownServer | undefined;
   /** For an extra server in a shared log: the key of that log's stream. */
-  carvedFrom: string | undefined;
+  parentKey: string | undefined;
   /** The facts of co-located processes, once the roles are known. `facts` then excludes them. */
   colocatedFacts: FactCollector | undefined;
   excerpts: ExcerptLog;
@@ -101,7 +101,7 @@ function newStreamScan(
     facts: new FactCollector(key, file, isLong),
     programs: new Programs(),
     server: undefined,
-    carvedFrom: undefined,
+    parentKey: undefined,
     colocatedFacts: undefined,
     excerpts: new ExcerptLog(),
     rates: new Map(),
@@ -295,8 +295,8 @@ export class StreamTable {
   substream({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
     const key = substreamKey(from, server);
     const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#isLong);
-    if (stream.carvedFrom === undefined) this.byKey.set(key, stream);
-    stream.carvedFrom = from;
+    if (stream.parentKey === undefined) this.byKey.set(key, stream);
+    stream.parentKey = from;
     return turnTo(stream, file);
   }
 

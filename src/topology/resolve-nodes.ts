@@ -110,14 +110,14 @@ function byNames(
   streams: readonly HintedStream[],
   emptyFiles: readonly string[] = [],
 ): Map<string, HintedStream[]> {
-  const groups = groupStreams(streams.filter(({ carvedFrom }) => carvedFrom === undefined));
+  const groups = groupStreams(streams.filter(({ parentKey }) => parentKey === undefined));
   const leads = groups.map((group) => group.lead);
   const names = underMachines(leads, displayNames(leads, emptyFiles));
   const byName = new Map<string, HintedStream[]>();
   for (const group of groups) {
     // Use the name as answers show it, so that a `nodes` filter accepts it.
     const name = cleanName(names.get(group.lead.key) ?? group.lead.key);
-    const carved = streams.filter(({ carvedFrom }) => group.members.some(({ key }) => key === carvedFrom));
+    const carved = streams.filter(({ parentKey }) => group.members.some(({ key }) => key === parentKey));
     byName.set(name, [...(byName.get(name) ?? []), ...group.members, ...carved]);
   }
   return byName;

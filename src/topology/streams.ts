@@ -30,7 +30,7 @@ export interface HintedStream extends Stream {
   /** The name of its log, if that has both the machine and the server. */
   calledAs?: string;
   /** The key of the stream that it was split from, if it is an additional server in that log. */
-  carvedFrom?: string | undefined;
+  parentKey?: string | undefined;
   /** Its signals, as keys. */
   rates?: ReadonlyMap<string, unknown>;
 }

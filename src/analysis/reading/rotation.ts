@@ -71,7 +71,7 @@ const MIN_UNCOVERED_MS = 1_000;
  * @param timings by file name
  */
 export function bridgeFileBorders(scan: LogScan, timings: ReadonlyMap<string, FileTiming>): void {
-  const streams = [...scan.streams.values()].filter(({ carvedFrom }) => carvedFrom === undefined);
+  const streams = [...scan.streams.values()].filter(({ parentKey }) => parentKey === undefined);
   const nodes = [...sharedNames(groupStreams(streams).map(({ lead }) => lead)).values()];
   if (nodes.length === 0) return;
   for (const node of nodes)
