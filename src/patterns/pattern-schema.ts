@@ -11,7 +11,7 @@ const observation = text.refine(
 );
 const textWithNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
 const atLeast = <Item extends z.ZodType>(minimum: number, item: Item) =>
-  z.array(item).min(minimum, `needs at minimum ${minimum}`);
+  z.array(item).min(minimum, `needs at least ${minimum}`);
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
 
 const reason = z.strictObject({

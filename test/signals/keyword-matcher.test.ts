@@ -24,12 +24,12 @@ describe('the words of a message', () => {
     ['db2: 3 failed', 'peer-unreachable'],
     ['db2: timeout after 5s', 'connection-timeout'],
     ['relayd ready.', 'process-started'],
-    ['relayd ready for the next job', 'process-ready'],
   ])('count in %s', (message, signal) => {
     expect(hintIn(message)).toBe(signal);
   });
 
   it.each([
+    'relayd ready for the next job',
     'download of db2 begins',
     'failover candidate is db2',
     'db2: Down -> Init',
