@@ -3,14 +3,14 @@ import { quantile } from '../statistics/quantile.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
 /**
- * Counts over time of which only the bins that hold something are kept, so that calm costs nothing: a week with a few
- * thousand records is told as finely as a minute. Where more than `maxBins` would be filled, the width doubles. The result
- * depends on the set of times alone; merging works in any order.
+ * A histogram over time that stores only non-empty bins, so a week with a few thousand records has the same
+ * resolution as a minute. The bin width doubles when more than `maxBins` would be filled. The result depends only
+ * on the set of times, so histograms merge in any order.
  */
 export class SparseBins {
   readonly #maxBins: number;
   #widthMs: number;
-  /** Number of each filled bin, floor(time / width), and the records in it and all before it. */
+  /** For each non-empty bin: its number, floor(time / width), and the cumulative count up to and including it. */
   #numbers: number[] = [];
   #totals: number[] = [];
   #isInOrder = true;
@@ -28,7 +28,7 @@ export class SparseBins {
   /** Counts `n` records at a time. */
   add(timeMs: number, n = 1): void {
     this.#append(Math.floor(timeMs / this.#widthMs), n);
-    // With room to spare, so that records out of order do not have all sorted each time.
+    // The slack avoids a full sort for every out-of-order record.
     if (this.#numbers.length > this.#maxBins * 1.25) this.#normalize();
   }
 
@@ -44,13 +44,16 @@ export class SparseBins {
       this.add((numbers[i] ?? 0) * other.#widthMs, countAt(other.#totals, i));
   }
 
-  /** Records between two times; bins at the edges count in proportion. */
+  /** The number of records between two times. Bins at the edges count in proportion. */
   countBetween(fromMs: number, toMs: number): number {
     this.#normalize();
     return toMs > fromMs ? this.#countBefore(toMs) - this.#countBefore(fromMs) : 0;
   }
 
-  /** Records in each of `most` stretches of `step` bins from that of a time on; the empty ones are left out. */
+  /**
+   * The counts of up to `maxWindows` windows of `step` bins, starting at the bin of `fromMs`. Empty windows are
+   * omitted.
+   */
   nonEmptyWindows(fromMs: number, step: number, maxWindows: number): number[] {
     const first = Math.floor(fromMs / this.widthMs);
     const counts: number[] = [];
@@ -85,7 +88,7 @@ export class SparseBins {
     return before + (countAt(this.#totals, i) * (timeMs - number * this.#widthMs)) / this.#widthMs;
   }
 
-  /** Place of the first filled bin whose number is at least that. */
+  /** The index of the first stored bin whose number is at least `number`. */
   #indexFrom(number: number): number {
     let low = 0;
     let high = this.#numbers.length;
@@ -102,7 +105,7 @@ export class SparseBins {
     while (this.#numbers.length > this.#maxBins) this.#rebuild(2);
   }
 
-  /** Puts the bins in order of time, each `times` as wide. */
+  /** Sorts the bins by time and makes them `times` as wide. */
   #rebuild(times: number): void {
     const numbers = this.#numbers;
     const totals = this.#totals;
@@ -121,42 +124,41 @@ function countAt(totals: readonly number[], i: number): number {
 }
 
 const BIN_MS = 250;
-/** A stream that writes without a break for a day is still told to the second. */
+/** Enough for one-second resolution on a stream that writes continuously for a day. */
 const MAX_BINS = 100_000;
 const MAX_PROBLEM_BINS = 4_096;
 
-/** Of logs with fewer records that bear a time, it is unknown when they were written. */
+/** The share of records that need a timestamp for the log's timing to be trusted. */
 const MIN_TIMED_SHARE = 1 / 2;
-/** A server may write its requests without times between records that have them. */
+/** With this many timestamps a lower share is enough: a server may mix untimed request lines with timed records. */
 const MANY_TIMED = 50;
 const MIN_TIMED_SHARE_OF_MANY = 0.2;
 
-/** Records of one stream over time: how many, how many warnings and errors, in bounded memory. */
+/** Counts the records, warnings and errors of one stream over time, in bounded memory. */
 export class Activity {
   readonly #bins = new SparseBins(BIN_MS, MAX_BINS);
   readonly #problems = new SparseBins(BIN_MS, MAX_PROBLEM_BINS);
-  /** Time of the first and last record in the order of time; undefined before the first. */
+  /** The earliest and latest timestamps. */
   firstMs: number | undefined;
   lastMs: number | undefined;
   total = 0;
-  /** Records with a time. */
+  /** Records with a plausible timestamp. */
   timed = 0;
-  /** Records that tell no level. */
   withoutLevel = 0;
   warnings = 0;
   errors = 0;
 
-  /** Whether its records mostly bear times, or many do; of the silence between a few that do nothing follows. */
+  /** Whether enough records have timestamps for the gaps between them to be meaningful. */
   get hasTimestamps(): boolean {
     return this.timed >= this.total * (this.timed >= MANY_TIMED ? MIN_TIMED_SHARE_OF_MANY : MIN_TIMED_SHARE);
   }
 
-  /** Width of a bin, ms; answers about times are exact to one bin. */
+  /** The resolution of all queries by time. */
   get binMs(): number {
     return this.#bins.widthMs;
   }
 
-  /** Counts a record; one without a plausible time counts in the totals alone. */
+  /** Counts a record. Without a plausible timestamp it only adds to the totals. */
   add(timeMs: number | undefined, level: Level | undefined): void {
     this.total++;
     const isError = level === 'error' || level === 'fatal';
@@ -183,24 +185,24 @@ export class Activity {
     this.#problems.merge(other.#problems);
   }
 
-  /** Records between two times; bins at the edges count in proportion. */
+  /** The number of records between two times. Bins at the edges count in proportion. */
   countBetween(fromMs: number, toMs: number): number {
     return this.#bins.countBetween(fromMs, toMs);
   }
 
-  /** Warnings and errors between two times, likewise. */
+  /** The same for warnings and errors. */
   problemsBetween(fromMs: number, toMs: number): number {
     return this.#problems.countBetween(fromMs, toMs);
   }
 
-  /** How many of the stretches of `stretchMs` between two times hold a record, and how many stretches there are. */
+  /** Splits a time range into windows of `windowMs`, and counts those with a record (`busy`) and all of them. */
   activeWindows(fromMs: number, toMs: number, windowMs: number): { busy: number; all: number } {
     const step = Math.max(1, Math.ceil(windowMs / this.binMs));
     const all = Math.max(0, Math.floor(this.#binsBetween(fromMs, toMs) / step));
     return { busy: this.#bins.nonEmptyWindows(fromMs, step, all).length, all };
   }
 
-  /** Usual records per second: the median over stretches long enough that most of them hold a record. */
+  /** The baseline rate: the median over windows that are long enough for most of them to hold a record. */
   usualPerSecond(): number {
     const { firstMs, lastMs } = this;
     if (firstMs === undefined || lastMs === undefined) return 0;

@@ -17,40 +17,42 @@ import { RequestLog } from './requests/request-log.ts';
 import { findSilences } from './silence.ts';
 import { TemplateStats } from './template-stats.ts';
 
-/** Kinds of record beyond this are counted for the stream alone. */
+/** Records of further templates only count toward the stream's totals. */
 const MAX_TEMPLATES = 20_000;
-/** Kinds whose fields are looked at. */
+/** The number of templates whose fields are parsed, in a normal and in a long log. */
 const MAX_TEMPLATES_WITH_FIELDS = 200;
 const MAX_TEMPLATES_WITH_FIELDS_LONG = 64;
-/** Beyond so many records of a stream the numbers of every eighth record of a kind are looked at. */
+/** After this many records in a stream, numbers are read from only every eighth record of a template. */
 const DENSE_RECORDS = 20_000;
-/** So many records of a kind are searched for a version. */
+/** The number of records per template that are searched for a version field. */
 const PROBED = 32;
 const PROBED_LONG = 4;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
-/** So many new kinds of record within two seconds belong to a start. */
+/** Startup continues while this many new templates appear within two seconds. */
 const STARTUP_TEMPLATES = 3;
 const STARTUP_PAUSE_MS = 10_000;
 const MAX_STARTUP_MS = 60_000;
 
-/** Collects what the records of one stream show by their times, rates, numbers and ids, in bounded memory. */
+/** Collects the timing, rates, numbers and ids of one log stream in bounded memory, and derives facts from them. */
 export class FactCollector {
   readonly stream: string;
   readonly activity = new Activity();
   templates = new Map<number, TemplateStats>();
-  /** Sequences by the name of their field, over all kinds of record. */
+  /** Sequences by field name, shared by all templates. */
   readonly sequences = new Map<string, Sequence>();
-  /** In which versions its records name things. */
   readonly versions = new VersionLog();
-  /** How the requests went that its records are of. */
   readonly requests = new RequestLog();
   readonly #errors = new RepeatedErrors();
   #current: FileClock;
   readonly #isLong: boolean;
   #clocks: FileClock[];
 
-  /** `stream`: any key that tells streams apart; `file`: name for the excerpts; `isLong`: whether a sample of its records is enough. */
+  /**
+   * @param stream a key that identifies the stream
+   * @param file the file name for excerpts
+   * @param isLong whether the log is so long that its records are sampled
+   */
   constructor(stream: string, file: string, isLong = false) {
     this.stream = stream;
     this.#isLong = isLong;
@@ -58,7 +60,7 @@ export class FactCollector {
     this.#clocks = [this.#current];
   }
 
-  /** Goes on in the next piece of a rotated log. */
+  /** Continues in the next file of a rotated log. */
   switchFile(file: string): void {
     if (file === this.#current.file) return;
     this.#current = new FileClock(file);
@@ -66,7 +68,7 @@ export class FactCollector {
     for (const template of this.templates.values()) template.file = file;
   }
 
-  /** Takes in the next record of the file. */
+  /** Adds the next record of the current file. */
   add(event: LogEvent, templateId: number): void {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
@@ -92,7 +94,7 @@ export class FactCollector {
       this.versions.add(event, members, templateId, this.#current.file);
   }
 
-  /** Whether of the next record of that template its time alone is of interest. */
+  /** Whether only the timestamp of the template's next record is needed, so that the caller can skip parsing it. */
   skipsNext(templateId: number): boolean {
     const template = this.templates.get(templateId);
     if (template === undefined) return this.templates.size >= MAX_TEMPLATES;
@@ -102,7 +104,10 @@ export class FactCollector {
     );
   }
 
-  /** Joins what another collector saw of the same stream (another file, another chunk), in any order. Template ids must mean the same in both. */
+  /**
+   * Merges the collector of another file or chunk of the same stream, in any order. Both must use the same template
+   * ids.
+   */
   merge(other: FactCollector): void {
     this.activity.merge(other.activity);
     this.versions.merge(other.versions);
@@ -117,7 +122,7 @@ export class FactCollector {
     }
   }
 
-  /** Renames the templates; kinds that get one name become one. */
+  /** Maps the template ids. Templates that get the same id are merged. */
   remap(ids: (templateId: number) => number): void {
     this.versions.remap(ids);
     const templates = this.templates;
@@ -131,7 +136,7 @@ export class FactCollector {
     else own.merge(template);
   }
 
-  /** The facts, given the time range of all logs. */
+  /** The facts of this stream. `span` is the time range of all logs. */
   facts(span: { startMs: number; endMs: number }): Fact[] {
     const { stream, activity } = this;
     const clock = findClockSteps(stream, this.#clocks);
@@ -146,7 +151,7 @@ export class FactCollector {
     const startedMs = this.#startedMs(startMs);
     const bursts: BurstFact[] = [];
     const drops: RateDropFact[] = [];
-    // A sequence is shared by kinds of record and told of once.
+    // Templates share sequences, so each is reported only once.
     const reported = new Set<string>();
     for (const [id, template] of this.templates) {
       bursts.push(...findBursts(stream, id, template, activity, startedMs));
@@ -186,7 +191,7 @@ export class FactCollector {
     return [...facts, ...duplicates];
   }
 
-  /** When start-up was over: until then new kinds of record keep coming. */
+  /** The end of startup, estimated as the time when new templates stop appearing in batches. */
   #startedMs(startMs: number): number {
     const times: number[] = [];
     for (const template of this.templates.values()) times.push(template.firstMs);
@@ -202,7 +207,7 @@ export class FactCollector {
   }
 }
 
-/** How much a burst deserves to be told. */
+/** Ranks bursts by severity and size. */
 function burstWeight(burst: BurstFact): number {
   const severity = burst.level === 'error' || burst.level === 'fatal' ? 3 : burst.level === 'warn' ? 2 : 1;
   return severity * Math.log2(burst.count);

@@ -7,28 +7,31 @@ interface FactBase {
   stream: string;
   startMs: number;
   endMs: number;
-  /** The lines that prove it, at most 8, in order of time. */
+  /** The evidence lines: at most 8, in time order. */
   excerpts: Excerpt[];
-  /** Where it shows only in two records side by side: the first few such. */
+  /** A few pairs of records, for facts that only show in a comparison of two. */
   contrasts?: Contrast[];
 }
 
-/** Nobody wrote for much longer than this stream usually takes between two records. */
+/** A gap between two records that is much longer than usual for the stream. */
 export interface SilenceFact extends FactBase {
   kind: 'silence';
   gapMs: number;
-  /** A usual gap: at a usual moment the time between the record before and the one after. */
+  /** The length of the gap that a typical moment falls into. */
   typicalGapMs: number;
-  /** Records that the usual rate would have written in the gap. */
+  /** The number of records that the baseline rate predicts for the gap. */
   expected: number;
-  /** From 0; grows by about 4 for each power of ten between the gap and the longest usual one. 2 is remarkable. */
+  /**
+   * Starts at 0 and grows by about 4 for each factor of ten between this gap and the longest normal one. 2 is
+   * notable.
+   */
   surprise: number;
   before: Excerpt;
-  /** Undefined where the stream never spoke again although others did. */
+  /** Undefined if the stream never logged again while others did. */
   after: Excerpt | undefined;
 }
 
-/** A kind of record that surges over its usual rate. */
+/** A template is logged far more often than its baseline rate. */
 export interface BurstFact extends FactBase {
   kind: 'burst';
   templateId: number;
@@ -37,31 +40,31 @@ export interface BurstFact extends FactBase {
   level: Level | undefined;
 }
 
-/** A steady kind of record that stops or slows while the stream goes on speaking. */
+/** A template with a steady rate stops or slows down while its stream keeps logging. */
 export interface RateDropFact extends FactBase {
   kind: 'rate-drop';
   templateId: number;
-  /** Records in the interval, and how many the usual rate would have written. */
+  /** The records in the interval, and the number that the baseline rate predicts. */
   count: number;
   expected: number;
 }
 
-/** Durations in one field of one kind of record that are much longer than usual for a time. */
+/** A duration field of a template is far above its baseline for a while. */
 export interface LatencyShiftFact extends FactBase {
   kind: 'latency-shift';
   templateId: number;
   field: string;
-  /** Median outside the interval. */
+  /** The baseline median. */
   usualMs: number;
-  /** Median within it. */
+  /** The median within the interval. */
   shiftedMs: number;
-  /** Median of its first stretch. */
+  /** The median of the interval's first bin. */
   initialMs: number;
-  /** Records within it that were looked at. */
+  /** The number of sampled records in the interval. */
   count: number;
 }
 
-/** A stock (memory, a queue, open handles) that only grows. */
+/** A gauge (memory, queue depth, open handles) grows steadily. */
 export interface GrowthFact extends FactBase {
   kind: 'growth';
   templateId: number;
@@ -69,154 +72,154 @@ export interface GrowthFact extends FactBase {
   from: number;
   to: number;
   perMinute: number;
-  /** Whether the records give a unit of size; then the amounts are bytes. */
+  /** Whether the values have a size unit. If so, the amounts are in bytes. */
   inBytes: boolean;
-  /** Share of the movement that went upward, 0.5 to 1. */
+  /** The share of all movement that was upward, 0.5 to 1. */
   monotone: number;
-  /** It dropped sharply afterwards (a restart, a collection). */
+  /** It dropped sharply afterward, as after a restart or garbage collection. */
   fellBack: boolean;
 }
 
-/** A numeric field that leaves its usual range for a time. */
+/** A numeric field leaves its normal range for a while. */
 export interface ValueShiftFact extends FactBase {
   kind: 'value-shift';
   templateId: number;
   field: string;
-  /** Usual median, and median while shifted. */
+  /** The baseline median and the median during the shift. */
   from: number;
   to: number;
 }
 
-/** One counter of a kind of record grows while the one that should grow with it stands still. */
+/** One counter of a template grows while another, which should grow with it, is stalled. */
 export interface NoProgressFact extends FactBase {
   kind: 'no-progress';
   templateId: number;
   growing: string;
   stuck: string;
-  /** How far the growing one came meanwhile. */
+  /** The increase of the growing counter during the stall. */
   grownBy: number;
 }
 
-/** Ids that are usually seen once in a kind of record, seen again. */
+/** Ids that normally occur once in a template occur repeatedly. */
 export interface DuplicateFact extends FactBase {
   kind: 'duplicate';
   templateId: number;
   field: string;
-  /** Distinct ids seen more than once. */
+  /** The number of distinct ids that occur more than once. */
   ids: number;
-  /** Surplus excerpts. */
+  /** The number of records beyond the first for each id. */
   extra: number;
 }
 
-/** Values missing from a sequence that is usually without holes. */
+/** Values are missing from a sequence that is normally contiguous. */
 export interface SequenceHoleFact extends FactBase {
   kind: 'sequence-hole';
   templateId: number;
   field: string;
   missing: number;
   received: number;
-  /** Whether another stream logged the missing values (it sent them). */
+  /** The stream that logged the missing values, presumably as their sender. */
   sentBy?: string;
 }
 
-/** Values of a sequence come after higher ones, for a time many of them. */
+/** Many values of a sequence arrive after higher ones for a while. */
 export interface OutOfOrderFact extends FactBase {
   kind: 'out-of-order';
   templateId: number;
   field: string;
-  /** Values that came late, and all that came in that time. */
+  /** The number of late values, and of all values in the interval. */
   late: number;
   among: number;
-  /** By how many places the middle one of them was late. */
+  /** The median number of positions by which they were late. */
   places: number;
-  /** The stream that logged the same values in their order: it sent them. */
+  /** The stream that logged the same values in order, presumably as their sender. */
   sentBy?: string;
 }
 
-/** Messages of one stream reach another much later than usual, for a time. */
+/** Messages from one stream reach another much later than usual for a while. */
 export interface LateTransferFact extends FactBase {
   kind: 'late-transfer';
   /** The sender; `stream` is the receiver. */
   from: string;
   field: string;
-  /** Middle time between the records of sender and receiver, usually and in that time. */
+  /** The median delay from the sender's record to the receiver's: at baseline and during the interval. */
   usualMs: number;
   lateMs: number;
   count: number;
-  /** Whether what another sends of the same kind came in time meanwhile. */
+  /** Whether similar messages from another sender arrived on time during the interval. */
   isSenderSpecific: boolean;
 }
 
-/** One value of a key takes most of the records of a kind, for a time. */
+/** One value of a key field takes most of a template's records for a while. */
 export interface HotKeyFact extends FactBase {
   kind: 'hot-key';
   templateId: number;
   field: string;
   value: string;
-  /** Its share of the records usually and in that time. */
+  /** Its share of the records at baseline and during the interval. */
   usualShare: number;
   share: number;
   count: number;
 }
 
-/** Two updates of one key start from the same value: one of them is lost. */
+/** Two updates of one key start from the same value, so one of them is lost. */
 export interface SameBeforeFact extends FactBase {
   kind: 'same-before';
   templateId: number;
-  /** Empty where the records carry no key. */
+  /** Empty if the records have no key. */
   keyField: string;
   beforeField: string;
   afterField: string;
   conflicts: number;
-  /** Who wrote each of the excerpts, where several streams update the value. */
+  /** The stream of each excerpt, if several streams update the value. */
   writers?: string[];
 }
 
-/** Errors say the same of the same things again and again. */
+/** The same error recurs for the same inputs. */
 export interface RepeatedErrorFact extends FactBase {
   kind: 'repeated-error';
   times: number;
 }
 
-/** Records of a kind hold older versions of things than were seen long before. */
+/** Records of a template contain older versions of entities than were logged well before. */
 export interface StaleVersionFact extends FactBase {
   kind: 'stale-version';
   templateId: number;
-  /** What names the things. */
+  /** The field that identifies the entities. */
   field: string;
   stale: number;
-  /** Records of the kind in that time. */
+  /** All records of the template in the interval. */
   among: number;
 }
 
-/** The clock of a stream was put back: `startMs` is the time before, `endMs` the (earlier) time after. */
+/** A stream's clock stepped back. `startMs` is the time before the step, `endMs` the earlier time after it. */
 export interface TimeBackwardsFact extends FactBase {
   kind: 'time-backwards';
   /** Negative. */
   jumpMs: number;
 }
 
-/** The clock of a stream was put forward: the counterpart of a backwards jump. */
+/** A stream's clock stepped forward by about as much as it stepped back at another time. */
 export interface TimeForwardsFact extends FactBase {
   kind: 'time-forwards';
   jumpMs: number;
 }
 
-/** Ids of one kind of record that never came in the kind that usually follows. */
+/** Ids of one template never appear in the template that normally follows it. */
 export interface MissingAnswerFact extends FactBase {
   kind: 'missing-answer';
   field: string;
   /** The sender, and the number of distinct ids that it logged. */
   sent: { stream: string; ids: number };
-  /** Whether all came that another sent of the same kind. */
+  /** Whether all similar messages from another sender arrived. */
   isSenderSpecific: boolean;
   missing: number;
 }
 
-/** Ids that are usually handled by one of two streams, handled by both. */
+/** Two streams handle the same ids, although each id normally goes to only one. */
 export interface SharedIdFact extends FactBase {
   kind: 'shared-id';
-  /** Usual time between the two records of an id; the excerpts are such pairs, the stream's first. */
+  /** The median time between the two records of an id. The excerpts are such pairs, this stream's record first. */
   apartMs: number;
   other: string;
   templateId: number;
@@ -224,25 +227,28 @@ export interface SharedIdFact extends FactBase {
   ids: number;
 }
 
-/** Pieces of work that two streams hand to each other again and again. */
+/** Two streams pass the same work items back and forth. */
 export interface HandedBackFact extends FactBase {
   kind: 'handed-back';
-  /** The instances of the one and of the other, each with some of its records. */
+  /** For each of the two sides, its instances with some of their records. */
   sides: { stream: string; excerpts: Excerpt[] }[][];
   templateId: number;
   ids: number;
-  /** Records of either stream about them. */
+  /** The number of records about these items on both sides. */
   times: number;
 }
 
-/** The stream's clock is off: records of the same ids show effects before their causes or a constant shift. */
+/**
+ * The stream's clock is wrong: its records are shifted by a constant against another stream's records of the same
+ * ids.
+ */
 export interface ClockOffsetFact extends FactBase {
   kind: 'clock-offset';
   /** The stream it was compared with. */
   other: string;
-  /** What the stream's clock shows less what it should show. */
+  /** The stream's clock minus the correct time. */
   offsetMs: number;
-  /** Pairs of records compared. */
+  /** The number of record pairs that show the offset. */
   pairs: number;
 }
 
@@ -250,7 +256,7 @@ export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
 export type BadRouteFact = FactBase & BadRoute;
 
-/** A structural fact: read off times, rates, numbers and ids, without knowing what the words mean. */
+/** A structural fact. It is derived from timing, rates, numbers and ids, without interpreting the message text. */
 export type Fact =
   | SilenceFact
   | BurstFact
@@ -277,7 +283,7 @@ export type Fact =
   | BadRouteFact
   | ClockOffsetFact;
 
-/** How many messages one instance got done while a queue grew, and how many it would have at its pace before. */
+/** The messages that one instance processed while a queue grew, and the number that its earlier rate predicts. */
 export interface Pace {
   stream: string;
   done: number;
@@ -285,8 +291,8 @@ export interface Pace {
 }
 
 /**
- * Messages pile up between two services. `startMs` is when the first was sent that had to wait, `endMs` when the queue was
- * longest; the stream is an instance of the receiver.
+ * A backlog between two services. `startMs` is the send time of the first delayed message, and `endMs` is when the
+ * queue was longest. The stream is an instance of the receiver.
  */
 export interface Queue {
   kind: 'queue';
@@ -295,58 +301,61 @@ export interface Queue {
   field: string;
   /** The instances of the receiver. */
   paces: Pace[];
-  /** It grew because more was sent, not because less was done. */
+  /** It grew because more was sent, not because less was processed. */
   isFlood: boolean;
-  /** Messages sent in a second, before and while it grew. */
+  /** Messages sent per second, before and during the growth. */
   usualPerS: number;
   sentPerS: number;
-  /** Messages that waited at `endMs`. */
+  /** The number of messages waiting at `endMs`. */
   depth: number;
   usualWaitMs: number;
   longestWaitMs: number;
-  /** What became of them: all were done, it shrinks or grows as the logs end, or the receiver went on with later ones. */
+  /**
+   * `drained`: all were processed. `draining`, `growing`: the trend when the logs end. `lost`: the receiver skipped
+   * them and continued with later ones.
+   */
   outcome: 'drained' | 'draining' | 'growing' | 'lost';
-  /** When the last of them was done, or the logs end. */
+  /** When the last delayed message was processed, or the end of the logs. */
   untilMs: number;
-  /** The sender's records of some that were never done. */
+  /** The sender's records of some messages that were never processed. */
   unprocessed: StreamExcerpt[];
-  /** One message that the receiver fails at again and again meanwhile, by its first such record. */
+  /** The one message that the receiver keeps failing on, with its first error record. */
   stuckAt: { tries: number; first: StreamExcerpt } | undefined;
-  /** Who gets its messages by way of the receiver. */
+  /** The streams that get their messages through the receiver. */
   downstream: string[];
-  /** Whether some that the receiver has not logged stand in the logs of these. */
+  /** Whether messages that the receiver did not log appear in the downstream logs. */
   reachedDownstream: boolean;
 }
 
-/** Requests that a stream served or passed on went far worse than otherwise, for a time. */
+/** Requests that a stream served or proxied failed or were slow far more often than at baseline. */
 export interface BadRequests {
   kind: 'bad-requests';
-  /** Why they got no answer; or that it was a server error, late, or a client error. */
+  /** Why they got no response, or else `error` (5xx), `slow` or `rejected` (4xx). */
   problem: Failure | 'error' | 'slow' | 'rejected';
-  /** The status of most of them, where one has the majority. */
+  /** The majority status, if there is one. */
   status: number;
-  /** As the stream calls the group of servers, those of them that had the trouble, and those in use that had not. */
+  /** The stream's names for the service, its affected servers, and its servers that were in use and unaffected. */
   service: string | undefined;
   servers: string[];
   healthyServers: string[];
-  /** Bad requests, all of that time, and bad ones that another server answered. */
+  /** The bad requests, all requests in the interval, and the bad ones that another server then answered. */
   count: number;
   among: number;
   retried: number;
-  /** Of all other requests for the service; undefined where there are hardly any. */
+  /** The share of bad requests outside the interval. Undefined if there are too few requests to judge. */
   usualShare: number | undefined;
-  /** Median duration of the service's requests, and geometric mean of the bad ones'. */
+  /** The median duration of the service's requests, and the geometric mean duration of the bad ones. */
   usualMs: number | undefined;
   tookMs: number;
 }
 
-/** The same of the requests for one route. */
+/** The same for one route. */
 export interface BadRoute extends Omit<BadRequests, 'kind'> {
   kind: 'bad-route';
-  /** `GET /books/*`. */
+  /** For example `GET /books/*`. */
   route: string;
-  /** Other routes of its service that were in use then, and had no trouble. */
+  /** The number of other routes of the service that were in use and unaffected. */
   healthyRoutes: number;
-  /** How many requests for it that time would have had at their mean pace. */
+  /** The number of requests that the route's mean rate predicts for the interval. */
   expected: number;
 }

@@ -6,7 +6,7 @@ import { type Excerpt, excerptOf, firstAndLast, makeExcerpt } from './excerpt.ts
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
-/** A stretch in which a file's stream wrote nothing; `after` is undefined while it lasts. */
+/** An interval without records. `after` is undefined if no record follows. */
 export interface Gap {
   fromMs: number;
   toMs: number;
@@ -14,7 +14,7 @@ export interface Gap {
   after: Excerpt | undefined;
 }
 
-/** A step of the clock that the following records keep to. Negative: put back. */
+/** A clock step that the following records confirm. It is negative if the clock was set back. */
 export interface ClockJump {
   jumpMs: number;
   before: Excerpt;
@@ -23,11 +23,11 @@ export interface ClockJump {
 
 const MAX_GAPS = 64;
 const MAX_JUMPS = 64;
-/** Shorter gaps are never worth keeping. */
+/** Shorter gaps are not stored. */
 const MIN_GAP_MS = 400;
-/** Records of several threads may be written out of order by less than this. */
+/** Concurrent threads can write records out of order by less than this. */
 const MIN_JUMP_MS = 1000;
-/** So many records must keep to the new time; a single old one is a late line. */
+/** The number of records that must follow the new time. A single old timestamp is only a late line. */
 const CONFIRMING_RECORDS = 5;
 const CONFIRMING_RECORDS_AT_END = 3;
 
@@ -35,12 +35,12 @@ interface LastRecord {
   timeMs: number;
   line: number;
   readonly raw: LazyLine;
-  /** Where its first line is only a header. */
+  /** Set if the record's first line is only a header. */
   message: Excerpt | undefined;
   format: string;
 }
 
-/** A step back that is not yet confirmed by the records after it. */
+/** A backward step that later records have not confirmed yet. */
 interface PendingJump {
   fromMs: number;
   toMs: number;
@@ -49,7 +49,7 @@ interface PendingJump {
   records: number;
 }
 
-/** The order of time in one file (or one chunk of it): its longest gaps and the steps of its clock, as records stream by. */
+/** Tracks the timestamps of one file or chunk as it is read, and keeps its longest gaps and its clock steps. */
 export class FileClock {
   readonly file: string;
   first: Excerpt | undefined;
@@ -58,7 +58,7 @@ export class FileClock {
   records = 0;
   #minMs = Number.POSITIVE_INFINITY;
   maxMs = Number.NEGATIVE_INFINITY;
-  /** Time spent in gaps of 2^i to 2^(i+1) ms, for the usual gap. */
+  /** The total time spent in gaps of 2^i to 2^(i+1) ms. Used to estimate the typical gap. */
   readonly timeInGaps = new Float64Array(40);
   readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new LazyLine(), message: undefined, format: '' };
   #minGapMs = MIN_GAP_MS;
@@ -100,22 +100,24 @@ export class FileClock {
     this.#remember(timeMs, event);
   }
 
-  /** The last line that carries a time. */
+  /** The last line with a timestamp. */
   get last(): Excerpt | undefined {
     return this.first === undefined ? undefined : this.#lastExcerpt();
   }
 
-  /** Where the silence before the strand ends: at its earliest record, less the time before its file that no file covers. */
+  /** The end of the silence before this file: its earliest record, minus any time before it that no file covers. */
   get minMs(): number {
     return this.#minMs - (this.#fileTiming?.uncoveredBeforeMs ?? 0);
   }
 
-  /** The longest gaps; none in a file that was read out of order. */
+  /** The longest gaps. Empty if the file was read out of order. */
   get gaps(): readonly Gap[] {
     return this.#fileTiming?.isUnordered === true ? [] : this.#gaps;
   }
 
-  /** All confirmed steps back, the one at the end of the file included; none in a file that was read out of order. */
+  /**
+   * The confirmed backward steps, including one at the end of the file. Empty if the file was read out of order.
+   */
   confirmedJumps(): ClockJump[] {
     if (this.#fileTiming?.isUnordered === true) return [];
     const pending = this.#pending;
@@ -141,7 +143,10 @@ export class FileClock {
     this.#otherFormatRecords = 0;
   }
 
-  /** A time well before the last: a record of another format may count in another zone; else the clock was put back. */
+  /**
+   * Handles a timestamp well before the last. A record in another format may use another time zone. Otherwise the
+   * clock may have been set back.
+   */
   #stepBack(timeMs: number, event: LogEvent): void {
     const last = this.#last;
     if (event.format !== last.format) {
@@ -157,7 +162,7 @@ export class FileClock {
     }
   }
 
-  /** Looks whether a further record keeps to the new time, or the step back was a late line. */
+  /** Checks whether the next record confirms the pending step or shows that it was only a late line. */
   #checkPendingJump(timeMs: number): void {
     const pending = this.#pending;
     if (pending === undefined) return;
@@ -206,17 +211,19 @@ export class FileClock {
   }
 }
 
-/** Steps of a stream's clock, and the gaps that are no silence but the clock's other step. */
+/** The clock steps of a stream, and the gaps that are forward steps and not silences. */
 export interface ClockSteps {
   facts: (TimeBackwardsFact | TimeForwardsFact)[];
-  /** Gaps explained by a step forward. */
   forward: ReadonlySet<Gap>;
 }
 
-/** A restart may come with the step; so much longer may the gap be than the step it undoes. */
+/** A step may come with a restart, so the gap can be this much longer than the step that it undoes. */
 const RESTART_MS = 30_000;
 
-/** Pairs each step back with the gap, before or after it in the file, that puts the clock forward by as much. */
+/**
+ * Pairs each backward step with a gap, earlier or later in the file, that moves the clock forward by the same
+ * amount.
+ */
 export function findClockSteps(stream: string, clocks: readonly FileClock[]): ClockSteps {
   const facts: ClockSteps['facts'] = [];
   const forward = new Set<Gap>();
@@ -248,7 +255,10 @@ export function findClockSteps(stream: string, clocks: readonly FileClock[]): Cl
   return { facts, forward };
 }
 
-/** The gap that undoes a step back: as long or a little longer; the next one after it, else the last one before it. */
+/**
+ * The gap that undoes a backward step is about as long. Prefers the next one after the step, then the last before
+ * it.
+ */
 function findUndoingGap(jump: ClockJump, gaps: readonly Gap[], taken: ReadonlySet<Gap>): Gap | undefined {
   const size = -jump.jumpMs;
   let best: Gap | undefined;

@@ -4,7 +4,7 @@ import type { Activity } from './activity.ts';
 import type { BurstFact, RateDropFact } from './fact.ts';
 import type { TemplateStats } from './template-stats.ts';
 
-/** Fewer stretches with records are a single batch of lines, not a burst. */
+/** Anything shorter is a single batch of lines, not a burst. */
 const MIN_BURST_MS = 2500;
 const STARTUP_MS = 5000;
 const MIN_LOG_MS = 25_000;
@@ -15,12 +15,12 @@ const MIN_BURST = 10;
 const TIMES_USUAL = 4;
 const MAX_FACTS = 4;
 const EXCERPTS = 6;
-/** A slowed kind writes less than this share of its usual rate. */
+/** A rate drop is below this share of the baseline rate. */
 const LOW = 0.3;
 const MIN_DEFICIT = 8;
 const MIN_DROP_MS = 3000;
 
-/** Records of a kind in equal stretches from the stream's start to its end. */
+/** A template's record counts in equal bins, from the start of the stream to its end. */
 interface Rate {
   startMs: number;
   widthMs: number;
@@ -39,7 +39,10 @@ function toRate(kind: TemplateStats, activity: Activity): Rate | undefined {
   return { startMs: bins.startOf(first), widthMs: bins.widthMs, counts };
 }
 
-/** Times in which a kind of record comes many times as often as usual; start-up chatter (until `startedMs`) is usual. */
+/**
+ * Finds intervals in which a template is logged at many times its baseline rate. Startup, until `startedMs`, is
+ * ignored.
+ */
 export function findBursts(
   stream: string,
   templateId: number,
@@ -51,7 +54,7 @@ export function findBursts(
   const rate = toRate(kind, activity);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
-  // Errors that begin after a long calm are no rate of this system's, however much of the log they fill.
+  // Errors that first appear after a long quiet period have a baseline of zero, however much of the log they fill.
   const isNew = isProblem(kind.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_BASELINE_MS;
   const base = isNew ? 0 : lowMean(counts);
   const threshold = Math.max(1, TIMES_USUAL * base + Math.sqrt(base));
@@ -90,7 +93,7 @@ export function findBursts(
   return facts.sort((a, b) => b.count - a.count).slice(0, MAX_FACTS);
 }
 
-/** Times in which a steady kind of record (nearly) stops although its stream writes on. */
+/** Finds intervals in which a steady template stops, or nearly stops, while its stream keeps logging. */
 export function findRateDrops(
   stream: string,
   templateId: number,
@@ -129,7 +132,7 @@ export function findRateDrops(
   return facts.sort((a, b) => b.expected - a.expected).slice(0, MAX_FACTS);
 }
 
-/** The rate in stretches just long enough to hold 4 records usually; undefined where it varies too much to be steady. */
+/** Widens the bins until most hold at least 4 records. Undefined if the rate varies too much to be steady. */
 function steadyRate(rate: Rate): Rate | undefined {
   let { counts, widthMs } = rate;
   while (isMostlyBelow(counts, 4)) {
@@ -150,7 +153,7 @@ function isMostlyBelow(counts: readonly number[], limit: number): boolean {
   return below * 2 >= counts.length;
 }
 
-/** Mean of the lower part of the counts: the rate when nothing surges. */
+/** The mean of the lowest 70% of the counts, which is the rate without bursts. */
 function lowMean(counts: readonly number[]): number {
   const sorted = new Uint32Array(counts).sort();
   const low = Math.max(1, Math.floor(sorted.length * 0.7));
@@ -159,7 +162,7 @@ function lowMean(counts: readonly number[]): number {
   return total / low;
 }
 
-/** Ranges [from, to) of counts that hold, holes of up to `bridge` in them bridged. */
+/** The ranges [from, to) of counts that satisfy a predicate, joined across holes of up to `bridge` bins. */
 function findRuns(
   counts: readonly number[],
   holds: (count: number) => boolean,

@@ -5,35 +5,34 @@ import { compareExcerpts, excerptOf, makeExcerpt } from './excerpt.ts';
 import type { RepeatedErrorFact } from './fact.ts';
 import { exceptionLine } from './stack-traces.ts';
 
-/** What one complaint, word for word, was seen of. */
+/** The occurrences of one exact error text. */
 interface ErrorStats {
   count: number;
   firstMs: number;
   lastMs: number;
-  /** Its first record, and the line of that which names the error. */
+  /** Its first record, and the line of that record that names the exception. */
   excerpts: Excerpt[];
 }
 
 const MAX_ERRORS = 512;
 const MAX_TEXT = 200;
-/** An error amid a message: `task 9 failed: ValueError: sheet 17 has no colour`. */
+/** An error inside a message: `task 9 failed: ValueError: sheet 17 has no color`. */
 const INLINE_ERROR = /(?<!\w)\w{0,80}(?:Error|Exception|Failure|Panic|Fault|_error|_exception)\w{0,40}: \S/;
 const MAX_MESSAGE = 800;
 const ID = /\d{2,}/g;
-/** How long a try took names nothing. */
+/** Durations are masked because they do not identify an input. */
 const DURATION = /(?<![\w.])\d{1,9}(?:\.\d{1,9})? ?ms(?!\w)/g;
-/** Where in the program it happened: `init/4(line:71)`, `{line,481}`, `Sheet.java:120`, `File "sheet.py", line 17`. */
+/** Source locations: `init/4(line:71)`, `{line,481}`, `Sheet.java:120`, `File "sheet.py", line 17`. */
 const IN_CODE = /(?:line[:, ]{1,2}|\.[a-z]{1,6}:)\d+/gi;
-/** So often a thing fails; of so many things, so often in all, they are many. */
 const MIN_REPEATS = 5;
-/** The same thing fails again so soon. */
+/** The maximum mean interval between the repeats. */
 const MAX_INTERVAL_MS = 10_000;
-/** One failure told in many lines is over sooner. */
+/** Excludes a single failure that is logged in many lines. */
 const MIN_DURATION_MS = 5_000;
 
 /**
- * Errors that say the same of the same things, word for word: work that fails is tried again for ever, under whatever new
- * id (a poison message).
+ * Finds errors that repeat verbatim and name the same input. This shows work that is retried forever, even if each
+ * attempt has a new id (a poison message).
  */
 export class RepeatedErrors {
   readonly #errors = new Map<string, ErrorStats>();
@@ -41,7 +40,7 @@ export class RepeatedErrors {
   add(event: LogEvent, file: string): void {
     const { level, timeMs, rest } = event;
     const isError = level === 'error' || level === 'fatal';
-    // Some tell of an error as news, and give its stack all the same.
+    // Some programs log an error at a lower level but still attach its stack trace.
     if ((!isError && rest === undefined) || timeMs === undefined) return;
     const text = errorText(event, isError);
     if (text === undefined) return;
@@ -70,7 +69,7 @@ export class RepeatedErrors {
     }
   }
 
-  /** The things that fail again and again, told once for each kind of complaint. */
+  /** One fact for each group of repeated errors that differ only in their numbers. */
   facts(stream: string): RepeatedErrorFact[] {
     const groups = groupBy(this.#errors, ([text]) => text.replace(ID, '#'));
     return [...groups.values()].flatMap((group) => {
@@ -114,7 +113,10 @@ function exceptionExcerpts(event: LogEvent, file: string): Excerpt[] {
   ];
 }
 
-/** The words of an error that names a thing by a number; what stands before it is of this try alone, unless it alone names one. */
+/**
+ * The error text, if it names an input. The part of the message before the error is specific to one attempt, so it
+ * is included only if the error itself names no input.
+ */
 function errorText(event: LogEvent, isError: boolean): string | undefined {
   const exception = exceptionLine(event);
   if (exception === undefined && !isError) return undefined;
@@ -126,7 +128,7 @@ function errorText(event: LogEvent, isError: boolean): string | undefined {
   return (at > 0 || (isError && exception !== undefined)) && namesInput(full) ? full : undefined;
 }
 
-/** A value that could not be read: `For input string: "twelve"`. */
+/** A value that could not be parsed: `For input string: "twelve"`. */
 const VALUE = /: "[^"]{1,60}"/;
 
 function namesInput(text: string): boolean {

@@ -2,21 +2,22 @@ import type { Activity } from './activity.ts';
 import type { SilenceFact } from './fact.ts';
 import type { FileClock, Gap } from './file-clock.ts';
 
-/** Silences reported of one stream, the most surprising ones. */
+/** Only the most surprising silences of a stream are reported. */
 const MAX_FACTS = 12;
 const MIN_SURPRISE = 0.8;
 const MAX_SURPRISE_AT_END = 5;
 const LONG_RUN_MS = 60_000;
-/** So many of the longest gaps may be out of the ordinary; the others say what is usual. */
+/** Up to this many of the longest gaps can be anomalies. The rest define the baseline. */
 const MAX_UNUSUAL = 10;
-/** Start-up chatter says nothing of the usual rate. */
+/** Startup logging does not count toward the baseline rate. */
 const STARTUP_MS = 3000;
-/** A gap is measured against so much time before it. */
+/** A gap is compared with at least this much time before it. */
 const MIN_PACE_WINDOW_MS = 20_000;
 
 /**
- * Gaps much longer than this stream usually leaves, while it was speaking steadily before.
- * `endMs`: end of all logs, so that a stream that stopped before the others is silent to the end.
+ * Finds gaps that are much longer than usual in a stream that was logging steadily before.
+ * @param explained gaps that are clock steps
+ * @param endMs the end of all logs; a stream that stops earlier is silent until then
  */
 export function findSilences(
   stream: string,
@@ -56,7 +57,7 @@ export function findSilences(
   return facts.sort((a, b) => b.surprise - a.surprise).slice(0, MAX_FACTS);
 }
 
-/** Gaps in which none of the strands wrote, longest first; the one at the end included. */
+/** The gaps common to all files of a stream, longest first, including the one after the last record. */
 function commonGaps(clocks: readonly FileClock[], explained: ReadonlySet<Gap>, endMs: number): Gap[] {
   let common: Gap[] | undefined;
   for (const clock of clocks) {
@@ -73,12 +74,12 @@ function commonGaps(clocks: readonly FileClock[], explained: ReadonlySet<Gap>, e
   return gaps.sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
 }
 
-/** The gaps of a strand in order of time, with the time before its first and after its last record. */
+/** The gaps of one file in time order, plus the time before its first record and after its last. */
 function gapsWithEdges(clock: FileClock, explained: ReadonlySet<Gap>): Gap[] {
   const gaps = clock.gaps.filter((gap) => !explained.has(gap)).sort((a, b) => a.fromMs - b.fromMs);
   const { first, last } = clock;
   gaps.unshift({ fromMs: Number.NEGATIVE_INFINITY, toMs: clock.minMs, before: undefined, after: first });
-  // Where the clock was put back, the last record is not the latest, and it is not silence that follows.
+  // If the clock was set back, the last record is not the latest, and the time after it is not a silence.
   if (last?.timeMs !== undefined && last.timeMs >= clock.maxMs) {
     gaps.push({ fromMs: clock.maxMs, toMs: Number.POSITIVE_INFINITY, before: last, after: undefined });
   }
@@ -103,7 +104,10 @@ function intersect(left: readonly Gap[], right: readonly Gap[]): Gap[] {
   }
 }
 
-/** Length of the longest usual gap: below the widest step among the longest ones. `gaps` are longest first. */
+/**
+ * The longest normal gap: the one below the largest ratio between consecutive lengths. `gaps` are sorted longest
+ * first.
+ */
 function longestUsualGap(gaps: readonly Gap[]): number {
   const lengths = gaps.map((gap) => gap.toMs - gap.fromMs);
   let widest = 1.3;
@@ -119,10 +123,10 @@ function longestUsualGap(gaps: readonly Gap[]): number {
   return usual;
 }
 
-/** Of several strands, one with so small a part of the busiest one's records says nothing of the usual gap. */
+/** A file with less than this share of the busiest file's records is ignored for the typical gap. */
 const MIN_RECORD_SHARE = 0.05;
 
-/** How long one file of a stream was silent: the time spent in gaps of 2^i to 2^(i+1) ms. */
+/** The time that one file spent in gaps of 2^i to 2^(i+1) ms, and its time range. */
 interface FileTimes {
   time: Float64Array;
   minMs: number;
@@ -143,7 +147,10 @@ function timesInGaps(clocks: readonly FileClock[]): FileTimes[] {
   return [...byFile.values()];
 }
 
-/** Files written around a gap: the one that is written most tells what is usual. Else all together, as of a log in many files. */
+/**
+ * The files that span a gap; the busiest of them defines the typical gap. If none does, as in a rotated log, all
+ * files are combined.
+ */
 function timesAround(times: readonly FileTimes[], { fromMs, toMs }: Gap): FileTimes[] {
   const around = times.filter(({ minMs, maxMs }) => minMs <= fromMs && maxMs >= toMs);
   if (around.length > 0) return around;
@@ -153,7 +160,7 @@ function timesAround(times: readonly FileTimes[], { fromMs, toMs }: Gap): FileTi
   return [all];
 }
 
-/** The gap around a usual moment, ms: the middle of all time spent in gaps other than this one, to half a power of two. */
+/** The time-weighted median length of all other gaps in ms, accurate to half a power of two. */
 function typicalGap(time: Float64Array, gapMs: number): number {
   const own = 31 - Math.clz32(Math.min(gapMs, 0x7fffffff));
   let all = 0;
@@ -167,7 +174,7 @@ function typicalGap(time: Float64Array, gapMs: number): number {
   return gapMs;
 }
 
-/** How much longer than usual, as far as the stream's steady pace before the gap bears it out. */
+/** Scores how much longer than usual a gap is, capped by how steadily the stream logged before it. */
 function scoreSurprise(gap: Gap, usualMs: number, activity: Activity): number {
   const gapMs = gap.toMs - gap.fromMs;
   const longer = 4 * Math.log10(gapMs / usualMs);
@@ -184,6 +191,6 @@ function scoreSurprise(gap: Gap, usualMs: number, activity: Activity): number {
   const expected = (gapMs / usualMs) * share;
   const surprise = Math.min(longer, expected * 0.6);
   if (gap.after !== undefined) return surprise;
-  // A stream that never came back may have been a job that was done, the more so the shorter it lived.
+  // A stream that never resumes may be a finished job, especially if it ran only briefly.
   return Math.min(MAX_SURPRISE_AT_END, surprise) * Math.min(1, (gap.fromMs - earliest) / LONG_RUN_MS);
 }

@@ -2,22 +2,22 @@ import { type LogEvent, lineNumberAt } from '../logs/event.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 
-/** An error in a stack trace: `ValueError: sheet 17 has no colour`; as Rails tells one, `[id] Shop::SoldOut (no tea):`. */
+/** An exception line: `ValueError: sheet 17 has no color`, or in Rails `[id] Shop::SoldOut (no tea):`. */
 const EXCEPTION =
   /^\s{0,8}([\w.:]{0,100}(?:Error|Exception|Failure|Panic|Fault)\w{0,40}): \S|^(?:\[[\w-]{1,64}\] ){0,3}([A-Z]\w{1,60}(?:Error|(?:::\w{1,60}){1,5})) \(\S/;
 
-/** The line that names the error in the stack trace of a record, if it has one. */
+/** The last line of a record's stack trace that names an exception. */
 export function exceptionLine({ rest }: Pick<LogEvent, 'rest'>): string | undefined {
   return rest?.findLast((line) => EXCEPTION.test(line));
 }
 
-/** The class of that error, without its package. */
+/** The class of that exception, without its package. */
 export function exceptionClass(event: Pick<LogEvent, 'rest'>): string | undefined {
   const [, named, railsClass] = EXCEPTION.exec(exceptionLine(event) ?? '') ?? [];
   return (named ?? railsClass)?.split(/[.:]/).at(-1);
 }
 
-/** Remembers a record by its first line, and with it the line that names its error. */
+/** Quotes a record together with its exception line. */
 export function excerptWithException(file: string, event: LogEvent): Excerpt {
   const excerpt = excerptOf(file, event);
   const at = (event.own ?? event).rest?.findLastIndex((line) => EXCEPTION.test(line)) ?? -1;
@@ -27,15 +27,16 @@ export function excerptWithException(file: string, event: LogEvent): Excerpt {
   return excerpt;
 }
 
-/** A later line of a record, with the first as its `head`. */
+/** A continuation line of a record. `head` is the record's first line. */
 export type ContinuationLine = Excerpt & { head: string };
 
 const MAX_CONTINUATIONS = 8;
 const AT_MARGIN = /^\S/;
 
 /**
- * The later lines of a record that may tell something of their own: the error in its stack trace, or else the first few that
- * are not indented. What a process prints before its logging is set up stands so, behind the last record of the one before.
+ * The continuation lines that may matter on their own: the exception line, or else the first few unindented lines.
+ * Output that a process prints before its logging is set up appears this way, attached to the last record of the
+ * previous process.
  */
 export function continuationLines(file: string, event: LogEvent): ContinuationLine[] {
   const { rest = [], timeMs } = event;

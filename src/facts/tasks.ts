@@ -4,17 +4,17 @@ import type { FactCollector } from './fact-collector.ts';
 import { isRequestName, isWorkName, roleOfField } from './fields/names.ts';
 import { type KeptRecord, recordValues } from './fields/values.ts';
 
-/** Who had which task when, and what else the logs say of each. */
+/** Which worker held which task when, and all records that mention each task. */
 export interface TaskLedger {
   pools: readonly WorkerPool[];
-  /** By stream; only those of whom every record was kept. */
+  /** By stream. Only streams whose records were all kept are included. */
   mentions: ReadonlyMap<string, Mentions>;
 }
 
-/** Beyond so many records in all, only a closer look at some minutes follows tasks. */
+/** Above this many records in total, tasks are tracked only when a short window is read again. */
 const MAX_RECORDS = 60_000;
 
-/** The ledger of some streams; empty where their logs are too long to follow each task. */
+/** Builds the ledger of some streams. It is empty if the logs are too long to track every task. */
 export function taskLedger(collectors: readonly FactCollector[]): TaskLedger {
   const mentions = new Map<string, Mentions>();
   const isShort = collectors.reduce((sum, { activity }) => sum + activity.total, 0) <= MAX_RECORDS;
@@ -25,19 +25,19 @@ export function taskLedger(collectors: readonly FactCollector[]): TaskLedger {
   return { pools: workerPools(mentions), mentions };
 }
 
-/** A record that names something by an id. */
+/** A record that contains an id. */
 export interface Mention {
-  /** Where the id stands: the kind of record and the name of the value. */
+  /** Where the id appears: the template id and the field name. */
   slot: string;
   timeMs: number;
   isProblem: boolean;
   record: KeptRecord;
 }
 
-/** All that one stream says of each id, in order of time. */
+/** One stream's mentions of each id, in time order. */
 export type Mentions = ReadonlyMap<string, readonly Mention[]>;
 
-/** What may be a task in the records of a stream; undefined where not all of these were kept. */
+/** The possible task ids in a stream. Undefined unless all its records were kept. */
 export function collectMentions({ templates }: FactCollector): Mentions | undefined {
   if ([...templates.values()].some(({ kept, count }) => kept.length < count)) return undefined;
   const mentions = new Map<string, Mention[]>();
@@ -57,10 +57,10 @@ export function collectMentions({ templates }: FactCollector): Mentions | undefi
   return mentions;
 }
 
-/** One word with a digit in it: ids are told in titles, where no sentence of a log may stand. */
+/** A single token with a digit. Ids appear in finding titles, which must not contain free text from a log. */
 const ID = /^(?=\D*\d)[\w:./@-]{1,64}$/;
 
-/** Each id of a record with its name. */
+/** Maps each id in a record to its field name. */
 function idsIn({ event }: KeptRecord): Map<string, string> {
   const ids = new Map<string, string>();
   for (const [name, value] of recordValues(event)) {
@@ -70,38 +70,41 @@ function idsIn({ event }: KeptRecord): Map<string, string> {
   return ids;
 }
 
-/** One time that a worker had a task in hand. */
+/** One attempt of a worker at a task. */
 export interface Attempt {
   worker: string;
   id: string;
   taken: Mention;
-  /** The worker's last word of it, until it takes it again. */
+  /** The worker's last mention of the task before it takes the task again. */
   last: Mention;
-  /** `open`: its last word is one after which more usually comes. */
+  /** `open`: the last mention is a step that normally has a successor. */
   outcome: 'done' | 'failed' | 'open' | 'other';
 }
 
-/** Streams that share tasks among them, and all their attempts in order of time. */
+/** Streams that share tasks, and all their attempts in time order. */
 export interface WorkerPool {
   workers: readonly string[];
   attempts: readonly Attempt[];
-  /** Median time from taking a task to its end. */
+  /** The median task duration. */
   usualMs: number;
 }
 
 const MIN_DONE = 15;
-/** Of the tasks that end in the usual record, so many were begun in another and are not spoken of again. */
+/**
+ * Of the tasks that reach the final template, this share must have started in another and not be mentioned
+ * afterward.
+ */
 const MIN_REGULAR_SHARE = 0.8;
-/** Where more have no end, they are things that are meant to stay. */
+/** If more attempts stay open, the ids are long-lived entities and not tasks. */
 const MAX_OPEN_SHARE = 0.1;
-/** Replicas each do all; workers each a share. */
+/** Workers each handle a share of the ids, whereas replicas each handle all of them. */
 const MIN_EXCLUSIVE_SHARE = 0.6;
-/** What is over sooner is a request. */
+/** Anything faster is a request, not a task. */
 const MIN_USUAL_MS = 50;
 
 /**
- * Finds workers and their tasks without knowing their words: several streams that each name an id in one kind of record,
- * later for the last time in another, and mostly not the ids of the others.
+ * Finds worker pools by structure alone. Each worker first logs an id in one template and last in another, and
+ * mostly does not log the ids of the other workers.
  */
 export function workerPools(streams: ReadonlyMap<string, Mentions>): WorkerPool[] {
   const pools: WorkerPool[] = [];
@@ -125,7 +128,7 @@ export function workerPools(streams: ReadonlyMap<string, Mentions>): WorkerPool[
   return pools;
 }
 
-/** All that one stream says of one id. */
+/** One stream's mentions of one id. */
 interface Trail {
   worker: string;
   id: string;
@@ -144,7 +147,7 @@ function trailsBySlot(streams: ReadonlyMap<string, Mentions>): Map<string, Trail
   return trails;
 }
 
-/** The slots of a task that goes well: where it begins, all before its end, and its end. */
+/** The slots of a successful task: its first, all before its last, and its last. */
 interface Lifecycle {
   begins: ReadonlySet<string>;
   middle: ReadonlySet<string>;
@@ -188,7 +191,10 @@ function findAttempts(
   return attempts.sort((a, b) => a.taken.timeMs - b.taken.timeMs);
 }
 
-/** Whether a further record is still of an attempt: after a failure only a usual step is, or another failure; not its clearing up. */
+/**
+ * Whether a record still belongs to an attempt. After a failure, only a normal step or another failure does;
+ * cleanup does not.
+ */
 function continuesAttempt({ outcome }: Attempt, next: Attempt['outcome']): boolean {
   return outcome !== 'done' && !(outcome === 'failed' && next === 'other');
 }

@@ -12,7 +12,7 @@ import {
 } from './stack-traces.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';
 
-/** After so long without a record of the kind, the next one is worth remembering. */
+/** A record that follows a pause this long is kept as an excerpt. */
 const PAUSE_MS = 4000;
 const MAX_AFTER_PAUSES = 16;
 const MAX_PEAKS = 24;
@@ -20,44 +20,44 @@ const FIRST_PEAK = 8;
 const MAX_KEPT = 2000;
 const MAX_CONTINUATIONS = 64;
 
-/** One kind of record (template) of one stream: its rate over time, some of its lines, and its fields. */
+/** The statistics of one template in one stream: its rate over time, sample lines and fields. */
 export class TemplateStats {
   count = 0;
   level: Level | undefined;
   readonly rate = new TimeBins(1000, 512);
-  /** Records that came after a pause of the kind, in order of time. */
+  /** Records that followed a pause of this template, in time order. */
   afterPauses: Excerpt[] = [];
-  /** Records at which the rate reached a new height. */
+  /** Records at which the rate reached a new high. */
   peaks: Excerpt[] = [];
-  /** Undefined where only the rate is collected. */
+  /** Undefined if only the rate is collected. */
   columns: ColumnSet | undefined;
-  /** Undefined where the kind tells no versions. */
+  /** Undefined if the template has no version field. */
   versionFields: VersionFields | undefined;
-  /** Its first records, of a long log few: other streams may tell of the same counts and tasks. */
+  /** Its first records, for comparing counters and tasks across streams. Only a few are kept of a long log. */
   kept: KeptRecord[] = [];
-  /** What the first of these tell in later lines. */
+  /** The continuation lines of the first kept records. */
   continuations: ContinuationLine[] = [];
-  /** In which its next record stands. */
+  /** The file that is being read. */
   file: string;
   #lastMs = 0;
   #pauseMs = PAUSE_MS;
   #nextPeak = FIRST_PEAK;
 
-  /** `columns`: what looks at the fields; undefined where the rate alone is of interest. */
   constructor(file: string, columns: ColumnSet | undefined) {
     this.file = file;
     this.columns = columns;
   }
 
-  /** Time of the first record, exact to a stretch of the rate. */
+  /** The time of the first record, rounded down to a bin of `rate`. */
   get firstMs(): number {
     return this.rate.startOf(0);
   }
 
-  /** Takes in a record; of a long log the numbers of few records are enough (`sparse`), ids and sequences of all are. */
+  /** Adds a record. If `sparse`, numbers are sampled; ids and sequences are still tracked. */
   add(event: LogEvent, sparse = false): void {
     this.count++;
-    // Where records bear no level, a stack trace tells it; behind a later record it may be that of a crash.
+    // Without a level, a stack trace on the first record marks the template as an error. On a later record it may
+    // belong to an unrelated crash.
     this.level ??=
       event.level ?? (this.count === 1 && exceptionLine(event) !== undefined ? 'error' : undefined);
     const timeMs = event.timeMs;
@@ -74,13 +74,13 @@ export class TemplateStats {
     this.columns?.add(event, this.file, sparse);
   }
 
-  /** Whether the next record is kept whole. */
+  /** Whether the next record will be added to `kept`. */
   keepsNext(sparse: boolean): boolean {
     if (this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
     return this.kept.length < WARM_UP || !sparse;
   }
 
-  /** Whether one of its fields is a plain number. */
+  /** Whether it has a unitless numeric field, which could be a counter. */
   get mayCount(): boolean {
     return this.columns?.columns.some(({ role, unit }) => role === 'number' && unit === '') ?? false;
   }
@@ -116,7 +116,7 @@ export class TemplateStats {
     else this.columns.merge(other.columns);
   }
 
-  /** Lines of the kind between two times, at most `limit`. */
+  /** Up to `limit` sample lines between two times. */
   linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
     const lines: Excerpt[] = [];
     const quoted = new Set<number>();

@@ -1,15 +1,15 @@
-/** Times outside 1990 to 2100 are clocks that were never set; they would stretch the bins beyond use. */
+/** Times outside 1990 to 2100 come from clocks that were never set. They would make the bins uselessly wide. */
 const EARLIEST_MS = Date.UTC(1990, 0);
 const LATEST_MS = Date.UTC(2100, 0);
 
-/** Whether a time can stand on the common time line. */
+/** Whether a timestamp can be placed on the timeline. */
 export function isPlausibleTime(timeMs: number): boolean {
   return timeMs >= EARLIEST_MS && timeMs <= LATEST_MS;
 }
 
 /**
- * Counts over time in a bounded number of bins. Bins start at multiples of their width and the width doubles
- * until the range fits, so the result depends on the set of times alone and merging works in any order.
+ * A histogram over time with a bounded number of bins. Bins start at multiples of their width, and the width
+ * doubles until the range fits. The result depends only on the set of times, so histograms merge in any order.
  */
 export class TimeBins {
   widthMs: number;
@@ -35,7 +35,7 @@ export class TimeBins {
     return (this.#first + index) * this.widthMs;
   }
 
-  /** Bin a time falls into; may lie outside 0..length. */
+  /** The index of the bin for a time. It may lie outside 0..length. */
   indexOf(timeMs: number): number {
     return Math.floor(timeMs / this.widthMs) - this.#first;
   }
@@ -62,7 +62,7 @@ export class TimeBins {
     }
   }
 
-  /** Makes room for a time and returns its bin. */
+  /** Extends the range to include a time and returns the index of its bin. */
   #reach(timeMs: number): number {
     if (this.#length === 0) {
       this.#first = Math.floor(timeMs / this.widthMs);
@@ -97,7 +97,7 @@ export class TimeBins {
     this.#length = length;
   }
 
-  /** Doubles the width, in place: bin `i` goes to a place at or before its own. */
+  /** Doubles the width in place. This is safe because no bin moves to a higher index. */
   #double(): void {
     const first = Math.floor(this.#first / 2);
     const length = this.#length === 0 ? 0 : Math.floor((this.#first + this.#length - 1) / 2) - first + 1;
@@ -115,10 +115,10 @@ export class TimeBins {
   }
 }
 
-/** What is further apart belongs to different troubles. */
+/** A longer pause starts a new episode. */
 const MAX_PAUSE_MS = 15_000;
 
-/** Groups things by time: each group has no pause longer than 15 s. Groups and members come in order of time. */
+/** Splits items into episodes at pauses of more than 15 s. Episodes and their items are in time order. */
 export function groupEpisodes<T>(items: readonly T[], timeOf: (item: T) => number): T[][] {
   const sorted = [...items].sort((a, b) => timeOf(a) - timeOf(b));
   const groups: T[][] = [];

@@ -13,7 +13,7 @@ export function maxBy<T>(items: Iterable<T>, valueOfItem: (item: T) => number): 
   return best?.item;
 }
 
-/** Items by what `keyOf` gives for them, in their order. */
+/** Groups items by key, preserving their order. */
 export function groupBy<Item, Key>(
   items: Iterable<Item>,
   keyOf: (item: Item, index: number) => Key,
@@ -37,7 +37,7 @@ export function soleItem<T>(items: readonly T[]): T | undefined {
 
 /**
  * The connected components of a graph, each in the order of `all` (union-find: Galler and Fischer 1964).
- * @param links groups whose members are all connected; one that is not among `all` connects those linked to it
+ * @param links groups of connected items; an item that is not in `all` still connects its neighbors
  */
 export function connectedComponents<T>(all: readonly T[], links: Iterable<readonly T[]>): T[][] {
   const parents = new Map<T, T>();

@@ -1,15 +1,18 @@
-/** How two samples differ. */
+/** The result of a rank-sum test. */
 export interface RankSum {
-  /** Share of pairs in which the value of the second sample is larger, ties counting half: .5 where they do not differ. */
+  /**
+   * The share of pairs in which the second sample's value is larger, with ties counting half. 0.5 means no
+   * difference.
+   */
   larger: number;
-  /** Standard score of that share where both samples come from one distribution. */
+  /** The z-score of that share under the hypothesis that both samples have the same distribution. */
   z: number;
 }
 
 /**
- * Compares two samples by their ranks, whatever their distribution: Mann and Whitney, "On a test of whether one of two
- * random variables is stochastically larger than the other" (1947), normal approximation with correction for ties.
- * The share is the measure A of Vargha and Delaney (2000). NaN where a sample is empty.
+ * The rank-sum test of Mann and Whitney, "On a test of whether one of two random variables is stochastically larger
+ * than the other" (1947), using the normal approximation with tie correction. It assumes no particular
+ * distribution. The share is the A measure of Vargha and Delaney (2000), and is NaN if a sample is empty.
  */
 export function rankSum(first: ArrayLike<number>, second: ArrayLike<number>): RankSum {
   const [n, m] = [first.length, second.length];
@@ -38,8 +41,8 @@ export function rankSum(first: ArrayLike<number>, second: ArrayLike<number>): Ra
 }
 
 /**
- * How much likelier two counts of hits in trials are under a rate for each than under one for both, as a natural logarithm:
- * half the statistic of the G-test (Dunning 1993). 0 where the rates are alike.
+ * The log-likelihood ratio of two separate hit rates against one common rate: half the G-test statistic (Dunning
+ * 1993). It is 0 if the rates are equal.
  */
 export function logLikelihoodRatio(hitsA: number, trialsA: number, hitsB: number, trialsB: number): number {
   return (

@@ -8,14 +8,14 @@ import { contrastsBetween, pairIds } from './id-sources.ts';
 const MIN_OFFSET_MS = 1000;
 const MIN_PAIRS = 8;
 const MIN_USUAL_PAIRS = 10;
-/** A clock that is off is off by the same amount all the time. */
+/** A wrong clock has a nearly constant offset. */
 const MAX_SPREAD = 0.1;
 const MAX_SPREAD_MS = 500;
 
-/** Where so many records agree while others disagree, no clock is off: ids were given out anew. */
+/** If this many records agree for each one that disagrees, the ids were reused and no clock is wrong. */
 const MAX_AGREEING = 0.5;
 
-/** How far the records of one stream moved against those of another, for a time. */
+/** A temporary shift of one stream's records against another's. */
 interface Disagreement {
   a: IdSource;
   b: IdSource;
@@ -23,12 +23,12 @@ interface Disagreement {
   pairs: { a: IdEntry; b: IdEntry }[];
 }
 
-/** Times of the records of two streams that agree, by stream. */
+/** The timestamps of the records on which two streams agree, by stream. */
 type Agreeing = ReadonlyMap<string, number[]>;
 
 /**
- * Times in which the records of two streams about the same ids stand constantly further apart than usual.
- * The clock at fault is that of the stream who disagrees with most others.
+ * Finds intervals in which two streams' records of the same ids are shifted by a constant against their baseline
+ * delay. The stream that disagrees with the most others has the wrong clock.
  */
 export function clockOffsets(sources: readonly IdSource[]): ClockOffsetFact[] {
   const found = new Map<string, Disagreement>();
@@ -88,20 +88,23 @@ function compare(a: IdSource, b: IdSource, agreeing: Agreeing): Disagreement | u
   return { a, b, offsetMs, pairs: far };
 }
 
-/** How far two records of one id usually stand apart. Where enough bear one time, those are right, however many others do not. */
+/**
+ * The normal delay between the two records of an id. If enough pairs have nearly equal timestamps, they are the
+ * baseline even as a minority.
+ */
 function baselineDelay(apartMs: readonly number[]): number {
   const agreeing = apartMs.filter((ms) => Math.abs(ms) < MIN_OFFSET_MS / 2);
   return median(agreeing.length >= MIN_PAIRS ? agreeing : apartMs);
 }
 
-/** Whether an id was not used again later (a count begun anew): which of its records belong together is unknown then. */
+/** If an id is reused later, as after a counter reset, its records cannot be paired reliably. */
 function isUsedOnce({ firstMs, lastMs }: IdEntry): boolean {
   return lastMs - firstMs < MIN_OFFSET_MS;
 }
 
 const MIN_DURATION_MS = 3000;
 
-/** Whether one side took in all of them at once, when it caught up on what it had missed: its clock may well be right. */
+/** Whether one side logged all the ids at once while catching up, which does not imply a wrong clock. */
 function isCatchUpBatch(pairs: readonly { a: IdEntry; b: IdEntry }[]): boolean {
   const lasted = (times: readonly number[]): number => quantile(times, 0.9) - quantile(times, 0.1);
   return (

@@ -10,13 +10,13 @@ import { racingUpdates } from './racing-updates.ts';
 import { failingWork, handedBack, sharedIds } from './repeated-work.ts';
 import { versionFacts } from './versions.ts';
 
-/** Comparing grows with the square of this. */
+/** The cost of comparison is quadratic in this. */
 const MAX_LINKS = 64;
 const MIN_IDS = 10;
 
 /**
- * Facts that only two streams (or two kinds of record) together show, by the ids and sequences they share. Without
- * `serviceOf` each is a service of its own.
+ * Derives the facts that need two streams or two templates, from the ids and sequences they share. By default each
+ * stream is its own service.
  */
 export function crossStreamFacts(
   collectors: readonly FactCollector[],
@@ -36,7 +36,7 @@ export function crossStreamFacts(
         const source = { collector, templateId, field, set };
         all.push(source);
         if (set.sampled || column.sequence !== undefined) continue;
-        // Where ids come again and again (attempts, steps), nothing is missing when one does not come.
+        // If ids recur many times (attempts, steps), the absence of one record does not show a loss.
         if (set.ids.size * (set.mask + 1) < set.total / 3) recurring.push(source);
         else if (set.ids.size >= MIN_IDS) sources.push(source);
       }

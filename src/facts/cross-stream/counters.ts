@@ -6,15 +6,16 @@ import type { IdSet } from '../fields/id-set.ts';
 import type { Sequence } from '../fields/sequence.ts';
 import { findLateArrivals, findSequenceHoles } from '../fields/sequence-facts.ts';
 
-/** Missing values looked up at the other streams. */
+/** The number of missing values that are looked up in other streams. */
 const MAX_LOOKUPS = 4096;
 const MIN_SHARE = 0.8;
-/** Clocks differ a little, and a sender may log a message just after it has left. */
+/** Clocks differ slightly, and a sender may log a message just after sending it. */
 const EARLY_MS = 200;
 
 /**
- * Holes in a stream's sequence whose values another stream logged under the same name, in other words: sent, and never
- * received. Who logs them in the same words is a replica: it applies the same changes, and may get several at once.
+ * Finds sequence holes whose values another stream logged under the same field name in a different template: they
+ * were sent and never received. A stream with the same template is a replica, which may apply several changes at
+ * once.
  */
 export function sentHoles(collectors: readonly FactCollector[]): SequenceHoleFact[] {
   const facts: SequenceHoleFact[] = [];
@@ -43,13 +44,15 @@ export function sentHoles(collectors: readonly FactCollector[]): SequenceHoleFac
   return facts;
 }
 
-/** Whether values usually come to one before the other has them: then they are not sent by the other, but count something else. */
+/**
+ * Whether the receiver usually logs values before the sender does. If so, the two sequences count different things.
+ */
 function isAhead(receiver: Sequence, sender: Sequence): boolean {
   const lags = receiver.lagsBehind(sender);
   return lags.length > 0 && median(lags) < -EARLY_MS;
 }
 
-/** The kind of record that holds most of a sequence, and what it calls it. */
+/** The most frequent template that logs a sequence, and its label for the field. */
 function mainTemplate(collector: FactCollector, field: string): { templateId: number; label: string } {
   let best = { templateId: -1, label: field };
   let bestCount = 0;
@@ -65,7 +68,10 @@ function mainTemplate(collector: FactCollector, field: string): { templateId: nu
   return best;
 }
 
-/** Values that came late to one stream though another logged them in their order: they changed places on their way. */
+/**
+ * Finds values that one stream received out of order although another logged them in order, so they were reordered
+ * in transit.
+ */
 export function sentInOrder(collectors: readonly FactCollector[]): OutOfOrderFact[] {
   return collectors.flatMap((receiver) =>
     [...receiver.sequences].flatMap(([field, sequence]) => {
@@ -87,9 +93,9 @@ export function sentInOrder(collectors: readonly FactCollector[]): OutOfOrderFac
 }
 
 /**
- * Whether another stream writes the records in which one lacks values, and has none of its values: the instances of a
- * service draw on one counter, as for the ids that their database gives out. The share of the other may be too scattered
- * to be a sequence.
+ * Whether a hole is explained by instances that share a counter, such as ids from their database: another stream
+ * logs the same template and has none of this stream's values. Its share may be too scattered to be recognized as a
+ * sequence.
  */
 export function isSharedCounter(
   collectors: readonly FactCollector[],
@@ -108,20 +114,20 @@ interface IdColumn {
   stream: FactCollector;
   column: Column;
   set: IdSet;
-  /** Whether the same records bear another id, which never comes again. */
+  /** Whether the same records have another id that never repeats. */
   hasUniqueSibling: boolean;
 }
 
-/** So many ids tell of how a column uses them. */
+/** The minimum number of ids to judge how a column uses them. */
 const MIN_IDS = 10;
 const NEARLY_ALL = 0.8;
 const MAX_COLUMNS = 64;
 const PROBES = 48;
 
 /**
- * Forgets ids that are none: where another stream names nearly each of them several times, and the records bear an id of
- * their own besides, several clients count for themselves, and one number stands for a thing of each. That two nodes
- * worked on it, or one twice, says nothing.
+ * Stops treating a field as an id if clients number it independently. That is assumed if another stream logs nearly
+ * every value several times and the records also have a unique id. Repeats of such a value do not show duplicate
+ * work.
  */
 export function dropPerClientIds(collectors: readonly FactCollector[]): void {
   const all = collectors.flatMap(idColumns).sort((a, b) => b.set.total - a.set.total);
@@ -159,7 +165,7 @@ function isMostlyRepeated({ ids }: IdSet): boolean {
   return several >= ids.size * NEARLY_ALL;
 }
 
-/** Whether nearly all of some ids, judged by a few, are among others. */
+/** Whether nearly all ids of `set` are in `other`, estimated from a sample. */
 function isMostlySubset(set: IdSet, other: IdSet): boolean {
   const mask = set.mask | other.mask;
   const step = Math.max(1, Math.floor(set.ids.size / PROBES));

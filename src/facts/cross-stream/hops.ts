@@ -8,11 +8,11 @@ import type { IdSource, ServiceOf } from './id-sources.ts';
 export interface Visit {
   timeMs: number;
   stream: string;
-  /** Kept of some messages only. */
+  /** Kept for only a sample of the messages. */
   excerpt: Excerpt | undefined;
 }
 
-/** What the instances of one service log of each message in records of one kind. */
+/** One processing step: the records of one template and id field across the instances of a service. */
 export interface Step {
   service: string;
   field: string;
@@ -20,17 +20,17 @@ export interface Step {
   isProblem: boolean;
   /** One for each instance. */
   sources: readonly IdSource[];
-  /** Of its ids only those are known whose hash has none of these bits. */
+  /** Only ids whose hash has none of these bits are sampled. */
   mask: number;
-  /** By the hash of the id, in order of time. */
+  /** By id hash, in time order. */
   visits: ReadonlyMap<number, Visit>;
 }
 
-/** Comparing grows with the square of this. */
+/** The cost of comparison is quadratic in this. */
 const MAX_STEPS = 160;
 const MAX_VISITS = 16_384;
 
-/** Joins the links of the instances of each service. */
+/** Groups id sources into steps by service, template and field. */
 export function groupSteps(sources: readonly IdSource[], serviceOf: ServiceOf): Step[] {
   const alike = groupBy(
     sources,
@@ -53,17 +53,16 @@ export function groupSteps(sources: readonly IdSource[], serviceOf: ServiceOf): 
   });
 }
 
-/** When a step is first logged. */
 export function firstVisitMs({ visits }: Step): number {
   return visits.values().next().value?.timeMs ?? 0;
 }
 
-/** The instances that log a step, in order of name. */
+/** The names of the instances that log a step, sorted. */
 export function instanceNames({ sources }: Step): string[] {
   return sources.map(({ collector }) => collector.stream).sort();
 }
 
-/** The sample that all instances have kept, or a thinner one where they are many. */
+/** The mask of the sample that all instances have, or a sparser one if that is too large. */
 function commonMask(sources: readonly IdSource[]): number {
   const ids = sources.reduce((sum, { set }) => sum + set.ids.size * (set.mask + 1), 0);
   let mask = sources.reduce((bits, { set }) => bits | set.mask, 0);
@@ -82,32 +81,36 @@ function firstVisits(sources: readonly IdSource[], mask: number): Map<number, Vi
   return visits;
 }
 
-/** Messages go from one service to the next: `to` is the last step that the receiver logs of most of them. */
+/** A message flow from one service to the next. `to` is the receiver's last step for most messages. */
 export interface Hop {
   from: Step;
   to: Step;
 }
 
 interface Candidate extends Hop {
-  /** Of the messages of `to`, this share came by `from`. */
+  /** The share of the messages of `to` that came through `from`. */
   share: number;
-  /** How long the quicker ones took, and by how much these differ. */
+  /** The 25th percentile of the delay, and its distance from the 5th. */
   delayMs: number;
   spreadMs: number;
 }
 
 const PROBES = 200;
 const MIN_COMMON = 12;
-/** A sender logs a message when the broker has confirmed it, and by its own clock. */
+/** Delays can be slightly negative: a sender logs after the broker's confirmation, and by its own clock. */
 const SLACK_MS = 1_000;
-/** What takes longer when all is well is no flow. */
+/** If even the fastest messages take longer, the steps are not a flow. */
 const MAX_USUAL_MS = 30_000;
-/** What has so large a part of the messages of the fullest is as full: a true sender has all, a last step lacks those that fail. */
+/**
+ * The share of the best candidate's messages that another needs to tie with it. The true sender has all messages,
+ * whereas a last step lacks the failed ones.
+ */
 const MIN_COVERAGE = { sender: 0.95, step: 0.8 };
 
 /**
- * From which service each one gets its messages. Of those that have the same ids before it, it is the one that it follows most
- * evenly: each hop adds its own jitter, also that to another consumer of the same messages (a dependence tree: Chow and Liu 1968).
+ * Infers which service feeds each step. Among the services that log the same ids earlier, the sender is the one
+ * with the most constant delay. Every extra hop adds jitter, including a hop to another consumer of the same
+ * messages (a dependence tree: Chow and Liu 1968).
  */
 export function findHops(all: readonly Step[]): Hop[] {
   const steps = all.filter((step) => isRegularStep(step, all));
@@ -129,16 +132,18 @@ export function findHops(all: readonly Step[]): Hop[] {
   );
 }
 
-/** A service has logged each of its everyday steps so soon after its first. */
+/** A service logs all its regular steps within this time of its first. */
 const STARTUP_MS = 15_000;
 
-/** Whether a step is there from the outset and tells of no trouble: one that comes with a fault ends with it. */
+/**
+ * Whether a step is present from the start and is not an error. A step that appears with a fault also ends with it.
+ */
 function isRegularStep(step: Step, all: readonly Step[]): boolean {
   const firstMs = Math.min(...all.filter(({ service }) => service === step.service).map(firstVisitMs));
   return !step.isProblem && firstVisitMs(step) <= firstMs + STARTUP_MS;
 }
 
-/** The services to which messages come from one, near or far, itself among them. */
+/** A service and all services downstream of it. */
 export function reachableFrom(service: string, hops: readonly Hop[]): Set<string> {
   const reached = new Set([service]);
   for (const sender of reached)
@@ -146,13 +151,16 @@ export function reachableFrom(service: string, hops: readonly Hop[]): Set<string
   return reached;
 }
 
-/** A receiver may tell of a message before its true sender does, and so seem to have it from one further up. */
+/** A receiver may log a message before its true sender does, and so appear to get it from further upstream. */
 function isShortcut(hop: Hop, hops: readonly Hop[]): boolean {
   const others = hops.filter((other) => other !== hop);
   return reachableFrom(hop.from.service, others).has(hop.to.service);
 }
 
-/** Some messages of a step, evenly over time: a flood would outnumber the calm, in which the way shows best. */
+/**
+ * Samples a step's messages evenly over time. Otherwise a flood would outnumber the baseline, which shows the flow
+ * best.
+ */
 function pickProbes(step: Step): [number, Visit][] {
   const visits = [...step.visits];
   const apartMs = ((visits.at(-1)?.[1].timeMs ?? 0) - firstVisitMs(step)) / PROBES;
@@ -174,7 +182,10 @@ function candidate(from: Step, to: Step, probes: readonly [number, Visit][]): Ca
   return { from, to, share: delays.length / known.length, delayMs, spreadMs: delayMs - minMs };
 }
 
-/** The probes that a step would have: its sample holds their ids, and, where enough are left, no log of it has ended. */
+/**
+ * The probes that a step could contain: those in its id sample and, if enough remain, from before any of its logs
+ * ends.
+ */
 function applicableProbes({ mask, sources }: Step, probes: readonly [number, Visit][]): [number, Visit][] {
   const untilMs = Math.min(...sources.map(({ collector }) => collector.activity.lastMs ?? 0));
   const sampled = probes.filter(([hash]) => (hash & mask) === 0);
@@ -182,7 +193,7 @@ function applicableProbes({ mask, sources }: Step, probes: readonly [number, Vis
   return covered.length >= 2 * MIN_COMMON ? covered : sampled;
 }
 
-/** A hop with little jitter hardly shows in the spread; it does in the delay. */
+/** Includes the delay, because a hop with little jitter hardly shows in the spread. */
 function distance({ spreadMs, delayMs }: Candidate): number {
   return spreadMs + delayMs / 10;
 }
@@ -197,7 +208,7 @@ function bestCovered(
   return hops.filter((_, i) => (counts[i] ?? 0) >= max * part);
 }
 
-/** How many of the sender's first messages came to the receiver, once that logs any. */
+/** How many of the sender's first messages reached the receiver, counted from the receiver's first record. */
 function passedOn({ from, to }: Hop): number {
   const first = [...from.visits].filter(
     ([hash, { timeMs }]) => timeMs >= firstVisitMs(to) && !(hash & to.mask),

@@ -2,7 +2,7 @@ import { type Contrast, toContrasts } from '../excerpt.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import type { IdEntry, IdSet } from '../fields/id-set.ts';
 
-/** One id field of one kind of record of one stream. */
+/** One id field of one template of one stream. */
 export interface IdSource {
   collector: FactCollector;
   templateId: number;
@@ -10,25 +10,25 @@ export interface IdSource {
   set: IdSet;
 }
 
-/** The service of which a stream is an instance. */
+/** Maps a stream to the service that it is an instance of. */
 export type ServiceOf = (stream: string) => string;
 
 type HashedEntry = IdEntry & { hash: number };
 
-/** Ids of one link, each with what the other link knows of it. */
+/** The result of joining two sources by id. */
 export interface IdPairs {
   matched: { a: IdEntry; b: IdEntry }[];
-  /** Ids that the other link lacks, by their hash. */
+  /** The ids of `a` that `b` lacks. */
   alone: () => HashedEntry[];
 }
 
 const PROBES = 48;
-/** Fewer common ids, and the fields speak of different things. */
+/** With fewer common ids, the two fields are unrelated. */
 const MIN_COMMON = 8;
 
 const pairCache = new WeakMap<IdSource, Map<IdSource, IdPairs | undefined>>();
 
-/** Looks each id of `a` up in `b`; undefined where they hardly share any. Looked up once for each two links. */
+/** Joins two sources by id. Undefined if they share hardly any. The result is cached. */
 export function pairIds(a: IdSource, b: IdSource): IdPairs | undefined {
   let cached = pairCache.get(a);
   if (cached === undefined) {
@@ -63,7 +63,7 @@ function lookUp(a: IdSource, b: IdSource): IdPairs | undefined {
 
 const entryCache = new WeakMap<IdSource, Map<number, HashedEntry>>();
 
-/** The ids of a link as objects, made once: forty services that share request ids are thousands of pairs. */
+/** A source's entries as objects. Cached, because forty services that share request ids make thousands of pairs. */
 function hashedEntries(source: IdSource): Map<number, HashedEntry> {
   const own =
     entryCache.get(source) ?? new Map([...source.set.ids].map(([hash, entry]) => [hash, { hash, ...entry }]));
@@ -71,7 +71,7 @@ function hashedEntries(source: IdSource): Map<number, HashedEntry> {
   return own;
 }
 
-/** Records of two links about one id, side by side. */
+/** Contrasts the two sources' records for the same ids. */
 export function contrastsBetween(a: IdSource, b: IdSource, matched: IdPairs['matched']): Contrast[] {
   return toContrasts(
     matched.map((pair) => [

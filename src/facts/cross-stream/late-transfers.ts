@@ -10,7 +10,7 @@ const MIN_LATE_MS = 1000;
 const TIMES_USUAL = 5;
 const MIN_LATE = 6;
 const MIN_USUAL = 12;
-/** While it lasts, so many are late. */
+/** The share of an episode's messages that must be late. */
 const MIN_SHARE = 0.4;
 const MAX_FACTS = 8;
 
@@ -18,15 +18,15 @@ interface Transfer {
   from: IdSource;
   to: IdSource;
   usualMs: number;
-  /** Ids that came late, one list for each time of trouble. */
+  /** The late ids, one list per episode. */
   late: { a: IdEntry; b: IdEntry }[][];
-  /** When the ids were sent that came in time. */
+  /** The send times of the ids that arrived on time. */
   inTimeMs: number[];
 }
 
 /**
- * Times in which the ids that one stream hands on reach the one that usually has them next much later than usual.
- * A clock that is off moves all of them by one amount; these lie apart.
+ * Finds episodes in which ids take much longer than usual to get from one stream to the next. Their delays vary,
+ * whereas a wrong clock shifts them all equally.
  */
 export function lateTransfers(sources: readonly IdSource[]): LateTransferFact[] {
   const all = sources.flatMap((to) =>
@@ -65,13 +65,15 @@ function compare(from: IdSource, to: IdSource): Transfer | undefined {
   return { from, to, usualMs, late: episodes, inTimeMs };
 }
 
-/** Whether the delays differ, as those of messages do and those of a wrong clock do not. */
 function delaysVary(pairs: readonly { a: IdEntry; b: IdEntry }[]): boolean {
   const delays = pairs.map(({ a, b }) => b.firstMs - a.firstMs);
   return quantile(delays, 0.9) - quantile(delays, 0.1) > median(delays) * 0.1;
 }
 
-/** Whether another that sends the like to the same receiver was in time meanwhile: then it is not the receiver that is late. */
+/**
+ * Whether another sender's messages reached the same receiver on time during the episode. If so, the receiver is
+ * not at fault.
+ */
 function isSenderSpecific(
   late: readonly { a: IdEntry }[],
   { from, to }: Transfer,
@@ -80,7 +82,7 @@ function isSenderSpecific(
   const startMs = late[0]?.a.firstMs ?? 0;
   const endMs = late.at(-1)?.a.firstMs ?? 0;
   const isDuring = (timeMs: number): boolean => timeMs >= startMs && timeMs <= endMs;
-  // Senders of one software tell of it in records of one kind.
+  // Senders that run the same software use the same template.
   return all.some(
     (other) =>
       other.from.templateId === from.templateId &&

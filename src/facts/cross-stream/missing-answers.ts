@@ -10,7 +10,7 @@ import { groupEpisodes } from '../time-bins.ts';
 import { type IdSource, pairIds } from './id-sources.ts';
 
 const MIN_MISSING = 3;
-/** Outside the time of trouble nearly every id is answered. */
+/** The share of ids that must be answered outside the episodes. */
 const USUAL_SHARE = 0.97;
 const MIN_USUAL = 10;
 const MIN_SHARE_WITHIN = 0.1;
@@ -21,14 +21,14 @@ const MAX_FACTS = 12;
 interface Candidate {
   from: IdSource;
   to: IdSource;
-  /** Ids without an answer, one list for each time of trouble. */
+  /** The unanswered ids, one list per episode. */
   episodes: IdEntry[][];
   scale: number;
 }
 
 /**
- * Ids of one kind of record that, for a time, do not come in the kind that usually follows soonest. `all`: where else they
- * may have come.
+ * Finds episodes in which the ids of one template do not appear in the template that normally follows it most
+ * closely. `all` are the other sources where they may have appeared.
  */
 export function missingAnswers(
   sources: readonly IdSource[],
@@ -39,7 +39,7 @@ export function missingAnswers(
   for (const to of sources) {
     const compared = findSenders(to, sources).flatMap(({ from }) => compare(from, to, all, failed) ?? []);
     const [nearest] = compared;
-    // Instances of one service each send their share.
+    // The instances of a service each send a share of the ids.
     const senders = compared.filter(
       ({ from }) => from.templateId === nearest?.from.templateId && from.field === nearest.from.field,
     );
@@ -68,7 +68,7 @@ export function missingAnswers(
 
 const MAX_SENDERS = 12;
 
-/** The links that have the ids of one shortly before it, the nearest first. */
+/** The sources that log the ids of `to` before it does, the closest in time first. */
 function findSenders(to: IdSource, sources: readonly IdSource[]): { from: IdSource; delayMs: number }[] {
   return sources
     .flatMap((from) => {
@@ -85,12 +85,15 @@ function findSenders(to: IdSource, sources: readonly IdSource[]): { from: IdSour
     .slice(0, MAX_SENDERS);
 }
 
-/** Records of one stream share the names of things; that one comes for each other is said only of messages and their like. */
+/**
+ * Templates of one stream often share entity names. Only message ids and the like imply that one record follows
+ * another.
+ */
 function mayAnswer(from: IdSource, to: IdSource): boolean {
   return from.collector !== to.collector || (from.templateId !== to.templateId && isIdName(from.field));
 }
 
-/** The ids of `from` that `to` lacks, where `to` follows `from` and usually has every id. */
+/** Finds the ids of `from` that `to` lacks, provided that `to` follows `from` and normally has every id. */
 function compare(
   from: IdSource,
   to: IdSource,
@@ -101,7 +104,7 @@ function compare(
   if (pairs === undefined) return undefined;
   const delays = pairs.matched.map(({ a, b }) => b.firstMs - a.firstMs);
   if (quantile(delays, 0.1) < -1000) return undefined;
-  // What was sent just before the logs of the other end is still on its way.
+  // Messages sent just before the receiver's log ends are still in flight.
   const begin = to.collector.activity.firstMs ?? 0;
   const end = (to.collector.activity.lastMs ?? 0) - Math.max(1000, 3 * quantile(delays, 0.9));
   const outcomes = all.filter(
@@ -145,9 +148,9 @@ function compare(
   const startMs = episodes[0]?.[0]?.firstMs ?? 0;
   const before = pairs.matched.filter(({ a }) => a.firstMs < startMs);
   if (before.length < MIN_USUAL || lost > 2 * pairs.matched.length) return undefined;
-  // What had never followed until then was not missed.
+  // If no answer had arrived before the episode, there is no baseline to compare with.
   if (before.every(({ b }) => b.firstMs > startMs)) return undefined;
-  // What lacks nearly from the beginning to the end is the share of another receiver.
+  // Ids that are missing for nearly the entire log went to another receiver.
   if (within > pairs.matched.length * MAX_AFFECTED_SHARE && startMs - begin < MIN_BASELINE_MS)
     return undefined;
   const outside = pairs.matched.length - within;
@@ -161,7 +164,10 @@ function compare(
   };
 }
 
-/** Where receivers share the work: whether this one fell short of its usual share by most of what was lost. */
+/**
+ * For receivers that share the work: whether the missing ids mostly account for this one falling below its usual
+ * share.
+ */
 function fallsShort(lost: readonly IdEntry[], own: readonly IdEntry[], others: readonly IdEntry[]): boolean {
   const isDuring = ({ firstMs }: IdEntry): boolean =>
     firstMs >= (lost[0]?.firstMs ?? 0) && firstMs <= (lost.at(-1)?.firstMs ?? 0);
@@ -171,8 +177,8 @@ function fallsShort(lost: readonly IdEntry[], own: readonly IdEntry[], others: r
 }
 
 /**
- * Whether an id was handled with another outcome: it came in another kind of record of the same stream, later, or at any
- * time where that kind comes in place of the usual one.
+ * Whether the receiver logged an id in another template: later than it was sent, or at any time if that template
+ * replaces the usual one.
  */
 function hasOtherOutcome(
   { hash, firstMs }: IdEntry & { hash: number },
@@ -185,10 +191,13 @@ function hasOtherOutcome(
   });
 }
 
-/** Kinds with no more records than this have no columns of ids. */
+/** Templates this rare have no id columns. */
 const RARE_RECORDS = 10;
 
-/** The hashes of the ids that any stream names in a warning or an error: what failed on its way is not lost without a word. */
+/**
+ * The hashes of the ids that any stream logs in a warning or error. These failed visibly and were not silently
+ * lost.
+ */
 export function failedIds(sources: readonly IdSource[]): Set<number> {
   const streams = [...new Set(sources.map(({ collector }) => collector))];
   const often = sources.filter(({ collector, templateId }) =>
@@ -204,7 +213,7 @@ export function failedIds(sources: readonly IdSource[]): Set<number> {
 
 const rareIdCache = new WeakMap<FactCollector, Set<number>>();
 
-/** What a stream names in rare kinds of record: each way to fail has words of its own. */
+/** The ids in a stream's rare templates. Each failure mode tends to have its own template. */
 export function idsInRareTemplates(stream: FactCollector): Set<number> {
   const ids = rareIdCache.get(stream) ?? new Set(rareTemplateIds([...stream.templates.values()]));
   rareIdCache.set(stream, ids);

@@ -14,15 +14,15 @@ import {
 } from './hops.ts';
 import { type IdSource, pairIds, type ServiceOf } from './id-sources.ts';
 
-/** What befalls one service shows at the next so soon. */
+/** An event at one service affects the next within this time. */
 const NEAR_MS = 5_000;
-/** Fewer were in hand, and handed on before they were logged. */
+/** Fewer messages may just have been in progress, and forwarded before they were logged. */
 const MIN_REACHED = 5;
 
 /**
- * Queues that grew between services, read off the ids that these hand on. A queue grows where less leaves it or more comes
- * (Little 1961). One that grew only because the one before it was worked off is not told. `repeated`: fields in which few ids
- * come again and again.
+ * Finds backlogs between services from the ids that they pass on. A queue grows when departures fall or arrivals
+ * rise (Little 1961). One that grew only because an upstream queue drained into it is not reported.
+ * @param repeated fields in which a few ids recur many times
  */
 export function queues(
   sources: readonly IdSource[],
@@ -33,7 +33,7 @@ export function queues(
     sources.filter(({ set }) => !set.sampled),
     serviceOf,
   );
-  // A service whose ids are not all known would be missing from the way, and the next one blamed in its place.
+  // A service with incomplete ids would be missing from the flow, and the next one would be blamed instead.
   const gapped = sources.filter(({ set }) => set.sampled);
   const hops = findHops(steps).filter(
     ({ to }) => !gapped.some((source) => to.sources.some((own) => pairIds(own, source))),
@@ -69,13 +69,12 @@ export function queues(
   );
 }
 
-/** The hops that come after one, near or far. */
 function downstreamHops({ to: { service } }: Hop, hops: readonly Hop[]): Hop[] {
   const reached = reachableFrom(service, hops);
   return hops.filter(({ from, to }) => reached.has(from.service) && to.service !== service);
 }
 
-/** Whether two steps of one receiver show one queue. */
+/** Whether two steps of one receiver show the same queue. */
 function isSameQueue(one: QueueFact, other: QueueFact): boolean {
   return one.stream === other.stream && one.startMs <= other.endMs && other.startMs <= one.endMs;
 }
@@ -89,11 +88,14 @@ function isCatchUpSurge(before: QueueFact, queue: QueueFact): boolean {
   );
 }
 
-/** Queues that give up do so after fewer tries. */
+/** Queues with a retry limit give up after fewer attempts. */
 const MIN_TRIES = 6;
 const STUCK_WITHIN_MS = 5_000;
 
-/** The message of which a receiver complains again and again from when its queue begins to grow, where it does so of no other. */
+/**
+ * The message that the receiver keeps logging errors about from when the queue starts to grow, if there is exactly
+ * one.
+ */
 export function stuckAt({ from, to }: Hop, sources: readonly IdSource[], startMs: number): Queue['stuckAt'] {
   const receivers = instanceNames(to);
   const errors = sources.filter(
@@ -117,30 +119,33 @@ export function stuckAt({ from, to }: Hop, sources: readonly IdSource[], startMs
 export interface Passage {
   hash: number;
   sent: Visit;
-  /** Undefined where no record tells that the receiver got it done. */
+  /** Undefined if the receiver never logged it as processed. */
   done: Visit | undefined;
-  /** Until it was done, or until the logs end. */
+  /** The time until it was processed, or until the logs end. */
   waitMs: number;
 }
 
-/** The messages of a hop in the order in which they were sent, and among them those that were not done in time. */
+/** The messages of a hop in send order, and the episodes of late ones. */
 export interface Waits {
   all: Passage[];
-  /** What the receiver got done of other senders. */
+  /** Messages from other senders that the receiver processed. */
   fromOtherSenders: Visit[];
   usualMs: number;
-  /** What takes longer is late. */
+  /** A message that waits longer is late. */
   limitMs: number;
-  /** One list for each time in which clearly more were not than usual. */
+  /** One list per episode with significantly more late messages than usual. */
   episodes: Passage[][];
 }
 
 const MIN_LATE_MS = 2_000;
-/** Times the tenth percentile: one that takes its messages in rounds lets none wait longer. */
+/** A multiple of the 10th percentile of the delay. A consumer that polls in batches stays below it. */
 const TIMES_USUAL = 10;
 const MIN_PASSAGES = 12;
 
-/** Which messages waited on a hop, or are not done by `endMs`. `steps`: where else the receiver may tell what became of one. */
+/**
+ * Measures how long each message of a hop waited, up to `endMs`. `steps` are searched for other outcomes that the
+ * receiver logs.
+ */
 export function measureWaits({ from, to }: Hop, steps: readonly Step[], endMs: number): Waits {
   const outcomes = [to, ...steps.filter((step) => isOutcome(step, to))];
   const all: Passage[] = [];
@@ -163,22 +168,24 @@ export function measureWaits({ from, to }: Hop, steps: readonly Step[], endMs: n
   };
 }
 
-/** Whether a service logs one step in place of another: a failure, a refusal. A step before the other begins with the same ids. */
+/**
+ * Whether a step replaces the usual one, like a failure or rejection. A preceding step would share its first ids.
+ */
 function isOutcome(step: Step, usual: Step): boolean {
   if (step === usual || step.service !== usual.service) return false;
   const first = [...usual.visits.keys()].slice(0, MIN_PASSAGES);
   return first.filter((hash) => step.visits.has(hash)).length < first.length / 2;
 }
 
-/** Of the first so many messages it is taken how many are for this receiver at all. */
+/** The first messages are used to estimate the share that is not meant for this receiver. */
 const FIRST_PASSAGES = 100;
 const MIN_STRAY = 0.02;
-/** In trouble this share of those that usually are done in time is not: one instance in five may stand still. */
+/** The share of normally timely messages that is late in an incident, as when one instance in five stalls. */
 const AFFECTED_SHARE = 0.2;
-/** Chance gives such a run once in e to the power of this. */
+/** The log-likelihood ratio that a run needs: it occurs by chance about once in e^14. */
 const BEYOND_CHANCE = 14;
 
-/** The runs in which far more are late than usual, by the cumulative sum of log-likelihood ratios (Page 1954). */
+/** Finds runs with far more late messages than usual, by a cumulative sum of log-likelihood ratios (Page 1954). */
 function denseRuns(due: readonly Passage[], isLate: (one: Passage) => boolean): Passage[][] {
   const first = due.slice(0, FIRST_PASSAGES);
   const last = first.findLastIndex(({ done }) => done);
@@ -201,13 +208,16 @@ function denseRuns(due: readonly Passage[], isLate: (one: Passage) => boolean): 
 }
 
 const MIN_WAIT_MS = 8_000;
-/** The pace before is that of so long a time at most, and of so many messages at least. */
+/** The baseline rate uses at most this much time and at least `MIN_USUAL` messages. */
 const USUAL_FOR_MS = 300_000;
 const MIN_USUAL = 12;
-/** What was in hand is still done. */
+/** Ignored at both ends of the interval, because work in progress still completes. */
 const EDGE_MS = 1_000;
 
-/** The queue in which some messages of a hop waited; undefined where they waited little, or were merely slow on their way. */
+/**
+ * Describes the queue behind an episode of late messages. Undefined if the waits were short or were only transit
+ * delay.
+ */
 export function describeQueue(
   { from, to }: Hop,
   waits: Waits,
@@ -259,7 +269,7 @@ export function describeQueue(
   };
 }
 
-/** A queue that is no shorter than this share of its longest has not begun to shrink. */
+/** A queue above this share of its peak has not started to shrink. */
 const NEAR_PEAK = 0.9;
 
 function findOutcome(
@@ -281,13 +291,15 @@ function findOutcome(
     : { outcome: 'draining', endMs: peak.atMs, untilMs };
 }
 
-/** Of the late ones no more than this share lack where they were not lost: those for other receivers, and half of the rest. */
+/**
+ * The share of late messages that can be absent without a loss: those for other receivers, plus half of the rest.
+ */
 function lostShare(all: readonly Passage[], late: readonly Passage[]): number {
   const before = all.filter(({ sent }) => sent.timeMs < (late[0]?.sent.timeMs ?? 0));
   return (1 + before.filter(({ done }) => !done).length / before.length) / 2;
 }
 
-/** When the most waited at once; of several such times the last. */
+/** The time and depth of the queue's peak. The last one wins a tie. */
 function findPeak(waiting: readonly Passage[]): { atMs: number; depth: number } {
   const changes = waiting.flatMap(({ sent, done }): [number, number][] => [
     [sent.timeMs, 1],
@@ -305,13 +317,15 @@ function isLong(delivered: readonly Passage[]): boolean {
   return delivered.filter(({ waitMs }) => waitMs >= MIN_WAIT_MS).length >= MIN_USUAL;
 }
 
-/** Whether the last to wait waited little. Messages that are slow on their way are as slow to the last. */
+/**
+ * Whether the last messages waited only briefly, as in a draining queue. A transit delay would affect them equally.
+ */
 function drains(delivered: readonly Passage[]): boolean {
   const waits = delivered.map(({ waitMs }) => waitMs);
   return median(waits.slice(-Math.ceil(waits.length / 20))) < quantile(waits, 0.95) / 2;
 }
 
-/** `ratio`: how much longer the time meanwhile is than the time before. */
+/** `ratio` is the length of the episode divided by that of the baseline. */
 function measurePaces(before: readonly Visit[], during: readonly Visit[], ratio: number): Pace[] {
   const streams = new Set([...before, ...during].map(({ stream }) => stream));
   return [...streams].sort().map((stream) => {
@@ -326,10 +340,10 @@ function isWithin(timeMs: number, fromMs: number, toMs: number): boolean {
 }
 
 const STALLED = 0.05;
-/** By chance so many are not missed once in 100,000 times. */
+/** With this many expected, a count of zero has a probability below 1 in 100,000. */
 const MIN_EXPECTED = 12;
 
-/** Whether an instance got next to nothing done. */
+/** Whether an instance processed almost nothing. */
 export function isStalled({ done, expected }: Pace): boolean {
   return expected >= MIN_EXPECTED && done <= expected * STALLED;
 }

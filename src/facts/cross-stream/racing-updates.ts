@@ -5,7 +5,7 @@ import { roleOfField } from '../fields/names.ts';
 import { recordValues, type Value } from '../fields/values.ts';
 import type { TemplateStats } from '../template-stats.ts';
 
-/** A record with its words and whole numbers by name. */
+/** A record with its words and integers by name. */
 export interface Update {
   stream: string;
   timeMs: number;
@@ -15,7 +15,10 @@ export interface Update {
 
 const MAX_UPDATES = 10_000;
 
-/** The kept records of one kind of several streams, in order of time, as long as those of all are kept. */
+/**
+ * Merges several streams' kept records of one template in time order, up to the point where any stream's are
+ * incomplete.
+ */
 export function updateTable(templates: ReadonlyMap<string, TemplateStats>): Update[] {
   const truncated = [...templates.values()].filter(({ kept, count }) => kept.length < count);
   const untilMs = Math.min(...truncated.map(({ kept }) => kept.at(-1)?.event.timeMs ?? 0));
@@ -34,11 +37,11 @@ export function updateTable(templates: ReadonlyMap<string, TemplateStats>): Upda
     }));
 }
 
-/** How records may tell of a value that is updated: whose it is, what it is afterwards, and from what it started. */
+/** One way to read records as updates: the key, the new value, and how to derive the old value. */
 interface Interpretation {
   key: string | undefined;
   after: string;
-  /** The name of the value before, or of the amount by which it changed; undefined for one. */
+  /** The field with the old value or the delta. Undefined stands for the constant 1. */
   other: string | undefined;
   startOf: (after: number, other: number) => number;
 }
@@ -46,18 +49,21 @@ interface Interpretation {
 const MIN_RECORDS = 40;
 const MAX_NAMES = 8;
 const MAX_TEMPLATES = 24;
-/** So many updates start where the one before ended until the first does not; so many of them at another stream. */
+/**
+ * Before the first conflict, this many updates must start from the previous result, and this many from another
+ * stream's.
+ */
 const MIN_CHAINED = 12;
 const MIN_CHAINED_ACROSS = 4;
-/** A reading that fails so often meanwhile is none. */
+/** An interpretation is rejected after this many mismatches in that baseline. */
 const MAX_STRAY = 3;
 const MIN_CONFLICTS = 5;
-/** Updates further apart did not run at once. */
+/** Updates further apart were not concurrent. */
 const CONCURRENT_MS = 2_000;
 
 /**
- * Instances of one service that update the same values: each update starts where the last, of whichever instance, ended,
- * until two start from the same (the lost update, P4 of Berenson et al. 1995). No one log shows it.
+ * Finds lost updates across the instances of a service (P4 in Berenson et al. 1995). Each update starts from the
+ * previous result of any instance, until two start from the same value. No single log shows this.
  */
 export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeFact[] {
   const shared = new Map<number, Map<string, TemplateStats>>();
@@ -99,17 +105,20 @@ function interpretations(updates: readonly Update[]): Interpretation[] {
   );
 }
 
-/** With fewer values a number is a state, or names one of a few. */
+/** A number with fewer distinct values is a state or an enumeration. */
 const MIN_VALUES = 10;
 
 function isAmount(name: string, updates: readonly Update[]): boolean {
   return new Set(updates.map(({ values }) => values.get(name))).size >= MIN_VALUES;
 }
 
-/** Two updates that started from one value. */
+/** Two updates that started from the same value. */
 type Conflict = readonly [Update, Update];
 
-/** The last update of a key, and its clashes that count once the value moves on: one at its limit stands still too. */
+/**
+ * A key's last update. Its conflicts count only once the value moves on, because a value at its limit also stays
+ * the same.
+ */
 interface Last {
   update: Update;
   from: number;
@@ -117,7 +126,10 @@ interface Last {
   conflicts: Conflict[];
 }
 
-/** Pairs of updates that started from one value; none where the records before do not follow each other so. */
+/**
+ * Finds pairs of updates that started from the same value. Empty unless the earlier records form a chain under this
+ * interpretation.
+ */
 function findConflicts(updates: readonly Update[], interpretation: Interpretation): Conflict[] {
   const lasts = new Map<Value, Last>();
   const found: Conflict[] = [];

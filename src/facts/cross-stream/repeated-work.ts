@@ -6,16 +6,19 @@ import { excerptsOfIds, type IdEntry, IdSet } from '../fields/id-set.ts';
 import { isIdName, isRequestName, isTopologyName } from '../fields/names.ts';
 import { contrastsBetween, type IdSource, pairIds, type ServiceOf } from './id-sources.ts';
 
-/** So many ids were handled by one alone before. */
+/** The number of ids that only one of the streams handled before the overlap. */
 const MIN_EXCLUSIVE_BEFORE = 10;
-/** And by each in so many different seconds: who has not begun yet shares nothing, and what a start sets up comes in a burst or two. */
+/**
+ * Each stream must have done so in this many distinct seconds. That excludes a stream that had not started yet, and
+ * setup work at startup, which comes in a burst or two.
+ */
 const MIN_SECONDS_EACH = 4;
-/** Where fewer of the ids of that time are shared, they belong to things that both speak of now and then. */
+/** If a smaller share of the interval's ids is shared, they are entities that both streams mention occasionally. */
 const MIN_SHARE = 0.5;
-/** The same where the name does not tell of tasks: customers come again, to whichever instance. */
+/** The same for fields that are not named like ids: a returning customer can reach any instance. */
 const MIN_SHARE_UNNAMED = 0.8;
 
-/** Ids that usually one of two alike streams handles, for a time handled by both. */
+/** Finds intervals in which two similar streams both handle ids that normally go to only one of them. */
 export function sharedIds(sources: readonly IdSource[]): SharedIdFact[] {
   const facts: SharedIdFact[] = [];
   for (let i = 0; i < sources.length; i++) {
@@ -24,9 +27,9 @@ export function sharedIds(sources: readonly IdSource[]): SharedIdFact[] {
       const b = sources[j];
       if (a === undefined || b === undefined || a.collector === b.collector) continue;
       if (a.templateId !== b.templateId || a.field !== b.field) continue;
-      // The id of a request is handed on to all that it passes, and to another instance with each retry.
+      // A request id is passed to every hop, and to another instance on each retry.
       if (isRequestName(a.field)) continue;
-      // What fails at one is tried at the other.
+      // Work that fails on one instance is retried on the other.
       if (isProblem(a.collector.templates.get(a.templateId)?.level)) continue;
       const fact = findSharedIds(a, b);
       if (fact !== undefined) facts.push(fact);
@@ -61,7 +64,7 @@ function findSharedIds(a: IdSource, b: IdSource): SharedIdFact | undefined {
     firstMs = Math.min(firstMs, entry.firstMs);
     lastMs = Math.max(lastMs, entry.firstMs);
   }
-  // Ids that are shared now and then all the time belong to things that both speak of.
+  // Ids that are occasionally shared throughout the log are entities that both streams mention.
   if (!isDense && endMs - startMs > (lastMs - firstMs) / 2) return undefined;
   const scale = (a.set.mask | b.set.mask) + 1;
   return {
@@ -81,26 +84,27 @@ function findSharedIds(a: IdSource, b: IdSource): SharedIdFact | undefined {
   };
 }
 
-/** So often each of the two has the same thing in hand. */
+/** How often each of two similar streams must log the same item. */
 const MIN_HANDOFFS = 6;
-/** The same of two in different roles: more than a few steps that are tried twice. */
+/** The same for streams in different roles. It must exceed a few steps that are each retried once. */
 const MIN_ROUNDS = 8;
-/** One that hands on gets the thing back as often as it gave it away. */
+/** In a loop, both sides log the item about equally often. */
 const MIN_BALANCE = 0.6;
 const MIN_DURATION_MS = 3_000;
-/** Elsewhere a piece of work comes so often at most. */
+/** The maximum number of records for a normal work item. */
 const MAX_NORMAL_RECORDS = 3;
 const MIN_NEW_IDS = 5;
 
-/** One side of a handing back: an instance, or all instances of a service as if they were one. */
+/** One side of a loop: an instance, or all instances of a service combined. */
 interface Side extends IdSource {
   instances: readonly IdSource[];
 }
 
 /**
- * Work that two streams, or two services, hand to each other again and again: ids that each of them records by turns in one
- * kind of record, while elsewhere each id comes once or twice. `restless`: fields whose ids come again and again; `calm`: those
- * whose ids mostly do not.
+ * Finds work that two streams or services pass back and forth: both log the same id repeatedly in one template,
+ * while other templates have it only a few times.
+ * @param recurring fields whose ids repeat many times
+ * @param oneOff fields whose ids mostly do not
  */
 export function handedBack(
   recurring: readonly IdSource[],
@@ -115,7 +119,7 @@ export function handedBack(
   const brief = new Set([...alone, ...pooled].filter(startsWithFewRecords));
   const isRecurring = ({ instances }: Side): boolean =>
     instances.every((source) => recurring.includes(source));
-  // Two services need not call the id alike: in plain text a field is named after the word before it.
+  // Two services may name the id differently, since a field in plain text is named after the preceding word.
   return [
     ...candidatePairs(alone).filter(([a, b]) => service(a) === service(b) && a.field === b.field),
     ...candidatePairs(pooled).filter(([a, b]) => service(a) !== service(b)),
@@ -126,7 +130,7 @@ export function handedBack(
   });
 }
 
-/** Whichever instance is free gets the next round. */
+/** Combines the instances of a service, because any free instance may take the next round. */
 function pool(instances: readonly IdSource[]): Side[] {
   const [first, ...others] = instances;
   if (first === undefined) return [];
@@ -153,8 +157,8 @@ function candidatePairs(sides: readonly Side[]): [Side, Side][] {
 const FIRST_ITEMS = 8;
 
 /**
- * Whether the first pieces of work took few records each. Two in different roles, an author and a reviewer, may always
- * speak of one piece many times.
+ * Whether the first items took only a few records each. Two roles, such as an author and a reviewer, may normally
+ * exchange an item many times.
  */
 function startsWithFewRecords({ set, collector, templateId }: IdSource): boolean {
   const first = [...set.ids.values()].sort((a, b) => a.firstMs - b.firstMs).slice(0, FIRST_ITEMS);
@@ -181,7 +185,7 @@ function findHandoffs(
     hashes.push(hash);
     all.push(entry, other);
   }
-  // That work goes round shows in the records of one piece. They are kept of some ids only.
+  // The records of a single item show the loop. Choose one whose excerpts were kept.
   const keptBy = (hash: number): number => [a, b].filter(({ set }) => set.ids.get(hash)?.excerpt).length;
   const [quoted = 0] = hashes.toSorted((one, other) => keptBy(other) - keptBy(one));
   const [given, returned] = [quoteInstances(a, hashes, quoted), quoteInstances(b, hashes, quoted)];
@@ -200,7 +204,7 @@ function findHandoffs(
   };
 }
 
-/** The instances of a side that had some of these ids in hand, each with its first two records of the one that is `quoted`. */
+/** The instances of a side that handled any of the ids, each with its first two records of the `quoted` id. */
 function quoteInstances(
   { instances }: Side,
   hashes: readonly number[],
@@ -214,7 +218,10 @@ function quoteInstances(
     });
 }
 
-/** Whether an id comes hardly ever in a kind of record, and new ones went on coming: shards are dealt out at once. */
+/**
+ * Whether an id is rare in a source and new ids kept arriving after it. This excludes shards, which are all
+ * assigned at once.
+ */
 function isWorkItem({ set }: IdSource, hash: number, fromMs: number): boolean {
   if ((set.ids.get(hash)?.count ?? Number.POSITIVE_INFINITY) > MAX_NORMAL_RECORDS) return false;
   let later = 0;
@@ -222,7 +229,7 @@ function isWorkItem({ set }: IdSource, hash: number, fromMs: number): boolean {
   return later >= MIN_NEW_IDS;
 }
 
-/** Whether two have one thing in hand equally often and at the same time. */
+/** Whether two sides log an item about equally often and over the same period. */
 function alternates(a: IdEntry, b: IdEntry, times: number): boolean {
   const minCount = Math.min(a.count, b.count);
   const fromMs = Math.max(a.firstMs, b.firstMs);
@@ -236,17 +243,17 @@ function alternates(a: IdEntry, b: IdEntry, times: number): boolean {
   );
 }
 
-/** A request is given up after fewer tries than that. */
+/** Ordinary retries give up after fewer attempts. */
 const MIN_FAILURES_EACH = 8;
 const MIN_FAILURES = 40;
 const MIN_FAILING_MS = 5_000;
-/** So many others go through meanwhile for each that fails: where all fail, no piece of work is to blame. */
+/** If everything fails, no single item is to blame, so this many others must succeed for each failing one. */
 const MIN_SUCCESSES_PER_FAILURE = 3;
 
 /**
- * Pieces of work that fail again and again, while others of their kind go through (a poison message): ids that come only
- * in errors of one kind, many times each. `restless`: fields whose ids come again and again; `calm`: those whose ids
- * mostly do not.
+ * Finds poison messages: ids that recur many times in one error template and never succeed, while other items do.
+ * @param recurring fields whose ids repeat many times
+ * @param oneOff fields whose ids mostly do not
  */
 export function failingWork(
   recurring: readonly IdSource[],
@@ -288,7 +295,7 @@ function isError({ collector, templateId }: IdSource): boolean {
   return level === 'error' || level === 'fatal';
 }
 
-/** How many ids came for the first time between two times. */
+/** The number of ids that first appeared between two times. */
 function countNewIds({ set }: IdSource, startMs: number, endMs: number): number {
   let count = 0;
   for (const { firstMs } of set.ids.values()) if (firstMs >= startMs && firstMs <= endMs) count++;

@@ -7,27 +7,27 @@ import { isIdName, isShardKeyName } from '../fields/names.ts';
 import { RESOURCE } from '../fields/values.ts';
 import type { VersionRecord } from '../fields/version-log.ts';
 
-/** What is read while it is written may be a little old. */
+/** A read that is concurrent with a write may be this stale. */
 const OLD_MS = 500;
-/** So many things must be seen to change for their versions to be an order. */
+/** The number of entities that must change for their versions to count as an order. */
 const MIN_CHANGING = 10;
 const MIN_STALE = 5;
 const MIN_FRESH = 10;
 const MIN_SHARE = 0.1;
-/** Before the first old version a kind of record hardly ever holds one. */
+/** The share of stale records that is tolerated before the episode. */
 const MAX_STALE_BEFORE = 0.02;
 
 type StreamRecord = VersionRecord & { stream: string };
 
 interface Marked {
   record: TracedRecord;
-  /** A record that named a newer version well before. */
+  /** A record that had a newer version well before. */
   newer: StreamRecord | undefined;
 }
 
 /**
- * What the versions of things show over all streams: old ones that are read, versions made twice or out of order. Of the
- * values that may name the things, it is the one under which versions least often go back.
+ * Finds stale reads, and versions written twice or out of order, across all streams. Of the fields that may
+ * identify an entity, it uses the one under which versions go back least often.
  */
 export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
   const names = new Set(collectors.flatMap(({ versions }) => [...versions.records.keys()]));
@@ -43,7 +43,7 @@ export function versionFacts(collectors: readonly FactCollector[]): Fact[] {
       };
     })
     .sort((a, b) => b.fit - a.fit);
-  // A gateway names in its paths what services name in members.
+  // A gateway logs in request paths the entities that services log in fields.
   return namings.filter(({ field }, i) => i === 0 || field === RESOURCE).flatMap(factsUnder);
 }
 
@@ -69,16 +69,16 @@ function factsUnder({
   );
 }
 
-/** So many records are counted against any name: a few fit by chance. */
+/** Added to the denominator, because a field with few records can fit by chance. */
 const PRIOR_RECORDS = 50;
-/** An amount goes along with the version for a while; a name that tells of things is more likely. */
+/** An amount can track the version for a while, so fields named like an id or key are preferred. */
 const UNNAMED_PENALTY = 0.7;
 
 function consistency(all: readonly Marked[]): number {
   return all.filter(({ newer }) => !newer).length / (all.length + PRIOR_RECORDS);
 }
 
-/** The records of each thing that is named in several versions, in order of time. */
+/** The records of each entity that has several versions, in time order. */
 function changingEntities(field: string, collectors: readonly FactCollector[]): StreamRecord[][] {
   const mask = collectors.reduce((all, { versions }) => all | versions.mask, 0);
   const entities = new Map<number, StreamRecord[]>();
@@ -95,7 +95,7 @@ function changingEntities(field: string, collectors: readonly FactCollector[]): 
     .map((own) => own.sort((a, b) => a.timeMs - b.timeMs));
 }
 
-/** Which records of one thing hold an older version than one that was seen well before. */
+/** Marks the records of one entity whose version is older than one logged well before. */
 function markStale(own: readonly StreamRecord[]): Marked[] {
   const origins = new Map(own.toReversed().map((record) => [record.version, record]));
   let newest: StreamRecord | undefined;
@@ -110,7 +110,7 @@ function markStale(own: readonly StreamRecord[]): Marked[] {
   });
 }
 
-/** Records of a kind that hold the latest version of things, and for a time older ones. */
+/** Finds an episode of stale versions in a template that normally has the latest. */
 function findStaleReads(field: string, marked: readonly Marked[]): StaleVersionFact | undefined {
   const from = marked.findIndex(
     ({ newer }, i) => newer && marked.slice(i, i + MIN_FRESH).filter((one) => one.newer).length > 1,
@@ -141,22 +141,23 @@ function findStaleReads(field: string, marked: readonly Marked[]): StaleVersionF
   };
 }
 
-/** A version that a stream names, and the record of any stream that named it first. */
+/** A version in one stream, with the stream and template that logged it first. */
 export interface TracedRecord extends VersionRecord {
   stream: string;
   origin: { stream: string; templateId: number };
 }
 
-/** So many records in a row each name the next version of their thing. */
+/** The number of records that must each have the next version of their entity before an anomaly counts. */
 const MIN_IN_ORDER = 20;
 const MIN_PAIRS = 5;
-/** Updates further apart did not run at once. */
+/** Updates further apart were not concurrent. */
 const CONCURRENT_MS = 2_000;
 
 /**
- * What goes wrong in a kind of record that names each version of each thing once and in order, as who writes them and who
- * gets their events do. A version that its writer makes twice is a lost update; one that comes after a higher one was
- * overtaken. Undefined where the records (of one kind, in order of time) are no such stream.
+ * Checks a template that logs every version once and in order, as writers and event consumers do. A version that
+ * its writer creates twice is a lost update. One that follows a higher version was reordered. Undefined if the
+ * template does not behave this way.
+ * @param records of one template, in time order
  */
 export function versionStream(
   field: string,
@@ -217,7 +218,7 @@ function overtaken(field: string, pairs: readonly Pair[], all: readonly TracedRe
   }));
 }
 
-/** Who, when and which lines; nothing where the pairs are too few. */
+/** The stream, interval and excerpts of a fact. Empty if there are too few pairs. */
 function commonFields(pairs: readonly Pair[]) {
   const records = [...new Set(pairs.flat())];
   const [first] = records;

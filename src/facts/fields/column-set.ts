@@ -30,34 +30,42 @@ import {
   type Value,
 } from './values.ts';
 
-/** A log of so many bytes tells in a sample of its records what it has to tell. */
+/** The records of a log of this size are sampled. */
 export const LONG_LOG_BYTES = 32 * 1024 * 1024;
-/** Up to here each record's numbers are looked at, then every second, every third, and at last every eighth. */
+/**
+ * Numbers are read from every record up to this count, then from every second, every third, and finally every
+ * eighth.
+ */
 const SAMPLING_STEP = 500;
 const MAX_STRIDE = 8;
-/** Up to here each text of a long log is searched for ids, then blocks of 256 records, further and further apart. */
+/**
+ * In a long log, every message up to this count is searched for ids, then blocks of this size at growing distances.
+ */
 const TEXT_BLOCK = 256;
 
-/** Whether a record's numbers are looked at, by its place among those of its kind. */
+/** Whether numbers are read from the `count`th record of a template. */
 export function isSampled(count: number, sparse: boolean): boolean {
   if (sparse) return count % MAX_STRIDE === 0;
   return count < SAMPLING_STEP || count % Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)) === 0;
 }
 
-/** Whether a record's text is passed over in the search for ids. Of a short log none is: a queue shows only where all are known. */
+/**
+ * Whether a record's text is skipped in the search for ids. Short logs skip nothing, because queue detection needs
+ * every id.
+ */
 export function isBetweenBlocks(count: number, sparse: boolean): boolean {
   return sparse && count > TEXT_BLOCK && (count >> 8) % (1 + Math.floor(count / TEXT_BLOCK)) !== 0;
 }
 
-/** So many records are kept to see what the fields are. */
+/** The number of records that are buffered to infer a template's columns. */
 export const WARM_UP = 20;
-/** With fewer records a kind tells nothing. */
+/** A template with fewer records gets no columns. */
 const MIN_RECORDS = 4;
 const MAX_COLUMNS = 16;
-/** The fields of one kind of record: which there are, what they are, and what is collected of each. */
+/** Infers the fields of one template from its first records, then collects their values. */
 export class ColumnSet implements FieldSink {
   readonly columns: Column[] = [];
-  /** Updates that follow each other, where the kind records such. */
+  /** Set if the template logs successive updates of a value. */
   chain: ValueChain | undefined;
   readonly #sequences: Map<string, Sequence>;
   readonly #isLong: boolean;
@@ -66,27 +74,29 @@ export class ColumnSet implements FieldSink {
   #discovering = false;
   #values: Value[] = [];
   #count = 0;
-  /** Whether records were passed over in the search for ids. */
+  /** Whether records were skipped in the search for ids. */
   #hasSkipped = false;
-  /** Columns that the sampled records are read for, and those that every record is read for. */
+  /** The columns read from sampled records, and those read from every record. */
   #all: number[] = [];
   #always: number[] = [];
-  /** Whether a column of either list stands in the message. */
+  /** Whether each of these lists has a column in the message text. */
   #allInText = false;
   #alwaysInText = false;
   #chainColumns: ChainColumns | undefined;
-  /** Ids of the record at hand that have come before. */
+  /** The id sets that already contained the current record's id. */
   readonly #repeatedIn: IdSet[] = [];
-  /** Where the next value of a text is expected, since a kind names them in one order. */
+  /** The column expected next in the text, since a template has its values in a fixed order. */
   #next = 0;
 
-  /** `sequences`: those of the stream by name, shared by its kinds; `isLong`: whether structured records are read for their members alone. */
+  /**
+   * @param sequences the stream's sequences by name, shared by its templates
+   * @param isLong whether to skip the message text of structured records that have usable fields
+   */
   constructor(sequences: Map<string, Sequence>, isLong = false) {
     this.#sequences = sequences;
     this.#isLong = isLong;
   }
 
-  /** Takes in a record of the file. */
   add(event: RecordData, file: string, sparse = false): void {
     if (this.#pending !== undefined) {
       this.#pending.push(copyRecord(event, file));
@@ -109,7 +119,7 @@ export class ColumnSet implements FieldSink {
     this.#collect(this.#values, indexes, event, file, sampled);
   }
 
-  /** Whether the next record tells nothing that is collected. */
+  /** Whether nothing will be collected from the next record. */
   skipsNext(sparse: boolean): boolean {
     if (this.#pending !== undefined) return false;
     if (this.#all.length === 0) return true;
@@ -118,7 +128,7 @@ export class ColumnSet implements FieldSink {
     return this.#always.length === 0 || (this.#alwaysInText && isBetweenBlocks(count, sparse));
   }
 
-  /** Decides what the columns are from the records kept so far. To be called before anything is read. */
+  /** Infers the columns from the records buffered so far. Call it before reading `columns` or `chain`. */
   finishWarmUp(): void {
     const pending = this.#pending;
     if (pending === undefined) return;
@@ -126,7 +136,7 @@ export class ColumnSet implements FieldSink {
     this.#pending = undefined;
   }
 
-  /** Joins what another collector saw of the same kind. */
+  /** Merges another collector's columns for the same template. */
   merge(other: ColumnSet): void {
     const theirs = other.#pending;
     if (theirs !== undefined) {
@@ -165,7 +175,7 @@ export class ColumnSet implements FieldSink {
     if (index >= 0) this.#values[index] = value;
   }
 
-  /** The column that a name in a text stands for; -1 for none. */
+  /** The index of the column for a name found in the text, or -1. */
   #indexOf(name: string): number {
     if (this.#discovering) return this.#discoverColumn(name, undefined, undefined);
     const next = this.columns[this.#next];
@@ -192,7 +202,7 @@ export class ColumnSet implements FieldSink {
     return this.columns.length >= MAX_COLUMNS ? -1 : this.#append(createColumn(name, key, sub));
   }
 
-  /** Reads every field of a record but its message, one level deep. */
+  /** Reads every field of a record except its message, one level deep. */
   #discoverFields(fields: Record<string, unknown>, message: string): void {
     for (const key in fields) {
       const value = fields[key];
@@ -211,7 +221,7 @@ export class ColumnSet implements FieldSink {
     if (typeof value === 'object') this.#setUnit(index, value.unit);
   }
 
-  /** Finds the columns of the first records, in their fields or else in their text, and takes the records in. */
+  /** Infers the columns from the buffered records' fields, or else from their text, and collects their values. */
   #inferColumns(pending: readonly KeptRecord[]): void {
     const hasFields = pending.some(({ event }) => event.fields !== undefined);
     let rows = hasFields ? this.#discoverRows(pending, !this.#isLong && hasVaryingText(pending)) : [];
@@ -237,7 +247,7 @@ export class ColumnSet implements FieldSink {
     }
   }
 
-  /** The values of each record by column; settles what the columns are. */
+  /** Creates and classifies the columns, and returns each record's values by column. */
   #discoverRows(pending: readonly KeptRecord[], readsText: boolean): Value[][] {
     const rows: Value[][] = [];
     this.#discovering = true;
@@ -258,7 +268,7 @@ export class ColumnSet implements FieldSink {
     return rows;
   }
 
-  /** Works out which columns have to be read, and of which records. */
+  /** Decides which columns are read from every record and which from sampled ones. */
   #plan(): void {
     const chain = this.#chainColumns;
     this.#all = [];
@@ -278,7 +288,10 @@ export class ColumnSet implements FieldSink {
     this.#values = new Array<Value>(this.columns.length).fill(undefined);
   }
 
-  /** Whether a record of a frequent kind lies between two blocks that are searched for ids. */
+  /**
+   * Whether a record lies between two blocks that are searched for ids. The first skip marks the columns as
+   * sampled.
+   */
   #skips(count: number, sparse: boolean): boolean {
     if (!isBetweenBlocks(count, sparse)) return false;
     if (!this.#hasSkipped) for (const index of this.#always) markSampled(this.columns[index]);
@@ -286,7 +299,7 @@ export class ColumnSet implements FieldSink {
     return true;
   }
 
-  /** Reads known columns of a structured record. */
+  /** Reads the known columns of a structured record. */
   #readFields(event: RecordData, indexes: readonly number[]): void {
     for (let i = 0; i < indexes.length; i++) {
       const index = indexes[i] ?? 0;
@@ -301,7 +314,7 @@ export class ColumnSet implements FieldSink {
     }
   }
 
-  /** Puts the values of one record into what is collected. */
+  /** Adds one record's values to the columns' collectors. */
   #collect(
     values: readonly Value[],
     indexes: readonly number[],

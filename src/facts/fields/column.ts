@@ -6,28 +6,27 @@ import { Sequence } from './sequence.ts';
 import { Series } from './series.ts';
 import type { Value } from './values.ts';
 
-/** One field of one kind of record, and what is collected of it. */
+/** One field of one template, and the data collected for it. */
 export interface Column {
   readonly name: string;
-  /** The name as facts tell it: without the punctuation that a text has between its words. */
+  /** The name used in facts. Punctuation is removed from names found in message text. */
   readonly label: string;
-  /** Member of `fields`, and member of that member; undefined where the value stands in the message. */
+  /** The key in `fields`, and the nested key. Undefined if the value is in the message text. */
   readonly key: string | undefined;
   readonly sub: string | undefined;
-  /** Unit that the values carry. */
   unit: Quantity['unit'];
   role: 'open' | 'none' | 'number' | 'duration' | 'sequence' | 'id' | 'key';
-  /** Turns a duration into milliseconds where only the name tells the unit. */
+  /** Converts a duration to milliseconds if only the name gives the unit. */
   factor: number;
   series: Series | undefined;
   ids: IdSet | undefined;
-  /** The things that a record of this kind mostly tells of again: few names with numbers. */
+  /** Id-like values of which a few recur in most records. */
   recurringIds: IdSet | undefined;
   sequence: Sequence | undefined;
   shares: KeyShares | undefined;
 }
 
-/** A column of which nothing is known yet. */
+/** Creates a column that is not classified yet. */
 export function createColumn(name: string, key: string | undefined, sub: string | undefined): Column {
   return {
     name,
@@ -45,16 +44,16 @@ export function createColumn(name: string, key: string | undefined, sub: string 
   };
 }
 
-/** Fewer values say nothing of ids and sequences. */
+/** The minimum number of values to recognize ids and sequences. */
 const MIN_VALUES = 8;
 const MAX_WORD = 64;
-/** Shares of distinct values: a key has fewer, an id has more. */
+/** Shares of distinct values: a key has at most `KEY_SHARE`, an id at least `ID_SHARE`. */
 const KEY_SHARE = 0.75;
 const ID_SHARE = 0.2;
 
 /**
- * Decides what a column is from its first values and the times they came at. `sequences` holds the
- * sequences of the stream by name: kinds of record that share a sequence are missing a value together.
+ * Classifies a column by its first values and their timestamps. `sequences` holds the stream's sequences by name.
+ * Templates share them, so a value is missing only if no template logs it.
  */
 export function classifyColumn(
   column: Column,
@@ -71,7 +70,7 @@ export function classifyColumn(
     if (typeof value === 'number') numbers++;
     else if (value !== undefined) words++;
   }
-  // Now and then a hexadecimal id has no letter.
+  // A hexadecimal id occasionally has no letter and parses as a number.
   if (numbers + words === 0 || (words > 0 && numbers > words / 4)) return;
   if (words > 0) {
     classifyWords(column, values);
@@ -103,15 +102,18 @@ export function classifyColumn(
   }
 }
 
-/** Whether it is part of an address, `/orders?id=7`: a resource may be asked for again and in any order. */
+/**
+ * Whether the column is part of a URL such as `/orders?id=7`. Resources can be requested repeatedly and in any
+ * order.
+ */
 function isUrlPart({ key, name }: Column): boolean {
   return key === undefined && /^\/|\?/.test(name);
 }
 
-/** What each process counts for itself: `conn19` of one is not that of another. */
+/** Ids that each process numbers on its own: `conn19` means something different in each. */
 const PROCESS_LOCAL_ID = /^(?:conn|connection|socket|session|thread)[-_#]?\d+$/i;
 
-/** A part of something from its beginning on, `0-1787`: what is as long has the same. */
+/** A range such as `0-1787`, which is the same for all objects of equal length. */
 const RANGE_FROM_ZERO = /^0(?:-|\.\.)\d+$/;
 
 function looksLikeNonId(value: string): boolean {
@@ -133,7 +135,7 @@ function classifyWords(column: Column, values: readonly Value[]): void {
   if (distinct.size <= present * KEY_SHARE) column.role = 'key';
   if (column.role === 'key' && isShardKeyName(column.name)) column.shares = new KeyShares();
   if (digits < present * 0.8) return;
-  // Amid trouble the same ids come again and again; whether they are ids at all is seen later.
+  // During an incident the same ids can repeat many times. Later checks decide whether they are really ids.
   if (distinct.size < present * ID_SHARE) {
     column.recurringIds = new IdSet();
     return;
@@ -142,7 +144,7 @@ function classifyWords(column: Column, values: readonly Value[]): void {
   column.ids = new IdSet();
 }
 
-/** Seconds or milliseconds since the epoch, near the record's own time. */
+/** Whether the values are epoch timestamps, in seconds to nanoseconds, within a day of the record's own. */
 function isTimeLike(values: readonly Value[], timesMs: readonly (number | undefined)[]): boolean {
   const day = 86_400_000;
   for (let i = 0; i < values.length; i++) {
@@ -154,7 +156,7 @@ function isTimeLike(values: readonly Value[], timesMs: readonly (number | undefi
   return false;
 }
 
-/** Whole numbers that mostly go up by one. */
+/** Whether the values are integers that mostly increase by one. */
 function countsUp(values: readonly Value[]): boolean {
   let previous: number | undefined;
   let steps = 0;
@@ -187,14 +189,14 @@ function isNumericId(name: string, values: readonly Value[]): boolean {
   return distinct.size >= present * 0.9;
 }
 
-/** Notes that records were passed over in the search for values that stand in their text. */
+/** Marks a column in the message text as incomplete because records were skipped. */
 export function markSampled(column: Column | undefined): void {
   if (column === undefined || column.key !== undefined) return;
   if (column.ids !== undefined) column.ids.sampled = true;
   if (column.sequence !== undefined) column.sequence.isUnusable = true;
 }
 
-/** Joins two columns of one name into the first. Sequences are joined by the stream, who shares them among kinds. */
+/** Merges `other` into `own`. The collector merges sequences, because templates share them. */
 export function mergeColumns(own: Column, other: Column): void {
   if (own.series === undefined) own.series = other.series;
   else if (other.series !== undefined) own.series.merge(other.series);
@@ -220,7 +222,10 @@ export function varies(rows: readonly (readonly Value[])[], index: number): bool
   return false;
 }
 
-/** Whether a column holds offsets of several partitions: each counts for itself, so they are neither ids nor one sequence. */
+/**
+ * Whether a column holds the offsets of several partitions. Each counts separately, so they are neither ids nor one
+ * sequence.
+ */
 export function isPartitionOffset(
   { name }: Column,
   columns: readonly Column[],

@@ -6,28 +6,28 @@ import type { IdEntry } from './id-set.ts';
 import { excerptsOfIds } from './id-set.ts';
 import { isIdName } from './names.ts';
 
-/** So many ids must have come once before the first repeat. */
+/** The number of unique ids required before the first repeat. */
 const MIN_UNIQUE_BEFORE = 10;
 const MIN_IDS = 2;
-/** Of the ids while it lasts, so many are repeated. */
+/** The share of the episode's ids that must repeat. */
 const MIN_SHARE = 0.05;
 const MIN_EXPECTED = 5;
 const MAX_DELAY_MS = 120_000;
-/** Whoever comes again with so many new things is a customer of theirs, and no message that comes twice. */
+/** An id that mostly recurs alongside new values is an entity such as a customer, not a duplicated message. */
 const MAX_WITH_NEW_SHARE = 0.7;
 const MAX_EPISODES = 4;
 const MIN_BASELINE_SHARE = 0.25;
-/** What comes more often than that is handed out again and again; it weighs no more. */
+/** Caps the weight of an id that is redelivered many times. */
 const MAX_COUNTED_REPEATS = 3;
 
-/** Ids that a kind of record usually holds once, and for a time again and again. */
+/** Finds episodes of repeated ids in a field whose ids are normally unique. */
 export function findDuplicates(stream: string, templateId: number, column: Column): DuplicateFact[] {
   const ids = column.ids;
   if (ids === undefined) return [];
   const all = [...ids.ids.values()];
   const repeated = all.filter((entry) => entry.count > 1);
   if (repeated.length < MIN_IDS) return [];
-  // A count whose first number comes again began anew.
+  // If the first value of a sequence repeats, the sequence was reset.
   if (column.sequence !== undefined && repeated[0] === all[0]) return [];
   let startMs = Number.POSITIVE_INFINITY;
   let endMs = Number.NEGATIVE_INFINITY;
@@ -40,7 +40,7 @@ export function findDuplicates(stream: string, templateId: number, column: Colum
   if (!isIdName(column.name) && ids.repeatsWithNewValue >= extra * MAX_WITH_NEW_SHARE) return [];
   if (median(repeated.map((entry) => entry.againMs - entry.firstMs)) > MAX_DELAY_MS) return [];
   if (!isEpisode(all, repeated, startMs, endMs)) return [];
-  // Ids are thinned by a mask of n bits: one in 2^n is kept.
+  // A mask of n bits samples one id in 2^n.
   const scale = ids.mask + 1;
   return groupRepeats(repeated)
     .sort((a, b) => b.length - a.length)
@@ -66,7 +66,7 @@ export function findDuplicates(stream: string, templateId: number, column: Colum
 
 const APART_MS = 60_000;
 
-/** Repeated ids by the time of trouble in which they came again. */
+/** Groups repeated ids into episodes by the time of their repeats. */
 function groupRepeats(repeated: readonly IdEntry[]): IdEntry[][] {
   const times: IdEntry[][] = [];
   let lastMs = Number.NEGATIVE_INFINITY;
@@ -78,7 +78,9 @@ function groupRepeats(repeated: readonly IdEntry[]): IdEntry[][] {
   return times;
 }
 
-/** Repeats are an episode where ids came once before, many repeat while it lasts, and it does not last all the time. */
+/**
+ * Repeats form an episode if ids were unique before, many repeat during it, and it does not span the entire log.
+ */
 function isEpisode(
   all: readonly IdEntry[],
   repeated: readonly IdEntry[],
@@ -99,11 +101,11 @@ function isEpisode(
   }
   if (before - Math.min(repeated.length, before / 2) < MIN_UNIQUE_BEFORE) return false;
   const within = Math.max(1, all.length - before - after);
-  // Where no new ids come, a fixed set of them is gone through again and again.
+  // Without new ids, this is a loop over a fixed set.
   if (within < repeated.length / 2 && before + after < 4 * repeated.length) return false;
   if (repeated.length / within < MIN_SHARE) return false;
-  // Where so few would have come in the calm at that rate, it may be the usual one.
+  // If the episode's rate predicts this few repeats outside it, that rate may be normal.
   if (((before + after) * repeated.length) / within < MIN_EXPECTED) return false;
-  // Of a few things that are named again and again (customers, accounts) all are new only at the beginning.
+  // In a small set of recurring entities (customers, accounts), all ids look unique at the start.
   return (before + after) / records >= MIN_BASELINE_SHARE || endMs - startMs <= (lastMs - firstMs) / 2;
 }

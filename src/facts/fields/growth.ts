@@ -8,16 +8,16 @@ import type { SeriesBin } from './series.ts';
 const MIN_STEPS = 6;
 const MIN_DURATION_MS = 10_000;
 const MIN_MONOTONE = 0.8;
-/** What grows at least doubles, and not in one leap. */
+/** The value must at least double, and not mostly in a single step. */
 const MIN_RATIO = 2;
 const MAX_LEAP = 0.6;
-/** The rise is so many times the usual movement from one value to the next; else it is noise. */
+/** The rise must be this multiple of the median step, or it is noise. */
 const MIN_USUAL_STEPS = 5;
 const MAX_FACTS = 3;
-/** A stock that creeps by less than this share of its whole rise has not begun to grow. */
+/** Growth starts once the gauge has risen by this share of its total rise. */
 const CREEP = 0.05;
 
-/** Stretches over which a stock grows without falling back in between. */
+/** Finds intervals in which a gauge grows without falling back. */
 export function findGrowth(stream: string, templateId: number, column: Column): GrowthFact[] {
   if (column.series === undefined || column.role === 'sequence' || column.role === 'duration') return [];
   if (!isGaugeName(column.name) && column.unit !== 'B' && column.unit !== '%') return [];
@@ -97,10 +97,10 @@ function growthBetween(
   };
 }
 
-/** So many values in a row within such a share of the first are a level. */
+/** A plateau: this many consecutive values within this share of the first. */
 const LEVEL = { values: 4, within: 0.06 };
 
-/** Where a stock that rises from its very first value comes to rest: a process that has just started fills its caches. */
+/** Skips an initial rise up to the first plateau, because a process that has just started fills its caches. */
 function afterWarmUp(values: readonly number[], bottom: number, top: number): number {
   const first = values[0] ?? 0;
   if (values[bottom] !== first || bottom >= LEVEL.values) return bottom;

@@ -7,29 +7,32 @@ const MAX_KEYS = 64;
 const MAX_BINS = 64;
 const BIN_MS = 1000;
 const MAX_EXCERPTS = 6;
-/** From so many records on it is worth to know which value takes most. */
+/** The minimum number of records to look for a hot key. */
 const MIN_COUNT = 40;
 const MIN_KEYS = 2;
-/** Or it takes nearly all, where it had no such part. */
+/** A value is also hot if it takes `NEARLY_ALL` records and normally at most `MAX_USUAL`. */
 const NEARLY_ALL = 0.85;
 const MAX_USUAL = 0.6;
-/** Its own rate rises so much at least; where it only stands out because the rest fell away, nothing is hot. */
+/** Its own rate must rise by this factor. A value is not hot just because the others dropped. */
 const TIMES_RATE = 2;
 const MIN_HOT = 20;
-/** A value is hot where it takes so much of the records, and so many times its usual share. */
+/** A value is hot if it takes this share of the records and this multiple of its baseline share. */
 const HOT_SHARE = 0.4;
 const TIMES_USUAL = 2.5;
-/** Where records are few, one stretch tells little: a hot time is over when so little is left of all of it. */
+/**
+ * Single bins are unreliable when records are few. A hot interval also ends when its overall share falls below
+ * this.
+ */
 const FADED = 0.3;
-/** Below one half it stands out all the more. */
+/** Below this share, a higher multiple of the baseline is required. */
 const HALF = 0.55;
 const TIMES_USUAL_BELOW = 3.5;
 const MIN_BIN_RECORDS = 5;
 const MIN_DURATION_MS = 4000;
-/** A time of trouble is shorter than the rest. */
+/** A hot interval covers at most this share of the log. */
 const MAX_TIME_SHARE = 0.75;
 
-/** How often each value of a key comes, over time; of values beyond the 64th only their number. */
+/** Counts each value of a key field over time. Values after the first 64 only count toward the total. */
 export class KeyShares {
   readonly #all = new TimeBins(BIN_MS, MAX_BINS);
   readonly #byValue = new Map<
@@ -70,7 +73,7 @@ export class KeyShares {
     }
   }
 
-  /** Times in which one of several values takes most of the records and usually does not. */
+  /** Finds the busiest value that takes most of the records for a while but normally does not. */
   findHotKeys(stream: string, templateId: number, field: string): HotKeyFact[] {
     const total = countBetween(this.#all, Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY);
     if (this.#byValue.size < MIN_KEYS || total < MIN_COUNT) return [];
@@ -87,7 +90,7 @@ export class KeyShares {
     return facts.sort((a, b) => b.count - a.count).slice(0, 1);
   }
 
-  /** The longest time in which a value takes most, if it is not always so. */
+  /** The largest interval in which a value dominates. Undefined if it always does. */
   #hotInterval(
     bins: TimeBins,
   ): Pick<HotKeyFact, 'startMs' | 'endMs' | 'usualShare' | 'share' | 'count'> | undefined {
@@ -128,7 +131,7 @@ export class KeyShares {
   }
 }
 
-/** Records between two times, to the precision of the bins. */
+/** The number of records in the bins that start between two times. */
 function countBetween(bins: TimeBins, fromMs: number, toMs: number): number {
   let sum = 0;
   for (let i = 0; i < bins.length; i++) {

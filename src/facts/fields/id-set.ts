@@ -1,38 +1,38 @@
 import { compareExcerpts, type Excerpt, excerptOf, type RecordRef } from '../excerpt.ts';
 
-/** What is known of one id in one kind of record. */
+/** The occurrences of one id in one template. */
 export interface IdEntry {
   count: number;
   firstMs: number;
-  /** Time of the second excerpt; infinite while there is none. */
+  /** The time of the second record, or infinity if there is none. */
   againMs: number;
   lastMs: number;
-  /** The first record; kept of some ids only. */
+  /** The first record. It is kept for only a sample of the ids. */
   excerpt: FirstRecord | undefined;
 }
 
-/** The first record with an id, and the second where one came. */
+/** The first record with an id, and the second if there is one. */
 type FirstRecord = Excerpt & { again?: Excerpt };
 
 const FIRST_CAPACITY = 16;
 
 /**
- * Ids by their hash, in the order in which they came: a hash table with open addressing over columns of numbers. A log
- * holds millions of ids, and an object for each would cost four times the memory and most of the time.
+ * Ids by hash, in insertion order: an open-addressing hash table over typed arrays. A log can hold millions of ids,
+ * and an object for each would take four times the memory and most of the run time.
  */
 export class IdTable implements Iterable<[number, IdEntry]> {
   size = 0;
-  /** The first records of some ids. */
+  /** The first records of a sample of the ids. */
   readonly excerpt = new Map<number, FirstRecord>();
   #hashes = new Int32Array(FIRST_CAPACITY);
   #counts = new Int32Array(FIRST_CAPACITY);
   #firstMs = new Float64Array(FIRST_CAPACITY);
   #againMs = new Float64Array(FIRST_CAPACITY);
   #lastMs = new Float64Array(FIRST_CAPACITY);
-  /** Places of the columns, plus one; 0 where a slot is free. */
+  /** Indexes into the arrays, plus one. 0 marks a free slot. */
   #slots = new Int32Array(2 * FIRST_CAPACITY);
 
-  /** Place of an id, or -1. */
+  /** The index of an id, or -1. */
   indexOf(hash: number): number {
     return (this.#slots[this.#slotOf(hash)] ?? 0) - 1;
   }
@@ -46,7 +46,7 @@ export class IdTable implements Iterable<[number, IdEntry]> {
     return index < 0 ? undefined : this.#entryAt(index);
   }
 
-  /** Takes in an id that is not there. */
+  /** Adds an id that is not in the table. */
   append(hash: number, firstMs: number): void {
     if (this.size === this.#hashes.length) this.#resize(2 * this.size);
     const index = this.size++;
@@ -58,14 +58,14 @@ export class IdTable implements Iterable<[number, IdEntry]> {
     this.#slots[this.#slotOf(hash)] = index + 1;
   }
 
-  /** Takes in another record with the id of a place. */
+  /** Counts another record for the id at an index. */
   repeat(index: number, timeMs: number): void {
     this.#counts[index] = (this.#counts[index] ?? 0) + 1;
     if (timeMs < (this.#againMs[index] ?? 0)) this.#againMs[index] = timeMs;
     if (timeMs > (this.#lastMs[index] ?? 0)) this.#lastMs[index] = timeMs;
   }
 
-  /** Joins what another table knows of an id. */
+  /** Merges another table's entry for an id. */
   join(hash: number, theirs: IdEntry): void {
     const index = this.indexOf(hash);
     if (index < 0) {
@@ -84,7 +84,7 @@ export class IdTable implements Iterable<[number, IdEntry]> {
     });
   }
 
-  /** Lets go of the ids whose hash has one of these bits. */
+  /** Drops the ids whose hash has any of these bits. */
   applyMask(mask: number): void {
     let kept = 0;
     for (let index = 0; index < this.size; index++) {
@@ -135,7 +135,7 @@ export class IdTable implements Iterable<[number, IdEntry]> {
   #slotOf(hash: number): number {
     const slots = this.#slots;
     const last = slots.length - 1;
-    // The low bits of ids that were thinned are equal, so the high ones of a product choose the slot (Knuth, 6.4).
+    // Sampled ids share their low bits, so the high bits of a product choose the slot (Knuth, 6.4).
     for (let slot = (Math.imul(hash, 0x9e3779b1) >>> 12) & last; ; slot = (slot + 1) & last) {
       const index = (slots[slot] ?? 0) - 1;
       if (index < 0 || this.#hashes[index] === hash) return slot;
@@ -168,24 +168,24 @@ const MAX_EXCERPTS = 128;
 const MAX_REPEATS = 4;
 
 /**
- * The ids seen in one field of one kind of record. Beyond 4,096 ids half of them is let go, chosen by
- * a hash of the id: sets of different streams keep the same ids, and an id seen twice is kept twice.
+ * The ids in one field of one template. Above 4,096 ids, half are dropped by hash. All streams therefore sample the
+ * same ids, and a sampled id keeps all its repeats.
  */
 export class IdSet {
   readonly ids = new IdTable();
-  /** The first records in which an id came again, each after the first record with that id where it is kept. */
+  /** The first repeats, each preceded by the id's first record if that was kept. */
   again: Excerpt[] = [];
-  /** Records with an id, those let go included. */
+  /** All records with an id, including those not sampled. */
   total = 0;
-  /** Ids whose hash has none of these bits are kept; one in `mask + 1`. */
+  /** Ids whose hash has none of these bits are kept, which is one in `mask + 1`. */
   mask = 0;
-  /** Records in which an id came again beside another id, or a count, that was new. */
+  /** The number of records that repeat an id alongside another id or sequence value that is new. */
   repeatsWithNewValue = 0;
-  /** Set where not every record was searched for its id: what is missing may have been passed over. */
+  /** Set if some records were not searched for ids, so a missing id may just have been skipped. */
   sampled = false;
   #excerptMask = 0;
 
-  /** Takes in an id by its hash (see `hashOfId`). Returns whether it is new; undefined where it is let go. */
+  /** Adds an id by its hash (see `hashId`). Returns whether it is new, or undefined if it is not tracked. */
   add(hash: number, record: RecordRef, file: string): boolean | undefined {
     this.total++;
     const timeMs = record.timeMs;
@@ -206,7 +206,7 @@ export class IdSet {
     return false;
   }
 
-  /** Joins another set of the same kind and field. */
+  /** Merges another set for the same template and field. */
   merge(other: IdSet): void {
     this.total += other.total;
     this.repeatsWithNewValue += other.repeatsWithNewValue;
@@ -233,14 +233,14 @@ export class IdSet {
   }
 }
 
-/** The records that are kept of some ids, in order of time. */
+/** The stored first records of some ids, in time order. */
 export function excerptsOfIds(entries: readonly IdEntry[], limit: number): Excerpt[] {
   const excerpt: Excerpt[] = [];
   for (const entry of entries) if (entry.excerpt !== undefined) excerpt.push(entry.excerpt);
   return excerpt.sort(compareExcerpts).slice(0, limit);
 }
 
-/** 31-bit hash of an id as text or number (FNV-1a, finished so that the low bits mix). */
+/** A 31-bit hash of an id: FNV-1a with a finalizer that mixes the low bits. */
 export function hashId(id: string | number): number {
   let hash = 0x811c9dc5;
   if (typeof id === 'number') {

@@ -1,12 +1,12 @@
-/** What a field's name says of its values. `factorMs` turns a duration into milliseconds. */
+/** What a field's name implies about its values. `factorMs` converts a duration to milliseconds. */
 export type FieldRole =
   | { kind: 'ignored' }
-  /** A place in an order (an index, an offset): counts up, and is no amount. */
+  /** A position such as an index or offset. It counts up but is not an amount. */
   | { kind: 'position' }
   | { kind: 'duration'; factorMs: number }
   | { kind: 'plain' };
 
-/** Words of names whose numbers and ids say where or when, not how much. */
+/** Fields with these words hold a location or a time, not an amount. */
 const IGNORED_WORDS = new Set(
   (
     'pid tid thread threadid ctx port time timestamp ts date datetime epochms line lineno linenumber version level ' +
@@ -16,12 +16,11 @@ const IGNORED_WORDS = new Set(
   ).split(' '),
 );
 
-/** Words of what messages come over: its numbers tell who spoke, and those that are missing were not logged. */
+/** The id of a connection identifies a peer. A missing one was just not logged. */
 const CONNECTION_WORDS = new Set('connection conn socket session'.split(' '));
-/** Words of places in an order. */
 const POSITION_WORDS = new Set('index idx offset lsn zxid seq sequence no number nr id'.split(' '));
 
-/** Words that make a number a duration, by the unit at the end of the name. */
+/** Unit suffixes that make a field a duration. */
 const UNIT_MS = new Map<string, number>([
   ['ns', 1e-6],
   ['nanos', 1e-6],
@@ -44,15 +43,15 @@ const UNIT_MS = new Map<string, number>([
   ['minutes', 60_000],
 ]);
 
-/** Words of durations whose unit the name does not tell; taken for milliseconds. */
+/** Durations without a unit. They are assumed to be in milliseconds. */
 const DURATION_WORDS = new Set('duration elapsed latency took rtt ping runtime'.split(' '));
 
-/** Whether a field's name says that it is a duration, and nothing of its unit. */
+/** Whether a name denotes a duration but gives no unit. */
 export function isBareDuration(name: string): boolean {
   return DURATION_WORDS.has(name.toLowerCase());
 }
 
-/** Words of stocks: amounts that are held, and that fall again when all is well. */
+/** Gauges: amounts that are held and that fall again in a healthy system. */
 const GAUGE_WORDS = new Set(
   (
     'heap rss mem memory used usage usedmb bytes mb kb gb queue queued queuesize backlog pending connections conns ' +
@@ -62,7 +61,7 @@ const GAUGE_WORDS = new Set(
   ).split(' '),
 );
 
-/** Words of counters that grow when work gets done. */
+/** Counters of completed work. */
 const PROGRESS_WORDS = new Set(
   (
     'completed complete done success succeeded successes successful ok finished committed commits applied acked acks ' +
@@ -70,7 +69,7 @@ const PROGRESS_WORDS = new Set(
   ).split(' '),
 );
 
-/** Words of keys that load is spread over. */
+/** Keys that load is distributed over. */
 const SHARD_KEY_WORDS = new Set(
   (
     'key keys shard partition partitions slot bucket range region tablet table collection sku item product article ' +
@@ -80,7 +79,7 @@ const SHARD_KEY_WORDS = new Set(
   ).split(' '),
 );
 
-/** Words of names that tell one thing from all others of its kind. */
+/** Unique identifiers. */
 const ID_WORDS = new Set(
   'id ids uuid guid no number num key msg message order request req xid zxid tx txn transaction correlation event offset job task'.split(
     ' ',
@@ -96,7 +95,6 @@ export function wordsOfName(name: string): string[] {
     .filter((word) => word !== '');
 }
 
-/** What a name says. */
 interface NameInfo {
   role: FieldRole;
   isGauge: boolean;
@@ -104,7 +102,7 @@ interface NameInfo {
   isShardKey: boolean;
 }
 
-/** Names come back with every kind of record. */
+/** Cached, because many templates use the same names. */
 const cache = new Map<string, NameInfo>();
 const MAX_CACHED = 10_000;
 
@@ -124,14 +122,14 @@ function nameInfo(name: string): NameInfo {
   return info;
 }
 
-/** Before `time` they make it a length and no moment: `responseTime`, `db_time_ms`. */
+/** Before `time`, these words make it a duration and not a timestamp: `responseTime`, `db_time_ms`. */
 const TIMED_WORDS = new Set(
   'response resp request processing process execution exec elapsed service query db wait queue total trip handle handler'.split(
     ' ',
   ),
 );
 
-/** Units that nginx and the Elastic Common Schema fix for just these spellings. */
+/** Units that nginx and the Elastic Common Schema define for exactly these names. */
 const KNOWN_MS = new Map([
   ['request_time', 1000],
   ['upstream_response_time', 1000],
@@ -152,34 +150,34 @@ function roleOfWords(given: readonly string[]): FieldRole {
   return { kind: 'plain' };
 }
 
-/** Reads the role of a field off its name. */
+/** Infers the role of a field from its name. */
 export function roleOfField(name: string): FieldRole {
   return nameInfo(name).role;
 }
 
-/** Whether a name speaks of a stock: memory, a queue, open handles. */
+/** Whether a name denotes a gauge, such as memory, queue depth or open handles. */
 export function isGaugeName(name: string): boolean {
   return nameInfo(name).isGauge;
 }
 
-/** Whether a name speaks of work that got done. */
+/** Whether a name denotes completed work. */
 export function isProgressName(name: string): boolean {
   return nameInfo(name).isProgress;
 }
 
-/** Whether a name speaks of a key that load is spread over: a shard, an item, a customer. */
+/** Whether a name denotes a key that load is distributed over, such as a shard, item or customer. */
 export function isShardKeyName(name: string): boolean {
   return nameInfo(name).isShardKey;
 }
 
-/** Whether a name says that its values tell one message, request or task from all others: `messageId`, `job`, `xid`. */
+/** Whether a name denotes the id of a message, request or task: `messageId`, `job`, `xid`. */
 export function isIdName(name: string): boolean {
   return wordsOfName(name).some((word) => ID_WORDS.has(word));
 }
 
 const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
 
-/** Whether a name speaks of work that failed. */
+/** Whether a name denotes failed work. */
 export function isFailureName(name: string): boolean {
   return wordsOfName(name).some((word) => FAILURE_WORDS.has(word));
 }
@@ -188,10 +186,10 @@ const BACKLOG_WORDS = new Set(
   'queue queued queuesize backlog pending lag behind depth unacked ready'.split(' '),
 );
 const HANDLE_WORDS = new Set('connections conns sockets fds descriptors handles'.split(' '));
-/** Words of what is counted since the start, and so grows by itself. */
+/** Cumulative totals, which always grow. */
 const TOTAL_WORDS = new Set('total cumulative received accepted opened closed created'.split(' '));
 
-/** What a name says that a stock holds: work that waits, or open connections and files. */
+/** What a gauge measures according to its name: waiting work, or open connections and files. */
 export function gaugeKind(name: string): 'backlog' | 'handles' | undefined {
   const words = wordsOfName(name);
   if (words.some((word) => TOTAL_WORDS.has(word))) return undefined;
@@ -201,21 +199,21 @@ export function gaugeKind(name: string): 'backlog' | 'handles' | undefined {
 
 const WAIT_WORDS = new Set('age wait waited waiting queue queued lag delay'.split(' '));
 
-/** Whether a duration is by its name the time that work waited, and not the time that it took. */
+/** Whether a name denotes waiting time and not processing time. */
 export function isWaitName(name: string): boolean {
   return wordsOfName(name).some((word) => WAIT_WORDS.has(word));
 }
 
 const TOPOLOGY_WORDS = new Set('partition shard replica region tablet topic node peer member'.split(' '));
 
-/** Whether a name says that its ids are of parts of the data or of the cluster, which stay and are spoken of by all. */
+/** Whether a name denotes a partition or cluster member. Such ids are long-lived and every node mentions them. */
 export function isTopologyName(name: string): boolean {
   return wordsOfName(name).some((word) => TOPOLOGY_WORDS.has(word));
 }
 
 const WORK_WORDS = new Set('order job task message msg event'.split(' '));
 
-/** Whether a name says that its numbers are those of pieces of work: `order`, `jobId`, but not `jobCount`. */
+/** Whether a name denotes a work item: `order` or `jobId`, but not `jobCount`. */
 export function isWorkName(name: string): boolean {
   return WORK_WORDS.has(wordsOfName(name).findLast((word) => word !== 'id') ?? '');
 }
@@ -223,7 +221,7 @@ export function isWorkName(name: string): boolean {
 const REQUEST =
   /(?:^|[^a-z])(?:rid|req(?:uest)?s?[-_. ]?(?:id|uid|no)?)(?:$|[^a-z])|request|trace|correlation|session|conn/i;
 
-/** Whether a name says that its ids are of what a caller waits for: it asks again when no answer comes. */
+/** Whether a name denotes a request, which its caller retries if no response arrives. */
 export function isRequestName(name: string): boolean {
   return REQUEST.test(name);
 }

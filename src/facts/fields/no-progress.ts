@@ -6,13 +6,16 @@ import type { SeriesBin } from './series.ts';
 
 const MIN_STEPS = 6;
 const MIN_GROWTH = 6;
-/** What begins has completed nothing yet: so many attempts without any completion before are too many for that. */
+/** A new process has completed nothing yet. Zero completions count as a stall only after this many attempts. */
 const MIN_FIRST_ATTEMPTS = 20;
 const MIN_DURATION_MS = 5000;
-/** Bins outside the stretch that show both counters growing together. */
+/** The number of bins outside the stall that must show both counters growing together. */
 const MIN_IN_STEP = 15;
 
-/** Stretches in which one counter of a kind of record grows while another, that should grow with it, stands still. */
+/**
+ * Finds the largest stall in which one counter of a template grows while another, which should grow with it, stays
+ * constant.
+ */
 export function findNoProgress(
   stream: string,
   templateId: number,
@@ -25,10 +28,10 @@ export function findNoProgress(
     if (bins.length < MIN_STEPS) continue;
     for (const stuck of counters) {
       if (stuck === growing || stuck.series === undefined || isProgressName(growing.name)) continue;
-      // A number that nothing names may stand for anything.
+      // An unnamed number could mean anything.
       if (stuck.label === '') continue;
       const others = new Map(stuck.series.bins().map((bin) => [bin.startMs, bin]));
-      // Numbers of tasks rise as well, and a code beside them stays: `task 17 is done (5)`.
+      // Task ids also rise, and a code next to them stays constant: `task 17 is done (5)`.
       const mayCountTries = growing.label !== '' && !isIdName(growing.name);
       const fact = longestStall(bins, others, mayCountTries && isProgressName(stuck.name));
       if (fact === undefined || (best !== undefined && best.grownBy >= fact.grownBy)) continue;
@@ -49,7 +52,7 @@ export function findNoProgress(
 
 type Stall = Pick<NoProgressFact, 'startMs' | 'endMs' | 'grownBy'>;
 
-/** The longest run of bins over which `growing` never falls and mostly rises while the other keeps one value. */
+/** The longest run of bins in which `growing` rises while the other counter keeps one value. */
 function longestStall(
   growing: readonly SeriesBin[],
   others: ReadonlyMap<number, SeriesBin>,
@@ -61,9 +64,9 @@ function longestStall(
   let together = 0;
   let outside = 0;
   let previous: { bin: SeriesBin; other: SeriesBin } | undefined;
-  // Where one counter alone begins anew (its owner restarted), the other is ahead of it until it has caught up.
+  // If only one counter resets, because its owner restarted, the other is ahead until it catches up.
   let caughtUpAt = Number.NEGATIVE_INFINITY;
-  /** The other goes up and down by itself: it counts what was done at each step. */
+  /** The other value rises and falls on its own, so it is an amount per step and not a total. */
   let isAmount = false;
   for (const bin of growing) {
     const other = others.get(bin.startMs);

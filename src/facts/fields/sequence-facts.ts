@@ -5,15 +5,15 @@ import type { Hole, LateArrival, Sequence } from './sequence.ts';
 
 const MIN_VALUES = 30;
 const MIN_LATE = 5;
-/** Of the values that came meanwhile, so many came late. */
+/** The share of an episode's values that must be late. */
 const MIN_LATE_SHARE = 0.1;
-/** Neighbours change places wherever two are handled at once. */
+/** Adjacent values swap whenever two are processed concurrently. */
 const MIN_PLACES = 2;
-/** Where values come late now and then all the time, their order means nothing. */
+/** The share of late values that must fall into episodes. If they are scattered, the order is not meaningful. */
 const MIN_IN_EPISODES = 0.7;
 const MAX_EPISODES = 4;
 
-/** Times in which values of a sequence overtake each other that usually come in their order. */
+/** Finds episodes of reordering in a sequence that is normally in order. */
 export function findLateArrivals(
   stream: string,
   templateId: number,
@@ -56,12 +56,12 @@ function reordering(
   };
 }
 
-/** A sequence with holes all the time is counted by several, or leaps by itself. */
+/** If holes span more than this share of a sequence, it has several writers or skips values by design. */
 const MAX_HOLEY = 0.75;
 const MIN_HOLES = 2;
 const MIN_DENSITY = 0.6;
 
-/** Values missing from a sequence that is otherwise without holes, whichever kind of record they may stand in. */
+/** Finds episodes of missing values in an otherwise contiguous sequence, across all templates that log it. */
 export function findSequenceHoles(
   stream: string,
   templateId: number,

@@ -1,13 +1,13 @@
 import type { Excerpt, RecordRef } from '../excerpt.ts';
 import { excerptOf } from '../excerpt.ts';
 
-/** Consecutive values that were seen. */
+/** A range of consecutive values that were logged. */
 interface Run {
   from: number;
   to: number;
   fromMs: number;
   toMs: number;
-  /** The record that began the run, where it came after a hole. */
+  /** The run's first record, if it followed a hole. */
   opened: Excerpt | undefined;
 }
 
@@ -20,16 +20,16 @@ export interface Hole {
   after: Excerpt | undefined;
 }
 
-/** A value that came after a higher one. */
+/** A value that arrived after a higher one. */
 export interface LateArrival {
   value: number;
-  /** The highest value that had come before it. */
+  /** The highest value before it. */
   passedBy: number;
   timeMs: number;
   excerpt: Excerpt;
 }
 
-/** The runs since the count began (anew). */
+/** The runs between two resets of the sequence. */
 interface Epoch {
   startMs: number;
   lastMs: number;
@@ -39,23 +39,22 @@ interface Epoch {
 const MAX_RUNS = 1024;
 const MAX_EPOCHS = 16;
 const MAX_LATE = 512;
-/** Of so many values the time is known; of more, of every second, fourth and so on. */
+/** The number of values whose times are stored. Beyond it, every second is kept, then every fourth, and so on. */
 const MAX_TIMED = 256;
-/** A record so much older than the newest fills a hole of its time. */
+/** A record this much older than the newest is added to the epoch of its own time. */
 const LATE_MS = 5000;
-/** A value so far below the last begins the count anew (a restart). */
+/** A value this far below the last one may be a reset, as after a restart. */
 const RESET = 64;
 
-/** The values of a field that counts up by one, as runs; late values close the hole they belong to. */
+/** Stores the values of a field that increases by one, as runs. A late value fills its hole. */
 export class Sequence {
   count = 0;
-  /** Set where the runs are too many: the values are no sequence. */
+  /** Set if there are too many runs for a real sequence, or if records were skipped. */
   isUnusable = false;
-  /** Values that came out of their order, the first of them. */
+  /** The first values that arrived out of order. */
   late: LateArrival[] = [];
-  /** One list of runs for each start of the count. */
   readonly #epochs: Epoch[] = [];
-  /** When values first came, of those that are divisible by `#step`. */
+  /** The first time of each value that is divisible by `#step`. */
   readonly #times = new Map<number, number>();
   #step = 1;
 
@@ -78,7 +77,7 @@ export class Sequence {
       this.#epochs.push(epoch);
       last = undefined;
     }
-    // What is read after a later record, since parts of a file are joined in any order, did not come late.
+    // Chunks merge in any order, so a record with an older timestamp does not count as late.
     const isInTime = timeMs >= epoch.lastMs;
     if (isInTime) epoch.lastMs = timeMs;
     if (last === undefined || value > last.to + 1) {
@@ -97,7 +96,7 @@ export class Sequence {
       this.late.push({ value, passedBy: last.to, timeMs, excerpt: excerptOf(file, event) });
   }
 
-  /** Where the count goes on from before what seemed a new start, some old values have only come again. */
+  /** Undoes an apparent reset if the old count continues. The low values were only repeats. */
   #dropFalseStart(value: number): void {
     const [before, now] = [
       this.#epochs.at(-2)?.runs.at(-1)?.to,
@@ -113,7 +112,7 @@ export class Sequence {
     for (const known of this.#times.keys()) if (known % this.#step !== 0) this.#times.delete(known);
   }
 
-  /** By how much later values came here than to another, in milliseconds; of those whose times are known of both. */
+  /** The delays in ms from `other` to this sequence, for the values whose times both have stored. */
   lagsBehind(other: Sequence): number[] {
     const lags: number[] = [];
     for (const [value, timeMs] of this.#times) {
@@ -123,11 +122,11 @@ export class Sequence {
     return lags;
   }
 
-  /** Joins what was seen elsewhere: counts that overlap or follow each other are one. */
+  /** Merges another chunk. Epochs with adjacent or slightly overlapping ranges become one. */
   merge(other: Sequence): void {
     this.count += other.count;
     this.isUnusable ||= other.isUnusable;
-    // What the other part has seen as well came again, and not late.
+    // A value that the other chunk also has is a repeat, not a late arrival.
     const late = [
       ...this.late.filter(({ value }) => !other.has(value)),
       ...other.late.filter(({ value }) => !this.has(value)),
@@ -157,17 +156,16 @@ export class Sequence {
     this.isUnusable ||= this.#epochs.some((epoch) => epoch.runs.length > MAX_RUNS);
   }
 
-  /** Whether a value is beyond all that was seen since the count began (anew). */
+  /** Whether a value is above all values since the last reset. */
   isNext(value: number): boolean {
     return value > (this.#epochs.at(-1)?.runs.at(-1)?.to ?? Number.NEGATIVE_INFINITY);
   }
 
-  /** Whether a value was seen. */
   has(value: number): boolean {
     return this.#epochs.some((epoch) => covers(epoch.runs, value));
   }
 
-  /** The holes in order of time, and how much of the range between first and last was seen (0..1). */
+  /** The holes in time order, and the share of the value range that was logged (0 to 1). */
   holes(): { holes: Hole[]; density: number } {
     const holes: Hole[] = [];
     let missing = 0;
@@ -195,13 +193,13 @@ export class Sequence {
   }
 }
 
-/** A low value begins the count anew where it was seen before, or lies before all; else it comes late. */
+/** A low value is a reset if it was logged before or lies below all others. Otherwise it is a late arrival. */
 function isReset(runs: readonly Run[], value: number): boolean {
   const first = runs[0];
   return first === undefined || value < first.from - 1 || covers(runs, value);
 }
 
-/** Whether a value stands in one of the runs, which are in order. */
+/** Whether a value is in one of the sorted runs. */
 function covers(runs: readonly Run[], value: number): boolean {
   let low = 0;
   let high = runs.length - 1;
@@ -216,7 +214,7 @@ function covers(runs: readonly Run[], value: number): boolean {
   return false;
 }
 
-/** Whether much of one list was seen in the other: the count began anew in between. */
+/** Whether most values of `theirs` are also in `own`, which implies a reset between them. */
 function overlaps(own: readonly Run[], theirs: readonly Run[]): boolean {
   let both = 0;
   let all = 0;
@@ -228,7 +226,7 @@ function overlaps(own: readonly Run[], theirs: readonly Run[]): boolean {
   return both > all / 2;
 }
 
-/** Puts a late value into the runs it lies between; returns whether it had not come before. */
+/** Inserts a late value into the runs. Returns whether it is new. */
 function fillIn(runs: Run[], value: number, timeMs: number): boolean {
   let i = runs.length - 1;
   while (i >= 0 && (runs[i]?.from ?? 0) > value) i--;
@@ -249,7 +247,7 @@ function fillIn(runs: Run[], value: number, timeMs: number): boolean {
   return true;
 }
 
-/** Joins two lists of runs into the first. */
+/** Merges two lists of runs into the first. */
 function join(into: Run[], from: readonly Run[]): void {
   const all = [...into, ...from.map((run) => ({ ...run }))].sort((a, b) => a.from - b.from);
   into.length = 0;

@@ -2,23 +2,29 @@ import { median } from '../../statistics/quantile.ts';
 import { compareExcerpts, type Excerpt, excerptOf, type RecordRef } from '../excerpt.ts';
 import { isPlausibleTime } from '../time-bins.ts';
 
-/** A time in which a measure was far above its usual level: no fact yet, a reason to look closer. */
+/**
+ * An interval in which a value was far above its baseline. It is not a fact, only a reason to read that window
+ * again.
+ */
 export interface Excursion {
   startMs: number;
   endMs: number;
-  /** How far and for how long: the doublings of all its values, added up. */
+  /** Combines height and length: the sum of log2(value / baseline) over its values. */
   weight: number;
 }
 
-/** What is usual is the mean of about so many values, and is not known before. */
+/** The baseline is the mean of about this many values. Nothing is reported before that many arrived. */
 const MEMORY = 64;
 const TIMES_USUAL = 2.5;
-/** So many values in a row are no chance; nor is one that is twice the highest before. */
+/** An excursion is significant with this many values in a row, or with one that is twice the previous maximum. */
 const IN_A_ROW = 6;
 const TIMES_HIGHEST = 2;
 const MAX_KEPT = 4;
 
-/** Watches values as they come, against their exponentially weighted mean (Roberts 1959), and keeps the weightiest excursions. */
+/**
+ * Compares values with their exponentially weighted moving average (Roberts 1959) and keeps the heaviest
+ * excursions.
+ */
 export class Excursions {
   #kept: Excursion[] = [];
   #open: Excursion | undefined;
@@ -50,7 +56,7 @@ export class Excursions {
     this.#kept = heaviest([...this.#kept, ...other.all()]);
   }
 
-  /** The weightiest first; one that still lasts among them. */
+  /** The heaviest first, including one that is still open. */
   all(): Excursion[] {
     return this.#open !== undefined && this.#isSignificant
       ? heaviest([...this.#kept, this.#open])
@@ -62,7 +68,7 @@ function heaviest(excursions: Excursion[]): Excursion[] {
   return excursions.sort((a, b) => b.weight - a.weight).slice(0, MAX_KEPT);
 }
 
-/** What a field was in one stretch of time. */
+/** A summary of a field's values in one time bin. `middle` is their median. */
 export interface SeriesBin {
   startMs: number;
   count: number;
@@ -75,26 +81,26 @@ export interface SeriesBin {
   middle: number;
 }
 
-/** A line that is kept, with the value that it holds. */
+/** A stored line and its value. */
 type Sample = Excerpt & { value: number };
 
 const MAX_POINTS = 1024;
 const MAX_BINS = 256;
 const MIN_BIN_MS = 1000;
-/** Lines kept: some spread over time, and some whose value stands out. */
+/** Two sets of lines are kept: an even spread over time, and outliers. */
 const MAX_SPREAD = 16;
 const MAX_OUTLIERS = 48;
 const OUTLIER_FACTOR = 2;
 
-/** A numeric field over time: at most 1,024 points, evenly thinned, and some of the lines they came from. */
+/** A numeric field over time: at most 1,024 evenly sampled points, and some of their lines. */
 export class Series {
-  /** Points held. */
+  /** The number of stored points. */
   size = 0;
-  /** Of all values that came, those that were thinned out too. */
+  /** Computed from all values, including those that sampling drops. */
   readonly excursions = new Excursions();
   #times = new Float64Array(8);
   #values = new Float64Array(8);
-  /** Every so many-th value is held. */
+  /** One value in this many is stored. */
   #stride = 1;
   #count = 0;
   #usual = Number.NaN;
@@ -112,7 +118,7 @@ export class Series {
     if (this.#count++ % this.#stride !== 0) return;
     this.#bins = undefined;
     if (this.#count % (this.#spreadStride * this.#stride) === 0) this.#keepSpread(value, record, file);
-    // A slowly following mean tells what is usual; a new value weighs a sixteenth, at most to the double.
+    // The baseline is a moving average. A new value has weight 1/16 and is capped at about twice the average.
     const usual = Number.isNaN(this.#usual) ? value : this.#usual;
     const far = value > OUTLIER_FACTOR * usual || value * OUTLIER_FACTOR < usual;
     this.#usual = usual + (Math.min(value, OUTLIER_FACTOR * usual + 1) - usual) / 16;
@@ -143,18 +149,18 @@ export class Series {
     );
   }
 
-  /** The values of the points, in the order in which they came. */
+  /** The stored values in arrival order. */
   values(): Float64Array {
     return this.#values.subarray(0, this.size);
   }
 
-  /** The points in at most 256 stretches of equal length (at least 1 s) that hold any, in order of time. */
+  /** The non-empty bins in time order. There are at most 256, of equal width and at least 1 s wide. */
   bins(): readonly SeriesBin[] {
     this.#bins ??= this.#makeBins();
     return this.#bins;
   }
 
-  /** Lines between two times, those whose value stands out first, in order of time. */
+  /** Up to `limit` lines between two times, in time order. Outliers are preferred. */
   linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
     const lines: Excerpt[] = [];
     for (const excerpts of [this.#outliers, this.#spread]) {
@@ -166,7 +172,7 @@ export class Series {
     return lines.sort(compareExcerpts);
   }
 
-  /** Of the lines between two times, that whose value is nearest to one; undefined where none is within a factor of two. */
+  /** The line between two times whose value is closest to `value`. Undefined if none is within a factor of two. */
   lineLike(value: number, fromMs: number, toMs: number): Excerpt | undefined {
     const off = (sample: Sample): number => Math.abs(Math.log2((sample.value + 1) / (value + 1)));
     return [...this.#outliers, ...this.#spread]
@@ -214,7 +220,7 @@ export class Series {
     this.#outlierPauseMs *= 2;
   }
 
-  /** Whether the points are in order of time, as they mostly are: sorting costs more than all the rest. */
+  /** Points are usually in time order already, and sorting would dominate the cost. */
   #isInOrder(): boolean {
     for (let i = 1; i < this.size; i++) if ((this.#times[i] ?? 0) < (this.#times[i - 1] ?? 0)) return false;
     return true;
@@ -261,7 +267,7 @@ export class Series {
   }
 }
 
-/** Every so many-th of a list, the step a power of `base`, so that at most `limit` are left. */
+/** Keeps every nth item so that at most `limit` remain. n is a power of `base`. */
 function downsample<T>(base: number, list: readonly T[], limit: number): T[] {
   let step = 1;
   while (list.length / step > limit) step *= base;

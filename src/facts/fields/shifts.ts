@@ -6,26 +6,29 @@ import type { Column } from './column.ts';
 import { gaugeKind, isGaugeName } from './names.ts';
 import type { Series, SeriesBin } from './series.ts';
 
-/** The first requests of a process are slow. */
+/** Ignored at the start of a stream, because the first requests of a process are slow. */
 const WARM_UP_MS = 5000;
 const MIN_BASELINE_BINS = 4;
 const MIN_BASELINE_BINS_FOR_VALUES = 8;
 const MIN_BASELINE_VALUES = 8;
-/** Fewer stretches than this have no range of their own. */
+/** The minimum number of bins to estimate a range. */
 const MIN_BEGINNING_BINS = 8;
 const MIN_SHIFTED_VALUES = 5;
 const MIN_SHIFT_MS = 3000;
-/** A shifted value is at least so many times the usual one. */
+/** A shifted value is at least this multiple of the baseline. */
 const TIMES_USUAL = 3;
 const MIN_RISE = { duration: 30, number: 3 };
-/** A value falls away when it is below this share of the usual one. */
+/** A value has dropped if it is below this share of the baseline. */
 const FALL = 0.1;
-/** Where more values stand out now and then, they are noise. */
+/** If a larger share of bins are isolated outliers, the field is just noisy. */
 const MAX_STRAY = 0.05;
 const MAX_FACTS = 4;
 const EXCERPTS = 6;
 
-/** Times in which a field is far out of its usual range, as long as a usual time before is known. `startMs`: when the stream began. */
+/**
+ * Finds intervals in which a field is far outside its normal range, after a baseline period. `startMs` is the start
+ * of the stream.
+ */
 export function findFieldShifts(
   stream: string,
   templateId: number,
@@ -87,10 +90,13 @@ export function findFieldShifts(
   return facts.slice(0, MAX_FACTS);
 }
 
-/** Durations so many times those of the beginning are of another state. */
+/** If the overall median is this multiple of the initial durations, the level has changed. */
 const STEP = 8;
 
-/** The stretches that tell what is usual: all, unless most lie far above the first ones. An incident may fill nearly all of a log. */
+/**
+ * The baseline bins: all of them, or only the initial ones if most lie far above those. An incident can fill nearly
+ * all of a log.
+ */
 function beforeStep(bins: readonly SeriesBin[]): readonly SeriesBin[] {
   const opening = bins.slice(0, MIN_BEGINNING_BINS);
   const highest = Math.max(MIN_RISE.duration / TIMES_USUAL, ...opening.map(({ middle }) => middle));
@@ -99,8 +105,9 @@ function beforeStep(bins: readonly SeriesBin[]): readonly SeriesBin[] {
 }
 
 /**
- * Usual median and range: those of the whole time, of its first third and (the range) of its first sixth, whichever is calmest. Trouble
- * covers most of a short log, but mostly not its beginning; or the beginning of a long one, but not most of it.
+ * The baseline median and range, each the most conservative estimate from the entire series, its first third and,
+ * for the upper bound, its first sixth. An incident may cover most of a short log but rarely its start, or the
+ * start of a long log but not most of it.
  */
 function baselineRange(bins: readonly SeriesBin[]): { median: number; high: number; low: number } {
   const early = bins.slice(0, Math.max(MIN_BASELINE_BINS, Math.ceil(bins.length / 3)));
@@ -114,10 +121,13 @@ function baselineRange(bins: readonly SeriesBin[]): { median: number; high: numb
   };
 }
 
-/** Of the first stretches so many hold such a value, where it is an everyday one. */
+/** A duration is common if this share of the initial bins reach it. */
 const COMMON_SHARE = 0.3;
 
-/** Whether so long a duration came often from the beginning: a kind of record holds quick and slow operations, in a changing mix. */
+/**
+ * Whether a duration was common from the start, as when a template mixes fast and slow operations in varying
+ * proportions.
+ */
 function isCommonFromStart(bins: readonly SeriesBin[], value: number): boolean {
   const early = bins.slice(0, Math.max(MIN_BEGINNING_BINS, Math.ceil(bins.length / 6)));
   return (
@@ -126,7 +136,7 @@ function isCommonFromStart(bins: readonly SeriesBin[], value: number): boolean {
   );
 }
 
-/** Median of the stretches' medians, each weighing as its values. */
+/** The median of the bins' medians, weighted by their counts. */
 function weightedMedian(bins: readonly SeriesBin[]): number {
   const sorted = [...bins].sort((a, b) => a.middle - b.middle);
   const all = valuesIn(bins);
@@ -144,7 +154,7 @@ function valuesIn(bins: readonly SeriesBin[]): number {
   return values;
 }
 
-/** Runs of shifted stretches (small holes bridged) with enough values, a calm time before and enough calm in all. */
+/** Finds runs of shifted bins, bridging small holes. A run needs enough values and a baseline before it. */
 function shiftedRuns(
   bins: readonly SeriesBin[],
   shifted: (value: number) => boolean,
@@ -191,7 +201,7 @@ function describeRun(
   return { startMs, endMs, excerpts: series.linesBetween(startMs, endMs, EXCERPTS) };
 }
 
-/** Whether a value mostly moves one way: a counter, a stock that is used up. */
+/** Whether a value mostly moves in one direction, like a counter or a budget that is used up. */
 function drifts(bins: readonly SeriesBin[]): boolean {
   let up = 0;
   let down = 0;

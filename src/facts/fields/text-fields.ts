@@ -1,7 +1,7 @@
 import { findUnit, parseQuantity, type Quantity } from '../../logs/quantity.ts';
 import { codeAt } from '../../logs/times/code-at.ts';
 
-/** Takes what a text says: a number with its unit, or a word that may be an id or a key. */
+/** Receives the values in a text: numbers with their units, and words that may be ids or keys. */
 export interface FieldSink {
   number(name: string, value: number, unit: Quantity['unit']): void;
   word(name: string, value: string): void;
@@ -18,7 +18,7 @@ const SLASH = 47;
 const MAX_TEXT = 400;
 const MAX_FIELDS = 16;
 
-/** 1: ends a token; 2: a letter; 3: a digit; 0: anything else. */
+/** Character classes. 1: separator; 2: letter; 3: digit; 0: anything else. */
 const CLASS = new Uint8Array(128);
 for (let code = 0; code < 128; code++) {
   const char = String.fromCharCode(code);
@@ -31,23 +31,23 @@ function classOf(code: number): number {
   return code < 128 ? (CLASS[code] ?? 0) : 2;
 }
 
-/** A run of characters without separators, and what it is made of. */
+/** A run of characters without separators, with counts by character class. */
 interface Token {
   start: number;
-  /** Past its last character, a closing colon or full stop left out. */
+  /** The end of the token, excluding a trailing colon or period. */
   stop: number;
-  /** Where the run ends, that colon or full stop included. */
+  /** The end including that colon or period. */
   next: number;
   digits: number;
   letters: number;
   dots: number;
   slashes: number;
-  /** Place of the first colon within, or -1. */
+  /** The index of the first inner colon, or -1. */
   colon: number;
   endsInColon: boolean;
 }
 
-/** Reused, since scanning is not re-entrant. */
+/** Reused to avoid allocation, so scanning is not reentrant. */
 const token: Token = {
   start: 0,
   stop: 0,
@@ -60,13 +60,13 @@ const token: Token = {
   endsInColon: false,
 };
 
-/** Where the words stand that name the next value; -1 for none. */
+/** The offsets of the words that name the next value, or -1. */
 const name = { earlier: -1, start: -1, stop: -1 };
 
 /**
- * Reads numbers and id-like words out of running text, in one pass: `lag=12`, `took 3024ms`, `used 80%`,
- * `order o-17 shipped`. A value is named by its key, or else by the one or two words before it, which a
- * kind of record keeps. Addresses, paths, times and dates are passed over.
+ * Extracts numbers and id-like words from free text in one pass: `lag=12`, `took 3024ms`, `used 80%`, `order o-17
+ * shipped`. A value is named by its key, or else by the one or two preceding words, which are constant within a
+ * template. Addresses, paths, times and dates are skipped.
  */
 export function scanFields(text: string, sink: FieldSink): void {
   const end = Math.min(text.length, MAX_TEXT);
@@ -97,7 +97,7 @@ export function scanFields(text: string, sink: FieldSink): void {
   }
 }
 
-/** What makes a key of the word that ends here: `lag=`, or `"lag":` of JSON amid the text. */
+/** The separator that makes the preceding word a key: `lag=`, or `"lag":` in embedded JSON. */
 function keyAt(text: string, at: number): 'equals' | 'colon' | undefined {
   const code = text.charCodeAt(at);
   if (code === EQUALS) return 'equals';
@@ -140,18 +140,18 @@ function takeName(): void {
   name.stop = token.stop;
 }
 
-/** Names of values that no word stands before, by the number of those before them: `A7: 40 -> 39`. */
+/** Names for values without a preceding word, by position: `A7: 40 -> 39`. */
 const UNNAMED = ['', ...Array.from({ length: MAX_FIELDS }, (_, i) => `#${i + 2}`)];
 
-/** Hands the token to the sink under its name. False where it is an address, a path, a time. */
+/** Passes the token and its name to the sink. Returns false for an address, a path or a time. */
 function emit(text: string, keyed: boolean, before: number, sink: FieldSink): boolean {
-  // `8 parts, 0 errors`: what stands before a comma belongs to the number before it.
+  // In `8 parts, 0 errors`, the word before the comma belongs to the previous number.
   if (!keyed && codeAt(text, name.stop) === COMMA) name.start = -1;
   let from = token.start;
   let nameFrom = keyed || name.earlier < 0 || name.start < 0 ? name.start : name.earlier;
   let nameTo = name.stop;
   if (token.colon > token.start) {
-    // `count:12` is name and value; `node1:2379`, `12:00:01` are not.
+    // `count:12` is a name and a value; `node1:2379` and `12:00:01` are not.
     if (token.digits > 0 && !isWord(text, token.start, token.colon)) return false;
     nameFrom = token.start;
     nameTo = token.colon;
@@ -174,7 +174,10 @@ function emit(text: string, keyed: boolean, before: number, sink: FieldSink): bo
 
 const STATE = / (?:[a-z]{3,12} )?(ready|pending|queued|behind|unacked)(?=[,;).]|$)/y;
 
-/** `render: 38 ready`, `12 jobs pending`: a count of what waits is named behind it. In `job 17 queued` the number is an id. */
+/**
+ * A count of waiting items is named by the word after it: `render: 38 ready`, `12 jobs pending`. In `job 17 queued`
+ * the number is an id.
+ */
 function appendState(text: string, label: string, isUnnamed: boolean): string {
   if (!isUnnamed && codeAt(text, name.stop) !== COLON) return label;
   STATE.lastIndex = token.next;
@@ -188,7 +191,7 @@ function isWord(text: string, from: number, to: number): boolean {
   return true;
 }
 
-/** `12 ms`: the unit stands in the next word. */
+/** Reads a unit from the next word, as in `12 ms`. */
 function readUnit(text: string, quantity: Quantity): void {
   const at = token.next;
   if (codeAt(text, at) !== SPACE) return;

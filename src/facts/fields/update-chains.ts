@@ -11,21 +11,21 @@ import type { Column } from './column.ts';
 import { hashId } from './id-set.ts';
 import type { Value } from './values.ts';
 
-/** Columns of an update: whose value (-1: no key), from what, to what. */
+/** The column indexes of an update: its key (-1 for none), the old value and the new value. */
 export interface ChainColumns {
   key: number;
   before: number;
   after: number;
-  /** What a count counts; undefined for updates that tell both values. */
+  /** For a running count, the id of the counted item. Undefined for updates that log both values. */
   item?: number;
 }
 
 const MAX_NUMBERS = 6;
-/** So many updates must start where the one before them ended. */
+/** The number of updates that must start from the previous update's result. */
 const MIN_LINKS = 6;
 const MIN_SHARE = 0.85;
 
-/** Finds two number columns of which one mostly starts, per key, where the other ended in the record before. */
+/** Finds two numeric columns where, per key, one mostly equals the other's value in the previous record. */
 export function findChain(
   columns: readonly Column[],
   rows: readonly (readonly Value[])[],
@@ -55,7 +55,10 @@ export function findChain(
   return best;
 }
 
-/** Updates that start where the one before ended; 0 where too many do not, or where the values hardly change. */
+/**
+ * Counts the updates that start from the previous result. Returns 0 if too many do not, or if the values hardly
+ * change.
+ */
 function countLinks(rows: readonly (readonly Value[])[], chain: ChainColumns): number {
   const lastAfter = new Map<Value, number>();
   const distinct = new Set<number>();
@@ -82,11 +85,11 @@ function countLinks(rows: readonly (readonly Value[])[], chain: ChainColumns): n
   return links;
 }
 
-/** So many records must each count one more. */
+/** The number of records that must increment the count by one. */
 const MIN_COUNTED = 12;
 const MIN_COUNTED_SHARE = 0.95;
 
-/** Finds a number that goes up by one, for each key or for all, with each thing that the records name. */
+/** Finds a number that increases by one, overall or per key, with each item that the records name. */
 export function findCount(
   columns: readonly Column[],
   rows: readonly (readonly Value[])[],
@@ -117,9 +120,9 @@ function incrementsByOne(rows: readonly (readonly Value[])[], key: number, colum
   return ones >= MIN_COUNTED && ones >= steps * MIN_COUNTED_SHARE;
 }
 
-/** The last updates of one key. */
+/** The recent updates of one key. */
 interface KeyHistory {
-  /** The values that the last updates started from, newest last. */
+  /** The old values of the recent updates, newest last. */
   befores: number[];
   after: number;
   line: number;
@@ -132,20 +135,20 @@ const REMEMBERED = 6;
 const MAX_EXCERPTS = 4;
 
 /**
- * Updates that each start from the value the one before them left (`before` → `after` under one key).
- * Two that start from the same value overwrite each other: one update is lost.
+ * Tracks updates that each start from the previous result (`before` → `after` for one key). If two start from the
+ * same value, one overwrites the other and is lost.
  */
 export class ValueChain {
   readonly keyField: string;
   readonly beforeField: string;
   readonly afterField: string;
   conflicts = 0;
-  /** Updates that started from the value the one before left. */
+  /** The number of updates that started from the previous result. */
   unbroken = 0;
   firstMs = Number.POSITIVE_INFINITY;
   lastMs = Number.NEGATIVE_INFINITY;
   excerpts: Excerpt[] = [];
-  /** Updates that followed each other and started from one value. */
+  /** Consecutive updates that started from the same value. */
   pairs: [Excerpt, Excerpt][] = [];
   readonly #histories = new Map<string | number, KeyHistory>();
 
@@ -180,12 +183,12 @@ export class ValueChain {
     history.raw = event.raw;
   }
 
-  /** Whether clashes can be told from what is usual for these values. */
+  /** Whether conflicts can be distinguished from the normal behavior of these values. */
   isReliable(): boolean {
     return true;
   }
 
-  /** Counts a clash that a record shows by itself. */
+  /** Counts a conflict that a single record shows. */
   protected note(event: RecordRef, file: string): void {
     this.conflicts++;
     this.#extendTo(event.timeMs);
@@ -221,7 +224,7 @@ export class ValueChain {
   }
 }
 
-/** Puts the update that a record tells of, if it does, into the chain of its kind. */
+/** Adds a record's update to its template's chain, if the record has all the values. */
 export function addUpdate(
   updates: ValueChain,
   chain: ChainColumns,
@@ -238,23 +241,23 @@ export function addUpdate(
   updates.add(key, before, after, event, file);
 }
 
-/** What a count stood at, and the thing that it had just counted. */
+/** A count's last value and the item that it counted. */
 interface LastCount {
   count: number;
   item: number;
 }
 
 const MAX_COUNTERS = 512;
-/** So many things are counted one by one before the first is not, and after the last. */
+/** The number of regular increments required before the first conflict and after the last. */
 const MIN_STEPS_BEFORE = 20;
 const MIN_STEPS_AFTER = 10;
-/** What falls again and again is a stock; a process that begins anew counts anew. */
+/** A value that falls repeatedly is a gauge. One fall is allowed for a restart. */
 const MAX_FALLS = 1;
 
 /**
- * A count that goes up by one with each thing it counts (`parcel p-7 taken in, 41 on the shelf`). Where two things in a
- * row leave it at one value, both started from the same: one update is lost. Counts of what differs, and those with a
- * limit, stand still too, but do not go on one by one afterwards.
+ * Tracks a count that increases by one with each item (`parcel p-7 received, 41 in stock`). If two consecutive
+ * items leave the same count, both started from the same value and one update is lost. Distinct counts and capped
+ * counts also stall, but do not resume their regular increments afterward.
  */
 export class RunningCount extends ValueChain {
   readonly #last = new Map<string | number, LastCount>();
@@ -262,7 +265,7 @@ export class RunningCount extends ValueChain {
   #after = 0;
   #falls = 0;
 
-  /** `thing`: the hash of what is counted. */
+  /** `item` is the hash of the counted item's id. */
   override add(key: string | number, item: number, count: number, event: RecordRef, file: string): void {
     const last = this.#last.get(key);
     if (last === undefined && this.#last.size >= MAX_COUNTERS) return;
@@ -280,7 +283,7 @@ export class RunningCount extends ValueChain {
   }
 
   override merge(other: ValueChain): void {
-    // Which part of a log came first is not known: each must be sure of its own clashes.
+    // The order of the chunks is unknown, so each must be reliable on its own.
     const areReliable = [this, other].every((part) => part.conflicts === 0 || part.isReliable());
     super.merge(other);
     if (!areReliable) this.#falls = Number.POSITIVE_INFINITY;
@@ -296,7 +299,7 @@ export class RunningCount extends ValueChain {
 const MIN_CONFLICTS = 2;
 const MIN_UNBROKEN = 30;
 
-/** Updates that overwrote each other. Where their records bear no time, they lie at `untimedMs`. */
+/** Reports updates that overwrote each other. Records without timestamps are placed at `untimedMs`. */
 export function findLostUpdates(
   stream: string,
   templateId: number,

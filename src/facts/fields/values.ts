@@ -4,22 +4,22 @@ import { parseQuantity, type Quantity } from '../../logs/quantity.ts';
 import type { RecordRef } from '../excerpt.ts';
 import { scanFields } from './text-fields.ts';
 
-/** A value of a field: a number (durations in ms), or a word. */
+/** A field value: a number (durations in ms) or a word. */
 export type Value = number | string | undefined;
 
-/** What is read of a record. */
+/** The parts of a record that fields are read from. */
 export type RecordData = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 'fields'>;
 
 /**
- * A record that is kept until the columns are known. It is a copy of the event: were the events themselves kept, V8
- * would take them for long-lived and allocate all later ones in the old generation (twice the time in garbage collection).
+ * A stored copy of a record. Storing the events themselves would make V8 treat them as long-lived and allocate all
+ * later ones in the old generation, which doubles the time spent in garbage collection.
  */
 export interface KeptRecord {
   event: RecordData;
   file: string;
 }
 
-/** A copy of a record, to be kept; of one whose first line is only a header, the second. */
+/** Copies a record for storage. If its first line is only a header, the second line is used. */
 export function copyRecord(event: RecordData & RecordRef, file: string): KeptRecord {
   const { timeMs, message, fields } = event;
   const second = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
@@ -28,8 +28,8 @@ export function copyRecord(event: RecordData & RecordRef, file: string): KeptRec
 }
 
 /**
- * Whether structured records of one kind tell something in the text of their messages as well as in their members:
- * `{"message":"A7: 40 -> 39","ride":"9f1c"}`. A text that is always the same has nothing to tell.
+ * Whether the message text of structured records varies, and so may hold values too: `{"message":"A7: 40 ->
+ * 39","ride":"9f1c"}`.
  */
 export function hasVaryingText(records: readonly KeptRecord[]): boolean {
   const [first] = records;
@@ -43,7 +43,7 @@ export function isRecord(value: unknown): value is Record<string, unknown> {
   return typeof value === 'object' && value !== null && !Array.isArray(value);
 }
 
-/** A number, a word, or a number with its unit where a text says so (`"312.3ms"`). */
+/** Converts a raw field to a number, a word, or a quantity with a unit (`"312.3ms"`). */
 export function toValue(raw: unknown): number | string | Quantity | undefined {
   if (typeof raw === 'number') return raw;
   if (typeof raw !== 'string' || raw === '' || raw.length > 200) return undefined;
@@ -52,12 +52,12 @@ export function toValue(raw: unknown): number | string | Quantity | undefined {
   return raw;
 }
 
-/** The name under which the id in the path of a request stands: `orders/7` of `/orders/7/items`. */
+/** The field name for the resource in a request path: `orders/7` in `/orders/7/items`. */
 export const RESOURCE = 'resource';
 const PATH = /^(?:url|uri|path)$/;
 const IN_PATH = /\/([a-z_-]{2,40}\/(?!v\d+\b)[a-z_-]{0,20}\d[\w-]{0,40})/i;
 
-/** The words and whole numbers of a record by name, of its members, theirs, and its text. */
+/** A record's words and integers by name, from its fields, their nested fields and its message text. */
 export function recordValues({ fields, message }: RecordData): Map<string, Value> {
   const values = new Map<string, Value>();
   const number = (name: string, value: number, unit = ''): void => {

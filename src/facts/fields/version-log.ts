@@ -6,9 +6,9 @@ import { hashId } from './id-set.ts';
 import { isIdName, isShardKeyName, roleOfField } from './names.ts';
 import { RESOURCE, recordValues } from './values.ts';
 
-/** A record that names something in one of its versions: `{ "orderId": "o-7", "version": 3 }`. */
+/** A record that names an entity and its version: `{ "orderId": "o-7", "version": 3 }`. */
 export interface VersionRecord {
-  /** Of what it names, see `hashOfId`. */
+  /** The hash of the entity's id (see `hashId`). */
   hash: number;
   version: number;
   timeMs: number;
@@ -16,19 +16,19 @@ export interface VersionRecord {
   excerpt: Excerpt;
 }
 
-/** The members of a kind of record that hold the version, and what may be in that version. */
+/** A template's version field, and the fields that may identify the versioned entity. */
 export interface VersionFields {
   version: string;
   names: readonly string[];
-  /** Whether they stand in a member's members, or in the text: `order=7 rev=3`. */
+  /** Whether they are in nested fields or in the message text: `order=7 rev=3`. */
   inText: boolean;
 }
 
 const VERSION = /(?:^|[ ._-])(?:version|revision|rev)$|[a-z](?:Version|Revision|Rev)$/;
-/** Members that hold ids, but of nothing that is kept in versions. */
+/** Fields whose ids do not identify a versioned entity. */
 const NOT_VERSIONED =
   /trace|span|parent|request|^req|status|level|^(?:[pt]id|port)$|session|time|date|host|instance|addr|url|path|message|msg/i;
-/** Versions of software and formats: old and new ones are in use side by side. */
+/** Software and format versions. Old and new ones are normally in use side by side. */
 const SOFTWARE_VERSION =
   /(?:app|api|client|server|sdk|os|build|protocol|proto|http|tls|schema|format)[ ._-]?(?:version|revision|rev)$/i;
 const NUMBERED = /(?:version|revision|rev)"?[=: ]{1,2}\d/i;
@@ -36,15 +36,15 @@ const MAX_NAMES = 5;
 const MAX_RECORDS = 4_096;
 
 /**
- * The versions in which one stream's records name things, by the member that names them. Beyond 4,096 records
- * half of the things is let go, chosen by their hash: streams keep the same ones, each with all of its versions.
+ * The entity versions that one stream logs, by the field that identifies the entity. Above 4,096 records, half of
+ * the entities are dropped by hash. All streams therefore sample the same entities, each with all its versions.
  */
 export class VersionLog {
   readonly records = new Map<string, VersionRecord[]>();
-  /** Things whose hash has none of these bits are kept. */
+  /** Entities whose hash has none of these bits are kept. */
   mask = 0;
 
-  /** Takes in a record; `members`: those of its kind, see `versionMembersOf`. */
+  /** Adds a record. `members` are its template's fields from `findVersionFields`. */
   add(event: LogEvent, members: VersionFields, templateId: number, file: string): void {
     const { timeMs } = event;
     if (timeMs === undefined) return;
@@ -63,13 +63,12 @@ export class VersionLog {
     }
   }
 
-  /** Joins what another log saw. */
   merge(other: VersionLog): void {
     this.#applyMask(this.mask | other.mask);
     for (const [name, records] of other.records) this.#keep(name, records);
   }
 
-  /** Renames the templates. */
+  /** Maps the template ids. */
   remap(ids: (templateId: number) => number): void {
     for (const records of this.records.values())
       for (const record of records) record.templateId = ids(record.templateId);
@@ -93,7 +92,7 @@ export class VersionLog {
   }
 }
 
-/** Which values of a record, and so of its kind, tell of versions; undefined where it names none. */
+/** Finds the version fields of a record, which then apply to its template. Undefined if it has none. */
 export function findVersionFields(event: LogEvent): VersionFields | undefined {
   if (!NUMBERED.test((event.own ?? event).raw)) return undefined;
   const values = [...recordValues(event)];

@@ -5,43 +5,46 @@ import { compareExcerpts } from '../excerpt.ts';
 import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import { type BadRun, PROBLEMS, type Problem, type RequestTrack } from './request-track.ts';
 
-/** The requests for one service in one piece of a log: all, and those of each server. */
+/** The requests for one service in one chunk of a log, in total and by server. */
 export interface ServiceTracks {
   service: string | undefined;
   all: RequestTrack;
   servers: Map<string, RequestTrack>;
 }
 
-/** A run of one server, or of the service as a whole. */
+/** A run of one server, or of the entire service. */
 interface Run extends BadRun {
   server: string | undefined;
 }
 
-/** Runs so close are of one trouble. */
+/** Runs this close belong to the same incident. */
 const NEAR_MS = 10_000;
-/** What chance brings about once in millions of stretches. */
+/** A log-likelihood ratio that occurs by chance once in millions of runs. */
 const MIN_LOG_RATIO = 16;
-/** Each further run was chosen among many stretches too. */
+/** Each additional run raises the threshold, because it too was selected from many. */
 const LOG_RATIO_PER_RUN = 7;
 const TIMES_USUAL = 3;
-/** So long before a server is stopped its successor may be in use. */
+/** A replacement server can be in use this long before the old one stops. */
 const ROLLOUT_MS = 600_000;
-/** Fewer requests tell nothing of what is usual; then only this much of a log without an answer is told. */
+/** With fewer requests there is no baseline. Then only a run with mostly unanswered requests is reported. */
 const MIN_BASELINE_REQUESTS = 20;
 const MOSTLY = 0.5;
-/** A server with less than this part of the worst one's share of bad requests has its everyday ones. */
+/** A server below this fraction of the worst server's bad share has only background errors. */
 const MIN_RATE_SHARE = 0.25;
-/** A run of less than this part of the longest one's bad requests may be chance; it does not say when a trouble began. */
+/**
+ * A run below this fraction of the largest run's bad requests may be chance, so it does not set the incident's
+ * start.
+ */
 const MIN_RUN_SHARE = 0.15;
 
-/** The times in which the requests for one service, or for some of its servers, went far worse than otherwise. */
+/** Finds intervals in which a service, or some of its servers, had far more bad requests than at baseline. */
 export function findBadRequests(stream: string, parts: readonly ServiceTracks[]): BadRequestsFact[] {
   return PROBLEMS.flatMap((problem) =>
     groupRuns(runsOf(parts, problem)).flatMap((group) => {
       const { runs, servers, healthyServers } = blame(group, parts);
       const count = sum(runs, ({ bad }) => bad);
       const among = sum(runs, (run) => run.among);
-      // Servers of no known service may each do other work, and be slow or fail by nature.
+      // Servers without a known service may do different work, so each is compared with its own baseline.
       const isOwn = problem !== 'unanswered' && parts[0]?.service === undefined && servers.length > 0;
       const tracks = parts.flatMap((part) =>
         isOwn ? servers.flatMap((name) => part.servers.get(name) ?? []) : part.all,
@@ -86,7 +89,7 @@ function runsOf(parts: readonly ServiceTracks[], problem: Problem): Run[] {
   );
 }
 
-/** The runs that share their time with a longer one, in groups around the longest. */
+/** Groups overlapping runs around the largest ones. */
 function groupRuns(runs: readonly Run[]): Run[][] {
   const groups: { max: number; startMs: number; endMs: number; runs: Run[] }[] = [];
   for (const run of runs.toSorted((a, b) => b.bad - a.bad)) {
@@ -99,7 +102,10 @@ function groupRuns(runs: readonly Run[]): Run[][] {
   return groups.map((group) => group.runs);
 }
 
-/** Whose trouble it is: that of some servers where others of their service were in use and well, else that of all. */
+/**
+ * Attributes a group of runs to specific servers if others of the service were in use and healthy, or else to the
+ * entire service.
+ */
 function blame(
   group: readonly Run[],
   parts: readonly ServiceTracks[],
@@ -129,12 +135,12 @@ function blame(
   };
 }
 
-/** A server that would have got so many requests, and got none, was taken out. */
+/** A server that got no requests when this many were expected was ejected from the pool. */
 const MIN_SKIPPED_REQUESTS = 10;
 
 /**
- * When a server that stopped answering was in use again, where its proxy sent it nothing meanwhile. One that never is and
- * has a successor was replaced, as in a deployment.
+ * When a server that stopped responding was back in use, if its proxy ejected it in between. One that never returns
+ * and has a successor was replaced, as in a deployment.
  */
 function ejectedUntil({ server, endMs, backMs, bad, among }: Run, parts: readonly ServiceTracks[]): number {
   const own = parts.flatMap(({ servers }) => (server === undefined ? [] : (servers.get(server) ?? [])));
@@ -163,7 +169,10 @@ function standsOut(problem: Problem, then: Share, baseline: Share, runs: number)
   );
 }
 
-/** Of failures as common, the first tells more: when servers refuse, none is healthy soon after. */
+/**
+ * The earlier failure wins a tie because it is more specific. `none-healthy` is only the fallback, since it soon
+ * follows any of these.
+ */
 const FAILURES: readonly Failure[] = ['refused', 'unreachable', 'timeout', 'overflow'];
 
 function commonestFailure(runs: readonly Run[]): Failure {
@@ -178,14 +187,15 @@ function sum<T>(items: readonly T[], of: (item: T) => number): number {
 
 type Interval = Pick<BadRequestsFact, 'startMs' | 'endMs'>;
 
-/** A route that is asked for less often in a time says nothing of it. */
+/** A route with fewer expected requests in an interval cannot be judged. */
 const MIN_REQUESTS = 5;
-/** A route with more than this share of bad requests in a time was not well. */
+/** A route with a higher share of bad requests is not healthy. */
 const MAX_BAD_SHARE = 0.2;
 
 /**
- * The times in which the requests for single routes of one service went far worse than otherwise; a route that fails wholly may
- * be one request in a hundred. `parts`: the tracks by route, of each piece of the log.
+ * Finds intervals in which single routes had far more bad requests than at baseline. A route that fails completely
+ * may be only 1% of its service's traffic.
+ * @param parts the tracks by route, for each chunk of the log
  */
 export function findBadRoutes(
   stream: string,
@@ -215,7 +225,7 @@ export function findBadRoutes(
   );
 }
 
-/** Whether a route was in use in a time, and had no trouble of any kind then. */
+/** Whether a route was in use during an interval and had few problems of any type. */
 function isHealthy(tracks: readonly RequestTrack[], time: Interval): boolean {
   const runs = tracks.flatMap((track) => PROBLEMS.flatMap((problem) => track.runsOf(problem)));
   const bad = runs.reduce((sum, run) => sum + run.bad * shareIn(time, run), 0);
@@ -223,7 +233,7 @@ function isHealthy(tracks: readonly RequestTrack[], time: Interval): boolean {
   return expected >= MIN_REQUESTS && bad <= expected * MAX_BAD_SHARE;
 }
 
-/** The requests of a time, at the mean pace of their tracks. */
+/** The number of requests that the tracks' mean rates predict for an interval. */
 function expectedIn(tracks: readonly RequestTrack[], time: Interval): number {
   return tracks.reduce(
     (sum, { total, firstMs, lastMs }) => sum + total * shareIn(time, { startMs: firstMs, endMs: lastMs }),
@@ -231,7 +241,7 @@ function expectedIn(tracks: readonly RequestTrack[], time: Interval): number {
   );
 }
 
-/** Which share of an interval lies in a time. */
+/** The share of an interval that overlaps `time`. */
 function shareIn(time: Interval, { startMs, endMs }: Interval): number {
   return (
     Math.max(0, Math.min(time.endMs, endMs) - Math.max(time.startMs, startMs) + 1) / (endMs - startMs + 1)

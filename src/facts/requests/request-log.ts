@@ -8,7 +8,7 @@ import { findBadRequests, findBadRoutes, type ServiceTracks } from './bad-reques
 import { RequestTrack } from './request-track.ts';
 import { RequestSpans } from './spans.ts';
 
-/** The routes that begin alike. */
+/** A node in the trie of routes. */
 interface Branch {
   route: string;
   below: Map<string, Branch>;
@@ -16,27 +16,30 @@ interface Branch {
 }
 
 const ANY = '*';
-/** More names than these in one place of a path are those of things (articles, users), not of routes. */
+/** More distinct names than this at one path position are entities (articles, users), not routes. */
 const MAX_NAMES = 24;
 const MAX_BRANCHES = 256;
-/** The method, and so many parts of the path. */
+/** The number of segments, counting the method. */
 const MAX_DEPTH = 7;
-/** A word, a version of an interface, or a framework's own placeholder. What else stands in a path may be an id or a secret. */
+/** A word, an API version or a framework's placeholder. Any other segment may be an id or a secret. */
 const NAME = /^(?:[A-Za-z_.:{}<>-]{1,24} ?|v\d\d?)$/;
 
-/** The requests for one service by their routes: method and path, with `*` for what varies (`GET /books/*`). */
+/** Groups a service's requests by route: the method and path, with `*` for variable segments (`GET /books/*`). */
 export class RouteTracks {
   readonly tracks = new Map<string, RequestTrack>();
   readonly #root: Branch = { route: '', below: new Map(), track: undefined };
   #branches = 0;
   readonly #room: { branches: number };
 
-  /** `room`: how many more beginnings of routes all services of a log may have together; it is counted down. */
+  /** @param room the budget of trie nodes shared by all services of a log; it is decremented */
   constructor(room: { branches: number }) {
     this.#room = room;
   }
 
-  /** The track of a request's route. A path that was only ever rejected is none: scanners ask for thousands. */
+  /**
+   * The track for a request's route. A 4xx response does not create a route, because scanners request thousands of
+   * paths.
+   */
   trackOf({ target, status }: ServedRequest): RequestTrack | undefined {
     if (target === undefined) return undefined;
     const mayBeNew = status < 400 || status >= 500;
@@ -75,12 +78,12 @@ export class RouteTracks {
 
 type Tracks = ServiceTracks & { routes: RouteTracks };
 
-/** Services and servers of one stream beyond so many are not followed one by one; nor are its routes. */
+/** The limit on the services and servers tracked for one stream, and separately on its routes. */
 const MAX_TRACKS = 2_000;
 
-/** The requests that one stream served or passed on, by service, by server and by route, in bounded memory. */
+/** The requests that one stream served or proxied, by service, server and route, in bounded memory. */
 export class RequestLog {
-  /** Some of those that it served itself. */
+  /** A sample of the requests that it served itself. */
   readonly spans = new RequestSpans();
   readonly #services = new Map<string | undefined, Tracks>();
   #merged: Tracks[] = [];
@@ -111,13 +114,13 @@ export class RequestLog {
     tracks.servers.get(upstream)?.add(request, timeMs, event, file);
   }
 
-  /** Joins what another saw of the same stream, in any order. */
+  /** Merges another chunk of the same stream, in any order. */
   merge(other: RequestLog): void {
     this.#merged = [...this.#merged, ...other.#all()];
     this.spans.merge(other.spans);
   }
 
-  /** The times in which requests went far worse than usual. */
+  /** The intervals with far more bad requests than at baseline. */
   facts(stream: string): (BadRequestsFact | BadRouteFact)[] {
     const services = groupBy(this.#all(), ({ service }) => service);
     return [...services].flatMap(([service, parts]) => [
@@ -130,12 +133,12 @@ export class RequestLog {
     ]);
   }
 
-  /** Whether it served any itself. */
+  /** Whether the stream served any requests itself. */
   get serves(): boolean {
     return this.#all().some(({ service }) => service === undefined);
   }
 
-  /** The services that it called or passed requests on to, as it names them. */
+  /** The services that the stream called or proxied to, by its own names for them. */
   services(): string[] {
     return [...new Set(this.#all().flatMap(({ service }) => service ?? []))];
   }

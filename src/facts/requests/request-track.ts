@@ -2,58 +2,57 @@ import type { Failure, ServedRequest } from '../../logs/requests/served-request.
 import { quantile } from '../../statistics/quantile.ts';
 import { type Excerpt, excerptOf, type RecordRef } from '../excerpt.ts';
 
-/** A stretch of requests of which many were bad, from its first bad one to its last. */
+/** A run of requests with many bad ones, from its first bad request to its last. */
 export interface BadRun {
   startMs: number;
   endMs: number;
-  /** When the first good request came after its last bad one. */
+  /** The time of the first good request after the last bad one. */
   backMs?: number;
   bad: number;
   among: number;
-  /** Bad ones whose client got an answer all the same, from another server. */
+  /** Bad requests whose client still got a response, from another server. */
   retried: number;
-  /** Bad ones by why they got no answer. */
+  /** Unanswered requests by cause. */
   failures: Partial<Record<Failure, number>>;
-  /** The status of most bad ones, if there is such, and by how many it leads (Boyer and Moore 1981). */
+  /** The majority status of the bad requests, if there is one, and its vote count (Boyer and Moore 1981). */
   status: number;
   lead: number;
-  /** Sum of the natural logarithms of the milliseconds that the bad ones took. */
+  /** The sum of the natural logarithms of the bad requests' durations in ms. */
   logMs: number;
-  /** The first ones; of the latest there is `last`. */
+  /** The first bad requests. `last` is the latest. */
   excerpts: Excerpt[];
   last: Excerpt;
 }
 
 const MAX_RUNS = 32;
 const EXCERPTS = 3;
-/** One bad request alone is no run. */
 const MIN_BAD = 2;
-/** A run is over when its score has fallen by so much, or after so long without a bad request. */
+/** A run ends when its score drops by this much, or after `MAX_QUIET_MS` without a bad request. */
 const MAX_SCORE_DROP = 6;
 const MAX_QUIET_MS = 60_000;
 
 /**
- * Finds the stretches in which more than a share of the requests are bad, in one pass and constant memory: a cumulative sum
- * (Page 1954) whose stretch ends where the sum was highest (Kadane's maximal segment).
+ * Finds runs in which more than a given share of the requests are bad, in one pass and constant memory. It uses a
+ * cumulative sum (Page 1954) and ends each run where the sum peaked (Kadane's maximal segment).
  */
 export class BadRuns {
-  /** All bad requests, in runs or not, and all that were found good or bad. */
+  /** All bad requests, in runs or not, and all requests that were classified as good or bad. */
   bad = 0;
   judged = 0;
   readonly #share: number;
   #runs: BadRun[] = [];
-  /** The open run up to its latest bad request, and as it was when its score was highest. */
+  /** The open run up to its latest bad request, and its state at its highest score. */
   #open: BadRun | undefined;
   #best: BadRun | undefined;
   #bestScore = 0;
   #among = 0;
 
-  /** `share`: of bad requests, 0 to 1, at which a stretch neither gains nor loses. */
+  /** @param share the share of bad requests, 0 to 1, at which a run's score stays constant */
   constructor(share: number) {
     this.#share = share;
   }
 
-  /** Bad requests of the run that is open. */
+  /** The number of bad requests in the open run. */
   get running(): number {
     return this.#open?.bad ?? 0;
   }
@@ -81,7 +80,7 @@ export class BadRuns {
     this.#best = run;
   }
 
-  /** The longest runs, the open one included. */
+  /** The largest runs, including the open one. */
   all(): BadRun[] {
     return this.#best === undefined || this.#best.bad < MIN_BAD ? this.#runs : [...this.#runs, this.#best];
   }
@@ -120,37 +119,43 @@ function extendRun(
   };
 }
 
-/** What may be bad about a request: it got no answer, an error for an answer, its answer late, or it was rejected as its sender's fault. */
+/** The ways a request can be bad: no response, a server error, a slow response, or a client error. */
 export const PROBLEMS = ['unanswered', 'error', 'slow', 'rejected'] as const;
 export type Problem = (typeof PROBLEMS)[number];
 
-/** Shares of bad requests from which on a stretch counts. */
+/** The shares of bad requests that start a run. */
 const LOW_SHARE = 0.04;
 const HIGH_SHARE = 0.4;
-/** Scanners and stale links are always there. */
+/** Higher for client errors, because scanners and stale links always cause some. */
 const REJECTED_SHARE = 0.2;
-/** A run of many stands for a run of some of which it holds this much: its ends are sharper. */
+/**
+ * A high-share run replaces a low-share run if it has this share of its bad requests, because its ends are more
+ * precise.
+ */
 const MAJORITY = 0.7;
-/** nginx's status of a request whose client left. */
+/** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
-/** So many answers tell what is usual; later ones move that by so much each (Ma, Muthukrishnan and Sandler 2013). */
+/**
+ * The first responses set the median. Each later one moves it by the factor `STEP` (Ma, Muthukrishnan and Sandler
+ * 2013).
+ */
 const WARM_UP = 15;
 const STEP = 1.01;
 const SLOW = { times: 4, byMs: 100 };
-/** After so many slow answers in a run, what is usual is not learned from them. */
+/** After this many slow responses in a run, the median stops adapting. */
 const SHIFTED = 3;
 
-/** The requests that a proxy sent to one server or service: how many, and when they went badly. */
+/** Tracks the requests for one service, server or route: their number and their runs of bad requests. */
 export class RequestTrack {
   total = 0;
   firstMs = Number.POSITIVE_INFINITY;
   lastMs = Number.NEGATIVE_INFINITY;
-  /** Median of the durations; undefined until enough were seen. */
+  /** The running median duration. Undefined during warm-up. */
   usualMs: number | undefined;
   readonly #firstMs: number[] = [];
   readonly #unanswered = new BadRuns(LOW_SHARE);
   readonly #someErrors = new BadRuns(LOW_SHARE);
-  /** Where a few always fail, a run of some never ends. */
+  /** A second, higher threshold. If a few requests always fail, a low-share run never ends. */
   readonly #manyErrors = new BadRuns(HIGH_SHARE);
   readonly #slow = new BadRuns(HIGH_SHARE);
   readonly #rejected = new BadRuns(REJECTED_SHARE);
@@ -179,23 +184,25 @@ export class RequestTrack {
     else this.#slow.addGood(timeMs);
   }
 
-  /** All requests that had a trouble. */
+  /** The number of requests with a problem. */
   badCount(problem: Problem): number {
     return this.#runsFor(problem).bad;
   }
 
-  /** All that could have had it: one that ends in a server error is neither rejected nor accepted. */
+  /**
+   * The number of requests that could have had it. For example, a server error is neither rejected nor accepted.
+   */
   judgedCount(problem: Problem): number {
     return this.#runsFor(problem).judged;
   }
 
-  /** When many had it. */
+  /** The runs of requests with a problem. */
   runsOf(problem: Problem): BadRun[] {
     if (problem !== 'error') return this.#runsFor(problem).all();
     const many = this.#manyErrors.all();
     return this.#someErrors.all().flatMap((some) => {
       const within = many.filter(({ startMs, endMs }) => startMs <= some.endMs && endMs >= some.startMs);
-      // A rush may hold most requests of a log in a small part of its time.
+      // Checks the duration too, because a surge can hold most of a log's requests in a small part of its time.
       const isLong = some.endMs - some.startMs > (this.lastMs - this.firstMs) * MAJORITY;
       const isBackground = isLong && some.among > this.total * MAJORITY && some.bad < some.among * HIGH_SHARE;
       const sharp = within.filter(({ bad }) => bad >= some.bad * MAJORITY);

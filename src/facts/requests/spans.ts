@@ -2,7 +2,7 @@ import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { median } from '../../statistics/quantile.ts';
 import { hashId } from '../fields/id-set.ts';
 
-/** When a request was in the hands of a service, in milliseconds since the epoch. */
+/** The time that a request spent in a service, in milliseconds since the epoch. */
 export interface Span {
   startMs: number;
   endMs: number;
@@ -12,13 +12,13 @@ const MAX_IDS = 256;
 /** One request may call a service several times. */
 const MAX_SPANS_PER_ID = 4;
 
-/** A sample of the requests that one stream served, by the hashes of their ids: all streams keep the same ids. */
+/** A sample of the requests that one stream served, by id hash. All streams sample the same ids. */
 export class RequestSpans {
   readonly byId = new Map<number, Span[]>();
   /** Ids whose hash has none of these bits are kept. */
   #mask = 0;
 
-  /** `timeMs`: that of its record. */
+  /** `timeMs` is the timestamp of the request's record. */
   add({ id, durationMs, isLoggedAtEnd }: ServedRequest, timeMs: number): void {
     if (id === undefined || durationMs === undefined) return;
     const hash = hashId(id);
@@ -28,7 +28,7 @@ export class RequestSpans {
     this.#bound();
   }
 
-  /** Joins what another saw of the same stream, in any order. */
+  /** Merges another chunk of the same stream, in any order. */
   merge(other: RequestSpans): void {
     for (const [hash, spans] of other.byId) this.#keep(hash, spans);
     this.#applyMask(this.#mask | other.#mask);
@@ -50,22 +50,22 @@ export class RequestSpans {
   }
 }
 
-/** The sampled requests of all instances of a service, by the hashes of their ids. */
+/** The sampled requests of all instances of a service, by id hash. */
 type Spans = ReadonlyMap<number, readonly Span[]>;
 
-/** So many requests are known of both, and in this share of them the one's time lies within the other's. */
+/** The number of requests, and the share of all common ones, whose callee span must lie within the caller's. */
 const MIN_SHARED = 6;
 const MIN_NESTED_SHARE = 0.8;
-/** Of two that are called side by side, the one that is usually faster is not always so. */
+/** A callee is always faster than its caller. Of two parallel calls, the usually faster one is not. */
 const MIN_SHORTER_SHARE = 0.97;
-/** Times are cut to milliseconds, and good clocks differ by about one. */
+/** Timestamps are truncated to milliseconds, and synchronized clocks differ by about one. */
 const CLOCK_TOLERANCE_MS = 1;
 
 /**
- * Which service calls which, by requests that bear one id at both: a callee has each for a part of its caller's time (Sigelman
- * et al. 2010, without the ids of parents). Gives the direct callees of each, in the order in which it calls them. A caller
- * that leaves a service's log out is taken to call that one's callees; where clocks differ by more than requests take, nothing is found.
- * Of two that are called side by side, one that is always faster passes for the other's callee.
+ * Infers the call graph from requests that have the same id in several services: a callee's span lies within its
+ * caller's (Sigelman et al. 2010, without parent ids). Returns each service's direct callees in call order.
+ * Limits: if a service's log is missing, its caller appears to call its callees. Nothing is found if clocks differ
+ * by more than the requests take. Of two parallel calls, one that is always faster looks like the other's callee.
  */
 export function nestedCalls<S>(services: ReadonlyMap<S, Spans>): Map<S, S[]> {
   const below = new Map<S, Map<S, number>>();
@@ -84,7 +84,7 @@ export function nestedCalls<S>(services: ReadonlyMap<S, Spans>): Map<S, S[]> {
   );
 }
 
-/** How long after the outer requests the inner ones usually begin, if they lie within them. */
+/** The median offset of the inner spans from the start of the outer ones. Undefined unless they are nested. */
 function beginsWithin(inner: Spans, outer: Spans): number | undefined {
   const afterMs: number[] = [];
   let [shared, shorter] = [0, 0];
