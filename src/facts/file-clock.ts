@@ -79,13 +79,13 @@ export class FileClock {
     if (this.first === undefined) {
       this.first = excerptOf(this.file, event);
       this.#fileTiming = event.fileTiming;
-      this.#remember(timeMs, event);
+      this.#setLast(timeMs, event);
       return;
     }
     if (this.#pending !== undefined) this.#checkPendingJump(timeMs);
     const step = timeMs - this.#last.timeMs;
     if (isDstTransition(this.#last.timeMs, timeMs)) {
-      this.#remember(timeMs, event);
+      this.#setLast(timeMs, event);
       return;
     }
     if (step < 0) {
@@ -97,7 +97,7 @@ export class FileClock {
       if (power >= 0) this.timeInGaps[power] = (this.timeInGaps[power] ?? 0) + step;
       if (step >= this.#minGapMs && this.#pending === undefined) this.#addGap(timeMs, event);
     }
-    this.#remember(timeMs, event);
+    this.#setLast(timeMs, event);
   }
 
   /** The last line with a timestamp. */
@@ -115,9 +115,7 @@ export class FileClock {
     return this.#fileTiming?.isUnordered === true ? [] : this.#gaps;
   }
 
-  /**
-   * The confirmed backward steps, including one at the end of the file. Empty if the file was read out of order.
-   */
+  /** The confirmed backward steps, including one at the end of the file. Empty if the file was read out of order. */
   confirmedJumps(): ClockJump[] {
     if (this.#fileTiming?.isUnordered === true) return [];
     const pending = this.#pending;
@@ -133,7 +131,7 @@ export class FileClock {
     return makeExcerpt(this.file, message?.line ?? line, timeMs, message?.text ?? raw.text);
   }
 
-  #remember(timeMs: number, event: LogEvent): void {
+  #setLast(timeMs: number, event: LogEvent): void {
     const last = this.#last;
     last.timeMs = timeMs;
     last.line = event.line;
@@ -151,14 +149,14 @@ export class FileClock {
     const last = this.#last;
     if (event.format !== last.format) {
       this.#otherFormatRecords++;
-      if (this.#otherFormatRecords >= CONFIRMING_RECORDS) this.#remember(timeMs, event);
+      if (this.#otherFormatRecords >= CONFIRMING_RECORDS) this.#setLast(timeMs, event);
       return;
     }
     const before = this.#lastExcerpt();
     const after = excerptOf(this.file, event);
     if (this.#pending === undefined) {
       this.#pending = { fromMs: last.timeMs, toMs: timeMs, before, after, records: 1 };
-      this.#remember(timeMs, event);
+      this.#setLast(timeMs, event);
     }
   }
 

@@ -27,10 +27,10 @@ interface Rate {
   counts: number[];
 }
 
-function toRate(kind: TemplateStats, activity: Activity): Rate | undefined {
+function toRate(template: TemplateStats, activity: Activity): Rate | undefined {
   const { firstMs, lastMs } = activity;
   if (firstMs === undefined || lastMs === undefined || lastMs - firstMs < MIN_LOG_MS) return undefined;
-  const bins = kind.rate;
+  const bins = template.rate;
   const first = bins.indexOf(firstMs);
   const last = bins.indexOf(lastMs);
   if (last - first > 4096) return undefined;
@@ -46,16 +46,16 @@ function toRate(kind: TemplateStats, activity: Activity): Rate | undefined {
 export function findBursts(
   stream: string,
   templateId: number,
-  kind: TemplateStats,
+  template: TemplateStats,
   activity: Activity,
   startedMs: number,
 ): BurstFact[] {
-  if (kind.count < MIN_BURST) return [];
-  const rate = toRate(kind, activity);
+  if (template.count < MIN_BURST) return [];
+  const rate = toRate(template, activity);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
   // Errors that first appear after a long quiet period have a baseline of zero, however much of the log they fill.
-  const isNew = isProblem(kind.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_BASELINE_MS;
+  const isNew = isProblem(template.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_BASELINE_MS;
   const base = isNew ? 0 : lowMean(counts);
   const threshold = Math.max(1, TIMES_USUAL * base + Math.sqrt(base));
   const startup = Math.ceil((startedMs - rate.startMs + STARTUP_MS) / widthMs);
@@ -77,7 +77,7 @@ export function findBursts(
     if (count / (within.length * widthMs) < TIMES_USUAL * usual) continue;
     const startMs = rate.startMs + from * widthMs;
     const endMs = rate.startMs + to * widthMs;
-    const excerpts = kind.linesBetween(startMs, endMs, EXCERPTS);
+    const excerpts = template.linesBetween(startMs, endMs, EXCERPTS);
     facts.push({
       kind: 'burst',
       stream,
@@ -87,7 +87,7 @@ export function findBursts(
       excerpts,
       count,
       usualPerMinute: usual * 60_000,
-      level: kind.level,
+      level: template.level,
     });
   }
   return facts.sort((a, b) => b.count - a.count).slice(0, MAX_FACTS);
@@ -97,11 +97,11 @@ export function findBursts(
 export function findRateDrops(
   stream: string,
   templateId: number,
-  kind: TemplateStats,
+  template: TemplateStats,
   activity: Activity,
 ): RateDropFact[] {
-  if (kind.count < 30) return [];
-  const fine = toRate(kind, activity);
+  if (template.count < 30) return [];
+  const fine = toRate(template, activity);
   if (fine === undefined) return [];
   const rate = steadyRate(fine);
   if (rate === undefined) return [];
@@ -122,8 +122,8 @@ export function findRateDrops(
       startMs,
       endMs,
       excerpts: [
-        ...kind.linesBetween(0, startMs - 1, Number.POSITIVE_INFINITY).slice(-1),
-        ...kind.linesBetween(startMs, endMs + 2 * widthMs, 2),
+        ...template.linesBetween(0, startMs - 1, Number.POSITIVE_INFINITY).slice(-1),
+        ...template.linesBetween(startMs, endMs + 2 * widthMs, 2),
       ],
       count,
       expected,

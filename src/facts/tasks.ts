@@ -38,7 +38,7 @@ export interface Mention {
 export type Mentions = ReadonlyMap<string, readonly Mention[]>;
 
 /** The possible task ids in a stream. Undefined unless all its records were kept. */
-export function collectMentions({ templates }: FactCollector): Mentions | undefined {
+function collectMentions({ templates }: FactCollector): Mentions | undefined {
   if ([...templates.values()].some(({ kept, count }) => kept.length < count)) return undefined;
   const mentions = new Map<string, Mention[]>();
   for (const [templateId, { kept, level }] of templates)
@@ -106,7 +106,7 @@ const MIN_USUAL_MS = 50;
  * Finds worker pools by structure alone. Each worker first logs an id in one template and last in another, and
  * mostly does not log the ids of the other workers.
  */
-export function workerPools(streams: ReadonlyMap<string, Mentions>): WorkerPool[] {
+function workerPools(streams: ReadonlyMap<string, Mentions>): WorkerPool[] {
   const pools: WorkerPool[] = [];
   for (const [slot, trails] of [...trailsBySlot(streams)].sort((a, b) => b[1].length - a[1].length)) {
     const workers = [...new Set(trails.map(({ worker }) => worker))];

@@ -3,11 +3,11 @@ import { expect, it } from 'vitest';
 import { Activity, SparseBins } from '../../src/facts/activity.ts';
 
 it.each([
-  ['most records bear one', 10, 20, true],
-  ['few of few do', 5, 20, false],
-  ['many do, beside requests without', 60, 200, true],
-  ['a small part of many does', 60, 2_000, false],
-])('knows whether a log tells when it was written: %s', (_, timed, total, expected) => {
+  ['half of the records have one', 10, 20, true],
+  ['few records of a short log have one', 5, 20, false],
+  ['many have one, mixed with untimed requests', 60, 200, true],
+  ['a small share of a long log has one', 60, 2_000, false],
+])('decides whether a log has enough timestamps: %s', (_, timed, total, expected) => {
   const activity = new Activity();
   const beginMs = Date.UTC(2026, 10, 22);
   for (let i = 0; i < total; i++) activity.add(i < timed ? beginMs + i * 1_000 : undefined, 'info');
@@ -22,13 +22,13 @@ function binsOf(timesMs: readonly number[], maxBins: number): SparseBins {
   return bins;
 }
 
-it('tells a silence of seconds at the end of a quiet week', () => {
+it('resolves a gap of seconds at the end of a quiet week', () => {
   const bins = binsOf([0, WEEK_MS, WEEK_MS + 5_000, WEEK_MS + 5_100], 16);
   expect(bins.countBetween(WEEK_MS + 250, WEEK_MS + 5_000)).toBe(0);
   expect(bins.countBetween(WEEK_MS + 5_000, WEEK_MS + 5_250)).toBe(2);
 });
 
-it('grows coarser, and loses no record, where too many bins would be filled', () => {
+it('grows coarser, without losing records, if too many bins would be filled', () => {
   const bins = binsOf(
     Array.from({ length: 64 }, (_, i) => i * 250),
     16,
@@ -38,7 +38,7 @@ it('grows coarser, and loses no record, where too many bins would be filled', ()
   expect(bins.countBetween(0, 500)).toBe(2);
 });
 
-it('is the same whatever the order of the records and however they were parted', () => {
+it('gives the same result for any order and split of the records', () => {
   const times = fc.array(fc.nat(100_000), { maxLength: 80 });
   const summary = (bins: SparseBins) => [
     bins.widthMs,

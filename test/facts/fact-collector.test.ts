@@ -23,7 +23,7 @@ function faultyLog(): LogEvent[] {
   return events.sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0));
 }
 
-/** What a collector tells, without the figures that thinning may move. */
+/** The kinds and rough times of the facts, without figures that depend on sampling. */
 function summarize(collector: FactCollector): string[] {
   return (
     collector
@@ -39,7 +39,7 @@ function summarize(collector: FactCollector): string[] {
 }
 
 describe('merging collectors', () => {
-  it('tells the same story however a file is cut into chunks and whichever chunk comes first', () => {
+  it('gives the same facts for any split into chunks and any merge order', () => {
     const events = faultyLog();
     const unsplit = summarize(collect(events));
     expect(unsplit.map((line) => line.split(' ')[0])).toEqual([
@@ -68,7 +68,7 @@ describe('merging collectors', () => {
     );
   });
 
-  it('renames templates, and joins kinds that get one name', () => {
+  it('merges templates that are mapped to the same id', () => {
     const collector = new FactCollector('a', 'a.log');
     const events = every(0.02, 50, 60, (s, i) => record(s, `attempt ${i} rejected`));
     for (const event of every(0.5, 0, 50, (s) => record(s, 'tick'))) collector.add(event, 1);
@@ -78,7 +78,7 @@ describe('merging collectors', () => {
     expect(bursts.map((fact) => [fact.templateId, fact.count])).toEqual([[7, 500]]);
   });
 
-  it('keeps its memory bounded and says what it was doing when', () => {
+  it('bounds its memory and still counts records by time', () => {
     const collector = new FactCollector('a', 'a.log');
     for (let i = 0; i < 20_000; i++) {
       collector.add(record(i * 3600, `id=x${i} value=${i % 977}`), i % 7);
@@ -99,7 +99,7 @@ describe('merging collectors', () => {
 
 const SECONDS = 600;
 
-/** What the records of a log show that is so long that a sample of their numbers is read. */
+/** The facts of a log that is long enough to be sampled. */
 function factsOfLong(events: Parameters<typeof collect>[0]) {
   return collect(events, 'a', 'a.log', true).facts({ startMs: START_MS, endMs: START_MS + SECONDS * 1000 });
 }
@@ -114,12 +114,12 @@ const charges = (again: boolean, slow: boolean) =>
     });
   });
 
-it('reports in a long log the latency that rises and the ids that come twice', () => {
+it('reports rising latency and duplicate ids in a long log', () => {
   const facts = factsOfLong(charges(true, true));
   expect(ofKind('latency-shift', facts).map(({ field }) => field)).toEqual(['durationMs']);
   expect(ofKind('duplicate', facts).map(({ field }) => field)).toEqual(['orderId']);
 });
 
-it('stays quiet about a long log in which neither happens', () => {
+it('ignores a long log in which neither happens', () => {
   expect(factsOfLong(charges(false, false))).toEqual([]);
 });

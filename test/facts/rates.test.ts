@@ -9,7 +9,7 @@ function inOrder<T extends { timeMs: number | undefined }>(events: T[]): T[] {
 }
 
 describe('bursts', () => {
-  it('reports a kind of record that surges', () => {
+  it('reports a template that surges', () => {
     const events = inOrder([...every(0.5, 0, 100, work), ...every(0.02, 50, 60, failure)]);
     const [fact, ...others] = factsOf('burst', events);
     expect(others).toEqual([]);
@@ -17,12 +17,12 @@ describe('bursts', () => {
     expect(fact?.excerpts.length).toBeGreaterThan(0);
   });
 
-  it('reports a usual kind at many times its rate', () => {
+  it('reports a regular template at many times its rate', () => {
     const events = inOrder([...every(0.5, 0, 100, work), ...every(0.05, 50, 60, work)]);
     expect(factsOf('burst', events)[0]?.usualPerMinute).toBeCloseTo(120, -1);
   });
 
-  it('stays quiet at start-up, about single batches and about a whole log of trouble', () => {
+  it('ignores startup, single batches and a log that has only errors', () => {
     expect(factsOf('burst', inOrder([...every(0.5, 0, 100, work), ...every(0.01, 0, 3, failure)]))).toEqual(
       [],
     );
@@ -32,7 +32,7 @@ describe('bursts', () => {
     expect(factsOf('burst', every(0.02, 0, 20, failure))).toEqual([]);
   });
 
-  it('stays quiet about a steady rate', () => {
+  it('ignores a steady rate', () => {
     expect(factsOf('burst', every(0.2, 0, 100, work))).toEqual([]);
   });
 });
@@ -40,7 +40,7 @@ describe('bursts', () => {
 describe('rate drops', () => {
   const heartbeat = (seconds: number, i: number) => record(seconds, `still alive ${i}`);
 
-  it('reports a steady kind that stops while its stream writes on', () => {
+  it('reports a steady template that stops while its stream keeps logging', () => {
     const events = inOrder([
       ...every(0.25, 0, 50, work),
       ...every(0.25, 70, 100, work),
@@ -52,11 +52,11 @@ describe('rate drops', () => {
     expect(fact?.expected).toBeCloseTo(80, -1);
   });
 
-  it('stays quiet where the whole stream is silent (a silence tells it)', () => {
+  it('ignores a silence of the entire stream', () => {
     expect(factsOf('rate-drop', [...every(0.25, 0, 50, work), ...every(0.25, 70, 100, work)])).toEqual([]);
   });
 
-  it('stays quiet about a kind that never was steady', () => {
+  it('ignores a template that was never steady', () => {
     const events = inOrder([...every(1, 0, 100, heartbeat), ...[3, 9, 40, 41, 88].map(work)]);
     expect(factsOf('rate-drop', events)).toEqual([]);
   });

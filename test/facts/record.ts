@@ -2,7 +2,7 @@ import type { Fact } from '../../src/facts/fact.ts';
 import { FactCollector } from '../../src/facts/fact-collector.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
 
-/** Time at which the made logs start. */
+/** The start of the synthetic logs. */
 export const START_MS = Date.UTC(2026, 2, 1, 10);
 
 let line = 0;
@@ -25,7 +25,7 @@ export function record(seconds: number, message: string, fields?: Record<string,
   };
 }
 
-/** A kind is a message with its digits masked, as template mining would have it. */
+/** Stands in for template mining: a template is a message with its digits masked. */
 const templateIds = new Map<string, number>();
 
 export function collect(
@@ -44,7 +44,7 @@ export function collect(
   return collector;
 }
 
-/** The facts of one kind that records show, the logs ending `endSeconds` after the start (default: with the last record). */
+/** The facts of one kind. The logs end at `endSeconds`, by default with the last record. */
 export function factsOf<K extends Fact['kind']>(
   kind: K,
   events: readonly LogEvent[],
@@ -71,4 +71,9 @@ export function every(
   const events: LogEvent[] = [];
   for (let i = 0; from + i * step < to; i++) events.push(make(from + i * step, i));
   return events;
+}
+
+/** A deterministic pseudo-random number from 0 to 1. */
+export function noise(i: number): number {
+  return ((i * 7919) % 101) / 101;
 }

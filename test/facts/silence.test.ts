@@ -16,7 +16,7 @@ describe('silence', () => {
     expect(fact?.after?.timeMs).toBe(START_MS + 52_000);
   });
 
-  it('reports missed beats of a periodic stream', () => {
+  it('reports skipped heartbeats of a periodic stream', () => {
     const events = [...every(5, 0, 100, beat), ...every(5, 120, 200, beat)];
     expect(factsOf('silence', events)[0]?.surprise).toBeGreaterThan(1.5);
   });
@@ -27,28 +27,28 @@ describe('silence', () => {
     expect(fact?.gapMs).toBeGreaterThan(29_000);
   });
 
-  it('stays quiet about a steady stream', () => {
+  it('ignores a steady stream', () => {
     expect(factsOf('silence', every(0.2, 0, 100, beat))).toEqual([]);
   });
 
-  it('stays quiet about a stream that seldom writes', () => {
+  it('ignores a stream that seldom writes', () => {
     const times = [0, 0.1, 0.2, 0.5, 14, 31, 40, 62, 70, 91, 97, 120];
     expect(factsOf('silence', times.map(beat))).toEqual([]);
   });
 
-  it('stays quiet after start-up chatter', () => {
+  it('ignores the gaps after startup logging', () => {
     const chatter = every(0.01, 0, 1, beat);
     expect(factsOf('silence', [...chatter, record(30, 'elected'), record(42, 'joined')])).toEqual([]);
   });
 
-  it('reports a pause of a steady stream that now and then writes into another file', () => {
+  it('reports a pause of a steady stream that occasionally writes to another file', () => {
     const collector = collect([...every(0.2, 0, 40, beat), ...every(0.2, 52, 80, beat)], 'a', 'a.log');
     collector.merge(collect([1, 2, 70, 71].map(beat), 'a', 'a.err'));
     const facts = ofKind('silence', collector.facts({ startMs: START_MS, endMs: START_MS + 80_000 }));
     expect(facts[0]?.surprise).toBeGreaterThan(2);
   });
 
-  it('stays quiet where another file of the stream fills the gap', () => {
+  it('ignores a gap that another file of the stream fills', () => {
     const steady = [...every(0.2, 0, 40, beat), ...every(0.2, 52, 80, beat)];
     const other = every(0.2, 38, 54, (s, i) => record(s, `error output ${i}`));
     const span = { startMs: START_MS, endMs: START_MS + 80_000 };
@@ -64,21 +64,21 @@ describe('silence', () => {
 });
 
 describe('clock steps', () => {
-  it('reports a clock that is put back and right again, and no silence', () => {
+  it('reports a clock that is set back and then corrected, without a silence', () => {
     const events = [...every(0.5, 0, 60, beat), ...every(0.5, 10, 35, beat), ...every(0.5, 87, 110, beat)];
     expect(factsOf('time-backwards', events).map((fact) => fact.jumpMs)).toEqual([-49_500]);
     expect(factsOf('time-forwards', events).map((fact) => fact.jumpMs)).toEqual([52_500]);
     expect(factsOf('silence', events)).toEqual([]);
   });
 
-  it('stays quiet about single late lines and small disorder', () => {
+  it('ignores single late lines and small disorder', () => {
     const events = every(0.5, 0, 60, (s, i) =>
       record(i % 20 === 7 ? s - 8 : i % 2 === 0 ? s - 0.6 : s, `beat ${i}`),
     );
     expect(factsOf('time-backwards', events)).toEqual([]);
   });
 
-  it('stays quiet where another format counts in another zone', () => {
+  it('ignores records of another format in another time zone', () => {
     const events = every(0.5, 0, 60, beat);
     const foreign = every(0.1, 20, 21, beat).map((event) => ({
       ...event,

@@ -20,7 +20,7 @@ describe('rankSum', () => {
     );
   });
 
-  it('turns round with its samples', () => {
+  it('is antisymmetric in its samples', () => {
     fc.assert(
       fc.property(sample, sample, (first, second) => {
         const [there, back] = [rankSum(first, second), rankSum(second, first)];
@@ -38,16 +38,16 @@ describe('rankSum', () => {
     });
   });
 
-  it('sees no difference where all values are equal, and none to speak of without values', () => {
+  it('finds no difference between equal values, and gives NaN for an empty sample', () => {
     expect(rankSum([3, 3, 3], [3, 3])).toEqual({ larger: 0.5, z: 0 });
     expect(rankSum([], [1]).larger).toBeNaN();
   });
 });
 
-it('is nothing for rates that are alike', () => {
+it('gives a log-likelihood ratio of zero for equal rates', () => {
   expect(logLikelihoodRatio(10, 100, 30, 300)).toBeCloseTo(0);
 });
 
-it('is one bit a trial where all of one half hit and none of the other', () => {
+it('gives one bit per trial if one half always hits and the other never', () => {
   expect(logLikelihoodRatio(10, 10, 0, 10)).toBeCloseTo(20 * Math.LN2);
 });

@@ -11,7 +11,7 @@ import { failingWork, handedBack, sharedIds } from './repeated-work.ts';
 import { versionFacts } from './versions.ts';
 
 /** The cost of comparison is quadratic in this. */
-const MAX_LINKS = 64;
+const MAX_SOURCES = 64;
 const MIN_IDS = 10;
 
 /**
@@ -43,7 +43,7 @@ export function crossStreamFacts(
     }
   }
   sources.sort((a, b) => b.set.total - a.set.total);
-  const kept = sources.slice(0, MAX_LINKS);
+  const kept = sources.slice(0, MAX_SOURCES);
   return [
     ...sentHoles(collectors),
     ...sentInOrder(collectors),
@@ -54,7 +54,7 @@ export function crossStreamFacts(
     ...clockOffsets(kept),
     ...racingUpdates(collectors),
     ...versionFacts(collectors),
-    ...handedBack(recurring.slice(0, MAX_LINKS), kept, serviceOf),
+    ...handedBack(recurring.slice(0, MAX_SOURCES), kept, serviceOf),
     ...failingWork(recurring, kept),
   ];
 }

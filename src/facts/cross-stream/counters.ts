@@ -44,9 +44,7 @@ export function sentHoles(collectors: readonly FactCollector[]): SequenceHoleFac
   return facts;
 }
 
-/**
- * Whether the receiver usually logs values before the sender does. If so, the two sequences count different things.
- */
+/** Whether the receiver usually logs values before the sender does. If so, the two sequences count different things. */
 function isAhead(receiver: Sequence, sender: Sequence): boolean {
   const lags = receiver.lagsBehind(sender);
   return lags.length > 0 && median(lags) < -EARLY_MS;

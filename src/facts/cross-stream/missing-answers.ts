@@ -198,7 +198,7 @@ const RARE_RECORDS = 10;
  * The hashes of the ids that any stream logs in a warning or error. These failed visibly and were not silently
  * lost.
  */
-export function failedIds(sources: readonly IdSource[]): Set<number> {
+function failedIds(sources: readonly IdSource[]): Set<number> {
   const streams = [...new Set(sources.map(({ collector }) => collector))];
   const often = sources.filter(({ collector, templateId }) =>
     isProblem(collector.templates.get(templateId)?.level),
@@ -214,7 +214,7 @@ export function failedIds(sources: readonly IdSource[]): Set<number> {
 const rareIdCache = new WeakMap<FactCollector, Set<number>>();
 
 /** The ids in a stream's rare templates. Each failure mode tends to have its own template. */
-export function idsInRareTemplates(stream: FactCollector): Set<number> {
+function idsInRareTemplates(stream: FactCollector): Set<number> {
   const ids = rareIdCache.get(stream) ?? new Set(rareTemplateIds([...stream.templates.values()]));
   rareIdCache.set(stream, ids);
   return ids;

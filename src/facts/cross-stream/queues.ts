@@ -96,7 +96,7 @@ const STUCK_WITHIN_MS = 5_000;
  * The message that the receiver keeps logging errors about from when the queue starts to grow, if there is exactly
  * one.
  */
-export function stuckAt({ from, to }: Hop, sources: readonly IdSource[], startMs: number): Queue['stuckAt'] {
+function stuckAt({ from, to }: Hop, sources: readonly IdSource[], startMs: number): Queue['stuckAt'] {
   const receivers = instanceNames(to);
   const errors = sources.filter(
     ({ collector, templateId }) =>
@@ -116,7 +116,7 @@ export function stuckAt({ from, to }: Hop, sources: readonly IdSource[], startMs
 }
 
 /** One message on a hop. */
-export interface Passage {
+interface Passage {
   hash: number;
   sent: Visit;
   /** Undefined if the receiver never logged it as processed. */
@@ -126,7 +126,7 @@ export interface Passage {
 }
 
 /** The messages of a hop in send order, and the episodes of late ones. */
-export interface Waits {
+interface Waits {
   all: Passage[];
   /** Messages from other senders that the receiver processed. */
   fromOtherSenders: Visit[];
@@ -146,7 +146,7 @@ const MIN_PASSAGES = 12;
  * Measures how long each message of a hop waited, up to `endMs`. `steps` are searched for other outcomes that the
  * receiver logs.
  */
-export function measureWaits({ from, to }: Hop, steps: readonly Step[], endMs: number): Waits {
+function measureWaits({ from, to }: Hop, steps: readonly Step[], endMs: number): Waits {
   const outcomes = [to, ...steps.filter((step) => isOutcome(step, to))];
   const all: Passage[] = [];
   for (const [hash, sent] of from.visits) {
@@ -168,9 +168,7 @@ export function measureWaits({ from, to }: Hop, steps: readonly Step[], endMs: n
   };
 }
 
-/**
- * Whether a step replaces the usual one, like a failure or rejection. A preceding step would share its first ids.
- */
+/** Whether a step replaces the usual one, like a failure or rejection. A preceding step would share its first ids. */
 function isOutcome(step: Step, usual: Step): boolean {
   if (step === usual || step.service !== usual.service) return false;
   const first = [...usual.visits.keys()].slice(0, MIN_PASSAGES);
@@ -218,7 +216,7 @@ const EDGE_MS = 1_000;
  * Describes the queue behind an episode of late messages. Undefined if the waits were short or were only transit
  * delay.
  */
-export function describeQueue(
+function describeQueue(
   { from, to }: Hop,
   waits: Waits,
   late: readonly Passage[],
@@ -264,7 +262,7 @@ export function describeQueue(
     depth: Math.round(depth * scale),
     usualWaitMs: waits.usualMs,
     longestWaitMs: longestMs,
-    outcome: outcome,
+    outcome,
     untilMs,
   };
 }
@@ -291,9 +289,7 @@ function findOutcome(
     : { outcome: 'draining', endMs: peak.atMs, untilMs };
 }
 
-/**
- * The share of late messages that can be absent without a loss: those for other receivers, plus half of the rest.
- */
+/** The share of late messages that can be absent without a loss: those for other receivers, plus half of the rest. */
 function lostShare(all: readonly Passage[], late: readonly Passage[]): number {
   const before = all.filter(({ sent }) => sent.timeMs < (late[0]?.sent.timeMs ?? 0));
   return (1 + before.filter(({ done }) => !done).length / before.length) / 2;
@@ -317,9 +313,7 @@ function isLong(delivered: readonly Passage[]): boolean {
   return delivered.filter(({ waitMs }) => waitMs >= MIN_WAIT_MS).length >= MIN_USUAL;
 }
 
-/**
- * Whether the last messages waited only briefly, as in a draining queue. A transit delay would affect them equally.
- */
+/** Whether the last messages waited only briefly, as in a draining queue. A transit delay would affect them equally. */
 function drains(delivered: readonly Passage[]): boolean {
   const waits = delivered.map(({ waitMs }) => waitMs);
   return median(waits.slice(-Math.ceil(waits.length / 20))) < quantile(waits, 0.95) / 2;

@@ -6,7 +6,7 @@ import { recordValues, type Value } from '../fields/values.ts';
 import type { TemplateStats } from '../template-stats.ts';
 
 /** A record with its words and integers by name. */
-export interface Update {
+interface Update {
   stream: string;
   timeMs: number;
   excerpt: Excerpt;
@@ -19,7 +19,7 @@ const MAX_UPDATES = 10_000;
  * Merges several streams' kept records of one template in time order, up to the point where any stream's are
  * incomplete.
  */
-export function updateTable(templates: ReadonlyMap<string, TemplateStats>): Update[] {
+function updateTable(templates: ReadonlyMap<string, TemplateStats>): Update[] {
   const truncated = [...templates.values()].filter(({ kept, count }) => kept.length < count);
   const untilMs = Math.min(...truncated.map(({ kept }) => kept.at(-1)?.event.timeMs ?? 0));
   return [...templates]
@@ -68,9 +68,9 @@ const CONCURRENT_MS = 2_000;
 export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeFact[] {
   const shared = new Map<number, Map<string, TemplateStats>>();
   for (const { stream, templates } of collectors)
-    for (const [id, kind] of templates)
-      if (kind.mayCount && kind.kept.length >= MIN_RECORDS)
-        shared.set(id, (shared.get(id) ?? new Map()).set(stream, kind));
+    for (const [id, template] of templates)
+      if (template.mayCount && template.kept.length >= MIN_RECORDS)
+        shared.set(id, (shared.get(id) ?? new Map()).set(stream, template));
   const compared = [...shared].filter(([, templates]) => templates.size > 1).slice(0, MAX_TEMPLATES);
   return compared.flatMap(([templateId, templates]) => {
     const updates = updateTable(templates);

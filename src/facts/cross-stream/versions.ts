@@ -142,7 +142,7 @@ function findStaleReads(field: string, marked: readonly Marked[]): StaleVersionF
 }
 
 /** A version in one stream, with the stream and template that logged it first. */
-export interface TracedRecord extends VersionRecord {
+interface TracedRecord extends VersionRecord {
   stream: string;
   origin: { stream: string; templateId: number };
 }
@@ -159,7 +159,7 @@ const CONCURRENT_MS = 2_000;
  * template does not behave this way.
  * @param records of one template, in time order
  */
-export function versionStream(
+function versionStream(
   field: string,
   records: readonly TracedRecord[],
 ): (SameBeforeFact | OutOfOrderFact)[] | undefined {

@@ -38,13 +38,11 @@ export const LONG_LOG_BYTES = 32 * 1024 * 1024;
  */
 const SAMPLING_STEP = 500;
 const MAX_STRIDE = 8;
-/**
- * In a long log, every message up to this count is searched for ids, then blocks of this size at growing distances.
- */
+/** In a long log, every message up to this count is searched for ids, then blocks of this size at growing distances. */
 const TEXT_BLOCK = 256;
 
 /** Whether numbers are read from the `count`th record of a template. */
-export function isSampled(count: number, sparse: boolean): boolean {
+function isSampled(count: number, sparse: boolean): boolean {
   if (sparse) return count % MAX_STRIDE === 0;
   return count < SAMPLING_STEP || count % Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)) === 0;
 }
@@ -53,7 +51,7 @@ export function isSampled(count: number, sparse: boolean): boolean {
  * Whether a record's text is skipped in the search for ids. Short logs skip nothing, because queue detection needs
  * every id.
  */
-export function isBetweenBlocks(count: number, sparse: boolean): boolean {
+function isBetweenBlocks(count: number, sparse: boolean): boolean {
   return sparse && count > TEXT_BLOCK && (count >> 8) % (1 + Math.floor(count / TEXT_BLOCK)) !== 0;
 }
 

@@ -78,9 +78,7 @@ function groupRepeats(repeated: readonly IdEntry[]): IdEntry[][] {
   return times;
 }
 
-/**
- * Repeats form an episode if ids were unique before, many repeat during it, and it does not span the entire log.
- */
+/** Repeats form an episode if ids were unique before, many repeat during it, and it does not span the entire log. */
 function isEpisode(
   all: readonly IdEntry[],
   repeated: readonly IdEntry[],

@@ -114,10 +114,10 @@ function readToken(text: string, start: number, end: number): void {
   let at = start;
   for (; at < end; at++) {
     const code = text.charCodeAt(at);
-    const kind = classOf(code);
-    if (kind === 1) break;
-    if (kind === 3) token.digits++;
-    else if (kind === 2) token.letters++;
+    const charClass = classOf(code);
+    if (charClass === 1) break;
+    if (charClass === 3) token.digits++;
+    else if (charClass === 2) token.letters++;
     else if (code === DOT) token.dots++;
     else if (code === SLASH) token.slashes++;
     else if (code === COLON && token.colon < 0) token.colon = at;

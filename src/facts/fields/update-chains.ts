@@ -131,7 +131,7 @@ interface KeyHistory {
 }
 
 const MAX_KEYS = 512;
-const REMEMBERED = 6;
+const HISTORY_LENGTH = 6;
 const MAX_EXCERPTS = 4;
 
 /**
@@ -176,7 +176,7 @@ export class ValueChain {
     if (before === history.after) this.unbroken++;
     else if (history.befores.includes(before)) this.#addConflict(history, before, event, file);
     history.befores.push(before);
-    if (history.befores.length > REMEMBERED) history.befores.shift();
+    if (history.befores.length > HISTORY_LENGTH) history.befores.shift();
     history.after = after;
     history.line = event.line;
     history.timeMs = event.timeMs;

@@ -28,7 +28,7 @@ const TIMES_USUAL = 3;
 const ROLLOUT_MS = 600_000;
 /** With fewer requests there is no baseline. Then only a run with mostly unanswered requests is reported. */
 const MIN_BASELINE_REQUESTS = 20;
-const MOSTLY = 0.5;
+const MAJORITY = 0.5;
 /** A server below this fraction of the worst server's bad share has only background errors. */
 const MIN_RATE_SHARE = 0.25;
 /**
@@ -124,7 +124,7 @@ function blame(
       firstMs < longest.endMs && lastMs > longest.startMs ? server : [],
     ),
   );
-  const isServerSpecific = sum(runs, ({ bad }) => bad) >= sum(serviceRuns, ({ bad }) => bad) * MOSTLY;
+  const isServerSpecific = sum(runs, ({ bad }) => bad) >= sum(serviceRuns, ({ bad }) => bad) * MAJORITY;
   if (!isServerSpecific)
     return { runs: serviceRuns, servers: parts[0]?.service === undefined ? [] : servers, healthyServers: [] };
   const healthyServers = [...new Set(inUse)].filter((server) => !servers.includes(server)).sort();
@@ -146,7 +146,7 @@ function ejectedUntil({ server, endMs, backMs, bad, among }: Run, parts: readonl
   const own = parts.flatMap(({ servers }) => (server === undefined ? [] : (servers.get(server) ?? [])));
   const track = own.find(({ firstMs, lastMs }) => firstMs < endMs && lastMs >= endMs);
   const part = parts.find(({ servers }) => server !== undefined && servers.get(server) === track);
-  if (track === undefined || part === undefined || bad < among * MOSTLY) return endMs;
+  if (track === undefined || part === undefined || bad < among * MAJORITY) return endMs;
   const isReplaced = [...part.servers.values()].some(
     ({ firstMs }) => firstMs > endMs - ROLLOUT_MS && firstMs > track.firstMs + NEAR_MS,
   );
@@ -160,7 +160,7 @@ type Share = Pick<BadRun, 'bad' | 'among'>;
 function standsOut(problem: Problem, then: Share, baseline: Share, runs: number): boolean {
   const share = then.bad / then.among;
   if (baseline.among < MIN_BASELINE_REQUESTS)
-    return problem === 'unanswered' && share >= MOSTLY && then.bad >= 10;
+    return problem === 'unanswered' && share >= MAJORITY && then.bad >= 10;
   const bad = Math.min(baseline.among, Math.max(0, baseline.bad));
   return (
     share >= Math.min((bad / baseline.among) * TIMES_USUAL, (1 + bad / baseline.among) / 2) &&

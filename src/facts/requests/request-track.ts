@@ -35,7 +35,7 @@ const MAX_QUIET_MS = 60_000;
  * Finds runs in which more than a given share of the requests are bad, in one pass and constant memory. It uses a
  * cumulative sum (Page 1954) and ends each run where the sum peaked (Kadane's maximal segment).
  */
-export class BadRuns {
+class BadRuns {
   /** All bad requests, in runs or not, and all requests that were classified as good or bad. */
   bad = 0;
   judged = 0;
@@ -189,9 +189,7 @@ export class RequestTrack {
     return this.#runsFor(problem).bad;
   }
 
-  /**
-   * The number of requests that could have had it. For example, a server error is neither rejected nor accepted.
-   */
+  /** The number of requests that could have had it. For example, a server error is neither rejected nor accepted. */
   judgedCount(problem: Problem): number {
     return this.#runsFor(problem).judged;
   }

@@ -13,7 +13,7 @@ const received = (delay: number) => (seconds: number, i: number) =>
   record(seconds + delay, 'event handled', { eventId: `e-${i}`, seq: i });
 const isLost = (i: number) => i > 150 && i < 220 && i % 3 === 0;
 
-/** One stream takes and finishes things, for a time not all of them; `name` says what they are. */
+/** One stream takes and finishes items, but for a while not all. `name` is the id field. */
 function alone(name: string): Fact[] {
   const taken = every(0.2, 0, 60, (seconds, i) => record(seconds, 'taken', { [name]: `u-${i}` }));
   const finished = every(0.2, 0, 60, (seconds, i) =>
@@ -39,7 +39,7 @@ describe('comparing two streams', () => {
     expect(ofKind('sequence-hole', facts)[0]).toMatchObject({ field: 'seq', missing: 23, sentBy: 'sender' });
   });
 
-  it('stays quiet about ids that lack in a kind of record which began only afterwards', () => {
+  it('ignores ids missing from a template that only appears later', () => {
     const repeated = every(0.2, 0, 60, received(40)).filter((_, i) => !isLost(i));
     const chatter = every(1, 0, 200, (seconds) => record(seconds, 'alive'));
     const receiver = [...chatter, ...repeated].sort((a, b) => (a.timeMs ?? 0) - (b.timeMs ?? 0));
@@ -47,7 +47,7 @@ describe('comparing two streams', () => {
     expect(ofKind('missing-answer', compare(sender, receiver))).toEqual([]);
   });
 
-  it('stays quiet about replicas that log the same changes in the same words, some several at once', () => {
+  it('ignores replicas that log the same changes with the same template, sometimes several at once', () => {
     const applied = every(0.2, 0, 60, sent);
     const facts = compare(
       applied,
@@ -56,40 +56,40 @@ describe('comparing two streams', () => {
     expect(ofKind('sequence-hole', facts)).toEqual([]);
   });
 
-  it('names no sender where another counts alike, but comes to each value later', () => {
+  it('names no sender if the other stream logs each value later', () => {
     const isOther = (i: number) => i > 120 && i < 160 && i % 5 === 0;
     const queued = every(0.2, 0, 60, sent).filter((_, i) => !isOther(i));
     const facts = compare(every(0.2, 0, 60, received(2)), queued);
     expect(ofKind('sequence-hole', facts).filter(({ sentBy }) => sentBy !== undefined)).toEqual([]);
   });
 
-  it('stays quiet where all arrives, and about what is on its way when the logs end', () => {
+  it('ignores complete delivery and messages in flight when the logs end', () => {
     expect(compare(every(0.2, 0, 60, sent), every(0.2, 0, 60, received(0.05)))).toEqual([]);
     expect(compare(every(0.2, 0, 60, sent), every(0.2, 0, 55, received(5)))).toEqual([]);
   });
 
-  it('stays quiet about messages that were handled with another outcome', () => {
+  it('ignores messages that were handled with another outcome', () => {
     const refused = (seconds: number, i: number) =>
       record(seconds + 0.05, 'event refused', { eventId: `e-${i}` });
     const handled = every(0.2, 0, 60, (s, i) => (isLost(i) ? refused : received(0.05))(s, i));
     expect(ofKind('missing-answer', compare(every(0.2, 0, 60, sent), handled))).toEqual([]);
   });
 
-  it('stays quiet where a kind of record never answered most', () => {
+  it('ignores a template that never had most of the ids', () => {
     const some = every(0.2, 0, 60, received(0.05)).filter((_, i) => i % 5 === 0);
     expect(ofKind('missing-answer', compare(every(0.2, 0, 60, sent), some))).toEqual([]);
   });
 
-  it('reports of one stream which messages it took and never finished', () => {
+  it('reports messages that one stream took and never finished', () => {
     const facts = ofKind('missing-answer', alone('jobId'));
     expect(facts[0]).toMatchObject({ stream: 'worker', field: 'jobId', missing: 23 });
   });
 
-  it('stays quiet about things of one stream that are named now and then', () => {
+  it('ignores entities that one stream mentions occasionally', () => {
     expect(ofKind('missing-answer', alone('unit'))).toEqual([]);
   });
 
-  it('reports a clock that is off for a time, with its amount and whose it is', () => {
+  it('reports a clock that is temporarily wrong, with its offset and stream', () => {
     const skewed = every(0.2, 0, 60, (s, i) => received(i > 150 && i < 220 ? -46.95 : 0.05)(s, i));
     const third = collect(every(0.2, 0, 60, received(0.1)), 'third', 'third.log');
     const collectors = [collect(every(0.2, 0, 60, sent), 'sender'), collect(skewed, 'receiver'), third];
@@ -102,26 +102,26 @@ describe('comparing two streams', () => {
     }
   });
 
-  it('takes the records that agree for the right ones, where the clock is off for most of the time', () => {
+  it('uses the agreeing records as the baseline even if the clock is wrong most of the time', () => {
     const skewed = every(0.2, 0, 60, (s, i) => received(i > 50 ? 29.05 : 0.05)(s, i));
     const [fact] = ofKind('clock-offset', compare(every(0.2, 0, 60, sent), skewed));
     expect(fact?.offsetMs).toBeCloseTo(29_000, -2);
     expect(fact?.startMs).toBeGreaterThan(START_MS + 9_000);
   });
 
-  it('stays quiet where the same ids are used again after a restart', () => {
+  it('ignores ids that are reused after a restart', () => {
     const again = [...every(0.2, 0, 30, sent), ...every(0.2, 30, 60, sent)];
     const first = every(0.2, 0, 30, received(0.05)).filter((_, i) => i % 2 === 0);
     const second = every(0.2, 30, 60, received(0.05)).filter((_, i) => i % 2 === 1);
     expect(ofKind('clock-offset', compare(again, [...first, ...second]))).toEqual([]);
   });
 
-  it('stays quiet where a successor gives out the same ids, and either kind of record holds half of them', () => {
-    const kindOf = (kind: number) => (seconds: number, i: number) =>
-      record(seconds + 0.05, (i + kind) % 2 === 0 ? 'event filed here' : 'copied from another store', {
+  it('ignores ids that a successor reissues, split between two templates', () => {
+    const withTemplate = (template: number) => (seconds: number, i: number) =>
+      record(seconds + 0.05, (i + template) % 2 === 0 ? 'event filed here' : 'copied from another store', {
         eventId: `e-${i}`,
       });
-    const kept = [...every(0.2, 0, 30, kindOf(0)), ...every(0.2, 30, 60, kindOf(1))];
+    const kept = [...every(0.2, 0, 30, withTemplate(0)), ...every(0.2, 30, 60, withTemplate(1))];
     const facts = crossStreamFacts([
       collect(every(0.2, 0, 30, sent), 'first'),
       collect(every(0.2, 30, 60, sent), 'second'),
@@ -130,12 +130,12 @@ describe('comparing two streams', () => {
     expect(ofKind('clock-offset', facts)).toEqual([]);
   });
 
-  it('stays quiet about answers that come late for a time', () => {
+  it('ignores answers that are temporarily late', () => {
     const late = every(0.2, 0, 60, (s, i) => received(i > 150 && i < 220 ? 1 + (i % 10) : 0.05)(s, i));
     expect(ofKind('clock-offset', compare(every(0.2, 0, 60, sent), late))).toEqual([]);
   });
 
-  it('tells a sender whose messages alone come late from a receiver that takes all late', () => {
+  it('distinguishes one late sender from a slow receiver', () => {
     const send = (name: string) =>
       every(0.4, 0, 60, (s, i) => record(s, 'scan sent', { scan: `${name}-${i}` }));
     const take = (name: string, isSlow: boolean) =>
@@ -168,7 +168,7 @@ describe('comparing two streams', () => {
     ]);
   });
 
-  it('stays quiet about answers in another kind of record that came before what they usually follow', () => {
+  it('ignores early answers in an alternative template', () => {
     const done = every(0.2, 0, 60, (s, i) =>
       record(s + (isLost(i) ? 1.5 : 0), 'parcel delivered', { parcel: `p-${i}` }),
     );
@@ -179,7 +179,7 @@ describe('comparing two streams', () => {
     expect(ofKind('missing-answer', compare(inOrder, looked))).toEqual([]);
   });
 
-  it('reports ids that two alike workers both handle for a time', () => {
+  it('reports ids that two similar workers both handle for a while', () => {
     const done = (seconds: number, i: number) => record(seconds, 'job done', { jobId: `j-${i}` });
     const left = every(0.2, 0, 60, done).filter((_, i) => i % 2 === 0 || (i > 200 && i < 220));
     const right = every(0.2, 0, 60, done).filter((_, i) => i % 2 === 1);
@@ -188,7 +188,7 @@ describe('comparing two streams', () => {
     expect(compare(apart, right)).toEqual([]);
   });
 
-  it('stays quiet when what each had alone came in the one burst of its start', () => {
+  it('ignores shared ids if the only exclusive ones came in a burst at startup', () => {
     const built = (seconds: number, id: string) => record(seconds, 'index built', { jobId: id });
     const member = (name: string) => [
       ...every(0.1, 0, 1.5, (s, i) => built(s, `${name}-${i}`)),

@@ -3,13 +3,13 @@ import { dropPerClientIds } from '../../../src/facts/cross-stream/counters.ts';
 import { collect, every, ofKind, record, START_MS } from '../record.ts';
 
 const SPAN = { startMs: START_MS, endMs: START_MS + 60_000 };
-/** Works off things, of which some come again from the middle on; `more` is what each record says besides. */
+/** Handles orders, some of which repeat in the second half. `more` adds fields. */
 const handled = (more: (i: number) => Record<string, unknown>) =>
   every(0.5, 0, 60, (seconds, i) =>
     record(seconds, 'handled', { ...more(i), orderId: `o-${i > 60 && i % 3 === 0 ? i - 20 : i}` }),
   );
 const withTask = handled((i) => ({ taskId: `t-${i}-af` }));
-/** What clients ask for: each of `clients` counts for itself. */
+/** Requests from clients that each number their own orders. */
 const asked = (clients: number) =>
   Array.from({ length: clients }, (_, n) =>
     every(0.5, 0, 60, (seconds, i) => record(seconds + n / 10, 'asked', { orderId: `o-${i}` })),
@@ -23,16 +23,16 @@ function duplicates(clients: number, work = withTask) {
   return ofKind('duplicate', worker.facts(SPAN));
 }
 
-describe('ids that several clients count for themselves', () => {
-  it('are none: what comes again belongs to another client', () => {
+describe('ids that clients number independently', () => {
+  it('are dropped, because a repeat belongs to another client', () => {
     expect(duplicates(3)).toEqual([]);
   });
 
-  it('are ids where one client names each once', () => {
+  it('are kept if a single client logs each once', () => {
     expect(duplicates(1)).toHaveLength(1);
   });
 
-  it('are ids where the records bear no other', () => {
+  it('are kept if the records have no other id', () => {
     expect(
       duplicates(
         3,

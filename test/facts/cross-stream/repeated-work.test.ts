@@ -3,7 +3,7 @@ import { crossStreamFacts } from '../../../src/facts/cross-stream/compare-stream
 import type { RepeatedErrorFact } from '../../../src/facts/fact.ts';
 import { collect, every, ofKind, record } from '../record.ts';
 
-/** A worker does a piece of work each half second and, from 20 s to 40 s, fails at the one that `failing` names. */
+/** A worker completes an item every half second. From 20 s to 40 s it also fails on the ids from `failing`. */
 function worker(failing: (i: number) => string, done = (i: number) => `w-${i}`): RepeatedErrorFact[] {
   const events = [
     ...every(0.5, 0, 60, (seconds, i) => record(seconds, 'work done', { jobId: done(i) })),
@@ -15,23 +15,23 @@ function worker(failing: (i: number) => string, done = (i: number) => `w-${i}`):
   return ofKind('repeated-error', crossStreamFacts([collect(events, 'worker')]));
 }
 
-describe('pieces of work that fail again and again', () => {
-  it('are told where others of their kind go through', () => {
+describe('work items that fail repeatedly', () => {
+  it('are reported if other items succeed', () => {
     const [fact, ...more] = worker((i) => `bad-${i % 3}`);
     expect(more).toEqual([]);
     expect(fact).toMatchObject({ stream: 'worker', times: 100 });
     expect(fact?.excerpts).toHaveLength(3);
   });
-  it('are told where it is a single one', () => {
+  it('are reported if there is only one', () => {
     expect(worker(() => 'bad-7')).toMatchObject([{ times: 100 }]);
   });
   it.each([
-    ['each fails a few times and is given up', (i: number) => `bad-${Math.floor(i / 5)}`],
-    ['they go through in the end', (i: number) => `w-${100 + (i % 3)}`],
-  ])('are none where %s', (_, failing) => {
+    ['each is abandoned after a few failures', (i: number) => `bad-${Math.floor(i / 5)}`],
+    ['they eventually succeed', (i: number) => `w-${100 + (i % 3)}`],
+  ])('are not reported if %s', (_, failing) => {
     expect(worker(failing)).toEqual([]);
   });
-  it('are none where nothing else of their kind goes through', () => {
+  it('are not reported if no other item succeeds', () => {
     expect(
       worker(
         (i) => `bad-${i % 3}`,

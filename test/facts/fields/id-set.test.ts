@@ -2,7 +2,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type IdEntry, IdTable } from '../../../src/facts/fields/id-set.ts';
 
-/** What the table should hold, by the plainest means. */
+/** A simple reference implementation. */
 function reference(records: readonly (readonly [number, number])[], mask: number): [number, IdEntry][] {
   const entries = new Map<number, IdEntry>();
   for (const [hash, timeMs] of records) {
@@ -40,7 +40,7 @@ const records = fc.array(fc.tuple(fc.integer({ min: 0, max: 200 }), fc.integer({
 });
 
 describe('IdTable', () => {
-  it('knows of each id its first, second and last time, in the order in which ids came', () => {
+  it('keeps the first, second and last time of each id, in insertion order', () => {
     fc.assert(
       fc.property(records, (given) => {
         expect([...tableOf(given)]).toEqual(reference(given, 0));
@@ -48,7 +48,7 @@ describe('IdTable', () => {
     );
   });
 
-  it('lets go of the ids that a mask hits, and of no others', () => {
+  it('drops exactly the ids that match a mask', () => {
     fc.assert(
       fc.property(records, fc.constantFrom(1, 3, 7), (given, mask) => {
         const table = tableOf(given);
@@ -59,7 +59,7 @@ describe('IdTable', () => {
     );
   });
 
-  it('joins tables in any order', () => {
+  it('merges tables in any order', () => {
     const byHash = (table: IdTable) => [...table].sort((a, b) => a[0] - b[0]);
     fc.assert(
       fc.property(records, records, (ours, theirs) => {
@@ -72,7 +72,7 @@ describe('IdTable', () => {
     );
   });
 
-  it('does not know an id that never came', () => {
+  it('does not contain an id that was never added', () => {
     const table = tableOf([[5, 1000]]);
     expect(table.has(6)).toBe(false);
     expect(table.get(6)).toBeUndefined();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { isGaugeName, isProgressName, roleOfField, wordsOfName } from '../../../src/facts/fields/names.ts';
 
-describe('what a name says of its values', () => {
+describe('field names', () => {
   it.each<[string, string[]]>([
     ['poolIdleMs', ['pool', 'idle', 'ms']],
     ['queue.depth_total', ['queue', 'depth', 'total']],
@@ -25,7 +25,7 @@ describe('what a name says of its values', () => {
     expect(roleOfField(name)).toEqual(role);
   });
 
-  it('tells stocks and work done from other numbers', () => {
+  it('distinguishes gauges and progress counters from other numbers', () => {
     expect(['heapUsedMb', 'queueDepth', 'open'].every(isGaugeName)).toBe(true);
     expect(['requests', 'attempts'].some(isGaugeName)).toBe(false);
     expect(['completed', 'ackedCount'].every(isProgressName)).toBe(true);
@@ -41,7 +41,7 @@ describe('a name with the word time', () => {
   it.each(['responseTime', 'upstream_response_time', 'db_time_ms'])('%s is a duration', (name) => {
     expect(roleOfField(name).kind).toBe('duration');
   });
-  it.each(['time', 'startTime', 'event_time_ms'])('%s is a moment', (name) => {
+  it.each(['time', 'startTime', 'event_time_ms'])('%s is a timestamp', (name) => {
     expect(roleOfField(name).kind).toBe('ignored');
   });
 });

@@ -37,7 +37,7 @@ describe('reading fields out of text', () => {
     'opened /var/lib/data/000123.log',
     'at 12:00:01 nothing happened',
     'no numbers here: none at all',
-  ])('passes over %s', (text) => {
+  ])('skips %s', (text) => {
     expect(fieldsOf(text)).toEqual({});
   });
 });
@@ -64,18 +64,15 @@ function namesIn(text: string): string[] {
   return names;
 }
 
-describe('a number before a word of waiting', () => {
+describe('a number before a state such as "pending"', () => {
   it.each([
     ['tube render: 38 ready', 'render ready'],
     ['12 jobs pending', 'pending'],
-  ])('is a count of what waits in "%s"', (text, name) => {
+  ])('is a count of waiting items in "%s"', (text, name) => {
     expect(namesIn(text)).toEqual([name]);
   });
 
-  it.each(['job 17 queued', 'job=17 queued', 'job 17 not ready'])(
-    'is the id of one thing in "%s"',
-    (text) => {
-      expect(namesIn(text)).toEqual(['job']);
-    },
-  );
+  it.each(['job 17 queued', 'job=17 queued', 'job 17 not ready'])('is an id in "%s"', (text) => {
+    expect(namesIn(text)).toEqual(['job']);
+  });
 });

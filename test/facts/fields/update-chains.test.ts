@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../src/logs/event.ts';
-import { factsOf, record } from '../record.ts';
+import { every, factsOf, record } from '../record.ts';
 
 /** Parcels taken in, one a half second; `onShelf` gives the count after the nth. */
 const shelf = (onShelf: (n: number) => number, parcel = (n: number) => `p-${n}`): LogEvent[] =>
@@ -12,13 +12,13 @@ const isLost = (n: number): boolean => n > 60 && n <= 90 && n % 3 === 0;
 const lossy = (n: number): number =>
   n - Array.from({ length: n }, (_, i) => i + 1).filter((each) => isLost(each)).length;
 
-describe('a count that goes up by one with each thing', () => {
-  it('tells lost updates where for a time it stands still over another thing', () => {
+describe('a count that increases by one with each item', () => {
+  it('shows lost updates if it stays the same for different items', () => {
     const [fact] = factsOf('same-before', shelf(lossy));
     expect(fact).toMatchObject({ afterField: 'on_shelf', conflicts: 10 });
     expect(fact?.excerpts[0]?.timeMs).toBe(record(31.5, '').timeMs);
   });
-  it('stays quiet where it goes on, or begins anew', () => {
+  it('shows nothing if it continues or is reset', () => {
     expect(
       factsOf(
         'same-before',
@@ -32,7 +32,7 @@ describe('a count that goes up by one with each thing', () => {
       ),
     ).toEqual([]);
   });
-  it('stays quiet where it has a limit, or counts only what is new, to the end', () => {
+  it('shows nothing if it is capped or counts only distinct items', () => {
     expect(
       factsOf(
         'same-before',
@@ -46,7 +46,7 @@ describe('a count that goes up by one with each thing', () => {
       ),
     ).toEqual([]);
   });
-  it('stays quiet where it rises and falls, and where one thing is told twice', () => {
+  it('shows nothing if it rises and falls, or if an item is logged twice', () => {
     expect(
       factsOf(
         'same-before',
@@ -55,5 +55,56 @@ describe('a count that goes up by one with each thing', () => {
     ).toEqual([]);
     const same = (n: number): string => `p-${lossy(n)}`;
     expect(factsOf('same-before', shelf(lossy, same))).toEqual([]);
+  });
+});
+
+describe('lost updates', () => {
+  /** Updates of four items. At the `stale` steps the writer does not see the previous update. */
+  function updates(stale: (i: number) => boolean): LogEvent[] {
+    const stock = new Map<string, number>();
+    return every(0.2, 0, 60, (seconds, i) => {
+      const sku = `sku-${i % 4}`;
+      const now = stock.get(sku) ?? 500;
+      const before = stale(i) ? now + 1 : now;
+      stock.set(sku, before - 1);
+      return record(seconds, 'stock reserved', {
+        sku,
+        qtyBefore: before,
+        qtyAfter: before - 1,
+        amount: i % 3,
+      });
+    });
+  }
+
+  it('reports two updates that start from the same value', () => {
+    const [fact, ...others] = factsOf(
+      'same-before',
+      updates((i) => i > 150 && i < 200 && i % 10 === 0),
+    );
+    expect(others).toEqual([]);
+    expect(fact).toMatchObject({
+      keyField: 'sku',
+      beforeField: 'qtyBefore',
+      afterField: 'qtyAfter',
+      conflicts: 4,
+    });
+  });
+
+  it('reports them from the message text of structured records', () => {
+    const texts = updates((i) => i > 150 && i < 200 && i % 10 === 0).map((event, i) => {
+      const { sku, qtyBefore, qtyAfter } = event.fields ?? {};
+      const message = `${sku}: ${qtyBefore} -> ${qtyAfter}`;
+      return { ...event, message, raw: `{"message":"${message}"}`, fields: { message, order: `o-${i}` } };
+    });
+    expect(factsOf('same-before', texts)).toMatchObject([{ conflicts: 4 }]);
+  });
+
+  it('ignores updates that each start from the previous result', () => {
+    expect(
+      factsOf(
+        'same-before',
+        updates(() => false),
+      ),
+    ).toEqual([]);
   });
 });

@@ -14,7 +14,7 @@ function routesOf(targets: readonly string[], status = 200, room = { branches: 2
   for (const target of targets) routes.trackOf({ ...SERVED, target, status });
   return [...routes.tracks.keys()];
 }
-/** Names without digits, each other than the rest. */
+/** Names without digits, all different. */
 const names = (count: number): string[] =>
   Array.from({ length: count }, (_, i) =>
     String(i).replace(/\d/g, (digit) => 'abcdefghij'.charAt(Number(digit))),
@@ -31,18 +31,18 @@ describe('the route of a request', () => {
   ])('of %s is %s', (target, route) => expect(routesOf([target])).toEqual([route]));
 
   it('differs by method', () => expect(routesOf(['GET /carts', 'POST /carts'])).toHaveLength(2));
-  it('is one for the many names of things, beyond the first few', () => {
+  it('has a wildcard for entity names after the first few', () => {
     const routes = routesOf(names(500).map((name) => `GET /wiki/${name}/history`));
     expect(routes).toHaveLength(25);
     expect(routes).toContain('GET /wiki/*/history');
   });
-  it('is none where it was only ever rejected', () => expect(routesOf(['GET /wp-admin'], 404)).toEqual([]));
-  it('is not followed where other services have taken all room', () => {
+  it('is not tracked if it was always rejected', () => expect(routesOf(['GET /wp-admin'], 404)).toEqual([]));
+  it('is not tracked if other services have used up the budget', () => {
     const room = { branches: 2 };
     expect(routesOf(['GET /carts'], 200, room)).toEqual(['GET /carts']);
     expect(routesOf(['GET /books'], 200, room)).toEqual([]);
   });
-  it('is followed for a bounded number', () => {
+  it('is tracked up to a limit', () => {
     const targets = names(20).flatMap((a) =>
       names(20).flatMap((b) => names(20).map((c) => `GET /${a}/${b}/${c}`)),
     );
@@ -52,8 +52,8 @@ describe('the route of a request', () => {
 
 const BEGIN_MS = Date.parse('2026-11-20T10:00:00Z');
 
-/** The troubles in 900 requests, one a second. */
-function troublesOf(statusOf: (n: number) => number): string[] {
+/** The problems in 900 requests, one a second. */
+function problemsIn(statusOf: (n: number) => number): string[] {
   const log = new RequestLog();
   const rest = {
     service: undefined,
@@ -74,10 +74,10 @@ function troublesOf(statusOf: (n: number) => number): string[] {
 describe('rejected requests beside server errors', () => {
   const mixed = (n: number): number => [200, 400, 200, 500][n % 4] ?? 200;
 
-  it('are no trouble of a time where both come all the time', () => {
-    expect(troublesOf(mixed)).toEqual([]);
+  it('are not reported if both occur throughout', () => {
+    expect(problemsIn(mixed)).toEqual([]);
   });
-  it('are one where they begin', () => {
-    expect(troublesOf((n) => (n < 600 && mixed(n) === 400 ? 200 : mixed(n)))).toEqual(['rejected']);
+  it('are reported if they start partway through', () => {
+    expect(problemsIn((n) => (n < 600 && mixed(n) === 400 ? 200 : mixed(n)))).toEqual(['rejected']);
   });
 });

@@ -3,7 +3,7 @@ import { nestedCalls, RequestSpans } from '../../../src/facts/requests/spans.ts'
 
 const REQUEST = { status: 200, service: undefined, upstream: undefined, failure: undefined };
 
-/** The nth request begins at second n; a service has it in each of some parts of its time, in milliseconds. */
+/** The nth request begins at second n; `parts` are the service's spans within it, in milliseconds. */
 function spansOf(parts: readonly (readonly [number, number])[], from = 0, to = 50): RequestSpans {
   const spans = new RequestSpans();
   for (let n = from; n < to; n++)
@@ -18,8 +18,8 @@ function spansOf(parts: readonly (readonly [number, number])[], from = 0, to = 5
 const callsOf = (services: Record<string, RequestSpans>) =>
   Object.fromEntries(nestedCalls(new Map(Object.entries(services).map(([name, { byId }]) => [name, byId]))));
 
-describe('requests of one id at several services', () => {
-  it('tell the direct callees, in the order of the calls', () =>
+describe('requests with the same id in several services', () => {
+  it('show the direct callees in call order', () =>
     expect(
       callsOf({
         a: spansOf([[0, 90]]),
@@ -28,7 +28,7 @@ describe('requests of one id at several services', () => {
         d: spansOf([[10, 20]]),
       }),
     ).toEqual({ a: ['b', 'c'], b: ['d'], c: [], d: [] }));
-  it('tell both callers of a service that is called twice', () => {
+  it('show both callers of a service that is called twice', () => {
     const twice = spansOf([
       [10, 20],
       [60, 70],
@@ -38,19 +38,19 @@ describe('requests of one id at several services', () => {
       b: ['c'],
     });
   });
-  it('tell it where one has so many that it keeps a sample', () =>
+  it('show the call even if one service keeps only a sample', () =>
     expect(callsOf({ a: spansOf([[0, 90]], 0, 20_000), b: spansOf([[5, 40]], 0, 4_000) }).a).toEqual(['b']));
-  it('tell nothing of services that have them one after the other', () =>
+  it('show no call between services that handle them in sequence', () =>
     expect(callsOf({ a: spansOf([[0, 40]]), b: spansOf([[45, 60]]) })).toEqual({ a: [], b: [] }));
-  it('tell nothing where they are few', () =>
+  it('show no call if there are few', () =>
     expect(callsOf({ a: spansOf([[0, 90]]), b: spansOf([[5, 40]], 0, 3) }).a).toEqual([]));
-  it('tell nothing where each service counts its own', () =>
+  it('show no call if each service numbers its own requests', () =>
     expect(callsOf({ a: spansOf([[0, 90]]), b: spansOf([[7_005, 7_040]]) }).a).toEqual([]));
 });
 
-it('keeps the same bounded sample, however a log was parted', () => {
-  const parted = spansOf([[0, 9]], 0, 700);
-  parted.merge(spansOf([[0, 9]], 700, 5_000));
-  expect(parted.byId).toEqual(spansOf([[0, 9]], 0, 5_000).byId);
-  expect(parted.byId.size).toBeLessThanOrEqual(256);
+it('keeps the same bounded sample, however a log was split', () => {
+  const split = spansOf([[0, 9]], 0, 700);
+  split.merge(spansOf([[0, 9]], 700, 5_000));
+  expect(split.byId).toEqual(spansOf([[0, 9]], 0, 5_000).byId);
+  expect(split.byId.size).toBeLessThanOrEqual(256);
 });
