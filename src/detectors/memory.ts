@@ -4,6 +4,7 @@ import { AFTERMATH_MS, contains, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/ti
 import { isProblem } from '../logs/event.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, cite, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
+import { labeledPairs } from './fact-candidate.ts';
 import { exitsDuring, type StatedFault, statedFaults } from './stated-fault.ts';
 
 type Growth = FactOf<'growth'>;
@@ -109,6 +110,7 @@ function leakOf(growth: Growth, timeline: ClusterTimeline): Candidate {
     affected: [],
     interval: { startMs, endMs: fellBack || hasLeveledOff ? endMs : undefined },
     evidence: citeFact(growth, WEIGHT.key),
+    pairs: labeledPairs(growth, ['before the growth', 'higher than']),
     features: {
       growth: ramp(to / Math.max(from, Number.EPSILON), MIN_GROWTH.factor, CLEAR_FACTOR),
       monotone: ramp(monotone, MIN_GROWTH.monotone, 1),

@@ -7,6 +7,7 @@ import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers, type Node } from '../topology/node.ts';
 import { type Candidate, citeAll, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
+import { labeledPairs } from './fact-candidate.ts';
 import { type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** Replicas that fall behind or differ, writes that are discarded, and reads that return outdated data. */
@@ -182,6 +183,7 @@ function staleVersions(fact: FactOf<'stale-version'>): Candidate {
     affected: [],
     interval: { startMs, endMs },
     evidence: citeFact(fact, WEIGHT.key),
+    pairs: labeledPairs(fact, ['newer version', 'older version than']),
     support: stale,
     features: { repeats: ramp(stale, 2, 20) },
   };

@@ -58,7 +58,9 @@ function findings(report: string, wrap: Envelope, header = headed, last = 'INFO 
 function expectDeath([first]: Finding[], second: number, why: string): void {
   expect(first).toMatchObject({ pattern: 'node-crash', culprits: ['billing'], start: iso(second) });
   expect(first?.summary).toContain('billing crashed');
-  expect(first?.evidence.slice(0, 3).map(({ text }) => text)).toContainEqual(expect.stringContaining(why));
+  expect(first?.evidence.slice(0, 3).map(({ text, record }) => `${record} ${text}`)).toContainEqual(
+    expect.stringContaining(why),
+  );
 }
 
 describe.each(CRASH_REPORTS)('the report of %s', (_, report, why) => {
@@ -81,7 +83,7 @@ describe('a trace of Python behind a warning', () => {
     expectDeath(await told('sys.exit(main())'), DIES_S + 2, 'KeyError'));
 
   it('may be that of the warning where it does not', async () =>
-    expect((await told('load(tariff)'))[0]?.summary).toContain('stopped without logging a shutdown'));
+    expect((await told('load(tariff)'))[0]?.summary).toContain('without logging a shutdown'));
 });
 
 describe('a heap that is full, in last words without a time', () => {

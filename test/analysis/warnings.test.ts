@@ -1,16 +1,17 @@
 import { describe, expect, it } from 'vitest';
 import { missingLogs } from '../../src/analysis/warnings.ts';
 import { emptyLogs, emptyLogWarnings } from '../../src/evidence/log-coverage.ts';
-import { NodeDirectory } from '../../src/topology/node-directory.ts';
 import { buildLogs, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
 import { rabbitNode, rabbitStart } from '../synthetic/everyday-logs.ts';
-import { every, rabbitmq } from '../synthetic/write-log.ts';
+import { every, log4j, rabbitmq } from '../synthetic/write-log.ts';
 import { sampleFinding } from './sample-analysis.ts';
 
-const directory = new NodeDirectory();
-directory.add('node-1', ['node-1.log']);
-directory.atAddress('10.0.0.3', 2380);
-const known = { directory, activity: new Map() };
+const known = buildLogs({
+  'node-1.log': log4j(
+    every(1, 0, 60, 'INFO stored block #'),
+    every(2, 30, 50, 'ERROR dial tcp 10.0.0.3:2380: connect: connection refused'),
+  ),
+});
 
 describe('logs that are missing', () => {
   it('are named where a root cause is put on a node that nobody speaks for', () => {
@@ -23,7 +24,12 @@ describe('logs that are missing', () => {
     expect(missingLogs(findings, known)).toHaveLength(1);
   });
   it('are no matter where the node speaks for itself', () => {
-    expect(missingLogs([sampleFinding('F1', 1, { culprits: ['node-1'] })], known)).toEqual([]);
+    expect(
+      missingLogs(
+        [sampleFinding('F1', 1, { culprits: ['node-1'], start: '2026-11-20T10:00:30.000Z' })],
+        known,
+      ),
+    ).toEqual([]);
   });
   it('are no matter for what follows or is background', () => {
     for (const role of ['consequence', 'background'] as const)

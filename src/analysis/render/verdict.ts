@@ -1,4 +1,5 @@
 import { shorten } from '../../changes/record-text.ts';
+import { AFTERMATH_MS } from '../../evidence/time.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import { ORDERLY_STOP } from '../event-list.ts';
@@ -97,7 +98,7 @@ function noKnownCause(analysis: Analysis, most: number): string {
   const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== 'program-error');
   const unsure = lead
     ? ` Uncertain: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
-    : '';
+    : describeEndedLogs(analysis);
   const rest = unsure + plannedStops(analysis);
   const entries = digest?.changes ?? [];
   const rows = (test: (entry: DigestEntry) => boolean): DigestEntry[] => entries.filter(test);
@@ -135,7 +136,8 @@ function noKnownCause(analysis: Analysis, most: number): string {
     const opening = `No known failure pattern; ${plural(found.length, one, many)}: `;
     return `${opening}${quotes(found, most - opening.length - rest.length)}.${rest}`;
   }
-  if (lead || unread !== undefined) return `No known failure pattern${whatWasRead(analysis)}.${rest}`;
+  if (unsure !== '' || unread !== undefined)
+    return `No known failure pattern${whatWasRead(analysis)}.${rest}`;
   const minor = findings.length === 0 ? '' : `; ${counted(findings.length, 'minor observation')}`;
   return `No failure found${whatWasRead(analysis)}${minor}.${rest}`;
 }
@@ -155,6 +157,18 @@ function quotes(rows: readonly DigestEntry[], most: number): string {
   let count = all.length;
   while (count > 1 && told(count).length >= most) count--;
   return told(count);
+}
+
+/** A busy log that ends long before the others is no finding, since its job may be done, but it rules out an all-clear. */
+function describeEndedLogs({ summary }: Analysis): string {
+  const limitMs = Date.parse(summary.end ?? '') - AFTERMATH_MS;
+  const [first, ...others] = summary.nodes.filter(
+    ({ ending, end = '' }) => ending === 'abruptly' && Date.parse(end) <= limitMs,
+  );
+  if (first === undefined) return '';
+  const more =
+    others.length === 0 ? '' : `, and ${counted(others.length, 'more log ends', 'more logs end')} early`;
+  return ` Uncertain: ${first.node} stopped logging at ${first.end} without a shutdown${more}.`;
 }
 
 function whatWasRead({ summary }: Analysis): string {

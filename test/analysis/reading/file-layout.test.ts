@@ -62,10 +62,10 @@ describe('a file with several logs, one after the other', () => {
     const logs = CRASH;
     const apart = await analyzeFiles(logs);
     const joined = await analyzeFiles({ 'all.log': Object.values(logs).join('') });
-    expect(joined.findings[0]).toMatchObject({
-      pattern: apart.findings[0]?.pattern,
-      start: apart.findings[0]?.start,
-    });
+    const [first, expected] = [joined.findings[0], apart.findings[0]];
+    expect(first?.pattern).toBe(expected?.pattern);
+    // The split logs have no node names, so the peer's report dates the crash.
+    expect(Math.abs(Date.parse(first?.start ?? '') - Date.parse(expected?.start ?? ''))).toBeLessThan(5_000);
     expect(joined.summary.nodes).toHaveLength(apart.summary.nodes.length);
     expect(joined.warnings?.join()).toContain(`contains ${Object.keys(logs).length} concatenated logs`);
   });

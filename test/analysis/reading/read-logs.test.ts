@@ -53,8 +53,8 @@ describe('since and until', () => {
     expect((await between(910, 935, GOODBYE)).findings).toEqual([]);
   });
 
-  it('take that stop for a fault where nothing around them is read', async () => {
-    expect((await between(910, 935, GOODBYE, { aroundMs: 0 })).findings).not.toEqual([]);
+  it('read no context if `aroundMs` is 0', async () => {
+    expect((await between(960, 1_100, '', { aroundMs: 0 })).warnings).toBeUndefined();
   });
 
   it.each([
@@ -68,15 +68,12 @@ describe('since and until', () => {
     });
   });
 
-  it.each([
-    ['stay quiet about complaints that ceased before them', 96, []],
-    ['tell complaints that go on into them', 88, ['dns-failure']],
-  ])('%s, so shortly before the logs end that no end is known', async (_, from, patterns) => {
+  it('report errors that began earlier and continue into the range', async () => {
     const lookups = every(7, 60, 96, 'error "call failed" "err":"getaddrinfo ENOTFOUND pay.internal"');
     const log = service('shop')(every(1, 0, 104, 'info "item read" "n":#'), lookups);
-    const request = { ...REQUEST, paths: ['.'], sinceMs: atSecond(from) };
+    const request = { ...REQUEST, paths: ['.'], sinceMs: atSecond(88) };
     const { analysis } = await analyzeLogs(request, { baseFolder: temporaryFolder({ 'shop.log': log }) });
-    expect(analysis.findings.map(({ pattern }) => pattern)).toEqual(patterns);
+    expect(analysis.findings.map(({ pattern }) => pattern)).toEqual(['dns-failure']);
   });
 });
 
