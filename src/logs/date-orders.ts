@@ -1,5 +1,5 @@
 import type { LogFile } from './event.ts';
-import { createContext, END_LINES, firstLines, linesAtEnds, writtenMsOf } from './file-context.ts';
+import { createContext, END_LINES, firstLines, lastWriteMs, linesAtEnds } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { recordTimes } from './formats/probe/tail.ts';
@@ -8,15 +8,15 @@ import { RecordLines } from './record-lines.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { DATE_ORDERS, DateEvidence, type DateOrder, preferring, type Reading } from './times/numeric-date.ts';
 
-/** Finds text that may be a numeric date; JSON may escape its slashes. Without a clock behind it, `3.5.21` is a version. */
+/** A possible numeric date; JSON may escape its slashes. Without a time of day after it, `3.5.21` is a version. */
 const MAYBE_DATE =
   /(?<![\d.])\d\d?(\\?\/|[.-])\d\d?\1(?:\d{4}(?!\.?\d)|\d\d[ ,:_Tt\t-]\D{0,10}\d\d?[:.]\d\d)/;
 /** The share of the remaining time budget that the search for evidence may use. */
 const BUDGET_SHARE = 0.25;
-/** Most files with unambiguous dates that an ambiguous file is compared with. */
+/** The maximum number of files with unambiguous dates that an ambiguous file is compared with. */
 const MAX_REFERENCES = 20;
 
-interface SettleOptions {
+interface InferOptions {
   signal?: AbortSignal | undefined;
   /** `performance.now()` value at which the whole call has to end. */
   deadlineMs?: number | undefined;
@@ -39,7 +39,7 @@ interface Choice {
 export async function inferDateOrders(
   files: readonly LogFile[],
   given: DateOrder | undefined,
-  options: SettleOptions = {},
+  options: InferOptions = {},
 ): Promise<LogFile[]> {
   const startMs = performance.now();
   const deadlineMs = startMs + ((options.deadlineMs ?? Infinity) - startMs) * BUDGET_SHARE;
@@ -56,26 +56,26 @@ export async function inferDateOrders(
   const layouts = [...new Set(choices.map(({ evidence }) => evidence.layout))].map((layout) =>
     choices.filter(({ evidence }) => evidence.layout === layout),
   );
-  for (const alike of layouts) followDecidedFiles(alike);
+  for (const sameLayout of layouts) followDecidedFiles(sameLayout);
   if (choices.some(isAmbiguous)) {
     const references = files.filter((file) => !byFile.has(file)).slice(0, MAX_REFERENCES);
-    followOtherLogs(choices, await timesOf(references, options));
+    followOtherLogs(choices, await sampleTimes(references, options));
   }
-  for (const alike of layouts) rankCandidates(alike);
+  for (const sameLayout of layouts) rankCandidates(sameLayout);
   return files.map((file) => {
     const own = byFile.get(file) ?? [];
-    const byLayout = Object.fromEntries(own.map((choice) => [choice.evidence.layout, orderOf(choice)]));
+    const byLayout = Object.fromEntries(own.map((choice) => [choice.evidence.layout, bestOrder(choice)]));
     const ambiguous = own.find(isAmbiguous);
     const overruled = own.find((choice) => isOverruled(choice, given));
     const notes = {
       ...(ambiguous && { ambiguity: describeAmbiguity(ambiguous) }),
-      ...(overruled && { overruledBy: orderOf(overruled) }),
+      ...(overruled && { overruledBy: bestOrder(overruled) }),
     };
     return { ...file, dates: { byLayout, given, ...notes } };
   });
 }
 
-const orderOf = ({ candidates }: Choice): DateOrder => candidates[0]?.order ?? 'month-first';
+const bestOrder = ({ candidates }: Choice): DateOrder => candidates[0]?.order ?? 'month-first';
 
 const isAmbiguous = ({ candidates }: Choice): boolean =>
   candidates.some(({ hash }) => hash !== candidates[0]?.hash);
@@ -83,21 +83,23 @@ const isAmbiguous = ({ candidates }: Choice): boolean =>
 /** `year-first` says nothing about dates that end in a four-digit year. */
 function isOverruled(choice: Choice, given: DateOrder | undefined): boolean {
   if (given === undefined || (given === 'year-first' && choice.evidence.layout.endsWith('4'))) return false;
-  return orderOf(choice) !== given && !choice.evidence.isFixed;
+  return bestOrder(choice) !== given && !choice.evidence.isFixed;
 }
 
 function describeAmbiguity(choice: Choice): string {
   const others = choice.candidates.slice(1).map(({ order }) => order);
-  const parts = [orderOf(choice), ...others].includes('year-first') ? 'day, month and year' : 'day and month';
-  return `${parts} may be swapped: dates such as ${choice.evidence.example} were read as ${orderOf(choice)}, but also fit ${others.join(' and ')}`;
+  const parts = [bestOrder(choice), ...others].includes('year-first')
+    ? 'day, month and year'
+    : 'day and month';
+  return `${parts} may be swapped: dates such as ${choice.evidence.example} were read as ${bestOrder(choice)}, but also fit ${others.join(' and ')}`;
 }
 
 /** The evidence for each layout of numeric dates that the timestamps of a file use. */
-async function collectEvidence(file: LogFile, options: SettleOptions): Promise<DateEvidence[]> {
+async function collectEvidence(file: LogFile, options: InferOptions): Promise<DateEvidence[]> {
   const { signal, deadlineMs = Infinity } = options;
   const sample = linesAtEnds(file) ?? (await firstLines(file, signal));
   if (!sample.some((line) => MAYBE_DATE.test(line))) return [];
-  const writtenMs = writtenMsOf(file, options.nowMs);
+  const writtenMs = lastWriteMs(file, options.nowMs);
   const sampled = createSurvey(file, writtenMs);
   for (const line of sample) sampled.push(line);
   const atEnds = sampled.end();
@@ -121,14 +123,14 @@ async function collectEvidence(file: LogFile, options: SettleOptions): Promise<D
   };
   await readLines(file, onLine, signal && { signal });
   if (skipped !== undefined) survey.push(skipped);
-  const whole = survey.end();
-  return isLate || whole.length < atEnds.length ? atEnds : whole;
+  const complete = survey.end();
+  return isLate || complete.length < atEnds.length ? atEnds : complete;
 }
 
 interface Survey {
   /** Parses a line; returns the numeric date of its timestamp, if it has one. */
   push(line: string): string | undefined;
-  /** Whether the order of at least so many layouts is certain, and no other is open. */
+  /** Whether at least this many layouts were found, and the order of each is certain. */
   isConclusive(layouts: number): boolean;
   end(): DateEvidence[];
 }
@@ -168,15 +170,17 @@ function createSurvey(file: LogFile, writtenMs: number): Survey {
 }
 
 /** If all decided files of a layout have one order, the others get it too. */
-function followDecidedFiles(alike: readonly Choice[]): void {
-  const decided = alike.filter(({ candidates, evidence }) => candidates.length === 1 && !evidence.isFixed);
-  const orders = new Set(decided.map(orderOf));
+function followDecidedFiles(sameLayout: readonly Choice[]): void {
+  const decided = sameLayout.filter(
+    ({ candidates, evidence }) => candidates.length === 1 && !evidence.isFixed,
+  );
+  const orders = new Set(decided.map(bestOrder));
   if (orders.size !== 1) return;
-  for (const choice of alike)
+  for (const choice of sameLayout)
     choice.candidates = preferring(choice.candidates, ({ order }) => orders.has(order));
 }
 
-/** Logs that are given together are usually of the same days. */
+/** Prefers readings near the times of the other logs, since logs given together usually cover the same days. */
 function followOtherLogs(choices: readonly Choice[], timesMs: readonly number[]): void {
   for (const choice of choices) {
     choice.candidates = preferring(choice.candidates, ({ startMs, endMs }) =>
@@ -186,10 +190,10 @@ function followOtherLogs(choices: readonly Choice[], timesMs: readonly number[])
 }
 
 /** The first and last sampled time of each file whose times have a date. */
-async function timesOf(files: readonly LogFile[], { signal, nowMs }: SettleOptions): Promise<number[]> {
+async function sampleTimes(files: readonly LogFile[], { signal, nowMs }: InferOptions): Promise<number[]> {
   const timesMs: number[] = [];
   for (const file of files) {
-    const context = createContext(fileTail(file), 'UTC', writtenMsOf(file, nowMs));
+    const context = createContext(fileTail(file), 'UTC', lastWriteMs(file, nowMs));
     const times = recordTimes(linesAtEnds(file) ?? (await firstLines(file, signal)), context);
     if (!context.time.sawDateless) timesMs.push(...times.slice(0, 1), ...times.slice(-1));
   }
@@ -197,16 +201,16 @@ async function timesOf(files: readonly LogFile[], { signal, nowMs }: SettleOptio
 }
 
 /**
- * Puts the best guess first, the same for all open files of a layout: the order in which they span the fewest days, then the
- * one with the latest year, then month-first.
+ * Puts the best guess first, the same for all undecided files of a layout: the order in which they span the fewest
+ * days, then the one with the latest year, then month-first.
  */
-function rankCandidates(alike: readonly Choice[]): void {
-  const open = alike.flatMap(({ candidates }) => (candidates.length > 1 ? candidates : []));
+function rankCandidates(sameLayout: readonly Choice[]): void {
+  const undecided = sameLayout.flatMap(({ candidates }) => (candidates.length > 1 ? candidates : []));
   const ranks = new Map<DateOrder, { days: number; year: number }>();
   for (const order of DATE_ORDERS) {
-    const readings = open.filter((reading) => reading.order === order);
-    const startMs = readings.reduce((least, { startMs }) => Math.min(least, startMs), Infinity);
-    const endMs = readings.reduce((most, { endMs }) => Math.max(most, endMs), -Infinity);
+    const readings = undecided.filter((reading) => reading.order === order);
+    const startMs = readings.reduce((min, { startMs }) => Math.min(min, startMs), Infinity);
+    const endMs = readings.reduce((max, { endMs }) => Math.max(max, endMs), -Infinity);
     ranks.set(order, { days: (endMs - startMs) / DAY_MS, year: new Date(endMs).getUTCFullYear() });
   }
   const compare = (a: Reading, b: Reading): number => {
@@ -214,5 +218,5 @@ function rankCandidates(alike: readonly Choice[]): void {
     const byEvidence = x && y ? Math.round(x.days - y.days) || y.year - x.year : 0;
     return byEvidence || Number(b.order === 'month-first') - Number(a.order === 'month-first');
   };
-  for (const choice of alike) choice.candidates = choice.candidates.toSorted(compare);
+  for (const choice of sameLayout) choice.candidates = choice.candidates.toSorted(compare);
 }

@@ -11,53 +11,53 @@ export interface LogEvent {
   /** Milliseconds since the Unix epoch, UTC, fractions kept; undefined where the record carries no time. */
   timeMs: number | undefined;
   level: Level | undefined;
-  /** Who speaks, as the record or its envelope says (host, pod, container, instance, node.name); not yet resolved. */
+  /** The host, pod, container or instance that the record or its envelope names. Not yet resolved to a node. */
   node: string | undefined;
-  /** The file or host that it was gathered from, as `grep`, `tail` or `ansible` name it in what they print. */
+  /** The file or host that the record was collected from, as printed by `grep`, `tail` or `ansible`. */
   origin?: string | undefined;
   /** Logger, module, subsystem or source location. */
   component: string | undefined;
-  /** Which program of a machine wrote it, or which container of a pod, where its envelope tells. */
+  /** The program on a machine, or the container in a pod, if the envelope names it. */
   program?: string | undefined;
   pid: number | undefined;
   /** The text of the message without its header. */
   message: string;
-  /** The first physical line, decoded, cut at the reader's limit. */
+  /** The first physical line, decoded and truncated at the reader's limit. */
   raw: string;
   /** The other physical lines of the record, in order (line + 1, line + 2, ...), capped by the reader. */
   rest: string[] | undefined;
-  /** The same as its program wrote them, where the file adds colours, a collector's envelope or a header on each line of a trace. */
+  /** The lines as the program wrote them. Set if the file adds colors, an envelope or a header on each trace line. */
   own?: OwnLines | undefined;
-  /** Whether these stand above it (line - 1, line - 2, ...), in a file whose latest line is the first. */
+  /** Whether `rest` is above the first line (line - 1, line - 2, ...), as in a file with the newest line first. */
   isTurned?: boolean;
   /** Shared by all records of one pass over a file; filled in when all files are read. */
   fileTiming?: FileTiming | undefined;
   /** Structured members: the JSON object of a JSON record, or key=value pairs where the format has them. */
   fields: Record<string, unknown> | undefined;
-  /** Name of the format that recognised the record, e.g. `zap-json`, `log4j`, `unknown`. */
+  /** Name of the format that parsed the record, e.g. `zap-json`, `log4j`, `unknown`. */
   format: string;
 }
 
-/** What the analysis found out about the times of a file's records. */
+/** What the analysis found out about a file's timestamps. */
 export interface FileTiming {
-  /** Whether they were passed on out of time order, so that steps and gaps between them mean nothing. */
+  /** Whether the records were delivered out of time order, which makes clock steps and gaps meaningless. */
   isUnordered: boolean;
-  /** Where it continues other export files: how much time directly before it no file covers. */
+  /** For a file that continues other exports: the time just before it that no file covers. */
   uncoveredBeforeMs: number;
 }
 
-/** The lines of a record without what was added to them on their way into a file. They are for reading; what is quoted is `raw`. */
+/** A record's lines without what log collection added. They are used for matching; answers quote `raw`. */
 interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
-  /** Whether the record's `fields` are all its envelope's. */
+  /** Whether all of the record's `fields` come from its envelope. */
   lacksFields: boolean;
 }
 
-/** What two records have in common that are one, written twice. The lines of a printed object may be alike at other times. */
+/** The key that duplicates of a record share. It includes the time, because lines of printed objects recur verbatim. */
 export function recordKey({ timeMs, raw }: Pick<LogEvent, 'timeMs' | 'raw'>): string {
   return `${timeMs} ${raw}`;
 }
 
-/** Line number of a physical line of a record: 0 for the first. */
+/** The line number of a record's physical line; `offset` 0 is the first. */
 export function lineNumberAt(
   { line, isTurned }: Pick<LogEvent, 'line' | 'isTurned'>,
   offset: number,
@@ -69,7 +69,7 @@ export function lineNumberAt(
 export interface LogFile {
   /** Absolute path; of an archive member, the archive's path and its own; of a pipe, the path that was given. */
   path: string;
-  /** @internal Where its bytes are read from; without it, from `path`. */
+  /** @internal The source of the bytes; by default the file at `path`. */
   content?: Content;
   /** Path relative to the root of the analysis, with forward slashes. */
   name: string;
@@ -77,39 +77,39 @@ export interface LogFile {
   modifiedMs: number;
   /** `name` without rotation and compression: `app.log.2.gz`, `app.log.1` and `app.log` are one log, `app.log`. */
   source?: string;
-  /** Whether its latest record stands first. */
+  /** Whether the newest record comes first. */
   newestFirst?: boolean;
   /** Whether its records are out of time order, and few enough for the analysis to sort them. */
   needsSorting?: boolean;
-  /** How many of its first lines stand at the end of the piece before it too: their records are passed over. */
+  /** The number of leading lines that repeat the end of the previous rotated file. Their records are skipped. */
   repeatedLines?: number;
-  /** Whether it holds its records twice, each directly after itself: the second of two is passed over. */
+  /** Whether each record is written twice in a row. The second copy is skipped. */
   isDoubled?: boolean;
-  /** Of a status report: what it tells of an earlier time is left out. */
+  /** For a status report: records before this time are dropped. */
   sinceMs?: number;
-  /** Lines at which another log begins, where the file holds several, one after the other. */
+  /** For concatenated logs: the lines at which another log starts. */
   joins?: readonly number[];
-  /** Zone of its times, where they name none and other logs tell it (`UTC+02:00`). */
+  /** The zone of timestamps that have none, if it was inferred from other logs (`UTC+02:00`). */
   timezone?: string;
-  /** How far its clock is ahead of those of other logs: its records get times that are so much earlier. */
+  /** How far the file's clock is ahead of the other logs. It is subtracted from every timestamp. */
   clockAheadMs?: number;
   /** How its numeric dates are read; set once, so that every pass reads them alike. */
   dates?: FileDates;
 }
 
-/** The date orders of a file, and what a reader should be told about them. */
+/** The date orders of a file, and the reasons to warn about them. */
 interface FileDates extends FileDateOrders {
-  /** Says which order was guessed, where the evidence leaves several. */
+  /** Describes the guess, if the evidence allows several orders. */
   ambiguity?: string;
   /** The order that was taken because the file's dates are invalid in the given one. */
   overruledBy?: DateOrder;
 }
 
-/** Takes a record; `false` asks for no more. */
+/** Receives a record; returning `false` stops the reading. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a receiver that wants every record returns nothing.
 export type EventReceiver = (event: LogEvent) => void | false;
 
-/** What reading one file to its end gives beside its events. */
+/** Statistics and warnings from reading one file. */
 export interface FileReport {
   lines: number;
   bytes: number;
@@ -118,15 +118,15 @@ export interface FileReport {
   endsMidLine: boolean;
   /** Set where an error or a broken archive ended the reading early. */
   isIncomplete?: true;
-  /** Records in which no known header was recognised. */
+  /** The number of records without a recognized header. */
   unparsed: number;
   /** Lines read by each format. */
   formats: Map<string, number>;
-  /** What a person should know: cut lines, inferred year or zone, a corrupt archive; each names the file. */
+  /** Truncated lines, an inferred year or zone, a corrupt archive and the like. Each warning names the file. */
   warnings: string[];
 }
 
-/** Whether a level tells of trouble, whatever the words: a warning or worse. */
+/** Whether a level is a warning or worse. */
 export function isProblem(level: Level | undefined): boolean {
   return level === 'warn' || level === 'error' || level === 'fatal';
 }

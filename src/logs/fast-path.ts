@@ -6,20 +6,20 @@ import { JsonValues } from './formats/json/layouts.ts';
 import { isObject } from './formats/json/parse.ts';
 import type { RecordJoiner } from './formats/records/joiner.ts';
 
-/** Reads lines of kinds that are known well in short: who wrote them and when, and nothing else. */
+/** Parses only the log stream and the time of lines whose template is well known. */
 export interface FastPathParser {
-  /** Whether the line, UTF-8 in `[start, end)`, begins a record of a kind that is known well. */
+  /** Whether the line, UTF-8 in `[start, end)`, starts a record of a well-known template. */
   matches(bytes: Buffer, start: number, end: number, line: number, context: FormatContext): boolean;
   /**
-   * The record that `knows` last said yes to, or undefined where it must be read wholly after all. To be asked once the
-   * record before it was handed on; it stands until the next question, and its line until `settle`.
+   * The record that `matches` last accepted, or undefined if it needs a full parse after all. Call it after the
+   * previous record was delivered. The result is valid until the next call, and its line until `releaseBuffer`.
    */
   read(): LazyEvent | undefined;
-  /** To be called when the bytes are about to be overwritten. */
+  /** Must be called before the bytes are overwritten. */
   releaseBuffer(): void;
 }
 
-/** What lines of one shape have in common. */
+/** Decodes the parts of lines that share a layout. */
 export interface LineHead {
   readMessage(event: LazyEvent): string;
   readFields?(event: LazyEvent): LogEvent['fields'];
@@ -27,8 +27,8 @@ export interface LineHead {
 }
 
 /**
- * A record of which no more was read than time, stream and process; its line is decoded when somebody asks for it.
- * One object serves all records of a file: what is to be kept of it must be copied, its text by a `HeldText`.
+ * A record of which only the time, log stream and process were parsed. Its line is decoded on demand. One instance is
+ * reused for all records of a file: copy any value to keep it, and keep the line with a `LazyLine`.
  */
 export class LazyEvent implements LogEvent {
   line = 0;
@@ -42,16 +42,16 @@ export class LazyEvent implements LogEvent {
   fileTiming: FileTiming | undefined = undefined;
   format = '';
   head: LineHead | undefined;
-  /** The line's place in the bytes at hand: UTF-8 from `start` up to `end`. */
+  /** The line is the UTF-8 in `bytes[start, end)`. */
   bytes: Buffer = Buffer.alloc(0);
   start = 0;
   end = 0;
-  /** Where its values stand, if it is JSON. */
+  /** The positions of the values, if the line is JSON. */
   readonly values = new JsonValues();
   readonly #held: LazyLine[] = [];
   #raw: string | undefined;
 
-  /** Makes it the record of another line. */
+  /** Reuses the instance for another line. */
   moveTo(bytes: Buffer, start: number, end: number, line: number): void {
     this.bytes = bytes;
     this.start = start;
@@ -73,7 +73,7 @@ export class LazyEvent implements LogEvent {
     return this.head?.readFields?.(this);
   }
 
-  /** To be called when `bytes` are about to be overwritten. */
+  /** Must be called before `bytes` is overwritten. */
   releaseBuffer(): void {
     for (const text of this.#held) text.decode();
     this.#held.length = 0;
@@ -84,18 +84,24 @@ export class LazyEvent implements LogEvent {
   }
 }
 
-/** A member of a structured record, or member `sub` of that, or `last` of that; of a glimpsed one no other is decoded, and only texts and numbers. */
+/**
+ * The field `key`, `key.sub` or `key.sub.last` of a structured record. A lazy event decodes only that field, and only
+ * if it is a string or a number.
+ */
 export function getField(event: Pick<LogEvent, 'fields'>, key: string, sub?: string, last?: string): unknown {
   if (event instanceof LazyEvent) return event.head?.readField?.(event, key, sub, last);
-  return below(below(event.fields?.[key], sub), last);
+  return child(child(event.fields?.[key], sub), last);
 }
 
-function below(value: unknown, key: string | undefined): unknown {
+function child(value: unknown, key: string | undefined): unknown {
   if (key === undefined) return value;
   return isObject(value) ? value[key] : undefined;
 }
 
-/** The line of the latest record of some kind, which is seldom asked for: that of a glimpsed one is decoded only then, or when its bytes give way to others. */
+/**
+ * Holds the line of a record that is often replaced and rarely read. The line of a lazy event is decoded only when it
+ * is read or its buffer is released.
+ */
 export class LazyLine {
   #text = '';
   #bytes: Buffer | undefined;
@@ -127,18 +133,18 @@ export class LazyLine {
 }
 
 /**
- * Keeps from the joiner, and from being decoded, the lines of which a glimpse is enough. A record is handed on once the
- * next begins: should further lines belong to it, it is read wholly.
+ * Lets lines that the fast path accepts bypass decoding and joining. A record is delivered when the next one starts; if
+ * continuation lines follow instead, it gets a full parse.
  */
 export class FastPathFilter implements RawLineHandler {
   readonly #joiner: RecordJoiner;
-  readonly #glimpser: FastPathParser;
+  readonly #parser: FastPathParser;
   readonly #context: FormatContext;
-  #waiting: LazyEvent | undefined;
+  #pending: LazyEvent | undefined;
 
-  constructor(joiner: RecordJoiner, glimpser: FastPathParser, context: FormatContext) {
+  constructor(joiner: RecordJoiner, parser: FastPathParser, context: FormatContext) {
     this.#joiner = joiner;
-    this.#glimpser = glimpser;
+    this.#parser = parser;
     this.#context = context;
   }
 
@@ -150,26 +156,26 @@ export class FastPathFilter implements RawLineHandler {
       columns !== undefined ||
       margin !== undefined ||
       isPartialCriLine(bytes, start, end) ||
-      !this.#glimpser.matches(bytes, start, end, line, this.#context) ||
+      !this.#parser.matches(bytes, start, end, line, this.#context) ||
       !joiner.endsHere()
     ) {
-      this.#readWaiting();
+      this.#parsePending();
       return false;
     }
-    if (this.#waiting !== undefined) joiner.add(this.#waiting);
-    this.#waiting = this.#glimpser.read();
-    return this.#waiting !== undefined;
+    if (this.#pending !== undefined) joiner.add(this.#pending);
+    this.#pending = this.#parser.read();
+    return this.#pending !== undefined;
   }
 
   releaseBuffer(): void {
-    this.#readWaiting();
-    this.#glimpser.releaseBuffer();
+    this.#parsePending();
+    this.#parser.releaseBuffer();
   }
 
-  #readWaiting(): void {
-    const waiting = this.#waiting;
-    if (waiting === undefined) return;
-    this.#waiting = undefined;
-    this.#joiner.push(waiting.raw, waiting.line);
+  #parsePending(): void {
+    const pending = this.#pending;
+    if (pending === undefined) return;
+    this.#pending = undefined;
+    this.#joiner.push(pending.raw, pending.line);
   }
 }

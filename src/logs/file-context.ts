@@ -1,6 +1,6 @@
 import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
-import { type FormatContext } from './formats/format.ts';
+import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
 import { detectMargin, inferYear } from './formats/probe/tail.ts';
 import { readLine } from './formats/registry.ts';
@@ -12,8 +12,8 @@ import { TimestampParser } from './times/timestamp-parser.ts';
 export const END_LINES = 300;
 
 /**
- * The context for reading a log, with what its tail says about margins and missing years.
- * @param writtenMs when the log was last changed, ms since the epoch
+ * Creates the parsing context of a log. Its margin and missing years are inferred from its tail.
+ * @param writtenMs when the log was last modified, ms since the epoch
  * @throws UserError when `timezone` is unknown.
  */
 export function createContext(
@@ -30,11 +30,11 @@ export function createContext(
 }
 
 /** When a file was last changed, but not later than the present; ms since the epoch. */
-export function writtenMsOf(file: LogFile, nowMs: number = Date.now()): number {
+export function lastWriteMs(file: LogFile, nowMs: number = Date.now()): number {
   return Math.min(file.modifiedMs, nowMs);
 }
 
-/** The whole lines at both ends of a file. Undefined for compressed files, which have to be decoded from the start. */
+/** The complete lines at both ends of a file. Undefined for compressed files, which must be decoded from the start. */
 export function linesAtEnds(file: LogFile): string[] | undefined {
   const tail = fileTail(file);
   if (tail === '') return undefined;

@@ -1,6 +1,6 @@
 /**
- * The name most like `given`, or undefined where none is near: at most a third of its letters differ
- * (see {@link editDistance}), or one begins with the other.
+ * The name most like `given`, or undefined if none is close: at most a third of the letters differ (see {@link
+ * editDistance}), or one is a prefix of the other.
  */
 export function nearestName(given: string, names: readonly string[]): string | undefined {
   const wanted = given.toLowerCase();
@@ -30,7 +30,7 @@ export function unknownValue(subject: string, given: string, choices: readonly s
   return `${subject}: unknown value "${shown}"${suggestion} Expected one of: ${choices.join(', ')}.`;
 }
 
-/** The fewest insertions, deletions, substitutions and swaps of adjacent letters between two words (optimal string alignment). */
+/** Optimal string alignment distance: the fewest insertions, deletions, substitutions and adjacent swaps. */
 export function editDistance(a: string, b: string): number {
   let previous: number[] = [];
   let row = Array.from({ length: b.length + 1 }, (_, i) => i);

@@ -1,6 +1,6 @@
 /**
- * English plurals for answers and messages. Every count that stands before a noun goes through here, so that no
- * message reads "1 files".
+ * English plurals for answers and messages. Every count before a noun is formatted here, so that no message reads "1
+ * files".
  */
 
 /** The form of a word that agrees with `count`. Give `many` for verbs and irregular nouns: `plural(n, 'is', 'are')`. */

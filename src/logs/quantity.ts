@@ -38,7 +38,7 @@ const UNITS = new Map<string, { factor: number; unit: Quantity['unit'] }>([
   ['gib', { factor: 1024 ** 3, unit: 'B' }],
 ]);
 
-/** The unit that a word names, if it is one that stands behind a number. */
+/** Looks up a unit by its name, in any case. */
 export function findUnit(word: string): { factor: number; unit: Quantity['unit'] } | undefined {
   return UNITS.get(word) ?? UNITS.get(word.toLowerCase());
 }
@@ -67,7 +67,7 @@ export function parseQuantity(text: string, from = 0, to = text.length): Quantit
     while (at < to && (isDigit(code) || (code === DOT && dots++ === 0 && at > start)))
       code = codeAt(text, ++at);
     if (at === start || text.charCodeAt(at - 1) === DOT) return undefined;
-    const number = numberOf(text, start, at);
+    const number = parseDecimal(text, start, at);
     const unitStart = at;
     while (at < to && !isDigit(text.charCodeAt(at))) at++;
     const found = findUnit(unitStart === at ? '' : text.slice(unitStart, at));
@@ -80,23 +80,23 @@ export function parseQuantity(text: string, from = 0, to = text.length): Quantit
   return parts === 0 ? undefined : { value: sign * value, unit };
 }
 
-/** Milliseconds of a duration that bears its unit: `18ms`, `0.018 s`, `1m2.5s`. Undefined for any other text. */
+/** Milliseconds of a duration with a unit: `18ms`, `0.018 s`, `1m2.5s`. Undefined for any other text. */
 export function parseDurationMs(text: string): number | undefined {
   const quantity = parseQuantity(text.includes(' ') ? text.replace(' ', '') : text);
   return quantity?.unit === 'ms' ? quantity.value : undefined;
 }
 
 /** Decimal digits with at most one point. */
-function numberOf(text: string, from: number, to: number): number {
-  let whole = 0;
+function parseDecimal(text: string, from: number, to: number): number {
+  let digits = 0;
   let scale = 0;
   for (let i = from; i < to; i++) {
     const code = text.charCodeAt(i);
     if (code === DOT) scale = 1;
     else {
-      whole = whole * 10 + (code - 48);
+      digits = digits * 10 + (code - 48);
       scale *= 10;
     }
   }
-  return scale > 1 ? whole / scale : whole;
+  return scale > 1 ? digits / scale : digits;
 }

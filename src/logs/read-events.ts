@@ -2,7 +2,7 @@ import { inferDateOrders } from './date-orders.ts';
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
 import type { FastPathParser } from './fast-path.ts';
 import { FastPathFilter } from './fast-path.ts';
-import { createContext, writtenMsOf } from './file-context.ts';
+import { createContext, lastWriteMs } from './file-context.ts';
 import { isUnterminated, type RawLineHandler } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
@@ -17,13 +17,13 @@ const DEFAULT_ZONE = 'UTC';
 export interface ReadEventsOptions extends ReadLinesOptions {
   /** IANA zone of times that carry none; default UTC. */
   timezone?: string;
-  /** The present, UTC ms; no time without a year is taken to be later. Default `Date.now()`. */
+  /** The current time, UTC ms. Timestamps without a year are not placed after it. Default `Date.now()`. */
   nowMs?: number;
-  /** What spares reading lines wholly that are like many before them. */
+  /** Avoids the full parse of lines whose template is well known. */
   fastPath?: FastPathParser;
-  /** Other lines are passed over unread. */
+  /** Other lines are skipped without being parsed. */
   isWanted?: (line: number) => boolean;
-  /** Whether a status report is read as the lines that it consists of, not as what it tells. */
+  /** Whether a status report is read line by line instead of being converted to records. */
   asLines?: boolean;
 }
 
@@ -45,10 +45,10 @@ export async function readEvents(
   }
   const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
-  const context = createContext(fileTail(file), timezone, writtenMsOf(file, options.nowMs), dates);
+  const context = createContext(fileTail(file), timezone, lastWriteMs(file, options.nowMs), dates);
   if (await isDocument(file, options.signal)) context.isDocument = true;
-  const onTime = putRight(onEvent, file.clockAheadMs);
-  const joiner = createRecordJoiner(context, withoutRepeated(withoutDoubles(onTime, file), file));
+  const corrected = correctClock(onEvent, file.clockAheadMs);
+  const joiner = createRecordJoiner(context, skipOverlap(skipDuplicates(corrected, file), file));
   const newestFirst = file.newestFirst === true;
   const status =
     options.asLines !== true && isStatusReport(file) ? new StatusReport(file, context, joiner) : undefined;
@@ -56,20 +56,20 @@ export async function readEvents(
     name: file.name,
     isWanted: status ? undefined : options.isWanted,
   });
-  const sieve =
+  const filter =
     options.fastPath && status === undefined && !newestFirst && file.clockAheadMs === undefined
       ? new FastPathFilter(joiner, options.fastPath, context)
       : undefined;
-  const taker =
-    options.isWanted && status === undefined ? passingOver(options.isWanted, texts, sieve) : sieve;
+  const rawHandler =
+    options.isWanted && status === undefined ? skipUnwantedLines(options.isWanted, texts, filter) : filter;
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), {
     ...options,
-    ...(taker && { taker }),
+    ...(rawHandler && { rawHandler }),
   });
   texts.end();
   status?.end();
   joiner.end();
-  const report = reportOf(joiner, lines);
+  const report = createReport(joiner, lines);
   return {
     ...report,
     ...(lines.isIncomplete && { isIncomplete: true }),
@@ -87,22 +87,22 @@ export async function readEvents(
   };
 }
 
-function withoutRepeated(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
+function skipOverlap(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
   if (repeatedLines === undefined) return onEvent;
   return (event) => (event.line > repeatedLines ? onEvent(event) : undefined);
 }
 
-function withoutDoubles(onEvent: EventReceiver, { isDoubled }: LogFile): EventReceiver {
+function skipDuplicates(onEvent: EventReceiver, { isDoubled }: LogFile): EventReceiver {
   if (isDoubled !== true) return onEvent;
-  let single: string | undefined;
+  let previous: string | undefined;
   return (event) => {
     const record = recordKey(event);
-    single = record === single ? undefined : record;
-    return single === undefined ? undefined : onEvent(event);
+    previous = record === previous ? undefined : record;
+    return previous === undefined ? undefined : onEvent(event);
   };
 }
 
-function putRight(onEvent: EventReceiver, aheadMs: number | undefined): EventReceiver {
+function correctClock(onEvent: EventReceiver, aheadMs: number | undefined): EventReceiver {
   if (aheadMs === undefined) return onEvent;
   return (event) => {
     if (event.timeMs !== undefined) event.timeMs -= aheadMs;
@@ -110,7 +110,7 @@ function putRight(onEvent: EventReceiver, aheadMs: number | undefined): EventRec
   };
 }
 
-/** Whether a file is one long line of JSON, as a search in a log store often gives. */
+/** Whether a file is one long line of JSON, as search results of log stores often are. */
 async function isDocument(file: LogFile, signal: AbortSignal | undefined): Promise<boolean> {
   const head = fileHead(file);
   if (!/^\s{0,16}[[{]/.test(head) || head.trimEnd().includes('\n')) return false;
@@ -120,7 +120,7 @@ async function isDocument(file: LogFile, signal: AbortSignal | undefined): Promi
   return lines === 1 && bytes > END_BYTES;
 }
 
-/** The records of text in memory, as `readEvents` gives those of a file. */
+/** Like `readEvents`, for text in memory. */
 export function eventsOfText(
   text: string,
   options: ReadEventsOptions & Pick<LogFile, 'dates'> = {},
@@ -146,12 +146,12 @@ export function eventsOfText(
   texts.end();
   status?.end();
   joiner.end();
-  const report = reportOf(joiner, { lines: lines.length, bytes: Buffer.byteLength(text), endsMidLine });
+  const report = createReport(joiner, { lines: lines.length, bytes: Buffer.byteLength(text), endsMidLine });
   report.warnings = timeWarnings('text', context, options);
   return { events, report };
 }
 
-function reportOf(
+function createReport(
   joiner: RecordJoiner,
   { lines, bytes, endsMidLine }: Pick<LinesReport, 'lines' | 'bytes' | 'endsMidLine'>,
 ): FileReport {
@@ -161,7 +161,7 @@ function reportOf(
 
 function dateWarnings(file: LogFile, dates: LogFile['dates'], { time }: FormatContext): string[] {
   const { guessed } = time.numericDates;
-  // Only callers that settle the order beforehand offer the option.
+  // Only callers that infer the order beforehand offer the option.
   const advice = file.dates === undefined ? '' : '; set "date_order" if that is wrong';
   const problems = [
     dates?.ambiguity && `${dates.ambiguity}${advice}`,
@@ -199,7 +199,7 @@ function timeWarnings(
   return warnings;
 }
 
-function passingOver(
+function skipUnwantedLines(
   isWanted: (line: number) => boolean,
   texts: RecordLines,
   next: RawLineHandler | undefined,

@@ -1,15 +1,15 @@
 import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
-import { type FormatContext } from './formats/format.ts';
+import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensList } from './formats/records/json-block.ts';
-import { type TableHeader } from './formats/tables/columns.ts';
+import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
 import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
 import { skipSpaces } from './formats/text/chars.ts';
 import { SecretPairs } from './formats/text/secrets.ts';
 
-/** Takes the lines of one record, or a line of it, and the number of the first. */
+/** Receives a line or a joined table row, with the number of its first line. */
 type TextReceiver = (text: string, line: number) => boolean;
 
 interface Line {
@@ -76,7 +76,7 @@ export class RecordLines {
   end(): void {
     this.#releaseHead();
     this.#rows?.end();
-    for (const { text, line, columns } of turned(this.#kept ?? [])) {
+    for (const { text, line, columns } of reverseRecords(this.#kept ?? [])) {
       this.#context.columns = columns;
       if (!this.#onText(text, line)) return;
     }
@@ -107,18 +107,18 @@ export class RecordLines {
     // What only the rows start with is no margin but their first column: a row number, or padding.
     if (this.#withoutMargin(written) === written) this.#context.margin = undefined;
     this.#context.columns = header;
-    this.#rows = new TableRows(header, (row, line) => this.#give(row, line));
+    this.#rows = new TableRows(header, (row, line) => this.#emit(row, line));
   }
 
   #pushBody(written: string, line: number): boolean {
     if (this.#isFenced && FENCE.test(written)) return true;
     const text = this.#withoutMargin(written);
     if (this.#rows !== undefined) return this.#rows.push(text, line);
-    if (text.length === 0 || text.charCodeAt(0) !== HASH) return this.#give(text, line);
+    if (text.length === 0 || text.charCodeAt(0) !== HASH) return this.#emit(text, line);
     const context = this.#context;
     const header = parseW3cHeader(text, line);
     if (header !== undefined) context.columns = header;
-    return header !== undefined || isW3cDirective(text) || this.#give(text, line);
+    return header !== undefined || isW3cDirective(text) || this.#emit(text, line);
   }
 
   #withoutMargin(text: string): string {
@@ -126,7 +126,7 @@ export class RecordLines {
     return margin === undefined ? text : text.replace(margin, '');
   }
 
-  #give(written: string, line: number): boolean {
+  #emit(written: string, line: number): boolean {
     const { columns } = this.#context;
     const text = columns === undefined ? this.#pairs.mask(written) : maskSecretCells(written, columns);
     if (this.#options.isWanted?.(line) === false) return true;
@@ -146,8 +146,8 @@ export async function readTableHeader(file: LogFile): Promise<TableHeader | unde
   return findHeader(head, file.name) ?? head.flatMap((text, i) => parseW3cHeader(text, i + 1) ?? [])[0];
 }
 
-/** Lines from the last to the first; those of a JSON object that is printed over several stay in their order. */
-function turned(lines: readonly Line[]): Line[] {
+/** Reverses the lines, but keeps those of a pretty-printed JSON object in order. */
+function reverseRecords(lines: readonly Line[]): Line[] {
   const records: Line[][] = [];
   for (let at = 0; at < lines.length; ) {
     const end = endOfBlock(lines, at) ?? at + 1;
@@ -157,7 +157,7 @@ function turned(lines: readonly Line[]): Line[] {
   return records.reverse().flat();
 }
 
-/** The place behind the printed object that begins at one; undefined where none does. */
+/** The index after the pretty-printed object that opens at `start`; undefined if none does. */
 function endOfBlock(lines: readonly Line[], start: number): number | undefined {
   const indent = openingIndent(lines[start]?.text ?? '');
   for (let at = start + 1; indent >= 0 && at < lines.length; at++) {

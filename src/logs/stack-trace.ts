@@ -3,13 +3,13 @@ import { unhandledErrorOffset } from './formats/crash.ts';
 import { lettersEnd, levelBetween } from './formats/text/levels.ts';
 import { linksTraces, pythonErrorOffset, startsPythonTrace } from './formats/traces/python.ts';
 
-/** What a stack trace says, without its frames. */
+/** A summary of a stack trace. */
 export interface StackTrace {
   /** The line that names the exception that was logged. */
   exception: string;
   /** The line that names its deepest cause; the same as `exception` where there is no chain. */
   cause: string;
-  /** Where `cause` stands in the record: 0 for its first line, also where the trace is a JSON field. */
+  /** The line offset of `cause` in the record; 0 if the trace is in a JSON field. */
   causeOffset: number;
   /** The innermost frame that is not the runtime's or a library's. */
   frame: string | undefined;
@@ -98,13 +98,14 @@ function causedByChain(lines: readonly string[]): Chain {
   return { outer, deepest, frames: [...lines.slice(deepest), ...lines.slice(0, deepest)] };
 }
 
-/** The line of a stack trace that names an exception and says something of it, or the cause of one. */
+/** A stack trace line that names an exception or its cause. */
 const EXCEPTION = /^\s{0,8}(?:Caused by: )?[A-Za-z_][\w.$]{0,200}(?:Exception|Error)[\w$]{0,40}(?:[:;] |$)/;
 const CAUSE = /^\s{0,8}Caused by: /;
 
 /**
- * In which line of a record (0: the first) its error is told; undefined where it tells of none. Of a stack trace that is
- * the innermost cause. What a program prints as it gives up has no header, and joins whatever was logged before it.
+ * The offset within a record (0 is its first line) of the line that states the error; undefined if there is none. For a
+ * stack trace this is the innermost cause. The output of a crashing program has no header, so it is part of the record
+ * logged before it.
  */
 export function errorLine(event: LogEvent): number | undefined {
   const { raw, rest = [] } = event.own ?? event;
@@ -113,8 +114,8 @@ export function errorLine(event: LogEvent): number | undefined {
     unhandledErrorOffset(event) ??
     (event.level === 'error' || event.level === 'fatal'
       ? 0
-      : lines.findIndex((line, i) => (i > 0 || event.level === undefined) && beginsAsError(line)));
-  // Behind a warning a trace may be its own, or one that nobody handled.
+      : lines.findIndex((line, i) => (i > 0 || event.level === undefined) && startsWithErrorLevel(line)));
+  // A Python traceback after a warning may belong to the warning or to an unhandled exception.
   if (offset < 0 && !lines.some(startsPythonTrace)) return undefined;
   const cause = lines.findLastIndex((line) => CAUSE.test(line));
   const isException = (line: string, i: number): boolean => i > 0 && EXCEPTION.test(line);
@@ -122,7 +123,7 @@ export function errorLine(event: LogEvent): number | undefined {
   return Math.max(0, offset, cause, thrown);
 }
 
-function beginsAsError(line: string): boolean {
+function startsWithErrorLevel(line: string): boolean {
   const end = lettersEnd(line, 0);
   const level = end > 0 ? levelBetween(line, 0, end) : undefined;
   return level === 'error' || level === 'fatal';

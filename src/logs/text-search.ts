@@ -1,6 +1,6 @@
 /**
- * All matches of a global pattern that matches no empty text. `matchAll` copies its pattern at each call, which takes longer
- * than searching a line.
+ * All matches of a global pattern, which must not match the empty string. Faster than `matchAll`, which spends longer
+ * on copying the pattern than on searching a line.
  */
 export function allMatches(text: string, pattern: RegExp): RegExpExecArray[] {
   const matches: RegExpExecArray[] = [];
@@ -8,12 +8,12 @@ export function allMatches(text: string, pattern: RegExp): RegExpExecArray[] {
   return matches;
 }
 
-/** A text that is looked for at a known place of many lines; compared four bytes at a time. */
+/** A string that is compared with a known position of many lines, four bytes at a time. */
 export class Literal {
   readonly text: string;
   /** In bytes of UTF-8. */
   readonly length: number;
-  /** Its bytes in fours, then those that are left. */
+  /** The bytes as 32-bit words, then the remaining single bytes. */
   readonly #parts: number[] = [];
 
   constructor(text: string) {
@@ -25,7 +25,7 @@ export class Literal {
     this.#parts.push(...bytes.subarray(at));
   }
 
-  /** @throws RangeError where it would reach beyond the view. */
+  /** @throws RangeError if the comparison would pass the end of the view. */
   matchesAt(view: DataView, start: number): boolean {
     const parts = this.#parts;
     const end = start + this.length;
@@ -37,13 +37,13 @@ export class Literal {
   }
 }
 
-let viewed: Buffer | undefined;
+let cachedBuffer: Buffer | undefined;
 let view: DataView = new DataView(new ArrayBuffer(0));
 
-/** A view of some bytes; the latest is kept, since thousands of lines stand in the same. */
+/** A `DataView` of a buffer. The last one is cached, because thousands of lines share a buffer. */
 export function viewOf(bytes: Buffer): DataView {
-  if (bytes !== viewed) {
-    viewed = bytes;
+  if (bytes !== cachedBuffer) {
+    cachedBuffer = bytes;
     view = new DataView(bytes.buffer, bytes.byteOffset, bytes.length);
   }
   return view;

@@ -1,11 +1,11 @@
 import type { LogFile } from './event.ts';
-import { createContext, END_LINES, linesAtEnds, writtenMsOf } from './file-context.ts';
+import { createContext, END_LINES, lastWriteMs, linesAtEnds } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { recordTimes } from './formats/probe/tail.ts';
 import { readEvents } from './read-events.ts';
 
-/** Plain files up to this size are parsed whole, which is exact however their records are ordered. */
+/** Plain files up to this size are parsed in full, which is exact for any order of records. */
 const SMALL_BYTES = 256 * 1024;
 
 /** The earliest and the latest time of a log, ms since the epoch. */
@@ -41,7 +41,7 @@ export async function readTimeSpans(
     };
     const plain = linesAtEnds(file);
     if (plain === undefined || file.bytes > SMALL_BYTES) {
-      const context = createContext(fileTail(file), zone, writtenMsOf(file), file.dates);
+      const context = createContext(fileTail(file), zone, lastWriteMs(file), file.dates);
       for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context))
         add(ms - (file.clockAheadMs ?? 0));
     }

@@ -7,42 +7,42 @@ import { DAY_MS } from './times/calendar.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
 import { fixedZone, roundToZoneOffset } from './times/zones.ts';
 
-/** More files are hardly the nodes of one incident, and looking into each takes its time. */
+/** Each file has to be sampled, and more than this are unlikely to be the nodes of one incident. */
 const MAX_FILES = 200;
 const NEAR_MS = 60_000;
-/** Busy logs that were taken together end so close to each other. */
-const AT_ONCE_MS = 5_000;
+/** Busy logs that were collected together end within this time of each other. */
+const SAME_END_MS = 5_000;
 
-/** When the first and the last record of a file were written, by its own clock. */
+/** The times of a file's first and last record, by its own clock. */
 interface Span {
   file: LogFile;
   firstMs: number;
   lastMs: number;
   zoneless: boolean;
-  /** The zone of its envelopes, where they name none and the records in them tell it; minutes east. */
-  toldMinutes?: number;
+  /** The UTC offset in minutes of envelopes that have no zone, if the records inside them reveal it. */
+  envelopeOffset?: number;
 }
 
 /**
- * Finds logs whose clock shows another zone than that of the others and does not say so: read as UTC they begin and
- * end whole hours beside them, or at least end so, to the second; or a journal's times stand so beside those of the
- * records in it. Such a file gets a `timezone`; the others are given back as they are.
+ * Sets `timezone` on logs whose timestamps have no zone and are evidently not in the zone of the others. Read as UTC,
+ * such a log starts and ends a zone offset away from them, or ends that far away to within seconds, or has envelopes
+ * that differ by that offset from the records inside them. Other files are returned unchanged.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];
-  const spans = files.flatMap((file) => spanOf(file) ?? []);
-  const reference = referenceOf(spans, overlaps);
-  const atEnd = minutesAtEnd(spans);
+  const spans = files.flatMap((file) => readSpan(file) ?? []);
+  const reference = referenceSpans(spans, overlaps);
+  const atEnd = offsetsFromEnds(spans);
   return files.map((file) => {
     const span = spans.find((each) => each.file === file);
-    if (span?.toldMinutes !== undefined) return { ...file, timezone: fixedZone(span.toldMinutes) };
+    if (span?.envelopeOffset !== undefined) return { ...file, timezone: fixedZone(span.envelopeOffset) };
     if (span === undefined || !span.zoneless) return file;
-    const minutes = minutesBeside(span, reference, spans) ?? atEnd.get(span);
+    const minutes = offsetFromReference(span, reference, spans) ?? atEnd.get(span);
     return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
   });
 }
 
-function spanOf(file: LogFile): Span | undefined {
+function readSpan(file: LogFile): Span | undefined {
   const tail = fileTail(file);
   if (tail === '') return undefined;
   const latestMs = file.modifiedMs + DAY_MS;
@@ -61,79 +61,89 @@ function spanOf(file: LogFile): Span | undefined {
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
   const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };
-  const [toldMinutes, ...others] = context.envelopesAhead ?? [];
-  if (!span.zoneless || toldMinutes === undefined || others.length > 0) return span;
-  const aheadMs = toldMinutes * 60_000;
-  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, toldMinutes };
+  const [envelopeOffset, ...others] = context.envelopesAhead ?? [];
+  if (!span.zoneless || envelopeOffset === undefined || others.length > 0) return span;
+  const aheadMs = envelopeOffset * 60_000;
+  return { file, firstMs: firstMs - aheadMs, lastMs: span.lastMs - aheadMs, zoneless: false, envelopeOffset };
 }
 
-/** The logs that others are compared with: those that name their zone, else the most that are of one time. */
-function referenceOf(spans: readonly Span[], areOfOneTime: (a: Span, b: Span) => boolean): readonly Span[] {
-  const sure = spans.filter(({ zoneless }) => !zoneless);
-  if (sure.length > 0) return sure;
-  const groups = spans.map((span) => spans.filter((other) => areOfOneTime(span, other)));
-  return groups.reduce((most, group) => (group.length > most.length ? group : most), []);
+/** The logs that others are compared with: those with an explicit zone, else the largest concurrent group. */
+function referenceSpans(
+  spans: readonly Span[],
+  areConcurrent: (a: Span, b: Span) => boolean,
+): readonly Span[] {
+  const zoned = spans.filter(({ zoneless }) => !zoneless);
+  if (zoned.length > 0) return zoned;
+  const groups = spans.map((span) => spans.filter((other) => areConcurrent(span, other)));
+  return groups.reduce((largest, group) => (group.length > largest.length ? group : largest), []);
 }
 
 const overlaps = (a: Span, b: Span): boolean => a.firstMs <= b.lastMs && b.firstMs <= a.lastMs;
 
-/** How far east of the others' zone a log's clock is, minutes; undefined where it is of their time, or really of another. */
-function minutesBeside(span: Span, reference: readonly Span[], all: readonly Span[]): number | undefined {
-  if (reference.some((other) => overlaps(span, other)) || all.some((other) => goesOn(span, other)))
+/**
+ * A log's zone offset from the reference logs, in minutes. Undefined if it overlaps them or really covers another time.
+ */
+function offsetFromReference(
+  span: Span,
+  reference: readonly Span[],
+  all: readonly Span[],
+): number | undefined {
+  if (reference.some((other) => overlaps(span, other)) || all.some((other) => isContinuation(span, other)))
     return undefined;
-  const shifts = reference.flatMap((other) => shiftOf(span, other) ?? []);
+  const shifts = reference.flatMap((other) => offsetFromStart(span, other) ?? []);
   const [shift] = shifts;
   return shifts.every((each) => each === shift) ? shift : undefined;
 }
 
-/** Pieces of one log follow each other; their hours are real. */
-function goesOn(a: Span, b: Span): boolean {
+/** Whether one log continues the other, as rotated files do. Their time difference is then real. */
+function isContinuation(a: Span, b: Span): boolean {
   return a !== b && (Math.abs(a.firstMs - b.lastMs) < NEAR_MS || Math.abs(b.firstMs - a.lastMs) < NEAR_MS);
 }
 
-function shiftOf(span: Span, other: Span): number | undefined {
-  const minutes = zonesApart(span.firstMs - other.firstMs, NEAR_MS, [span, other]);
+function offsetFromStart(span: Span, other: Span): number | undefined {
+  const minutes = asZoneOffset(span.firstMs - other.firstMs, NEAR_MS, [span, other]);
   return minutes !== undefined && span.lastMs - minutes * 60_000 < other.lastMs + NEAR_MS
     ? minutes
     : undefined;
 }
 
-/** A distance as that of two zones, minutes; undefined where it is none, or is not within `nearMs` of one. */
-function zonesApart(apartMs: number, nearMs: number, [a, b]: [Span, Span]): number | undefined {
+/** A time difference as a nonzero zone offset in minutes; undefined if it is not within `nearMs` of one. */
+function asZoneOffset(apartMs: number, nearMs: number, [a, b]: [Span, Span]): number | undefined {
   const minutes = roundToZoneOffset(apartMs, nearMs);
   if (!minutes) return undefined;
   const shiftMs = minutes * 60_000;
-  // Where the files were really written so far apart, the file system knows it.
+  // If the files were really written that far apart, their modification times show it.
   return Math.abs(a.file.modifiedMs - b.file.modifiedMs) < Math.abs(shiftMs) / 2 ? minutes : undefined;
 }
 
 /**
- * Logs that are longer than their zones are apart overlap, and begin wherever they were rotated: the moment at which all were
- * taken tells. A quiet log has no record of that moment; it has the zone that all others without one were found to have.
+ * Infers zone offsets from the ends of the logs. Logs that are longer than their offset overlap and start wherever they
+ * were rotated, but all end when they were collected. A quiet log has no record at that moment, so it gets the offset
+ * on which the other logs without a zone agree.
  */
-function minutesAtEnd(spans: readonly Span[]): Map<Span, number> {
-  const [last] = referenceOf(spans, endTogether).toSorted((a, b) => b.lastMs - a.lastMs);
-  const open = spans.filter(({ zoneless }) => zoneless);
+function offsetsFromEnds(spans: readonly Span[]): Map<Span, number> {
+  const [last] = referenceSpans(spans, endTogether).toSorted((a, b) => b.lastMs - a.lastMs);
+  const undecided = spans.filter(({ zoneless }) => zoneless);
   if (last === undefined) return new Map();
   const found = new Map(
-    open.flatMap((span) => {
+    undecided.flatMap((span) => {
       const apartMs = span.lastMs - last.lastMs;
       const isAlike = Math.abs(span.firstMs - last.firstMs - apartMs) < NEAR_MS;
-      const minutes = zonesApart(apartMs, isAlike ? NEAR_MS : AT_ONCE_MS, [span, last]);
-      const isReal = wasStepped(span, last) || spans.some((other) => goesOn(span, other));
+      const minutes = asZoneOffset(apartMs, isAlike ? NEAR_MS : SAME_END_MS, [span, last]);
+      const isReal = wasStepped(span, last) || spans.some((other) => isContinuation(span, other));
       return minutes === undefined || isReal ? [] : [[span, minutes] as const];
     }),
   );
   const [minutes, ...others] = new Set(found.values());
-  if (minutes === undefined || others.length > 0 || open.some((span) => endTogether(span, last)))
+  if (minutes === undefined || others.length > 0 || undecided.some((span) => endTogether(span, last)))
     return found;
-  const fitting = open.filter(({ lastMs }) => lastMs - minutes * 60_000 < last.lastMs + NEAR_MS);
+  const fitting = undecided.filter(({ lastMs }) => lastMs - minutes * 60_000 < last.lastMs + NEAR_MS);
   return new Map(fitting.map((span) => [span, minutes]));
 }
 
 const endTogether = (a: Span, b: Span): boolean => Math.abs(a.lastMs - b.lastMs) < NEAR_MS;
 
-/** Whether a log begins with another and outlasts it by more than that lasts at all: its clock was set forward meanwhile. */
+/** Whether a log starts with another and lasts more than twice as long, which suggests that its clock was stepped. */
 function wasStepped(span: Span, other: Span): boolean {
   return (
     Math.abs(span.firstMs - other.firstMs) < NEAR_MS &&

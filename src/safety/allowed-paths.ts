@@ -1,6 +1,7 @@
 import { realpathSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, dirname, isAbsolute, join, relative, resolve, sep } from 'node:path';
+import { errorCode } from '../logs/files/problems.ts';
 
 type Environment = Readonly<Record<string, string | undefined>>;
 
@@ -45,7 +46,7 @@ export function allowedFolders(
     const isInHome = name === '~' || name.startsWith('~/') || name.startsWith(`~${sep}`);
     const path = resolve(cwd, isInHome ? join(homedir(), name.slice(1)) : name);
     const realPath = realPathOrSelf(path);
-    const kind = kindOf(path);
+    const kind = pathType(path);
     if (name.includes('${') && !(kind === 'folder' && path.includes('${')))
       allowed.rejected.push(`${name} (${source}) contains a placeholder that the host did not expand.`);
     else if (!isExplicit && isTooWide(realPath))
@@ -61,7 +62,7 @@ export function allowedFolders(
 export function folderStatus({ source, folders, rejected }: AllowedFolders): FolderStatus {
   const status: FolderStatus = { baseFolder: undefined, problems: [...rejected] };
   for (const { path, realPath } of folders) {
-    const kind = kindOf(realPath);
+    const kind = pathType(realPath);
     if (kind === 'folder') status.baseFolder ??= realPath;
     else if (kind === 'file') status.baseFolder ??= dirname(realPath);
     else status.problems.push(`${path} (${source}) ${PROBLEMS[kind]}.`);
@@ -112,11 +113,11 @@ function isTooWide(realPath: string): boolean {
   }
 }
 
-function kindOf(path: string): 'folder' | 'file' | keyof typeof PROBLEMS {
+function pathType(path: string): 'folder' | 'file' | keyof typeof PROBLEMS {
   try {
     return statSync(path).isDirectory() ? 'folder' : 'file';
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? error.code : undefined;
+    const code = errorCode(error);
     return code === 'EACCES' || code === 'EPERM' ? 'inaccessible' : 'missing';
   }
 }
@@ -130,6 +131,6 @@ function realPathOrSelf(path: string): string {
 }
 
 function isInside(folder: string, path: string): boolean {
-  const way = relative(folder, path);
-  return way !== '..' && !way.startsWith(`..${sep}`) && !isAbsolute(way);
+  const relativePath = relative(folder, path);
+  return relativePath !== '..' && !relativePath.startsWith(`..${sep}`) && !isAbsolute(relativePath);
 }

@@ -1,6 +1,6 @@
 import { mapStrings } from './safe-output.ts';
 
-/** Text inside HTML and SVG, in content and in attributes. */
+/** Escapes text for HTML and SVG, in content and in attributes. */
 export function escapeMarkup(text: string): string {
   return text
     .replaceAll('&', '&amp;')
@@ -19,7 +19,7 @@ const INLINE = /[\\`*[\]<|~$]|(?<![a-z\d])_|_(?![a-z\d])|&(?=[#a-z])|:(?=\/\/)|(
 /** What makes a line a heading, list item, quote, fence, rule or table delimiter. Group 1 precedes the marker. */
 const BLOCK_START = /^(\s*(?:\d{1,9}(?=[.)](?:\s|$))|(?=[-+*=>#:|`~_<])))/;
 
-/** Escapes one line of text so that Markdown shows it literally, wherever it stands outside a code span. */
+/** Escapes one line of text so that Markdown shows it literally anywhere outside a code span. */
 export function escapeMarkdown(text: string): string {
   return escapeLineStart(text.replace(INLINE, '\\$&'));
 }

@@ -16,22 +16,21 @@ const FINDERS: readonly ((text: string) => Span[])[] = [
   findStatementSecrets,
 ];
 
-/** A colour code, also with its escape character spelled out as JSON, shells and syslog do. */
-const COLOUR = /(?:(?:\u001b|\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033|␛)\[|\u009b)[\d;:]{0,40}[mK]/g;
+/** A color code, including those whose escape character is spelled out, as in JSON, shells and syslog. */
+const COLOR = /(?:(?:\u001b|\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033|␛)\[|\u009b)[\d;:]{0,40}[mK]/g;
 
-/** A mask changes the context of its neighbours, so masking is repeated until nothing changes. */
+/** A mask changes the context of its neighbors, so masking is repeated until nothing changes. */
 const MAX_PASSES = 6;
 
 /**
  * Replaces passwords, tokens and private keys with `[REDACTED]` and keeps the key before them. Identifiers that an
- * investigation needs (trace ids, UUIDs, commit hashes, fencing tokens) stay. Colour codes are ignored: a text with a
+ * investigation needs (trace ids, UUIDs, commit hashes, fencing tokens) stay. Color codes are ignored: a text with a
  * secret is returned without them, any other text unchanged.
- *
- * Call it before a text is truncated or split, since most secrets are recognised by their context. It is linear in the
- * length of the text, and masking twice changes nothing.
+ * Call it before truncating or splitting a text, since most secrets are recognized by their context. It is idempotent
+ * and linear in the length of the text.
  */
 export function maskSecrets(text: string): string {
-  const plain = text.replace(COLOUR, '');
+  const plain = text.replace(COLOR, '');
   let masked = plain;
   for (let pass = 0; pass < MAX_PASSES; pass++) {
     const spans: Span[] = [];
@@ -49,9 +48,8 @@ const MAX_DEPTH = 200;
 const TYPED_VALUE = /^(?:string|int)_?value$/i;
 
 /**
- * Copies a JSON object and masks what is a secret by its place: a value under a secret's name (`{"password": 1234}`),
- * the value of such a name/value pair, and a password in a list of arguments. Secrets inside a string are left to
- * {@link maskSecrets}.
+ * Copies a JSON object and masks values that are secret by position: under a secret's name (`{"password": 1234}`), in
+ * such a name/value pair, or in an argument list. Secrets inside a string are left to {@link maskSecrets}.
  */
 export function maskFields(object: object): Record<string, unknown> {
   return maskMembers(object, '', 0);
@@ -77,7 +75,7 @@ function maskValue(key: string, value: unknown, depth: number): unknown {
   return value.map((item) => maskValue(key, item, depth + 1));
 }
 
-/** Each argument is judged with its neighbours: `["redis-cli", "-a", "x"]`. */
+/** Masks arguments in the context of their neighbors: `["redis-cli", "-a", "x"]`. */
 function maskArguments(items: readonly string[]): readonly unknown[] {
   if (!items.some((item) => item.startsWith('-'))) return items;
   const masked = maskSecrets(JSON.stringify(items));

@@ -4,13 +4,14 @@ import { lstat, open, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
+import { errorCode } from '../logs/files/problems.ts';
 import { UserError } from '../logs/user-error.ts';
 
 /** The first line of an output holds the SHA-256 of everything after it. Earlier versions wrote no hash. */
 const MARKER = /^<!-- dsdebug report(?: sha256:([0-9a-f]{64}))? -->\r?\n/;
 const MAX_MARKER_BYTES = 128;
 
-/** What an output may be called and where it may stand. */
+/** Restrictions on the name and location of an output file. */
 export interface OutputRules {
   /** The parameter that names it, for error messages. */
   parameter: string;
@@ -22,8 +23,8 @@ export interface OutputRules {
 }
 
 /**
- * Where an output may be written: an absolute path with one of the endings, in a folder that exists and is allowed, that
- * holds no file yet or an unchanged earlier output. Throws a `UserError` otherwise.
+ * Resolves and validates an output path. It must have one of the endings, be in an existing, allowed folder, and hold
+ * either no file or an unchanged earlier output. Throws a `UserError` otherwise.
  */
 export async function checkOutputPath(path: string, rules: OutputRules): Promise<string> {
   const { parameter, endings, baseFolder, mayRead } = rules;
@@ -64,13 +65,13 @@ export async function writeOutput(path: string, body: string, parameter: string)
     const mode = (await lstat(path).catch(() => undefined))?.mode ?? 0o666;
     await replaceFile(path, (fd) => writeAll(fd, `<!-- dsdebug report sha256:${hash} -->\n${body}`), mode);
   } catch (error) {
-    throw new UserError(`cannot write "${parameter}" ${path}: ${messageOf(error)}; choose another path`);
+    throw new UserError(`cannot write "${parameter}" ${path}: ${errorMessage(error)}; choose another path`);
   }
 }
 
 async function checkReplaceable(path: string, parameter: string): Promise<void> {
   const reason = await reasonToKeep(path).catch(
-    (error) => `a file that cannot be checked (${messageOf(error)})`,
+    (error) => `a file that cannot be checked (${errorMessage(error)})`,
   );
   if (reason === undefined) return;
   throw new UserError(
@@ -101,7 +102,7 @@ async function reasonToKeep(path: string): Promise<string | undefined> {
   }
 }
 
-function messageOf(error: unknown): string {
+function errorMessage(error: unknown): string {
   return error instanceof Error ? error.message : String(error);
 }
 
@@ -124,7 +125,7 @@ export async function writeAll(fd: number, text: string): Promise<void> {
     try {
       offset += (await writeSome(fd, bytes, offset)).bytesWritten;
     } catch (error) {
-      if (!(error instanceof Error && 'code' in error && error.code === 'EAGAIN')) throw error;
+      if (errorCode(error) !== 'EAGAIN') throw error;
       await sleep(PIPE_WAIT_MS);
     }
   }

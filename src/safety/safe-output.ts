@@ -2,14 +2,14 @@ import { cleanName, cleanText, foldLines } from './clean-text.ts';
 import { isSecretField, maskSecrets } from './mask-secrets.ts';
 import { REDACTED } from './secrets/redaction.ts';
 
-/** The fields that may span lines: text pictures, whose labels are single lines, and the content of a memory. */
+/** The fields that may span lines: text diagrams, whose labels are single lines, and the content of a memory. */
 const MULTI_LINE_FIELD = /^(?:visualization(?:\.text)?$|memories\.(?:content|history\.was)(?:\.|$))/;
 
 /** The fields that hold the name of a node, service or file. */
 const NAME_FIELD = /(?:^|\.)(?:nodes?|culprits|services?|hosts?|files?|from|to|caller|callee|process)$/;
 
-/** A colour code as JSON, a string literal or rsyslog spells it: `\u001b[31m`, `\x1b[31m`, `#033[31m`. */
-const SPELLED_COLOUR = /(?:\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033)\[[\d;]{0,40}m/g;
+/** A color code as JSON, a string literal or rsyslog spells it: `\u001b[31m`, `\x1b[31m`, `#033[31m`. */
+const SPELLED_COLOR = /(?:\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033)\[[\d;]{0,40}m/g;
 
 /** Keys whose null carries a meaning and stays. */
 const NULL_ALLOWED = new Set(['end', 'trace']);
@@ -29,10 +29,13 @@ function sanitizeField(text: string, field: string): string {
   return NAME_FIELD.test(field) ? cleanName(line || text) : line;
 }
 
-/** Colour codes go first, because one can stand between a key and its secret. Spelled-out ones stay unless a secret is found. */
+/**
+ * Removes color codes first, because one can separate a key from its secret. Spelled-out ones stay unless a secret is
+ * found.
+ */
 function cleanAndMask(text: string): string {
   const clean = cleanText(text);
-  const plain = clean.replace(SPELLED_COLOUR, '');
+  const plain = clean.replace(SPELLED_COLOR, '');
   const masked = maskSecrets(plain);
   return masked === plain ? clean : masked;
 }
@@ -91,7 +94,7 @@ export function dropEmpty(value: unknown): unknown {
   return value;
 }
 
-/** Size of a value as JSON in UTF-8: what the limits of answers count. */
+/** The size of a value as UTF-8 JSON, which is how answer limits are measured. */
 export function jsonBytes(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value) ?? '');
 }

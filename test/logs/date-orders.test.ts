@@ -50,7 +50,7 @@ describe('the date order of a file', () => {
     ['a recent year in front', log('26/11/03 10:00:00'), '2026-11-03'],
     ['dots', log('03.11.26 10:00:00'), '2026-11-03'],
     ['dots with the month first', log('11.12.2026 10:00:00', '11.13.2026 10:00:00'), '2026-11-12 2026-11-13'],
-    ['a date behind the clock', log('23:59:58 12/11/2026', '00:00:02 13/11/2026'), '2026-11-12 2026-11-13'],
+    ['a date after the time', log('23:59:58 12/11/2026', '00:00:02 13/11/2026'), '2026-11-12 2026-11-13'],
     ['equal day and month', log('05/05/2026 10:00:00'), '2026-05-05'],
     ['the header of Spark', '15/10/17 10:00:00 INFO executor.Executor: Running task\n', '2015-10-17'],
     ['the header of Akka', '[INFO] [03/11/2026 10:00:00.123] [main] [akka.Cluster] Started\n', '2026-03-11'],

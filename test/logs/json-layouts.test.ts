@@ -29,7 +29,7 @@ describe('layouts of JSON', () => {
     );
   });
 
-  it('know no line that is cut off', () => {
+  it('reject a truncated line', () => {
     fc.assert(
       fc.property(anyLine, fc.nat(), (line, cut) => {
         expect(valuesOf(line.slice(0, cut % line.length), [line])).toBeUndefined();

@@ -55,14 +55,14 @@ describe('readEvents', () => {
     );
   });
 
-  it('takes a service that only some records name for a part of the one that writes', () => {
+  it('treats a service that only some records name as a component of the writer', () => {
     const record = (more: string) => `time=2024-01-15T10:30:46Z level=info msg=started ${more}`;
     const nodesOf = (...lines: string[]) => eventsOfText(lines.join('\n')).events.map(({ node }) => node);
     expect(nodesOf(record('port=7233'), record('service=history'))).toEqual([undefined, undefined]);
     expect(nodesOf(record('service=orders'), record('service=stock'))).toEqual(['orders', 'stock']);
   });
 
-  it('takes a key that may name another for the stream only where the first record bears it', async () => {
+  it('uses an ambiguous key as the log stream only if the first record has it', async () => {
     const nodesOf = async (lines: string[]) => {
       const nodes: (string | undefined)[] = [];
       await readEvents(fileOf('desk.log', `${lines.join('\n')}\n`), ({ node }) => {
@@ -89,7 +89,7 @@ describe('readEvents', () => {
     expect([...report.formats]).toEqual([['text', 3]]);
   });
 
-  it('stops when the receiver says so', async () => {
+  it('stops when the receiver returns false', async () => {
     let seen = 0;
     await readEvents(fileOf('stop.log', '2024-01-15T10:30:45Z INFO a.b.C: x\n'.repeat(100)), () => {
       seen++;
@@ -114,12 +114,12 @@ describe('readEvents', () => {
     expect((await readEvents(file, () => false)).endsMidLine).toBe(false);
   });
 
-  it('reads nothing out of an empty file', async () => {
+  it('yields no records for an empty file', async () => {
     const report = await readEvents(fileOf('empty.log', ''), () => {});
     expect(report).toMatchObject({ lines: 0, events: 0, unparsed: 0 });
   });
 
-  it('says once that times carry no zone and no year', async () => {
+  it('warns once that times have no zone and no year', async () => {
     const text = 'Jan 15 10:30:45 web1 app[1]: x\n'.repeat(3);
     const { warnings } = await readEvents(fileOf('bare.log', text), () => {});
     expect(warnings).toHaveLength(2);
@@ -152,7 +152,7 @@ describe('readEvents', () => {
     expect(report.warnings.join()).not.toContain('no year');
   });
 
-  it('gives some record for whatever text there is, without throwing', () => {
+  it('yields records for any text without throwing', () => {
     const piece = fc.oneof(
       fc.string({ maxLength: 40 }),
       fc.constantFrom(

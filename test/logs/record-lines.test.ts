@@ -22,7 +22,7 @@ const LINES = [
 const log = (lines: readonly string[]): string =>
   lines.map((line) => (line.startsWith('\t') ? line : `2024-01-15 ${line}`)).join('\n');
 
-it('gives the records of a file that stands newest first in order of time, each line under its own number', async () => {
+it('gives the records of a file that is newest first in time order, each line under its own number', async () => {
   const turned = await read(log(LINES.toReversed()), true);
   const straight = await read(log(LINES), false);
   expect(turned.map(({ message, rest }) => [message, rest])).toEqual(

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { eventsOfText } from '../../src/logs/read-events.ts';
 import { errorLine } from '../../src/logs/stack-trace.ts';
 
-function told(...lines: string[]): string | undefined {
+function errorText(...lines: string[]): string | undefined {
   const [event] = eventsOfText(`2026-11-20 10:00:00,000 ${lines.join('\n')}`).events;
   const offset = event && errorLine(event);
   return offset === undefined ? undefined : lines[offset];
@@ -17,29 +17,33 @@ it('gives the innermost cause of a trace of Java', () => {
     FRAME,
     'Caused by: org.example.LoadException: no',
   ];
-  expect(told('ERROR exiting', ...outer, FRAME, cause, FRAME)).toBe(cause);
+  expect(errorText('ERROR exiting', ...outer, FRAME, cause, FRAME)).toBe(cause);
 });
 
 it('gives the last exception of a trace of Python', () => {
   const frames = ['Traceback (most recent call last):', '  File "a.py", line 3, in load'];
   const during = 'During handling of the above exception, another exception occurred:';
   const last = "ValueError: invalid literal for int() with base 10: ''";
-  expect(told('ERROR exiting', ...frames, "KeyError: 'port'", '', during, '', ...frames, last)).toBe(last);
+  expect(errorText('ERROR exiting', ...frames, "KeyError: 'port'", '', during, '', ...frames, last)).toBe(
+    last,
+  );
 });
 
-it('gives what a program printed behind a calm record', () => {
-  expect(told('INFO loading', 'Error: unknown directive responde')).toBe('Error: unknown directive responde');
+it('gives an error printed after an info record', () => {
+  expect(errorText('INFO loading', 'Error: unknown directive responde')).toBe(
+    'Error: unknown directive responde',
+  );
 });
 
 it('gives the record itself where an error has one line', () => {
-  expect(told('ERROR cannot bind')).toBe('ERROR cannot bind');
+  expect(errorText('ERROR cannot bind')).toBe('ERROR cannot bind');
 });
 
 it.each([
   ['news that speak of errors', ['INFO errors are counted from now on']],
   ['a warning with a trace', ['WARN retrying', 'java.io.IOException: Broken pipe', FRAME]],
   ['a list of settings', ['INFO settings:', '  error = ignore']],
-  ['a word that only begins as a level does', ['INFO loading', 'Errorless start of 3 plugins']],
+  ['a word that merely starts with a level', ['INFO loading', 'Errorless start of 3 plugins']],
 ])('gives nothing for %s', (_, lines) => {
-  expect(told(...lines)).toBeUndefined();
+  expect(errorText(...lines)).toBeUndefined();
 });

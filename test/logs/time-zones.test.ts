@@ -17,21 +17,21 @@ function lines(aheadMinutes: number, zone = ''): string {
     .join('');
 }
 
-/** Hours of a log that ends at the begin of those, by a clock that is some minutes ahead. */
+/** Hours of a log that ends at `BEGIN_MS`, by a clock that is some minutes ahead. */
 function hours(count: number, aheadMinutes: number, zone = ''): string {
   return Array.from({ length: count * 6 }, (_, i) => lines(aheadMinutes - 10 * i, zone))
     .reverse()
     .join('');
 }
 
-describe('zones of logs that name none', () => {
+describe('time zones of logs without one', () => {
   let folder = '';
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'zones-'));
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-  /** The zone told for each file; `written`: when it was last changed, minutes after the begin, where not now. */
+  /** The inferred zone of each file. `written` is its modification time in minutes after the start; default now. */
   async function zonesOf(
     name: string,
     files: Record<string, string>,
@@ -48,7 +48,7 @@ describe('zones of logs that name none', () => {
     return inferTimeZones(found.files).map(({ timezone }) => timezone);
   }
 
-  it('are told by the logs that begin and end with them, whole half hours away', async () => {
+  it('are inferred from logs that start and end a multiple of half an hour away', async () => {
     expect(await zonesOf('east', { a: lines(0), b: lines(0), c: lines(120) })).toEqual([
       undefined,
       undefined,
@@ -57,7 +57,7 @@ describe('zones of logs that name none', () => {
     expect(await zonesOf('west', { a: lines(-210), b: lines(0, 'Z') })).toEqual(['UTC-03:30', undefined]);
   });
 
-  it('are told by the end alone where logs are longer than their zones are apart', async () => {
+  it('are inferred from the end alone if logs are longer than their zones are apart', async () => {
     expect(await zonesOf('long', { a: hours(9, 0), b: hours(7, 0), c: hours(5, 120) })).toEqual([
       undefined,
       undefined,
@@ -65,29 +65,29 @@ describe('zones of logs that name none', () => {
     ]);
   });
 
-  it('hold for a quiet log too, where all the busy ones are of one zone', async () => {
+  it('apply to a quiet log if all busy logs share one zone', async () => {
     const logs = { app: hours(9, 0, 'Z'), busy: hours(8, -300), quiet: hours(4, -407) };
     expect(await zonesOf('quiet', logs)).toEqual([undefined, 'UTC-05:00', 'UTC-05:00']);
   });
 
-  it('stay open for a quiet log where the busy ones are of two zones', async () => {
+  it('stay unknown for a quiet log if the busy logs have two zones', async () => {
     const logs = { app: hours(9, 0, 'Z'), here: hours(8, 0), there: hours(8, 60), unused: hours(4, -107) };
     expect(await zonesOf('mixed', logs)).toEqual([undefined, undefined, 'UTC+01:00', undefined]);
   });
 
-  it('stay open for a long log that ends about an hour early: its node may have died', async () => {
+  it('stay unknown for a long log that ends about an hour early: its node may have crashed', async () => {
     const none = [undefined, undefined];
-    expect(await zonesOf('died', { a: hours(9, 0), b: hours(5, -60.5) })).toEqual(none);
+    expect(await zonesOf('crashed', { a: hours(9, 0), b: hours(5, -60.5) })).toEqual(none);
     expect(await zonesOf('dated', { a: hours(9, 0), b: hours(5, -60) }, { a: 2, b: -58 })).toEqual(none);
   });
 
-  it('stay open for a log whose clock was set forward by an hour after it began with the others', async () => {
+  it('stay unknown for a log whose clock was set forward by an hour after it began with the others', async () => {
     const whole = lines(0) + lines(2);
     const zones = await zonesOf('stepped', { a: whole, b: whole, c: lines(0) + lines(62) });
     expect(zones).toEqual([undefined, undefined, undefined]);
   });
 
-  it('put the records where they belong, and a warning says so', async () => {
+  it('correct the times of the records, with a warning', async () => {
     await zonesOf('read', { a: lines(0, 'Z'), b: lines(330) });
     const found = await findFiles([join(folder, 'read-*.log')], { baseFolder: folder });
     const file = inferTimeZones(found.files)[1];
@@ -97,14 +97,14 @@ describe('zones of logs that name none', () => {
     expect(report?.warnings.join()).toContain('UTC+05:30');
   });
 
-  it('stay open for logs of one time, of odd distances, and of a stated zone', async () => {
+  it('stay unknown for concurrent logs, odd offsets and explicit zones', async () => {
     const none = [undefined, undefined];
     expect(await zonesOf('one', { a: lines(0), b: lines(1) })).toEqual(none);
     expect(await zonesOf('odd', { a: lines(0), b: lines(100) })).toEqual(none);
-    expect(await zonesOf('said', { a: lines(0, 'Z'), b: lines(120, '+00:00') })).toEqual(none);
+    expect(await zonesOf('explicit', { a: lines(0, 'Z'), b: lines(120, '+00:00') })).toEqual(none);
   });
 
-  it('stay open where the hours between are real: pieces of one log, runs that the file system dates apart', async () => {
+  it('stay unknown if the difference is real: rotated files, or distant modification times', async () => {
     const hour = Array.from({ length: 30 }, (_, i) => lines(i * 2)).join('');
     const next = Array.from({ length: 30 }, (_, i) => lines(60 + i * 2)).join('');
     expect(await zonesOf('pieces', { a: hour, b: next })).toEqual([undefined, undefined]);
@@ -113,7 +113,7 @@ describe('zones of logs that name none', () => {
   });
 });
 
-describe('a log whose envelopes and records are on the clocks of two zones', () => {
+describe('a log whose envelopes and records are in different zones', () => {
   const folder = mkdtempSync(join(tmpdir(), 'two-zones-'));
   afterAll(() => rmSync(folder, { recursive: true }));
 
@@ -139,7 +139,7 @@ describe('a log whose envelopes and records are on the clocks of two zones', () 
     expect(warnings).toEqual([]);
   });
 
-  it('is read in the zone that the records tell, where the journal names none', async () => {
+  it('is read in the zone of the records if the journal has none', async () => {
     const { times, warnings } = await read(
       'Nov 22 18:32:04 db1 systemd[1]: Started etcd.service.',
       'Nov 22 18:32:05 db1 etcd[7]: {"level":"info","ts":"2026-11-22T16:32:05.120Z","msg":"beat"}',
@@ -148,12 +148,12 @@ describe('a log whose envelopes and records are on the clocks of two zones', () 
     expect(warnings.join()).toContain('+02:00');
   });
 
-  it('keeps the time of a record that was only passed on late', async () => {
+  it('keeps the time of a record that was only forwarded late', async () => {
     const { times } = await read('2026-11-22T17:12:05.130000001Z stderr F 2026-11-22 16:32:05,120 INFO beat');
     expect(times).toEqual(['16:32:05.120']);
   });
 
-  it("has the envelope's fraction where the record tells only the second", async () => {
+  it("has the envelope's fraction if the record has only seconds", async () => {
     const { times } = await read('2026-11-22T16:32:05.730000001Z stderr F 2026/11/22 16:32:05 INFO: beat');
     expect(times).toEqual(['16:32:05.730']);
   });

@@ -3,7 +3,7 @@ import { cleanText } from '../../src/safety/clean-text.ts';
 
 describe('cleanText', () => {
   it.each([
-    ['colour codes', '\u001b[31mERROR\u001b[0m disk full', 'ERROR disk full'],
+    ['color codes', '\u001b[31mERROR\u001b[0m disk full', 'ERROR disk full'],
     ['a terminal title', '\u001b]0;owned\u0007disk', 'disk'],
     ['NUL and other controls', 'a\u0000b\u0007c\u007f', 'a␀b␇c␡'],
     ['C1 controls', 'a\u0085b', 'a\ufffdb'],

@@ -55,14 +55,14 @@ const LEAKS: [name: string, line: string, secret: string][] = [
   ['an Azure account key', 'AccountName=x;AccountKey=Zm9vYmFyYmF6cXV4Zm9v==;EndpointSuffix=y', 'Zm9vYmFy'],
   ['a header of an API key', 'X-Api-Key: 51f2e7b1c9aa', '51f2e7b1c9aa'],
   ['a private key', '-----BEGIN RSA PRIVATE KEY-----\\nMIIEow\\n-----END RSA PRIVATE KEY-----', 'MIIEow'],
-  ['a private key cut short', '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkq', 'MIIEvQIBADANBgkq'],
+  ['a private key truncated', '-----BEGIN PRIVATE KEY-----\nMIIEvQIBADANBgkq', 'MIIEvQIBADANBgkq'],
   [
     'a lone line of a PEM body',
     join('MIIEpAIBAAKCAQEA0Z3VS5JJcds3xfn', '+ygWyF8PbnGy0AHB7MhgwMbRvI0MBZhp'),
     'MIIEpAIB',
   ],
   ...[
-    ['behind a header', '2026-11-02T10:01:01.000Z WARN $'],
+    ['after a header', '2026-11-02T10:01:01.000Z WARN $'],
     ['in an envelope', '{"log":"$\\n","stream":"stdout"}'],
   ].map(([where, line = '']): [string, string, string] => [
     `a line of a PEM body ${where}`,
@@ -126,13 +126,13 @@ describe('maskSecrets', () => {
     expect(maskSecrets(line)).toBe(line);
   });
 
-  it.each(['\u001b', '\\u001b', '\\x1b', '#033'])('ignores colour codes that begin with %j', (esc) => {
-    const coloured = (key: string) => `${esc}[36m${key}${esc}[0m=${esc}[1;31mswordfish${esc}[0m`;
-    expect(maskSecrets(coloured('password'))).toBe('password=[REDACTED]');
-    expect(maskSecrets(coloured('fish'))).toBe(coloured('fish'));
+  it.each(['\u001b', '\\u001b', '\\x1b', '#033'])('ignores color codes that begin with %j', (esc) => {
+    const colored = (key: string) => `${esc}[36m${key}${esc}[0m=${esc}[1;31mswordfish${esc}[0m`;
+    expect(maskSecrets(colored('password'))).toBe('password=[REDACTED]');
+    expect(maskSecrets(colored('fish'))).toBe(colored('fish'));
   });
 
-  it('finds a secret wherever a colour code splits its line', () => {
+  it('finds a secret wherever a color code splits its line', () => {
     for (const line of SECRET_LINES) {
       const text = withSecrets(line);
       for (let at = 0; at < text.length; at += 3)

@@ -30,7 +30,7 @@ describe('a file to write', () => {
     await expect(checkOutputPath('a.log', rulesIn(folder))).rejects.toThrow('must end in .svg');
   });
 
-  it('may not stand outside the allowed folders, not even behind a link, nor in a folder that is missing', async () => {
+  it('may not be outside the allowed folders, not even behind a link, nor in a folder that is missing', async () => {
     const [folder, other] = [temporaryFolder(), temporaryFolder()];
     symlinkSync(other, join(folder, 'link'));
     writeFileSync(join(other, 'x'), '');

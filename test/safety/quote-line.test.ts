@@ -2,17 +2,17 @@ import { describe, expect, it } from 'vitest';
 import { quoteEvidence, quoteLine } from '../../src/safety/quote-line.ts';
 
 describe('quoteLine', () => {
-  it('cuts at 300 characters and marks the cut', () => {
+  it('truncates at 300 characters and adds an ellipsis', () => {
     const quoted = quoteLine('x'.repeat(301));
     expect(quoted).toHaveLength(300);
     expect(quoted.endsWith('…')).toBe(true);
   });
 
-  it('cuts nothing from a line of 300 characters', () => {
+  it('does not truncate a line of 300 characters', () => {
     expect(quoteLine('y'.repeat(300))).toBe('y'.repeat(300));
   });
 
-  it('masks a secret that lies across the cut', () => {
+  it('masks a secret that spans the truncation point', () => {
     const quoted = quoteLine(`${'z'.repeat(280)} password=abcdefghijklmnopqrst1`);
     expect(quoted).not.toContain('abc');
   });
@@ -21,24 +21,24 @@ describe('quoteLine', () => {
     expect(quoteLine(`${'a'.repeat(298)}😀😀`)).toBe(`${'a'.repeat(298)}…`);
   });
 
-  it('brings several lines onto one', () => {
+  it('folds several lines into one', () => {
     expect(quoteLine('first\nsecond')).toBe('first↵second');
   });
 });
 
 describe('quoteEvidence', () => {
-  it('quotes a verbatim part of a coloured line', () => {
+  it('quotes a verbatim part of a colored line', () => {
     const line = '\u001b[90m10:00:01\u001b[0m \u001b[31mERR\u001b[0m raft: lost leader peer=node-2';
     const quoted = quoteEvidence(line);
     expect(quoted).toBe('raft: lost leader peer=node-2');
     expect(line).toContain(quoted);
   });
 
-  it('quotes a plain line whole', () => {
+  it('quotes a plain line in full', () => {
     expect(quoteEvidence('10:00:01 raft: lost leader')).toBe('10:00:01 raft: lost leader');
   });
 
-  it('quotes a long JSON record from its message on, a short one whole', () => {
+  it('quotes a long JSON record from its message on, a short one in full', () => {
     const head = '{"level":"warn","ts":"2026-11-02T10:00:01.000Z","caller":"rafthttp/stream.go:436",';
     const long = `${head}"msg":"lost connection","error":"${'e'.repeat(300)}"}`;
     const quoted = quoteEvidence(long);
@@ -61,20 +61,20 @@ describe('quoteEvidence', () => {
   });
 });
 
-it('quotes the message of a coloured line, though its time is longer', () => {
+it('quotes the message of a colored line, though its time is longer', () => {
   expect(quoteEvidence('\u001b[2m2026-12-25T00:09:20.134811Z\u001b[0m Cleaning up')).toBe('Cleaning up');
 });
 
-it('quotes the message of a coloured line, though the name in its header is longer', () => {
+it('quotes the message of a colored line, though the name in its header is longer', () => {
   expect(quoteEvidence('08:57:13 [ConfigProxy] \u001b[33mwarn\u001b[39m: Terminated')).toBe(': Terminated');
 });
 
-it('begins a quotation of JSON with a member, not amid a message', () => {
+it('starts a JSON quote at a field, not inside a message', () => {
   const line = `"message":"missing setting BANK_KEY","stack":"${'at main '.repeat(8)}","msg":"uncaught exception"}`;
   expect(quoteEvidence(line, line.length - 12, 'uncaught exception')).toMatch(/^"stack":.*exception"}$/);
 });
 
-describe('a secret between colour codes', () => {
+describe('a secret between color codes', () => {
   it.each([quoteLine, quoteEvidence])('is masked by %o', (quote) => {
     const quoted = quote('ERROR \u001b[36mpassword=\u001b[0mcorrectHorseBattery9');
     expect(quoted).toBe('ERROR password=[REDACTED]');
@@ -91,7 +91,7 @@ describe('a secret between colour codes', () => {
     },
   );
 
-  it('does not keep another stretch from being quoted verbatim', () => {
+  it('does not keep another segment from being quoted verbatim', () => {
     expect(quoteEvidence('could not write the journal \u001b[36mtoken=\u001b[0mabc123')).toBe(
       'could not write the journal',
     );

@@ -9,7 +9,7 @@ describe('sanitize', () => {
     });
   });
 
-  it('masks after it has removed colour codes', () => {
+  it('masks after it has removed color codes', () => {
     expect(sanitize('pass\u001b[0mword=\u001b[31mhunter2')).toBe('password=[REDACTED]');
   });
 
@@ -21,7 +21,7 @@ describe('sanitize', () => {
     });
   });
 
-  it('keeps the lines of pictures and of the content of a memory', () => {
+  it('keeps the lines of diagrams and of the content of a memory', () => {
     const value = {
       visualization: { text: 'a\nb' },
       memories: [{ content: { fix: 'a\nb' }, history: [{ was: { content: 'c\nd' } }] }],

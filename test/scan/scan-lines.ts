@@ -50,14 +50,14 @@ export function scanLines(
     events.push({ line, timeMs, level, node, pid, raw, format, message, rest, component, fields, isFast });
     scan.add('a.log', 'a.log', event);
   });
-  const taker = useFastPath
+  const rawHandler = useFastPath
     ? new FastPathFilter(joiner, scan.fastPathFor('a.log', 'a.log'), context)
     : undefined;
   const splitter = new LineSplitter((line, number) => (joiner.push(line, number) ? undefined : false), {
     maxLineBytes: 65_536,
     line: 1,
     offset: 0,
-    taker,
+    rawHandler,
   });
   const bytes = Buffer.from(`${text.join('\n')}\n`);
   const chunk = Buffer.alloc(CHUNK);

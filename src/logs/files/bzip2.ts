@@ -2,7 +2,7 @@ import { setImmediate } from 'node:timers/promises';
 import bitIterator, { type BitReader } from 'unbzip2-stream/lib/bit_iterator.js';
 import bzip2 from 'unbzip2-stream/lib/bzip2.js';
 
-/** More than any compressed block takes. The decoder cannot wait for input within a block. */
+/** Larger than any compressed block. The decoder cannot wait for input within a block. */
 const LOOKAHEAD_BYTES = 2 * 1024 * 1024;
 const BLOCK_SIZE_UNIT = 100_000;
 const OUTPUT_BYTES = 256 * 1024;

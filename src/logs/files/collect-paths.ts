@@ -5,7 +5,7 @@ import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } fr
 import { editDistance } from '../nearest-name.ts';
 import { UserError } from '../user-error.ts';
 import { type GlobPattern, isGlob, matchesPath, parseGlob } from './glob-pattern.ts';
-import { errorCode, type GroupedWarnings, reasonOf } from './problems.ts';
+import { errorCode, errorReason, type GroupedWarnings } from './problems.ts';
 import { type WalkedFile, walkFolder } from './walk-folder.ts';
 
 export interface CollectOptions {
@@ -16,11 +16,11 @@ export interface CollectOptions {
   problems: GroupedWarnings;
 }
 
-/** A file that a path led to. */
+/** A file found under one of the given paths. */
 export interface Candidate extends WalkedFile {
-  /** The caller named it, rather than a folder or a glob it is under. */
+  /** Whether the caller named the file itself, rather than a folder or a glob. */
   named: boolean;
-  /** The parts of this archive that the paths lead to; absent where the whole file is meant. */
+  /** The selected parts of an archive; absent if the entire file is selected. */
   parts?: ArchivePart[];
 }
 
@@ -41,32 +41,32 @@ export function isInPart(name: string, { inner, pattern }: ArchivePart): boolean
 }
 
 export interface Collected {
-  /** By real path, so that a file reached in two ways is one. */
+  /** By real path, so that a file reached in two ways appears once. */
   candidates: Map<string, Candidate>;
-  /** Files met after the limit was reached; counting ends some way beyond it. */
+  /** The number of files found beyond the limit. Counting stops at `MAX_LEFT_OUT`. */
   leftOut: number;
-  /** For each path that led to no file, what to say. */
+  /** A message for each path that led to no file. */
   empty: string[];
 }
 
-const LONGEST_PATH = 4096;
+const MAX_PATH_CHARS = 4096;
 /** Files counted beyond the limit before the walk gives up. */
-const MOST_LEFT_OUT = 200_000;
+const MAX_LEFT_OUT = 200_000;
 
 /**
- * Follows the paths of a caller to regular files.
+ * Expands the caller's paths to regular files.
  * @throws UserError for a path that is missing or outside the allowed folders
  */
 export async function collectPaths(paths: readonly string[], options: CollectOptions): Promise<Collected> {
   const collected: Collected = { candidates: new Map(), leftOut: 0, empty: [] };
   for (const given of paths) {
-    let met = 0;
-    for await (const candidate of filesOf(given, options)) {
-      met++;
+    let found = 0;
+    for await (const candidate of expandPath(given, options)) {
+      found++;
       addCandidate(collected, candidate, options);
-      if (collected.leftOut > MOST_LEFT_OUT) return collected;
+      if (collected.leftOut > MAX_LEFT_OUT) return collected;
     }
-    if (met === 0) collected.empty.push(emptyMessage(given, options));
+    if (found === 0) collected.empty.push(emptyMessage(given, options));
   }
   return collected;
 }
@@ -90,15 +90,15 @@ function addCandidate(collected: Collected, candidate: Candidate, options: Colle
   collected.candidates.set(realPath, { ...kept, named, ...(parts && { parts }) });
 }
 
-async function* filesOf(given: string, options: CollectOptions): AsyncGenerator<Candidate> {
+async function* expandPath(given: string, options: CollectOptions): AsyncGenerator<Candidate> {
   options.signal?.throwIfAborted();
   if (given.trim() === '' || given.includes('\0')) {
     throw new UserError(
       'A path is empty or contains a NUL character. Paths must be files, folders or globs.',
     );
   }
-  if (given.length > LONGEST_PATH) {
-    throw new UserError(`A path is ${given.length} characters long; at most ${LONGEST_PATH} are allowed.`);
+  if (given.length > MAX_PATH_CHARS) {
+    throw new UserError(`A path is ${given.length} characters long; at most ${MAX_PATH_CHARS} are allowed.`);
   }
   const path = absolutePath(given, options.baseFolder);
   if (!isGlob(given) || (await exists(path))) {
@@ -120,7 +120,7 @@ async function* filesAt(
   if (mayRead?.(path) === false) throw outsideError(given, options.baseFolder);
   const outer = (await fileAbove(path)) ?? path;
   if (pattern !== undefined && !(await exists(outer))) return;
-  const realPath = await realPathOf(given, outer, options);
+  const realPath = await resolveRealPath(given, outer, options);
   if (mayRead?.(realPath) === false) throw outsideError(given, options.baseFolder);
   const stats = await stat(realPath);
   if (stats.isDirectory()) {
@@ -129,13 +129,13 @@ async function* filesAt(
     for await (const file of walk) yield { ...file, named: false };
   } else if (stats.isFile()) {
     const inner = relative(outer, path).replaceAll(sep, '/');
-    const isWhole = inner === '' && pattern === undefined;
+    const isEntireFile = inner === '' && pattern === undefined;
     yield {
       path: outer,
       realPath,
       linked: false,
       named: true,
-      ...(!isWhole && { parts: [{ given, inner, pattern }] }),
+      ...(!isEntireFile && { parts: [{ given, inner, pattern }] }),
     };
   } else problems.add('not a regular file (a FIFO, socket or device), not opened', path);
 }
@@ -164,13 +164,13 @@ function quoted(folder: string): string {
   return sep === '\\' ? folder.replaceAll('\\', '/') : folder.replace(/[\\*?[\]{}]/g, '\\$&');
 }
 
-async function realPathOf(given: string, path: string, options: CollectOptions): Promise<string> {
+async function resolveRealPath(given: string, path: string, options: CollectOptions): Promise<string> {
   try {
     return await realpath(path);
   } catch (error) {
     const code = errorCode(error);
     if (code === 'ENOENT' || code === 'ENOTDIR') throw missingPathError(given, path, mayShow(options));
-    throw new UserError(`Cannot access ${given}: ${reasonOf(error)}.`);
+    throw new UserError(`Cannot access ${given}: ${errorReason(error)}.`);
   }
 }
 
@@ -201,19 +201,19 @@ async function exists(path: string): Promise<boolean> {
   }
 }
 
-const NAMES_LOOKED_AT = 2000;
+const MAX_NAMES_READ = 2000;
 const NAMES_SHOWN = 5;
 
 /**
- * The error for a path that does not exist: it names the nearest folder that does, and what is there under a similar name.
+ * The error for a missing path. It names the nearest existing folder and similar names in it.
  * @param given as the caller wrote it
- * @param path absolute; the caller may be shown what lies around it as far as `mayRead` allows
+ * @param path absolute; its surroundings are shown only if `mayRead` allows
  */
 export function missingPathError(given: string, path: string, mayRead: (path: string) => boolean): UserError {
   return new UserError(`No such file or folder: ${given}. ${describeSurroundings(path, mayRead)}`);
 }
 
-/** What the nearest existing folder above an absolute path holds: names like the one that is missing, else its first names. */
+/** Describes the nearest existing folder above an absolute path: names like the missing one, else its first names. */
 export function describeSurroundings(path: string, mayRead: (path: string) => boolean): string {
   let wanted = path;
   let folder = dirname(path);
@@ -230,7 +230,7 @@ export function describeSurroundings(path: string, mayRead: (path: string) => bo
   return `The nearest existing folder is ${folder}; it ${shown === '' ? 'is empty' : `contains: ${shown}${more}`}.`;
 }
 
-/** The names most like the wanted one, best first: equal but for case, a part of each other, or some letters off. */
+/** The names most like the wanted one, best first: differing in case, substrings, or a few edits away. */
 function similarNames(wanted: string, names: readonly string[]): string[] {
   if (wanted === '*') return [];
   const lower = wanted.toLowerCase();
@@ -256,7 +256,7 @@ function isFolder(path: string): boolean {
 
 function namesIn(folder: string): string[] {
   try {
-    return readdirSync(folder).slice(0, NAMES_LOOKED_AT).sort();
+    return readdirSync(folder).slice(0, MAX_NAMES_READ).sort();
   } catch {
     return [];
   }

@@ -95,7 +95,7 @@ async function decompressXz(chunks: Chunks, sink: ChunkSink): Promise<void> {
   }
 }
 
-/** Cuts xz data where a stream header stands at a multiple of four bytes. */
+/** Splits xz data at stream headers, which are aligned to four bytes. */
 async function* splitXzStreams(
   chunks: Chunks,
 ): AsyncGenerator<{ bytes: Buffer; startsStream: boolean }, void> {

@@ -20,7 +20,7 @@ export interface OpenContent {
   /** The size when it was opened. */
   readonly size: number;
   readonly modifiedMs: number;
-  /** Differs for another file and after a change; absent for what is no file on disk. */
+  /** Changes when the file is replaced or modified; absent for content that is not a file on disk. */
   readonly version?: string;
   /** Fills the buffer from a position, as far as there are bytes; returns the filled part. */
   read(buffer: Buffer, position: number): Promise<Buffer>;
@@ -49,7 +49,7 @@ export function readPart(content: OpenContent, position: number, length: number)
   return content.readSync(Buffer.allocUnsafe(Math.min(length, available)), position);
 }
 
-/** A regular file. `mayRead` is asked about its real path at every open, because a path can become a link at any time. */
+/** A regular file. `mayRead` checks its real path at every open, because a path can become a link at any time. */
 export function fileContent(path: string, mayRead?: (realPath: string) => boolean): Content {
   return {
     open() {
@@ -60,7 +60,7 @@ export function fileContent(path: string, mayRead?: (realPath: string) => boolea
         throw new Error('it is not a regular file');
       }
       return {
-        ...rangeOf(fd, 0, stats.size),
+        ...fileRange(fd, 0, stats.size),
         modifiedMs: stats.mtimeMs,
         version: [stats.dev, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join(':'),
         close: () => closeSync(fd),
@@ -85,7 +85,7 @@ export function bufferContent(bytes: Buffer, modifiedMs: number): Content {
 }
 
 /** Reads `size` bytes of an open file, beginning at `start`, as if they were the whole file. */
-export function rangeOf(
+export function fileRange(
   fd: number,
   start: number,
   size: number,
@@ -115,7 +115,7 @@ function openAllowed(path: string, mayRead: (realPath: string) => boolean): numb
   throw new Error('it resolves to a path outside the allowed folders');
 }
 
-/** Only Linux can tell. */
+/** Available on Linux only. */
 function pathOfOpenFile(fd: number): string | undefined {
   try {
     return process.platform === 'linux' ? readlinkSync(`/proc/self/fd/${fd}`) : undefined;

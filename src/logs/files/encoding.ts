@@ -2,9 +2,9 @@ import { StringDecoder } from 'node:string_decoder';
 
 type Encoding = 'utf8' | 'utf16le' | 'utf16be';
 
-/** How many bytes of a file's start decide whether it is text. */
+/** The number of leading bytes that decide whether a file is text. */
 export const HEAD_BYTES = 4096;
-/** So many NULs in a row were never written as text. */
+/** A run of this many NULs is a hole in the file, not text. */
 const HOLE_BYTES = 16;
 /** At most this share of a text's bytes are control characters that no text editor writes. */
 const CONTROL_SHARE_OF_TEXT = 0.05;
@@ -12,9 +12,9 @@ const CONTROL_SHARE_OF_TEXT = 0.05;
 const NUL_SHARE_OF_UTF16 = 0.6;
 /** How many bytes at the start of a line decide whether the encoding changes there. */
 const LOOKAHEAD_BYTES = 32;
-/** The fewest that can, at the end of a file. */
+/** The minimum, at the end of a file. */
 const MIN_LOOKAHEAD_BYTES = 8;
-/** How much of a file is searched for its kind of line end. */
+/** The number of leading bytes that decide the style of line endings. */
 const LINE_END_SAMPLE_BYTES = 64 * 1024;
 
 const LF = 10;
@@ -28,10 +28,10 @@ const LINE_FEEDS: Readonly<Record<Encoding, Buffer>> = {
 };
 
 /**
- * Turns the chunks of a text, cut anywhere, into UTF-8 with line feeds. The text may be UTF-8 or UTF-16 and change
- * between them at the start of any line, as when PowerShell appends to a log. Lone carriage returns end lines only if
- * the text begins that way; otherwise they are progress updates within a line. A byte order mark at the start stays.
- * Chunks that need no change are returned as they are.
+ * Converts arbitrary chunks of text to UTF-8 with line feeds. The text may be UTF-8 or UTF-16 and switch between them
+ * at the start of any line, as when PowerShell appends to a log. Lone carriage returns end lines only if the text
+ * begins that way; otherwise they are progress updates within a line. A leading byte order mark is kept. Chunks that
+ * need no change are returned without copying.
  */
 export class Utf8Converter {
   /** Whether the output so far equals the input. */
@@ -52,12 +52,12 @@ export class Utf8Converter {
   /** Converts the next bytes, which may be overwritten once the result has been used. */
   push(chunk: Buffer): Buffer {
     const bytes = this.#held.length === 0 ? chunk : Buffer.concat([this.#held, chunk]);
-    return this.#withLineFeeds(this.#convert(bytes, false));
+    return this.#normalizeLineEnds(this.#convert(bytes, false));
   }
 
   /** Converts what was held back. */
   end(): Buffer {
-    return this.#withLineFeeds(this.#convert(this.#held, true));
+    return this.#normalizeLineEnds(this.#convert(this.#held, true));
   }
 
   #convert(bytes: Buffer, isLast: boolean): Buffer {
@@ -99,7 +99,7 @@ export class Utf8Converter {
     return Buffer.from(this.#decoder.write(encoding === 'utf16le' ? bytes : Buffer.from(bytes).swap16()));
   }
 
-  #withLineFeeds(text: Buffer): Buffer {
+  #normalizeLineEnds(text: Buffer): Buffer {
     this.#crEndsLines ??= endsLinesWithCr(text.subarray(0, LINE_END_SAMPLE_BYTES));
     if (this.#crEndsLines !== true || text.length === 0) return text;
     this.isVerbatim = false;
@@ -126,7 +126,7 @@ export function isText(head: Buffer): boolean {
   return Math.max(controls, nuls[0] + nuls[1]) <= length * CONTROL_SHARE_OF_TEXT;
 }
 
-/** By the first line, else by where the NULs stand in all of the head. */
+/** Detects the encoding from the first line, else from the positions of NULs in the entire head. */
 function encodingAtStart(head: Buffer): Encoding {
   const first = head.subarray(0, LOOKAHEAD_BYTES);
   const changed = changeAt(head, 'utf8');
@@ -139,7 +139,7 @@ function encodingAtStart(head: Buffer): Encoding {
   return controls <= few && nuls[0] > many && nuls[1] <= few ? 'utf16be' : 'utf8';
 }
 
-/** The check that lets ordinary UTF-8 through: no NUL, and no last line so short that it could be a start of UTF-16. */
+/** False for ordinary UTF-8: no NUL, and no partial last line that could be the start of UTF-16. */
 function mayHoldUtf16(bytes: Buffer, atLineStart: boolean): boolean {
   const lastLine = bytes.lastIndexOf(LF) + 1;
   const isUndecided = bytes.length - lastLine === 1 || (bytes[lastLine] ?? 0) >= 0xfe;
@@ -179,7 +179,7 @@ function isWideLine(bytes: Buffer, low: 0 | 1): boolean {
   return end < 0 || (end % 2 === low && (bytes[low === 0 ? end + 1 : end - 1] ?? 0) === 0);
 }
 
-/** Valid UTF-8 without control characters; the last character may be cut. */
+/** Valid UTF-8 without control characters; the last character may be incomplete. */
 function looksLikeUtf8(bytes: Buffer): boolean {
   return (
     bytes.length >= MIN_LOOKAHEAD_BYTES &&
@@ -200,7 +200,7 @@ function endsLinesWithCr(text: Buffer): boolean | undefined {
   return sample.split(/\r[^\r\n]/).length > sample.split('\n').length;
 }
 
-/** A control character other than tab, the line and page ends, and the escape of terminal colours. */
+/** A control character other than tab, line and page breaks, and the escape of terminal colors. */
 function isBinaryControl(byte: number): boolean {
   return byte < 9 || (byte > 13 && byte < 32 && byte !== 27);
 }

@@ -18,7 +18,7 @@ const REASONS_SHOWN = 5;
 export interface FindOptions {
   /** Folder that relative paths are resolved against. */
   baseFolder: string;
-  /** Whether a path, as given and with links resolved, may be read; absent: all that the process may read, its standard input included. */
+  /** Whether a path may be read, both as given and with links resolved. By default anything may, including stdin. */
   mayRead?: (realPath: string) => boolean;
   signal?: AbortSignal;
   /** `performance.now()` value at which the caller has to answer; unpacking stops well before it. */
@@ -30,18 +30,18 @@ export interface FindOptions {
 export interface FoundFiles {
   /** The deepest folder that all files are under. */
   root: string;
-  /** By path, the pieces of a rotated log oldest first; empty files included. */
+  /** Sorted by path, rotated files oldest first. Includes empty files. */
   files: LogFile[];
   warnings: string[];
-  /** How many files that may hold logs are not among them: unreadable, not allowed, or too many. */
+  /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
   unread: number;
 }
 
 /**
- * Finds the logs under paths: files, folders (with all below them), globs, archives and paths into them, pasted text and pipes
- * (`-`, `/dev/stdin`, `/dev/fd/N`). What is no text is passed over; settings and notes, archives that cannot be read and
- * links out of the allowed folders with a warning; a file reached in two ways is one, and so are copies of it.
- * @throws UserError where a path is missing or outside the allowed folders, or nothing at all can be read
+ * Finds the logs under paths: files, folders (recursively), globs, archives and paths into them, pasted text and pipes
+ * (`-`, `/dev/stdin`, `/dev/fd/N`). Binary files are skipped. Configuration, notes, copies, unreadable archives and
+ * links out of the allowed folders are skipped with a warning. A file reached in two ways is returned once.
+ * @throws UserError if a path is missing or outside the allowed folders, or if nothing can be read
  */
 export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
   if (paths.length === 0) throw new UserError('No paths given. Pass at least one file, folder or glob.');
@@ -58,7 +58,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const [path, name] of streams) await opener.addStream(path, name);
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
-  const texts = withoutCopies(withoutOthers(opener.texts, problems), (path) =>
+  const texts = dropCopies(dropNonLogs(opener.texts, problems), (path) =>
     problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
   );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
@@ -87,11 +87,11 @@ function streamsIn(paths: readonly string[]): Map<string, string> {
   return streams;
 }
 
-/** Leaves out the texts that are no logs, unless the caller named them. */
-function withoutOthers(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+/** Drops text files that are not logs, unless the caller named them. */
+function dropNonLogs(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
   const { nameOf } = asUnpacked(texts);
   return texts.filter((file) => {
-    const isOther = !file.named && isNoLog(file, nameOf(file));
+    const isOther = !file.named && isNonLog(file, nameOf(file));
     if (isOther)
       problems.addSkipped(
         'not a log (configuration, notes, code or metrics), skipped unless passed explicitly',
@@ -180,42 +180,42 @@ function nothingToRead(
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }
 
-/** Settings, notes, code and keys, by their ending or by the folder of a support bundle that they are in. */
-const OTHER =
+/** Configuration, notes, code and keys, by extension or by their folder in a support bundle. */
+const NON_LOG_NAME =
   /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|md|rst|html?|css|[cm]?js|ts|py|rb|go|rs|java|sh|sql|pem|crt|key|prom)$|(?:^|\/)(?:etc|proc|sys)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
 /** The text format of Prometheus. */
 const METRICS = /^# (?:HELP|TYPE) \w/;
 const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
-/** The share of its first lines that have a time in a log, which may bear any name: `etcd.service`, `mail.example.sh`. */
+/** A file is a log if this share of its first lines has a time, whatever its name: `etcd.service`, `mail.example.sh`. */
 const TIMED_SHARE = 0.25;
 
 /**
- * Whether a text that lies among logs is something else. Settings and notes name every failure that there is, and none of
- * them has happened.
+ * Whether a text file is not a log. Configuration and notes mention failures that never happened.
  * @param name its path below the folder that holds all files
  */
-export function isNoLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
+export function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
   if (/\.log$/.test(name) || isStatusReport(file)) return false;
   const head = fileHead(file);
-  if (!OTHER.test(name)) return METRICS.test(head);
+  if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
 }
 
-/** Shorter files may hold the same by chance. */
+/** Shorter files may be equal by chance. */
 const MIN_BYTES = 256;
-/** So may the beginnings of longer ones, where two nodes start within a second. */
-const MIN_BEGINNING = 2_048;
-/** Thousands of logs may begin with one banner: each is held against the nearest in size alone. */
-const MOST_COMPARED = 8;
+/** Shorter prefixes may be equal by chance, when two nodes start within a second. */
+const MIN_PREFIX_BYTES = 2_048;
+/** Thousands of logs may start with the same banner, so each is compared only with those nearest in size. */
+const MAX_COMPARED = 8;
 
 type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
 
 /**
- * Leaves out files that hold the same as another, or as its beginning: logs that were collected twice, perhaps while they
- * grew. Of equal ones that with the shortest path stays. Both ends are compared: with their times, no two logs are alike there.
+ * Drops files that equal another file or a prefix of it: logs that were collected twice, possibly while growing. Among
+ * equal files the shortest path is kept. Comparing both ends is enough, since timestamps make different logs differ
+ * there.
  */
-export function withoutCopies<File extends Sized>(
+export function dropCopies<File extends Sized>(
   files: readonly File[],
   onCopy: (path: string) => void,
 ): File[] {
@@ -225,7 +225,7 @@ export function withoutCopies<File extends Sized>(
     const beginning = filePart(file, 0, MIN_BYTES);
     if (beginning.length < MIN_BYTES) continue;
     const kept = byBeginning.get(beginning) ?? [];
-    if (kept.slice(-MOST_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
+    if (kept.slice(-MAX_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
     else kept.push(file);
     byBeginning.set(beginning, kept);
   }
@@ -236,7 +236,7 @@ export function withoutCopies<File extends Sized>(
 }
 
 function isCopy(file: Sized, other: Sized): boolean {
-  if (file.bytes !== other.bytes && file.bytes < MIN_BEGINNING) return false;
+  if (file.bytes !== other.bytes && file.bytes < MIN_PREFIX_BYTES) return false;
   const length = Math.min(END_BYTES, file.bytes);
   return [file.bytes - length, 0].every(
     (from) => filePart(file, from, length) === filePart(other, from, length),

@@ -1,7 +1,8 @@
 /**
- * Glob patterns, matched name by name in the time of a product of two short lengths: no pattern of a caller can take long,
- * and a walk sees at each folder whether anything below it can match. Shell rules: `*` and `?` match no slash and no leading
- * dot, `**` any number of folders, `[a-z]` and `[!a-z]` one character, `{a,b}` and `{1..3}` alternatives, `\` quotes.
+ * A glob, matched one path segment at a time in O(pattern length × name length). No pattern can backtrack for long, and
+ * a folder walk can prune subtrees that cannot match. Shell rules apply: `*` and `?` match neither a slash nor a
+ * leading dot, `**` matches any number of folders, `[a-z]` and `[!a-z]` one character, `{a,b}` and `{1..3}` are
+ * alternatives, and `\` escapes.
  */
 export interface GlobPattern {
   /** The folder before the first name with a wildcard. */
@@ -11,14 +12,14 @@ export interface GlobPattern {
 }
 
 interface NamePattern {
-  /** Begins with a dot that is written out: only such a pattern matches a hidden name. */
+  /** Whether it starts with a literal dot. Only such a pattern matches a hidden name. */
   dot: boolean;
   tests: ('*' | CharacterTest)[];
 }
 
 type CharacterTest = (character: string) => boolean;
 
-const MOST_ALTERNATIVES = 1000;
+const MAX_ALTERNATIVES = 1000;
 
 /** Whether a path has a wildcard or an alternative in it. */
 export function isGlob(path: string): boolean {
@@ -36,44 +37,44 @@ export function parseGlob(glob: string): GlobPattern[] {
   });
 }
 
-/** Places in `names` that are reached before the first folder is entered. */
-export function startPlaces(pattern: GlobPattern): Set<number> {
-  return withEmptyStars(pattern, new Set([0]));
+/** The initial states of the matcher. A state is an index into `names`. */
+export function startStates(pattern: GlobPattern): Set<number> {
+  return skipGlobstars(pattern, new Set([0]));
 }
 
-/** Places reached when a name is read at the given places: `names.length` among them means the name itself matches. */
-export function nextPlaces(pattern: GlobPattern, places: ReadonlySet<number>, name: string): Set<number> {
+/** The states after consuming one path segment. */
+export function nextStates(pattern: GlobPattern, states: ReadonlySet<number>, name: string): Set<number> {
   const next = new Set<number>();
-  for (const place of places) {
-    const part = pattern.names[place];
+  for (const state of states) {
+    const part = pattern.names[state];
     if (part === '**') {
-      if (!name.startsWith('.')) next.add(place);
-    } else if (part !== undefined && matchesName(part, name)) next.add(place + 1);
+      if (!name.startsWith('.')) next.add(state);
+    } else if (part !== undefined && matchesName(part, name)) next.add(state + 1);
   }
-  return withEmptyStars(pattern, next);
+  return skipGlobstars(pattern, next);
 }
 
-/** Whether the pattern is matched once these places are reached. */
-export function isMatched(pattern: GlobPattern, places: ReadonlySet<number>): boolean {
-  return places.has(pattern.names.length);
+/** Whether the states include the accepting one. */
+export function isMatched(pattern: GlobPattern, states: ReadonlySet<number>): boolean {
+  return states.has(pattern.names.length);
 }
 
 /** Whether the pattern matches a relative path with forward slashes, or a folder that the path is in. */
 export function matchesPath(pattern: GlobPattern, path: string): boolean {
-  let places = startPlaces(pattern);
+  let states = startStates(pattern);
   return path.split('/').some((name) => {
-    places = nextPlaces(pattern, places, name);
-    return isMatched(pattern, places);
+    states = nextStates(pattern, states, name);
+    return isMatched(pattern, states);
   });
 }
 
-/** `**` also stands for no folder at all. */
-function withEmptyStars(pattern: GlobPattern, places: Set<number>): Set<number> {
-  for (const place of places) if (pattern.names[place] === '**') places.add(place + 1);
-  return places;
+/** Adds the states in which `**` matches no folder. */
+function skipGlobstars(pattern: GlobPattern, states: Set<number>): Set<number> {
+  for (const state of states) if (pattern.names[state] === '**') states.add(state + 1);
+  return states;
 }
 
-/** The classic match with one point of return: a later `*` makes earlier ones final. */
+/** Wildcard matching that backtracks only to the most recent `*`. */
 function matchesName(pattern: NamePattern, name: string): boolean {
   if (name.startsWith('.') && !pattern.dot) return false;
   const { tests } = pattern;
@@ -134,7 +135,7 @@ function parseClass(text: string): CharacterTest {
 function expandBraces(pattern: string): string[] {
   const done: string[] = [];
   const open = [pattern];
-  while (open.length > 0 && done.length + open.length <= MOST_ALTERNATIVES) {
+  while (open.length > 0 && done.length + open.length <= MAX_ALTERNATIVES) {
     const next = open.shift() ?? '';
     const brace = firstBrace(next);
     if (brace === undefined) done.push(next);
@@ -143,7 +144,7 @@ function expandBraces(pattern: string): string[] {
         ...brace.options.map((option) => next.slice(0, brace.start) + option + next.slice(brace.end)),
       );
   }
-  return [...done, ...open].slice(0, MOST_ALTERNATIVES);
+  return [...done, ...open].slice(0, MAX_ALTERNATIVES);
 }
 
 interface Brace {
@@ -173,22 +174,22 @@ function braceAt(pattern: string, start: number): Brace | undefined {
     else if (character === ',' && depth === 1) commas.push(i);
     else if (character === '}' && --depth === 0) {
       const inner = pattern.slice(start + 1, i);
-      const options = commas.length > 0 ? cutAt(pattern, start, commas, i) : numbersIn(inner);
+      const options = commas.length > 0 ? splitAt(pattern, start, commas, i) : numbersIn(inner);
       return options === undefined ? undefined : { start, end: i + 1, options };
     }
   }
   return undefined;
 }
 
-function cutAt(text: string, start: number, commas: number[], end: number): string[] {
-  const cuts = [start, ...commas, end];
-  return cuts.slice(1).map((cut, index) => text.slice((cuts[index] ?? 0) + 1, cut));
+function splitAt(text: string, start: number, commas: number[], end: number): string[] {
+  const bounds = [start, ...commas, end];
+  return bounds.slice(1).map((bound, index) => text.slice((bounds[index] ?? 0) + 1, bound));
 }
 
 function numbersIn(text: string): string[] | undefined {
   const range = /^(\d{1,6})\.\.(\d{1,6})$/.exec(text);
   if (range === null) return undefined;
   const [from, to] = [Number(range[1]), Number(range[2])];
-  const count = Math.min(Math.abs(to - from) + 1, MOST_ALTERNATIVES);
+  const count = Math.min(Math.abs(to - from) + 1, MAX_ALTERNATIVES);
   return Array.from({ length: count }, (_, index) => String(from < to ? from + index : from - index));
 }

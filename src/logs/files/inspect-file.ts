@@ -2,25 +2,25 @@ import { decompressHead, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';
 import { HEAD_BYTES, isText } from './encoding.ts';
 
-/** What a file is, as far as its first bytes tell. */
+/** The type of a file, detected from its first bytes. */
 export interface Inspection {
   bytes: number;
   modifiedMs: number;
-  /** Changes with the file; absent for what is no file on disk. */
+  /** Changes with the file; absent for content that is not a file on disk. */
   version: string | undefined;
-  /** Set where it must be unpacked to be read: `stream` is a tar archive, or compressed data that is not plain gzip or zstd text. */
+  /** Set if it must be unpacked. `stream` is a tar archive, or compressed data other than gzip or zstd text. */
   packed?: 'zip' | 'stream';
   /** Why it is not read, worded to follow its name; undefined for text and archives. */
   refused?: string;
-  /** Whether a person would want to know that it was passed over: yes for an archive of logs, no for a picture. */
-  worthSaying?: boolean;
+  /** Whether skipping it deserves a warning: yes for an archive of logs, no for an image. */
+  shouldWarn?: boolean;
 }
 
-type Judgement = Pick<Inspection, 'packed' | 'refused' | 'worthSaying'>;
+type Classification = Pick<Inspection, 'packed' | 'refused' | 'shouldWarn'>;
 
 /** A zstd block holds at most 128 KiB. */
 const ZSTD_HEAD_BYTES = 132 * 1024;
-const BINARY: Judgement = { refused: 'binary, not text' };
+const BINARY: Classification = { refused: 'binary, not text' };
 /** Zip files that hold a program or a document, not logs. */
 const ZIPPED_PROGRAM = /\.(?:[jwea]ar|whl|egg|apk|nupkg|vsix|docx|pptx|odt|odp)$/i;
 const SPREADSHEET = /\.(?:xlsx|xlsm|ods)$/i;
@@ -48,7 +48,7 @@ export function inspectFile(file: Located): Inspection {
   const content = openContent(file);
   try {
     const { size: bytes, modifiedMs, version } = content;
-    return { bytes, modifiedMs, version, ...judgeContent(content, file.path) };
+    return { bytes, modifiedMs, version, ...classifyContent(content, file.path) };
   } finally {
     content.close();
   }
@@ -68,22 +68,22 @@ export function isTar(head: Buffer): boolean {
   return /^ustar(?:\0| {2}\0)/.test(head.toString('latin1', 257, 265));
 }
 
-function judgeContent(content: OpenContent, path: string): Judgement {
+function classifyContent(content: OpenContent, path: string): Classification {
   const { head, isCompressed } = readHead(content, HEAD_BYTES);
   const start = head.toString('latin1', 0, 8);
-  if (start.startsWith('PK\x03\x04')) return isCompressed ? { packed: 'stream' } : judgeZip(path);
+  if (start.startsWith('PK\x03\x04')) return isCompressed ? { packed: 'stream' } : classifyZip(path);
   if (isTar(head) || detectCompression(head) !== undefined) return { packed: 'stream' };
   const unsupported = UNSUPPORTED.find(({ magic }) => start.startsWith(magic));
-  if (unsupported !== undefined) return { refused: unsupported.advice, worthSaying: true };
+  if (unsupported !== undefined) return { refused: unsupported.advice, shouldWarn: true };
   if (isCompressed || !isHole(head)) return isText(head) ? {} : BINARY;
-  // A file that begins with a hole shows at its end what it is.
+  // A file that starts with a hole is classified by its end.
   const tail = readPart(content, Math.max(0, content.size - HEAD_BYTES), HEAD_BYTES);
   return content.size > 0 && (isHole(tail) || !isText(tail)) ? BINARY : {};
 }
 
-function judgeZip(path: string): Judgement {
+function classifyZip(path: string): Classification {
   if (SPREADSHEET.test(path))
-    return { refused: 'spreadsheets are not supported: save the sheet as CSV first', worthSaying: true };
+    return { refused: 'spreadsheets are not supported: save the sheet as CSV first', shouldWarn: true };
   return ZIPPED_PROGRAM.test(path) ? BINARY : { packed: 'zip' };
 }
 

@@ -6,17 +6,17 @@ import { type ArchivePart, type Candidate, isInPart } from './collect-paths.ts';
 import { type Content, fileContent } from './content.ts';
 import { type Inspection, inspectFile } from './inspect-file.ts';
 import type { GroupedWarnings } from './problems.ts';
-import { reasonOf } from './problems.ts';
+import { errorReason } from './problems.ts';
 import { Spool } from './spool.ts';
 import { isPasted, PASTED_NAME, pastedContent, pipeName, readPipe } from './streams.ts';
 
-/** A text that a path led to: a file, an archive member, the data of a pipe or pasted text. */
+/** Text found under a path: a file, an archive member, the data of a pipe or pasted text. */
 export interface TextFile {
   path: string;
   content: Content;
   bytes: number;
   modifiedMs: number;
-  /** The caller named it, rather than a folder, glob or archive that it is in. */
+  /** Whether the caller named it, rather than a folder, glob or archive that contains it. */
   named: boolean;
   /** The path of the file, pipe or paste that it came from. */
   origin: string;
@@ -34,8 +34,8 @@ export interface InputOptions {
 
 type Input = Omit<TextFile, 'bytes' | 'modifiedMs'>;
 
-/** Files looked at before other requests get their turn. */
-const INSPECTED_AT_ONCE = 64;
+/** The number of files inspected before yielding to the event loop. */
+const INSPECTION_BATCH = 64;
 const MEMBERS_SHOWN = 5;
 
 /** The name in answers of a path that stands for a pipe or pasted text; undefined for a path on disk. */
@@ -72,35 +72,35 @@ export class InputOpener {
 
   async #add(input: Input, parts?: readonly ArchivePart[]): Promise<void> {
     const { signal, problems } = this.#options;
-    if (this.#inspected++ % INSPECTED_AT_ONCE === 0) await setImmediate();
+    if (this.#inspected++ % INSPECTION_BATCH === 0) await setImmediate();
     signal?.throwIfAborted();
     let inspection: Inspection;
     try {
       inspection = inspectFile(input);
     } catch (error) {
-      problems.add(`not read, ${reasonOf(error)}`, input.path);
+      problems.add(`not read, ${errorReason(error)}`, input.path);
       return;
     }
-    const { bytes, modifiedMs, packed, refused, worthSaying } = inspection;
+    const { bytes, modifiedMs, packed, refused, shouldWarn } = inspection;
     if (packed !== undefined) await this.#addArchive(input, inspection, parts);
     else if (parts?.[0] !== undefined)
       throw new UserError(
         `No such file or folder: ${parts[0].given}. ${input.path} is a file, not an archive.`,
       );
     else if (refused === undefined) this.texts.push({ ...input, bytes, modifiedMs });
-    else if (input.named || worthSaying) problems.add(refused, input.path);
+    else if (input.named || shouldWarn) problems.add(refused, input.path);
   }
 
   async #addArchive(archive: Input, inspection: Inspection, parts?: readonly ArchivePart[]): Promise<void> {
     const { signal, deadlineMs, problems } = this.#options;
-    // The archive libraries are loaded only when an archive is met.
+    // The archive libraries are loaded on demand.
     const { unpack } = await import('./archives/unpack.ts');
     let unpacked: Unpacked;
     try {
       unpacked = await unpack(archive, inspection, { spool: this.#spool, signal, deadlineMs });
     } catch (error) {
       signal?.throwIfAborted();
-      problems.add(`not read, ${reasonOf(error)}`, archive.path);
+      problems.add(`not read, ${errorReason(error)}`, archive.path);
       return;
     }
     const pathOf = (name: string): string => (name === '' ? archive.path : join(archive.path, name));

@@ -3,8 +3,8 @@ export function errorCode(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
 }
 
-/** Why something failed, in words that hold no path, so that equal reasons are equal. */
-export function reasonOf(error: unknown): string {
+/** The reason for a failure. Known system errors are worded without the path, so that they can be grouped. */
+export function errorReason(error: unknown): string {
   switch (errorCode(error)) {
     case 'EACCES':
     case 'EPERM':
@@ -29,7 +29,7 @@ export function reasonOf(error: unknown): string {
 
 const PATHS_SHOWN = 3;
 
-/** Warnings gathered by what is wrong, so that a thousand files with one problem give one line. */
+/** Groups warnings by problem, so that a thousand files with the same problem produce one line. */
 export class GroupedWarnings {
   readonly #groups = new Map<string, { count: number; paths: string[] }>();
 
@@ -42,14 +42,14 @@ export class GroupedWarnings {
     this.addSkipped(problem, path);
   }
 
-  /** Notes that a path was left out because nothing would be learnt from it. */
+  /** Notes that a path was skipped because it holds nothing useful. */
   addSkipped(problem: string, path: string): void {
     const group = this.#groups.get(problem);
     if (group === undefined) this.#groups.set(problem, { count: 1, paths: [path] });
     else if (++group.count <= PATHS_SHOWN) group.paths.push(path);
   }
 
-  /** One line a problem, `a.log, b.log, c.log and 17 more: problem`, the paths as `nameOf` gives them. */
+  /** One line per problem: `a.log, b.log, c.log and 17 more: problem`. `nameOf` formats the paths. */
   lines(nameOf: (path: string) => string): string[] {
     return Array.from(this.#groups, ([problem, { count, paths }]) => {
       const more = count > paths.length ? ` and ${count - paths.length} more` : '';

@@ -1,11 +1,11 @@
 import { type ChunkSink, type Compression, decompress, detectCompression } from './compression.ts';
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';
 import { Utf8Converter } from './encoding.ts';
-import { reasonOf } from './problems.ts';
+import { errorReason } from './problems.ts';
 
-/** Measured: larger is no faster, a quarter of it costs a fifth more. */
+/** Measured: larger chunks are no faster, and chunks a quarter of this size are 20% slower. */
 const CHUNK_BYTES = 1024 * 1024;
-/** Decoders that run on the main thread take small chunks, so that other requests get their turn. */
+/** Decoders that run on the main thread get small chunks, so that they do not block the event loop. */
 const COMPRESSED_CHUNK_BYTES: Readonly<Record<Compression, number>> = {
   gzip: CHUNK_BYTES,
   zstd: 16 * 1024,
@@ -26,9 +26,10 @@ export interface ReadBytesOptions {
 type ByteSink = (chunk: Buffer, isCompressed: boolean) => boolean;
 
 /**
- * Reads a file up to the size it had at the start and hands on its bytes, decompressed where its first bytes are those
- * of gzip, zstd, bzip2 or xz. Memory is bounded whatever the size.
- * @returns what went wrong, worded to follow the file's name, or undefined: corrupt or truncated data, a file that shrank or cannot be opened
+ * Streams a file in bounded memory, up to the size it had when opened. Data that starts like gzip, zstd, bzip2 or xz is
+ * decompressed.
+ * @returns a problem, worded to follow the file name: corrupt or truncated data, or a file that shrank or cannot be
+ * opened
  * @throws the reason of the signal when aborted, and what the sink throws
  */
 export async function readBytes(
@@ -57,10 +58,10 @@ export async function readBytes(
     else await readCompressed(content, compression, guarded, options);
   } catch (error) {
     options.signal?.throwIfAborted();
-    if (content === undefined) problem = `could not be read: ${reasonOf(error)}`;
-    else if (compression === undefined) problem = `could not be read completely: ${reasonOf(error)}`;
+    if (content === undefined) problem = `could not be read: ${errorReason(error)}`;
+    else if (compression === undefined) problem = `could not be read completely: ${errorReason(error)}`;
     else
-      problem = `is truncated or corrupt (${compression}: ${reasonOf(error)}); the part that could be decompressed was read`;
+      problem = `is truncated or corrupt (${compression}: ${errorReason(error)}); the part that could be decompressed was read`;
   } finally {
     content?.close();
   }
@@ -69,8 +70,8 @@ export async function readBytes(
 }
 
 /**
- * Reads as `readBytes` does, but hands on UTF-8 with line feeds whatever the file's encoding and line ends. The sink's
- * second argument says whether positions in the text so far are positions in the file.
+ * Like `readBytes`, but converts any encoding and line ending to UTF-8 with line feeds. The sink's second argument is
+ * true while positions in the text equal positions in the file.
  */
 export async function readText(
   file: Located,
@@ -80,7 +81,7 @@ export async function readText(
   const converter = new Utf8Converter((options.offset ?? 0) > 0);
   let isPlain = true;
   let wanted = true;
-  const give = (text: Buffer): boolean => {
+  const emit = (text: Buffer): boolean => {
     wanted = text.length === 0 || sink(text, isPlain && converter.isVerbatim);
     return wanted;
   };
@@ -88,11 +89,11 @@ export async function readText(
     file,
     (chunk, isCompressed) => {
       isPlain = !isCompressed;
-      return give(converter.push(chunk));
+      return emit(converter.push(chunk));
     },
     options,
   );
-  if (wanted) give(converter.end());
+  if (wanted) emit(converter.end());
   return problem;
 }
 
@@ -134,7 +135,7 @@ async function readCompressed(
   try {
     await decompress(compression, source, sink);
   } finally {
-    // Waits for a read that is still under way: the file is closed next.
+    // Wait for any pending read, because the file is closed next.
     await source.return();
   }
 }

@@ -1,31 +1,31 @@
 import type { LogFile } from '../event.ts';
 import {
-  type LineNote,
   type LineOffset,
   type LineReceiver,
   LineSplitter,
+  type LineTally,
   type RawLineHandler,
 } from './line-splitter.ts';
 import { readText } from './read-bytes.ts';
 
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
-/** One line of JSON may hold a batch of records, or the whole answer of a log store. */
+/** One line of JSON may hold a batch of records, or the entire response of a log store. */
 const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
 
 export interface ReadLinesOptions {
-  /** Longer lines are cut, and the report says so; default 64 KiB, and 64 MiB for lines of JSON. */
+  /** Longer lines are truncated with a warning; default 64 KiB, and 64 MiB for lines of JSON. */
   maxLineBytes?: number;
   signal?: AbortSignal;
   /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
   onBytes?: (bytes: number) => void;
   /** Begin in the middle, at one of the `offsets` of an earlier report. */
   from?: { offset: number; line: number };
-  /** Is asked first, and spares decoding what it takes. */
-  taker?: RawLineHandler;
+  /** Sees each line first. Lines that it takes are not decoded. */
+  rawHandler?: RawLineHandler;
 }
 
 export interface LinesReport {
-  /** Lines handed on. */
+  /** The number of lines delivered. */
   lines: number;
   /** Bytes read, decompressed and as UTF-8. */
   bytes: number;
@@ -35,16 +35,20 @@ export interface LinesReport {
   isIncomplete: boolean;
   /** Each names the file. */
   warnings: string[];
-  /** Starts of some lines, in order, for `from`: about every 4096th, fewer in large files; none for text that is compressed, UTF-16 or has CR line ends. */
+  /**
+   * Seek points for `from`, in order: about every 4096th line, fewer in large files. Empty for text that is compressed,
+   * is UTF-16 or has CR line endings.
+   */
   offsets: LineOffset[];
 }
 
 /**
- * Reads a log line by line in bounded memory: UTF-8 (invalid bytes kept readable), UTF-16 by mark or pattern, compressed
- * data by its first bytes. Line ends, a byte order mark and holes (with the torn record before one) are dropped, stray NULs stay; a last line without an end counts.
- * Each text is a string of its own, so that holding on to a line holds that line alone.
- * A broken archive, a file that shrinks or cannot be opened gives what was readable and a warning.
- * @param onLine takes the text and its number in the file, from 1; `false` stops reading
+ * Reads a log line by line in bounded memory. It handles UTF-8 (invalid bytes stay readable), UTF-16 (by byte order
+ * mark or pattern) and compression. Line endings, a byte order mark, holes and the torn record before a hole are
+ * dropped; stray NULs stay. An unterminated last line counts. Each line is a separate string, so keeping one does not
+ * retain its chunk. A corrupt archive, or a file that shrinks or cannot be opened, yields what was readable and a
+ * warning.
+ * @param onLine receives the text and its line number, from 1; `false` stops reading
  * @throws the reason of the signal when aborted, and what `onLine` throws
  */
 export async function readLines(
@@ -59,7 +63,7 @@ export async function readLines(
     ...start,
     maxLineBytes,
     maxJsonLineBytes,
-    taker: options.taker,
+    rawHandler: options.rawHandler,
   });
   let bytes = 0;
   let seekable = true;
@@ -78,14 +82,14 @@ export async function readLines(
   return {
     lines: splitter.lines,
     bytes,
-    isIncomplete: problem !== undefined || splitter.cutJsonLines.count > 0,
+    isIncomplete: problem !== undefined || splitter.truncatedJsonLines.count > 0,
     endsMidLine: problem === undefined && splitter.endsMidLine,
-    warnings: warningsOf(file.name, splitter, problem, maxLineBytes, maxJsonLineBytes),
+    warnings: lineWarnings(file.name, splitter, problem, maxLineBytes, maxJsonLineBytes),
     offsets: seekable ? splitter.offsets : [],
   };
 }
 
-function warningsOf(
+function lineWarnings(
   name: string,
   splitter: LineSplitter,
   problem: string | undefined,
@@ -94,16 +98,16 @@ function warningsOf(
 ): string[] {
   const warnings: string[] = [];
   if (problem !== undefined) warnings.push(`${name} ${problem}`);
-  const { cutLines, cutJsonLines, badLines, holedLines } = splitter;
-  if (cutLines.count > 0)
-    warnings.push(`${name}: ${countLines(cutLines)} truncated at ${maxLineBytes} bytes`);
-  if (cutJsonLines.count > 0)
+  const { truncatedLines, truncatedJsonLines, invalidLines, holedLines } = splitter;
+  if (truncatedLines.count > 0)
+    warnings.push(`${name}: ${countLines(truncatedLines)} truncated at ${maxLineBytes} bytes`);
+  if (truncatedJsonLines.count > 0)
     warnings.push(
-      `${name}: ${countLines(cutJsonLines)} truncated at ${maxJsonLineBytes} bytes; the affected JSON records are lost`,
+      `${name}: ${countLines(truncatedJsonLines)} truncated at ${maxJsonLineBytes} bytes; the affected JSON records are lost`,
     );
-  if (badLines.count > 0) {
+  if (invalidLines.count > 0) {
     warnings.push(
-      `${name}: ${countLines(badLines)} not valid UTF-8; the text shown may differ from what was written`,
+      `${name}: ${countLines(invalidLines)} not valid UTF-8; the text shown may differ from what was written`,
     );
   }
   if (holedLines.count > 0) {
@@ -114,7 +118,7 @@ function warningsOf(
   return warnings;
 }
 
-function countLines(lines: LineNote): string {
+function countLines(lines: LineTally): string {
   const { count, first } = lines;
   return count === 1 ? `line ${first} is` : `${count} lines (first: line ${first}) are`;
 }

@@ -2,8 +2,8 @@ import { randomUUID } from 'node:crypto';
 import { close, ftruncateSync, openSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { type Content, rangeOf } from './content.ts';
-import { reasonOf } from './problems.ts';
+import { type Content, fileRange } from './content.ts';
+import { errorReason } from './problems.ts';
 
 /** The spool cannot take more: a limit was reached or the disk is full. The message follows the input's name. */
 export class SpoolError extends Error {}
@@ -23,8 +23,8 @@ export function configuredLimitBytes(): number | undefined {
 
 /**
  * Temporary storage for input that can be read only once or only slowly: pipes and unpacked archives. It is one file
- * that loses its name as soon as it is created, so no other user can open it and nothing is left after a crash. Its
- * space is freed when the last `Content` in it has been garbage collected.
+ * that is unlinked as soon as it is created, so no other user can open it and nothing is left after a crash. Its space
+ * is freed when the last `Content` in it has been garbage collected.
  */
 export class Spool {
   /** Bytes written so far. */
@@ -49,7 +49,7 @@ export class Spool {
         done += writeSync(fd, chunk, done, chunk.length - done, this.size + done);
     } catch (error) {
       throw new SpoolError(
-        `the temporary folder ${tmpdir()} cannot store the data (${reasonOf(error)}). Free some space or set TMPDIR to another folder`,
+        `the temporary folder ${tmpdir()} cannot store the data (${errorReason(error)}). Free some space or set TMPDIR to another folder`,
       );
     }
     this.size += chunk.length;
@@ -65,7 +65,7 @@ export class Spool {
   contentFrom(start: number, modifiedMs: number): Content {
     const size = this.size - start;
     // Both closures refer to the spool, which keeps its file open while anything can still read it.
-    return { open: () => ({ ...rangeOf(this.#file(), start, size), modifiedMs, close: () => void this }) };
+    return { open: () => ({ ...fileRange(this.#file(), start, size), modifiedMs, close: () => void this }) };
   }
 
   #file(): number {

@@ -2,7 +2,7 @@ import { createHash } from 'node:crypto';
 import { createReadStream, fstatSync } from 'node:fs';
 import { UserError } from '../user-error.ts';
 import { bufferContent, type Content } from './content.ts';
-import { reasonOf } from './problems.ts';
+import { errorReason } from './problems.ts';
 import { type Spool, SpoolError } from './spool.ts';
 
 /** The file name under which pasted text appears in answers. */
@@ -10,7 +10,7 @@ export const PASTED_NAME = 'pasted';
 const PASTED_PATH = /^pasted:[0-9a-f]{12}$/;
 const MAX_KEPT = 16;
 
-/** In memory only, the latest last. An analysis holds on to its own text for longer. */
+/** In memory only, the most recent last. An analysis keeps its own reference beyond eviction. */
 const kept = new Map<string, Content>();
 
 /**
@@ -44,7 +44,7 @@ export function pastedContent(path: string): Content {
 const DESCRIPTOR_PATH = /^\/(?:dev|proc\/self)\/fd\/(\d{1,6})$/;
 
 /** The file descriptor that a path stands for: `-` and `/dev/stdin` are 0. Undefined for other paths. */
-function descriptorOf(path: string): number | undefined {
+function parseDescriptor(path: string): number | undefined {
   if (path === '-' || path === '/dev/stdin') return 0;
   const digits = DESCRIPTOR_PATH.exec(path)?.[1];
   return digits === undefined ? undefined : Number(digits);
@@ -52,7 +52,7 @@ function descriptorOf(path: string): number | undefined {
 
 /** The file name under which a pipe's data appears in answers; undefined for a path that names no pipe. */
 export function pipeName(path: string): string | undefined {
-  const descriptor = descriptorOf(path);
+  const descriptor = parseDescriptor(path);
   if (descriptor === undefined) return undefined;
   return descriptor === 0 ? 'stdin' : `pipe${descriptor}`;
 }
@@ -62,7 +62,7 @@ export function pipeName(path: string): string | undefined {
  * @throws UserError where it is not open, or too large
  */
 export async function readPipe(path: string, spool: Spool): Promise<Content> {
-  const descriptor = descriptorOf(path) ?? 0;
+  const descriptor = parseDescriptor(path) ?? 0;
   const start = spool.size;
   try {
     const stats = fstatSync(descriptor);
@@ -70,7 +70,7 @@ export async function readPipe(path: string, spool: Spool): Promise<Content> {
     if (!stream.readableEnded) for await (const chunk of stream) spool.append(chunk);
     return spool.contentFrom(start, stats.isFile() ? stats.mtimeMs : Date.now());
   } catch (error) {
-    const why = error instanceof SpoolError ? error.message : reasonOf(error);
+    const why = error instanceof SpoolError ? error.message : errorReason(error);
     throw new UserError(`Cannot read ${descriptor === 0 ? 'standard input' : path}: ${why}.`);
   }
 }

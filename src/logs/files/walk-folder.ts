@@ -1,30 +1,30 @@
 import type { Dirent } from 'node:fs';
 import { opendir, realpath, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { type GlobPattern, isMatched, nextPlaces, startPlaces } from './glob-pattern.ts';
-import { reasonOf } from './problems.ts';
+import { type GlobPattern, isMatched, nextStates, startStates } from './glob-pattern.ts';
+import { errorReason } from './problems.ts';
 
-const FOLDERS_PASSED_OVER = new Set(['.git', '.hg', '.svn', 'node_modules', '__MACOSX']);
+const IGNORED_FOLDERS = new Set(['.git', '.hg', '.svn', 'node_modules', '__MACOSX']);
 
 /** Whether a folder of this name holds no logs: version control, packages, Finder's metadata in zip files. */
-export function isPassedOver(name: string): boolean {
-  return FOLDERS_PASSED_OVER.has(name);
+export function isIgnoredFolder(name: string): boolean {
+  return IGNORED_FOLDERS.has(name);
 }
 
-/** A regular file met on the way. */
+/** A regular file found by the walk. */
 export interface WalkedFile {
   path: string;
   realPath: string;
-  /** Reached by way of a symbolic link below the folder where the walk began. */
+  /** Whether it was reached through a symbolic link below the starting folder. */
   linked: boolean;
 }
 
 export interface WalkOptions {
-  /** Only what the pattern matches; a folder that it matches is read whole. */
+  /** Selects files. A folder that it matches is read in full. */
   pattern?: GlobPattern;
   mayRead?: ((realPath: string) => boolean) | undefined;
   signal?: AbortSignal | undefined;
-  /** Told of what could not be followed: the problem, and whose it is. */
+  /** Called for each entry that cannot be followed. */
   onProblem: (problem: string, path: string) => void;
 }
 
@@ -32,15 +32,14 @@ interface Entry extends WalkedFile {
   kind: 'file' | 'folder';
 }
 
-interface Stop extends WalkedFile {
-  /** Places reached in the pattern; undefined where all below is wanted. */
-  places: ReadonlySet<number> | undefined;
+interface PendingFolder extends WalkedFile {
+  /** The states of the glob matcher; undefined if everything below is selected. */
+  states: ReadonlySet<number> | undefined;
 }
 
 /**
- * Yields the regular files under a folder one by one, in no order, without holding a list of them. Symbolic links are followed
- * where they stay in what may be read, each folder is entered once; sockets, FIFOs, devices and the folders of
- * version control and packages are passed over.
+ * Streams the regular files under a folder in no particular order. Symbolic links are followed if their target may be
+ * read, and each folder is entered once. Sockets, FIFOs, devices, and version control and package folders are skipped.
  */
 export async function* walkFolder(
   path: string,
@@ -49,40 +48,44 @@ export async function* walkFolder(
 ): AsyncGenerator<WalkedFile> {
   const { pattern } = options;
   const entered = new Set<string>();
-  const open: Stop[] = [{ path, realPath, linked: false, places: pattern && startPlaces(pattern) }];
-  for (let stop = open.pop(); stop !== undefined; stop = open.pop()) {
-    // A folder may be met again by a link, at another place of the pattern; there are finitely many of both.
-    const visit = `${[...(stop.places ?? [])].join(' ')} ${stop.realPath}`;
+  const open: PendingFolder[] = [{ path, realPath, linked: false, states: pattern && startStates(pattern) }];
+  for (let folder = open.pop(); folder !== undefined; folder = open.pop()) {
+    // A link may lead to a folder again in another matcher state. Both are finite, so the walk ends.
+    const visit = `${[...(folder.states ?? [])].join(' ')} ${folder.realPath}`;
     if (entered.has(visit)) continue;
     entered.add(visit);
-    for await (const entry of entriesOf(stop, options)) {
+    for await (const entry of listFolder(folder, options)) {
       options.signal?.throwIfAborted();
-      const places = stop.places && pattern && nextPlaces(pattern, stop.places, entry.name);
-      if (places?.size === 0) continue;
-      const matched = places === undefined || pattern === undefined || isMatched(pattern, places);
-      const found = await resolveEntry(entry, stop, options);
+      const states = folder.states && pattern && nextStates(pattern, folder.states, entry.name);
+      if (states?.size === 0) continue;
+      const matched = states === undefined || pattern === undefined || isMatched(pattern, states);
+      const found = await resolveEntry(entry, folder, options);
       if (found?.kind === 'file' && matched) yield found;
-      else if (found?.kind === 'folder') open.push({ ...found, places: matched ? undefined : places });
+      else if (found?.kind === 'folder') open.push({ ...found, states: matched ? undefined : states });
     }
   }
 }
 
-async function* entriesOf(stop: Stop, options: WalkOptions): AsyncGenerator<Dirent> {
+async function* listFolder(folder: PendingFolder, options: WalkOptions): AsyncGenerator<Dirent> {
   try {
-    yield* await opendir(stop.path, { bufferSize: 1024 });
+    yield* await opendir(folder.path, { bufferSize: 1024 });
   } catch (error) {
     options.signal?.throwIfAborted();
-    options.onProblem(`folder not read, ${reasonOf(error)}`, stop.path);
+    options.onProblem(`folder not read, ${errorReason(error)}`, folder.path);
   }
 }
 
-async function resolveEntry(entry: Dirent, stop: Stop, options: WalkOptions): Promise<Entry | undefined> {
-  const path = join(stop.path, entry.name);
+async function resolveEntry(
+  entry: Dirent,
+  folder: PendingFolder,
+  options: WalkOptions,
+): Promise<Entry | undefined> {
+  const path = join(folder.path, entry.name);
   if (entry.isSymbolicLink()) return resolveLink(path, options);
-  const { linked } = stop;
-  const realPath = join(stop.realPath, entry.name);
+  const { linked } = folder;
+  const realPath = join(folder.realPath, entry.name);
   if (entry.isFile()) return { kind: 'file', path, realPath, linked };
-  if (entry.isDirectory() && !isPassedOver(entry.name)) {
+  if (entry.isDirectory() && !isIgnoredFolder(entry.name)) {
     return { kind: 'folder', path, realPath, linked };
   }
   return undefined;

@@ -150,7 +150,7 @@ async function portableDecoder(sink: Sink, hasChecksum: boolean): Promise<FrameD
   };
 }
 
-/** Hands out exact numbers of bytes from chunks of any size. */
+/** Reads exact numbers of bytes from chunks of any size. */
 class ByteQueue {
   readonly #chunks: AsyncIterator<Buffer>;
   #held: Buffer = Buffer.alloc(0);

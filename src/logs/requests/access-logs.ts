@@ -1,15 +1,17 @@
 import { CLIENT_LAYOUTS, FRAMEWORK_LAYOUTS } from './application-logs.ts';
 import {
   type Failure,
-  failureOfFlags,
-  failureOfStatus,
-  firstServerOf,
+  failureFromFlags,
+  failureFromStatus,
+  firstServer,
   type Layout,
 } from './served-request.ts';
 
-/** The end of a quoted request line, and the status behind it. */
+/** The end of a quoted request line, and the status after it. */
 const STATUS = / HTTP\/\d(?:\.\d)?" (\d{3}|0)(?: |$)/;
-/** Behind the status: flags, what Istio adds, bytes in and out, durations, three headers, authority, server, Istio's cluster. */
+/**
+ * After the status: flags, Istio's additions, bytes in and out, durations, three headers, authority, server, cluster.
+ */
 const ENVOY =
   /^([A-Z][A-Za-z,]{1,40}|-)(?: [^\s"]{1,300}){0,2}?(?: "[^"]{0,400}"){0,2} \d{1,12} \d{1,12} (\d{1,9}) [\d-]{1,9}(?: "[^"]{0,400}"){3} "([^"]{0,260})" "([^"]{0,260})"(?: ((?:in|out)bound\|\S{1,300}))?/;
 
@@ -21,17 +23,17 @@ const envoy: Layout = (text) => {
   return {
     status: Number(head[1]),
     service: cluster ?? (authority === '-' ? undefined : authority),
-    upstream: firstServerOf(upstream),
-    failure: failureOfFlags(flags, Number(took)),
+    upstream: firstServer(upstream),
+    failure: failureFromFlags(flags, Number(took)),
     durationMs: Number(took),
     isLoggedAtEnd: false,
   };
 };
 
-/** `backend/server`, five timers, status, bytes, two cookies, the state at the end, and among the counts the retries. */
+/** `backend/server`, five timers, status, bytes, two cookies and the termination state. */
 const HAPROXY =
   /\] \S{1,100} ([^\s/]{1,100})\/(\S{1,100}) (?:-?\d{1,9}\/){4}\+?(\d{1,9}) (-1|\d{3}) \+?\d{1,12} \S{1,100} \S{1,100} (\S\S)\S\S /;
-/** A plus before the retries: the time was spent in waiting for another server than the one that is named. */
+/** A plus before the retry count: the time was spent waiting for a server other than the one that is named. */
 const REDISPATCHED = /\/\+\d{1,3} \d{1,9}\/\d/;
 /** HAProxy's manual, "Session state at disconnection". */
 const HAPROXY_FAILURES: Readonly<Record<string, Failure>> = {
@@ -63,24 +65,24 @@ const AWS =
 const TARGET_GROUP = /:targetgroup\/([\w-]{1,32})\//;
 
 const aws: Layout = (text) => {
-  const [, target, took, status, ofTarget] = AWS.exec(beforeRequest(text)) ?? [];
+  const [, target, took, status, targetStatus] = AWS.exec(beforeRequest(text)) ?? [];
   if (target === undefined) return undefined;
   return {
     status: Number(status),
     service: TARGET_GROUP.exec(text)?.[1],
-    upstream: firstServerOf(target),
-    failure: ofTarget === status ? undefined : failureOfStatus(Number(status), target === '-'),
+    upstream: firstServer(target),
+    failure: targetStatus === status ? undefined : failureFromStatus(Number(status), target === '-'),
     durationMs: Number(took) < 0 ? undefined : Number(took) * 1_000,
     isLoggedAtEnd: true,
   };
 };
 
-/** Bytes, referrer and agent: what the combined format has behind the status. A client writes two of them. */
+/** Bytes, referrer and user agent follow the status in the combined format. The client controls the last two. */
 const COMBINED = /^[\d-]{1,12}(?: "[^"]{0,2000}" "[^"]{0,2000}")?/;
 const TRAEFIK = /^ \d{1,12} "([^"]{1,200})" "([^"]{1,200})" (\d{1,9})ms/;
-/** What operators of nginx add, in whatever order: servers (several where one failed), seconds, ingress-nginx's service. */
+/** What nginx operators append, in any order: servers (several after a failure), seconds, ingress-nginx's service. */
 const SERVERS = /(?<![\w.:-])((?:[\w.-]{1,100}\w|\[[\da-f:.]{3,45}\]):\d{2,5})(?![\w:.])(, [\w.[-])?/;
-/** Where no server of a group is alive, the name of the group stands in their place. */
+/** If no server of an upstream group is alive, nginx logs the name of the group instead. */
 const GROUP = / (?:ua|upstream|upstream_addr)[=:] ?"?([a-z][\w.-]{0,100})/i;
 const SECONDS = /(?<![\w.:])\d{1,5}\.\d{3}(?:\d{3})?(?![\w.])/;
 const INGRESS = /^ \d{1,9} [\d.]{1,12} \[([\w.-]{1,200})\]/;
@@ -94,8 +96,8 @@ const combined: Layout = (text) => {
   const [, router, url, tookMs] = TRAEFIK.exec(added) ?? [];
   if (url !== undefined) {
     const service = router === '-' ? undefined : router;
-    const upstream = firstServerOf(url);
-    const failure = failureOfStatus(status, upstream === undefined);
+    const upstream = firstServer(url);
+    const failure = failureFromStatus(status, upstream === undefined);
     return { status, service, upstream, failure, durationMs: Number(tookMs), isLoggedAtEnd: false };
   }
   const service = INGRESS.exec(added)?.[1];
@@ -106,33 +108,33 @@ const combined: Layout = (text) => {
     status,
     service,
     upstream,
-    failure: failureOfStatus(first, service !== undefined && upstream === undefined),
+    failure: failureFromStatus(first, service !== undefined && upstream === undefined),
     durationMs: seconds === undefined ? undefined : Number(seconds) * 1_000,
     isLoggedAtEnd: true,
   };
 };
 
-/** A line up to its first quote: behind that stands what a client wrote. */
+/** A line up to its first quote. What follows is controlled by the client. */
 function beforeRequest(text: string): string {
   return text.slice(0, text.indexOf('"') + 1);
 }
 
-/** The most particular first. */
-const LAYOUTS: readonly Layout[] = [envoy, haproxy, aws, combined];
+/** The most specific first. */
+const ACCESS_LAYOUTS: readonly Layout[] = [envoy, haproxy, aws, combined];
 
 /**
- * What reads lines like this one, if it is of a request: the line of an HTTP client or of a web framework, or one of an access log
- * (Envoy's and Istio's, HAProxy's, AWS's, Traefik's, the common format with what nginx is told to add).
+ * The layout of a line that logs a request: that of an HTTP client, a web framework or an access log (Envoy, Istio,
+ * HAProxy, AWS, Traefik, or the combined format with nginx's additions).
  */
 export function findLayout(text: string): Layout | undefined {
   const reads = (layout: Layout): boolean => layout(text) !== undefined;
-  const ofAccessLog = text.includes('"') ? LAYOUTS.find(reads) : undefined;
-  // What a visitor writes into a path or a header makes no other kind of line of it.
-  if (ofAccessLog !== undefined && !isOfClient(text)) return ofAccessLog;
+  const accessLayout = text.includes('"') ? ACCESS_LAYOUTS.find(reads) : undefined;
+  // Access logs take precedence, so that text in a path or a header cannot imitate another layout.
+  if (accessLayout !== undefined && !isUrllib3Line(text)) return accessLayout;
   return CLIENT_LAYOUTS.find(reads) ?? FRAMEWORK_LAYOUTS.find(reads);
 }
 
-/** urllib3 writes whom it called just before the request, where an access log has the time. */
-function isOfClient(text: string): boolean {
+/** urllib3 writes the host just before the request line, where an access log has the time. */
+function isUrllib3Line(text: string): boolean {
   return /https?:\/\/[\w.-]{1,253}:\d{1,5} "$/.test(beforeRequest(text).slice(-280));
 }

@@ -5,7 +5,7 @@ const STATUS = String.raw`(?<status>[1-5]\d\d)`;
 /** A duration with its unit; Go writes a long one in parts (`1m2.5s`). */
 const TOOK = String.raw`(?<took>(?:\d{1,3}m)?\d{1,9}(?:\.\d{1,9})? ?(?:[mnuµμ]?s|msecs))\b`;
 
-/** How web frameworks tell of a request that they have served, with groups `status` and, where it is told, `took` or `ms`. */
+/** Served requests as web frameworks log them. Groups: `status`, and optionally `took` or `ms`. */
 const FRAMEWORK_LINES = [
   // morgan's `tiny` and `short`; its `dev`, Koa, Hono, Next.js; the same without a duration.
   String.raw`(?:^| )${METHOD} /\S{0,500} (?:HTTP/1\.[01] )?${STATUS} (?:[\d-]{1,12} - |in )?${TOOK}`,
@@ -17,7 +17,7 @@ const FRAMEWORK_LINES = [
   String.raw`\| ${STATUS} \| {1,16}${TOOK} \|[^|]{1,48}\| ${METHOD} `,
   // chi.
   String.raw` HTTP/\d\.\d" from \S{1,60} - ${STATUS} \d{1,12}B in ${TOOK}`,
-  // ASP.NET Core, and Serilog's line in its place.
+  // ASP.NET Core, and Serilog's replacement of its line.
   String.raw`\bRequest finished HTTP/\d(?:\.\d)? ${METHOD} \S{1,2000}(?: \S{1,100} \S{1,12})? - ${STATUS} \S{1,12} (?:\S{1,100} ){1,2}${TOOK}`,
   String.raw`\bHTTP "?${METHOD}"? \S{1,500} responded ${STATUS} in ${TOOK}`,
   // Phoenix.
@@ -31,7 +31,7 @@ const FRAMEWORK_LINES = [
   String.raw`(?:^| )${STATUS} [A-Z][A-Za-z ]{1,30}: ${METHOD} - /\S{0,500}(?: in ${TOOK})?`,
 ];
 
-/** An application's own word on a request: no server stands behind it. */
+/** Requests that an application served itself, without an upstream server. */
 export const FRAMEWORK_LAYOUTS: readonly Layout[] = FRAMEWORK_LINES.map((source) => {
   const line = new RegExp(source);
   return (text) => {
@@ -51,7 +51,7 @@ export const FRAMEWORK_LAYOUTS: readonly Layout[] = FRAMEWORK_LINES.map((source)
 const HOST = String.raw`https?://(?<host>[\w.-]{1,253}(?::\d{1,5})?)`;
 const MS = String.raw`(?<ms>\d{1,9}(?:\.\d{1,9})?)ms`;
 
-/** How HTTP clients tell of an answer that they got, with groups `status`, `host` or the `name` of the client, and perhaps `ms`. */
+/** Responses as HTTP clients log them. Groups: `status`, `host` or the client's `name`, and optionally `ms`. */
 const CLIENT_LINES = [
   // HTTPX and urllib3.
   String.raw`\bHTTP Request: [A-Z]{3,7} ${HOST}\S{0,2000} "HTTP/\d(?:\.\d)? ${STATUS}`,
@@ -59,16 +59,16 @@ const CLIENT_LINES = [
   // OkHttp and Feign.
   String.raw`<-- ${STATUS} [A-Za-z ]{0,32}${HOST}\S{0,2000} \(${MS}`,
   String.raw`\[(?<name>\w{1,80})#\w{1,80}\] <--- HTTP/\d(?:\.\d)? ${STATUS} [A-Za-z ]{0,32}\(${MS}\)`,
-  // The clients of .NET's factory; those without a name of their own call whomever.
+  // .NET's HttpClientFactory. The unnamed default client may call any service.
   String.raw`\bHttpClient\.(?!Default\.)(?<name>[\w-]{1,80})\.ClientHandler\b.{1,20}Received HTTP response (?:headers )?after ${MS} - ${STATUS}`,
 ];
 
 /** The service that a client is named after: `Stock` of `IStockApiClient`. */
-function serviceOfClient(name: string): string {
+function serviceFromClientName(name: string): string {
   return name.replace(/^I(?=[A-Z][a-z])|(?<=.)(?:Service|Feign|Http|Api){0,3}(?:Client|Api)$/g, '');
 }
 
-/** An application's word on a call of its own: it stands to the one it calls as a proxy does to its servers. */
+/** Outgoing calls of an application, which is treated like a proxy in front of the service that it calls. */
 export const CLIENT_LAYOUTS: readonly Layout[] = CLIENT_LINES.map((source) => {
   const line = new RegExp(source);
   return (text) => {
@@ -76,7 +76,7 @@ export const CLIENT_LAYOUTS: readonly Layout[] = CLIENT_LINES.map((source) => {
     if (status === undefined) return undefined;
     return {
       status: Number(status),
-      service: host ?? serviceOfClient(name),
+      service: host ?? serviceFromClientName(name),
       upstream: host,
       failure: undefined,
       durationMs: ms === undefined ? undefined : Number(ms),

@@ -1,18 +1,18 @@
 import type { LogEvent } from '../event.ts';
 import { findLayout } from './access-logs.ts';
 import { parseTarget, type RequestReader } from './served-request.ts';
-import { readerOfMembers } from './structured-logs.ts';
+import { createFieldReader } from './structured-logs.ts';
 
-/** A UUID or the id of a trace that is no part of a path or of a query. */
+/** A UUID or a trace id that is not part of a path or a query. */
 const ID = /(?<![\w/?&-])(?<![?&]\w{1,30}=)[\da-f]{8}(?:-?[\da-f]{4}){3}-?[\da-f]{12}\b/;
 
-/** What reads records of the kind of this one, if they are of requests: by their lines, or by their members. */
+/** Creates a reader for records with the same template as this one; undefined if it does not log a request. */
 export function createRequestReader(event: LogEvent): RequestReader | undefined {
-  const layout = findLayout(lineOf(event));
-  if (layout === undefined) return event.fields && readerOfMembers(event.fields);
-  const hasIds = ID.test(lineOf(event));
+  const layout = findLayout(requestText(event));
+  if (layout === undefined) return event.fields && createFieldReader(event.fields);
+  const hasIds = ID.test(requestText(event));
   return (each) => {
-    const line = lineOf(each);
+    const line = requestText(each);
     const request = layout(line);
     if (request === undefined) return undefined;
     request.target = parseTarget(line);
@@ -21,13 +21,13 @@ export function createRequestReader(event: LogEvent): RequestReader | undefined 
   };
 }
 
-/** .NET writes a message below its header, which ends with the number of the event. */
-function lineOf(event: LogEvent): string {
+/** .NET writes the message on the line below its header, which ends with the event id. */
+function requestText(event: LogEvent): string {
   const { raw, rest } = event.own ?? event;
   return rest?.[0] !== undefined && raw.endsWith(']') ? raw + rest[0] : raw;
 }
 
-/** Whether a line is of a request that its writer served itself: the `503` in it is no word of a server that it called. */
+/** Whether a line logs a request that its writer served itself, so that its status does not come from an upstream. */
 export function isOwnResponse(text: string): boolean {
   const request = findLayout(text)?.(text);
   return request !== undefined && (request.service ?? request.upstream ?? request.failure) === undefined;

@@ -1,47 +1,47 @@
 import type { LogEvent } from '../event.ts';
 
-/** The methods of HTTP that applications serve (RFC 9110, 9; RFC 5789), as a part of a regular expression. */
+/** The HTTP methods that applications serve (RFC 9110, 9; RFC 5789), as regular expression source. */
 export const METHOD = '(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)';
 
-/** Why a proxy got no answer that it could pass on. */
+/** Why a proxy got no response that it could forward. */
 export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
 
-/** What a record says of one request that its writer served, passed on or made. */
+/** A request that the writer of a record served, proxied or made. */
 export interface ServedRequest {
-  /** The status that its client got; 0 where it got none. */
+  /** The status that the client received; 0 if none. */
   status: number;
-  /** Its method and its path, without the query: `GET /books/32`. */
+  /** Method and path, without the query: `GET /books/32`. */
   target?: string | undefined;
-  /** The id of the request or of its trace, where its duration is told too. */
+  /** The request or trace id. Set only if the duration is logged too. */
   id?: string | undefined;
-  /** The group of servers that it was for: a backend, a cluster, a router, the host that a client called. */
+  /** The group of servers addressed: a backend, a cluster, a router, or the host that a client called. */
   service: string | undefined;
   /** The server that was tried first: `host:port`, or its name in the proxy's settings. */
   upstream: string | undefined;
-  /** Why that one gave no answer; another may have given one afterwards. */
+  /** Why that server did not respond. A retry on another may have succeeded. */
   failure: Failure | undefined;
   durationMs: number | undefined;
-  /** Whether the record bears the time at which the request ended, not that at which it came. */
+  /** Whether the record's timestamp is the end of the request rather than its start. */
   isLoggedAtEnd: boolean;
 }
 
-/** Reads what a record says of the request that it is of. */
+/** Extracts the request that a record logs. */
 export type RequestReader = (event: LogEvent) => ServedRequest | undefined;
 
-/** Reads one layout of a line; undefined for a line of another. */
+/** Parses lines of one layout; undefined for any other line. */
 export type Layout = (text: string) => ServedRequest | undefined;
 
 /**
- * What a status says where a proxy tells no more (RFC 9110, 15.6.3 to 15.6.5). `triedNone`: its record has a place for the
- * server, and that is empty.
+ * The failure that a status implies when the proxy logs no reason (RFC 9110, 15.6.3 to 15.6.5).
+ * @param triedNone the record has a field for the upstream server, and it is empty
  */
-export function failureOfStatus(status: number, triedNone = false): Failure | undefined {
+export function failureFromStatus(status: number, triedNone = false): Failure | undefined {
   if (status === 502) return triedNone ? 'none-healthy' : 'refused';
   if (status === 504) return 'timeout';
   return status === 503 && triedNone ? 'none-healthy' : undefined;
 }
 
-/** A method, perhaps a scheme and a host, and a path. Frameworks pad, quote, name or part the two. */
+/** A method, an optional scheme and host, and a path. Frameworks may pad, quote, label or separate them. */
 const TARGET = new RegExp(
   String.raw`\b(${METHOD})"? {1,7}(?:[|-] |(?:uri|path)=)?"?(?:https?://[^\s/"]{1,260})?(/[^\s?;"]{0,300})`,
 );
@@ -50,7 +50,7 @@ const PLAIN_TARGET = /[A-Z]{3,7} \/[^\s?;"]{0,300}/y;
 
 /** Method and path of the first request line in a text. */
 export function parseTarget(text: string): string | undefined {
-  // Most stand in the first quotes, as they are wanted.
+  // Fast path: in most lines the first quoted string starts with both.
   const from = text.indexOf('"') + 1;
   PLAIN_TARGET.lastIndex = from;
   if (PLAIN_TARGET.test(text)) return text.slice(from, PLAIN_TARGET.lastIndex);
@@ -58,22 +58,22 @@ export function parseTarget(text: string): string | undefined {
   return found === null ? undefined : `${found[1]} ${found[2]}`;
 }
 
-/** A connection that is refused fails at once; one that nobody answers takes longer than this. */
-const AT_ONCE_MS = 1_000;
+/** A refused connection fails faster than this; an unanswered one takes longer. */
+const MAX_REFUSAL_MS = 1_000;
 
-/** What Envoy's response flags say (`%RESPONSE_FLAGS%` in its documentation of access logs). */
-export function failureOfFlags(flags: string, durationMs = 0): Failure | undefined {
+/** The failure that Envoy's response flags indicate (`%RESPONSE_FLAGS%` in its access log documentation). */
+export function failureFromFlags(flags: string, durationMs = 0): Failure | undefined {
   if (flags === '-') return undefined;
   const all = flags.split(',');
   if (all.includes('UH')) return 'none-healthy';
   if (all.includes('UO')) return 'overflow';
   if (all.includes('UT')) return 'timeout';
-  if (all.includes('UF')) return durationMs < AT_ONCE_MS ? 'refused' : 'unreachable';
+  if (all.includes('UF')) return durationMs < MAX_REFUSAL_MS ? 'refused' : 'unreachable';
   return all.includes('UC') || all.includes('UR') ? 'refused' : undefined;
 }
 
 /** The first of the servers that a proxy tried (`10.0.0.5:80, 10.0.0.6:80`), without a scheme; undefined for `-`. */
-export function firstServerOf(tried: string): string | undefined {
+export function firstServer(tried: string): string | undefined {
   const scheme = tried.indexOf('://');
   const comma = tried.indexOf(',');
   const first = tried.slice(scheme < 0 ? 0 : scheme + 3, comma < 0 ? undefined : comma);
@@ -82,10 +82,10 @@ export function firstServerOf(tried: string): string | undefined {
 
 /** The method and the target of a request (RFC 9112, 3), as access logs write them. */
 const REQUEST_LINE = /(?<![\w-])(?:GET|HEAD|POST|PUT|PATCH|DELETE) (?:\/|https?:\/\/)/;
-/** Caller, identity and user before the time: how the Common Log Format begins, whatever was asked. */
-const CALLER_FIRST = /^\S{1,255} - \S{1,64} \[/;
+/** The start of the Common Log Format: client, identity and user. It also matches malformed requests. */
+const COMMON_LOG_START = /^\S{1,255} - \S{1,64} \[/;
 
-/** Whether a record is of a request that was served or passed on: everyday work, whatever words stand in it. */
+/** Whether a record logs an HTTP request. Such records are routine traffic, whatever keywords they contain. */
 export function isRequest({ text }: { text: string }): boolean {
-  return REQUEST_LINE.test(text) || CALLER_FIRST.test(text);
+  return REQUEST_LINE.test(text) || COMMON_LOG_START.test(text);
 }

@@ -3,56 +3,56 @@ import { getField } from '../fast-path.ts';
 import { isObject } from '../formats/json/parse.ts';
 import { parseDurationMs } from '../quantity.ts';
 import {
-  failureOfFlags,
-  failureOfStatus,
-  firstServerOf,
+  failureFromFlags,
+  failureFromStatus,
+  firstServer,
   parseTarget,
   type RequestReader,
 } from './served-request.ts';
 
-/** Where a value stands in a record: its key, and those of the objects around it before that. */
-export type Place = readonly string[];
+/** The keys that lead to a field of a record, outermost first. */
+export type FieldPath = readonly string[];
 
-const DEEPEST = 3;
+const MAX_DEPTH = 3;
 
 /**
- * The members of a record by their names in lower case and without `_`, `-`, `@` and `.`: by their own, and by those of their whole
- * way (`http.response.status_code` is that, as one key or as three). Of two of one name the upper counts.
+ * Indexes the fields of a record by key and by full path, both in lower case and without `_`, `-`, `@` and `.`. So
+ * `http.response.status_code` is found whether it is one key or three. If names collide, the shallower field wins.
  */
-export function memberPlaces(fields: Record<string, unknown>): Map<string, Place> {
-  const places = new Map<string, Place>();
-  const walk = (members: Record<string, unknown>, above: Place): void => {
+export function indexFields(fields: Record<string, unknown>): Map<string, FieldPath> {
+  const paths = new Map<string, FieldPath>();
+  const walk = (members: Record<string, unknown>, above: FieldPath): void => {
     for (const key in members) {
-      const [value, place] = [members[key], [...above, key]];
+      const [value, path] = [members[key], [...above, key]];
       if (isObject(value)) {
-        if (place.length < DEEPEST) walk(value, place);
+        if (path.length < MAX_DEPTH) walk(value, path);
         continue;
       }
-      for (const name of [plain(key), plain(place.join(''))])
-        if (place.length < (places.get(name)?.length ?? Number.POSITIVE_INFINITY)) places.set(name, place);
+      for (const name of [normalizeName(key), normalizeName(path.join(''))])
+        if (path.length < (paths.get(name)?.length ?? Number.POSITIVE_INFINITY)) paths.set(name, path);
     }
   };
   walk(fields, []);
-  return places;
+  return paths;
 }
 
-function plain(name: string): string {
+function normalizeName(name: string): string {
   return name.toLowerCase().replace(/[_.@-]/g, '');
 }
 
-/** The text or the number that a record has in a place. */
-export function textAt(event: Pick<LogEvent, 'fields'>, place: Place | undefined): string | undefined {
-  const key = place?.[0];
-  if (place === undefined || key === undefined) return undefined;
-  const value = getField(event, key, place[1], place[2]);
+/** The string or number at a path, as a string. */
+export function fieldText(event: Pick<LogEvent, 'fields'>, path: FieldPath | undefined): string | undefined {
+  const key = path?.[0];
+  if (path === undefined || key === undefined) return undefined;
+  const value = getField(event, key, path[1], path[2]);
   return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : undefined;
 }
 
-type Places = ReadonlyMap<string, Place>;
+type FieldPaths = ReadonlyMap<string, FieldPath>;
 
 const names = (list: string): string[] => list.split(' ');
 
-/** Names of members as proxies, frameworks and their operators write them, made plain; the best first. */
+/** Normalized field names that proxies, frameworks and their operators use, in order of preference. */
 const NAMES = {
   status: names(
     'responsecode downstreamstatus status statuscode httpstatus httpstatuscode httpresponsestatuscode edgeresponsestatus',
@@ -63,15 +63,15 @@ const NAMES = {
   ),
   upstream: names('upstreamaddr upstreamaddress upstreamhost serviceaddr upstream dyno'),
   service: names('upstreamcluster proxyupstreamname upstreamname routername'),
-  ofUpstream: ['upstreamstatus'],
+  upstreamStatus: ['upstreamstatus'],
   flags: ['responseflags'],
   id: names('traceid ddtraceid tr trace correlationid xrequestid requestid reqid'),
-  /** Durations that count where they bear their unit. `service` is Heroku's. */
+  /** Durations that are used only if they have a unit. `service` is Heroku's. */
   took: names('latencyhuman duration latency elapsed took responsetime service'),
 };
-/** Members that no proxy writes. */
-const OF_FRAMEWORKS = names('responsetime elapsed elapsedmilliseconds controller latencyhuman');
-/** Milliseconds to a unit of durations that are bare numbers. */
+/** Fields that no proxy writes. */
+const FRAMEWORK_FIELDS = names('responsetime elapsed elapsedmilliseconds controller latencyhuman');
+/** Milliseconds per unit, for durations that are bare numbers. */
 const UNITS_MS = {
   requesttime: 1_000,
   upstreamresponsetime: 1_000,
@@ -87,73 +87,80 @@ const UNITS_MS = {
   grpctimens: 1e-6,
   eventduration: 1e-6,
 };
-/** The same of a bare `duration`, by a member that tells its writer: Envoy, Traefik, Caddy, lograge. */
+/**
+ * Milliseconds per unit of a bare `duration`, by a field that identifies the writer: Envoy, Traefik, Caddy, lograge.
+ */
 const BARE_MS = { responseflags: 1, downstreamstatus: 1e-6, bytesread: 1_000, controller: 1 };
 
-/** What reads structured records like one with these members, if they are of requests. */
-export function readerOfMembers(fields: Record<string, unknown>): RequestReader | undefined {
-  const places = memberPlaces(fields);
-  const tookMs = timerOf(places, fields);
-  return places.has('grpccode') ? readerOfGrpc(places, tookMs) : readerOfHttp(places, tookMs);
+/** Creates a reader for structured records with these fields; undefined if they do not describe a request. */
+export function createFieldReader(fields: Record<string, unknown>): RequestReader | undefined {
+  const paths = indexFields(fields);
+  const readDurationMs = createDurationReader(paths, fields);
+  return paths.has('grpccode')
+    ? createGrpcReader(paths, readDurationMs)
+    : createHttpReader(paths, readDurationMs);
 }
 
-type Timer = ((event: LogEvent) => number | undefined) | undefined;
+type DurationReader = ((event: LogEvent) => number | undefined) | undefined;
 
-function timerOf(places: Places, fields: Record<string, unknown>): Timer {
-  const first = (name: string): string => textAt({ fields }, places.get(name)) ?? '';
+function createDurationReader(paths: FieldPaths, fields: Record<string, unknown>): DurationReader {
+  const first = (name: string): string => fieldText({ fields }, paths.get(name)) ?? '';
   const withUnit = NAMES.took.find((name) => parseDurationMs(first(name)) !== undefined);
   if (withUnit !== undefined) {
-    const place = places.get(withUnit);
-    return (event) => parseDurationMs(textAt(event, place) ?? '');
+    const path = paths.get(withUnit);
+    return (event) => parseDurationMs(fieldText(event, path) ?? '');
   }
   // API Gateway's `requestTime` is a date.
-  const isBare = (name: string): boolean => places.has(name) && !first(name).includes('/');
-  const ofWriter = Object.entries(BARE_MS).find(([name]) => places.has(name) && isBare('duration'))?.[1];
-  const [name, unitMs] = Object.entries(UNITS_MS).find(([each]) => isBare(each)) ?? ['duration', ofWriter];
-  const place = places.get(name);
+  const isBare = (name: string): boolean => paths.has(name) && !first(name).includes('/');
+  const writerUnitMs = Object.entries(BARE_MS).find(([name]) => paths.has(name) && isBare('duration'))?.[1];
+  const [name, unitMs] = Object.entries(UNITS_MS).find(([each]) => isBare(each)) ?? [
+    'duration',
+    writerUnitMs,
+  ];
+  const path = paths.get(name);
   if (unitMs === undefined) return undefined;
   return (event) => {
-    const number = Number.parseFloat(textAt(event, place) ?? '');
+    const number = Number.parseFloat(fieldText(event, path) ?? '');
     return Number.isNaN(number) ? undefined : number * unitMs;
   };
 }
 
-function placeIn(places: Places, of: keyof typeof NAMES): Place | undefined {
-  return NAMES[of].map((name) => places.get(name)).find((place) => place !== undefined);
+function findField(paths: FieldPaths, of: keyof typeof NAMES): FieldPath | undefined {
+  return NAMES[of].map((name) => paths.get(name)).find((path) => path !== undefined);
 }
 
-function readerOfHttp(places: Places, tookMs: Timer): RequestReader | undefined {
-  const placeOf = (of: keyof typeof NAMES): Place | undefined => placeIn(places, of);
-  const id = tookMs && placeOf('id');
-  const [status, method, path] = (['status', 'method', 'path'] as const).map(placeOf);
-  // Fastify tells what was asked in an earlier record.
-  if (status === undefined || !(method || path || places.has('responsetime'))) return undefined;
-  // The record of an error tells of a request that has one of its own, or of a call that failed.
-  if (tookMs === undefined && places.has('stack')) return undefined;
-  const [upstream, service, ofUpstream, flags] = (
-    ['upstream', 'service', 'ofUpstream', 'flags'] as const
-  ).map(placeOf);
-  // An application answers 502 when one that it called has answered with an error.
-  const isOfApplication = !(upstream || service) && OF_FRAMEWORKS.some((name) => places.has(name));
+function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader | undefined {
+  const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
+  const id = readDurationMs && fieldFor('id');
+  const [status, method, path] = (['status', 'method', 'path'] as const).map(fieldFor);
+  // Fastify logs the method and path in an earlier record.
+  if (status === undefined || !(method || path || paths.has('responsetime'))) return undefined;
+  // An error record describes a request that is also logged separately, or a failed outgoing call.
+  if (readDurationMs === undefined && paths.has('stack')) return undefined;
+  const [upstream, service, upstreamStatus, flags] = (
+    ['upstream', 'service', 'upstreamStatus', 'flags'] as const
+  ).map(fieldFor);
+  // An application returns 502 when a service that it called did respond, with an error.
+  const isApplication = !(upstream || service) && FRAMEWORK_FIELDS.some((name) => paths.has(name));
   return (event) => {
-    const code = Number(textAt(event, status) ?? Number.NaN);
+    const code = Number(fieldText(event, status) ?? Number.NaN);
     if (!(code < 600 && (code >= 100 || (code === 0 && flags)))) return undefined;
-    const tried = textAt(event, upstream) ?? '';
-    const server = firstServerOf(tried);
-    const group = firstServerOf(textAt(event, service) ?? '');
-    const durationMs = tookMs?.(event);
-    const first = tried.includes(',') ? Number.parseInt(textAt(event, ofUpstream) ?? '502', 10) : code;
+    const tried = fieldText(event, upstream) ?? '';
+    const server = firstServer(tried);
+    const group = firstServer(fieldText(event, service) ?? '');
+    const durationMs = readDurationMs?.(event);
+    const first = tried.includes(',') ? Number.parseInt(fieldText(event, upstreamStatus) ?? '502', 10) : code;
     return {
       status: code,
-      id: textAt(event, id),
-      target: path && parseTarget(`${textAt(event, method) ?? ''} ${textAt(event, path)}`),
+      id: fieldText(event, id),
+      target: path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`),
       service: group,
       upstream: server,
       failure: flags
-        ? failureOfFlags(textAt(event, flags) ?? '-', durationMs ?? Number.NaN)
-        : isOfApplication
+        ? failureFromFlags(fieldText(event, flags) ?? '-', durationMs ?? Number.NaN)
+        : isApplication
           ? undefined
-          : failureOfStatus(first, group !== undefined && server === undefined),
+          : failureFromStatus(first, group !== undefined && server === undefined),
       durationMs,
       isLoggedAtEnd: flags === undefined,
     };
@@ -178,26 +185,28 @@ const GRPC_STATUS = new Map(
   }).flatMap(([status, codes]) => names(codes).map((code) => [code, Number(status)] as const)),
 );
 
-/** The records of go-grpc-middleware's interceptors, of a server or of a client. A stream lasts as long as it is wanted. */
-function readerOfGrpc(places: Places, tookMs: Timer): RequestReader {
+/**
+ * Reads the server and client interceptors of go-grpc-middleware. Streams get no duration, since theirs is not latency.
+ */
+function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader {
   const [code, service, method, type] = names('grpccode grpcservice grpcmethod grpcmethodtype').map((name) =>
-    places.get(name),
+    paths.get(name),
   );
-  const id = placeIn(places, 'id');
-  const side = places.get('grpccomponent') ?? places.get('spankind');
+  const id = findField(paths, 'id');
+  const side = paths.get('grpccomponent') ?? paths.get('spankind');
   return (event) => {
-    const status = GRPC_STATUS.get((textAt(event, code) ?? '').toLowerCase().replaceAll('_', ''));
+    const status = GRPC_STATUS.get((fieldText(event, code) ?? '').toLowerCase().replaceAll('_', ''));
     if (status === undefined) return undefined;
-    const name = (textAt(event, service) ?? '').split('.').at(-1);
-    const isStream = textAt(event, type)?.includes('stream') ?? event.message.includes('streaming');
+    const name = (fieldText(event, service) ?? '').split('.').at(-1);
+    const isStream = fieldText(event, type)?.includes('stream') ?? event.message.includes('streaming');
     return {
       status,
-      id: textAt(event, id),
-      target: `POST /${name}/${textAt(event, method) ?? ''}`,
-      service: (textAt(event, side) === 'client' && name) || undefined,
+      id: fieldText(event, id),
+      target: `POST /${name}/${fieldText(event, method) ?? ''}`,
+      service: (fieldText(event, side) === 'client' && name) || undefined,
       upstream: undefined,
       failure: undefined,
-      durationMs: isStream ? undefined : tookMs?.(event),
+      durationMs: isStream ? undefined : readDurationMs?.(event),
       isLoggedAtEnd: true,
     };
   };

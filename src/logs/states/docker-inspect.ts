@@ -3,18 +3,18 @@ import { type Entry, entryAt } from './outline.ts';
 import { type PodStatus, podRecords, type Run } from './pod-records.ts';
 
 const NO_RUN: Run = { reason: undefined, exitCode: undefined, startedAt: undefined, finishedAt: undefined };
-/** Docker waits before its first restart too. */
-const LOOP = 2;
+/** Docker also reports `restarting` before the first restart, which is not yet a loop. */
+const MIN_LOOP_RESTARTS = 2;
 
-/** The records in what `docker inspect` prints: each container as a pod of its own. */
-export function inspectedContainers({ entries }: Entry): LogEvent[] {
+/** Records from `docker inspect`. Each container is treated as a pod. */
+export function parseDockerInspect({ entries }: Entry): LogEvent[] {
   return entries
     .filter(({ value }) => value === '[')
     .flatMap((list) => list.entries)
-    .flatMap((container) => podRecords(podOf(container)));
+    .flatMap((container) => podRecords(parseContainer(container)));
 }
 
-function podOf(container: Entry): PodStatus {
+function parseContainer(container: Entry): PodStatus {
   const name = entryAt(container, 'Name')?.value.replace(/^\//, '') ?? '';
   const count = entryAt(container, 'RestartCount');
   const [network] = entryAt(container, 'NetworkSettings', 'Networks')?.entries ?? [];
@@ -22,13 +22,13 @@ function podOf(container: Entry): PodStatus {
     name,
     address: entryAt(network, 'IPAddress'),
     containers: count
-      ? [{ name, restarts: Number(count.value), ...runsOf(entryAt(container, 'State'), count) }]
+      ? [{ name, restarts: Number(count.value), ...parseRuns(entryAt(container, 'State'), count) }]
       : [],
   };
 }
 
-/** Docker keeps one state; a start wipes out how the run before it ended, but not when. */
-function runsOf(state: Entry | undefined, count: Entry): { lastRun: Run; run: Run } {
+/** Docker keeps one state. A start erases how the previous run ended, but not when. */
+function parseRuns(state: Entry | undefined, count: Entry): { lastRun: Run; run: Run } {
   const status = entryAt(state, 'Status');
   const [startedAt, finishedAt] = [entryAt(state, 'StartedAt'), entryAt(state, 'FinishedAt')];
   if (status?.value === 'running' || status?.value === 'paused')
@@ -39,7 +39,7 @@ function runsOf(state: Entry | undefined, count: Entry): { lastRun: Run; run: Ru
   const killed = entryAt(state, 'OOMKilled');
   const reason = killed?.value === 'true' ? { ...killed, value: killed.key } : undefined;
   const ended = { reason, exitCode: entryAt(state, 'ExitCode'), startedAt, finishedAt };
-  return status?.value === 'restarting' && Number(count.value) >= LOOP
+  return status?.value === 'restarting' && Number(count.value) >= MIN_LOOP_RESTARTS
     ? { lastRun: ended, run: { ...NO_RUN, reason: { ...count, value: 'crash loop' } } }
     : { lastRun: NO_RUN, run: ended };
 }

@@ -2,22 +2,22 @@ import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { isNodeKind, timeAgo } from '../formats/kubernetes-events.ts';
 import { counted } from '../plural.ts';
-import { type Entry, entryAt, objectsFrom, textOf } from './outline.ts';
+import { type Entry, entryAt, splitObjects, unfoldValue } from './outline.ts';
 import {
   addressRecords,
   eventAt,
   type Halt,
   type PodStatus,
+  parseTime,
   podRecords,
   type Run,
-  timeOf,
-  toldAt,
+  recordAt,
 } from './pod-records.ts';
 
-/** The records in what `kubectl get` prints as YAML or JSON, of one object or a list: the status of pods, and events. */
-export function apiObjects(root: Entry): LogEvent[] {
+/** Records from `kubectl get` as YAML or JSON, for one object or a list: pod statuses and events. */
+export function parseApiObjects(root: Entry): LogEvent[] {
   const inBraces = root.entries.filter(({ value }) => value === '{');
-  return [...inBraces, ...objectsFrom('apiVersion', root)]
+  return [...inBraces, ...splitObjects('apiVersion', root)]
     .flatMap((document) => entryAt(document, 'items')?.entries ?? document)
     .flatMap((object) => [...podRecords(parseApiPod(object)), ...parseApiEvents(object)]);
 }
@@ -36,25 +36,25 @@ function parseApiPod(object: Entry): PodStatus {
       lastRun: parseApiRun(entryAt(container, 'lastState')),
       run: parseApiRun(entryAt(container, 'state')),
     })),
-    halt: haltOf(status),
+    halt: parseHalt(status),
   };
 }
 
-/** The status itself has the reason of a pod that was taken away, a condition that of one that is not placed. */
-function haltOf(status: Entry | undefined): Halt {
+/** The reason for an eviction is in the status itself; that for an unscheduled pod is in a condition. */
+function parseHalt(status: Entry | undefined): Halt {
   const unmet = (type: string): Entry | undefined =>
     entryAt(status, 'conditions')?.entries.find(
       (one) => entryAt(one, 'type')?.value === type && entryAt(one, 'status')?.value === 'False',
     );
-  const unplaced = unmet('PodScheduled');
+  const unscheduled = unmet('PodScheduled');
   return {
-    reason: entryAt(unplaced ?? status, 'reason'),
-    message: entryAt(unplaced ?? status, 'message'),
-    since: entryAt(unplaced ?? unmet('Ready'), 'lastTransitionTime'),
+    reason: entryAt(unscheduled ?? status, 'reason'),
+    message: entryAt(unscheduled ?? status, 'message'),
+    since: entryAt(unscheduled ?? unmet('Ready'), 'lastTransitionTime'),
   };
 }
 
-/** A state has one member: `waiting`, `running` or `terminated`. */
+/** A state has exactly one key: `waiting`, `running` or `terminated`. */
 function parseApiRun(state: Entry | undefined): Run {
   const run = state?.entries[0];
   return {
@@ -65,7 +65,7 @@ function parseApiRun(state: Entry | undefined): Run {
   };
 }
 
-/** Of an event that came several times, the first and the last. */
+/** A repeated event yields its first and last occurrence. */
 function parseApiEvents(object: Entry): LogEvent[] {
   const [message, about] = [entryAt(object, 'message'), entryAt(object, 'involvedObject')];
   if (message === undefined || about === undefined) return [];
@@ -75,26 +75,26 @@ function parseApiEvents(object: Entry): LogEvent[] {
     component: entryAt(object, 'reason')?.value,
   } as const;
   const times = ['firstTimestamp', 'lastTimestamp', 'eventTime'].flatMap(
-    (key) => timeOf(entryAt(object, key)) ?? [],
+    (key) => parseTime(entryAt(object, key)) ?? [],
   );
-  return [...new Set(times)].map((timeMs) => eventAt(message, textOf(message), { ...parts, timeMs }));
+  return [...new Set(times)].map((timeMs) => eventAt(message, unfoldValue(message), { ...parts, timeMs }));
 }
 
-/** Type, reason, how long ago (`11s`, `11s (x8 over 70s)`), who tells it. */
+/** Type, reason, age (`11s`, `11s (x8 over 70s)`) and source. */
 const EVENT = /^(Normal|Warning) +(\w+) +(\d\w{1,12})(?: \(x\d+ over (\d\w{1,12})\))? +\S+(?:, \S+)? +/;
 
-/** The records in what `kubectl describe` prints: the status of pods and machines, and the events of any object. */
-export function describedObjects(root: Entry, context: FormatContext): LogEvent[] {
-  return objectsFrom('Name', root).flatMap((object) => {
+/** Records from `kubectl describe`: the status of pods and nodes, and the events of any object. */
+export function parseDescribe(root: Entry, context: FormatContext): LogEvent[] {
+  return splitObjects('Name', root).flatMap((object) => {
     const node = ['Containers', 'Roles'].some((key) => entryAt(object, key)) ? object.value : undefined;
     const rows = entryAt(object, 'Events')?.entries ?? [];
     const events = rows.flatMap((row) => parseEventRow(row, node, context));
-    // What the status tells without a time, an event may tell with one.
+    // Drop an undated status record if an event reports the same with a time.
     const status = podRecords(parseDescribedPod(object)).filter(
       ({ timeMs, message }) =>
         timeMs !== undefined || !events.some((event) => message.endsWith(`: ${event.message}`)),
     );
-    return [...status, ...conditionsOf(object), ...events];
+    return [...status, ...parseConditions(object), ...events];
   });
 }
 
@@ -126,18 +126,18 @@ function parseDescribedRun(state: Entry | undefined): Run {
   };
 }
 
-/** The conditions of a machine that are not as they should be, since when they are so. */
-function conditionsOf(object: Entry): LogEvent[] {
+/** The unhealthy conditions of a Kubernetes node, dated by their last transition. */
+function parseConditions(object: Entry): LogEvent[] {
   return (entryAt(object, 'Conditions')?.entries ?? []).flatMap((row) => {
     const [type = '', status, , since = '', ...why] = row.raw.trim().split(/ {2,}/);
-    const timeMs = timeOf({ ...row, value: since });
-    const isIll = type === 'Ready' ? status !== 'True' : status === 'True' && type.endsWith('Pressure');
-    if (timeMs === undefined || !isIll) return [];
-    return toldAt(row, `${type}=${status} ${why.join(' ')}`, { node: object.value, timeMs, level: 'warn' });
+    const timeMs = parseTime({ ...row, value: since });
+    const isUnhealthy = type === 'Ready' ? status !== 'True' : status === 'True' && type.endsWith('Pressure');
+    if (timeMs === undefined || !isUnhealthy) return [];
+    return recordAt(row, `${type}=${status} ${why.join(' ')}`, { node: object.value, timeMs, level: 'warn' });
   });
 }
 
-/** Of an event that came several times, the first and the last. */
+/** A repeated event yields its first and last occurrence. */
 function parseEventRow(row: Entry, node: string | undefined, context: FormatContext): LogEvent[] {
   const text = row.raw.trim();
   const [header, type, component, last, first] = EVENT.exec(text) ?? [];
@@ -149,23 +149,24 @@ function parseEventRow(row: Entry, node: string | undefined, context: FormatCont
   });
 }
 
-/** The heading of what `kubectl get pods` prints. */
+/** The header of `kubectl get pods`. */
 export const POD_TABLE = /^(?:NAMESPACE +)?NAME +READY +STATUS +RESTARTS +AGE/;
-/** Name, containers that are ready, status, restarts and how long ago the last was, age; with `-o wide` the address. */
+/** Name, ready containers, status, restarts with the age of the last one, age, and with `-o wide` the address. */
 export const POD_ROW =
   /^(?:\S{1,63} +)?(\S{1,253}) +\d+\/\d+ +(\S{1,60}) +(\d+)(?: \((\w{1,12}) ago\))? +\w{1,12}(?: +([\da-f]{1,4}[.:]\S{1,40}))?/;
-const WELL = /^(?:Running|Completed|Terminating|Pending|ContainerCreating|PodInitializing|Init:\d+\/\d+)$/;
+const HEALTHY_STATUS =
+  /^(?:Running|Completed|Terminating|Pending|ContainerCreating|PodInitializing|Init:\d+\/\d+)$/;
 
 /** The records in the rows of `kubectl get pods`. */
-export function podTable({ entries }: Entry, context: FormatContext): LogEvent[] {
+export function parsePodTable({ entries }: Entry, context: FormatContext): LogEvent[] {
   return entries.flatMap((row) => {
     const [, node, status = '', restarts, age, address] = POD_ROW.exec(row.raw) ?? [];
     if (node === undefined) return [];
     const known = addressRecords({ ...row, value: address ?? '' }, node);
-    if (WELL.test(status) && age === undefined) return known;
+    if (HEALTHY_STATUS.test(status) && age === undefined) return known;
     const timeMs = age === undefined ? undefined : timeAgo(age, context);
     const level = age === undefined ? 'warn' : 'fatal';
     const text = `pod is ${status} after ${counted(Number(restarts), 'restart')}`;
-    return [...known, toldAt(row, text, { node, timeMs, level })];
+    return [...known, recordAt(row, text, { node, timeMs, level })];
   });
 }

@@ -1,6 +1,6 @@
-/** A line of a text whose indentation tells what belongs to what, with the lines under it. */
+/** A line of indented text, with the lines nested under it. */
 export interface Entry {
-  /** Empty for an item of a list, and for a line that is no `key: value`. */
+  /** Empty for a list item and for a line that is not `key: value`. */
   key: string;
   /** Without quotes; the whole text of a line that has no key. */
   value: string;
@@ -14,14 +14,13 @@ const QUOTED = /^(["'])(.*)\1$/;
 const ITEM = '- ';
 
 /**
- * Reads what `kubectl` prints of objects, be it by `describe`, as YAML or as indented JSON (as `docker` does), and keeps the line of each value.
- * It is no parser of either language: it relies on one member a line, as these programs write them.
+ * Builds a tree from the output of `kubectl describe`, YAML or indented JSON, and keeps each value's line number. It is
+ * not a full parser: it relies on one key per line, as `kubectl` and `docker` print them.
  */
 export class Outline {
   readonly root: Entry = { key: '', value: '', line: 0, raw: '', entries: [] };
   readonly #open: { indent: number; entry: Entry }[] = [];
 
-  /** Takes the next line. */
   push(raw: string, line: number): void {
     const text = raw.trim();
     if (text === '' || text === '---' || /^[\]}],?$/.test(text)) return;
@@ -54,13 +53,13 @@ export function entryAt(from: Entry | undefined, ...keys: string[]): Entry | und
   return keys.reduce((entry, key) => entry?.entries.find((each) => each.key === key), from);
 }
 
-/** A value with the further lines into which YAML has folded it. */
-export function textOf({ value, entries }: Entry): string {
+/** A value joined with its folded YAML continuation lines. */
+export function unfoldValue({ value, entries }: Entry): string {
   return [value, ...entries.map(({ raw }) => raw.trim())].join(' ').replace(/^'|'$/g, '');
 }
 
-/** Objects whose members stand side by side without brackets, each beginning with a key. */
-export function objectsFrom(key: string, { entries }: Entry): Entry[] {
+/** Splits a flat list of entries into objects, each starting at `key`. */
+export function splitObjects(key: string, { entries }: Entry): Entry[] {
   const objects: Entry[] = [];
   for (const entry of entries) {
     if (entry.key === key) objects.push({ ...entry, entries: [] });

@@ -2,9 +2,9 @@ import type { LogEvent } from '../event.ts';
 import { createEvent, type EventParts } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
 import { counted } from '../plural.ts';
-import { type Entry, textOf } from './outline.ts';
+import { type Entry, unfoldValue } from './outline.ts';
 
-/** What Kubernetes knows of a pod, each value with its line. */
+/** The status of a pod. Each value keeps its line. */
 export interface PodStatus {
   name: string;
   address: Entry | undefined;
@@ -12,10 +12,10 @@ export interface PodStatus {
   halt?: Halt;
 }
 
-/** Why a pod as a whole does not run (`Evicted`, `Unschedulable`), and since when. */
+/** Why an entire pod is not running (`Evicted`, `Unschedulable`), and since when. */
 export type Halt = Record<'reason' | 'message' | 'since', Entry | undefined>;
 
-/** `ContainerStatus` of the API: of all runs of a container, the present one and the one before it are kept. */
+/** `ContainerStatus` of the Kubernetes API, which keeps only the current and the previous run. */
 interface ContainerStatus {
   name: string;
   restarts: number;
@@ -23,39 +23,45 @@ interface ContainerStatus {
   run: Run;
 }
 
-/** One that has not begun has only a reason for that. */
+/** One run of a container. A run that has not started has only a reason. */
 export type Run = Record<'reason' | 'exitCode' | 'startedAt' | 'finishedAt', Entry | undefined>;
 
 export const POD_STATUS = 'container-status';
-/** Codes of a process that is done, or was told to stop (128 and SIGINT or SIGTERM). */
-const IN_ORDER = new Set(['0', '130', '143']);
-/** Reasons that say no more than the code beside them. */
-const PLAIN = new Set(['Error', 'Completed']);
+/** Exit codes for success or a requested stop (128 plus SIGINT or SIGTERM). */
+const CLEAN_EXIT_CODES = new Set(['0', '130', '143']);
+/** Reasons that add nothing to the exit code. */
+const GENERIC_REASONS = new Set(['Error', 'Completed']);
 
 /**
- * What the status of a pod tells, as records: its address, and the starts and ends of containers that have not simply been
- * running. A status has no sentences: each record has one for reading, and is quoted by the line that tells most.
+ * Converts a pod status to records: its address, and the starts and exits of containers that restarted, failed or are
+ * waiting. Each record gets a synthetic message for matching and quotes its most informative line.
  */
 export function podRecords({ name, address, containers, halt }: PodStatus): LogEvent[] {
   const known = addressRecords(address, name);
   if (halt?.reason === undefined || halt.message === undefined)
     return [...known, ...containers.flatMap((one) => containerRecords(one, name))];
-  // The containers of a pod that was taken away bear the code of a kill, and have not crashed.
-  const text = `pod is ${halt.reason.value}: ${textOf(halt.message)}`;
-  return [...known, toldAt(halt.message, text, { node: name, timeMs: timeOf(halt.since), level: 'warn' })];
+  // The containers of an evicted pod have the exit code of a kill, but did not crash.
+  const text = `pod is ${halt.reason.value}: ${unfoldValue(halt.message)}`;
+  return [
+    ...known,
+    recordAt(halt.message, text, { node: name, timeMs: parseTime(halt.since), level: 'warn' }),
+  ];
 }
 
-/** Callers know a pod by its address, and its own log seldom tells that. */
+/** Callers refer to a pod by its address, which its own log rarely contains. */
 export function addressRecords(address: Entry | undefined, node: string): LogEvent[] {
-  return address?.value ? [toldAt(address, `pod's own address is ${address.value}`, { node })] : [];
+  return address?.value ? [recordAt(address, `pod's own address is ${address.value}`, { node })] : [];
 }
 
 function containerRecords({ name, restarts, lastRun, run }: ContainerStatus, node: string): LogEvent[] {
-  const hasFailed = run.exitCode !== undefined && !IN_ORDER.has(run.exitCode.value);
+  const hasFailed = run.exitCode !== undefined && !CLEAN_EXIT_CODES.has(run.exitCode.value);
   const runs = restarts > 0 || hasFailed ? [lastRun, run].flatMap((one) => runRecords(one, name, node)) : [];
   if (run.reason === undefined || run.exitCode !== undefined) return runs;
   const text = `container ${name} is waiting: ${run.reason.value} after ${counted(restarts, 'restart')}`;
-  return [...runs, toldAt(run.reason, text, { node, timeMs: timeOf(lastRun.finishedAt), level: 'warn' })];
+  return [
+    ...runs,
+    recordAt(run.reason, text, { node, timeMs: parseTime(lastRun.finishedAt), level: 'warn' }),
+  ];
 }
 
 function runRecords(
@@ -63,31 +69,36 @@ function runRecords(
   container: string,
   node: string,
 ): LogEvent[] {
-  const start = { node, timeMs: timeOf(startedAt), level: 'info' } as const;
+  const start = { node, timeMs: parseTime(startedAt), level: 'info' } as const;
   const started =
-    startedAt && start.timeMs ? [toldAt(startedAt, `Started container ${container}`, start)] : [];
+    startedAt && start.timeMs ? [recordAt(startedAt, `Started container ${container}`, start)] : [];
   if (exitCode === undefined) return started;
-  const why = reason === undefined || PLAIN.has(reason.value) ? undefined : reason;
+  const why = reason === undefined || GENERIC_REASONS.has(reason.value) ? undefined : reason;
   const text = `container ${container} exited with code ${exitCode.value}${why ? `: ${why.value}` : ''}`;
-  const level = IN_ORDER.has(exitCode.value) && why === undefined ? 'info' : 'fatal';
-  return [...started, toldAt(why ?? exitCode, text, { node, timeMs: timeOf(finishedAt), level })];
+  const level = CLEAN_EXIT_CODES.has(exitCode.value) && why === undefined ? 'info' : 'fatal';
+  return [...started, recordAt(why ?? exitCode, text, { node, timeMs: parseTime(finishedAt), level })];
 }
 
-/** RFC 3339 or RFC 1123, both with a zone. A container that never ran has the first moment of the year 1 or 1970. */
-export function timeOf(entry: Entry | undefined): number | undefined {
+/** Parses RFC 3339 or RFC 1123 with a zone. Ignores the years 1 and 1970, which mark a container that never ran. */
+export function parseTime(entry: Entry | undefined): number | undefined {
   const ms = /(?:^| )2\d{3}[ -]/.test(entry?.value ?? '') ? Date.parse(entry?.value ?? '') : Number.NaN;
   return Number.isNaN(ms) ? undefined : ms;
 }
 
-/** The record of an event. As in the table of events, its reason (`FailedMount`) is among its words. */
+/** The record of a Kubernetes event. As in the events table, the matched text includes the reason (`FailedMount`). */
 export function eventAt(entry: Entry, message: string, parts: EventParts): LogEvent {
-  const event = toldAt(entry, message, parts, KUBERNETES_EVENT);
+  const event = recordAt(entry, message, parts, KUBERNETES_EVENT);
   event.own = { raw: `${parts.component ?? ''} ${message}`, rest: undefined, lacksFields: true };
   return event;
 }
 
-/** A record that says `text`, and stands at the line of an entry. */
-export function toldAt({ line, raw }: Entry, text: string, parts: EventParts, format = POD_STATUS): LogEvent {
+/** A record with the message `text`, located at the line of an entry. */
+export function recordAt(
+  { line, raw }: Entry,
+  text: string,
+  parts: EventParts,
+  format = POD_STATUS,
+): LogEvent {
   const event = createEvent(format, text, parts);
   event.line = line;
   event.raw = raw.trim();

@@ -4,49 +4,52 @@ import type { FormatContext } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
 import { fileHead } from '../formats/probe/file-ends.ts';
 import type { RecordJoiner } from '../formats/records/joiner.ts';
-import { inspectedContainers } from './docker-inspect.ts';
-import { apiObjects, describedObjects, POD_ROW, POD_TABLE, podTable } from './kubectl.ts';
+import { parseDockerInspect } from './docker-inspect.ts';
+import { POD_ROW, POD_TABLE, parseApiObjects, parseDescribe, parsePodTable } from './kubectl.ts';
 import { type Entry, fitsOutline, Outline } from './outline.ts';
-import { POD_STATUS, toldAt } from './pod-records.ts';
+import { POD_STATUS, recordAt } from './pod-records.ts';
 
 const DESCRIBED = /^Name: {1,40}\S{1,260}\r?\n(?:Namespace|Roles): /;
 const AS_YAML = /^apiVersion: v1\r?\n(?:items:|kind: Pod)\r?\n/;
 const AS_JSON = /^\{\r?\n(?: {1,8}"kind": "\w{1,60}",\r?\n)? {1,8}"apiVersion": "v1",/;
 const INSPECTED = /^\[\r?\n {1,8}\{\r?\n {1,16}"Id": "[0-9a-f]{64}",\r?\n {1,16}"Created"/;
-/** It is held in memory as a whole. */
-const MOST_BYTES = 64 * 2 ** 20;
+/** A status report is held in memory. */
+const MAX_BYTES = 64 * 2 ** 20;
 
-/** Whether a file begins with what `kubectl` or `docker inspect` print of objects. That is no log, and tells what no log does: why a container ended. */
+/**
+ * Whether a file starts with object output of `kubectl` or `docker inspect`. Unlike a log, it shows why a container
+ * exited.
+ */
 export function isStatusReport(file: Pick<LogFile, 'path' | 'bytes' | 'content'>): boolean {
-  return file.bytes <= MOST_BYTES && beginsWithStatus(fileHead(file));
+  return file.bytes <= MAX_BYTES && beginsWithStatus(fileHead(file));
 }
 
-/** The same of a text. */
+/** Like `isStatusReport`, for text. */
 export function beginsWithStatus(text: string): boolean {
   return [DESCRIBED, AS_YAML, AS_JSON, POD_TABLE, INSPECTED].some((begins) => begins.test(text));
 }
 
-/** Whether records of a format are not their node's own, but what Kubernetes or Docker says of it. */
+/** Whether records of a format are written by Kubernetes or Docker about a node, not by the node itself. */
 export function isOrchestratorFormat(format: string): boolean {
   return format === POD_STATUS || format === KUBERNETES_EVENT;
 }
 
 type Reported = Pick<LogFile, 'name' | 'sinceMs'>;
 
-/** `describe` prints a message of several lines as it is, at the margin; one of these follows it. */
-const BEHIND_MESSAGE = /^(?: {2,12}(?:Exit Code:|Normal|Warning)|Name:) {2}/;
-/** A container's last words have at most 80 lines. */
-const MESSAGE_LINES = 200;
+/** `describe` prints multi-line messages without indentation. One of these lines follows such a message. */
+const AFTER_MESSAGE = /^(?: {2,12}(?:Exit Code:|Normal|Warning)|Name:) {2}/;
+/** A container's termination message has at most 80 lines. */
+const MAX_MESSAGE_LINES = 200;
 
-/** Takes the lines of a file that begins with a status report: gives its records, and hands on the lines of logs behind it. */
+/** Converts the status report at the start of a file to records, and passes on any log lines after it. */
 export class StatusReport {
   readonly #context: FormatContext;
   readonly #file: Reported;
   readonly #joiner: Pick<RecordJoiner, 'add' | 'push'>;
   #outline: Outline | undefined = new Outline();
-  /** Lines that are no part of an outline: a message within the report, or the beginning of a log. */
+  /** Lines that do not fit the outline: a message within the report, or the start of a log. */
   #held: [text: string, line: number][] = [];
-  /** What was left out; known at its end. */
+  /** Complete after `end`. */
   readonly warnings: string[] = [];
 
   constructor(file: Reported, context: FormatContext, joiner: Pick<RecordJoiner, 'add' | 'push'>) {
@@ -60,31 +63,31 @@ export class StatusReport {
     if (this.#outline === undefined) return this.#joiner.push(text, line);
     const fits =
       this.#held.length > 0
-        ? BEHIND_MESSAGE.test(text)
+        ? AFTER_MESSAGE.test(text)
         : fitsOutline(text) || POD_TABLE.test(text) || POD_ROW.test(text);
     if (fits) {
       this.#held = [];
       this.#outline.push(text, line);
-    } else if (this.#held.push([text, line]) > MESSAGE_LINES) this.end();
+    } else if (this.#held.push([text, line]) > MAX_MESSAGE_LINES) this.end();
     return true;
   };
 
   end(): void {
-    if (this.#outline !== undefined) this.#tell(this.#outline.root);
+    if (this.#outline !== undefined) this.#emitRecords(this.#outline.root);
     this.#outline = undefined;
     for (const [text, line] of this.#held.splice(0)) this.#joiner.push(text, line);
   }
 
-  #tell(root: Entry): void {
-    const records = [describedObjects, apiObjects, podTable, inspectedContainers].flatMap((read) =>
+  #emitRecords(root: Entry): void {
+    const records = [parseDescribe, parseApiObjects, parsePodTable, parseDockerInspect].flatMap((read) =>
       read(root, this.#context),
     );
     const { name, sinceMs = 0 } = this.#file;
     const recent = records.filter(({ timeMs = sinceMs }) => timeMs >= sinceMs);
-    for (const record of inOrder(recent)) this.#joiner.add(record);
+    for (const record of sortRecords(recent)) this.#joiner.add(record);
     const [top] = root.entries;
     if (records.length === 0 && top)
-      this.#joiner.add(toldAt(top, 'status report with no terminated or waiting container', {}));
+      this.#joiner.add(recordAt(top, 'status report with no terminated or waiting container', {}));
     if (records.some(({ level, timeMs = sinceMs }) => level === 'fatal' && timeMs < sinceMs))
       this.warnings.push(
         `${name}: reports containers that terminated long before the logs begin; analyze this file alone to see them.`,
@@ -92,9 +95,12 @@ export class StatusReport {
   }
 }
 
-/** By time, those without one first; of these first what is said of pods in trouble, since only so many names are told apart. */
-function inOrder(records: readonly LogEvent[]): LogEvent[] {
-  const troubled = new Set(records.flatMap(({ level, node }) => (isProblem(level) ? node : [])));
-  const placeOf = ({ timeMs, node }: LogEvent): number => timeMs ?? (troubled.has(node) ? -1 : 0);
-  return records.toSorted((a, b) => placeOf(a) - placeOf(b));
+/**
+ * Sorts by time, undated records first. Among those, pods with problems come first, since the number of names is
+ * capped.
+ */
+function sortRecords(records: readonly LogEvent[]): LogEvent[] {
+  const unhealthy = new Set(records.flatMap(({ level, node }) => (isProblem(level) ? node : [])));
+  const sortKey = ({ timeMs, node }: LogEvent): number => timeMs ?? (unhealthy.has(node) ? -1 : 0);
+  return records.toSorted((a, b) => sortKey(a) - sortKey(b));
 }

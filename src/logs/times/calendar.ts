@@ -13,12 +13,12 @@ export function daysSinceEpoch(year: number, month: number, day: number): number
   return era * 146_097 + dayOfEra - 719_468;
 }
 
-/** Whether month (from 1) and day can be; 29 February counts in every year. */
+/** Whether a month (from 1) has that day. February 29 is always accepted. */
 export function isMonthAndDay(month: number, day: number): boolean {
   return month >= 1 && month <= 12 && day >= 1 && day <= (DAYS_IN_MONTH[month - 1] ?? 0);
 }
 
-/** Whether a log can be of that date. */
+/** Whether a date is plausible in a log. */
 export function isDate(year: number, month: number, day: number): boolean {
   return year >= 1970 && year <= 2199 && isMonthAndDay(month, day);
 }

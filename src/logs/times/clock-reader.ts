@@ -23,8 +23,8 @@ function isDottedClock(text: string, pos: number): boolean {
   return codeAt(text, pos - 1) === MINUS || DOTTED_CLOCK.test(text);
 }
 
-/** Position behind `AM`, `pm`, `a.m.` or `p. m.`, whose first letter is at `pos`; -1 if it is another word. */
-function halfOfDayEnd(text: string, pos: number): number {
+/** The position after `AM`, `pm`, `a.m.` or `p. m.` at `pos`; -1 for any other word. */
+function meridiemEnd(text: string, pos: number): number {
   let at = pos + 1;
   const hasDots = codeAt(text, at) === DOT;
   if (hasDots) at += isBlank(codeAt(text, at + 1)) ? 2 : 1;
@@ -34,14 +34,14 @@ function halfOfDayEnd(text: string, pos: number): number {
   return isLetter(next) || isDigit(next) ? -1 : at;
 }
 
-/** Reads times of day. After a call that did not give -1, `end` is the position behind the clock. */
+/** Reads times of day. After a successful read, `end` is the position after the time. */
 export class ClockReader {
   end = 0;
   #fraction = 0;
 
   /**
-   * `10:11:12`, a fraction behind `.` or `,` (or `:` and three digits), AM or PM.
-   * @param dated a date stands before it: the seconds may be missing, and dots may separate
+   * `10:11:12`, a fraction after `.` or `,` (or `:` and three digits), AM or PM.
+   * @param dated a date precedes it, so the seconds may be missing and the separator may be a dot
    * @param loose minutes and seconds may have one digit
    * @returns milliseconds of the day, fractions kept, or -1
    */
@@ -77,7 +77,7 @@ export class ClockReader {
       ms += this.#fraction;
     } else if (isDigit(codeAt(text, at)) || !(dated || (codeAt(text, at + 1) & 95) === 77)) return -1;
     this.end = at;
-    return this.#addHalfOfDay(text, at, hour, ms);
+    return this.#applyMeridiem(text, at, hour, ms);
   }
 
   /** `203615` or Traffic Server's `20h36m15s`, with an optional fraction; milliseconds of the day, or -1. */
@@ -92,12 +92,12 @@ export class ClockReader {
     return hour * HOUR_MS + minute * MINUTE_MS + second * 1000 + this.#fraction;
   }
 
-  /** AM or PM behind the clock, where there is one. */
-  #addHalfOfDay(text: string, pos: number, hour: number, ms: number): number {
+  /** Applies a trailing AM or PM. */
+  #applyMeridiem(text: string, pos: number, hour: number, ms: number): number {
     const at = isBlank(codeAt(text, pos)) ? pos + 1 : pos;
     const half = codeAt(text, at) | 32;
     if (half !== 97 && half !== 112) return ms;
-    const end = halfOfDayEnd(text, at);
+    const end = meridiemEnd(text, at);
     const isAfternoon = half === 112;
     if (end < 0 || (hour > 12 && !isAfternoon)) return ms;
     this.end = end;
@@ -105,7 +105,7 @@ export class ClockReader {
     return hour === 12 ? ms - 12 * HOUR_MS : ms;
   }
 
-  /** Reads a fraction of a second at `pos` into `#fraction` (ms); gives the position behind it. */
+  /** Reads a fraction of a second at `pos` into `#fraction` (ms) and returns the position after it. */
   #addFraction(text: string, pos: number): number {
     this.#fraction = 0;
     const c = codeAt(text, pos);
@@ -130,13 +130,13 @@ export class ClockReader {
   }
 }
 
-/** What may stand between a date and a clock beside a space. */
+/** The separators between a date and a time of day, other than a space. */
 const BEFORE_CLOCK: ReadonlySet<number> = new Set([...',:-_Tt\t'].map((sign) => sign.charCodeAt(0)));
 /** Words that locales put between a date and a clock: `4 mars 2026 à 13:05:06`. */
 const CONNECTOR = /(?:at|um|à|a las?|alle(?: ore)?|às|om|kl\.?|klo) (?=\d)/iy;
 
-/** Where the clock would begin behind a date that ends at `pos`; -1 where no separator follows. */
-export function clockBehindDate(text: string, pos: number): number {
+/** The start of the time of day after a date that ends at `pos`; -1 if no separator follows. */
+export function clockStartAfterDate(text: string, pos: number): number {
   let at = pos;
   const c = codeAt(text, at);
   if (BEFORE_CLOCK.has(c)) at++;
@@ -150,8 +150,8 @@ export function clockBehindDate(text: string, pos: number): number {
   return text.startsWith('-- ', at) ? at + 3 : at;
 }
 
-/** A date, and the position behind it. */
-export interface DateBehind extends CalendarDate {
+/** A date, and the position after it. */
+export interface TrailingDate extends CalendarDate {
   end: number;
   /** Whether it was read in the date order of its file. */
   isNumeric?: boolean;
@@ -163,24 +163,28 @@ type ReadNumeric = (date: string) => CalendarDate | undefined;
 const NUMERIC = /^(?:(\d{4})([-/.])(\d\d?)\2(\d\d?)|\d\d?([-/.])\d\d?\5\d{4})(?![\w.:/-]\w)/;
 /** `Thu Dec 31 2026`, as network devices write it. */
 const NAMED = /^[A-Z][a-z]{2} [A-Z][a-z]{2} {1,2}(\d\d?) (\d{4})\b/;
-const LONGEST = 18;
+const MAX_DATE_CHARS = 18;
 
 /**
- * The date that follows a clock and its zone at `pos`, after one space: `31.12.2026`, `12/31/2026`, `2026-12-31`,
- * `Thu Dec 31 2026`. A date with a clock of its own is another time, of which the record speaks.
+ * The date that follows a time of day and its zone at `pos`, after one space: `31.12.2026`, `12/31/2026`, `2026-12-31`,
+ * `Thu Dec 31 2026`. A date with its own time of day belongs to the message and is ignored.
  */
-export function dateBehindClock(text: string, pos: number, readNumeric: ReadNumeric): DateBehind | undefined {
+export function readTrailingDate(
+  text: string,
+  pos: number,
+  readNumeric: ReadNumeric,
+): TrailingDate | undefined {
   if (pos + 8 >= text.length || text.charCodeAt(pos) !== SPACE) return undefined;
   const first = text.charCodeAt(pos + 1);
   const isNumber = first >= 48 && first <= 57;
   if (!isNumber && !isWeekdayAt(text, pos + 1)) return undefined;
-  const behind = text.slice(pos + 1, pos + 1 + LONGEST);
-  const date = isNumber ? numericDate(behind, readNumeric) : namedDate(behind);
+  const after = text.slice(pos + 1, pos + 1 + MAX_DATE_CHARS);
+  const date = isNumber ? numericDate(after, readNumeric) : namedDate(after);
   if (date === undefined || !isDate(date.year, date.month, date.day)) return undefined;
-  return /^[ T]\d\d?:\d/.test(behind.slice(date.end)) ? undefined : { ...date, end: pos + 1 + date.end };
+  return /^[ T]\d\d?:\d/.test(after.slice(date.end)) ? undefined : { ...date, end: pos + 1 + date.end };
 }
 
-function numericDate(text: string, readNumeric: ReadNumeric): DateBehind | undefined {
+function numericDate(text: string, readNumeric: ReadNumeric): TrailingDate | undefined {
   const match = NUMERIC.exec(text);
   if (match === null) return undefined;
   const [{ length: end }, year, , month, day] = match;
@@ -189,7 +193,7 @@ function numericDate(text: string, readNumeric: ReadNumeric): DateBehind | undef
   return date && { ...date, end, isNumeric: true };
 }
 
-function namedDate(text: string): DateBehind | undefined {
+function namedDate(text: string): TrailingDate | undefined {
   const match = NAMED.exec(text);
   return match === null
     ? undefined

@@ -32,13 +32,13 @@ const WEEKDAY_NAMES = [
   'mánudagur þriðjudagur miðvikudagur fimmtudagur föstudagur laugardagur sunnudagur',
 ];
 
-const LONGEST_NAME = 13;
+const MAX_NAME_CHARS = 13;
 const SPACE = 32;
 const MINUS = 45;
 const DOT = 46;
 
 /** The names and their prefixes of at least `shortest` letters, with and without accents. */
-function spellingsOf(names: string, shortest: number): string[] {
+function prefixes(names: string, shortest: number): string[] {
   const plain = names.normalize('NFD').replace(/[\u0300-\u036f]/g, '');
   return `${names} ${plain}`
     .split(' ')
@@ -47,11 +47,11 @@ function spellingsOf(names: string, shortest: number): string[] {
 
 /** Reversed, so that the earlier month keeps a shared prefix: `mar` is March, not `marraskuu`. */
 const MONTHS = new Map(
-  MONTH_NAMES.flatMap((names, i) => spellingsOf(names, 3).map((name) => [name, i + 1] as const)).reverse(),
+  MONTH_NAMES.flatMap((names, i) => prefixes(names, 3).map((name) => [name, i + 1] as const)).reverse(),
 );
 // French for both June and July.
 MONTHS.delete('jui');
-const WEEKDAYS = new Set(WEEKDAY_NAMES.flatMap((names) => spellingsOf(names, 2)));
+const WEEKDAYS = new Set(WEEKDAY_NAMES.flatMap((names) => prefixes(names, 2)));
 
 /** Whether a character is a letter of the Latin script, accented ones included. */
 export const isLatinLetter = (c: number): boolean => isLetter(c) || (c >= 0xc0 && c <= 0x17f);
@@ -72,10 +72,12 @@ for (const name of [...MONTHS.keys(), ...WEEKDAYS]) {
   const key = name.length === 3 ? pack(name, 0) : -1;
   if (key >= 0) BY_PREFIX[key] = (MONTHS.get(name) ?? 0) | (WEEKDAYS.has(name) ? WEEKDAY_BIT : 0);
 }
-/** Set so that the longer names behind the ambiguous `jui` are looked up. */
+/** Set so that longer names that start with the ambiguous `jui` are looked up. */
 BY_PREFIX[pack('jui', 0)] = 2 * WEEKDAY_BIT;
 
-/** Reads month and weekday names, full or abbreviated, in any case. After a match, `end` is behind the name and its dot. */
+/**
+ * Reads month and weekday names, full or abbreviated, in any case. After a match, `end` is past the name and its dot.
+ */
 export class DateNameReader {
   end = 0;
 
@@ -118,6 +120,6 @@ function candidateEnd(text: string, pos: number): number {
   if (end < pos + 3) return end;
   const key = pack(text, pos);
   if (key >= 0 && BY_PREFIX[key] === 0) return -1;
-  while (end <= pos + LONGEST_NAME && isLatinLetter(codeAt(text, end))) end++;
+  while (end <= pos + MAX_NAME_CHARS && isLatinLetter(codeAt(text, end))) end++;
   return end;
 }

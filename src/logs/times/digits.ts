@@ -4,7 +4,7 @@ export const isDigit = (c: number): boolean => c >= 48 && c <= 57;
 export const isUpper = (c: number): boolean => c >= 65 && c <= 90;
 export const isLetter = (c: number): boolean => (c >= 65 && c <= 90) || (c >= 97 && c <= 122);
 
-/** The number of exactly two digits at `pos`, or -1. */
+/** The value of the two digits at `pos`, or -1. */
 export function twoDigits(text: string, pos: number): number {
   if (pos + 1 >= text.length) return -1;
   const a = text.charCodeAt(pos) - 48;
@@ -12,7 +12,7 @@ export function twoDigits(text: string, pos: number): number {
   return a >= 0 && a <= 9 && b >= 0 && b <= 9 ? a * 10 + b : -1;
 }
 
-/** The number of four digits at `pos` that no fifth follows, or -1. */
+/** The value of exactly four digits at `pos`, or -1. */
 export function fourDigits(text: string, pos: number): number {
   const high = twoDigits(text, pos);
   const low = twoDigits(text, pos + 2);
@@ -20,7 +20,7 @@ export function fourDigits(text: string, pos: number): number {
   return high * 100 + low;
 }
 
-/** The number of one or two digits at `pos` that no third follows, or -1. `shortNumberEnd` is the position behind it. */
+/** The value of exactly one or two digits at `pos`, or -1. `shortNumberEnd` returns the position after them. */
 export function shortNumber(text: string, pos: number): number {
   const a = codeAt(text, pos) - 48;
   if (!(a >= 0 && a <= 9)) return -1;

@@ -1,7 +1,7 @@
 import { codeAt } from './code-at.ts';
 import { isDigit, isLetter } from './digits.ts';
 
-/** 2000-01-01 and 2100-01-01: a number outside is no time of a log. */
+/** 2000-01-01 and 2100-01-01. Numbers outside this range are not taken for timestamps. */
 const EARLIEST_MS = 946_684_800_000;
 const LATEST_MS = 4_102_444_800_000;
 const MINUS = 45;
@@ -10,7 +10,7 @@ const SLASH = 47;
 
 const plausible = (ms: number): number | undefined => (ms >= EARLIEST_MS && ms < LATEST_MS ? ms : undefined);
 
-/** Milliseconds of an epoch number in seconds, ms, us or ns, told apart by magnitude; undefined when it is no plausible time. */
+/** Converts an epoch number in s, ms, us or ns (chosen by magnitude) to ms; undefined if the time is implausible. */
 export function epochToMs(value: number): number | undefined {
   if (value < 1e11) return plausible(value * 1000);
   if (value < 1e14) return plausible(value);
@@ -18,7 +18,7 @@ export function epochToMs(value: number): number | undefined {
   return plausible(value / 1e6);
 }
 
-/** The same for digits in text (nanoseconds keep their microseconds, which a number would lose). */
+/** Like `epochToMs`, for text. Nanoseconds keep microsecond precision, which a number would lose. */
 export function epochTextToMs(digits: string): number | undefined {
   if (!/^\d{9,10}(?:\.\d{1,9})?$|^\d{12,13}(?:\.\d{1,6})?$|^\d{15,16}$|^\d{18,19}$/.test(digits))
     return undefined;
@@ -27,7 +27,7 @@ export function epochTextToMs(digits: string): number | undefined {
   return epochToMs(Number(digits));
 }
 
-/** Position behind the fraction that may follow an epoch number's digits, or -1 where more follows than a number has. */
+/** The position after an epoch number and its optional fraction; -1 if the digits are part of a longer token. */
 export function epochEnd(text: string, digitsEnd: number): number {
   let end = digitsEnd;
   if (codeAt(text, end) === DOT && isDigit(codeAt(text, end + 1))) {
@@ -35,6 +35,6 @@ export function epochEnd(text: string, digitsEnd: number): number {
     while (isDigit(codeAt(text, end)) && end < digitsEnd + 10) end++;
   }
   const after = codeAt(text, end);
-  const goesOn = isDigit(after) || isLetter(after) || after === MINUS || after === DOT || after === SLASH;
-  return goesOn ? -1 : end;
+  const continues = isDigit(after) || isLetter(after) || after === MINUS || after === DOT || after === SLASH;
+  return continues ? -1 : end;
 }

@@ -78,7 +78,8 @@ export class NumericDateReader {
     this.#last = date;
     this.#reading = ordered ?? defaultReading(date, latestMs);
     this.#isGuess =
-      ordered === undefined && (date.layout in (this.#orders?.byLayout ?? {}) || isOpen(date, this.#reading));
+      ordered === undefined &&
+      (date.layout in (this.#orders?.byLayout ?? {}) || isAmbiguous(date, this.#reading));
     return this.#reading;
   }
 
@@ -96,16 +97,20 @@ function defaultReading({ layout, readings }: NumericDate, latestMs: number): Ca
   return (isDotted(layout) ? (dayFirst ?? monthFirst) : (monthFirst ?? dayFirst)) ?? yearFirst;
 }
 
-/** Whether another reading is as likely as the one that was taken. */
-function isOpen({ layout, readings }: NumericDate, taken: CalendarDate | undefined): boolean {
+/** Whether another reading is as likely as the chosen one. */
+function isAmbiguous({ layout, readings }: NumericDate, chosen: CalendarDate | undefined): boolean {
   const { 'day-first': dayFirst, 'month-first': monthFirst, 'year-first': yearFirst } = readings;
-  if (taken === undefined) return false;
-  if (taken === yearFirst) return ((dayFirst ?? monthFirst)?.year ?? 0) > taken.year;
-  return !isDotted(layout) && dayFirst !== undefined && monthFirst !== undefined && taken.day !== taken.month;
+  if (chosen === undefined) return false;
+  if (chosen === yearFirst) return ((dayFirst ?? monthFirst)?.year ?? 0) > chosen.year;
+  return (
+    !isDotted(layout) && dayFirst !== undefined && monthFirst !== undefined && chosen.day !== chosen.month
+  );
 }
 
 const YEAR_MS = 365 * DAY_MS;
-/** A change of date within this time continues a log. Less than a day, so that monthly records do not pass for daily ones. */
+/**
+ * A date change within this time is continuous. It is under a day, so that monthly records do not pass for daily ones.
+ */
 const CONTINUOUS_MS = (23 / 24) * DAY_MS;
 
 /** Headers of products that write one order in every locale. */
@@ -139,7 +144,7 @@ export function preferring<T>(items: readonly T[], test: (item: T) => boolean): 
   return items.some(test) ? items.filter(test) : items;
 }
 
-/** Collects what the timestamps of one layout in one file say about their date order, in constant memory. */
+/** Collects evidence for the date order of one layout in one file, in constant memory. */
 export class DateEvidence {
   readonly layout: string;
   /** The first date, as written. */
@@ -199,8 +204,8 @@ export class DateEvidence {
   }
 
   /**
-   * The readings that the evidence leaves; at least one. Invalid dates and a product's fixed order count before the
-   * caller's choice, all other evidence after it.
+   * The readings that remain possible; at least one. Invalid dates and a product's fixed order override the caller's
+   * choice, which overrides all other evidence.
    */
   candidates(given: DateOrder | undefined): readonly Reading[] {
     const fixed = this.#fixedReading();
@@ -208,8 +213,8 @@ export class DateEvidence {
     const chosen = this.#valid().filter(({ order }) => order === given);
     if (chosen.length > 0) return chosen;
     let left = this.#plausible();
-    const most = Math.max(...left.map(({ continuous }) => continuous));
-    left = left.filter(({ continuous }) => continuous === most);
+    const max = Math.max(...left.map(({ continuous }) => continuous));
+    left = left.filter(({ continuous }) => continuous === max);
     return preferring(left, ({ endMs }) => Math.abs(endMs - this.#writtenMs) < DAY_MS);
   }
 

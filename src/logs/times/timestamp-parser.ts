@@ -7,13 +7,13 @@ import {
   isMonthAndDay,
   isWeekdayAt,
 } from './calendar.ts';
-import { ClockReader, clockBehindDate, dateBehindClock } from './clock-reader.ts';
+import { ClockReader, clockStartAfterDate, readTrailingDate } from './clock-reader.ts';
 import { codeAt } from './code-at.ts';
 import { DateNameReader, isLatinLetter } from './date-names.ts';
 import { fourDigits, isDigit, shortNumber, shortNumberEnd } from './digits.ts';
 import { epochEnd, epochTextToMs } from './epoch.ts';
 import { type CalendarDate, type FileDateOrders, NumericDateReader } from './numeric-date.ts';
-import { type LocalClock, localClock, NO_ZONE, yearBehindClock, ZoneReader } from './zones.ts';
+import { type LocalClock, localClock, NO_ZONE, trailingYearStart, ZoneReader } from './zones.ts';
 
 const SPACE = 32;
 const COMMA = 44;
@@ -26,7 +26,7 @@ const UPPER_T = 84;
 const UNDERSCORE = 95;
 const DAY_AND_NAME = /^\d\d?\.? \p{L}/u;
 
-/** The position behind `word` if it stands at `pos` in any case; else `pos`. */
+/** The position after `word` if it is at `pos`, in any case; else `pos`. */
 function skipWord(text: string, pos: number, word: string): number {
   return (codeAt(text, pos) | 32) === word.charCodeAt(0) &&
     text.slice(pos, pos + word.length).toLowerCase() === word
@@ -37,20 +37,20 @@ function skipWord(text: string, pos: number, word: string): number {
 export interface TimestampOptions {
   /** IANA zone of times that carry none. */
   timezone: string;
-  /** No time that lacks year or date is later than this, UTC ms. */
+  /** The upper limit for timestamps that lack a year or a date, UTC ms. */
   latestMs: number;
   /** How dates such as `03/11/2026` are read; without it each date is read by itself. */
   dateOrders?: FileDateOrders | undefined;
 }
 
 /**
- * Reads the timestamps that systems write at the start of a record; where `readAt` finds one, `ms` and `end` tell of it.
- * One parser serves one file, since what a line leaves out follows from the lines before.
+ * Parses the timestamps at the start of records. After `readAt` succeeds, `ms` and `end` hold the result. Use one
+ * parser per file, since missing parts are inferred from earlier lines.
  */
 export class TimestampParser {
   /** UTC milliseconds of the last timestamp, fractions kept. */
   ms = 0;
-  /** Position behind the last timestamp. */
+  /** The position after the last timestamp. */
   end = 0;
   /** Whether some timestamp had no zone, no year, no date. */
   sawZoneless = false;
@@ -73,15 +73,15 @@ export class TimestampParser {
   }
 
   /**
-   * Sets what times without a year or a date are measured by: they are not later than this.
-   * @param anchored whether the time is that of the very record (its envelope's), so that nothing is guessed.
+   * Sets the upper limit for timestamps that lack a year or a date.
+   * @param anchored whether the limit comes from the record's own envelope, so that the year is not a guess
    */
   setLatest(latestMs: number, anchored: boolean): void {
     this.#missing.latestMs = latestMs;
     this.#anchored = anchored;
   }
 
-  /** Forgets what the lines read so far told, but not the limit. */
+  /** Resets what was learned from earlier lines, but keeps the limit. */
   forgetLines(): void {
     this.ms = 0;
     this.sawZoneless = this.sawYearless = this.sawDateless = false;
@@ -149,7 +149,7 @@ export class TimestampParser {
 
   /** Separator between date and clock, then the clock, then the zone. */
   #readClockAfterDate(text: string, pos: number, year: number, month: number, day: number): boolean {
-    const at = isDate(year, month, day) ? clockBehindDate(text, pos) : -1;
+    const at = isDate(year, month, day) ? clockStartAfterDate(text, pos) : -1;
     return at >= 0 && this.#finishDate(text, year, month, day, this.#clock.read(text, at, true));
   }
 
@@ -171,7 +171,7 @@ export class TimestampParser {
   #readNumericDate(text: string, start: number, third: number): boolean {
     let end = third;
     while (end < third + 5 && isDigit(codeAt(text, end))) end++;
-    const at = clockBehindDate(text, end);
+    const at = clockStartAfterDate(text, end);
     const clock = at < 0 ? -1 : this.#clock.read(text, at, true);
     const date = clock < 0 ? undefined : this.numericDates.read(text, start, end, this.#missing.latestMs);
     if (date === undefined) return false;
@@ -179,12 +179,12 @@ export class TimestampParser {
     return this.#finishDate(text, date.year, date.month, date.day, clock);
   }
 
-  /** Behind a day: `/Jan/2024`, `-Jan-24`, `. März 2024`, ` de mar. de 2024`, or a month without a year. */
+  /** After a day: `/Jan/2024`, `-Jan-24`, `. März 2024`, ` de mar. de 2024`, or a month without a year. */
   #readDayMonth(text: string, pos: number, day: number): boolean {
     const isOrdinal = codeAt(text, pos) === DOT && codeAt(text, pos + 1) === SPACE;
     const month = this.#names.month(text, skipWord(text, pos + (isOrdinal ? 2 : 1), 'de '));
     if (month === 0) return false;
-    // In `03.Nov.2026` the dot behind the name is the separator.
+    // In `03.Nov.2026` the dot after the name is the separator.
     const at = isDigit(codeAt(text, this.#names.end)) ? this.#names.end - 1 : this.#names.end;
     const separator = codeAt(text, at);
     if (separator !== SLASH && separator !== MINUS && separator !== SPACE && separator !== DOT) return false;
@@ -265,13 +265,13 @@ export class TimestampParser {
     return this.#readYearless(text, at, month, day);
   }
 
-  /** Behind month and day: a clock, perhaps a zone, perhaps the year behind it. */
+  /** After month and day: a time of day, an optional zone and an optional year. */
   #readYearless(text: string, pos: number, month: number, day: number): boolean {
     if (!isMonthAndDay(month, day)) return false;
     const clock = this.#clock.read(text, pos, false);
     if (clock < 0) return false;
     const clockEnd = this.#clock.end;
-    const yearAt = yearBehindClock(text, clockEnd);
+    const yearAt = trailingYearStart(text, clockEnd);
     if (yearAt > 0) {
       const year = fourDigits(text, yearAt);
       this.#finish(text, this.#dayMs(year, month, day) + clock, clockEnd);
@@ -287,7 +287,7 @@ export class TimestampParser {
     return true;
   }
 
-  readonly #numericDateOf = (date: string): CalendarDate | undefined =>
+  readonly #parseNumericDate = (date: string): CalendarDate | undefined =>
     this.numericDates.read(date, 0, date.length, this.#missing.latestMs);
 
   #readClockAlone(text: string, pos: number): boolean {
@@ -295,7 +295,7 @@ export class TimestampParser {
     if (clock < 0) return false;
     const end = this.#clock.end;
     const dateAt = this.#zone.read(text, end) === NO_ZONE ? end : this.#zone.end;
-    const date = dateBehindClock(text, dateAt, this.#numericDateOf);
+    const date = readTrailingDate(text, dateAt, this.#parseNumericDate);
     if (date !== undefined) {
       if (date.isNumeric === true) this.numericDates.accept(clock);
       this.#finish(text, this.#dayMs(date.year, date.month, date.day) + clock, end);
@@ -311,14 +311,14 @@ export class TimestampParser {
     return true;
   }
 
-  /** Sets the result where there was a clock behind the date. */
+  /** Sets the result if a time of day followed the date. */
   #finishDate(text: string, year: number, month: number, day: number, clockMs: number): boolean {
     if (clockMs < 0) return false;
     this.#finish(text, this.#dayMs(year, month, day) + clockMs, this.#clock.end);
     return true;
   }
 
-  /** Takes the zone behind the clock, or the file's own, and sets the result. */
+  /** Sets the result, using the zone at `pos` or else the file's zone. */
   #finish(text: string, localMs: number, pos: number): void {
     const offset = this.#zone.read(text, pos);
     if (offset === NO_ZONE) {
@@ -343,9 +343,9 @@ export class TimestampParser {
 
 const HOUR_MS = DAY_MS / 24;
 
-/** Chooses the year or the day of times that were written without: the latest that is not after the limit. */
+/** Infers the year or the day of timestamps that lack it: the latest that is not after the limit. */
 export class MissingDates {
-  /** No time that lacks its year or its date is later, UTC ms. */
+  /** The upper limit for inferred times, UTC ms. */
   latestMs: number;
   #yearFor = Number.NaN;
   #year = 0;
@@ -357,18 +357,20 @@ export class MissingDates {
     this.latestMs = latestMs;
   }
 
-  /** Forgets the lines read so far. */
   forgetLines(): void {
     this.#lastClockMs = Number.NaN;
   }
 
-  /** The year of a month and day whose time `utcOf` tells for a year. */
+  /** The year of a month and day. `utcOf` returns the timestamp's value for a candidate year. */
   yearOf(month: number, day: number, utcOf: (year: number) => number): number {
     const year = this.#lastWith(month, day, this.#yearOfLatest());
     return utcOf(year) <= this.latestMs ? year : this.#lastWith(month, day, year - 1);
   }
 
-  /** The day (since 1970) of a clock alone whose time `utcOf` tells for a day. Later lines follow the line before. */
+  /**
+   * The day (since 1970) of a time without a date. Each line after the first continues from the line before. `utcOf`
+   * returns the timestamp's value for a candidate day.
+   */
   dayOf(clockMs: number, utcOf: (day: number) => number): number {
     if (Number.isNaN(this.#lastClockMs)) {
       this.#day = Math.floor(this.latestMs / DAY_MS);
@@ -379,7 +381,7 @@ export class MissingDates {
     return this.#day;
   }
 
-  /** The last year up to this one that has the day. */
+  /** The latest year up to `year` in which the date exists. */
   #lastWith(month: number, day: number, year: number): number {
     let found = year;
     while (month === 2 && day === 29 && !isLeapYear(found)) found--;

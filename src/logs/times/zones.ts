@@ -6,7 +6,7 @@ import { fourDigits, isDigit, isLetter, isUpper, twoDigits } from './digits.ts';
 const MINUTE_MS = 60_000;
 const CACHE_MS = 15 * MINUTE_MS;
 
-/** Zone names that stand in logs, minutes east of Greenwich. Ambiguous ones (IST, CST, BST) take their commonest meaning. */
+/** UTC offsets in minutes of zone abbreviations. Ambiguous ones (IST, CST, BST) have their most common meaning. */
 const ABBREVIATIONS: ReadonlyMap<string, number> = new Map([
   ['Z', 0],
   ['UTC', 0],
@@ -66,23 +66,23 @@ export function zoneMinutes(abbreviation: string): number | undefined {
 /** The wall clock of a zone. */
 export interface LocalClock {
   /**
-   * Turns a time, given as if it were UTC, into real UTC milliseconds. One that comes twice is the earlier, unless the
-   * time before it, `previousMs`, is past that.
+   * Converts a wall-clock time, read as if it were UTC, to real UTC milliseconds. A time in the repeated hour resolves
+   * to its first occurrence, unless the previous timestamp is already past that.
    */
   toUtc(localMs: number, previousMs: number): number;
-  /** Whether the last time is of the hour that comes twice: its digits alone do not tell it. */
+  /** Whether the last time was in the repeated hour, where its digits alone are ambiguous. */
   isInRepeatedHour(): boolean;
 }
 
-/** A fixed distance from UTC as a zone's name: 120 is `UTC+02:00`. */
+/** The zone name for a UTC offset in minutes: 120 is `UTC+02:00`. */
 export function fixedZone(minutes: number): string {
   const clock = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
   return `UTC${minutes < 0 ? '-' : '+'}${clock.map((part) => String(part).padStart(2, '0')).join(':')}`;
 }
 
 /**
- * The clock of an IANA zone or a fixed one. Offsets are asked of Intl once a quarter of an hour of log time.
- * @throws UserError when the zone is not known.
+ * The clock of an IANA or fixed zone. Offsets from `Intl` are cached for 15 minutes of log time.
+ * @throws UserError when the zone is unknown.
  */
 export function localClock(timezone: string): LocalClock {
   const fixed = /^UTC(?:([+-])(\d\d):(\d\d))?$/.exec(timezone);
@@ -115,7 +115,10 @@ export function wallClockMs(timezone: string, utcMs: number): number {
   return timezone === 'UTC' ? utcMs : utcMs + offsetAt(zoneFormat(timezone), utcMs);
 }
 
-/** The offsets at which a clock shows a time first and last: they differ in the hour that comes twice when summer time ends. */
+/**
+ * The offsets of the first and last occurrence of a wall-clock time. They differ in the hour that repeats when DST
+ * ends.
+ */
 function offsetsAt(format: Intl.DateTimeFormat, localMs: number): [number, number] {
   const around = [localMs - DAY_MS, localMs + DAY_MS].map((ms) => offsetAt(format, ms));
   const [first = around[0] ?? 0, second = first] = around.filter(
@@ -143,18 +146,20 @@ function offsetAt(format: Intl.DateTimeFormat, utcMs: number): number {
   return match[1] === '-' ? -ms : ms;
 }
 
-/** Zones are whole half hours apart, but for a few that nobody mixes with others. */
+/** Zones are multiples of half an hour apart. The few exceptions are ignored. */
 const STEP_MINUTES = 30;
-const FARTHEST_MINUTES = 14 * 60;
+const MAX_OFFSET_MINUTES = 14 * 60;
 
-/** A distance as that of two zones, minutes, 0 within one; undefined where it is not within `nearMs` of any. */
+/**
+ * Rounds a time difference to a zone offset in minutes, which may be 0; undefined if it is not within `nearMs` of one.
+ */
 export function roundToZoneOffset(apartMs: number, nearMs: number): number | undefined {
   const minutes = Math.round(apartMs / MINUTE_MS / STEP_MINUTES) * STEP_MINUTES;
   const isNear = Math.abs(apartMs - minutes * MINUTE_MS) < nearMs;
-  return isNear && Math.abs(minutes) <= FARTHEST_MINUTES ? minutes : undefined;
+  return isNear && Math.abs(minutes) <= MAX_OFFSET_MINUTES ? minutes : undefined;
 }
 
-/** No offset from UTC in minutes. */
+/** Returned instead of an offset when there is no zone. */
 export const NO_ZONE = -10_000;
 const SPACE = 32;
 const PLUS = 43;
@@ -164,7 +169,7 @@ const COLON = 58;
 const UPPER_Z = 90;
 const NAMED_OFFSET = /([+-])(1[0-4]|0?\d)(?::?([0-5]\d))?(?!\w)/y;
 
-/** Reads the zone behind a clock. After a call that did not give `NO_ZONE`, `end` is the position behind the zone. */
+/** Reads the zone after a time of day. After a successful read, `end` is the position after the zone. */
 export class ZoneReader {
   end = 0;
 
@@ -216,11 +221,11 @@ export class ZoneReader {
   }
 }
 
-/** The last letters of zone names: T, C, D, K, B, Z; those of most levels are others. */
+/** Zone abbreviations end in T, C, D, K, B or Z; most level names do not. */
 const canEndZone = (c: number): boolean => c === 84 || (c >= 66 && c <= 68) || c === 75 || c === UPPER_Z;
 
-/** Position of ` 2024` behind a clock, or behind a zone name that follows it; 0 when there is none. */
-export function yearBehindClock(text: string, pos: number): number {
+/** The position of the year in ` 2024` or ` CET 2024` after a time of day; 0 if there is none. */
+export function trailingYearStart(text: string, pos: number): number {
   if (codeAt(text, pos) !== SPACE) return 0;
   let at = pos + 1;
   while (isUpper(codeAt(text, at)) && at < pos + 6) at++;
@@ -235,15 +240,15 @@ export function yearBehindClock(text: string, pos: number): number {
 }
 
 const HOUR_MS = 3_600_000;
-/** Clocks are changed on a Sunday night of March, April, September, October or November, between one and four o'clock. */
+/** Clocks change on a Sunday in March, April, September, October or November, between 01:00 and 04:00. */
 const DST_MONTHS = [2, 3, 8, 9, 10];
 const DST_HOURS = [1, 2, 3];
-/** The records on both sides of a change are seldom farther from it, together. */
+/** The longest real gap between the records on both sides of a transition. */
 const MAX_DST_GAP_MS = 600_000;
 
 /**
- * Whether the step from one time to the next is what a local clock does when summer time begins or ends: an hour is left
- * out, or comes twice. The times are as written, in milliseconds as if they were UTC.
+ * Whether the step between two timestamps is the start or end of daylight saving time, when an hour is skipped or
+ * repeated. Both are wall-clock times in milliseconds, read as if they were UTC.
  */
 export function isDstTransition(fromMs: number, toMs: number): boolean {
   const stepMs = toMs - fromMs;

@@ -24,7 +24,7 @@ const CLIENTS: readonly Client[] = [
 const CLIENT_BY_PROGRAM = new Map(
   CLIENTS.flatMap((client) => client.programs.split(' ').map((program) => [program, client] as const)),
 );
-/** A program is no option's value and no folder; `login` is the command of container tools. */
+/** A program name that is neither an option's value nor a folder. `login` is the subcommand of container tools. */
 const PROGRAM = new RegExp(
   `(?<=^|[^\\w/.-]|bin/|\\./|\\\\n)(?<!--name |-h )(?:${[...CLIENT_BY_PROGRAM.keys()].join('|')})` +
     `(?<!(?<!(?:docker|podman|registry)[ ",]{1,4})login)(?=[ "']|\\\\"|\\.exe )`,
@@ -72,7 +72,7 @@ function passwordsIn(command: string, { flags, form }: Client): Span[] {
   return spans;
 }
 
-/** What the secret follows: Erlang's cookie, a user of RabbitMQ, the forms of SQL that do not end in `PASSWORD `. */
+/** Text that precedes a secret: Erlang's cookie, a RabbitMQ user, and SQL forms that do not end in `PASSWORD `. */
 const STATEMENTS: readonly RegExp[] = [
   /(?<![\w-])--?(?:set)?cookie(?:\\{0,7}["'], ?| {1,3})/g,
   /\b(?:add_user|change_password|authenticate_user) [\w.@-]{1,64} /g,

@@ -93,9 +93,9 @@ function urlPassword(text: string, start: number): Span | undefined {
   if (at >= 0) return /^\d{1,5};\w{1,40}=/.test(rest) ? undefined : { start: from, end: start + at };
   if (PORT.test(rest) && !/^[/?#]/.test(rest)) return undefined;
   if (last > 0) return { start: from, end: from + rest.indexOf('@') };
-  // The line was cut inside the password.
-  const isCut = from + rest.length === text.length && /^[^[/?#:]{6,300}$/.test(rest);
-  return isCut ? { start: from, end: text.length } : undefined;
+  // The line was truncated inside the password.
+  const isTruncated = from + rest.length === text.length && /^[^[/?#:]{6,300}$/.test(rest);
+  return isTruncated ? { start: from, end: text.length } : undefined;
 }
 
 function goPasswords(text: string): Span[] {

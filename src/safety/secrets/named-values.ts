@@ -11,7 +11,7 @@ import {
   type Value,
 } from './values.ts';
 
-/** How the name of a secret ends. `pass`, `pw` and `auth` have other meanings too: see {@link kindOf}. */
+/** The endings of secret names. `pass`, `pw` and `auth` have other meanings too: see {@link classifyName}. */
 const NAMES = [
   'pass(?:word|wd|phrase|code)(?:[_-]?(?:confirmation|hash)|\\d)?',
   '(?:api|access|secret|private|account|encryption|signing|shared[_-]?access|auth|master)[_.-]?key(?:[_-]?base)?',
@@ -20,7 +20,7 @@ const NAMES = [
 ].join('|');
 const NAME = new RegExp(`(?:${NAMES})(?![a-z])`, 'gi');
 const NAME_AT_END = new RegExp(`(?:${NAMES})$`, 'i');
-/** So much of the text before the end of a name is looked at. */
+/** The number of characters before a name that are examined. */
 const PREFIX_CHARS = 40;
 
 /** Words that make a password of `pass`, `pw` or `pwd` when joined to them. */
@@ -28,7 +28,7 @@ const OWNER = /(?:require|store|key|ssh|db|pg|user|admin|root|bind|smtp|mysql|re
 /** Passes of an algorithm, and nginx directives. */
 const STAGE =
   /(?:first|second|third|last|next|final|single|multi|current|gc|mark|sweep|merge|compaction|scan|tests?|checks?|num|fastcgi|uwsgi|grpc)[ _.-]?$/i;
-/** Words that tell a credential from a fencing, ring or paging token. */
+/** Words that distinguish a credential from a fencing, ring or paging token. */
 const CREDENTIAL_TOKEN = /(?:(?:access|api|auth|refresh|bearer|secret|security|csrf|otp|reset)[_.-]?|--)$/i;
 const TEST_COUNT = /\b(?:fail|skip|total|error)[a-z]{0,4}[=:] ?\d/i;
 
@@ -56,8 +56,8 @@ const ENCODED_VALUE = /(?![/~.])(?:[^\s"'\\&%:<>[\]]|%(?!2[26]))+/y;
  */
 type Kind = 'password' | 'token' | 'pass' | 'auth';
 
-/** What a name stands for, given the text before it; undefined where it names no secret. */
-function kindOf(name: string, before: string): Kind | undefined {
+/** Classifies a name, given the text before it; undefined if it does not name a secret. */
+function classifyName(name: string, before: string): Kind | undefined {
   const lower = name.toLowerCase();
   if (lower === 'token') return CREDENTIAL_TOKEN.test(before) ? 'password' : 'token';
   if (lower.startsWith('credential')) return 'token';
@@ -71,10 +71,10 @@ function kindOf(name: string, before: string): Kind | undefined {
   return /[\w.]$/.test(before) ? 'password' : 'pass';
 }
 
-function kindOfKey(key: string): Kind | undefined {
+function classifyKey(key: string): Kind | undefined {
   const end = key.slice(-2 * PREFIX_CHARS);
   const match = NAME_AT_END.exec(end);
-  return match === null ? undefined : kindOf(match[0], end.slice(0, match.index));
+  return match === null ? undefined : classifyName(match[0], end.slice(0, match.index));
 }
 
 /**
@@ -82,12 +82,12 @@ function kindOfKey(key: string): Kind | undefined {
  * (`token: 33`, `auth: ok`); {@link isSecretField} judges both.
  */
 export function isSecretName(key: string): boolean {
-  return kindOfKey(key) !== undefined;
+  return classifyKey(key) !== undefined;
 }
 
-/** Whether a value is a secret because of the key that it stands under. */
+/** Whether a value is a secret because of its key. */
 export function isSecretField(key: string, value: string | number): boolean {
-  const kind = kindOfKey(key);
+  const kind = classifyKey(key);
   return kind !== undefined && isSecretValue(kind, key, String(value));
 }
 
@@ -122,7 +122,7 @@ export function findNamedValues(text: string): Span[] {
   NAME.lastIndex = 0;
   for (let match = NAME.exec(text); match !== null; match = NAME.exec(text)) {
     const before = text.slice(Math.max(0, match.index - PREFIX_CHARS), match.index);
-    const kind = kindOf(match[0], before);
+    const kind = classifyName(match[0], before);
     if (kind === undefined) continue;
     const name = { text: match[0], kind, before, end: NAME.lastIndex };
     for (const read of READERS) {
@@ -158,7 +158,7 @@ function readAssigned(text: string, { kind, before, end }: Name): Value | undefi
   // The value is empty and another field follows: `password= user=bob`.
   if (gap === '= ' && /^[a-z_]{1,30}=[^=]/.test(value.text)) return undefined;
   if (!/:\s/.test(gap) || looksSecret(value.text)) return value;
-  // A sentence goes on ("invalid password: access denied"); a value ends its clause or precedes the next key.
+  // Prose continues ("invalid password: access denied"); a value ends its clause or precedes the next key.
   return /^\s{0,3}(?:$|[,;}\])\n]|\\n|\| )|^ \w{1,20}[:=]/.test(text.slice(value.end, value.end + 24))
     ? value
     : undefined;
@@ -180,13 +180,15 @@ function readElement(text: string, { before, end }: Name): Value | undefined {
   return gap !== '' && XML_TAG.test(before) ? readXmlText(text, end + gap.length) : undefined;
 }
 
-/** Without a closing tag, `<password>` is a placeholder in a usage text, unless the line was cut inside the value. */
+/**
+ * Without a closing tag, `<password>` is a placeholder in a usage text, unless the line was truncated inside the value.
+ */
 function readXmlText(text: string, start: number): Value | undefined {
   const value = textAt(XML_TEXT, text, start);
   const end = start + value.length;
   const isClosed = /^(?:<\\?\/|\]\]>)/.test(text.slice(end, end + 3)) && value.trim() !== '';
-  const isCut = end === text.length && /^\w\S*$/.test(value);
-  return isClosed || isCut ? { start, end, text: value, isQuoted: true } : undefined;
+  const isTruncated = end === text.length && /^\w\S*$/.test(value);
+  return isClosed || isTruncated ? { start, end, text: value, isQuoted: true } : undefined;
 }
 
 /** `password%3Dx%26user%3Dy` */

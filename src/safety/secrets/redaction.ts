@@ -1,4 +1,4 @@
-/** What stands in the place of a secret. */
+/** The replacement for a secret. */
 export const REDACTED = '[REDACTED]';
 
 /** A part of a text, from `start` up to but excluding `end`. */

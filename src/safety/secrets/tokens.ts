@@ -11,7 +11,9 @@ const NOT_IN_SECRETLINT: readonly RegExp[] = [
   /(?<!\d)\d{8,10}:AA[\w-]{30,}/g, // Telegram
 ];
 
-/** secretlint requires the exact length and subtype of a token, but logs truncate tokens. The commonest go by prefix too. */
+/**
+ * secretlint requires a token's exact length and subtype, but logs truncate tokens. Common ones also match by prefix.
+ */
 const BY_PREFIX: readonly RegExp[] = [
   /\b(?:gh[pousr]_|npm_|hf_)[A-Za-z0-9]{20,}|\b(?:github_pat_|hv[sbr]\.)[\w-]{20,}/g,
   /(?<![\w-])(?:gl[a-z]{2,4}-|sk-[\w-]{4})[\w-]{16,}/g,
@@ -29,7 +31,7 @@ const MARGIN_CHARS = 8;
 /** What secretlint is given at a time. The pieces of a longer run overlap by half. */
 const MAX_PIECE_CHARS = 4096;
 
-/** Finds the tokens that their shape gives away. */
+/** Finds tokens by their vendor-specific format. */
 export function findVendorTokens(original: string): Span[] {
   const text = original.replace(ESCAPE, (found) => ' '.repeat(found.length));
   const spans = PATTERNS.flatMap((pattern) => matchSpans(text, pattern));
@@ -46,15 +48,15 @@ export function findVendorTokens(original: string): Span[] {
 /** Mixed case with many capitals, or a prefix and a hexadecimal key. Paths, class names, UUIDs and hashes are neither. */
 function looksRandom(run: string): boolean {
   let capitals = 0;
-  let smalls = 0;
+  let lowercase = 0;
   let digits = 0;
   for (let i = 0; i < run.length; i++) {
     const code = run.charCodeAt(i);
-    if (code >= 97) smalls++;
+    if (code >= 97) lowercase++;
     else if (code >= 65 && code <= 90) capitals++;
     else if (code >= 48 && code <= 57) digits++;
   }
-  if (smalls > 0 && capitals >= Math.min(32, run.length / (digits > 0 ? 8 : 4))) return true;
+  if (lowercase > 0 && capitals >= Math.min(32, run.length / (digits > 0 ? 8 : 4))) return true;
   return digits > 0 && run.length > 32 && /[g-z]_?[\da-f]{32}/.test(run);
 }
 
@@ -62,7 +64,7 @@ function looksRandom(run: string): boolean {
 const PRIVATE_KEY =
   /-----BEGIN [A-Z0-9 ]{0,40}PRIVATE KEY(?: BLOCK)?-----(?!\[REDACTED\])([\s\S]*?(?:-----END [A-Z0-9 ]{0,60}-----|$))/g;
 
-/** A line of a PEM body that stands alone. */
+/** A line of a PEM body, with nothing else on it. */
 const PEM_LINE = /^[A-Za-z0-9+/]{60,76}={0,2}$/;
 /** The same after a header or in an envelope: 64 characters (RFC 7468), or 70 as OpenSSH writes them. */
 const PEM_LINE_WITHIN = /[\s"]([A-Za-z0-9+/]{64}(?:[A-Za-z0-9+/]{6})?)(?=\s?$|"|\\[rn])/g;

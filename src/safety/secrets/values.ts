@@ -1,6 +1,6 @@
 import { type Span, textAt } from './redaction.ts';
 
-/** A value as it stands after a key or a flag. The span leaves out its quotes. */
+/** A value after a key or a flag. The span excludes its quotes. */
 export interface Value extends Span {
   text: string;
   isQuoted: boolean;
@@ -10,7 +10,9 @@ export interface Value extends Span {
 const OPENING_QUOTE = /(?:\[|<<|b)?(?:""(?=\w)|\\{0,7}["'])/y;
 /** `&` belongs to a word unless the next parameter follows it. The start of a long word is enough to judge it. */
 const WORD = /(?![=:])(?:[^\s"'\\,;&(){}[\]<>]|&(?![\w.%[\]-]{1,60}=|[a-z]{2,4};|[\s&"']|$)){1,256}/y;
-/** A single value in brackets: a header in Go, a password in ODBC. Numbers and placeholders such as `[hidden]` are none. */
+/**
+ * A single value in brackets: a header in Go, a password in ODBC. Excludes numbers and placeholders such as `[hidden]`.
+ */
 const BRACKETED = /[[{](?=[^\s\]}]{0,40}\d)(?![\d,.-]{1,200}[\s\]}]|\w{1,40}[:=])[^\s"'\\[\]{}]{4,200}[\]}]/y;
 const ARGUMENT = /(?:[^\s"'\\]|\\(?![nr"'\\]))+/y;
 /** What ends an unquoted secret, brackets apart: white space, a quote, an escape, a tag, or a separator before another field. */
@@ -40,7 +42,7 @@ function unquoted(start: number, text: string): Value {
   return { start, end: start + text.length, text, isQuoted: false };
 }
 
-/** A value whose closing quote was cut off runs to the end of the text. */
+/** A value without a closing quote runs to the end of the text. */
 function readQuoted(text: string, at: number): Value | undefined {
   const opening = textAt(OPENING_QUOTE, text, at);
   if (opening === '') return undefined;
@@ -96,12 +98,12 @@ export function isNumber(value: string): boolean {
   return NUMBER.test(value);
 }
 
-/** Whether a value has digits or symbols, so that it is no word of a sentence. */
+/** Whether a value has digits or symbols, unlike a word of a sentence. */
 export function looksSecret(value: string): boolean {
   return value.length >= 4 && /[\d!@#$%^&*+/=]/.test(value) && !isPlaceholder(value);
 }
 
-/** Whether what stands where a command takes a secret is one, and not another option, a usage text or a sentence. */
+/** Whether the argument in a secret's position is a secret, and not another option, a usage text or prose. */
 export function isSecretArgument({ text, isQuoted }: Value): boolean {
   if (isPlaceholder(text)) return false;
   if (isQuoted) return !/^[,:}\]]\s?$|^\s/.test(text);

@@ -81,7 +81,7 @@ describe('archives', () => {
     expect(Object.keys((await read({ 'b.zip': zip }, [path])).texts)).toEqual(names);
   });
 
-  it('says what an archive holds when a path into it leads nowhere', async () => {
+  it('lists the members when a path into an archive matches nothing', async () => {
     const files = { 'b.zip': zipOf(TWO), 'a.log': 'a\n' };
     await expect(read(files, ['b.zip/log'])).rejects.toThrow(
       /b\.zip contains: logs\/db1\.log, logs\/db2\.log/,
@@ -160,7 +160,7 @@ describe('limits on archives', () => {
     await expect(read({ 'b.zip': nest(5) })).rejects.toThrow(/nested more than 4 deep/);
   });
 
-  it('stops unpacking when the time budget has ended, and says so', async () => {
+  it('stops unpacking when the time budget has ended, with a warning', async () => {
     const found = await read({ 'a.log': 'a\n', 'b.zip': zipOf(TWO) }, ['.'], { deadlineMs: 0 });
     expect(found.warnings).toEqual([
       expect.stringMatching(/^b\.zip: not fully unpacked within the time budget/),
@@ -168,7 +168,7 @@ describe('limits on archives', () => {
     expect(found.unread).toBe(1);
   });
 
-  it('says what to do when the temporary folder cannot be written', async () => {
+  it('gives advice when the temporary folder cannot be written', async () => {
     const folder = temporaryFolder({ 'b.zip': zipOf(TWO) });
     vi.stubEnv('TMPDIR', join(folder, 'missing'));
     await expect(readAll(folder)).rejects.toThrow(/cannot store the data.*set TMPDIR/);
@@ -187,8 +187,8 @@ describe.each(['bz2', 'xz', 'zst'])('a .%s file', (extension) => {
   });
 
   it.each([
-    ['cut short', bytes.subarray(0, -3)],
-    ['cut in the middle', bytes.subarray(0, bytes.length >> 1)],
+    ['truncated', bytes.subarray(0, -3)],
+    ['truncated in the middle', bytes.subarray(0, bytes.length >> 1)],
     ['damaged in the middle', flip(bytes, bytes.length >> 1)],
     ['damaged in its checksum', flip(bytes, bytes.length - (extension === 'xz' ? 26 : 3))],
   ])('is reported when a later stream is %s', async (_how, damaged) => {
@@ -236,7 +236,7 @@ describe('properties of archives', () => {
     await fc.assert(
       fc.asyncProperty(fc.constantFrom(...samples), fc.nat(), fc.boolean(), async (sample, place, cuts) => {
         const name = `b${run++}`;
-        // The first bytes say what a file is; without them it is another kind of file.
+        // The first bytes identify the file type, so they are left intact.
         const at = 12 + (place % (sample.length - 12));
         writeFileSync(join(folder, name), cuts ? sample.subarray(0, at) : flip(sample, at));
         const found = await readAll(folder, [name]).catch((error) => error);

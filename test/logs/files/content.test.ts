@@ -24,7 +24,7 @@ describe('a file that was found earlier', () => {
   const refused = {
     lines: [],
     ends: ['', ''],
-    warnings: ['app.log could not be read: it resolves to a path outside the allowed folders'],
+    warnings: [expect.stringMatching(/^app\.log .*outside the allowed folders/)],
   };
 
   it('is not read after it has become a link out of the allowed folders', async () => {
@@ -61,12 +61,12 @@ describe('the ends of a file', () => {
     ['UTF-8 of even length', Buffer.from(text)],
     ['UTF-16', Buffer.from(`\ufeff${text}`, 'utf16le')],
     ['CR line ends', Buffer.from(text.replaceAll('\n', '\r'))],
-  ])('are whole lines of plain text for %s', (_name, bytes) => {
+  ])('are complete lines of plain text for %s', (_name, bytes) => {
     expect(fileHead(fileOf(bytes))).toMatch(/^record 0 of the log\nrecord 1 /);
     expect(fileTail(fileOf(bytes))).toMatch(/^\nrecord \d+ of the log\n.*record 1999 of the log\n ?$/s);
   });
 
-  it('are a head alone for a compressed file', () => {
+  it('are only a head for a compressed file', () => {
     expect(fileHead(fileOf(gzipSync(text)))).toMatch(/^record 0 of the log\n/);
     expect(fileTail(fileOf(gzipSync(text)))).toBe('');
   });

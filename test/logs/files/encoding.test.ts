@@ -17,7 +17,7 @@ function convert(bytes: Buffer, chunkBytes: number): string {
 }
 
 describe('Utf8Converter', () => {
-  it('follows changes between UTF-8 and UTF-16 at any line, however the bytes are cut', () => {
+  it('follows changes between UTF-8 and UTF-16 at any line, for any chunk boundaries', () => {
     const line = fc
       .constantFrom('ok', 'größer 北京 😀', 'an odd length')
       .map((message) => `2026-11-03 13:00:04,437 INFO  ${message}`);

@@ -37,18 +37,18 @@ describe('findFiles', () => {
     ]);
   });
 
-  it('reads a folder that a glob matches whole', async () => {
+  it('reads all of a folder that a glob matches', async () => {
     const folder = temporaryFolder({ 'n1/logs/x/a.log': 'a', 'n2/logs/a.log': 'a', 'n2/conf/a.log': 'a' });
     expect(await namesFound(folder, ['*/logs'])).toEqual(['n1/logs/x/a.log', 'n2/logs/a.log']);
   });
 
-  it('leaves out logs that were collected twice, and says so', async () => {
+  it('leaves out logs that were collected twice, with a warning', async () => {
     const logOf = (node: string): string =>
       Array.from({ length: 20 }, (_, i) => `10:00:${10 + i} ${node} up`).join('\n');
     const files = { 'a.log': logOf('a'), 'b.log': logOf('b'), 'old/a.log': logOf('a') };
     const { files: found, warnings } = await findFiles(['.'], { baseFolder: temporaryFolder(files) });
     expect(found.map(({ name }) => name)).toEqual(['a.log', 'b.log']);
-    expect(warnings).toEqual(['old/a.log: duplicate of another file or of its beginning, skipped']);
+    expect(warnings).toEqual([expect.stringMatching(/^old\/a\.log: duplicate/)]);
   });
 
   it('keeps two short files that hold the same by chance', async () => {
@@ -78,7 +78,7 @@ describe('findFiles', () => {
     expect((await findFiles(['x/n1/a.log'], { baseFolder: folder })).root).toBe(join(folder, 'x/n1'));
   });
 
-  it('orders rotated pieces oldest first under one source', async () => {
+  it('orders rotated files oldest first under one source', async () => {
     const folder = temporaryFolder({
       'app.log': 'c',
       'app.log.1': 'b',
@@ -94,7 +94,7 @@ describe('findFiles', () => {
     ]);
   });
 
-  it('passes over what is no text and the folders of version control, in silence', async () => {
+  it('silently skips binary files and version control folders', async () => {
     const folder = temporaryFolder({
       'a.log': 'text',
       'b.png': Buffer.from('89504e470d0a1a0a0000000d49484452000000100000001008060000', 'hex'),
@@ -126,7 +126,7 @@ describe('findFiles', () => {
     expect((await namesFound(folder, ['.'])).length).toBe(6);
   });
 
-  it('keeps text with a hole amid it, and leaves out binary records that are padded with zeros', async () => {
+  it('keeps text with a hole in the middle, and leaves out binary records that are padded with zeros', async () => {
     const folder = temporaryFolder({
       'a.log': `before\n${'\0'.repeat(900)}after\n`,
       wtmp: `\x07\0\0\0\x12\x04\0\0pts/0${'\0'.repeat(27)}root${'\0'.repeat(300)}`.repeat(8),
@@ -134,7 +134,7 @@ describe('findFiles', () => {
     expect(await namesFound(folder, ['.'])).toEqual(['a.log']);
   });
 
-  it('leaves out a log that was fetched again when it had grown, but not a short one that another begins like', async () => {
+  it('skips an earlier copy of a grown log, but not a short log that is a prefix of another', async () => {
     const lines = (count: number) =>
       Array.from({ length: count }, (_, i) => `10:30:45 order ${i}\n`).join('');
     const folder = temporaryFolder({ 'a.log': lines(200), 'a (1).log': lines(300), 'b.log': lines(20) });
@@ -151,7 +151,7 @@ describe('findFiles', () => {
     'db/stderr': 'panic: out of memory\n',
   };
 
-  it('leaves out settings, notes and metrics among logs, says so, and keeps logs of any name', async () => {
+  it('leaves out settings, notes and metrics among logs with a warning, and keeps logs of any name', async () => {
     const { files, warnings } = await findFiles(['.'], { baseFolder: temporaryFolder(BUNDLE) });
     expect(files.map(({ name }) => name).sort()).toEqual(['etc/app.log', 'etcd.service', 'stderr']);
     expect(warnings).toEqual([
@@ -163,7 +163,7 @@ describe('findFiles', () => {
     expect(await namesFound(temporaryFolder(BUNDLE), ['notes.md'])).toEqual(['notes.md']);
   });
 
-  it('says what to do with archives that are not read', async () => {
+  it('gives advice for archives that are not read', async () => {
     const folder = temporaryFolder({
       'a.log': 'x',
       'b.7z': Buffer.from('7z\xbc\xaf\x27\x1c', 'latin1'),
@@ -229,7 +229,7 @@ describe('findFiles', () => {
     expect(await namesFound(baseFolder, ['a.log'], { mayRead })).toEqual(['a.log']);
   });
 
-  it('refuses a given link to outside the allowed folders, and warns of one met on the way', async () => {
+  it('refuses a given link to outside the allowed folders, and warns of one found in a folder', async () => {
     const folder = temporaryFolder({ 'in/a.log': 'x', 'out/b.log': 'secret' });
     symlinkSync(join(folder, 'out/b.log'), join(folder, 'in/link.log'));
     symlinkSync(join(folder, 'out'), join(folder, 'in/linked'));

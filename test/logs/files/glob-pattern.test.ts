@@ -3,9 +3,9 @@ import {
   type GlobPattern,
   isGlob,
   isMatched,
-  nextPlaces,
+  nextStates,
   parseGlob,
-  startPlaces,
+  startStates,
 } from '../../../src/logs/files/glob-pattern.ts';
 
 function matches(glob: string, path: string): boolean {
@@ -15,9 +15,9 @@ function matches(glob: string, path: string): boolean {
 function matchesPattern(pattern: GlobPattern, path: string): boolean {
   const base = pattern.base === '/' ? '/' : `${pattern.base}/`;
   if (!path.startsWith(base)) return false;
-  let places = startPlaces(pattern);
-  for (const name of path.slice(base.length).split('/')) places = nextPlaces(pattern, places, name);
-  return isMatched(pattern, places);
+  let states = startStates(pattern);
+  for (const name of path.slice(base.length).split('/')) states = nextStates(pattern, states, name);
+  return isMatched(pattern, states);
 }
 
 describe('parseGlob', () => {
@@ -68,7 +68,7 @@ describe('parseGlob', () => {
 });
 
 describe('isGlob', () => {
-  it('tells globs from plain paths', () => {
+  it('distinguishes globs from plain paths', () => {
     expect(['/a/*.log', 'a?', '[ab]', '{a,b}'].every(isGlob)).toBe(true);
     expect(['/a/b.log', 'a-b_c (1).log', '~/x', ''].some(isGlob)).toBe(false);
   });

@@ -26,7 +26,7 @@ const line = fc
   .map((text) => text.replace(/^[\0\ufeff]+|[\r\n]/g, ''));
 
 describe('LineSplitter', () => {
-  it('gives the same lines however the bytes are cut', () => {
+  it('gives the same lines for any chunk boundaries', () => {
     fc.assert(
       fc.property(fc.array(line, { maxLength: 20 }), sizes, fc.boolean(), (lines, pieces, ended) => {
         const text = lines.join('\n') + (ended && lines.length > 0 ? '\n' : '');

@@ -66,25 +66,25 @@ describe('readLines', () => {
     ]);
   });
 
-  it('reads lines across the borders of chunks, in plain text and in archives', async () => {
+  it('reads lines across chunk boundaries, in plain text and in archives', async () => {
     const text = manyLines.join('\n');
     expect(text.length).toBeGreaterThan(2 ** 21);
     expect((await read(text)).texts).toEqual(manyLines);
     expect((await read(gzipSync(text, { level: 1 }))).texts).toEqual(manyLines);
   });
 
-  it('drops the mark of UTF-8 and reads what is not ASCII', async () => {
+  it('drops the UTF-8 byte order mark and reads what is not ASCII', async () => {
     expect((await read('\ufeffgrün\n日本\nplain\n')).texts).toEqual(['grün', '日本', 'plain']);
   });
 
-  it('keeps characters whole that lie across the borders of chunks', async () => {
+  it('keeps characters intact across chunk boundaries', async () => {
     const text = `${'日本語ü'.repeat(300)}\n`.repeat(500);
     const { texts, warnings } = await read(text);
     expect(texts).toEqual(text.trimEnd().split('\n'));
     expect(warnings).toEqual([]);
   });
 
-  it('keeps lines readable that are not UTF-8, and says so once', async () => {
+  it('keeps lines readable that are not UTF-8, with one warning', async () => {
     const bytes = Buffer.concat([
       Buffer.from('caf\xe9\nplain\n', 'latin1'),
       Buffer.from('日本\xff\n', 'utf8'),
@@ -123,22 +123,22 @@ describe('readLines', () => {
     expect(texts).toEqual(['after', 'a\0b']);
   });
 
-  it('reads the record behind a hole that a torn one stands before, and says that some are lost', async () => {
+  it('reads the record after a torn record and a hole, and warns of the loss', async () => {
     const { texts, warnings } = await read(`first\nsecond, torn${'\0'.repeat(900)}started\nlast\n`);
     expect(texts).toEqual(['first', 'started', 'last']);
     expect(warnings).toEqual([expect.stringMatching(/^a\.log: line 2 is next to a run of NUL bytes/)]);
   });
 
-  it('keeps the last words before a hole, and a record that holds a buffer of NULs', async () => {
+  it('keeps the text before a hole, and a record that holds a buffer of NULs', async () => {
     const padded = `got ${'\0'.repeat(64)} from db1`;
     expect((await read(`${padded}\nlast wor${'\0'.repeat(900)}`)).texts).toEqual([padded, 'last wor']);
   });
 
-  it('says nothing of the hole with which copytruncate lets a log begin', async () => {
+  it('does not warn of the leading hole that copytruncate leaves', async () => {
     expect((await read(`${'\0'.repeat(900)}first\n`)).warnings).toEqual([]);
   });
 
-  it('cuts lines that are too long, between characters, and says so', async () => {
+  it('truncates lines that are too long, between characters, with a warning', async () => {
     const { texts, warnings } = await read(`${'ü'.repeat(10)}\n${'x'.repeat(9)}\nshort\n`, {
       maxLineBytes: 9,
     });
@@ -146,7 +146,7 @@ describe('readLines', () => {
     expect(warnings).toEqual(['a.log: line 1 is truncated at 9 bytes']);
   });
 
-  it('cuts a line that spans chunks without holding it', async () => {
+  it('truncates a line that spans chunks without holding it', async () => {
     const { texts, warnings, bytes } = await read(
       `first\n${'x'.repeat(3_000_000)}\nlast\n${'y'.repeat(100_000)}`,
     );
@@ -167,7 +167,7 @@ describe('readLines', () => {
     }
   });
 
-  it('recognises gzip and zstd by their bytes, several pieces in one file too', async () => {
+  it('recognizes gzip and zstd by their bytes, including concatenated streams', async () => {
     const members = Buffer.concat([gzipSync('one\ntw'), gzipSync('o\nthree')]);
     expect((await read(members)).texts).toEqual(['one', 'two', 'three']);
     const frames = await read(Buffer.concat([zstdFrame('one\ntw'), zstdFrame('o\nthree, a longer line\n')]));
@@ -215,7 +215,7 @@ describe('readLines', () => {
     expect(lines).toBe(texts.length);
   });
 
-  it('tells how many bytes it takes from the disk', async () => {
+  it('reports the bytes read from disk', async () => {
     const archive = gzipSync(manyLines.join('\n'));
     let taken = 0;
     const { bytes } = await read(archive, { onBytes: (count) => (taken += count) });
@@ -269,7 +269,7 @@ describe('readLines', () => {
 describe('long lines of JSON', () => {
   const record = JSON.stringify({ message: 'x'.repeat(3_000_000) });
 
-  it.each(['', '2026-11-03T13:00:04Z stdout F '])('are read whole after the prefix %j', async (prefix) => {
+  it.each(['', '2026-11-03T13:00:04Z stdout F '])('are read in full after the prefix %j', async (prefix) => {
     const { texts, warnings } = await read(`first\n${prefix}${record}\n${'y'.repeat(3_000_000)}\nlast\n`);
     expect(texts.map((text) => text.length)).toEqual([5, prefix.length + record.length, 65_536, 4]);
     expect(warnings).toEqual(['a.log: line 3 is truncated at 65536 bytes']);

@@ -48,7 +48,7 @@ describe('readRotation', () => {
     [`web-0_shop_nginx-${'0a'.repeat(32)}.log`, 'web-0.log#nginx'],
     ['kubelet.host-1.root.log.INFO.20261101-101500.4711', 'host-1.log#kubelet.INFO'],
     ['cockroach.db-1.roach.2026-11-01T10_15_00Z.004711.log', 'db-1.log#cockroach'],
-  ])('reads %s as a piece of %s', (path, source) => {
+  ])('reads %s as a rotated file of %s', (path, source) => {
     expect(sourceOf(path)).toBe(path === '2026-11-01.log' ? 'log' : source);
   });
 
@@ -76,18 +76,18 @@ describe('readRotation', () => {
 });
 
 describe('compareRotations', () => {
-  it('puts numbered pieces oldest first and the live file last', () => {
+  it('puts numbered files oldest first and the live file last', () => {
     const pieces = ['app.log.10.gz', 'app.log.2.gz', 'app.log.1', 'app.log'];
     expect(inOrder(...pieces.toReversed())).toEqual(pieces);
   });
 
-  it('puts the runs of a container in their order, rotated pieces of each before its last', () => {
+  it('puts the runs of a container in their order, rotated files of each before its last', () => {
     const folder = 'shop_web-0_3e14c8df-19ab-4c77-a276-0c5fd3a90b12/nginx';
     const pieces = ['9.log.20261101-101500', '9.log', '10.log'].map((name) => `${folder}/${name}`);
     expect(inOrder(...pieces.toReversed())).toEqual(pieces);
   });
 
-  it('puts dated pieces by date, then by number', () => {
+  it('puts dated files by date, then by number', () => {
     const pieces = [
       'a-2026-10-31.1.log',
       'a-2026-11-01.1.log',
@@ -98,13 +98,13 @@ describe('compareRotations', () => {
     expect(inOrder(...pieces.toReversed())).toEqual(pieces);
   });
 
-  it('keeps the pieces of one log together and counts numbers in names by value', () => {
+  it('keeps the files of one log together and counts numbers in names by value', () => {
     const pieces = ['node2.log.1', 'node2.log', 'node10.log.1', 'node10.log', 'x/a.log'];
     expect(inOrder(...pieces.toReversed())).toEqual(pieces);
   });
 });
 
-it('takes a name with the number of a second download for the name itself, unless it has namesakes', () => {
+it('ignores the number of a repeated download, unless namesakes exist', () => {
   expect(sourceOf('db (1).log')).toBe('db.log');
   expect(sourceOf('db (1).log', 'db.log')).toBe('db (1).log');
   expect(sourceOf('db (1).log', 'db (2).log')).toBe('db (1).log');

@@ -76,7 +76,7 @@ describe("an application's record of a request that it served", () => {
         responseLatency: '18',
       }),
     ],
-  ])('tells status, route and duration: %s', (_, line) =>
+  ])('yields status, route and duration: %s', (_, line) =>
     expect(requestIn(line)).toMatchObject({
       status: 503,
       target: 'GET /a/1',
@@ -95,7 +95,7 @@ describe("an application's record of a request that it served", () => {
       json({ 'http.request.method': 'GET', 'url.path': '/a', 'http.response.status_code': 503 }),
     ],
     ['gRPC', json({ ...GRPC, 'grpc.code': 'Unavailable', 'span.kind': 'server' })],
-  ])('tells its status: %s', (_, line) =>
+  ])('yields the status: %s', (_, line) =>
     expect(requestIn(line)).toMatchObject({ status: 503, service: undefined }),
   );
 
@@ -127,7 +127,7 @@ describe('a 502', () => {
     expect(
       requestIn(json({ req: ASKED, res: { statusCode: 502 }, responseTime: 18 }))?.failure,
     ).toBeUndefined());
-  it('is a missing answer at a proxy', () =>
+  it('is a missing response at a proxy', () =>
     expect(requestIn(json({ ...ASKED, status: 502, request_time: 0.018 }))?.failure).toBe('refused'));
 });
 
@@ -161,11 +161,11 @@ describe("an application's record of a call", () => {
     ['gRPC', json({ ...GRPC, 'grpc.code': 'UNAVAILABLE', 'grpc.component': 'client' }), 'Stock'],
   ];
 
-  it.each(CALLS)('tells whom it called: %s', (_, line, service) =>
+  it.each(CALLS)('yields the called service: %s', (_, line, service) =>
     expect(requestIn(line)).toMatchObject({ status: 503, service }),
   );
-  it.each(CALLS)('is no answer of its own: %s', (_, line) => expect(isOwnResponse(line)).toBe(false));
-  it('is not made of an access log by what a visitor writes', () => {
+  it.each(CALLS)('is not its own response: %s', (_, line) => expect(isOwnResponse(line)).toBe(false));
+  it('cannot be imitated by client text in an access log', () => {
     const line =
       '198.51.100.7 - - [20/Nov/2026:10:00:00 +0000] "GET / HTTP/1.1" 503 1 "-" "<-- 503 http://db/ (1ms)"';
     expect(requestIn(line)?.service).toBeUndefined();

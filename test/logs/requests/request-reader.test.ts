@@ -27,7 +27,7 @@ describe('the target of a request', () => {
   ])('in %s is %s', (line, target) => expect(requestIn(line)?.target).toBe(target));
 });
 
-describe('what an access log says of a request', () => {
+describe('a request in an access log', () => {
   it.each([
     [
       'the combined format',
@@ -106,8 +106,8 @@ describe('what an access log says of a request', () => {
       }),
       { service: CLUSTER, upstream: undefined, failure: 'none-healthy' },
     ],
-  ])('is read of %s', (_, line, said) => {
-    expect(requestIn(line)).toMatchObject(said);
+  ])('is parsed from %s', (_, line, expected) => {
+    expect(requestIn(line)).toMatchObject(expected);
   });
 
   it('takes no server from what a client wrote into its headers', () => {
@@ -120,7 +120,7 @@ describe('what an access log says of a request', () => {
     json({ msg: 'job ended', status: 503 }),
     json({ msg: 'order stored', path: '/orders', status: 'paid' }),
     json({ msg: 'child ended', path: '/bin/sync', status: 0 }),
-  ])('is nothing in %s', (line) => {
+  ])('is not found in %s', (line) => {
     expect(requestIn(line)).toBeUndefined();
   });
 });
@@ -133,7 +133,7 @@ describe('the short line of a web framework', () => {
     ' POST /api/orders 500 in 41ms',
     'I, [2026-11-20T10:00:00.000000 #18]  INFO -- : Completed 500 Internal Server Error in 12ms',
     '[GIN] 2026/11/20 - 10:00:00 | 500 |     1.2ms |  10.0.0.7 | GET      /books',
-  ])('tells its status: %s', (line) => expect(statusIn(line)).toBe(500));
+  ])('yields the status: %s', (line) => expect(statusIn(line)).toBe(500));
   it.each([
     'Completed 500 jobs in 12ms',
     'GET /books/7 took 500 ms',
@@ -149,13 +149,16 @@ it.each(['10.0.0.9 - - "GET /cart HTTP/1.1" 200', 'TCP_MISS/200 14019 GET http:/
   },
 );
 
-it.each(['TARGET /srv/data is mounted', 'GET requests are cached'])('does not take %s for one', (text) => {
-  expect(isRequest({ text })).toBe(false);
-});
+it.each(['TARGET /srv/data is mounted', 'GET requests are cached'])(
+  'does not take %s for a request',
+  (text) => {
+    expect(isRequest({ text })).toBe(false);
+  },
+);
 
 it.each([
   ['2001:db8::9 - - [15/Jan/2024 10:30:45] code 400, message Bad request syntax', true],
   ['2024-01-15 10:30:45,123 - INFO [main] closed for today', false],
-])('knows a request that could not be read by the caller at its head: %s', (text, is) => {
+])('recognizes a malformed request by its leading client address: %s', (text, is) => {
   expect(isRequest({ text })).toBe(is);
 });

@@ -17,7 +17,7 @@ function read(text: string, given?: DateOrder): [string, string] | undefined {
   return time.readAt(text, 0) ? [new Date(time.ms).toISOString(), text.slice(time.end)] : undefined;
 }
 
-describe('spellings of a time', () => {
+describe('timestamp formats', () => {
   it.each([
     '2026-11-03, 1:00:04 p.m.',
     '2026-11-03 1:00:04 P.M.',

@@ -2,7 +2,7 @@ import { expect, it } from 'vitest';
 import { TimestampLayout } from '../../../src/logs/times/timestamp-layout.ts';
 import { TimestampParser } from '../../../src/logs/times/timestamp-parser.ts';
 
-it('reads off the bytes what the parser does, through the hour that comes twice', () => {
+it('agrees with the parser, also in the repeated hour', () => {
   const time = new TimestampParser({ timezone: 'Europe/Berlin', latestMs: Date.parse('2026-01-01') });
   const lineAt = (clock: string): string => `2025-10-26 ${clock}:00 INFO order is paid`;
   const face = TimestampLayout.of(lineAt('01:10'), 0, time);

@@ -7,7 +7,7 @@ function parser(timezone = 'UTC', latest = LATEST): TimestampParser {
   return new TimestampParser({ timezone, latestMs: Date.parse(latest) });
 }
 
-/** The ISO time that a text begins with, and what is left behind it. */
+/** The ISO time that a text begins with, and the rest of the text. */
 function read(text: string, timestamps = parser()): [string, string] | undefined {
   if (!timestamps.readAt(text, 0)) return undefined;
   return [new Date(Math.floor(timestamps.ms)).toISOString(), text.slice(timestamps.end)];
@@ -70,7 +70,7 @@ describe('TimestampParser', () => {
     ['a version', '1.2.3 released'],
     ['an address', '192.168.10.12 - -'],
     ['a number of ten digits too small for a time', '0000012345 x'],
-    ['a number with letters behind', '1705314645abc'],
+    ['a number followed by letters', '1705314645abc'],
     ['a phone-like number', '1705314645-12'],
     ['a month that is a word', 'March on 12 streets'],
     ['a word like a month', 'Marker 12 10:30:45'],
@@ -86,7 +86,7 @@ describe('TimestampParser', () => {
     expect(timestamps.ms).toBeCloseTo(Date.parse('2024-01-15T10:30:45.123Z') + 0.456, 3);
   });
 
-  it('leaves a number behind the time alone', () => {
+  it('does not consume a number after the time', () => {
     expect(read('2024-01-15 10:30:45 1234 INFO')?.[1]).toBe(' 1234 INFO');
     expect(read('2024-01-15 10:30:45 -1 INFO')?.[1]).toBe(' -1 INFO');
   });
@@ -96,11 +96,11 @@ describe('TimestampParser', () => {
     ' 2024-01-14 09:00:00 was the last backup',
     ' 31.13.2024 x',
     ' Mon Foo 15 2024',
-  ])('takes%s behind a clock for no date of the record', (rest) =>
+  ])('does not take%s after a time of day for the date', (rest) =>
     expect(read(`10:30:45${rest}`)).toEqual(['2024-05-31T10:30:45.000Z', rest]),
   );
 
-  it('takes a level for no zone', () => {
+  it('does not take a level for a zone', () => {
     expect(read('2024-01-15 10:30:45 INFO x')?.[1]).toBe(' INFO x');
   });
 
@@ -120,12 +120,12 @@ describe('TimestampParser', () => {
     ['America/New_York', '2024-11-03', ['01:59', '01:00'], ['05:59', '06:00']],
     ['Europe/Berlin', '2024-03-31', ['01:59', '03:00'], ['00:59', '01:00']],
     ['Europe/Berlin', '2024-10-27', ['02:30', '02:29'], ['00:30', '00:29']],
-  ])('follows the clocks of %s through their change on %s: %j', (zone, day, clocks, inUtc) => {
+  ])('follows the DST transition of %s on %s: %j', (zone, day, clocks, inUtc) => {
     const one = parser(zone);
     expect(clocks.map((clock) => read(`${day} ${clock}:00 x`, one)?.[0]?.slice(11, 16))).toEqual(inUtc);
   });
 
-  it('tells an unknown zone with what was expected', () => {
+  it('rejects an unknown zone and names the expected form', () => {
     expect(() => parser('Mars/Olympus')).toThrow(/Unknown time zone "Mars\/Olympus".*IANA/);
   });
 
@@ -137,7 +137,7 @@ describe('TimestampParser', () => {
     );
   });
 
-  it('lets a clock without a date go on past midnight', () => {
+  it('continues times without a date past midnight', () => {
     const timestamps = parser('UTC', '2024-06-01T12:00:00Z');
     const times = ['23:59:58', '23:59:59', '00:00:01', '11:00:00'].map((text) => read(text, timestamps)?.[0]);
     expect(times).toEqual([

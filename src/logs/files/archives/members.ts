@@ -17,7 +17,10 @@ export interface MemberProblem {
 /** Thrown when the time for unpacking is over. */
 export class OutOfTime extends Error {}
 
-/** Up to this size any ratio is accepted; beyond it, data that compresses by more than `MAX_RATIO` is hardly a log. */
+/**
+ * Up to this size any ratio is accepted. Beyond it, data that compresses by more than `MAX_RATIO` is unlikely to be a
+ * log.
+ */
 const ANY_RATIO_BYTES = 64 * MIB;
 const MAX_RATIO = 1000;
 const MAX_MEMBERS = 100_000;
@@ -74,7 +77,7 @@ export class MemberWriter {
   readonly #members: Member[] = [];
   readonly #spool: Spool;
   readonly #archiveModifiedMs: number;
-  readonly #timesSeen = new Map<string, number>();
+  readonly #nameCounts = new Map<string, number>();
   #open: { name: string; start: number; modifiedMs: number } | undefined;
 
   constructor(spool: Spool, archiveModifiedMs: number) {
@@ -102,7 +105,7 @@ export class MemberWriter {
     this.problems.push({ name: name === undefined ? '' : normalName(name), problem });
   }
 
-  /** Ends the last file and gives all. */
+  /** Ends the last file and returns all members. */
   finish(): Member[] {
     this.#close();
     return this.#members;
@@ -117,8 +120,8 @@ export class MemberWriter {
 
   /** An archive may hold a name twice; the later files are kept as `name~2` and so on. */
   #unique(name: string): string {
-    const times = (this.#timesSeen.get(name) ?? 0) + 1;
-    this.#timesSeen.set(name, times);
+    const times = (this.#nameCounts.get(name) ?? 0) + 1;
+    this.#nameCounts.set(name, times);
     return times === 1 ? name : this.#unique(`${name}~${times}`);
   }
 }

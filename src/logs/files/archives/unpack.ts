@@ -2,7 +2,7 @@ import { posix } from 'node:path';
 import type { Located } from '../content.ts';
 import { type Inspection, inspectFile } from '../inspect-file.ts';
 import { type Spool, SpoolError } from '../spool.ts';
-import { isPassedOver } from '../walk-folder.ts';
+import { isIgnoredFolder } from '../walk-folder.ts';
 import { type Member, type MemberProblem, MemberWriter, OutOfTime, UnpackLimits } from './members.ts';
 import { unpackStream } from './stream.ts';
 import { unpackZip } from './zip.ts';
@@ -30,7 +30,7 @@ interface Run extends Unpacked {
 const MAX_DEPTH = 4;
 
 /** Archives that were unpacked before, by `Inspection.version`, for as long as an analysis keeps their spool alive. */
-const unpackedBefore = new Map<string, WeakRef<Unpacked>>();
+const cache = new Map<string, WeakRef<Unpacked>>();
 const keptWithSpool = new WeakMap<Spool, Unpacked[]>();
 
 /**
@@ -45,8 +45,8 @@ export async function unpack(
 ): Promise<Unpacked> {
   const { spool, signal, deadlineMs } = options;
   const { version } = inspection;
-  for (const [key, kept] of unpackedBefore) if (kept.deref() === undefined) unpackedBefore.delete(key);
-  const known = version === undefined ? undefined : unpackedBefore.get(version)?.deref();
+  for (const [key, kept] of cache) if (kept.deref() === undefined) cache.delete(key);
+  const known = version === undefined ? undefined : cache.get(version)?.deref();
   if (known !== undefined) return known;
 
   const start = spool.size;
@@ -64,7 +64,7 @@ export async function unpack(
     const kept = keptWithSpool.get(spool) ?? [];
     kept.push(unpacked);
     keptWithSpool.set(spool, kept);
-    unpackedBefore.set(version, new WeakRef(unpacked));
+    cache.set(version, new WeakRef(unpacked));
   }
   return unpacked;
 }
@@ -87,7 +87,7 @@ async function unpackLevel(
   const under = (name: string): string => (name === '' ? prefix : posix.join(prefix, name));
   for (const { name, problem } of writer.problems) run.problems.push({ name: under(name), problem });
   for (const { name: own, content } of writer.finish()) {
-    if (own.split('/').some(isPassedOver)) continue;
+    if (own.split('/').some(isIgnoredFolder)) continue;
     const name = under(own);
     const member = { path: name || file.path, content };
     const inspection = inspectFile(member);

@@ -2,7 +2,7 @@ import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
 import { type Located, type OpenContent, openContent, readPart } from '../content.ts';
-import { reasonOf } from '../problems.ts';
+import { errorReason } from '../problems.ts';
 import { SpoolError } from '../spool.ts';
 import { type MemberWriter, OutOfTime, type UnpackLimits } from './members.ts';
 
@@ -72,10 +72,10 @@ async function unpackEntry(
     if (checksum !== entry.crc32) throw new Error('the checksum does not match');
   } catch (error) {
     if (error instanceof SpoolError || error instanceof OutOfTime) throw error;
-    // Throws again if the call was cancelled.
+    // Throws again if the call was canceled.
     limits.countBytes(0);
     writer.report(
-      `is truncated or corrupt (zip: ${reasonOf(error)}); the part that could be unpacked was read`,
+      `is truncated or corrupt (zip: ${errorReason(error)}); the part that could be unpacked was read`,
       name,
     );
   }
@@ -101,7 +101,7 @@ class ContentReader extends yauzl.RandomAccessReader {
       read() {
         const chunk = readPart(content, position, Math.min(CHUNK_BYTES, end - position));
         position += chunk.length;
-        // Stored members pass no decoder that would give other requests a turn.
+        // Yield to the event loop, since stored members pass through no asynchronous decoder.
         setImmediate(() => this.push(chunk.length > 0 ? chunk : null));
       },
     });
