@@ -42,11 +42,11 @@ export interface ObserveContext {
 /** Turns excerpts into observations, in time order. Hosts that have no log are added to the directory. */
 export function observe(
   context: ObserveContext,
-  told: readonly NodeExcerpts[],
+  nodeExcerpts: readonly NodeExcerpts[],
   { match = 'phrase', isBaseline = false }: Partial<Pick<Observation, 'match' | 'isBaseline'>> = {},
 ): Observation[] {
   const observations: Observation[] = [];
-  for (const { observer, firstMs, excerpts } of told) {
+  for (const { observer, firstMs, excerpts } of nodeExcerpts) {
     for (const excerpt of excerpts) {
       if (excerpt.signal === 'upstream-failed' && isOwnResponse(excerpt.text)) continue;
       const client = clientIn(excerpt.text);
@@ -161,8 +161,8 @@ const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 function unloggedHostIn(context: ObserveContext, excerpt: SignalExcerpt, text: string): string | undefined {
   const { directory } = context;
   const isPeerSignal = isAboutPeer(context, excerpt);
-  const told = hostInPrefix(text) ?? (isPeerSignal ? hostInField(text) : undefined);
-  if (told !== undefined || !(isPeerSignal || excerpt.signal === 'request-timeout')) return told;
+  const host = hostInPrefix(text) ?? (isPeerSignal ? hostInField(text) : undefined);
+  if (host !== undefined || !(isPeerSignal || excerpt.signal === 'request-timeout')) return host;
   // The host in an HTTP error may be a virtual host of the proxy.
   const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
   return mayBeProxy ? undefined : hostInMessage(text);

@@ -47,10 +47,9 @@ export function arePeers(a: Node, b: Node): boolean {
 }
 
 /** `a`, `a and b`, `a, b and c`, `a, b, c and 4 others`. */
-export function listNames(nodes: readonly Node[], most = 4): string {
+export function listNames(nodes: readonly Node[], max = 4): string {
   const names = [...new Set(nodes.map((node) => node.name))];
-  if (names.length > most)
-    return `${names.slice(0, most - 1).join(', ')} and ${names.length - most + 1} others`;
+  if (names.length > max) return `${names.slice(0, max - 1).join(', ')} and ${names.length - max + 1} others`;
   return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 

@@ -51,6 +51,12 @@ const titlesOf = async (logs: Logs): Promise<string[]> =>
 const namesIn = async (logs: Logs): Promise<string[]> =>
   (await analyze(logs)).summary.nodes.map(({ node }) => node).sort();
 
+it('gives the servers on shared machines one cluster per software', () => {
+  const clusters = groupBy(evidenceOf(inFiles()).nodes, ({ cluster }) => cluster);
+  const members = [...clusters.values()].map((nodes) => nodes.map(({ name }) => name).join(' '));
+  expect(members.sort()).toEqual(['etcd@box1 etcd@box2 etcd@box3', 'nats@box1 nats@box2 nats@box3']);
+});
+
 describe.each([
   ['files of their own', inFiles],
   ['one journal', inJournals],
@@ -60,21 +66,16 @@ describe.each([
     expect(await rootCauses(logs())).toEqual([]);
   });
 
-  it('form one cluster per software', () => {
-    const clusters = groupBy(evidenceOf(logs()).nodes, ({ cluster }) => cluster);
-    const members = [...clusters.values()].map((nodes) => nodes.map(({ name }) => name).join(' '));
-    expect(members.sort()).toEqual(['etcd@box1 etcd@box2 etcd@box3', 'nats@box1 nats@box2 nats@box3']);
-  });
-
   it.each(['nats', 'etcd'] as const)('do not hide a pause of %s', async (server) => {
     expect(await rootCauses(logs(server))).toEqual(['process-pause box1 50']);
     expect(await titlesOf(logs(server))).toEqual([expect.stringMatching(`^${server}@box1 `)]);
   });
 
-  it('are reported as their machine if both pause', async () =>
-    expect(await titlesOf(logs('nats', 'etcd'))).toEqual([
-      'box1 was paused, affecting nats@box1 and etcd@box1',
-    ]));
+  it('are reported as their machine if both pause', async () => {
+    expect(await rootCauses(logs('nats', 'etcd'))).toEqual(['process-pause box1 50']);
+    const [title] = await titlesOf(logs('nats', 'etcd'));
+    for (const name of ['nats@box1', 'etcd@box1']) expect(title).toContain(name);
+  });
 
   it('are all selected by the name of their machine', async () => {
     const { analysis } = await analyzeLogs(

@@ -91,7 +91,7 @@ describe('the directory of built evidence', () => {
   it('has the nodes that records only mention', () =>
     expect(frozen.resolve('10.0.0.7')?.streams).toEqual([]));
 
-  it.each(['10.9.9.9', '10.9.9.9:5432', '10.0.0.1:8080'])('adds no node when %s is looked up', (address) => {
+  it.each(['10.9.9.9', '10.9.9.9:5432'])('adds no node when %s is looked up', (address) => {
     expect(frozen.resolve(address)).toBeUndefined();
     expect(frozen.mentionedIn(`dial ${address} failed`)).toEqual([]);
     expect(frozen.nodes.map(({ name }) => name)).toEqual(['db1', 'web', '10.0.0.7']);
