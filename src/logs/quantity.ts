@@ -1,5 +1,4 @@
-import { isDigit } from './formats/text/chars.ts';
-import { codeAt } from './times/code-at.ts';
+import { codeAt, isDigit } from './chars.ts';
 
 /** A number with its unit; durations in milliseconds, sizes in bytes. */
 export interface Quantity {

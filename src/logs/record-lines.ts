@@ -1,3 +1,4 @@
+import { skipSpaces } from './chars.ts';
 import type { LogFile } from './event.ts';
 import { readLines } from './files/read-lines.ts';
 import type { FormatContext } from './formats/format.ts';
@@ -6,7 +7,6 @@ import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
 import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
-import { skipSpaces } from './formats/text/chars.ts';
 import { SecretPairs } from './formats/text/secrets.ts';
 
 /** Receives a line or a joined table row, with the number of its first line. */

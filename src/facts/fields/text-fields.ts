@@ -1,5 +1,5 @@
+import { codeAt } from '../../logs/chars.ts';
 import { findUnit, parseQuantity, type Quantity } from '../../logs/quantity.ts';
-import { codeAt } from '../../logs/times/code-at.ts';
 
 /** Receives the values in a text: numbers with their units, and words that may be ids or keys. */
 export interface FieldSink {

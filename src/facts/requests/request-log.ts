@@ -1,4 +1,4 @@
-import { isDigit } from '../../logs/formats/text/chars.ts';
+import { isDigit } from '../../logs/chars.ts';
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import type { RecordRef } from '../excerpt.ts';

@@ -1,6 +1,5 @@
-import { codeAt } from '../times/code-at.ts';
+import { CLOSE_BRACKET, COLON, codeAt, isDigit, SPACE } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { CLOSE_BRACKET, COLON, isDigit, SPACE } from './text/chars.ts';
 
 const MAX_PREFIX = 200;
 

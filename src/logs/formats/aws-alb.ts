@@ -1,6 +1,5 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, firstQuoted, isDigit } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { firstQuoted, isDigit } from './text/chars.ts';
 
 function readAlb(text: string, context: FormatContext): ReadResult {
   const type = text.indexOf(' ');

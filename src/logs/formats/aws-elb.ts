@@ -1,6 +1,5 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, firstQuoted, isDigit, SPACE, tokenEnd } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { firstQuoted, isDigit, SPACE, tokenEnd } from './text/chars.ts';
 
 function readElb(text: string, pos: number, context: FormatContext): ReadResult {
   const nameEnd = tokenEnd(text, pos + 1);

@@ -1,7 +1,6 @@
+import { codeAt, DOT, isLower } from '../chars.ts';
 import type { LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { DOT, isLower } from './text/chars.ts';
 import { levelInside } from './text/levels.ts';
 
 const DAEMON = String.raw`(?:mon|osd|mds|mgr|rgw|client)\.[\w-]{1,40}`;

@@ -1,7 +1,6 @@
-import { codeAt } from '../times/code-at.ts';
+import { AT, codeAt, DOT, isDigit, isLetter, MINUS, PIPE, SPACE, skipSpaces, UNDERSCORE } from '../chars.ts';
 import { unwrap } from './envelopes/unwrap.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult, WORD_LEAD } from './format.ts';
-import { AT, DOT, isDigit, isLetter, MINUS, PIPE, SPACE, skipSpaces, UNDERSCORE } from './text/chars.ts';
 
 const MAX_NAME = 128;
 /** A Docker Swarm task with its ID and host: `shop_web.1.k3j2h1x9w8v7@worker-1`. */

@@ -1,5 +1,5 @@
+import { tokenEnd } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { tokenEnd } from './text/chars.ts';
 import { levelInside, levelOfWord } from './text/levels.ts';
 
 function readCorosync(text: string, pos: number, context: FormatContext): ReadResult {

@@ -1,7 +1,6 @@
+import { codeAt, isSpace, SLASH } from '../chars.ts';
 import { isProblem, type LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import { createEvent, type LogFormat } from './format.ts';
-import { isSpace, SLASH } from './text/chars.ts';
 import { pythonErrorOffset, startsPythonTrace } from './traces/python.ts';
 
 /** First lines of crash output from Go, Rust, Java, Python, PHP, Erlang, V8, C++, sanitizers and shells. */

@@ -1,7 +1,6 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, SPACE } from '../chars.ts';
 import { unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
-import { SPACE } from './text/chars.ts';
 
 function readCri(text: string, pos: number, context: FormatContext): ReadResult {
   const stream = text.startsWith('stdout ', pos + 1) || text.startsWith('stderr ', pos + 1);

@@ -1,6 +1,5 @@
-import { codeAt } from '../times/code-at.ts';
+import { CLOSE_BRACKET, codeAt, OPEN_BRACKET } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { CLOSE_BRACKET, OPEN_BRACKET } from './text/chars.ts';
 import { levelOfLetter } from './text/levels.ts';
 
 function readCups(text: string, context: FormatContext): ReadResult {

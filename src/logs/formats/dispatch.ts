@@ -1,6 +1,5 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, isDigit, isLower, isUpper, LETTER_T, OPEN_BRACKET } from '../chars.ts';
 import type { FormatContext, LogFormat, TimedFormat } from './format.ts';
-import { isDigit, isLower, isUpper, LETTER_T, OPEN_BRACKET } from './text/chars.ts';
 
 /** Characters are ASCII codes here. The end of the line and all other characters have one code each. */
 const END = 0;

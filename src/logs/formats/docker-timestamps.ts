@@ -1,7 +1,6 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, digitsEnd, MINUS, OPEN_BRACKET, SLASH } from '../chars.ts';
 import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
-import { digitsEnd, MINUS, OPEN_BRACKET, SLASH } from './text/chars.ts';
 
 /**
  * Length of `2026-10-06T16:13:48.2501552Z`. A shorter timestamp is the program's own, unless a date follows

@@ -1,7 +1,6 @@
+import { COLON, codeAt } from '../chars.ts';
 import type { Level, LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import { createEvent, type LogFormat } from './format.ts';
-import { COLON } from './text/chars.ts';
 
 const DOTNET: ReadonlyMap<string, Level> = new Map([
   ['trce', 'trace'],

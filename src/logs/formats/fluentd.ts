@@ -1,7 +1,6 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, OPEN_BRACE } from '../chars.ts';
 import { unwrap } from './envelopes/unwrap.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { OPEN_BRACE } from './text/chars.ts';
 
 function readFluentd(text: string, end: number, context: FormatContext): ReadResult {
   const tab = text.indexOf('\t', end + 1);

@@ -1,11 +1,7 @@
-import type { LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
-import type { FormatContext, LogFormat, ReadResult } from './format.ts';
-import { readTimed, readUntimed } from './header/record.ts';
-import { readJson } from './json-lines.ts';
 import {
   CLOSE_BRACKET,
   COLON,
+  codeAt,
   digitsEnd,
   isDigit,
   isLower,
@@ -16,7 +12,11 @@ import {
   SLASH,
   SPACE,
   skipSpaces,
-} from './text/chars.ts';
+} from '../chars.ts';
+import type { LogEvent } from '../event.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
+import { readTimed, readUntimed } from './header/record.ts';
+import { readJson } from './json-lines.ts';
 import { lettersEnd, levelBetween, levelOfWord } from './text/levels.ts';
 
 // Layouts that belong to no particular product. The header scanner finds their level, logger and message.

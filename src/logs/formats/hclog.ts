@@ -1,6 +1,5 @@
-import { codeAt } from '../times/code-at.ts';
+import { COLON, codeAt, isLetter, isUpper, SPACE, tokenEnd } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { COLON, isLetter, isUpper, SPACE, tokenEnd } from './text/chars.ts';
 import { levelBetween } from './text/levels.ts';
 import { splitTrailingPairs } from './text/pairs.ts';
 

@@ -1,7 +1,6 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, DOT, isDigit, SPACE, skipSpaces, tokenEnd } from '../chars.ts';
 import { readHostAndTag } from './envelopes/syslog-header.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { DOT, isDigit, SPACE, skipSpaces, tokenEnd } from './text/chars.ts';
 import { levelOfWord } from './text/levels.ts';
 
 function readAlertLog(text: string, context: FormatContext): ReadResult {

@@ -1,8 +1,7 @@
+import { COLON, codeAt } from '../chars.ts';
 import type { LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { readTimed } from './header/record.ts';
-import { COLON } from './text/chars.ts';
 import { lettersEnd, levelBetween } from './text/levels.ts';
 
 const MAX_SOURCE = 200;

@@ -1,5 +1,5 @@
+import { BACKSLASH, CLOSE_BRACKET, codeAt, digitsEnd, QUOTE, SPACE, skipSpaces } from '../chars.ts';
 import type { Level } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import {
   createEvent,
   type EventParts,
@@ -7,7 +7,6 @@ import {
   type LogFormat,
   type ReadResult,
 } from './format.ts';
-import { BACKSLASH, CLOSE_BRACKET, digitsEnd, QUOTE, SPACE, skipSpaces } from './text/chars.ts';
 import { levelOfLetter } from './text/levels.ts';
 import { splitTrailingPairs, unquote } from './text/pairs.ts';
 

@@ -1,7 +1,6 @@
+import { codeAt, MINUS, SLASH, SPACE } from '../chars.ts';
 import type { Level } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { MINUS, SLASH, SPACE } from './text/chars.ts';
 import { levelOfLetter } from './text/levels.ts';
 
 function readLogcatBrief(text: string): ReadResult {

@@ -1,8 +1,7 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, EQUALS } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult, WORD_LEAD } from './format.ts';
 import { roleOfKey } from './json/keys.ts';
 import { recordOfMembers } from './json/record.ts';
-import { EQUALS } from './text/chars.ts';
 import { keyEndAt, logfmtFields } from './text/pairs.ts';
 
 function readLogfmt(text: string, context: FormatContext): ReadResult {

@@ -1,7 +1,7 @@
+import { skipSpaces } from '../chars.ts';
 import type { LogEvent } from '../event.ts';
 import { epochTextToMs } from '../times/epoch.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { skipSpaces } from './text/chars.ts';
 
 const isSlowHead = (text: string): boolean => text.startsWith('# Time: ') || text.startsWith('# User@Host: ');
 

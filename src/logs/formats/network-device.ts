@@ -1,5 +1,5 @@
+import { digitsEnd } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { digitsEnd } from './text/chars.ts';
 import { levelOfMnemonic } from './text/levels.ts';
 
 function readDeviceLine(text: string, context: FormatContext): ReadResult {

@@ -1,8 +1,7 @@
+import { codeAt, isDigit, isUpper, trimEnd } from '../chars.ts';
 import type { Level } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { splitCells } from './tables/cells.ts';
-import { isDigit, isUpper, trimEnd } from './text/chars.ts';
 
 const SEVERITIES: ReadonlyMap<string, Level> = new Map([
   ['LOG', 'info'],

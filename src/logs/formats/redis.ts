@@ -1,10 +1,8 @@
-import type { Level } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
-import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import {
   ASTERISK,
   CLOSE_BRACKET,
   COLON,
+  codeAt,
   DOT,
   digitsEnd,
   HASH,
@@ -12,7 +10,9 @@ import {
   MINUS,
   OPEN_BRACKET,
   SPACE,
-} from './text/chars.ts';
+} from '../chars.ts';
+import type { Level } from '../event.ts';
+import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 
 /** Redis marks the level with one character: `.` debug, `-` verbose, `*` notice, `#` warning. */
 const SIGNS: ReadonlyMap<number, Level> = new Map([

@@ -1,7 +1,6 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt, OPEN_BRACKET } from '../chars.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readUntimed } from './header/record.ts';
-import { OPEN_BRACKET } from './text/chars.ts';
 
 const HEADER_START = 'E, '.length;
 

@@ -1,13 +1,9 @@
-import type { LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
-import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
-import { unwrap } from './envelopes/unwrap.ts';
-import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';
 import {
   BACKSLASH,
   CLOSE_BRACKET,
   COLON,
   closingBracket,
+  codeAt,
   DOT,
   digitsEnd,
   GREATER,
@@ -24,7 +20,11 @@ import {
   TAB,
   tokenEnd,
   UNDERSCORE,
-} from './text/chars.ts';
+} from '../chars.ts';
+import type { LogEvent } from '../event.ts';
+import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
+import { unwrap } from './envelopes/unwrap.ts';
+import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';
 import { lettersEnd, levelBetween, levelOfSeverity } from './text/levels.ts';
 
 function readSyslogPriority(text: string, context: FormatContext): ReadResult {

@@ -1,6 +1,14 @@
-import { codeAt } from '../times/code-at.ts';
+import {
+  BACKSLASH,
+  CLOSE_BRACKET,
+  closingBracket,
+  codeAt,
+  OPEN_BRACKET,
+  QUOTE,
+  SLASH,
+  SPACE,
+} from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import { BACKSLASH, CLOSE_BRACKET, closingBracket, OPEN_BRACKET, QUOTE, SLASH, SPACE } from './text/chars.ts';
 import { levelOfWord } from './text/levels.ts';
 import { unquote } from './text/pairs.ts';
 

@@ -1,4 +1,4 @@
-import { codeAt } from '../times/code-at.ts';
+import { codeAt } from '../chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfLetter } from './text/levels.ts';
 

@@ -1,6 +1,5 @@
+import { codeAt, isDigit, isLetter, shortNumber, twoDigits } from '../chars.ts';
 import { isDate, isWeekdayAt, monthAt } from './calendar.ts';
-import { codeAt } from './code-at.ts';
-import { isDigit, isLetter, shortNumber, twoDigits } from './digits.ts';
 import type { CalendarDate } from './numeric-date.ts';
 
 const HOUR_MS = 3_600_000;

@@ -1,5 +1,4 @@
-import { codeAt } from './code-at.ts';
-import { isLetter } from './digits.ts';
+import { codeAt, isLetter } from '../chars.ts';
 
 /** Month names in English, German, French, Spanish, Italian, Portuguese, Dutch, Polish and the Nordic languages. */
 const MONTH_NAMES = [

@@ -1,5 +1,4 @@
-import { codeAt } from './code-at.ts';
-import { isDigit, isLetter } from './digits.ts';
+import { codeAt, isDigit, isLetter } from '../chars.ts';
 
 /** 2000-01-01 and 2100-01-01. Numbers outside this range are not taken for timestamps. */
 const EARLIEST_MS = 946_684_800_000;

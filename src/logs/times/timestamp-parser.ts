@@ -1,3 +1,4 @@
+import { codeAt, fourDigits, isDigit, shortNumber, shortNumberEnd } from '../chars.ts';
 import {
   DAY_MS,
   daysSinceEpoch,
@@ -8,9 +9,7 @@ import {
   isWeekdayAt,
 } from './calendar.ts';
 import { ClockReader, clockStartAfterDate, readTrailingDate } from './clock-reader.ts';
-import { codeAt } from './code-at.ts';
 import { DateNameReader, isLatinLetter } from './date-names.ts';
-import { fourDigits, isDigit, shortNumber, shortNumberEnd } from './digits.ts';
 import { epochEnd, epochTextToMs } from './epoch.ts';
 import { type CalendarDate, type FileDateOrders, NumericDateReader } from './numeric-date.ts';
 import { type LocalClock, localClock, NO_ZONE, trailingYearStart, ZoneReader } from './zones.ts';

@@ -1,7 +1,6 @@
+import { codeAt, fourDigits, isDigit, isLetter, isUpper, twoDigits } from '../chars.ts';
 import { UserError } from '../user-error.ts';
 import { DAY_MS } from './calendar.ts';
-import { codeAt } from './code-at.ts';
-import { fourDigits, isDigit, isLetter, isUpper, twoDigits } from './digits.ts';
 
 const MINUTE_MS = 60_000;
 const CACHE_MS = 15 * MINUTE_MS;

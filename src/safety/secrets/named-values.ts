@@ -1,3 +1,4 @@
+import { KEY_QUALIFIERS, PASSWORD_WORDS } from '../../logs/formats/text/secrets.ts';
 import { type Span, textAt } from './redaction.ts';
 import {
   endOfSecret,
@@ -13,8 +14,8 @@ import {
 
 /** The endings of secret names. `pass`, `pw` and `auth` have other meanings too: see {@link classifyName}. */
 const NAMES = [
-  'pass(?:word|wd|phrase|code)(?:[_-]?(?:confirmation|hash)|\\d)?',
-  '(?:api|access|secret|private|account|encryption|signing|shared[_-]?access|auth|master)[_.-]?key(?:[_-]?base)?',
+  `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash)|\\d)?`,
+  `(?:${KEY_QUALIFIERS}|shared[_-]?access)[_.-]?key(?:[_-]?base)?`,
   'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson',
   'pass|pwd?|auth',
 ].join('|');

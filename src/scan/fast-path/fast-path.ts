@@ -1,7 +1,7 @@
+import { OPEN_BRACE } from '../../logs/chars.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import type { FastPathParser, LazyEvent } from '../../logs/fast-path.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
-import { OPEN_BRACE } from '../../logs/formats/text/chars.ts';
 import { mayStartTrace } from '../../logs/formats/traces/joiner.ts';
 import type { KeptTokens } from '../../templates/shape.ts';
 import { shapeOfRecord } from '../record-shape.ts';

@@ -1,12 +1,11 @@
+import { codeAt, digitsEnd, isDigit, isLetter, trimEnd } from '../../logs/chars.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import type { FastPathParser } from '../../logs/fast-path.ts';
 import { LazyEvent, type LineHead } from '../../logs/fast-path.ts';
 import type { FormatContext } from '../../logs/formats/format.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import { hasContinuationRules } from '../../logs/formats/records/open-record.ts';
-import { digitsEnd, isDigit, isLetter, trimEnd } from '../../logs/formats/text/chars.ts';
 import { Literal, viewOf } from '../../logs/text-search.ts';
-import { codeAt } from '../../logs/times/code-at.ts';
 import { TimestampLayout } from '../../logs/times/timestamp-layout.ts';
 import type { TimestampParser } from '../../logs/times/timestamp-parser.ts';
 import { type KeptTokens, shapeOfBytes } from '../../templates/shape.ts';

@@ -1,5 +1,4 @@
-import { codeAt } from '../../times/code-at.ts';
-import { LETTER_T, SPACE } from '../text/chars.ts';
+import { codeAt, LETTER_T, SPACE } from '../../chars.ts';
 
 /** A line of a container log, divided into the runtime's envelope and the program's text. */
 interface Chunk {

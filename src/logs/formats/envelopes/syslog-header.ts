@@ -1,10 +1,8 @@
-import type { LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
-import type { EventParts, FormatContext } from '../format.ts';
 import {
   CLOSE_BRACKET,
   COLON,
   closingBracket,
+  codeAt,
   digitsEnd,
   HASH,
   isDigit,
@@ -16,7 +14,9 @@ import {
   SPACE,
   skipSpaces,
   tokenEnd,
-} from '../text/chars.ts';
+} from '../../chars.ts';
+import type { LogEvent } from '../../event.ts';
+import type { EventParts, FormatContext } from '../format.ts';
 import { levelOfMnemonic, levelOfWord } from '../text/levels.ts';
 import { unwrap } from './unwrap.ts';
 

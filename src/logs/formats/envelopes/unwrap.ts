@@ -1,12 +1,6 @@
-import type { LogEvent } from '../../event.ts';
-import { isWeekdayAt, monthAt } from '../../times/calendar.ts';
-import { codeAt } from '../../times/code-at.ts';
-import { roundToZoneOffset } from '../../times/zones.ts';
-import { readCrash, readTrace } from '../crash.ts';
-import { createEvent, type EventParts, type FormatContext } from '../format.ts';
-import { isObject } from '../json/parse.ts';
 import {
   COLON,
+  codeAt,
   DOT,
   EQUALS,
   isDigit,
@@ -16,7 +10,13 @@ import {
   PIPE,
   SPACE,
   trimEnd,
-} from '../text/chars.ts';
+} from '../../chars.ts';
+import type { LogEvent } from '../../event.ts';
+import { isWeekdayAt, monthAt } from '../../times/calendar.ts';
+import { roundToZoneOffset } from '../../times/zones.ts';
+import { readCrash, readTrace } from '../crash.ts';
+import { createEvent, type EventParts, type FormatContext } from '../format.ts';
+import { isObject } from '../json/parse.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 

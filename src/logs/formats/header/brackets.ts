@@ -1,9 +1,9 @@
-import { codeAt } from '../../times/code-at.ts';
 import {
   AT,
   CLOSE_BRACKET,
   COLON,
   closingBracket,
+  codeAt,
   DOT,
   digitsEnd,
   isDigit,
@@ -17,7 +17,7 @@ import {
   OPEN_BRACKET,
   skipSpaces,
   tokenEnd,
-} from '../text/chars.ts';
+} from '../../chars.ts';
 import { levelBetween, levelOfLetter } from '../text/levels.ts';
 import { isUppercaseLevelAt } from './levels.ts';
 import { isIdentifier, isLoggerName, nodeOfThread, sourceOfThread } from './loggers.ts';

@@ -1,9 +1,8 @@
-import type { Level } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import {
   CLOSE_BRACKET,
   COLON,
   COMMA,
+  codeAt,
   EXCLAMATION,
   isDigit,
   isSpace,
@@ -15,7 +14,8 @@ import {
   SPACE,
   skipSpaces,
   TAB,
-} from '../text/chars.ts';
+} from '../../chars.ts';
+import type { Level } from '../../event.ts';
 import { lettersEnd, levelBetween, levelOfLetter } from '../text/levels.ts';
 import type { HeaderState } from './state.ts';
 

@@ -1,8 +1,8 @@
-import { codeAt } from '../../times/code-at.ts';
 import {
   ASTERISK,
   CLOSE_BRACKET,
   COLON,
+  codeAt,
   DOLLAR,
   DOT,
   EQUALS,
@@ -20,7 +20,7 @@ import {
   skipSpaces,
   TAB,
   UNDERSCORE,
-} from '../text/chars.ts';
+} from '../../chars.ts';
 import { levelBetween } from '../text/levels.ts';
 import { isSecretName } from '../text/secrets.ts';
 import { isUppercaseLevelAt } from './levels.ts';

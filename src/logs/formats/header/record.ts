@@ -1,9 +1,17 @@
+import {
+  CLOSE_PAREN,
+  COLON,
+  codeAt,
+  firstQuoted,
+  isLetter,
+  OPEN_BRACKET,
+  QUOTE,
+  trimEnd,
+} from '../../chars.ts';
 import type { LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import { readDotnetConsole } from '../dotnet.ts';
 import { createEvent, type FormatContext, type ReadResult } from '../format.ts';
 import { raftMember } from '../json/record.ts';
-import { CLOSE_PAREN, COLON, firstQuoted, isLetter, OPEN_BRACKET, QUOTE, trimEnd } from '../text/chars.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { splitTrailingPairs } from '../text/pairs.ts';
 import { scanHeader } from './scan.ts';

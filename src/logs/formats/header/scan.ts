@@ -1,9 +1,9 @@
-import { codeAt } from '../../times/code-at.ts';
 import {
   APOSTROPHE,
   CLOSE_BRACKET,
   COLON,
   COMMA,
+  codeAt,
   DOLLAR,
   DOT,
   digitsEnd,
@@ -26,7 +26,7 @@ import {
   skipSpaces,
   TAB,
   UNDERSCORE,
-} from '../text/chars.ts';
+} from '../../chars.ts';
 import { levelBetween, levelOfLetter } from '../text/levels.ts';
 import { takeAngle, takeGroup, takeParenthesized } from './brackets.ts';
 import { isUppercaseLevelAt, takeLevelWord } from './levels.ts';

@@ -1,6 +1,6 @@
+import { digitsEnd, numberBetween } from '../../chars.ts';
 import type { Level } from '../../event.ts';
 import type { TimestampParser } from '../../times/timestamp-parser.ts';
-import { digitsEnd, numberBetween } from '../text/chars.ts';
 
 /** The progress of a header scan. One instance is reused for all lines, so read it before the next scan. */
 export class HeaderState {

@@ -1,6 +1,5 @@
-import { codeAt } from '../../times/code-at.ts';
+import { codeAt, isDigit } from '../../chars.ts';
 import { epochToMs } from '../../times/epoch.ts';
-import { isDigit } from '../text/chars.ts';
 import { levelOfWord } from '../text/levels.ts';
 import { type KeyRole, prefixOfContainer, ROLES, type Role, roleOfKey } from './keys.ts';
 import { isObject, type JsonObject } from './parse.ts';

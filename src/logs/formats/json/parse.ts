@@ -1,14 +1,14 @@
-import { codeAt } from '../../times/code-at.ts';
 import {
   BACKSLASH,
   CLOSE_BRACE,
   CLOSE_BRACKET,
   COMMA,
+  codeAt,
   OPEN_BRACE,
   OPEN_BRACKET,
   QUOTE,
   SPACE,
-} from '../text/chars.ts';
+} from '../../chars.ts';
 
 export type JsonObject = Record<string, unknown>;
 

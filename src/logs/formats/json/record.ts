@@ -1,8 +1,7 @@
+import { codeAt, OPEN_BRACKET, SPACE } from '../../chars.ts';
 import type { Level, LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type FormatContext } from '../format.ts';
-import { OPEN_BRACKET, SPACE } from '../text/chars.ts';
 import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { isAmbiguousNode } from './keys.ts';
 import { findMembers, type Member, type Members } from './members.ts';

@@ -1,5 +1,5 @@
+import { codeAt, EQUALS, GREATER, isSpace, trimEnd } from '../../chars.ts';
 import type { EventReceiver, LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
 import { PartialLines } from '../envelopes/partial-lines.ts';
@@ -9,7 +9,6 @@ import { readLine } from '../registry.ts';
 import type { TableHeader } from '../tables/columns.ts';
 import { recordOfRow } from '../tables/exports.ts';
 import { recordOfW3cRow } from '../tables/w3c.ts';
-import { EQUALS, GREATER, isSpace, trimEnd } from '../text/chars.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelOfMessage } from '../text/levels.ts';
 import { TraceJoiner } from '../traces/joiner.ts';

@@ -1,9 +1,8 @@
+import { CLOSE_BRACE, codeAt } from '../../chars.ts';
 import type { LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import type { FormatContext } from '../format.ts';
 import { recordOfObject } from '../json/envelopes.ts';
 import { isObject } from '../json/parse.ts';
-import { CLOSE_BRACE } from '../text/chars.ts';
 
 export const MAX_BLOCK_LINES = 20_000;
 const MAX_INDENT = 16;

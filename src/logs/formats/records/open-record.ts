@@ -1,9 +1,8 @@
+import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE } from '../../chars.ts';
 import type { LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import { repeatsCrash } from '../crash.ts';
 import type { FormatContext } from '../format.ts';
 import { formatNamed } from '../registry.ts';
-import { CLOSE_BRACE, isSpace, OPEN_BRACE } from '../text/chars.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { linksTraces, startsPythonTrace } from '../traces/python.ts';
 import { finishTracingPretty, TRACING_PRETTY } from './tracing-pretty.ts';

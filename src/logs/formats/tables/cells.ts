@@ -1,5 +1,4 @@
-import { codeAt } from '../../times/code-at.ts';
-import { QUOTE, SPACE } from '../text/chars.ts';
+import { codeAt, QUOTE, SPACE } from '../../chars.ts';
 
 /** One cell of a row. `start` and `end` include its quotes and padding. */
 export interface Cell {

@@ -1,10 +1,9 @@
-import type { Level } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import {
   CLOSE_BRACKET,
   CLOSE_PAREN,
   COLON,
   COMMA,
+  codeAt,
   GREATER,
   isDigit,
   isLetter,
@@ -15,7 +14,8 @@ import {
   PIPE,
   SPACE,
   TAB,
-} from './chars.ts';
+} from '../../chars.ts';
+import type { Level } from '../../event.ts';
 
 const WORDS: Record<Level, string> = {
   trace: 'trace trc trce finest finer',

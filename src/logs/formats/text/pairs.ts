@@ -1,10 +1,9 @@
-import { codeAt } from '../../times/code-at.ts';
-import type { JsonObject } from '../json/parse.ts';
 import {
   AT,
   BACKSLASH,
   COLON,
   COMMA,
+  codeAt,
   DOT,
   EQUALS,
   isDigit,
@@ -15,7 +14,8 @@ import {
   SLASH,
   SPACE,
   UNDERSCORE,
-} from './chars.ts';
+} from '../../chars.ts';
+import type { JsonObject } from '../json/parse.ts';
 
 export function keyEndAt(text: string, pos: number): number {
   let at = pos;

@@ -1,9 +1,19 @@
 // Answers are masked line by line. If a secret's name is on another line than its value, or is removed by
 // parsing, only the parser still sees both.
 
-/** Matches the end of a name, so `access_token` is a secret and `token_count` is not. */
-const SECRET_NAME =
-  /(?:pass(?:word|wd|phrase|code)(?:.?hash)?|(?<![a-z])(?:pass|pwd)|secret|token|credentials?|authorization|cookie|(?:api|access|secret|private|account|encryption|signing|auth|master).?key(?:.base)?)\)?$/i;
+/** Words for a password, and the words before `key` that make it a secret. Masking of answers uses them too. */
+export const PASSWORD_WORDS = 'pass(?:word|wd|phrase|code)';
+export const KEY_QUALIFIERS = 'api|access|secret|private|account|encryption|signing|auth|master';
+
+/**
+ * Matches the end of a name, so `access_token` is a secret and `token_count` is not. The name alone decides here, while
+ * masking of answers also looks at the value, and so can accept ambiguous names such as `auth`.
+ */
+const SECRET_NAME = new RegExp(
+  `(?:${PASSWORD_WORDS}(?:.?hash)?|(?<![a-z])(?:pass|pwd)|secret|token|credentials?|authorization|cookie|` +
+    `(?:${KEY_QUALIFIERS}).?key(?:.base)?)\\)?$`,
+  'i',
+);
 const MAX_NAME_CHARS = 200;
 
 /** The two lines of a pair in indented YAML or JSON: `- name: DB_PASSWORD`, then `value: x`. */

@@ -1,6 +1,5 @@
+import { CLOSE_BRACKET, CLOSE_PAREN, codeAt, isDigit, SPACE } from '../../chars.ts';
 import { isProblem, type LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
-import { CLOSE_BRACKET, CLOSE_PAREN, isDigit, SPACE } from '../text/chars.ts';
 import { isPythonError, linksTraces, PYTHON_TITLE, startsPythonTrace } from './python.ts';
 
 /**

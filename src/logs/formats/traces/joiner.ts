@@ -1,7 +1,6 @@
+import { codeAt, digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../../chars.ts';
 import type { LogEvent } from '../../event.ts';
-import { codeAt } from '../../times/code-at.ts';
 import { appendLine, hasContinuationRules, isSameStream } from '../records/open-record.ts';
-import { digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../text/chars.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { type Frame, isTraceTitle, parseFrame, startsTrace, TraceGrammar } from './grammar.ts';
 import { linksTraces, PYTHON_GROUP_TITLE, pythonErrorOffset, startsPythonTrace } from './python.ts';
