@@ -229,6 +229,7 @@ findings:
       keywords: -0.2
     title:
       - <keywords?><node> may have lost contact with <partners>
+      - <!keptLogging?><!noRoute?><!lost?><!several?><node> was unreachable from <partners>
       - <several?><node> were partitioned from <partners>
       - <node> was partitioned from <partners>
     summary:

@@ -213,6 +213,7 @@ reasons:
 findings:
   restarts:
     score: { base: 0.45, fatal: 0.42, reported: 0.38 }
+    includes: [data-corruption]
     title:
       - <several?><node> exit soon after starting
       - <node> crashes on every start

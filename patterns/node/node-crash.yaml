@@ -192,6 +192,7 @@ findings:
       - '<!fatal?><!precedesLog?><node> stopped <onset> without logging a shutdown.'
       - <precedesLog?><node> went down <onset>. Its log begins only after that, so how it exited is unknown.
       - <restarted?>It was back at <end>.
+      - <rebooted?>Its host booted before that, so the whole machine went down.
       - <replacement> replaced it at <end>; the pod's events show whether it was evicted or deleted, or its host was lost.
       - <stillDown?>It was still down when the logs end.
       - <witnesses> lost contact with it.
@@ -254,13 +255,13 @@ findings:
       logging: <node> kept logging meanwhile
       reportsLoss: <node> itself reported losing its peers, so it was running
       no-refused: no connection to <node> was refused
-  container-exit:
+  reported-exit:
     score: { base: 0.8 }
     title:
       - <byProbe?><node> was restarted by its liveness probe
       - <node> crashed
     summary:
-      - At <time>, the container platform reported <quote>.
+      - At <time>, its supervisor reported <quote>.
       - It was started again at <end>.
   not-ready:
     score: { base: 0.85 }
@@ -278,6 +279,7 @@ findings:
       - <node> stopped logging and did not come back
     summary:
       - <node> logged nothing after <silentFrom:time>, and <observers> could not reach it from <noticedAt:time> on.
+      - '<!observers?><node> logged nothing after <silentFrom:time> while its peers kept working. It crashed, hung or finished its work.'
       - <refused?>Its host refused connections, so the process was not running.
       - Its log continues at <end> without a recognized restart.
     against:

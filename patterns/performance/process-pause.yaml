@@ -211,7 +211,9 @@ findings:
       refused: -0.24
       noRoute: -0.24
       logging: -0.3
-    title: <node> did not respond
+    title:
+      - <wokeUp?><node> was paused or unreachable for about <duration>
+      - <node> did not respond
     summary:
       - <during>, <observers> got no answer from <node>.
       - <noLog?>Its own log was not provided.

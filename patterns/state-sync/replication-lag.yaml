@@ -191,7 +191,7 @@ advice:
     - exclude lagging replicas from reads and failover
 findings:
   behind:
-    score: { base: 0.25, repeats: 0.15, sustained: 0.2, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.3, lagReported: 0.05, peerRestarting: -0.25 }
+    score: { base: 0.18, repeats: 0.15, sustained: 0.2, severalObservers: 0.05, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: -0.3, lagReported: 0.05, peerRestarting: -0.25 }
     title: ['<lagReported?>replication to <node> lagged', replication with <node> was interrupted]
     summary:
       - <lines>.

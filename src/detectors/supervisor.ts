@@ -31,6 +31,7 @@ export const supervisor: Detector = {
     return [
       ...loops,
       ...containerExits(timeline, loops),
+      ...unitExits(timeline, loops),
       ...unstartedPods(timeline),
       ...unreadyMachines(timeline),
       ...hungUnits(timeline),
@@ -141,9 +142,26 @@ function containerExits(timeline: ClusterTimeline, loops: readonly Candidate[]):
     ...about(episode, timeOfNext(timeline, episode, 'process-started')),
     pattern: 'node-crash',
     message: {
-      id: 'container-exit',
+      id: 'reported-exit',
       data: { byProbe: episode.some(({ signal }) => signal === 'killed-by-probe') },
     },
+  }));
+}
+
+/** A unit whose exit only systemd reports, because the server logged nothing before it. */
+function unitExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Candidate[] {
+  const exits = timeline.observations
+    .find(['process-exited', 'process-killed'])
+    .filter(
+      ({ program, observer, timeMs }) =>
+        program === SYSTEMD &&
+        timeMs <= (timeline.activity.get(observer)?.firstMs ?? 0) &&
+        !loops.some(({ culprits }) => culprits.includes(observer)),
+    );
+  return episodesByNode(exits, AFTERMATH_MS).map((episode) => ({
+    ...about(episode, timeOfNext(timeline, episode, 'process-started')),
+    pattern: 'node-crash',
+    message: { id: 'reported-exit' },
   }));
 }
 

@@ -109,9 +109,11 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined): Collec
       activityOf(node, own, startMs, logCoverage(own, streamsOf.get(node) ?? [], startMs, tailed)),
     ),
   );
+  const facts = nodeFacts(written, startMs, endMs);
   const { directory, observations } = settleIdentity(
     logs,
     serviceRecords(logs, { startMs, endMs, activity }),
+    facts,
   );
   const input: ClusterEvidence = {
     catalogue,
@@ -123,7 +125,7 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined): Collec
     emptyLogs: emptyLogs(files),
     observations,
     wrongClocks: [],
-    facts: nodeFacts(written, startMs, endMs),
+    facts,
     serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
     callGraph: callGraph(written),
     tasks: taskLedger([...collectors.values()]),

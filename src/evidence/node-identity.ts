@@ -6,13 +6,16 @@ import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { assignAddressesByMention, assignCalledServers, assignUpstreams } from '../topology/call-targets.ts';
 import { mergeByServer, refineClusters } from '../topology/clusters.ts';
+import { instancesCalled, serviceCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
+import { hasOwnLog } from '../topology/node.ts';
 import type { FrozenDirectory, NodeDirectory } from '../topology/node-directory.ts';
 import { assignKinds, type KindSigns } from '../topology/node-kinds.ts';
 import { serverBySignature } from '../topology/products.ts';
 import { resolveNodes } from '../topology/resolve-nodes.ts';
 import type { HintedStream } from '../topology/streams.ts';
 import { addEmptyLogOwners } from '../topology/unlogged-nodes.ts';
+import { factsOf, type NodeFact } from './evidence.ts';
 import { keywordExcerpts } from './keyword-matches.ts';
 import { emptyLogs } from './log-coverage.ts';
 import { byTime, type Observation } from './observation.ts';
@@ -74,6 +77,7 @@ export function identifyNodes(
 export function settleIdentity(
   logs: NodeLogs,
   { startMs, notable, baseline, templates }: ServiceRecords,
+  facts: readonly NodeFact[],
 ): { directory: FrozenDirectory; observations: Observation[] } {
   const { scan, catalogue, directory, streamsOf } = logs;
   const nodeOfKind = describeNodes(logs, notable);
@@ -95,7 +99,20 @@ export function settleIdentity(
     ...observe(context, baseline, { isBaseline: true }),
     ...observe(context, keywordExcerpts(templates, phrases, catalogue, scan), { match: 'keyword' }),
   ];
+  addFailedUpstreams(directory, facts);
   return { directory: directory.freeze(), observations: observations.sort(byTime) };
+}
+
+/** Adds the servers and services that only an access log names, so that a finding can blame them. */
+function addFailedUpstreams(directory: NodeDirectory, facts: readonly NodeFact[]): void {
+  const failures = [...factsOf({ facts }, 'bad-requests'), ...factsOf({ facts }, 'bad-route')];
+  for (const { node: proxy, servers, healthyServers, service } of failures) {
+    const named = servers.map((server) => directory.resolve(server, proxy) ?? directory.addHost(server));
+    const name = serviceCalled(service);
+    const isWholeService = healthyServers.length === 0 && !named.some(hasOwnLog);
+    if (name !== undefined && isWholeService && instancesCalled(service, directory.nodes).length === 0)
+      directory.addHost(name);
+  }
 }
 
 /** Finds the owners of unclaimed addresses and empty logs, and the kind of each node. */

@@ -2,7 +2,7 @@ import { parseSample, quoteRecord } from '../changes/record-text.ts';
 import { type Candidate, cite, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { recordOf } from '../evidence/observation.ts';
-import type { Interval } from '../evidence/time.ts';
+import { contains, type Interval } from '../evidence/time.ts';
 import { counted, plural } from '../logs/plural.ts';
 import type { Reason } from '../patterns/pattern-schema.ts';
 import type { Ranked } from '../ranking/rank.ts';
@@ -140,7 +140,7 @@ function summaryOf(ranked: Ranked, support: number): string[] {
         `The evidence is ${lines} about ${listNames(lead.nodes)}${example && `,${example}`}.`,
         'Without timestamps, the start time and the order of events are unknown.',
       ];
-  sentences.push(...describeGroup(ranked));
+  sentences.push(...(cause ? [] : describeFailover(lead)), ...describeGroup(ranked));
   if (background === 'baseline') sentences.push('The baseline shows the same, so it counts as normal.');
   else if (lead.isChronic)
     sentences.push(
@@ -149,6 +149,23 @@ function summaryOf(ranked: Ranked, support: number): string[] {
   else if (!cause && impact?.isObserved === false) sentences.push('The logs show no impact.');
   if (lead.isKeywordOnly) sentences.push('This rests on keywords, not on known messages.');
   return sentences;
+}
+
+/** Says so if the only culprit was the leader and another node took over during the fault. */
+function describeFailover({
+  candidate: { culprits, interval },
+  pattern,
+  timeline,
+  isTimed,
+}: Scored): string[] {
+  const [node, ...others] = culprits;
+  if (node === undefined || others.length > 0 || !isTimed || pattern.category === 'consensus') return [];
+  const terms = timeline.leadership.terms.filter(({ leader }) => leader.cluster === node.cluster);
+  const next = terms.findIndex(({ startMs, isIncumbent }) => !isIncumbent && startMs >= interval.startMs);
+  const [before, after] = [terms[next - 1], terms[next]];
+  if (before?.leader !== node || !after || after.leader === node || !contains(interval, after.startMs))
+    return [];
+  return [`${node.name} was the leader; ${after.leader.name} took over at ${clock(after.startMs)}.`];
 }
 
 function describeGroup({ lead, group: { kind, members }, cause }: Ranked): string[] {

@@ -44,6 +44,8 @@ interface LastMoment {
   last: Excerpt;
   fromMs: number;
   toMs: number;
+  /** systemd reports that it exited by itself. The journal keeps no level for what it printed before. */
+  hasExitStatus?: boolean;
 }
 
 /** What the search for exit errors reads. */
@@ -101,7 +103,12 @@ function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
   // Errors after a fatal record are its consequences.
   const isRecord = fatal !== undefined && !fatal.untimed && fatal.head === undefined;
   const toMs = isRecord ? exitMs : endMs + SAME_MOMENT_MS;
-  return last && { node, last, fromMs: Math.max(earliestMs, exitMs - REACTION_MS), toMs };
+  const fromMs = Math.max(earliestMs, exitMs - REACTION_MS);
+  const around = { observer: node, fromMs, toMs: exitMs + SAME_MOMENT_MS };
+  const hasExitStatus =
+    timeline.observations.has(['process-exited'], around) &&
+    !timeline.observations.has(['killed-from-outside'], around);
+  return last && { node, last, fromMs, toMs, hasExitStatus };
 }
 
 /** Of a loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
@@ -142,7 +149,10 @@ async function recordsOf(
 }
 
 /** The first errors with different templates. Without any, a last record that is a warning or has a line printed after it. */
-function firstErrors({ node, last: { file } }: LastMoment, records: readonly LogEvent[]): EvidenceLine[] {
+function firstErrors(
+  { node, last: { file }, hasExitStatus }: LastMoment,
+  records: readonly LogEvent[],
+): EvidenceLine[] {
   const errors = new Map<number, EvidenceLine>();
   for (const event of records) {
     const offset = errorLine(event);
@@ -158,7 +168,8 @@ function firstErrors({ node, last: { file } }: LastMoment, records: readonly Log
   }
   const final = records.at(-1);
   if (errors.size > 0 || final === undefined) return [...errors.values()];
-  const offset = final.level === 'warn' ? 0 : final.rest?.length === 1 ? 1 : undefined;
+  let offset = final.level === 'warn' ? 0 : final.rest?.length === 1 ? 1 : undefined;
+  if (hasExitStatus && final.level === undefined) offset = final.rest?.length ?? 0;
   if (offset === undefined) return [];
   return [{ file, ...quotedLine(final, offset), timeMs: final.timeMs, node, weight: WEIGHT.cause }];
 }

@@ -15,9 +15,15 @@ export const availability: Detector = {
     'membership-flapping',
   ],
   exclusive: true,
-  detect: (timeline) => [
-    ...crashCandidates(timeline),
-    ...pauseCandidates(timeline),
-    ...partitionCandidates(timeline),
-  ],
+  detect(timeline) {
+    const candidates = [
+      ...crashCandidates(timeline),
+      ...pauseCandidates(timeline),
+      ...partitionCandidates(timeline),
+    ];
+    // Logs that were filtered to warnings and errors have lost the lines that show a planned restart.
+    return timeline.onlyErrors
+      ? candidates.map((one) => ({ ...one, caveats: { ...one.caveats, mayBePlanned: true } }))
+      : candidates;
+  },
 };

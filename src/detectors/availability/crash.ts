@@ -55,7 +55,17 @@ function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
     ...common,
     message: {
       id: 'exited',
-      data: { ...data, mayBePlanned, precedesLog: precedesLog(timeline, exit), timedOut: onlyTimedOut(exit) },
+      data: {
+        ...data,
+        mayBePlanned,
+        rebooted: timeline.observations.has(['machine-booted'], {
+          observer: node,
+          fromMs: downtime.startMs,
+          toMs: endMs,
+        }),
+        precedesLog: precedesLog(timeline, exit),
+        timedOut: onlyTimedOut(exit),
+      },
     },
     features: {
       fatal: ending === 'fatal',

@@ -24,9 +24,9 @@ function explanationsOf(timeline: ClusterTimeline, silence: Silence): Candidate[
     candidateOf(timeline, silence, { pattern, id, features });
   const own = ownFeatures(timeline, silence);
   if (reports.length === 0) {
-    // A log that ends while nobody misses its node belongs to a job that was done, or to an idle process.
-    if (endMs === undefined) return [];
     const context = contextFeatures(timeline, silence);
+    // A log that ends unnoticed usually belongs to a finished job, unless the node's peers still have work.
+    if (endMs === undefined) return context.peersWorking ? [propose('node-crash', 'log-stopped', {})] : [];
     const hasSign =
       own.lostTime || own.replaced || context.falseTimeout || context.wholeCluster || own.backlog > 0.5;
     return downtime || hasSign ? [propose('process-pause', 'silent', { ...own, ...context })] : [];

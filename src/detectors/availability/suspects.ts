@@ -62,7 +62,7 @@ const SAME_SIDE_SHARE = 0.6;
 
 /** How strongly a loss points at the node that logs it. A refusal is an answer, so the observer's network works. */
 const OBSERVER_BLAME: Readonly<Record<LossKind, number>> = {
-  'no-route': 1.1,
+  'no-route': 0.95,
   'connect-timeout': 0.8,
   timeout: 0.8,
   suspected: 0.8,
