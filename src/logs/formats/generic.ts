@@ -126,7 +126,13 @@ function readTagPrefix(text: string, context: FormatContext): ReadResult {
   return readTimed(text, bracket ? end + 1 : end, false, context, uppercase ?? name);
 }
 
+/** With the longest prefix, the first colon of the timestamp is at this position. */
+const MAX_COLON_AT = 64 + '2024-01-15 10'.length;
+
 function readCustomPrefix(text: string, context: FormatContext): ReadResult {
+  // Every continuation line gets here, and `BEFORE_TIME` is slow to fail.
+  const colon = text.indexOf(':');
+  if (colon < 0 || colon > MAX_COLON_AT) return undefined;
   const before = BEFORE_TIME.exec(text)?.[1];
   if (before === undefined || SENTENCE.test(before)) return undefined;
   const [alone, name, pid] = NAME.exec(before) ?? [];
