@@ -2,40 +2,40 @@ import type { LogEvent, LogFile } from '../logs/event.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { Finding } from './types.ts';
 
-/** What later calls need of an analysis that was made: what it found, and enough to read the same records again. */
+/** What later calls need from an analysis: its findings, and enough to read the same records again. */
 export interface StoredAnalysis {
   id: string;
-  /** The folder that names of files are relative to. */
+  /** The folder that file names are relative to. */
   root: string;
   files: LogFile[];
   timezone?: string;
-  /** Which node speaks a record, under the name that the analysis gave it. */
+  /** The name that the analysis gave to the node that wrote a record. */
   resolveNode?: (file: LogFile, event: LogEvent) => string | undefined;
-  /** The nodes that a name stands for (a host, an id, an address), under the names of the analysis; none if it is unknown. */
+  /** Resolves a host, id or address to node names. Empty if it is unknown. */
   nodesNamed?: (name: string) => string[];
-  /** What it found, most likely root cause first. */
+  /** The most likely root cause first. */
   findings?: readonly Finding[];
 }
 
-/** An analysis with the report that a reader may ask for later. */
-interface KeptAnalysis extends StoredAnalysis {
+/** A stored analysis and its report, which is rendered on demand. */
+interface AnalysisWithReport extends StoredAnalysis {
   verdict: string;
-  /** The whole answer as Markdown. */
+  /** The full answer as Markdown. */
   report: () => string;
 }
 
-/** The analyses of this process, the latest last. */
+/** The analyses of this process. */
 export interface AnalysisStore {
-  put(analysis: KeptAnalysis): void;
-  /** Throws a `UserError` that names the analyses there are. */
-  get(id: string): KeptAnalysis;
-  /** The latest first. */
-  list(): KeptAnalysis[];
+  put(analysis: AnalysisWithReport): void;
+  /** @throws UserError that lists the known ids. */
+  get(id: string): AnalysisWithReport;
+  /** Newest first. */
+  list(): AnalysisWithReport[];
 }
 
-/** Keeps the latest `limit` analyses in memory: they are bound to this process and its files. */
+/** Keeps the newest `limit` analyses. They stay in memory because they depend on this process and its files. */
 export function createAnalysisStore(limit: number = 16): AnalysisStore {
-  const byId = new Map<string, KeptAnalysis>();
+  const byId = new Map<string, AnalysisWithReport>();
   return {
     put(analysis) {
       byId.delete(analysis.id);

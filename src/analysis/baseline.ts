@@ -10,25 +10,25 @@ import type { BaselineComparison, LatencyChange, TemplateChange } from './types.
 
 const MAX_ROWS = 12;
 
-/** What differs between a run and a healthy one: kinds of lines and durations. `root`: that of the baseline's files. */
+/** Compares the templates and durations of a run with a healthy one. `root`: the folder of the baseline's files. */
 export function compareRuns(
   run: Run,
   baseline: Run,
   root: string,
-): { comparison: BaselineComparison; fresh: TemplateChange[] } {
+): { comparison: BaselineComparison; added: TemplateChange[] } {
   const templates = shareTemplates(run, baseline);
-  const { scale, fresh, gone, surging, fading } = compareCounts(run, baseline, templates);
+  const { scale, added, gone, surging, fading } = compareCounts(run, baseline, templates);
   const latencies = compareLatencies(run, baseline, templates);
   const slower = latencies.filter(({ z }) => z > 0).length;
-  const counted: [string, number][] = [
-    ['new templates', fresh.length],
+  const totals: [string, number][] = [
+    ['new templates', added.length],
     ['missing templates', gone.length],
     ['more frequent templates', surging.length],
     ['less frequent templates', fading.length],
     ['longer durations', slower],
     ['shorter durations', latencies.length - slower],
   ];
-  const parts = counted.flatMap(([what, count]) => (count === 0 ? [] : [`${what}: ${count}`]));
+  const parts = totals.flatMap(([what, count]) => (count === 0 ? [] : [`${what}: ${count}`]));
   const rows = <Row>(name: string, list: readonly Row[]): Record<string, Row[]> =>
     list.length > 0 ? { [name]: list.slice(0, MAX_ROWS) } : {};
   return {
@@ -41,7 +41,7 @@ export function compareRuns(
       ...rows('fading', fading),
       ...rows('latencies', latencies),
     },
-    fresh: fresh.slice(0, MAX_ROWS),
+    added: added.slice(0, MAX_ROWS),
   };
 }
 
@@ -51,7 +51,7 @@ export interface Run {
   built: BuiltEvidence;
 }
 
-/** Names the templates of two runs alike: what one run alone saw as fixed words may vary in the other. */
+/** Common ids for the templates of two runs. A word that is constant in one run may vary in the other. */
 export interface SharedTemplates {
   /** The shared id of a run's template; undefined for ids that the run does not have. */
   sharedId(run: Run, templateId: number): number | undefined;
@@ -72,93 +72,97 @@ export function shareTemplates(run: Run, baseline: Run): SharedTemplates {
   };
 }
 
-/** Kinds of lines whose frequency differs between two runs, each list with the most telling first. */
+/** The templates whose frequency differs between two runs, the most significant first. */
 export interface CountChanges {
-  /** Records of this run for each one of the baseline, as the kinds that both have show it. */
+  /** Records in this run per record in the baseline, estimated from the templates that both have. */
   scale: number;
-  fresh: TemplateChange[];
+  added: TemplateChange[];
   gone: TemplateChange[];
   surging: TemplateChange[];
   fading: TemplateChange[];
 }
 
-/** Kinds that tell how much longer or busier one run was. */
+/** The scale is estimated from at least this many common templates, each with at least this count. */
 const MIN_COMMON = 5;
 const MIN_COUNT = 10;
-/** How many times more or less often a kind must come. */
-const TIMES = 3;
-/** Quantiles of chi square with one degree of freedom: chance gives more in one of 1,000, in one of 10,000 kinds. */
-const TELLING = 10.83;
-const VERY_TELLING = 15.14;
-const GRAVITY: Readonly<Partial<Record<Level, number>>> = { warn: 1, error: 2, fatal: 3 };
+/** A template's frequency must differ by this factor. */
+const MIN_RATIO = 3;
+/** Chi-square quantiles with one degree of freedom, for p = 0.001 and p = 0.0001. */
+const G2_MISSING = 10.83;
+const G2_CHANGED = 15.14;
+const LEVEL_RANK: Readonly<Partial<Record<Level, number>>> = { warn: 1, error: 2, fatal: 3 };
 
 interface Count {
-  here: number;
-  there: number;
+  current: number;
+  reference: number;
   level: Level | undefined;
-  /** The run that has it, this one rather than the baseline, and its template there. */
+  /** The run that has the template, preferably the current one, and its id there. */
   run: Run;
   templateId: number;
 }
 
 /**
- * Compares how often each kind of line came. The baseline may be longer or busier, so its counts are scaled by the
- * median ratio of the kinds that both have (Anders and Huber 2010); the statistic is the log-likelihood ratio of two
- * Poisson counts (Dunning, "Accurate methods for the statistics of surprise and coincidence", 1993). Lines come in
- * bursts, so a kind must also differ by a factor of three.
+ * Compares template counts. The baseline may be longer or busier, so its counts are scaled by the median ratio of
+ * the common templates (Anders and Huber 2010). The statistic is the log-likelihood ratio of two Poisson counts
+ * (Dunning, "Accurate methods for the statistics of surprise and coincidence", 1993). Lines come in bursts, so a
+ * count must also differ by a factor of three.
  */
-export function compareCounts(run: Run, baseline: Run, templates: SharedTemplates): CountChanges {
-  const counts = countsOf(run, baseline, templates);
-  const scale = scaleOf([...counts.values()]);
-  const changes: CountChanges = { scale, fresh: [], gone: [], surging: [], fading: [] };
+function compareCounts(run: Run, baseline: Run, templates: SharedTemplates): CountChanges {
+  const counts = countTemplates(run, baseline, templates);
+  const scale = estimateScale([...counts.values()]);
+  const changes: CountChanges = { scale, added: [], gone: [], surging: [], fading: [] };
   const origins = new Map([run, baseline].map((one) => [one, finalOrigins(one.scan)] as const));
-  const graded: { list: TemplateChange[]; row: TemplateChange; gravity: number }[] = [];
+  const graded: { list: TemplateChange[]; row: TemplateChange; levelRank: number }[] = [];
   for (const [id, count] of counts) {
-    const list = listOf(count, scale, changes);
+    const list = chooseList(count, scale, changes);
     if (list === undefined) continue;
-    const gravity = GRAVITY[count.level ?? 'info'] ?? 0;
+    const levelRank = LEVEL_RANK[count.level ?? 'info'] ?? 0;
     graded.push({
       list,
-      row: rowOf(count, origins.get(count.run)?.get(count.templateId), templates.text(id), scale),
-      gravity,
+      row: toRow(count, origins.get(count.run)?.get(count.templateId), templates.text(id), scale),
+      levelRank,
     });
   }
-  graded.sort((a, b) => b.gravity - a.gravity || b.row.g2 - a.row.g2 || b.row.count - a.row.count);
+  graded.sort((a, b) => b.levelRank - a.levelRank || b.row.g2 - a.row.g2 || b.row.count - a.row.count);
   for (const { list, row } of graded) list.push(row);
   return changes;
 }
 
-function listOf({ here, there }: Count, scale: number, changes: CountChanges): TemplateChange[] | undefined {
-  if (there === 0) return changes.fresh;
-  const g2 = logLikelihoodRatio(here, there, scale);
-  if (here === 0) return g2 >= TELLING ? changes.gone : undefined;
-  if (g2 < VERY_TELLING) return undefined;
-  if (here >= TIMES * scale * there) return changes.surging;
-  return here * TIMES <= scale * there ? changes.fading : undefined;
+function chooseList(
+  { current, reference }: Count,
+  scale: number,
+  changes: CountChanges,
+): TemplateChange[] | undefined {
+  if (reference === 0) return changes.added;
+  const g2 = logLikelihoodRatio(current, reference, scale);
+  if (current === 0) return g2 >= G2_MISSING ? changes.gone : undefined;
+  if (g2 < G2_CHANGED) return undefined;
+  if (current >= MIN_RATIO * scale * reference) return changes.surging;
+  return current * MIN_RATIO <= scale * reference ? changes.fading : undefined;
 }
 
-function countsOf(run: Run, baseline: Run, templates: SharedTemplates): Map<number, Count> {
+function countTemplates(run: Run, baseline: Run, templates: SharedTemplates): Map<number, Count> {
   const counts = new Map<number, Count>();
   for (const one of [run, baseline]) {
-    const levels = levelsOf(one);
+    const levels = templateLevels(one);
     for (const { id, count } of one.scan.miner.templates()) {
       const shared = templates.sharedId(one, id);
       if (shared === undefined) continue;
       const known = counts.get(shared) ?? {
-        here: 0,
-        there: 0,
+        current: 0,
+        reference: 0,
         level: levels.get(id),
         run: one,
         templateId: id,
       };
-      known[one === run ? 'here' : 'there'] += count;
+      known[one === run ? 'current' : 'reference'] += count;
       counts.set(shared, known);
     }
   }
   return counts;
 }
 
-function levelsOf({ scan }: Run): Map<number, Level> {
+function templateLevels({ scan }: Run): Map<number, Level> {
   const levels = new Map<number, Level>();
   for (const { facts } of scan.streams.values()) {
     for (const [id, { level }] of facts.templates)
@@ -167,40 +171,40 @@ function levelsOf({ scan }: Run): Map<number, Level> {
   return levels;
 }
 
-function scaleOf(counts: readonly Count[]): number {
-  const common = counts.filter(({ here, there }) => here >= MIN_COUNT && there >= MIN_COUNT);
-  if (common.length >= MIN_COMMON) return median(common.map(({ here, there }) => here / there));
-  let here = 0;
-  let there = 0;
+function estimateScale(counts: readonly Count[]): number {
+  const common = counts.filter(({ current, reference }) => current >= MIN_COUNT && reference >= MIN_COUNT);
+  if (common.length >= MIN_COMMON) return median(common.map(({ current, reference }) => current / reference));
+  let current = 0;
+  let reference = 0;
   for (const count of counts) {
-    here += count.here;
-    there += count.there;
+    current += count.current;
+    reference += count.reference;
   }
-  return there === 0 ? 1 : here / there;
+  return reference === 0 ? 1 : current / reference;
 }
 
-/** Of two Poisson counts whose means should be as `scale` to one. */
-export function logLikelihoodRatio(here: number, there: number, scale: number): number {
-  const all = here + there;
+/** The log-likelihood ratio of two Poisson counts whose means are expected in the ratio `scale` to 1. */
+export function logLikelihoodRatio(current: number, reference: number, scale: number): number {
+  const all = current + reference;
   const part = (count: number, expected: number): number =>
     count === 0 ? 0 : count * Math.log(count / expected);
-  return 2 * (part(here, (all * scale) / (1 + scale)) + part(there, all / (1 + scale)));
+  return 2 * (part(current, (all * scale) / (1 + scale)) + part(reference, all / (1 + scale)));
 }
 
-function rowOf(
+function toRow(
   count: Count,
   origin: FinalOrigin | undefined,
   template: string,
   scale: number,
 ): TemplateChange {
-  const { run, here, there } = count;
+  const { run, current, reference } = count;
   const { directory } = run.built;
   const nodes = [...(origin?.streams ?? [])].flatMap((key) => directory.ofStream(key)?.name ?? []);
   return {
     template,
-    count: here,
-    expected: Math.round(10 * scale * there) / 10,
-    g2: Math.round(10 * logLikelihoodRatio(here, there, scale)) / 10,
+    count: current,
+    expected: Math.round(10 * scale * reference) / 10,
+    g2: Math.round(10 * logLikelihoodRatio(current, reference, scale)) / 10,
     ...(count.level !== undefined && { level: count.level }),
     first: { file: origin?.file ?? '', line: origin?.line ?? 0 },
     nodes: [...new Set(nodes)],
@@ -208,7 +212,7 @@ function rowOf(
 }
 
 const MIN_VALUES = 20;
-/** Standard scores beyond which chance is out of the question, however many fields are compared. */
+/** A z-score this high is significant however many fields are compared. */
 const MIN_Z = 5;
 /** The median or the 95th percentile must differ by this factor, and by this many milliseconds. */
 const MIN_FACTOR = 1.3;
@@ -222,17 +226,17 @@ interface Durations {
 }
 
 /**
- * Durations in log lines that are longer or shorter than in the baseline, the most changed first: node by node where
- * both runs have the node, else over all nodes.
+ * The logged durations that differ from the baseline's, the largest change first. Nodes that both runs have are
+ * compared one by one, and the others are pooled.
  */
-export function compareLatencies(run: Run, baseline: Run, templates: SharedTemplates): LatencyChange[] {
-  const [ours, theirs] = [run, baseline].map(namesOf);
+function compareLatencies(run: Run, baseline: Run, templates: SharedTemplates): LatencyChange[] {
+  const [ours, theirs] = [run, baseline].map(nodeNames);
   const inBoth = (name: string): boolean => ours?.has(name) === true && theirs?.has(name) === true;
-  const here = durationsOf(run, templates, inBoth);
-  const there = durationsOf(baseline, templates, inBoth);
-  const changes: (LatencyChange & { by: number })[] = [];
-  for (const [key, { id, field, durations }] of here) {
-    const usual = there.get(key)?.durations;
+  const current = collectDurations(run, templates, inBoth);
+  const reference = collectDurations(baseline, templates, inBoth);
+  const changes: (LatencyChange & { factor: number })[] = [];
+  for (const [key, { id, field, durations }] of current) {
+    const usual = reference.get(key)?.durations;
     if (usual === undefined || usual.values.length < MIN_VALUES || durations.values.length < MIN_VALUES)
       continue;
     const [p50, p95, usual50, usual95] = [
@@ -242,8 +246,8 @@ export function compareLatencies(run: Run, baseline: Run, templates: SharedTempl
       quantile(usual.values, 0.95),
     ];
     const { z, larger } = rankSum(usual.values, durations.values);
-    const by = Math.max(change(p50, usual50), change(p95, usual95));
-    if (Math.abs(z) < MIN_Z || by < MIN_FACTOR) continue;
+    const factor = Math.max(changeFactor(p50, usual50), changeFactor(p95, usual95));
+    if (Math.abs(z) < MIN_Z || factor < MIN_FACTOR) continue;
     changes.push({
       template: templates.text(id),
       field,
@@ -255,19 +259,19 @@ export function compareLatencies(run: Run, baseline: Run, templates: SharedTempl
       z: Math.round(10 * z) / 10,
       first: { file: durations.file, line: durations.line },
       nodes: [...durations.nodes],
-      by,
+      factor,
     });
   }
-  return changes.sort((a, b) => b.by - a.by).map(({ by, ...row }) => row);
+  return changes.sort((a, b) => b.factor - a.factor).map(({ factor, ...row }) => row);
 }
 
-/** By what factor a duration grew or shrank; 1 where the difference is too small to matter. */
-function change(ms: number, usualMs: number): number {
+/** The factor by which a duration grew or shrank. 1 if the difference is negligible. */
+function changeFactor(ms: number, usualMs: number): number {
   if (Math.abs(ms - usualMs) < MIN_DIFFERENCE_MS) return 1;
   return Math.max(ms, usualMs) / Math.max(Math.min(ms, usualMs), MIN_DIFFERENCE_MS / 10);
 }
 
-function namesOf({ built }: Run): Set<string> {
+function nodeNames({ built }: Run): Set<string> {
   return new Set([...built.collectors.keys()].map((node) => node.name));
 }
 
@@ -275,17 +279,17 @@ function rounded(ms: number): number {
   return Number(ms.toPrecision(4));
 }
 
-function durationsOf(
+function collectDurations(
   run: Run,
   templates: SharedTemplates,
   inBoth: (node: string) => boolean,
 ): Map<string, { id: number; field: string; durations: Durations }> {
   const all = new Map<string, { id: number; field: string; durations: Durations }>();
   for (const [node, collector] of run.built.collectors) {
-    for (const [templateId, kind] of collector.templates) {
+    for (const [templateId, stats] of collector.templates) {
       const id = templates.sharedId(run, run.scan.miner.resolve(templateId));
       if (id === undefined) continue;
-      for (const column of kind.columns?.columns ?? []) {
+      for (const column of stats.columns?.columns ?? []) {
         if (column.role !== 'duration' || column.series === undefined) continue;
         const key = `${id}\0${column.label}\0${inBoth(node.name) ? node.name : ''}`;
         const known = all.get(key) ?? {

@@ -1,5 +1,5 @@
 import type { Change, DigestInput, NodeLog, Reference, Routine } from '../changes/change.ts';
-import { type Digest, inTimeOrder } from '../changes/digest.ts';
+import { buildDigest, type Digest, inTimeOrder } from '../changes/digest.ts';
 import {
   formatField,
   isAtLeast,
@@ -14,18 +14,46 @@ import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { Episode, Variant } from '../scan/variants.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { type Run, shareTemplates } from './baseline.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { compareRuns, type Run, shareTemplates } from './baseline.ts';
 import { iso } from './iso.ts';
+import { createPhaseLookup } from './maintenance-phases.ts';
+import type { LogInput } from './reading/read-logs.ts';
 import type { BaselineComparison, ChangeRow, DigestEntry, DigestRows } from './types.ts';
 
-/** What the digest is computed from. Of the diagnosis it takes only when nodes were starting or in planned maintenance. */
-export function digestInput(
+/** The digest, and the intermediate results that the answer also uses. */
+export interface ChangeList {
+  digest: Digest;
+  phaseOf: DigestInput['phaseOf'];
+  baseline: ReturnType<typeof compareRuns> | undefined;
+}
+
+/** Lists what differs from the baseline, from the time before the requested range, or from the logs' own normal. */
+export function listChanges(input: LogInput, timelines: readonly ClusterTimeline[]): ChangeList {
+  const { pass, built, extendedPass, extended, baseline, request } = input;
+  const run = { scan: pass.scan, built };
+  const phaseOf = createPhaseLookup(timelines);
+  if (baseline === undefined) {
+    const reference =
+      extendedPass && earlierReference(run, { scan: extendedPass.scan, built: extended }, request.sinceMs);
+    return { digest: buildDigest(digestInput(run, phaseOf, reference)), phaseOf, baseline: undefined };
+  }
+  const compared = compareRuns(run, baseline, baseline.root);
+  const digest = buildDigest(
+    digestInput(run, phaseOf, baselineReference(run, baseline, compared.comparison.scale)),
+    baselineChanges(compared.comparison, run.scan, baseline.scan),
+  );
+  return { digest, phaseOf, baseline: compared };
+}
+
+/** The input of the digest. From the timeline it uses only the startup and maintenance phases. */
+function digestInput(
   { scan, built }: Run,
   phaseOf: DigestInput['phaseOf'],
   reference: Reference | undefined,
 ): DigestInput {
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
-  const factsOf = groupBy(built.input.facts, ({ node }) => node);
+  const factsByNode = groupBy(built.input.facts, ({ node }) => node);
   const nodes = [...built.collectors].map(([node, { activity, templates }]): NodeLog => {
     const records = new Map<number, KeptRecord[]>();
     for (const [id, { kept }] of templates)
@@ -39,7 +67,7 @@ export function digestInput(
       endMs: activity.lastMs,
       count: activity.total,
       records,
-      facts: factsOf.get(node) ?? [],
+      facts: factsByNode.get(node) ?? [],
     };
   });
   return {
@@ -52,8 +80,8 @@ export function digestInput(
   };
 }
 
-/** A healthy run as the reference. `scale`: records of this run for each one of the baseline. */
-export function baselineReference(run: Run, baseline: Run, scale: number): Reference {
+/** A healthy run as the reference. `scale`: records in this run per record in the baseline. */
+function baselineReference(run: Run, baseline: Run, scale: number): Reference {
   const { sharedId } = shareTemplates(run, baseline);
   const keyIn = (one: Run, { templateId, level, detail }: Variant): string =>
     `${sharedId(one, templateId)} ${level} ${detail}`;
@@ -64,16 +92,16 @@ export function baselineReference(run: Run, baseline: Run, scale: number): Refer
     countOf: (variants) =>
       [...new Set(variants.map((variant) => keyIn(run, variant)))]
         .flatMap((key) => alike.get(key) ?? [])
-        .flatMap(episodesOf)
+        .flatMap(allEpisodes)
         .reduce((sum, { count }) => sum + count, 0),
   };
 }
 
-/** Fewer seconds of logs say nothing of what is normal. */
+/** A shorter period does not show what is normal. */
 const MIN_EARLIER_MS = 5_000;
 
-/** What a wider reading holds before the time that was asked for, as the reference; undefined where that is too little. */
-export function earlierReference(run: Run, wider: Run, sinceMs: number | undefined): Reference | undefined {
+/** The logs before the requested time as the reference. Undefined if they are too short. */
+function earlierReference(run: Run, wider: Run, sinceMs: number | undefined): Reference | undefined {
   if (sinceMs === undefined || sinceMs - wider.built.input.startMs < MIN_EARLIER_MS) return undefined;
   const countBefore = ({ startMs = sinceMs, endMs = sinceMs, count }: Episode): number => {
     if (startMs >= sinceMs) return 0;
@@ -85,13 +113,13 @@ export function earlierReference(run: Run, wider: Run, sinceMs: number | undefin
     countOf: (variants) =>
       variants
         .flatMap(({ key }) => wider.scan.variants.byKey.get(key) ?? [])
-        .flatMap(episodesOf)
+        .flatMap(allEpisodes)
         .reduce((sum, episode) => sum + countBefore(episode), 0),
   };
 }
 
 /** The durations that differ from the baseline's, and the templates that only the baseline has. */
-export function baselineChanges(
+function baselineChanges(
   { latencies = [], gone = [] }: BaselineComparison,
   run: LogScan,
   baseline: LogScan,
@@ -115,7 +143,7 @@ export function baselineChanges(
   return [...slower, ...missing];
 }
 
-/** The template of a record that the scan has kept; its text stands in where it has not. */
+/** Finds a record among those that the scan kept. The template's text stands in for one that was not kept. */
 function templateAt(
   { streams, miner }: LogScan,
   { file, line }: { file: string; line: number },
@@ -135,7 +163,7 @@ function templateAt(
   };
 }
 
-function episodesOf({ streams }: Variant): Episode[] {
+function allEpisodes({ streams }: Variant): Episode[] {
   return [...streams.values()].flatMap(({ episodes }) => episodes);
 }
 
@@ -145,7 +173,7 @@ const MAX_NODES = 3;
 const MAX_BRIEF_CHARS = 150;
 const MAX_DETAIL_CHARS = 160;
 
-const NOT_NEW: Readonly<Record<Routine, string>> = {
+const ROUTINE_NOTES: Readonly<Record<Routine, string>> = {
   'start-up': 'only at the start of the log',
   throughout: 'occurs throughout the log',
   planned: 'during startup or planned maintenance',
@@ -154,7 +182,7 @@ const NOT_NEW: Readonly<Record<Routine, string>> = {
   earlier: 'also before the requested time',
 };
 
-/** A digest as an answer shows it, cleaned and masked. */
+/** The digest as sanitized rows. */
 export function digestRows({ changes, unchanged }: Digest): DigestRows {
   const shown = changes.slice(0, MAX_ROWS);
   const order = new Map(shown.toSorted(inTimeOrder).map((change, i) => [change, i]));
@@ -165,7 +193,7 @@ export function digestRows({ changes, unchanged }: Digest): DigestRows {
   };
 }
 
-/** One change with what decides whether an answer shows it. `order`: its place in time order. */
+/** Converts a change to a digest entry. `order` is its position in time order. */
 export function digestEntry(change: Change, order = 0): DigestEntry {
   const { severity, sample, routine } = change;
   return {
@@ -173,7 +201,7 @@ export function digestEntry(change: Change, order = 0): DigestEntry {
     brief: quoteRecord(sample, MAX_BRIEF_CHARS),
     order,
     isError: isAtLeast(severity, 'exception'),
-    // Where there are no levels, words are all there is to go by.
+    // Without a level, only keywords can mark a problem.
     isProblem: isAtLeast(severity, sample.level === undefined ? 'suspect' : 'warning'),
     routine,
   };
@@ -188,7 +216,7 @@ function changeRow(change: Change): ChangeRow {
   const note = change.isOutlier
     ? 'at startup, but not on its peers'
     : routine
-      ? NOT_NEW[routine]
+      ? ROUTINE_NOTES[routine]
       : change.note;
   return {
     change: change.change,

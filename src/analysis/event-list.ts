@@ -8,23 +8,26 @@ import type { Node } from '../topology/node.ts';
 import { iso } from './iso.ts';
 import type { Finding, TimelineEntry } from './types.ts';
 
-/** The whole story across nodes, in order of time: beginnings and ends of findings and the turns between them. */
+/** The answer's `timeline`: the starts and ends of findings and the state transitions of all nodes, in time order. */
 export function listEvents(
   timelines: readonly ClusterTimeline[],
   requested: Interval,
   findings: readonly Finding[],
 ): TimelineEntry[] {
-  const turns = timelines.flatMap(turnsOf).filter(({ timeMs }) => contains(requested, timeMs));
+  const transitions = timelines.flatMap(listTransitions).filter(({ timeMs }) => contains(requested, timeMs));
   return [
-    ...findings.flatMap((finding) => marksOf(finding, findings)),
-    ...foldTurns(turns).map(({ timeMs, ...turn }) => ({ time: iso(timeMs), ...turn })),
+    ...findings.flatMap((finding) => findingEvents(finding, findings)),
+    ...foldTransitions(transitions).map(({ timeMs, ...transition }) => ({
+      time: iso(timeMs),
+      ...transition,
+    })),
   ].sort((a, b) => (a.time < b.time ? -1 : a.time > b.time ? 1 : 0));
 }
 
-function marksOf(finding: Finding, all: readonly Finding[]): TimelineEntry[] {
+function findingEvents(finding: Finding, all: readonly Finding[]): TimelineEntry[] {
   const { id, role, start, end, title } = finding;
   if (role === 'background' || !start) return [];
-  // A wait begins before the timeout that tells of its cause; in the story it would pass for what broke first.
+  // A wait starts before the timeout that reports its cause, and would be mistaken for the first failure.
   const isMinor = role === 'consequence' && finding.severity === 'low';
   const cause = all.find((other) => finding.caused_by?.includes(other.id));
   if (isMinor && start < (cause?.start ?? '')) return [];
@@ -34,8 +37,8 @@ function marksOf(finding: Finding, all: readonly Finding[]): TimelineEntry[] {
   return [begun, { ...begun, time: end, event: `ended: ${title}` }];
 }
 
-/** A change in what a node is or does, with the line that tells of it. */
-export interface Turn {
+/** A change in a node's state or role, with the line that reports it. */
+export interface Transition {
   timeMs: number;
   node: string;
   event: string;
@@ -43,12 +46,15 @@ export interface Turn {
   line: number;
 }
 
-/** The event of a stop that was asked for. */
-export const ORDERLY_STOP = 'shuts down gracefully';
-/** How the event of a new leader begins. */
-export const TAKES_LEAD = 'becomes leader';
+/** The event text of a graceful shutdown. */
+export const GRACEFUL_SHUTDOWN = 'shuts down gracefully';
+/** The start of the event text for a new leader. */
+const BECOMES_LEADER = 'becomes leader';
 
-/** What signals mean. Source and replica tell of replication in like words: those that both say leave open which it is. */
+/**
+ * The event text for each signal. Primary and replica log replication in similar words, so those texts name no
+ * role.
+ */
 const EVENTS: Readonly<Record<string, string>> = {
   'leader-stepped-down': 'steps down',
   'leadership-transferred': 'reports a leadership transfer',
@@ -62,8 +68,8 @@ const EVENTS: Readonly<Record<string, string>> = {
   'replication-resumed': 'replication resumes',
 };
 
-/** What a cluster that forms goes through by itself. */
-const OF_FORMING = new Set([
+/** Signals that are expected while a cluster forms. */
+const NORMAL_AT_STARTUP = new Set([
   'partition-detected',
   'quorum-lost',
   'quorum-regained',
@@ -71,145 +77,162 @@ const OF_FORMING = new Set([
   'replication-broken',
   'replication-resumed',
 ]);
-/** Good news is a turn after trouble only: much software repeats it all day. */
-const RETURNS = new Set(['quorum-regained', 'replication-resumed']);
-const TROUBLES = ['quorum-lost', 'leader-lost', 'replication-broken', 'replication-lag'];
+/** A recovery is listed only after a failure, because much software logs these lines all the time. */
+const RECOVERIES = new Set(['quorum-regained', 'replication-resumed']);
+const FAILURES = ['quorum-lost', 'leader-lost', 'replication-broken', 'replication-lag'];
 
-/** Starts, ends, leaders, and losses and returns of quorum and replication; in no order. */
-export function turnsOf(timeline: ClusterTimeline): Turn[] {
-  const lives = [...timeline.incarnations.values()].flatMap((own) =>
-    own.flatMap((life, i) => [
-      ...turnAt(
-        life.startLine,
-        life.node,
-        `${i === 0 ? 'starts' : 'restarts'}${life.newVersion ? ` with version ${life.newVersion.to} (was ${life.newVersion.from})` : ''}`,
-        life.startMs,
+/** Process starts and exits, new leaders, and losses and recoveries of quorum and replication. Unordered. */
+function listTransitions(timeline: ClusterTimeline): Transition[] {
+  const lifecycle = [...timeline.incarnations.values()].flatMap((own) =>
+    own.flatMap((incarnation, i) => [
+      ...transitionAt(
+        incarnation.startLine,
+        incarnation.node,
+        `${i === 0 ? 'starts' : 'restarts'}${incarnation.newVersion ? ` with version ${incarnation.newVersion.to} (was ${incarnation.newVersion.from})` : ''}`,
+        incarnation.startMs,
       ),
-      ...endOf(timeline, life),
+      ...exitTransitions(timeline, incarnation),
     ]),
   );
   const leaders = timeline.leadership.terms
     .filter(({ isIncumbent }) => !isIncumbent)
     .flatMap(({ leader, term, lines }) =>
-      turnAt(lines[0], leader, term === undefined ? TAKES_LEAD : `${TAKES_LEAD}, term ${term}`),
+      transitionAt(lines[0], leader, term === undefined ? BECOMES_LEADER : `${BECOMES_LEADER}, term ${term}`),
     );
-  return [...leaders, ...lives, ...timeline.nodes.flatMap((node) => statedBy(timeline, node))];
+  return [...leaders, ...lifecycle, ...timeline.nodes.flatMap((node) => loggedTransitions(timeline, node))];
 }
 
-function turnAt(seen: Observation | undefined, { name }: Node, event: string, timeMs?: number): Turn[] {
-  if (seen === undefined || seen.untimed) return [];
-  const { file } = seen;
-  const { line } = seen.quoted ?? seen;
-  return [{ timeMs: timeMs ?? seen.timeMs, node: name, event, file, line }];
+function transitionAt(
+  observation: Observation | undefined,
+  { name }: Node,
+  event: string,
+  timeMs?: number,
+): Transition[] {
+  if (observation === undefined || observation.untimed) return [];
+  const { file } = observation;
+  const { line } = observation.quoted ?? observation;
+  return [{ timeMs: timeMs ?? observation.timeMs, node: name, event, file, line }];
 }
 
-function endOf({ activity }: ClusterTimeline, life: Incarnation): Turn[] {
-  const { node, ending, endLine, endMs, lastLine } = life;
+function exitTransitions({ activity }: ClusterTimeline, incarnation: Incarnation): Transition[] {
+  const { node, ending, endLine, endMs, lastLine } = incarnation;
   if (ending === 'running' || endMs < (activity.get(node)?.firstMs ?? 0)) return [];
   if (ending !== 'abrupt' && endLine)
-    return turnAt(endLine, node, ending === 'graceful' ? ORDERLY_STOP : 'crashes');
+    return transitionAt(endLine, node, ending === 'graceful' ? GRACEFUL_SHUTDOWN : 'crashes');
   if (lastLine === undefined) return [];
-  const next = life.next && life.next.node !== node ? 'it is replaced' : 'it restarts';
+  const next = incarnation.next && incarnation.next.node !== node ? 'it is replaced' : 'it restarts';
   const event =
-    ending === 'graceful' ? `${ORDERLY_STOP} (inferred; its last record)` : `last record before ${next}`;
+    ending === 'graceful' ? `${GRACEFUL_SHUTDOWN} (inferred; its last record)` : `last record before ${next}`;
   return [{ timeMs: endMs, node: node.name, event, file: lastLine.file, line: lastLine.line }];
 }
 
-function statedBy({ observations, incarnations, maintenance }: ClusterTimeline, observer: Node): Turn[] {
+function loggedTransitions(
+  { observations, incarnations, maintenance }: ClusterTimeline,
+  observer: Node,
+): Transition[] {
   const isForming = (timeMs: number): boolean => isInMaintenance(maintenance, observer, timeMs, ['startup']);
-  const troubleTimes = [
-    ...observations.find(TROUBLES, { observer }).map(({ timeMs }) => timeMs),
+  const failureTimes = [
+    ...observations.find(FAILURES, { observer }).map(({ timeMs }) => timeMs),
     ...(incarnations.get(observer) ?? []).slice(1).map(({ startMs }) => startMs),
   ];
-  const returnedMs = new Map<string, number>();
-  return observations.find(Object.keys(EVENTS), { observer }).flatMap((seen) => {
-    const { signal, timeMs } = seen;
-    if (RETURNS.has(signal)) {
-      const sinceMs = returnedMs.get(signal) ?? Number.NEGATIVE_INFINITY;
-      returnedMs.set(signal, timeMs);
-      if (!troubleTimes.some((ms) => ms > sinceMs && ms <= timeMs && !isForming(ms))) return [];
+  const recoveredMs = new Map<string, number>();
+  return observations.find(Object.keys(EVENTS), { observer }).flatMap((observation) => {
+    const { signal, timeMs } = observation;
+    if (RECOVERIES.has(signal)) {
+      const sinceMs = recoveredMs.get(signal) ?? Number.NEGATIVE_INFINITY;
+      recoveredMs.set(signal, timeMs);
+      if (!failureTimes.some((ms) => ms > sinceMs && ms <= timeMs && !isForming(ms))) return [];
     }
-    if (OF_FORMING.has(signal) && isForming(timeMs)) return [];
-    return turnAt(seen, observer, EVENTS[signal] ?? signal);
+    if (NORMAL_AT_STARTUP.has(signal) && isForming(timeMs)) return [];
+    return transitionAt(observation, observer, EVENTS[signal] ?? signal);
   });
 }
 
-const SAME_MS = 2_000;
-/** What several nodes do within so long is told as one turn. */
-const TOGETHER_MS = 5_000;
-/** What one node does more often than this is told once, unless so long a calm parts the times: a back-off is shorter. */
-const OFTEN = 3;
-const CALM_MS = 360_000;
-const MOST_NAMES = 4;
+const DUPLICATE_MS = 2_000;
+/** The same transition on several nodes within this time is listed once. */
+const CONCURRENT_MS = 5_000;
+/** More repeats on one node are listed once, unless a gap longer than any backoff separates them. */
+const MAX_REPEATS = 3;
+const REPEAT_GAP_MS = 360_000;
+const MAX_NAMES = 4;
 
-/** Tells once what a node says again and again, and what several go through together. Each new leader stays a turn. */
-export function foldTurns(turns: readonly Turn[]): Turn[] {
-  const single = runsOf(turns, ofNode, within(SAME_MS)).map(([first]) => first);
-  const leads = ({ event }: Turn): boolean => event.startsWith(TAKES_LEAD);
-  const others = single.filter((turn) => !leads(turn));
-  const once = runsOf(others, ofNode, within(CALM_MS)).flatMap(withCount);
-  return [...single.filter(leads), ...runsOf(once, ({ event }) => event, isBeside).map(withOthers)];
+/** Folds the repeats of a node, and the same transition on several nodes. Leader changes stay separate. */
+function foldTransitions(transitions: readonly Transition[]): Transition[] {
+  const single = splitRuns(transitions, nodeAndEvent, within(DUPLICATE_MS)).map(([first]) => first);
+  const leads = ({ event }: Transition): boolean => event.startsWith(BECOMES_LEADER);
+  const others = single.filter((transition) => !leads(transition));
+  const once = splitRuns(others, nodeAndEvent, within(REPEAT_GAP_MS)).flatMap(foldRepeats);
+  return [...single.filter(leads), ...splitRuns(once, ({ event }) => event, isConcurrent).map(foldNodes)];
 }
 
-type Run = [Turn, ...Turn[]];
-type GoesOn = (run: Run, turn: Turn) => boolean;
+type Run = [Transition, ...Transition[]];
+type ContinuesRun = (run: Run, transition: Transition) => boolean;
 
-/** Turns of one key, in order of time, parted where one does not go on with those before. */
-function runsOf(turns: readonly Turn[], keyOf: (turn: Turn) => string, goesOn: GoesOn): Run[] {
-  const inOrder = turns.toSorted((a, b) => a.timeMs - b.timeMs);
+/** Groups transitions by key and splits each group, in time order, where `continues` fails. */
+function splitRuns(
+  transitions: readonly Transition[],
+  keyOf: (transition: Transition) => string,
+  continues: ContinuesRun,
+): Run[] {
+  const inOrder = transitions.toSorted((a, b) => a.timeMs - b.timeMs);
   return [...groupBy(inOrder, keyOf).values()].flatMap((group) => {
     const runs: Run[] = [];
-    for (const turn of group) {
+    for (const transition of group) {
       const run = runs.at(-1);
-      if (run && goesOn(run, turn)) run.push(turn);
-      else runs.push([turn]);
+      if (run && continues(run, transition)) run.push(transition);
+      else runs.push([transition]);
     }
     return runs;
   });
 }
 
-function ofNode({ node, event }: Turn): string {
+function nodeAndEvent({ node, event }: Transition): string {
   return `${node} ${event}`;
 }
 
-function within(gapMs: number): GoesOn {
-  return (run, turn) => turn.timeMs - (run.at(-1) ?? turn).timeMs < gapMs;
+function within(gapMs: number): ContinuesRun {
+  return (run, transition) => transition.timeMs - (run.at(-1) ?? transition).timeMs < gapMs;
 }
 
-function isBeside([first]: Run, turn: Turn): boolean {
-  return turn.node !== first.node && turn.timeMs - first.timeMs <= TOGETHER_MS;
+function isConcurrent([first]: Run, transition: Transition): boolean {
+  return transition.node !== first.node && transition.timeMs - first.timeMs <= CONCURRENT_MS;
 }
 
-function withCount(run: Run): Turn[] {
-  if (run.length <= OFTEN) return run;
+function foldRepeats(run: Run): Transition[] {
+  if (run.length <= MAX_REPEATS) return run;
   const [first] = run;
   const until = iso((run.at(-1) ?? first).timeMs);
   return [{ ...first, event: `${first.event} (${run.length} times until ${until})` }];
 }
 
-function withOthers([first, ...others]: Run): Turn {
+function foldNodes([first, ...others]: Run): Transition {
   const names = [...new Set(others.map(({ node }) => node))];
   if (names.length === 0) return first;
-  const more = names.length > MOST_NAMES ? ` and ${names.length - MOST_NAMES} more` : '';
-  return { ...first, event: `${first.event}; also ${names.slice(0, MOST_NAMES).join(', ')}${more}` };
+  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
+  return { ...first, event: `${first.event}; also ${names.slice(0, MAX_NAMES).join(', ')}${more}` };
 }
 
 /**
- * At most so many entries, in the order given: the beginning of each finding, then their ends, then the turns that are
- * nearest to any of these. Without a finding, the first ones.
+ * Keeps at most `limit` entries in their order: starts of findings, then their ends, then the transitions nearest
+ * to either. Without findings, keeps the first entries.
  */
-export function keepTimeline(entries: readonly TimelineEntry[], most: number): TimelineEntry[] {
-  if (entries.length <= most) return [...entries];
-  const marks = entries.filter(({ finding }) => finding !== undefined);
-  const beginnings = marks.filter((mark) => marks.find(({ finding }) => finding === mark.finding) === mark);
-  const marksMs = marks.map(({ time }) => Date.parse(time));
+export function limitEvents(entries: readonly TimelineEntry[], limit: number): TimelineEntry[] {
+  if (entries.length <= limit) return [...entries];
+  const ofFindings = entries.filter(({ finding }) => finding !== undefined);
+  const beginnings = ofFindings.filter(
+    (mark) => ofFindings.find(({ finding }) => finding === mark.finding) === mark,
+  );
+  const findingTimes = ofFindings.map(({ time }) => Date.parse(time));
   const nearest = entries
     .map((entry) => {
       const timeMs = Date.parse(entry.time);
-      return { entry, awayMs: Math.min(Number.MAX_VALUE, ...marksMs.map((ms) => Math.abs(ms - timeMs))) };
+      return {
+        entry,
+        distanceMs: Math.min(Number.MAX_VALUE, ...findingTimes.map((ms) => Math.abs(ms - timeMs))),
+      };
     })
-    .sort((a, b) => a.awayMs - b.awayMs)
+    .sort((a, b) => a.distanceMs - b.distanceMs)
     .map(({ entry }) => entry);
-  const chosen = new Set([...new Set([...beginnings, ...marks, ...nearest])].slice(0, most));
+  const chosen = new Set([...new Set([...beginnings, ...ofFindings, ...nearest])].slice(0, limit));
   return entries.filter((entry) => chosen.has(entry));
 }

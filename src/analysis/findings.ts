@@ -9,7 +9,7 @@ import { addressesIn } from '../topology/address.ts';
 import { OPAQUE_IDS } from '../topology/names.ts';
 import { givenNames, listNames, type Node } from '../topology/node.ts';
 import { iso } from './iso.ts';
-import { nextSteps, withoutRepeatedSteps } from './next-steps.ts';
+import { deduplicateSteps, nextSteps } from './next-steps.ts';
 import type { AnalyzeRequest, Evidence, Finding } from './types.ts';
 
 /** What findings need besides the ranking. */
@@ -22,7 +22,7 @@ export interface FindingContext {
 }
 
 /** The number of evidence lines that an answer usually shows. */
-const SHOWN = 5;
+const SHOWN_LINES = 5;
 /** This much of a record's first line identifies it. */
 const MAX_RECORD_CHARS = 160;
 
@@ -30,7 +30,7 @@ const MAX_RECORD_CHARS = 160;
 export function buildFindings(ranked: readonly Ranked[], context: FindingContext): Finding[] {
   const wanted = ranked.filter((one) => isWanted(one, context.request));
   const ids = new Map(wanted.map((one, i) => [one, `F${i + 1}`]));
-  return withoutRepeatedSteps(wanted.map((one) => findingOf(one, ids, context)));
+  return deduplicateSteps(wanted.map((one) => toFinding(one, ids, context)));
 }
 
 /** The first root cause, if it is serious and `check` or `nodes` exclude it. */
@@ -45,12 +45,12 @@ function isWanted({ lead, group }: Ranked, { check, nodes }: AnalyzeRequest): bo
   return !nodes || group.members.some((one) => one.nodes.some(({ name }) => nodes.includes(name)));
 }
 
-function findingOf(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: FindingContext): Finding {
+function toFinding(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: FindingContext): Finding {
   const { lead, group, severity } = ranked;
   const { candidate, pattern, isTimed } = lead;
   const text = explain(ranked, context.exitErrors?.get(ranked));
   const cause = ranked.cause && ids.get(ranked.cause);
-  const lines = text.quotes.map((quote) => evidenceOf(quote, context));
+  const lines = text.quotes.map((quote) => toEvidence(quote, context));
   const evidence = lines.map(sanitized);
   const isMinor = severity === 'low' || severity === 'info';
   const role =
@@ -71,11 +71,11 @@ function findingOf(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: Fi
     ...(cause && { caused_by: [cause] }),
     culprits: givenNames(text.culprits),
     nodes: text.nodes.map(({ name }) => name),
-    ...(isTimed && timesOf(text.interval)),
+    ...(isTimed && formatInterval(text.interval)),
     ...(isTimed && isUnconfirmed && { end_unconfirmed: true }),
     ...(isTimed &&
       group.kind === 'recurring' && {
-        occurrences: group.members.map((one) => timesOf(one.candidate.interval)),
+        occurrences: group.members.map((one) => formatInterval(one.candidate.interval)),
       }),
     evidence,
     evidence_count: Math.max(text.support, evidence.length),
@@ -85,11 +85,11 @@ function findingOf(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: Fi
   };
 }
 
-function timesOf({ startMs, endMs }: Interval): { start: string; end: string | null } {
+function formatInterval({ startMs, endMs }: Interval): { start: string; end: string | null } {
   return { start: iso(startMs), end: endMs === undefined ? null : iso(Math.max(startMs, endMs)) };
 }
 
-function evidenceOf(
+function toEvidence(
   { file, line, timeMs, writer, text, note, words, head }: Quote,
   { writerOf }: FindingContext,
 ): Evidence {
@@ -107,21 +107,21 @@ function evidenceOf(
 
 /** Cleaned, masked and shortened. Matched words that this changes may be a secret, and are dropped. */
 function sanitized({ words, ...line }: Evidence): Evidence {
-  const text = quoteEvidence(withoutHeader(line.text), MAX_QUOTE_CHARS, words);
+  const text = quoteEvidence(stripJsonHeader(line.text), MAX_QUOTE_CHARS, words);
   return { ...line, text, ...(words !== undefined && text.includes(words) && { words }) };
 }
 
 /** Says which node the first evidence lines are assumed to mean, if they name none. */
 function describeInferences(quotes: readonly Quote[]): string {
-  const subjects = quotes.slice(0, SHOWN).flatMap(({ inferredSubject }) => inferredSubject ?? []);
+  const subjects = quotes.slice(0, SHOWN_LINES).flatMap(({ inferredSubject }) => inferredSubject ?? []);
   return subjects.length === 0 ? '' : ` Lines naming no node are assumed to mean ${listNames(subjects)}.`;
 }
 
 /** Says whose address or id the first evidence lines use, if they do not name a culprit. */
 function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[]): string {
-  const aliases = culprits.slice(0, SHOWN).flatMap(({ name, hosts, ids }) => {
+  const aliases = culprits.slice(0, SHOWN_LINES).flatMap(({ name, hosts, ids }) => {
     const alias = evidence
-      .slice(0, SHOWN)
+      .slice(0, SHOWN_LINES)
       .filter(({ node, text }) => node !== name && !text.includes(name))
       .flatMap(({ text }) => [
         ...addressesIn(text).map(({ host }) => host),
@@ -136,27 +136,27 @@ function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[
   return phrases.length === 0 ? '' : ` In the evidence, ${phrases.join(', ')}.`;
 }
 
-const SURE = 0.8;
+const CONFIDENT = 0.8;
 
-/** Whether a root cause is right four times in five. Where none is, the reader must judge, and is shown more of the logs. */
-export function hasSureCause(findings: readonly Finding[]): boolean {
-  return findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= SURE);
+/** Whether a root cause has a confidence of 0.8 or more. If none has, the answer shows more of the logs. */
+export function hasConfidentCause(findings: readonly Finding[]): boolean {
+  return findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= CONFIDENT);
 }
 
-/** A record so short is read at a glance. */
-const SHORT = 160;
-/** A member that holds a short text or a number, and is not the last. */
+/** Records up to this length are quoted unchanged. */
+const MAX_SHORT_CHARS = 160;
+/** A JSON member with a short string or a number, followed by another member. */
 const MEMBER = /^\s?"([\w@.-]{1,40})":\s?(?:"[^"\\]{0,80}"|[\d.]{1,30}),\s?/;
-const OF_TRACE = /^(?:trace|span|parent_?span)[_.-]?id$/i;
-/** Keys of a role that are so unsure of it may as well tell what happened: `status`, `peer_id`. */
-const SURE_RANK = 13;
+const TRACE_KEY = /^(?:trace|span|parent_?span)[_.-]?id$/i;
+/** Keys of a higher rank, such as `status` or `peer_id`, are ambiguous and may be part of the message. */
+const MAX_HEADER_RANK = 13;
 
 /**
- * A long record of JSON from its first member on that tells what happened. When and who stand beside a quotation anyway;
- * level, logger and the ids of a trace would fill half of it.
+ * Removes the leading header members of a long JSON record. Time and node are shown next to a quote anyway, and
+ * level, logger and trace ids would fill half of it.
  */
-export function withoutHeader(line: string): string {
-  if (line.length <= SHORT || !line.startsWith('{')) return line;
+export function stripJsonHeader(line: string): string {
+  if (line.length <= MAX_SHORT_CHARS || !line.startsWith('{')) return line;
   let rest = line.slice(1);
   for (let member = MEMBER.exec(rest); member && isHeader(member[1] ?? ''); member = MEMBER.exec(rest))
     rest = rest.slice(member[0].length);
@@ -165,5 +165,7 @@ export function withoutHeader(line: string): string {
 
 function isHeader(key: string): boolean {
   const known = roleOfKey(key);
-  return known === undefined ? OF_TRACE.test(key) : known.role !== 'message' && known.rank <= SURE_RANK;
+  return known === undefined
+    ? TRACE_KEY.test(key)
+    : known.role !== 'message' && known.rank <= MAX_HEADER_RANK;
 }

@@ -8,10 +8,13 @@ import type { Node } from '../topology/node.ts';
 const MAX_STARTUP_SHARE = 0.3;
 
 /**
- * What the system of a node was doing at a time: starting, planned maintenance (a graceful restart, a leader handover), or
- * neither. A node that was shut down for good explains only its own lines and those that follow at once.
+ * Returns a lookup of the phase that a node's cluster was in at a time: startup, planned maintenance (a graceful
+ * restart or a leader handover), or running. A permanent shutdown covers only that node's lines and those that
+ * follow immediately.
  */
-export function phaseTest(timelines: readonly ClusterTimeline[]): (node: string, timeMs: number) => Phase {
+export function createPhaseLookup(
+  timelines: readonly ClusterTimeline[],
+): (node: string, timeMs: number) => Phase {
   const systems = new Map(
     timelines.flatMap((timeline) => {
       const windows = plannedWindows(timeline);
@@ -39,8 +42,10 @@ function plannedWindows({ maintenance, downtime }: ClusterTimeline): Maintenance
     .filter((window) => window.kind !== 'handover' || !downtime.some((down) => overlap(down, window)));
 }
 
-/** Whether any node in the system of a node was starting or stopped on purpose at a time. */
-export function planTest(timelines: readonly ClusterTimeline[]): (node: Node, timeMs: number) => boolean {
+/** Returns a test for whether any node in a node's cluster was starting or in planned maintenance at a time. */
+export function createMaintenanceTest(
+  timelines: readonly ClusterTimeline[],
+): (node: Node, timeMs: number) => boolean {
   const timelineOf = new Map(
     timelines.flatMap((timeline) => timeline.nodes.map(({ name }) => [name, timeline])),
   );

@@ -3,19 +3,19 @@ import { traceIdInText } from '../traces/readers/trace-ids.ts';
 import { iso } from './iso.ts';
 import type { DigestRows, Evidence, Finding, NextStep } from './types.ts';
 
-/** How far a next step looks before and after a beginning. */
+/** The time that a suggested query covers before and after the start of a fault. */
 const LOOK_AROUND_MS = 10_000;
-/** Steps of a finding that is no root cause: its lines are looked at, the rest is the cause's. */
-const STEPS_OF_OTHERS = 1;
+/** A finding that is not a root cause only suggests the context of its own lines. */
+const MAX_SECONDARY_STEPS = 1;
 
-/** What a step needs to know beside its finding. */
+/** The arguments that suggested calls need. */
 export interface StepContext {
   analysisId: string;
-  /** What was analysed, as the caller named it. */
+  /** The analyzed paths, as the caller gave them. */
   paths: string[];
 }
 
-/** The calls worth making next for a finding: all nodes when it began, the lines around its proof, its request. */
+/** The follow-up calls for a finding: all logs at its start, the context of its key line, and a trace. */
 export function nextSteps(
   began: { startMs: number; onset: Onset | undefined } | undefined,
   evidence: readonly Evidence[],
@@ -36,7 +36,7 @@ export function nextSteps(
   return [atOnset, around, ...traceStep(evidence, paths)];
 }
 
-/** Where a line that proves the finding belongs to a trace, the way of that request through all services. */
+/** A call that reconstructs the first trace mentioned in the evidence. */
 function traceStep(evidence: readonly Evidence[], paths: string[]): NextStep[] {
   for (const { text, node } of evidence) {
     const traceId = traceIdInText(text);
@@ -47,18 +47,18 @@ function traceStep(evidence: readonly Evidence[], paths: string[]): NextStep[] {
   return [];
 }
 
-/** Root causes keep their steps, other findings one that nobody has named yet; no call is proposed twice. */
-export function withoutRepeatedSteps(findings: readonly Finding[]): Finding[] {
-  const named = new Set<string>();
+/** Removes repeated calls. Root causes keep all other steps, and other findings keep one. */
+export function deduplicateSteps(findings: readonly Finding[]): Finding[] {
+  const suggested = new Set<string>();
   return findings.map((finding) => {
     const { next_steps = [], ...rest } = finding;
-    const most = finding.role === 'root-cause' ? next_steps.length : STEPS_OF_OTHERS;
+    const limit = finding.role === 'root-cause' ? next_steps.length : MAX_SECONDARY_STEPS;
     const own = finding.role === 'root-cause' ? next_steps : [...next_steps].sort(aroundFirst);
-    const fresh = own.filter((step) => {
+    const unique = own.filter((step) => {
       const call = JSON.stringify([step.tool, step.arguments]);
-      return named.has(call) ? false : named.add(call) !== undefined;
+      return suggested.has(call) ? false : suggested.add(call) !== undefined;
     });
-    return fresh.length === 0 ? rest : { ...rest, next_steps: fresh.slice(0, most) };
+    return unique.length === 0 ? rest : { ...rest, next_steps: unique.slice(0, limit) };
   });
 }
 
@@ -66,8 +66,8 @@ function aroundFirst(a: NextStep, b: NextStep): number {
   return Number('around' in b.arguments) - Number('around' in a.arguments);
 }
 
-/** Where no finding is serious: the lines around the most important change. */
-export function stepsWhereQuiet(digest: DigestRows, analysisId: string): NextStep[] {
+/** The step for an analysis without a serious finding: the context of the most important change. */
+export function stepsWithoutFinding(digest: DigestRows, analysisId: string): NextStep[] {
   const first = digest.changes.find(
     ({ row, routine, isError }) => row.count > 0 && (isError || routine !== 'start-up'),
   )?.row;

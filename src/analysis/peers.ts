@@ -6,7 +6,7 @@ import { addressesIn } from '../topology/address.ts';
 import { iso } from './iso.ts';
 import type { PeerReport } from './types.ts';
 
-/** The connection problem that a signal stands for. Of several in one record the first here is the most specific. */
+/** The connection problem for each signal, the most specific first. A record counts for the first that it matches. */
 const PROBLEMS: readonly (readonly [signal: string, problem: PeerReport['problem']])[] = [
   ['dns-failure', 'dns'],
   ['certificate-rejected', 'tls'],
@@ -19,35 +19,41 @@ const PROBLEMS: readonly (readonly [signal: string, problem: PeerReport['problem
   ['connection-timeout', 'read timeout'],
 ];
 const SIGNALS = new Set(PROBLEMS.map(([signal]) => signal));
-/** A timeout that the catalogue does not place is one of connecting where its line says so. */
+/** An unspecified timeout is a connect timeout if its line matches this. */
 const CONNECTING = /\b(?:connect|connecting|dial|dialing)\b|connect(?:ion )?(?:Exception|timeout|timed out)/i;
 
 /**
- * Who reported which connection problem about whom, the most reported first. Records that name no peer are left out, and
- * those written while a node was starting or stopping as planned come last.
+ * The connection problems per observer and peer, the most frequent first. Records that name no peer are skipped.
+ * Problems reported only during startup or maintenance come last.
  */
-export function peersOf(input: ClusterEvidence, phaseOf: DigestInput['phaseOf']): PeerReport[] {
+export function peerReports(input: ClusterEvidence, phaseOf: DigestInput['phaseOf']): PeerReport[] {
   const observations = input.observations.filter(
     ({ signal, match }) => match === 'phrase' && SIGNALS.has(signal),
   );
-  const records = groupBy(observations, (seen) => (seen.head === undefined ? placeOf(seen) : recordOf(seen)));
-  const reports = [...records.values()].flatMap((stated) => {
-    const [signal, problem] = PROBLEMS.find(([known]) => stated.some((seen) => seen.signal === known)) ?? [];
-    const seen = stated.find((each) => each.signal === signal);
-    const to = seen && peerIn(seen);
-    if (seen === undefined || to === undefined || problem === undefined) return [];
-    const isOfConnecting = signal === 'connection-timeout' && CONNECTING.test(seen.text);
-    return [{ seen, to, problem: isOfConnecting ? ('connect timeout' as const) : problem }];
+  const records = groupBy(observations, (observation) =>
+    observation.head === undefined ? placeOf(observation) : recordOf(observation),
+  );
+  const reports = [...records.values()].flatMap((matches) => {
+    const [signal, problem] =
+      PROBLEMS.find(([known]) => matches.some((observation) => observation.signal === known)) ?? [];
+    const observation = matches.find((each) => each.signal === signal);
+    const to = observation && findPeer(observation);
+    if (observation === undefined || to === undefined || problem === undefined) return [];
+    const isConnectTimeout = signal === 'connection-timeout' && CONNECTING.test(observation.text);
+    return [{ observation, to, problem: isConnectTimeout ? ('connect timeout' as const) : problem }];
   });
-  const links = groupBy(reports, ({ seen, to, problem }) => `${seen.observer.name}\0${to}\0${problem}`);
+  const links = groupBy(
+    reports,
+    ({ observation, to, problem }) => `${observation.observer.name}\0${to}\0${problem}`,
+  );
   return [...links.values()]
     .flatMap(([first, ...later]) => {
       if (first === undefined) return [];
-      const all = [first, ...later].map(({ seen }) => seen);
+      const all = [first, ...later].map(({ observation }) => observation);
       const times = all.flatMap(({ untimed, timeMs }) => (untimed ? [] : timeMs)).sort((a, b) => a - b);
       const [firstMs, lastMs] = [times[0], times.at(-1)];
       const row: PeerReport = {
-        from: first.seen.observer.name,
+        from: first.observation.observer.name,
         to: first.to,
         problem: first.problem,
         count: Math.round(all.reduce((sum, { weight }) => sum + weight, 0)),
@@ -65,7 +71,7 @@ export function peersOf(input: ClusterEvidence, phaseOf: DigestInput['phaseOf'])
     .map(({ row }) => row);
 }
 
-function peerIn({ subjects, inferredSubject, observer, text, head = '' }: Observation): string | undefined {
+function findPeer({ subjects, inferredSubject, observer, text, head = '' }: Observation): string | undefined {
   const [named] = subjects;
   if (named !== undefined && named !== inferredSubject) return named.name;
   return addressesIn(`${text} ${head}`).find(({ host }) => !observer.hosts.has(host))?.host;

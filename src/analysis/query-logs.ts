@@ -9,8 +9,8 @@ import { DataProfile, FieldCatalog } from './query/empty-result.ts';
 import type { TextSearch } from './query/filters.ts';
 import { type NamedTest, passes, type RecordFilters, recordTests } from './query/filters.ts';
 import { fitGroups, fitRecords, type QueryAnswer, showRows } from './query/fit-answer.ts';
-import { fileNamed, type LogSource, sourceOfAnalysis, sourceOfPaths } from './query/log-source.ts';
-import type { AskedRange } from './query/parse-time.ts';
+import { findFile, type LogSource, sourceFromAnalysis, sourceFromPaths } from './query/log-source.ts';
+import type { RequestedRange } from './query/parse-time.ts';
 import { readAround, type Scan, scanRecords } from './query/read-records.ts';
 import type { QueryRecord } from './query/record-fields.ts';
 import type { Grouping } from './query/record-groups.ts';
@@ -26,12 +26,11 @@ import {
 } from './query/time-range.ts';
 import type { Omission, RunContext } from './types.ts';
 
-/** Most warnings of an answer. */
 const MAX_WARNINGS = 10;
 
 /** What a caller asks of `query_logs`. */
-export interface QueryRequest extends RecordFilters, AskedRange {
-  /** Either an analysis that was made before, or paths. */
+export interface QueryRequest extends RecordFilters, RequestedRange {
+  /** An earlier analysis, or paths. */
   from: StoredAnalysis | { paths: readonly string[] };
   around?: { file: string; line: number; before: number; after: number };
   groupBy?: Grouping;
@@ -40,7 +39,7 @@ export interface QueryRequest extends RecordFilters, AskedRange {
   /** Fields to show in place of the text of each record. */
   fields?: readonly string[];
   format?: 'records' | 'lines';
-  /** Most records, lines or groups. */
+  /** The maximum number of records, lines or groups. */
   limit: number;
   cursor?: string;
   timezone?: string;
@@ -48,7 +47,7 @@ export interface QueryRequest extends RecordFilters, AskedRange {
   dateOrder?: DateOrder;
   /** Size limit of the answer as JSON, bytes. */
   maxBytes: number;
-  /** The call as it was made, so that the answer can say how to go on. */
+  /** The original arguments, from which follow-up calls are built. */
   call: Record<string, unknown>;
 }
 
@@ -59,7 +58,7 @@ interface ResolvedRequest extends QueryRequest {
   rangeWarnings?: string[];
 }
 
-/** Takes the matching records of a scan, then writes what it made of them into the answer. */
+/** Collects the matching records of a scan and writes the result into the answer. */
 interface Collector {
   add(record: QueryRecord, position: Position): void;
   /** Adds statistics, warnings and omissions. Runs before `fit`, which needs their size. */
@@ -77,18 +76,18 @@ interface Collector {
 export async function queryLogs(request: QueryRequest, context: RunContext): Promise<QueryAnswer> {
   const source =
     'paths' in request.from
-      ? await sourceOfPaths(request.from.paths, context, request.dateOrder)
-      : sourceOfAnalysis(request.from);
+      ? await sourceFromPaths(request.from.paths, context, request.dateOrder)
+      : sourceFromAnalysis(request.from);
   if (request.timezone !== undefined) source.timezone = request.timezone;
   if (request.dateOrder !== undefined && !('paths' in request.from))
     source.files = await inferDateOrders(source.files, request.dateOrder, context);
   return request.around === undefined
-    ? queryRecords(source, await withAbsoluteRange(request, source, context), context)
+    ? queryRecords(source, await resolveRequest(request, source, context), context)
     : queryAround(source, request.around, request, context);
 }
 
 /** Resolves a relative range once: suggested calls and cursors carry the result, so that all pages have the same range. */
-async function withAbsoluteRange(
+async function resolveRequest(
   request: QueryRequest,
   source: LogSource,
   context: RunContext,
@@ -117,7 +116,7 @@ async function queryAround(
   request: QueryRequest,
   context: RunContext,
 ): Promise<QueryAnswer> {
-  const file = fileNamed(source, around.file);
+  const file = findFile(source, around.file);
   const window = { first: Math.max(1, around.line - around.before), last: around.line + around.after };
   const asLines = request.format === 'lines';
   const { rows, warnings } = await readAround(
@@ -135,7 +134,7 @@ async function queryAround(
   let { first, last } = window;
   let shown = rows;
   while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {
-    // What is nearest to the line asked for stays longest.
+    // Drop the line farthest from the requested one.
     if (around.line - first > last - around.line) first += 1;
     else last -= 1;
     shown = rows.filter((row) => row.line >= first && row.line <= last);
@@ -156,7 +155,7 @@ async function queryRecords(
   context: RunContext,
 ): Promise<QueryAnswer> {
   const catalog = new FieldCatalog();
-  const { tests, search } = await recordTests({ ...request, ...nodesOf(request) }, catalog);
+  const { tests, search } = await recordTests({ ...request, ...resolveNodes(request) }, catalog);
   const profile = new DataProfile(tests.map((test) => test.name));
   const { groupBy, stats, fields, where, sinceMs, untilMs } = request;
   const collector =
@@ -164,14 +163,14 @@ async function queryRecords(
       ? groupCollector(request, catalog)
       : recordCollector(request, catalog, search, source.files.length > 1);
   const options = {
-    asLines: isOfTextAlone(request),
+    asLines: isPlainTextSearch(request),
     readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
     // A wrong zone changes which records a time range selects. An analysis has already warned of it.
-    warnsOfZone: 'paths' in request.from && (sinceMs ?? untilMs) !== undefined,
+    warnAboutZone: 'paths' in request.from && (sinceMs ?? untilMs) !== undefined,
   };
   let total = 0;
   const scan = await scanRecords(source, options, context, (record, position) => {
-    profile.see(record.event, record.node);
+    profile.add(record.event, record.node);
     if (!passes(tests, record, profile)) return;
     total += 1;
     collector.add(record, position);
@@ -180,7 +179,7 @@ async function queryRecords(
   const answer: QueryAnswer = { root: source.root, records: [], total };
   const asked = request.isRelative === true ? ` The requested time range was ${describeRange(request)}.` : '';
   if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
-  const warnings = [...unknownNodes(nodesOf(request).nodes, profile, total), ...assumedUnits(tests)];
+  const warnings = [...unknownNodes(resolveNodes(request).nodes, profile, total), ...assumedUnits(tests)];
   const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
   collector.finish(answer, warnings, omissions);
   warnings.push(...(request.rangeWarnings ?? []), ...source.warnings, ...scan.warnings);
@@ -204,7 +203,7 @@ function recordCollector(
   const { fields } = request;
   const page = new RecordPage<RecordRow>(request.limit, request.cursor);
   const folder = request.format === 'lines' ? new RepeatFolder(page, fields, search) : undefined;
-  const rowOf = (record: QueryRecord): RecordRow => {
+  const toRow = (record: QueryRecord): RecordRow => {
     const row = fields ? fieldsRow(record, fields) : recordRow(record.file, record.event, record.node);
     return { ...row, ...hiddenMatches(record.event, row.text ?? '', search) };
   };
@@ -212,7 +211,7 @@ function recordCollector(
     add(record, position) {
       for (const name of fields ?? []) if (!catalog.has(name)) catalog.read(record, name);
       if (folder !== undefined) folder.add(record, position);
-      else page.offer(position, () => rowOf(record));
+      else page.offer(position, () => toRow(record));
     },
     finish(answer, warnings) {
       folder?.flush();
@@ -263,8 +262,8 @@ function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector
   };
 }
 
-/** The nodes asked for, under the names of the analysis where it knows them. */
-function nodesOf({ from, nodes }: QueryRequest): { nodes?: string[] } {
+/** The requested nodes, resolved to the names of the analysis where possible. */
+function resolveNodes({ from, nodes }: QueryRequest): { nodes?: string[] } {
   if (nodes === undefined) return {};
   const named = 'paths' in from ? undefined : from.nodesNamed;
   return {
@@ -276,11 +275,11 @@ function nodesOf({ from, nodes }: QueryRequest): { nodes?: string[] } {
 }
 
 /** A plain text search covers every line of a status report, not only those that describe an event. */
-function isOfTextAlone({ text, nodes, levels, sinceMs, untilMs }: RecordFilters): boolean {
+function isPlainTextSearch({ text, nodes, levels, sinceMs, untilMs }: RecordFilters): boolean {
   return text !== undefined && [nodes, levels, sinceMs, untilMs].every((filter) => filter === undefined);
 }
 
-/** How far the scan came, and the call that reads the rest. */
+/** Where the scan stopped, and the call that reads the rest. */
 function budgetOmission(
   { file, line, unread }: NonNullable<Scan['stopped']>,
   call: Record<string, unknown>,

@@ -3,9 +3,9 @@ import type { Node } from '../topology/node.ts';
 import type { FrozenDirectory } from '../topology/node-directory.ts';
 
 /**
- * The names under which an analysis knows the nodes that a caller means: by name in any case, host name, member id,
- * address, or file. `unknown` are the names that stand for none.
- * @throws UserError that lists the nodes there are, where no name is known
+ * Resolves the caller's names to node names. A node is found by its name in any case, host name, member id, address
+ * or file. `unknown` holds the names that match none.
+ * @throws UserError that lists the nodes, if no name matches.
  */
 export function selectNodes(
   given: readonly string[],
@@ -22,31 +22,31 @@ export function selectNodes(
   return { names: [...names], unknown };
 }
 
-/** The names in the analysis of what a caller calls by some name; none where that is unknown. */
+/** The names of the nodes that a name refers to. Empty if it is unknown. */
 export function nodesNamed(given: string, directory: FrozenDirectory): string[] {
-  const asked = given.trim();
-  const lower = asked.toLowerCase();
+  const trimmed = given.trim();
+  const lower = trimmed.toLowerCase();
   const exact = directory.nodes.filter(
     (node) =>
       [node, node.colocated?.machine].some((one) => one?.name.toLowerCase() === lower) ||
-      speaksIn(node, asked),
+      logsTo(node, trimmed),
   );
   if (exact.length > 0) return exact.map((node) => node.name);
   const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
   if (atSites.length > 0) return atSites.map((node) => node.name);
-  const resolved = directory.resolve(asked);
+  const resolved = directory.resolve(trimmed);
   return resolved !== undefined ? [resolved.name] : [];
 }
 
-/** Whether a node's records come from a file: streams are named by their file, and by a name within it. */
-function speaksIn(node: Node, file: string): boolean {
+/** Whether a node has records in a file. A stream key starts with its file name. */
+function logsTo(node: Node, file: string): boolean {
   return node.streams.some((key) => key.split('\0')[0] === file);
 }
 
-/** Says that names stand for no node, and which nodes there are. */
+/** The message for unknown node names. It lists the known nodes. */
 export function unknownNodes(unknown: readonly string[], directory: FrozenDirectory): string {
   const names = directory.nodes.filter((node) => node.streams.length > 0).map((node) => node.name);
   const more = names.length > 12 ? `, ${names.length - 12} more` : '';
-  const asked = unknown.slice(0, 6).map((name) => `"${name.slice(0, 60)}"`);
-  return `"nodes": no node is named ${asked.join(', ')}; the nodes are ${names.slice(0, 12).join(', ')}${more}`;
+  const trimmed = unknown.slice(0, 6).map((name) => `"${name.slice(0, 60)}"`);
+  return `"nodes": no node is named ${trimmed.join(', ')}; the nodes are ${names.slice(0, 12).join(', ')}${more}`;
 }

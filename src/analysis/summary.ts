@@ -12,12 +12,12 @@ import type { Node } from '../topology/node.ts';
 import { iso } from './iso.ts';
 import type { Analysis, NodeSummary } from './types.ts';
 
-/** Counts over all files and nodes; where no cause is sure, their unusual silences too. */
+/** Totals for all files and nodes. Without a confident root cause, each node's longest unusual gap is included. */
 export function summarize(
   built: BuiltEvidence,
   reports: readonly FileReport[],
   endings: ReadonlyMap<Node, Ending>,
-  isSure: boolean,
+  isConfident: boolean,
 ): Analysis['summary'] {
   const formats = new Map<string, { files: number; lines: number }>();
   const total = { lines: 0, bytes: 0, unparsed: 0 };
@@ -35,21 +35,21 @@ export function summarize(
     files: reports.length,
     lines: total.lines,
     bytes: total.bytes,
-    events: recordsOf(built),
+    events: countRecords(built),
     unparsed_lines: total.unparsed,
     ...(endMs > 0 && { start: iso(startMs), end: iso(endMs) }),
     formats: [...formats]
       .map(([format, counts]) => ({ format, ...counts }))
       .sort((a, b) => b.lines - a.lines),
     nodes: [...built.streamsOf].map(([node, streams]) => {
-      const silence = isSure ? undefined : silenceOf(built.input, node);
+      const silence = isConfident ? undefined : longestSilence(built.input, node);
       return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
     }),
   };
 }
 
-/** Records that were analysed: those within the time asked for. */
-function recordsOf({ streamsOf }: BuiltEvidence): number {
+/** The number of records in the requested time. */
+function countRecords({ streamsOf }: BuiltEvidence): number {
   let records = 0;
   for (const streams of streamsOf.values()) for (const stream of streams) records += stream.records;
   return records;
@@ -76,17 +76,18 @@ function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
   return { node: node.name, files: [...files], lines, errors, warnings, ...timed };
 }
 
-const LEAST_MS = 5_000;
-const SURPRISING = 1;
-const AT_ONCE_MS = 1_000;
+const MIN_SILENCE_MS = 5_000;
+const MIN_SURPRISE = 1;
+const RESUME_MS = 1_000;
 /** A histogram may place a record a little before its time. */
 const SLACK_MS = 50;
 
-/** The longest time in which a node wrote nothing against its habit, and how it went on: no line of a log shows that. */
-export function silenceOf(input: ClusterEvidence, node: Node): NodeSummary['silence'] {
+/** A node's longest unusual gap, and how many lines followed it. No single log line shows this. */
+function longestSilence(input: ClusterEvidence, node: Node): NodeSummary['silence'] {
   const [longest, ...others] = factsOf(input, 'silence')
     .filter(
-      (fact) => fact.node === node && fact.gapMs >= LEAST_MS && fact.surprise >= SURPRISING && fact.after,
+      (fact) =>
+        fact.node === node && fact.gapMs >= MIN_SILENCE_MS && fact.surprise >= MIN_SURPRISE && fact.after,
     )
     .sort((a, b) => b.gapMs - a.gapMs);
   if (longest === undefined) return undefined;
@@ -95,7 +96,7 @@ export function silenceOf(input: ClusterEvidence, node: Node): NodeSummary['sile
     start: iso(startMs),
     end: iso(endMs),
     lines_expected: Math.round(expected),
-    lines_in_next_second: input.activity.get(node)?.count(endMs - SLACK_MS, endMs + AT_ONCE_MS) ?? 0,
+    lines_in_next_second: input.activity.get(node)?.count(endMs - SLACK_MS, endMs + RESUME_MS) ?? 0,
     ...(others.length > 0 && { others: others.length }),
   };
 }
@@ -103,14 +104,14 @@ export function silenceOf(input: ClusterEvidence, node: Node): NodeSummary['sile
 /** How a node's log ends, and its last line where that is unusual. */
 export type Ending = Pick<NodeSummary, 'ending' | 'last_line'>;
 
-/** A log that ends so shortly before the last one, or within so many of its own usual gaps, ends with it. */
-const TOGETHER = { ms: 5_000, gaps: 10 };
-/** A busy node wrote in at least so many of ten equal stretches of its log, over at least so long. */
+/** A log ends with the others if it ends within this time, or this many of its mean gaps, of the last one. */
+const END_TOLERANCE = { ms: 5_000, gaps: 10 };
+/** A log is busy if it lasts this long and has records in this many of ten equal windows. */
 const BUSY = { stretches: 6, ms: 10_000 };
-const MIN_ALIKE = 3;
+const MIN_SAME_ENDINGS = 3;
 const MAX_LAST_LINE_CHARS = 200;
 
-/** How the log of each node ends. `files`: what reading each file gave, by its name. */
+/** Classifies how each node's log ends. `files`: the read reports by file name. */
 export function logEndings(
   { streamsOf, collectors, input }: BuiltEvidence,
   timelines: readonly ClusterTimeline[],
@@ -121,31 +122,34 @@ export function logEndings(
       [...incarnations].map(([{ name }, own]) => [name, own.at(-1)] as const),
     ),
   );
-  const lasts = [...streamsOf].flatMap(([node, streams]) => {
-    const last = lastRecordOf(streams);
+  const lastRecords = [...streamsOf].flatMap(([node, streams]) => {
+    const last = lastRecord(streams);
     const activity = collectors.get(node)?.activity;
     return last && activity ? [{ node, last, activity, shape: shapeOf(recordBody(last)) }] : [];
   });
-  const alike = groupBy(lasts, ({ shape }) => shape);
-  // Where no file ends in a line break, that is how they were saved.
-  const isHabit = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
-  const endingOf = ({ node, last, activity, shape }: (typeof lasts)[number]): Ending['ending'] => {
+  const alike = groupBy(lastRecords, ({ shape }) => shape);
+  // If no file ends in a line break, that comes from how they were saved.
+  const allEndMidLine = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
+  const classify = ({ node, last, activity, shape }: (typeof lastRecords)[number]): Ending['ending'] => {
     const stated = lastIncarnation.get(node.name)?.ending;
     const file = files.get(last.file);
     if (stated === 'graceful') return 'graceful shutdown';
-    const isCut = file?.endsMidLine && file.lines === last.line && !last.quote.text.endsWith('}');
-    if (isCut && !isHabit) return 'mid-line';
+    const isTruncated = file?.endsMidLine && file.lines === last.line && !last.quote.text.endsWith('}');
+    if (isTruncated && !allEndMidLine) return 'mid-line';
     if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
-    if (lasts.length === 1 || activity.lastMs === undefined) return undefined;
+    if (lastRecords.length === 1 || activity.lastMs === undefined) return undefined;
     if (endsWithOthers(activity, input.endMs)) return 'with the others';
     const same = alike.get(shape) ?? [];
-    if (same.length >= MIN_ALIKE && same.every((other) => !endsWithOthers(other.activity, input.endMs)))
+    if (
+      same.length >= MIN_SAME_ENDINGS &&
+      same.every((other) => !endsWithOthers(other.activity, input.endMs))
+    )
       return 'like its siblings';
     return wasBusy(activity) ? 'abruptly' : 'idle';
   };
   return new Map(
-    lasts.map((entry) => {
-      const ending = endingOf(entry);
+    lastRecords.map((entry) => {
+      const ending = classify(entry);
       const { file, line } = entry.last;
       const isUnusual = ending === 'abruptly' || ending === 'mid-line';
       const last_line = { file, line, text: quoteRecord(entry.last, MAX_LAST_LINE_CHARS) };
@@ -155,7 +159,7 @@ export function logEndings(
 }
 
 /** The last record that a node wrote itself. */
-export function lastRecordOf(streams: readonly StreamScan[]): RecordSample | undefined {
+export function lastRecord(streams: readonly StreamScan[]): RecordSample | undefined {
   const [latest] = streams
     .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
     .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
@@ -165,7 +169,9 @@ export function lastRecordOf(streams: readonly StreamScan[]): RecordSample | und
 }
 
 function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsMs: number): boolean {
-  return endOfLogsMs - lastMs <= Math.max(TOGETHER.ms, (TOGETHER.gaps * (lastMs - firstMs)) / timed);
+  return (
+    endOfLogsMs - lastMs <= Math.max(END_TOLERANCE.ms, (END_TOLERANCE.gaps * (lastMs - firstMs)) / timed)
+  );
 }
 
 function wasBusy(activity: Activity): boolean {

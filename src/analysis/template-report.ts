@@ -1,107 +1,117 @@
 import { placeOf } from '../evidence/evidence.ts';
 import type { TimeBins } from '../facts/time-bins.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { hasSureCause, withoutHeader } from './findings.ts';
+import { hasConfidentCause, stripJsonHeader } from './findings.ts';
 import { iso } from './iso.ts';
-import type { LineKind } from './template-stats.ts';
-import type { Analysis, Finding, Spell, TemplateRow } from './types.ts';
+import type { TemplateProfile } from './template-stats.ts';
+import type { Analysis, Finding, TemplateBurst, TemplateRow } from './types.ts';
 
 const MAX_ROWS = 12;
-/** The times of so many kinds are worked out at the most. */
-const MAX_WEIGHED = 100;
-/** What only starts and planned stops complain of fills no more than the first rows. */
-const OF_STARTS = 4;
-/** A kind is rare up to so many records; where no cause is sure up to more, as it is repeated while its cause lasts. */
-const FEW = 2;
-const FEW_IF_UNSURE = 50;
+/** Bursts are computed for at most this many templates. */
+const MAX_DETAILED = 100;
+/** Errors that occur only during startup or maintenance may fill only this many leading rows. */
+const MAX_STARTUP_ROWS = 4;
+/**
+ * A template is rare up to this count. Without a confident cause the limit is higher, since a symptom repeats while
+ * its cause lasts.
+ */
+const RARE_COUNT = 2;
+const RARE_COUNT_WITHOUT_CAUSE = 50;
 
 /**
- * The kinds of records that are rare, that surged, or that the baseline did not have (`fresh`), the most telling first. What
- * is written only as nodes start and stop is rare too, and left out unless it complains.
+ * The templates that are rare, surged or are absent from the baseline, the most relevant first. Startup and
+ * shutdown lines are rare too, but are listed only if they report errors.
  */
 export function templateReport(
-  kinds: readonly LineKind[],
-  fresh: readonly TemplateRow[],
+  profiles: readonly TemplateProfile[],
+  newSinceBaseline: readonly TemplateRow[],
   findings: readonly Finding[],
 ): Analysis['templates'] {
-  const worded = kinds.filter(hasWords);
-  const { rare, surging } = hasSureCause(findings)
-    ? besideCause(worded, findings)
-    : toJudgeBy(worded, findings);
+  const withWords = profiles.filter(hasWords);
+  const { rare, surging } = hasConfidentCause(findings)
+    ? rowsNearCause(withWords, findings)
+    : rowsWithoutCause(withWords, findings);
   return {
-    total: kinds.length,
+    total: profiles.length,
     ...(rare.length > 0 && { rare }),
     ...(surging.length > 0 && { surging }),
-    ...(fresh.length > 0 && { new_since_baseline: [...fresh] }),
+    ...(newSinceBaseline.length > 0 && { new_since_baseline: [...newSinceBaseline] }),
   };
 }
 
 type Rows = Record<'rare' | 'surging', TemplateRow[]>;
 
-/** Beside a sure cause: what surged, and what is rare, first came about its time and is not quoted for it. */
-function besideCause(kinds: readonly LineKind[], findings: readonly Finding[]): Rows {
+/** With a confident cause: the surges, and the rare templates that first occur near it and are not its key line. */
+function rowsNearCause(profiles: readonly TemplateProfile[], findings: readonly Finding[]): Rows {
   const isNear = nearCauses(findings);
-  const quoted = quotedIn(findings);
-  const rare = kinds.filter(
-    ({ row, firstMs }) => row.count <= FEW && isNear(firstMs) && !quoted.has(placeOf(row.first)),
+  const quoted = keyLines(findings);
+  const rare = profiles.filter(
+    ({ row, firstMs }) => row.count <= RARE_COUNT && isNear(firstMs) && !quoted.has(placeOf(row.first)),
   );
   return {
-    rare: headOf(mostTelling(rare).map(({ row }) => row)),
-    surging: headOf(mostSurging(kinds.filter(({ surge }) => surge > 0)).map(({ row }) => row)),
+    rare: topRows(byRelevance(rare).map(({ row }) => row)),
+    surging: topRows(bySurge(profiles.filter(({ surge }) => surge > 0)).map(({ row }) => row)),
   };
 }
 
-/** Where no cause is sure: all that is new, each kind with its first line and its times. */
-function toJudgeBy(kinds: readonly LineKind[], findings: readonly Finding[]): Rows {
+/** Without a confident cause: all new templates, each with its first line and its bursts. */
+function rowsWithoutCause(profiles: readonly TemplateProfile[], findings: readonly Finding[]): Rows {
   const isNear = nearCauses(findings);
-  const quoted = quotedIn(findings);
-  const isMany = ({ row, surge }: LineKind): boolean => row.count > (surge > 0 ? FEW : FEW_IF_UNSURE);
-  const rare = kinds.filter(
-    (kind) =>
-      !isMany(kind) &&
-      (kind.isNew || isNear(kind.firstMs)) &&
-      !(kind.row.count === 1 && quoted.has(placeOf(kind.row.first))),
+  const quoted = keyLines(findings);
+  const isFrequent = ({ row, surge }: TemplateProfile): boolean =>
+    row.count > (surge > 0 ? RARE_COUNT : RARE_COUNT_WITHOUT_CAUSE);
+  const rare = profiles.filter(
+    (profile) =>
+      !isFrequent(profile) &&
+      (profile.isNew || isNear(profile.firstMs)) &&
+      !(profile.row.count === 1 && quoted.has(placeOf(profile.row.first))),
   );
-  const many = kinds.filter(
-    (kind) =>
-      isMany(kind) && (kind.surge > 0 || (kind.isNew && (kind.complains || kind.unplanned === 'first'))),
+  const frequent = profiles.filter(
+    (profile) =>
+      isFrequent(profile) &&
+      (profile.surge > 0 || (profile.isNew && (profile.isErrorReport || profile.unplanned === 'first'))),
   );
-  const telling = mostTelling(rare).filter((kind, i) => weightOf(kind) > 0 || i < OF_STARTS);
-  return { rare: headOf(inFull(telling)), surging: headOf(inFull(mostSurging(many))) };
+  const relevant = byRelevance(rare).filter((profile, i) => relevance(profile) > 0 || i < MAX_STARTUP_ROWS);
+  return { rare: topRows(detailedRows(relevant)), surging: topRows(detailedRows(bySurge(frequent))) };
 }
 
-function quotedIn(findings: readonly Finding[]): Set<string> {
+function keyLines(findings: readonly Finding[]): Set<string> {
   return new Set(findings.flatMap(({ evidence }) => evidence.slice(0, 1).map(placeOf)));
 }
 
-function mostTelling(kinds: readonly LineKind[]): LineKind[] {
-  return kinds
-    .filter(({ complains, unplanned }) => complains || unplanned === 'first')
-    .sort((a, b) => weightOf(b) - weightOf(a) || (a.firstMs ?? 0) - (b.firstMs ?? 0));
+function byRelevance(profiles: readonly TemplateProfile[]): TemplateProfile[] {
+  return profiles
+    .filter(({ isErrorReport, unplanned }) => isErrorReport || unplanned === 'first')
+    .sort((a, b) => relevance(b) - relevance(a) || (a.firstMs ?? 0) - (b.firstMs ?? 0));
 }
 
-function mostSurging(kinds: readonly LineKind[]): LineKind[] {
-  return kinds.toSorted((a, b) => Number(b.complains) - Number(a.complains) || b.surge - a.surge);
+function bySurge(profiles: readonly TemplateProfile[]): TemplateProfile[] {
+  return profiles.toSorted((a, b) => Number(b.isErrorReport) - Number(a.isErrorReport) || b.surge - a.surge);
 }
 
-/** Of the ordinary lines that the same nodes often write at the same times, the steps of one piece of work, the first will do. */
-function inFull(kinds: readonly LineKind[]): TemplateRow[] {
-  const told = new Set<string>();
-  return kinds.slice(0, MAX_WEIGHED).flatMap(({ row, origin: { text, thrown, rates }, complains }) => {
-    const spells = row.count > 1 ? whenWritten(rates) : [];
-    const together = [...row.nodes, ...spells.flatMap(({ start, end }) => [start, end])].join();
-    if (!complains && row.count > FEW && told.has(together)) return [];
-    told.add(together);
-    const first = {
-      ...row.first,
-      text: withoutHeader(text).trimStart(),
-      ...(thrown && { error: thrown.trimStart() }),
-    };
-    return { ...row, first, ...(spells.length > 0 && { spells }) };
-  });
+/**
+ * Adds the first line and the bursts. Frequent ordinary templates with the same nodes and bursts are steps of one
+ * operation, so only the first is kept.
+ */
+function detailedRows(profiles: readonly TemplateProfile[]): TemplateRow[] {
+  const listed = new Set<string>();
+  return profiles
+    .slice(0, MAX_DETAILED)
+    .flatMap(({ row, origin: { text, thrown, rates }, isErrorReport }) => {
+      const spells = row.count > 1 ? findBursts(rates) : [];
+      const signature = [...row.nodes, ...spells.flatMap(({ start, end }) => [start, end])].join();
+      if (!isErrorReport && row.count > RARE_COUNT && listed.has(signature)) return [];
+      listed.add(signature);
+      const first = {
+        ...row.first,
+        text: stripJsonHeader(text).trimStart(),
+        ...(thrown && { error: thrown.trimStart() }),
+      };
+      return { ...row, first, ...(spells.length > 0 && { spells }) };
+    });
 }
 
-function headOf(rows: readonly TemplateRow[]): TemplateRow[] {
+function topRows(rows: readonly TemplateRow[]): TemplateRow[] {
   const head: TemplateRow[] = [];
   for (const row of rows) {
     if (head.length < MAX_ROWS && !head.some((other) => isSameReport(row, other))) head.push(row);
@@ -109,7 +119,7 @@ function headOf(rows: readonly TemplateRow[]): TemplateRow[] {
   return head;
 }
 
-/** A report of many lines, each under a header of its own, is as many kinds: the first stands for all. */
+/** A multi-line report with a header on each line yields many templates. The first represents them all. */
 function isSameReport(row: TemplateRow, { start, first, count }: TemplateRow): boolean {
   return (
     start !== undefined &&
@@ -120,27 +130,27 @@ function isSameReport(row: TemplateRow, { start, first, count }: TemplateRow): b
   );
 }
 
-/** A rule of asterisks, or a header with nothing after it, tells nothing. */
-function hasWords({ row }: LineKind): boolean {
+/** False for a separator line or a header without a message. */
+function hasWords({ row }: TemplateProfile): boolean {
   return /\p{L}{2}/u.test(row.template.replace(/\[\w{1,9}\]/, ''));
 }
 
-const OF_COMPLAINTS = { first: 3, later: 2, never: 0 };
-const OF_NEWS = 1;
-/** More for what nobody wrote in the calm at the beginning, and more again where that is a warning or an error. */
-const OF_NEW = { words: 0.5, level: 1.75 };
+const ERROR_WEIGHT = { first: 3, later: 2, never: 0 };
+const PLAIN_WEIGHT = 1;
+/** The bonus for an error report that is absent from the start of the logs, by what marks it as one. */
+const NEW_BONUS = { words: 0.5, level: 1.75 };
 
-/** A new complaint says most, then one that outlasts a start; one of a start alone says less than any news. */
-function weightOf({ complains, unplanned, isNew, origin }: LineKind): number {
-  if (!complains) return OF_NEWS;
-  // What a restart is refused for, it was not at the first start.
-  if (isNew && origin.isProblem) return Math.max(OF_COMPLAINTS[unplanned], OF_NEWS) + OF_NEW.level;
-  return OF_COMPLAINTS[unplanned] + (isNew && unplanned !== 'never' ? OF_NEW.words : 0);
+/** New errors rank first, then errors that outlast startup, then other new lines, then errors of startup only. */
+function relevance({ isErrorReport, unplanned, isNew, origin }: TemplateProfile): number {
+  if (!isErrorReport) return PLAIN_WEIGHT;
+  // An error that is new at a restart matters even during maintenance: the first start did not have it.
+  if (isNew && origin.isProblem) return Math.max(ERROR_WEIGHT[unplanned], PLAIN_WEIGHT) + NEW_BONUS.level;
+  return ERROR_WEIGHT[unplanned] + (isNew && unplanned !== 'never' ? NEW_BONUS.words : 0);
 }
 
 const NEAR_MS = 10_000;
 
-/** Whether a time is about that of a root cause; all are where no root cause bears a time. */
+/** Returns a test for whether a time is near a root cause. It always passes if no root cause has a time. */
 function nearCauses(findings: readonly Finding[]): (timeMs: number | undefined) => boolean {
   const spans = findings.flatMap(({ role, start, end }) =>
     role === 'root-cause' && start !== undefined
@@ -153,15 +163,15 @@ function nearCauses(findings: readonly Finding[]): (timeMs: number | undefined) 
     spans.some(({ fromMs, toMs }) => timeMs >= fromMs - NEAR_MS && timeMs <= toMs + NEAR_MS);
 }
 
-/** A pause parts two spells where it is so long, and so many times the usual one. */
-const PAUSE = { leastMs: 7_000, times: 3 };
-const MOST_SPELLS = 5;
+/** A gap separates two bursts if it is at least this long, and this many times the median gap. */
+const BURST_GAP = { minMs: 7_000, times: 3 };
+const MAX_BURSTS = 5;
 
 /**
- * When a kind of record was written, by all nodes together and to the precision of their histograms: one long trouble
- * and one that comes and goes have the same count. Of more spells than are told, the nearest are joined.
+ * The bursts of a template across all nodes, to the precision of their histograms. They distinguish one long fault
+ * from an intermittent one with the same count. If there are too many, the closest are merged.
  */
-export function whenWritten(rates: readonly TimeBins[]): Spell[] {
+function findBursts(rates: readonly TimeBins[]): TemplateBurst[] {
   const bins = rates.flatMap((rate) =>
     Array.from({ length: rate.length }, (_, i) => ({ timeMs: rate.startOf(i), count: rate.count(i) })),
   );
@@ -176,12 +186,12 @@ export function whenWritten(rates: readonly TimeBins[]): Spell[] {
     .map(([timeMs], i) => timeMs - (moments[i]?.[0] ?? timeMs))
     .sort((a, b) => b - a);
   const usualMs = gaps.length > 2 ? (gaps[gaps.length >> 1] ?? 0) : 0;
-  const partsMs = Math.max(PAUSE.leastMs, usualMs * PAUSE.times, (gaps[MOST_SPELLS - 1] ?? 0) + 1);
-  const spells: Spell[] = [];
+  const splitMs = Math.max(BURST_GAP.minMs, usualMs * BURST_GAP.times, (gaps[MAX_BURSTS - 1] ?? 0) + 1);
+  const spells: TemplateBurst[] = [];
   for (const [i, [timeMs, own]] of moments.entries()) {
     const count = own.reduce((sum, bin) => sum + bin.count, 0);
     const last = spells.at(-1);
-    if (last && timeMs - (moments[i - 1]?.[0] ?? timeMs) < partsMs) {
+    if (last && timeMs - (moments[i - 1]?.[0] ?? timeMs) < splitMs) {
       last.end = iso(timeMs);
       last.count += count;
     } else spells.push({ start: iso(timeMs), end: iso(timeMs), count });

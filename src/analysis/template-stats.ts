@@ -9,47 +9,48 @@ import type { TemplateOrigin } from '../scan/record-template.ts';
 import { factCollectors } from '../scan/stream-scan.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { iso } from './iso.ts';
-import { planTest } from './maintenance-phases.ts';
+import { createMaintenanceTest } from './maintenance-phases.ts';
 import type { TemplateRow } from './types.ts';
 
-/** A kind of record (template) of all nodes, with what tells whether it is worth reading. */
-export interface LineKind {
+/** A template across all nodes, with the attributes that decide whether it is worth showing. */
+export interface TemplateProfile {
   row: TemplateRow;
   firstMs: number | undefined;
-  /** Its first record, its level, and when each node wrote the kind. */
+  /** Its first record, its level, and when each node logged it. */
   origin: FinalOrigin;
-  /** Whether nobody wrote it in the calm at the beginning of the logs. */
+  /** Whether it is absent from the first seconds of the logs. */
   isNew: boolean;
-  /** Records of its burst; 0 where it had none, or one within a start or a planned stop. */
+  /** The number of records in its burst. 0 if it had none, or only during startup or maintenance. */
   surge: number;
-  /** Its words tell of trouble, or it is a warning or an error other than those of a start or stop. */
-  complains: boolean;
-  /** Whether it came first (after a calm), or at all, when no node of its system was starting or away as planned. */
+  /** It matches a failure signal, or is a warning or error outside startup and maintenance. */
+  isErrorReport: boolean;
+  /** Which of its records fell outside startup and maintenance: the first, only later ones, or none. */
   unplanned: 'first' | 'later' | 'never';
 }
 
-/** Lines without a time at the head of a file are those of a start. */
+/** Lines without a timestamp this near the top of a file are a startup banner. */
 const BANNER_LINES = 20;
 
-/** All kinds of records of a scan. */
-export function lineKinds(
+/** Profiles all templates of a scan. */
+export function profileTemplates(
   scan: LogScan,
   { input, directory, collectors }: BuiltEvidence,
   timelines: readonly ClusterTimeline[],
-): LineKind[] {
+): TemplateProfile[] {
   const origins = finalOrigins(scan);
-  const complaints = complaintsOf(input);
-  const isPlanned = planTest(timelines);
+  const failures = failureTemplates(input);
+  const isPlanned = createMaintenanceTest(timelines);
   const surges = new Map(
     factsOf(input, 'burst')
       .filter(({ node, startMs, endMs }) => !isPlanned(node, startMs) || !isPlanned(node, endMs))
       .map(({ templateId, count }) => [scan.miner.resolve(templateId), count]),
   );
-  const calmMs = input.startMs + SUSTAINED_MS;
-  const later = new Set<number>();
+  const warmUpEndMs = input.startMs + SUSTAINED_MS;
+  const outsideMaintenance = new Set<number>();
   for (const [node, { templates }] of collectors)
-    for (const [id, kind] of templates)
-      if (timesOf(kind).some((timeMs) => !isPlanned(node, timeMs))) later.add(scan.miner.resolve(id));
+    for (const [id, stats] of templates)
+      if (sampleTimes(stats).some((timeMs) => !isPlanned(node, timeMs)))
+        outsideMaintenance.add(scan.miner.resolve(id));
   return scan.miner.templates().flatMap(({ id, text, count }) => {
     const origin = origins.get(id);
     if (origin === undefined) return [];
@@ -59,22 +60,22 @@ export function lineKinds(
     const beganAsPlanned =
       timeMs === undefined
         ? line <= BANNER_LINES
-        : timeMs < calmMs || nodes.some((node) => isPlanned(node, timeMs));
-    const unplanned = !beganAsPlanned ? 'first' : later.has(id) ? 'later' : 'never';
+        : timeMs < warmUpEndMs || nodes.some((node) => isPlanned(node, timeMs));
+    const unplanned = !beganAsPlanned ? 'first' : outsideMaintenance.has(id) ? 'later' : 'never';
     return {
       row: { template: text, count, first: { file, line }, ...timed, nodes: nodes.map(({ name }) => name) },
       firstMs: timeMs,
       origin,
-      isNew: timeMs !== undefined && timeMs >= calmMs,
+      isNew: timeMs !== undefined && timeMs >= warmUpEndMs,
       surge: surges.get(id) ?? 0,
-      complains: complaints.has(id) || (isProblem && unplanned !== 'never'),
+      isErrorReport: failures.has(id) || (isProblem && unplanned !== 'never'),
       unplanned,
     };
   });
 }
 
-/** Kinds whose words tell of trouble: much software gives its lines no level. */
-function complaintsOf({ observations }: ClusterEvidence): Set<number> {
+/** The templates that match a failure signal. Much software logs no level. */
+function failureTemplates({ observations }: ClusterEvidence): Set<number> {
   return new Set(
     observations
       .filter(({ tone, isBaseline }) => tone === 'bad' && !isBaseline)
@@ -82,24 +83,24 @@ function complaintsOf({ observations }: ClusterEvidence): Set<number> {
   );
 }
 
-/** Times at which a kind was written, to the precision of its histogram: after each pause, and last. */
-function timesOf({ afterPauses, rate }: TemplateStats): number[] {
+/** Times at which a template was logged: after each pause, and in the last bin of its histogram. */
+function sampleTimes({ afterPauses, rate }: TemplateStats): number[] {
   return [
     ...afterPauses.flatMap(({ timeMs }) => timeMs ?? []),
     ...(rate.length > 0 ? [rate.startOf(rate.length - 1)] : []),
   ];
 }
 
-/** Where a template was first seen, and the keys of all streams that wrote it. */
+/** Where a template first occurred, and the keys of all streams that logged it. */
 export interface FinalOrigin extends TemplateOrigin {
   streams: Set<string>;
-  /** When each of them wrote it. */
+  /** When each stream logged it. */
   rates: TimeBins[];
-  /** Whether any of them wrote it as a warning or an error. */
+  /** Whether any stream logged it as a warning or an error. */
   isProblem: boolean;
 }
 
-/** Origins under the final ids of the templates. */
+/** The origins of all templates, keyed by their ids after merging. */
 export function finalOrigins({ origins, miner, streams }: LogScan): Map<number, FinalOrigin> {
   const final = new Map<number, FinalOrigin>();
   for (const [id, origin] of origins) {

@@ -3,7 +3,7 @@ import type { Level } from '../logs/event.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { type Category, SEVERITIES, type Severity } from '../patterns/categories.ts';
 
-/** How grave a finding is, gravest first. */
+/** Severities, highest first. */
 export { SEVERITIES, type Severity };
 
 /** A line that supports a claim. `text` is a verbatim part of that line (secrets masked, control characters made visible). */
@@ -15,28 +15,28 @@ export interface Evidence {
   time?: string;
   node: string;
   text: string;
-  /** The first line of the record that the line belongs to, where it is not itself the first. */
+  /** The first line of its record, if it is a continuation line. */
   record?: string;
-  /** Why the line is quoted, where its words do not tell: `last before its silence`. */
+  /** Why the line is quoted, if its text does not show that: `last line before the gap`. */
   note?: string;
-  /** What a shorter quotation must keep of `text`; no answer holds this member. */
+  /** The part of `text` to keep when it is shortened. Internal: removed from answers. */
   words?: string;
 }
 
-/** The next call worth making. */
+/** A suggested follow-up call. */
 export interface NextStep {
   tool: string;
   arguments: Record<string, unknown>;
   why: string;
 }
 
-/** One thing that happened to the system, with the lines that prove it. */
+/** A fault, with the lines that support it. */
 export interface Finding {
   id: string;
   pattern: string;
   category: Category;
   severity: Severity;
-  /** 0..1: of the findings at 0.8, four in five are right. */
+  /** From 0 to 1, calibrated: four in five findings at 0.8 are right. */
   confidence: number;
   title: string;
   summary: string;
@@ -47,17 +47,17 @@ export interface Finding {
   /** All nodes that are affected. */
   nodes: string[];
   start?: string;
-  /** Null while it lasts at the end of the logs. */
+  /** Null if it is ongoing at the end of the logs. */
   end?: string | null;
-  /** `end` is only when it was last told of: nothing says that it was mended. Minor findings do not tell. */
+  /** `end` is the last symptom, and no recovery was logged. Never set on minor findings. */
   end_unconfirmed?: true;
-  /** Each time of a fault that repeats; `start`, `end` and the evidence are of the first. */
+  /** Each occurrence of a recurring fault. `start`, `end` and the evidence describe the first. */
   occurrences?: { start: string; end: string | null }[];
   evidence: Evidence[];
   evidence_count: number;
-  /** What to do, in this order; for root causes and for what is grave. */
+  /** What to do, in order. Set for root causes and severe findings. */
   recommendations?: string[];
-  /** For root causes: how to see that it is mended, and what may have been left behind or broken. */
+  /** For root causes: how to confirm the fix, then which side effects to watch for. */
   verify?: string[];
   next_steps?: NextStep[];
 }
@@ -76,15 +76,15 @@ export interface TimelineEntry {
   time: string;
   node: string;
   event: string;
-  /** Id of the finding it belongs to. */
+  /** The id of the finding that it belongs to. */
   finding?: string;
-  /** The line that tells of it, where it is no beginning or end of a finding. */
+  /** The source line. Absent for the start or end of a finding. */
   file?: string;
   line?: number;
 }
 
-/** A time in which a kind of line was written without a long pause, to the second or coarser. */
-export interface Spell {
+/** A period in which a template was logged without a long gap. Times are exact to a second at best. */
+export interface TemplateBurst {
   start: string;
   end: string;
   count: number;
@@ -93,20 +93,23 @@ export interface Spell {
 export interface TemplateRow {
   template: string;
   count: number;
-  /** Where no cause is sure: `text`, the line with the names and numbers that the template leaves out; `error`, that of its stack trace. */
+  /**
+   * The first record. Without a confident root cause it includes `text`, the line with its variable parts, and
+   * `error`, the error in its stack trace.
+   */
   first: { file: string; line: number; text?: string; error?: string };
-  /** Time of the first. */
+  /** The time of the first record. */
   start?: string;
-  /** When it was written, where no cause is sure and there are several. */
-  spells?: Spell[];
+  /** When it was logged. Set if there are several records and no confident root cause. */
+  spells?: TemplateBurst[];
   nodes: string[];
 }
 
-/** A kind of line whose frequency differs from the baseline's. */
+/** A template whose frequency differs from the baseline's. */
 export interface TemplateChange extends TemplateRow {
-  /** What the baseline would have had in so long and so busy a run. */
+  /** The baseline's count, scaled to the length and load of this run. */
   expected: number;
-  /** Log-likelihood ratio; chance alone exceeds 10.8 in one kind of 1,000. */
+  /** Log-likelihood ratio. One template in 1,000 exceeds 10.8 by chance. */
   g2: number;
   level?: string;
 }
@@ -119,7 +122,7 @@ export interface LatencyChange {
   p95_ms: number;
   baseline_p50_ms: number;
   baseline_p95_ms: number;
-  /** Share of pairs in which it is longer here than in the baseline. */
+  /** The share of value pairs in which the duration is longer than in the baseline. */
   longer_share: number;
   /** Standard score of the rank-sum test; positive where it is longer here. */
   z: number;
@@ -127,12 +130,12 @@ export interface LatencyChange {
   nodes: string[];
 }
 
-/** What differs from a healthy run, beside `templates.new_since_baseline`. */
+/** The differences from a healthy run. New templates are in `templates.new_since_baseline`. */
 export interface BaselineComparison {
-  /** The folder that files of the baseline (those of `gone`) are relative to. */
+  /** The folder that the baseline's files (those in `gone`) are relative to. */
   root: string;
   summary: string;
-  /** Records of this run for each one of the baseline. */
+  /** Records in this run per record in the baseline. */
   scale: number;
   gone?: TemplateChange[];
   surging?: TemplateChange[];
@@ -150,9 +153,9 @@ export interface NodeSummary {
   end?: string;
   /** How its log ends. `idle`: early, but it hardly wrote before either; `like its siblings`: early, with the same last line as others. */
   ending?: 'graceful shutdown' | 'abruptly' | 'mid-line' | 'with the others' | 'like its siblings' | 'idle';
-  /** Where it ends abruptly or mid-line. */
+  /** Set if the log ends abruptly or mid-line. */
   last_line?: { file: string; line: number; text: string };
-  /** Its longest unusual silence, where no cause is sure; `others`: how many more there were. */
+  /** Its longest unusual gap, if there is no confident root cause. `others` counts the shorter ones. */
   silence?: {
     start: string;
     end: string;
@@ -172,17 +175,17 @@ export interface Omission {
 /** One difference from the system's own normal, or from the baseline. */
 export interface ChangeRow {
   change: 'new' | 'surge' | 'stopped' | 'value';
-  /** First and last time; of `stopped`, when it stopped and when it resumed. */
+  /** The first and last time. For `stopped`, when it stopped and when it resumed. */
   time?: string;
   last?: string;
   nodes: string[];
-  /** How many nodes there are, where `nodes` names only the first. */
+  /** The number of nodes, if `nodes` is truncated. */
   node_count?: number;
   count: number;
   level?: Level;
   file: string;
   line: number;
-  /** One real record without its header; of a stack trace the message and the deepest cause. */
+  /** A sample record without its header. For a stack trace, the message and the deepest cause. */
   text: string;
   /** The exception that wraps that cause. */
   exception?: string;
@@ -192,13 +195,13 @@ export interface ChangeRow {
   before?: string;
   during?: string;
   after?: string;
-  /** What it was compared with, or why it may be no news. */
+  /** What it was compared with, or why it may be routine. */
   note?: string;
   /** The finding that quotes this line. */
   finding?: string;
 }
 
-/** A change with what decides whether an answer shows it and a verdict names it. */
+/** A change, with the attributes that decide whether the answer and the verdict show it. */
 export interface DigestEntry {
   row: ChangeRow;
   /** Its line, short enough for a verdict. */
@@ -207,19 +210,19 @@ export interface DigestEntry {
   order: number;
   /** An error or an exception. */
   isError: boolean;
-  /** That, or a warning. */
+  /** An error, an exception or a warning. */
   isProblem: boolean;
-  /** Why it is no news, where it is listed only for how it looks. */
+  /** Why it is routine, if it is listed only because of its severity. */
   routine: Routine | undefined;
 }
 
-/** The digest before it is cut to size. */
+/** The digest before the size limit is applied. */
 export interface DigestRows {
   /** Most important first. */
   changes: DigestEntry[];
   /** How many changes there are. */
   total: number;
-  /** One line of every other template; undefined where there are too many. */
+  /** One line of every other template. Undefined if there are too many. */
   otherLines: string[] | undefined;
 }
 
@@ -233,7 +236,7 @@ export interface PeerReport {
   last?: string;
 }
 
-/** The result of `analyze_logs` before it is cut to size. */
+/** The result of `analyze_logs` before the size limit is applied. */
 export interface Analysis {
   analysis_id: string;
   /** The folder that all `file`s are relative to. */
@@ -253,12 +256,12 @@ export interface Analysis {
   digest?: DigestRows;
   /** New errors that no known pattern explains, the most important first; the verdict names them. */
   unexplained?: DigestEntry[];
-  /** The first root cause, where `check` or `nodes` keep it off the list. */
+  /** The first root cause, if `check` or `nodes` exclude it from `findings`. */
   outside?: Finding;
-  /** Why a part of the input was not read; the verdict says so first. */
+  /** Why part of the input was not read. The verdict starts with it. */
   unread?: string;
   peers?: PeerReport[];
-  /** Where nothing grave was found: the call to make if users saw a failure all the same. */
+  /** If no finding is serious: the call to make if users still saw a failure. */
   next_steps?: NextStep[];
   ruled_out?: RuledOut[];
   timeline?: TimelineEntry[];
@@ -268,7 +271,7 @@ export interface Analysis {
     surging?: TemplateRow[];
     new_since_baseline?: TemplateRow[];
   };
-  /** Where `baseline_paths` were given. */
+  /** Set if `baseline_paths` were given. */
   baseline?: BaselineComparison;
   warnings?: string[];
   omissions?: Omission[];
@@ -280,7 +283,7 @@ export interface AnalyzeRequest {
   check?: Category[];
   sinceMs?: number;
   untilMs?: number;
-  /** How much is read on either side of these two to judge what is between; with 0 it is as if the logs were cut there. */
+  /** The context read on either side of `sinceMs` and `untilMs`. With 0, the logs are treated as ending there. */
   aroundMs?: number;
   nodes?: string[];
   baselinePaths?: string[];
@@ -294,25 +297,25 @@ export interface AnalyzeRequest {
   maxBytes: number;
 }
 
-/** What surrounds a run of a use case: where relative paths start, what may be read, how to stop it and tell progress. */
+/** The environment of a call: path resolution, read permissions, cancellation and progress. */
 export interface RunContext {
   /** Folder that relative paths are resolved against. */
   baseFolder: string;
   /** Whether a real path may be read; absent on the command line, which reads whatever its user may read. */
   mayRead?: (realPath: string) => boolean;
   signal?: AbortSignal;
-  /** Called at most some times a second while a long run goes on. */
+  /** Called at most a few times a second during a long run. */
   onProgress?: (doneBytes: number, totalBytes: number) => void;
   /** `performance.now()` value past which the run stops and answers with what it has. */
   deadlineMs?: number;
 }
 
-/** The answer of `analyze_logs` as it leaves: cut to size, the verdict first. */
+/** The answer of `analyze_logs`, within its size limit and with the verdict first. */
 export interface AnalysisAnswer extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread'> {
   verdict: string;
   /** What differs from normal, in time order, whatever the findings say. */
   changes?: ChangeRow[];
-  /** One line of every other template, where the whole input fits into the answer: `file:line time (count) text`. */
+  /** One line of every other template, if all of them fit: `file:line time (count) text`. */
   other_lines?: string[];
   /** Absolute path of the report that was written. */
   report?: string;

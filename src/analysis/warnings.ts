@@ -1,33 +1,37 @@
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { findNeighbors } from '../evidence/colocated.ts';
 import type { ClusterEvidence } from '../evidence/evidence.ts';
+import { contains, type Interval } from '../evidence/time.ts';
+import { candidateTitle } from '../explain/explain.ts';
 import { counted } from '../logs/plural.ts';
+import type { Ranked } from '../ranking/rank.ts';
 import { quoteLine } from '../safety/quote-line.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { givenNames, hasOwnLog, listNames } from '../topology/node.ts';
 import { iso } from './iso.ts';
-import type { Finding } from './types.ts';
+import { CONTEXT_MS } from './reading/read-logs.ts';
+import type { Evidence, Finding } from './types.ts';
 
 const MAX_MISSING_LOGS = 4;
-/** A log that opens so long after a fault began does not tell of that moment. */
-const TOO_LATE_MS = 3_000;
+/** A log that starts more than this after a fault does not cover its start. */
+const MAX_START_DELAY_MS = 3_000;
 
-/** Members that are started together have their first words within so long. */
-const TOGETHER_MS = 30_000;
+/** Nodes that are started together log their first lines within this time. */
+const START_SPREAD_MS = 30_000;
 
 /**
- * Says which nodes root causes are put on although their own logs are not among the files, or begin only afterwards; where
- * there is no root cause, which logs leave out most of the time that those of their fellows cover.
+ * Warns of culprits whose own log is missing or starts after the fault. Without a root cause, warns of logs that
+ * lack most of the time that their peers' logs cover.
  */
-export function missingLogs(
+export function missingLogWarnings(
   findings: readonly Finding[],
   { directory, input: { activity } }: BuiltEvidence,
 ): string[] {
-  if (!findings.some(({ role }) => role === 'root-cause')) return lateLogs(activity);
+  if (!findings.some(({ role }) => role === 'root-cause')) return lateLogWarnings(activity);
   const warnings = new Map<string, string>();
   for (const { id, role, culprits, nodes, start } of findings) {
     if (role !== 'root-cause') continue;
-    // The logs of a machine are missing for all its servers, and told of once.
+    // If a machine's logs are missing, it gets one warning for all its servers.
     const blamed = culprits.flatMap(
       (name) =>
         directory.nodes.find(
@@ -36,40 +40,44 @@ export function missingLogs(
     );
     for (const node of blamed.filter(({ name }) => !warnings.has(name))) {
       const { firstMs, isTailed } = activity.get(node) ?? {};
-      // A log that was cut has a warning of its own.
+      // A truncated log has its own warning.
       if (isTailed) continue;
-      // Its platform tells whether it ran; one that never did has no log.
+      // Its platform's status report shows whether it ran, and a node that never ran has no log.
       if (!hasOwnLog(node) && node.streams.length > 0) continue;
       if (!hasOwnLog(node))
         warnings.set(
           node.name,
-          `${node.name}: ${id} blames it based only on other nodes' reports; its own log is missing. Add it: ${ONLY_IT}`,
+          `${node.name}: ${id} blames it based only on other nodes' reports; its own log is missing. Add it: ${WHY_OWN_LOG}`,
         );
-      else if (firstMs !== undefined && start !== undefined && firstMs > Date.parse(start) + TOO_LATE_MS)
+      else if (
+        firstMs !== undefined &&
+        start !== undefined &&
+        firstMs > Date.parse(start) + MAX_START_DELAY_MS
+      )
         warnings.set(
           node.name,
-          `${node.name}: its log begins at ${iso(firstMs)}, after ${id} began. Add the older log (rotated, or from the previous container) if there is one: ${ONLY_IT}`,
+          `${node.name}: its log begins at ${iso(firstMs)}, after ${id} began. Add the older log (rotated, or from the previous container) if there is one: ${WHY_OWN_LOG}`,
         );
     }
   }
   return [...warnings.values()].slice(0, MAX_MISSING_LOGS);
 }
 
-/** Says which logs seem to be cut to their last lines, and from when on all are at hand. */
-export function tellTailed({ tailed, input: { activity } }: BuiltEvidence): string[] {
-  const cut = [...activity].filter(([, { isTailed }]) => isTailed);
-  if (tailed === undefined || cut.length === 0) return [];
-  const fromMs = Math.max(...cut.map(([, { keptFromMs }]) => keptFromMs));
+/** Warns of logs that seem truncated to their last lines, and says from when all logs are complete. */
+export function truncatedLogWarnings({ tailed, input: { activity } }: BuiltEvidence): string[] {
+  const truncated = [...activity].filter(([, { isTailed }]) => isTailed);
+  if (tailed === undefined || truncated.length === 0) return [];
+  const fromMs = Math.max(...truncated.map(([, { keptFromMs }]) => keptFromMs));
   return [
-    `${listNames(cut.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} are missing: fetch all logs by time (--since), from a few minutes before the incident.`,
+    `${listNames(truncated.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} are missing: fetch all logs by time (--since), from a few minutes before the incident.`,
   ];
 }
 
-function lateLogs(activity: ClusterEvidence['activity']): string[] {
-  const late = [...groupBy([...activity], ([{ cluster: family }]) => family).values()].flatMap((fellows) => {
-    const startMs = Math.min(...fellows.map(([, { firstMs }]) => firstMs));
-    const endMs = Math.max(...fellows.map(([, { lastMs }]) => lastMs));
-    return fellows.filter(([, { firstMs }]) => firstMs - startMs > Math.max(TOGETHER_MS, endMs - firstMs));
+function lateLogWarnings(activity: ClusterEvidence['activity']): string[] {
+  const late = [...groupBy([...activity], ([{ cluster }]) => cluster).values()].flatMap((peers) => {
+    const startMs = Math.min(...peers.map(([, { firstMs }]) => firstMs));
+    const endMs = Math.max(...peers.map(([, { lastMs }]) => lastMs));
+    return peers.filter(([, { firstMs }]) => firstMs - startMs > Math.max(START_SPREAD_MS, endMs - firstMs));
   });
   if (late.length === 0) return [];
   const names = listNames(late.map(([node]) => node));
@@ -78,26 +86,48 @@ function lateLogs(activity: ClusterEvidence['activity']): string[] {
   ];
 }
 
-const ONLY_IT = 'only it shows whether the process kept running, paused, was stopped or crashed.';
+const WHY_OWN_LOG = 'only it shows whether the process kept running, paused, was stopped or crashed.';
 
-const MOST_NAMED = 6;
-const MOST_CHARS = 40;
+const MAX_PROGRAMS = 6;
+const MAX_NAME_CHARS = 40;
 
-/** A warning that names the programs which had trouble and were taken for neighbours of the service: that is a guess. */
-export function neighboursTold({ streamsOf, input }: BuiltEvidence): string[] {
+/** Names the co-located programs whose errors were ignored, because that classification is a heuristic. */
+export function colocatedProgramWarnings({ streamsOf, input }: BuiltEvidence): string[] {
   const counts = new Map<string, number>();
   for (const logs of streamsOf.values()) {
-    const neighbours = findNeighbors(logs);
-    for (const seen of logs.flatMap(({ excerpts }) => excerpts.all())) {
-      const isTrouble = input.catalogue.signals.get(seen.signal)?.tone === 'bad';
-      const name = isTrouble ? neighbours.writerOf(seen)?.split('/').at(-1) : undefined;
-      if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + seen.weight);
+    const neighbors = findNeighbors(logs);
+    for (const excerpt of logs.flatMap(({ excerpts }) => excerpts.all())) {
+      const isError = input.catalogue.signals.get(excerpt.signal)?.tone === 'bad';
+      const name = isError ? neighbors.writerOf(excerpt)?.split('/').at(-1) : undefined;
+      if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + excerpt.weight);
     }
   }
   if (counts.size === 0) return [];
-  const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => quoteLine(name, MOST_CHARS));
-  const more = names.length > MOST_NAMED ? ` and ${names.length - MOST_NAMED} more` : '';
+  const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => quoteLine(name, MAX_NAME_CHARS));
+  const more = names.length > MAX_PROGRAMS ? ` and ${names.length - MAX_PROGRAMS} more` : '';
   return [
-    `Other programs on these hosts logged problems that were not diagnosed: ${names.slice(0, MOST_NAMED).join(', ')}${more}. To diagnose one of them, pass only its lines.`,
+    `Other programs on these hosts logged problems that were not diagnosed: ${names.slice(0, MAX_PROGRAMS).join(', ')}${more}. To diagnose one of them, pass only its lines.`,
   ];
+}
+
+const MAX_OUTSIDE_FAULTS = 2;
+
+/** Warns of evidence lines and faults outside the requested time. */
+export function outOfRangeWarnings(
+  requested: Interval,
+  outside: readonly Ranked[],
+  findings: readonly Finding[],
+): string[] {
+  const isOutside = ({ time = '' }: Evidence): boolean =>
+    time !== '' && !contains(requested, Date.parse(time), 1);
+  const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
+  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: ${CONTEXT_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
+  const faults = outside
+    .slice(0, MAX_OUTSIDE_FAULTS)
+    .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))
+    .map(
+      ({ title, startMs }) =>
+        `${startMs < requested.startMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
+    );
+  return ids.length > 0 ? [quoted, ...faults] : faults;
 }

@@ -26,12 +26,12 @@ export const analyzeLogsTool = defineTool({
     const { analyzeLogs } = await import('../analysis/analyze-logs.ts');
     const { fitSize } = await import('../analysis/size/fit-size.ts');
     const { renderMarkdown } = await import('../analysis/render/markdown.ts');
-    const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
+    const { parseRequestedRange } = await import('../analysis/query/parse-time.ts');
     const { checkReportPath, writeReport } = await import('../analysis/render/write-report.ts');
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const paths = await inputPaths(args);
     const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
-    const asked = parseAskedRange(args.since, args.until, timezone);
+    const asked = parseRequestedRange(args.since, args.until, timezone);
     const check = areas(args.check);
     const report =
       args.report_path === undefined ? undefined : await checkReportPath(args.report_path, context);

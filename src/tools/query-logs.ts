@@ -36,7 +36,7 @@ export const queryLogsTool = defineTool({
   async handler(args, context) {
     const { queryLogs } = await import('../analysis/query-logs.ts');
     const { renderRecords } = await import('../analysis/render/records.ts');
-    const { parseAskedRange } = await import('../analysis/query/parse-time.ts');
+    const { parseRequestedRange } = await import('../analysis/query/parse-time.ts');
     const { parseGrouping } = await import('../analysis/query/record-groups.ts');
     if ((args.analysis_id === undefined) === (args.paths === undefined)) {
       throw new UserError(
@@ -64,7 +64,11 @@ export const queryLogsTool = defineTool({
         from,
         ...(args.nodes && { nodes: args.nodes }),
         ...(args.levels && { levels: parseLevels(args.levels) }),
-        ...parseAskedRange(args.since, args.until, timezone ?? ('paths' in from ? undefined : from.timezone)),
+        ...parseRequestedRange(
+          args.since,
+          args.until,
+          timezone ?? ('paths' in from ? undefined : from.timezone),
+        ),
         ...(args.text !== undefined && { text: args.text }),
         ...(args.template !== undefined && { template: args.template }),
         ...(args.trace_id !== undefined && { traceId: args.trace_id }),

@@ -31,7 +31,7 @@ export const reconstructTraceTool = defineTool({
   // With output_path or html it writes a file; it overwrites nothing but its own earlier diagram.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseAskedRange, parseTimeRange } = await import('../analysis/query/parse-time.ts');
+    const { parseRequestedRange, parseTimeRange } = await import('../analysis/query/parse-time.ts');
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const { reconstructTraces } = await import('../traces/reconstruct-traces.ts');
     const { fitAnswer } = await import('../traces/fit-answer.ts');
@@ -40,7 +40,7 @@ export const reconstructTraceTool = defineTool({
     const path = await checkDiagramPath(args, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
     const range = parseTimeRange(args.since, args.until);
-    const isRelative = parseAskedRange(args.since, args.until).isRelative === true;
+    const isRelative = parseRequestedRange(args.since, args.until).isRelative === true;
     const found = await reconstructTraces(
       {
         paths: args.paths,

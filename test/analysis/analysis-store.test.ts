@@ -12,7 +12,7 @@ describe('createAnalysisStore', () => {
     expect(() => store.get('a1')).toThrow(/unknown analysis_id "a1".*a3, a2.*analyze_logs/);
   });
 
-  it('says what to do where nothing was analysed yet', () => {
+  it('suggests analyze_logs if no analysis has run', () => {
     expect(() => createAnalysisStore().get('a1')).toThrow(/no analysis has run since the server started/);
   });
 });

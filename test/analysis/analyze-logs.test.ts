@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import { verdictOf } from '../../src/analysis/render/verdict.ts';
+import { renderVerdict } from '../../src/analysis/render/verdict.ts';
 import type { Analysis, AnalyzeRequest, RunContext } from '../../src/analysis/types.ts';
 import { cite } from '../../src/detectors/detector.ts';
 import type { Observation } from '../../src/evidence/observation.ts';
@@ -11,7 +11,7 @@ import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';
 import { every, service } from '../synthetic/write-log.ts';
 
 const crash = CRASH;
-const calm = {
+const healthy = {
   'api.log': service('api')(every(1, 0, 60, 'info "request done" "n":#')),
   'web.log': service('web')(every(1, 0, 60, 'info "page shown" "n":#')),
 };
@@ -30,7 +30,7 @@ async function analyze(
 }
 
 describe('an analysis', () => {
-  it('tells what broke, where and when, and the story around it', async () => {
+  it('reports the root cause and lists the events in time order', async () => {
     const analysis = await analyze(crash);
     expect(analysis.findings[0]).toMatchObject({
       pattern: 'node-crash',
@@ -44,7 +44,7 @@ describe('an analysis', () => {
   });
 
   it('counts files, lines and nodes', async () => {
-    const { summary, root } = await analyze(calm);
+    const { summary, root } = await analyze(healthy);
     expect(summary).toMatchObject({ files: 2, lines: 120, events: 120, unparsed_lines: 0 });
     expect(summary.nodes.map(({ node, files, lines, errors }) => ({ node, files, lines, errors }))).toEqual([
       { node: 'api', files: ['api.log'], lines: 60, errors: 0 },
@@ -57,8 +57,8 @@ describe('an analysis', () => {
 
   it.each([
     ['alone', {}],
-    ['beside logs with times', calm],
-  ])('tells no time where the records bear none: %s', async (_, others) => {
+    ['beside logs with times', healthy],
+  ])('reports no time for records without timestamps: %s', async (_, others) => {
     const full = 'starting worker\nWARN write failed: No space left on device\nWARN no leader, quorum lost\n';
     const { findings, timeline, warnings } = await analyze({ ...others, 'worker.log': full });
     const found = findings.find((finding) => finding.pattern === 'disk-full');
@@ -68,38 +68,44 @@ describe('an analysis', () => {
     expect(warnings).toContainEqual(expect.stringMatching(/^worker\.log: no record has a timestamp/));
   });
 
-  it('places a record without a time where its log stood, and does not give it that time', () => {
+  it('orders an untimed record by its position, but cites it without a time', () => {
     const lines = service('api')(every(1, 0, 60, 'info "request done" "n":#')).split('\n');
     lines.splice(30, 0, 'WARN write failed: No space left on device');
-    const [seen, ...others] = timelineOf({ 'api.log': lines.join('\n') }).observations.find(['no-space']);
+    const [observation, ...others] = timelineOf({ 'api.log': lines.join('\n') }).observations.find([
+      'no-space',
+    ]);
     expect(others).toEqual([]);
-    expect(seen).toMatchObject({ line: 31, untimed: true, timeMs: Date.parse('2026-11-20T10:00:29Z') });
-    expect(cite(seen as Observation, 1).timeMs).toBeUndefined();
+    expect(observation).toMatchObject({
+      line: 31,
+      untimed: true,
+      timeMs: Date.parse('2026-11-20T10:00:29Z'),
+    });
+    expect(cite(observation as Observation, 1).timeMs).toBeUndefined();
   });
 
-  it('finds nothing grave where nothing is wrong', async () => {
-    const { findings, timeline } = await analyze(calm);
+  it('finds nothing severe in healthy logs', async () => {
+    const { findings, timeline } = await analyze(healthy);
     expect(
       findings.filter((finding) => finding.severity === 'critical' || finding.severity === 'high'),
     ).toEqual([]);
     expect(timeline ?? []).toEqual([]);
   });
 
-  it('keeps to the time that was asked for', async () => {
+  it('is limited to the requested time', async () => {
     const { summary, findings } = await analyze(crash, { untilMs: Date.parse('2026-11-20T10:00:30.000Z') });
     expect(summary.end?.slice(0, 19) ?? '').toMatch(/^2026-11-20T10:00:[012]/);
     expect(findings.filter((finding) => finding.severity === 'critical')).toEqual([]);
   });
 
-  it('names kinds of lines that are rare, and those that a healthy run does not have', async () => {
-    const odd = `${calm['api.log']}${service('api')('60 info "licence file changed hands" "by":"ann"')}`;
-    const healthy = temporaryFolder(calm);
-    const { templates } = await analyze({ ...calm, 'api.log': odd }, { baselinePaths: [healthy] });
+  it('lists rare templates and those absent from the baseline', async () => {
+    const odd = `${healthy['api.log']}${service('api')('60 info "licence file changed hands" "by":"ann"')}`;
+    const baseline = temporaryFolder(healthy);
+    const { templates } = await analyze({ ...healthy, 'api.log': odd }, { baselinePaths: [baseline] });
     expect(templates.rare?.map((row) => row.first)).toContainEqual(
       expect.objectContaining({ file: 'api.log', line: 61 }),
     );
     expect(templates.new_since_baseline?.map((row) => row.nodes)).toEqual([['api']]);
-    expect((await analyze(calm)).templates.new_since_baseline).toBeUndefined();
+    expect((await analyze(healthy)).templates.new_since_baseline).toBeUndefined();
   });
 
   it('says how many findings were left out, and how to see them', async () => {
@@ -115,37 +121,37 @@ describe('an analysis', () => {
   });
 
   it('reads rotated files as one log of one node', async () => {
-    const lines = (calm['api.log'] ?? '').split('\n');
+    const lines = (healthy['api.log'] ?? '').split('\n');
     const logs = { 'api.log.1': `${lines.slice(0, 30).join('\n')}\n`, 'api.log': lines.slice(30).join('\n') };
     const { summary } = await analyze(logs);
     expect(summary.nodes.map(({ node, lines: count }) => [node, count])).toEqual([['api', 60]]);
   });
 
-  it('resolves the nodes of records for later questions', async () => {
-    const folder = temporaryFolder(calm);
+  it('stores its id and files for later calls', async () => {
+    const folder = temporaryFolder(healthy);
     const { stored, analysis } = await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: folder });
     expect(stored.id).toBe(analysis.analysis_id);
     expect(stored.files.map((file) => file.name)).toEqual(['api.log', 'web.log']);
   });
 });
 
-describe('an analysis that cannot be made', () => {
-  it('says that files without records hold none', async () => {
+describe('a failed analysis', () => {
+  it('rejects files without records', async () => {
     await expect(analyze({ 'empty.log': '' })).rejects.toThrow(UserError);
   });
-  it('says that the time asked for is empty', async () => {
-    await expect(analyze(calm, { sinceMs: Date.parse('2030-01-01T00:00:00Z') })).rejects.toThrow(
+  it('rejects an empty time range', async () => {
+    await expect(analyze(healthy, { sinceMs: Date.parse('2030-01-01T00:00:00Z') })).rejects.toThrow(
       /since|until/,
     );
   });
-  it('says that its time was over before the first record', async () => {
-    await expect(analyze(calm, {}, { deadlineMs: 0 })).rejects.toThrow(/time budget/);
+  it('reports a time budget that ended before the first record', async () => {
+    await expect(analyze(healthy, {}, { deadlineMs: 0 })).rejects.toThrow(/time budget/);
   });
 });
 
 describe('a rotated log', () => {
   it.each(Object.entries({ CRASH, PAUSE, FULL_DISK }))(
-    'gives the same findings as the whole: %s',
+    'gives the same findings as a single file: %s',
     async (_, logs) => {
       const pieces = Object.fromEntries(
         Object.entries(logs).flatMap(([name, text]) => {
@@ -156,12 +162,12 @@ describe('a rotated log', () => {
           ];
         }),
       );
-      const [whole] = (await analyze(logs)).findings;
+      const [unrotated] = (await analyze(logs)).findings;
       const [first] = (await analyze(pieces)).findings;
       expect(first).toMatchObject({
-        pattern: whole?.pattern,
-        culprits: whole?.culprits,
-        start: whole?.start,
+        pattern: unrotated?.pattern,
+        culprits: unrotated?.culprits,
+        start: unrotated?.start,
       });
       for (const { file, line, text } of first?.evidence ?? [])
         expect(pieces[file]?.split('\n')[line - 1]).toContain(text.replace(/…$/, ''));
@@ -169,8 +175,8 @@ describe('a rotated log', () => {
   );
 });
 
-it('names in its verdict a worker whose log ends amid its work', async () => {
+it('gives no all-clear if a busy log ends long before the others', async () => {
   const presses = (name: string, toS: number): string => service(name)(every(0.2, 0, toS, 'info "pressed"'));
   const analysis = await analyze({ 'mill1.log': presses('mill1', 200), 'mill2.log': presses('mill2', 60) });
-  expect(verdictOf(analysis)).toMatch(/^No known failure pattern.*Uncertain: mill2 stopped logging/);
+  expect(renderVerdict(analysis)).toMatch(/^No known failure pattern.*Uncertain: mill2 stopped logging/);
 });

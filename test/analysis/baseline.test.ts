@@ -10,7 +10,7 @@ import { every, service } from '../synthetic/write-log.ts';
 
 type Logs = Record<string, string>;
 
-async function against(logs: Logs, baseline: Logs): Promise<Analysis> {
+async function compare(logs: Logs, baseline: Logs): Promise<Analysis> {
   const { analysis } = await analyzeLogs(
     { ...REQUEST, paths: ['.'], baselinePaths: [temporaryFolder(baseline)] },
     { baseFolder: temporaryFolder(logs) },
@@ -18,7 +18,7 @@ async function against(logs: Logs, baseline: Logs): Promise<Analysis> {
   return analysis;
 }
 
-/** Two services that work, `seconds` long; `more` is what api says beside. */
+/** Two healthy services that run for `seconds`. `more` are further lines of api. */
 function working(seconds: number, ...more: string[]): Logs {
   return {
     'api.log': service('api')(
@@ -33,7 +33,7 @@ function working(seconds: number, ...more: string[]): Logs {
   };
 }
 
-/** A record a second with a duration that wavers around `ms`. */
+/** One record a second with a duration that varies around `ms`. */
 function timed(seconds: number, ms: number): string {
   return Array.from(
     { length: seconds },
@@ -43,20 +43,20 @@ function timed(seconds: number, ms: number): string {
 
 describe('against a baseline', () => {
   it('finds no difference to an equal run', async () => {
-    const { baseline, templates } = await against(working(60), working(60));
+    const { baseline, templates } = await compare(working(60), working(60));
     expect(baseline).toMatchObject({ summary: 'no statistically significant difference', scale: 1 });
     expect(templates.new_since_baseline).toBeUndefined();
   });
 
   it('finds no difference to a run three times as long', async () => {
-    const { baseline } = await against(working(60), working(180));
+    const { baseline } = await compare(working(60), working(180));
     expect(baseline?.summary).toBe('no statistically significant difference');
     expect(baseline?.scale).toBeCloseTo(1 / 3, 1);
   });
 
-  it('reports a kind of line that is gone, with its place in the baseline', async () => {
+  it('reports a missing template with its location in the baseline', async () => {
     const heartbeat = every(1, 0, 60, 'info "heartbeat sent to standby" "n":#');
-    const { baseline } = await against(working(60), working(60, heartbeat));
+    const { baseline } = await compare(working(60), working(60, heartbeat));
     expect(baseline?.gone).toMatchObject([
       {
         template: expect.stringContaining('heartbeat sent'),
@@ -67,26 +67,26 @@ describe('against a baseline', () => {
     ]);
   });
 
-  it('is not surprised that a rare kind of line did not come', async () => {
+  it('ignores a rare template that is missing', async () => {
     const once = '30 info "configuration loaded" "n":1';
-    const { baseline } = await against(working(60), working(60, once));
+    const { baseline } = await compare(working(60), working(60, once));
     expect(baseline?.gone).toBeUndefined();
   });
 
-  it('reports kinds of lines that come more or less often', async () => {
+  it('reports templates that are more or less frequent', async () => {
     const often = every(0.5, 0, 60, 'info "retrying upload" "n":#');
     const seldom = every(10, 0, 60, 'info "retrying upload" "n":#');
-    const more = await against(working(60, often), working(60, seldom));
+    const more = await compare(working(60, often), working(60, seldom));
     expect(more.baseline?.surging).toMatchObject([
       { template: expect.stringContaining('retrying upload'), count: 120, expected: 6, nodes: ['api'] },
     ]);
-    const less = await against(working(60, seldom), working(60, often));
+    const less = await compare(working(60, seldom), working(60, often));
     expect(less.baseline?.fading).toMatchObject([{ count: 6, expected: 120 }]);
     expect(less.baseline?.surging).toBeUndefined();
   });
 
-  it('tells new errors before new lines that are only frequent', async () => {
-    const { templates } = await against(
+  it('lists new errors before new lines that are only frequent', async () => {
+    const { templates } = await compare(
       working(
         60,
         every(1, 0, 60, 'info "trying the new path" "n":#'),
@@ -100,29 +100,29 @@ describe('against a baseline', () => {
     ]);
   });
 
-  it('reports durations that are longer, node and line named', async () => {
-    const { baseline } = await against(working(60, timed(60, 90)), working(60, timed(60, 20)));
+  it('reports longer durations with their node and line', async () => {
+    const { baseline } = await compare(working(60, timed(60, 90)), working(60, timed(60, 20)));
     expect(baseline?.latencies).toHaveLength(1);
     expect(baseline?.latencies?.[0]).toMatchObject({ field: 'durationMs', nodes: ['api'], longer_share: 1 });
     expect(baseline?.latencies?.[0]?.first.file).toBe('api.log');
     expect(baseline?.latencies?.[0]?.z).toBeGreaterThan(5);
   });
 
-  it('is not surprised by durations that waver', async () => {
-    const { baseline } = await against(working(60, timed(60, 20)), working(60, timed(60, 21)));
+  it('ignores small differences in durations', async () => {
+    const { baseline } = await compare(working(60, timed(60, 20)), working(60, timed(60, 21)));
     expect(baseline?.latencies).toBeUndefined();
   });
 
-  it('takes a failure that the baseline shows too for usual, and no other', async () => {
+  it('treats a failure as background only if the baseline has it too', async () => {
     const crash = CRASH;
-    const usual = await against(crash, crash);
+    const usual = await compare(crash, crash);
     expect(usual.findings.filter(({ role }) => role === 'root-cause')).toEqual([]);
     expect(usual.findings[0]).toMatchObject({ pattern: 'node-crash', role: 'background', severity: 'info' });
-    const fresh = await against(crash, working(60));
+    const fresh = await compare(crash, working(60));
     expect(fresh.findings[0]).toMatchObject({ pattern: 'node-crash', role: 'root-cause' });
   });
 
-  it('leaves the comparison out, and says so, where the time budget ends before the baseline is read', async () => {
+  it('reports the comparison as omitted if the time budget ends first', async () => {
     let read = false;
     const { analysis } = await analyzeLogs(
       { ...REQUEST, paths: ['.'], baselinePaths: [temporaryFolder(working(60))] },
@@ -143,15 +143,15 @@ describe('against a baseline', () => {
     );
   });
 
-  it('says so when the baseline holds nothing', async () => {
-    const blank = against(working(60), { 'api.log': '\n\n' });
+  it('rejects a baseline without records', async () => {
+    const blank = compare(working(60), { 'api.log': '\n\n' });
     await expect(blank).rejects.toThrow(UserError);
     await expect(blank).rejects.toThrow(/baseline_paths/);
   });
 });
 
 describe('logLikelihoodRatio', () => {
-  it('is nought where counts are as expected, whatever the scale', () => {
+  it('is zero for the expected counts at any scale', () => {
     expect(logLikelihoodRatio(40, 40, 1)).toBeCloseTo(0);
     expect(logLikelihoodRatio(20, 40, 0.5)).toBeCloseTo(0);
   });

@@ -8,7 +8,7 @@ import { type Logs, REQUEST } from '../synthetic/diagnose-logs.ts';
 import { atSecond, every, log4j } from '../synthetic/write-log.ts';
 import { CRASH_REPORTS } from './crash-reports.ts';
 
-// A quiet server dies nine minutes after its last record, and is started again; its caller is refused meanwhile.
+// A quiet server crashes nine minutes after its last record and restarts. Its caller is refused meanwhile.
 
 const top = mkdtempSync(join(tmpdir(), 'dsdebug-crash-reports-'));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -19,7 +19,7 @@ async function findingsIn(logs: Logs): Promise<Finding[]> {
   return (await analyzeLogs({ ...REQUEST, paths: [folder] }, { baseFolder: top })).analysis.findings;
 }
 
-const DIES_S = 600;
+const CRASH_S = 600;
 const iso = (second: number): string => new Date(atSecond(second)).toISOString();
 const stamp = (second: number): string => iso(second).replace('Z', '000001Z');
 
@@ -30,7 +30,7 @@ const TIMED: Record<string, Envelope> = {
   docker: (second, line) => JSON.stringify({ log: `${line}\n`, stream: 'stderr', time: stamp(second) }),
   kubectl: (second, line) => `${stamp(second)} ${line}`,
   journal: (second, line) =>
-    line && `${iso(second).replace('.000Z', '+0000')} billing app[${second > DIES_S ? 912 : 411}]: ${line}`,
+    line && `${iso(second).replace('.000Z', '+0000')} billing app[${second > CRASH_S ? 912 : 411}]: ${line}`,
 };
 const UNTIMED: Record<string, Envelope> = { file: plain, compose: (_, line) => `billing-1  | ${line}` };
 
@@ -44,7 +44,7 @@ function findings(report: string, wrap: Envelope, header = headed, last = 'INFO 
     record(second, 'INFO Starting billing server version 2.1'),
     record(second + 1, 'INFO Listening on 10.0.0.5:8080'),
   ];
-  const printed = report.split('\n').map((line) => wrap(DIES_S, line));
+  const printed = report.split('\n').map((line) => wrap(CRASH_S, line));
   return findingsIn({
     'billing.log': `${[...start(0), record(60, last), ...printed, ...start(640)].join('\n')}\n`,
     'shop.log': log4j(
@@ -55,7 +55,7 @@ function findings(report: string, wrap: Envelope, header = headed, last = 'INFO 
   });
 }
 
-function expectDeath([first]: Finding[], second: number, why: string): void {
+function expectCrash([first]: Finding[], second: number, why: string): void {
   expect(first).toMatchObject({ pattern: 'node-crash', culprits: ['billing'], start: iso(second) });
   expect(first?.summary).toContain('billing crashed');
   expect(first?.evidence.slice(0, 3).map(({ text, record }) => `${record} ${text}`)).toContainEqual(
@@ -64,33 +64,33 @@ function expectDeath([first]: Finding[], second: number, why: string): void {
 }
 
 describe.each(CRASH_REPORTS)('the report of %s', (_, report, why) => {
-  it.each(Object.entries(TIMED))('is a death at the time that %s gives it', async (_, wrap) => {
-    expectDeath(await findings(report, wrap), DIES_S, why);
-    expectDeath(await findings(report, wrap, bare), DIES_S, why);
+  it.each(Object.entries(TIMED))('is a crash at the time that %s gives it', async (_, wrap) => {
+    expectCrash(await findings(report, wrap), CRASH_S, why);
+    expectCrash(await findings(report, wrap, bare), CRASH_S, why);
   });
 
   it.each(Object.entries(UNTIMED))('is not dated by the record before it in %s', async (_, wrap) =>
-    expectDeath(await findings(report, wrap), DIES_S + 2, why),
+    expectCrash(await findings(report, wrap), CRASH_S + 2, why),
   );
 });
 
-describe('a trace of Python behind a warning', () => {
+describe('a Python traceback after a warning', () => {
   const trace = (call: string): string =>
     `Traceback (most recent call last):\n  File "/app/run.py", line 9, in <module>\n    ${call}\nKeyError: 'currency'`;
-  const told = (call: string) => findings(trace(call), plain, headed, 'WARN tariff 7 has no currency');
+  const findingsFor = (call: string) => findings(trace(call), plain, headed, 'WARN tariff 7 has no currency');
 
-  it('is a death where it reaches up to the call of the whole program', async () =>
-    expectDeath(await told('sys.exit(main())'), DIES_S + 2, 'KeyError'));
+  it("is a crash if it reaches the program's entry point", async () =>
+    expectCrash(await findingsFor('sys.exit(main())'), CRASH_S + 2, 'KeyError'));
 
-  it('may be that of the warning where it does not', async () =>
-    expect((await told('load(tariff)'))[0]?.summary).toContain('without logging a shutdown'));
+  it('may belong to the warning otherwise', async () =>
+    expect((await findingsFor('load(tariff)'))[0]?.summary).toContain('without logging a shutdown'));
 });
 
-describe('a heap that is full, in last words without a time', () => {
-  it('is the cause of the death, however long after the last record that comes', async () => {
-    const cry = 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory';
-    expect(await findings(cry, plain)).toMatchObject([
-      { pattern: 'memory-exhaustion', start: iso(DIES_S + 2) },
+describe('an out-of-memory message without a timestamp', () => {
+  it('is the cause of the crash, however long after the last record', async () => {
+    const message = 'FATAL ERROR: Reached heap limit Allocation failed - JavaScript heap out of memory';
+    expect(await findings(message, plain)).toMatchObject([
+      { pattern: 'memory-exhaustion', start: iso(CRASH_S + 2) },
       { pattern: 'node-crash', role: 'consequence' },
     ]);
   });

@@ -1,4 +1,7 @@
-/** What runtimes printed as small programs died, with the words that tell why. Folders are renamed, and last frames left out. */
+/**
+ * What runtimes printed when small programs crashed, with the text that says why. Folders are renamed and the last
+ * frames removed.
+ */
 export const CRASH_REPORTS: [runtime: string, report: string, why: string][] = [
   [
     'Python',
@@ -12,7 +15,7 @@ KeyError: 'currency'`,
     "KeyError: 'currency'",
   ],
   [
-    'Python, of a class with any name',
+    'Python, with a custom exception class',
     `Traceback (most recent call last):
   File "/app/c.py", line 2, in <module>
     raise Boom('bad currency')
@@ -48,7 +51,7 @@ RuntimeError: bad currency`,
     'RuntimeError: bad currency',
   ],
   [
-    'Python, in a group of tasks',
+    'Python, in a task group',
     `  + Exception Group Traceback (most recent call last):
   |   File "/app/d.py", line 5, in <module>
   |     asyncio.run(main())

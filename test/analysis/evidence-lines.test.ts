@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { withoutHeader } from '../../src/analysis/findings.ts';
+import { stripJsonHeader } from '../../src/analysis/findings.ts';
 import { applyCaps } from '../../src/analysis/size/apply-caps.ts';
 import { START_CAPS } from '../../src/analysis/size/size-caps.ts';
 import type { Finding } from '../../src/analysis/types.ts';
@@ -7,9 +7,9 @@ import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, rabbitmq, service } from '../synthetic/write-log.ts';
 import { sampleAnalysis } from './sample-analysis.ts';
 
-// The few lines that an answer shows prove its claim by themselves. Logs written for the tests.
+// The few lines that an answer shows must support its claim by themselves. The logs are synthetic.
 
-/** The finding of a pattern as an answer shows it that has room for few lines. */
+/** The finding of a pattern, as shown in an answer with room for few lines. */
 function shown(logs: Logs, pattern: string, evidence = 2, quote = 300): Finding {
   const findings = diagnoseLogs(logs).filter((one) => one.pattern === pattern);
   const caps = { ...START_CAPS.full, evidence, minorEvidence: evidence, lowEvidence: evidence, quote };
@@ -18,7 +18,7 @@ function shown(logs: Logs, pattern: string, evidence = 2, quote = 300): Finding 
   return first;
 }
 
-const told = ({ evidence }: Finding, value: RegExp): string[] =>
+const describeEvidence = ({ evidence }: Finding, value: RegExp): string[] =>
   evidence.map(({ node, note, text }) => `${node}: ${value.exec(text)?.[0]} (${note})`);
 
 describe('a fault that no single line shows', () => {
@@ -26,13 +26,13 @@ describe('a fault that no single line shows', () => {
     const mailed = (n: number): string => `info "mail sent" "eventId":"ev-${n}"`;
     const again = every(1, 63.5, 85, (n) => mailed(n + 60));
     const logs = { 'mailer.log': service('mailer')(every(1, 0, 120, mailed), again) };
-    expect(told(shown(logs, 'message-duplication'), /ev-\d+/)).toEqual([
+    expect(describeEvidence(shown(logs, 'message-duplication'), /ev-\d+/)).toEqual([
       'mailer: ev-61 (first occurrence)',
       'mailer: ev-61 (duplicate of line 61)',
     ]);
   });
 
-  it('is shown by an old version beside the newer that another node had told', () => {
+  it('is shown by an old version next to the newer one that another node logged', () => {
     const versioned = (what: string, n: number, behind: number): string =>
       `info "${what}" "accountId":"acc-${n % 12}","version":${Math.floor(n / 12) + 5 - behind}`;
     const logs = {
@@ -43,7 +43,7 @@ describe('a fault that no single line shows', () => {
         ),
       ),
     };
-    expect(told(shown(logs, 'stale-read'), /acc-\d+","version":\d+/)).toEqual([
+    expect(describeEvidence(shown(logs, 'stale-read'), /acc-\d+","version":\d+/)).toEqual([
       'ledger: acc-5","version":13 (newer version)',
       'api: acc-5","version":12 (older version than line 101 of ledger)',
     ]);
@@ -58,11 +58,11 @@ describe('a fault that no single line shows', () => {
     expect(last).toBeGreaterThan(850);
   });
 
-  it('is shown by a usual duration beside one of the slow time', () => {
+  it('is shown by a typical duration next to a slow one', () => {
     const timed = (n: number): string =>
       `info "request done" "durationMs":${20 + (n % 7) + (n > 200 && n < 280 ? 1_600 : 0)}`;
     const finding = shown({ 'shop.log': service('shop')(every(0.5, 0, 200, timed)) }, 'latency-spike');
-    expect(told(finding, /"durationMs":\d+/)).toEqual([
+    expect(describeEvidence(finding, /"durationMs":\d+/)).toEqual([
       expect.stringMatching(/":2\d \(typical\)/),
       expect.stringMatching(/":162\d \(slower than line \d+\)/),
     ]);
@@ -81,7 +81,7 @@ describe('a fault that no single line shows', () => {
     ]);
   });
 
-  it('is shown with the error of the stack trace where one message fails again and again', () => {
+  it("is shown with the stack trace's error for a poison message", () => {
     const failed = every(2, 60, 100, 'ERROR could not book entry 4711');
     const log = log4j(every(1, 0, 60, 'INFO booked entry #'), failed).replaceAll(
       'entry 4711\n',
@@ -93,7 +93,7 @@ describe('a fault that no single line shows', () => {
   });
 });
 
-it('shows a cut by the first word of either side, before what is said at its end', () => {
+it('shows a partition by the first reports from both sides', () => {
   const member = (own: string, lost: string[]): string =>
     rabbitmq(
       every(3, 1, 150, 'info checked queue #'),
@@ -114,7 +114,7 @@ it('shows a cut by the first word of either side, before what is said at its end
 
 describe('a line too long to quote', () => {
   const context = Array.from({ length: 30 }, (_, i) => `{key${'abc'[i % 3]}=value}`).join(', ');
-  const quotedOf = (line: string, quote: number): string => {
+  const quoted = (line: string, quote: number): string => {
     const log = log4j(every(1, 0, 120, 'INFO stored block #'), every(3, 60, 90, line));
     const { text = '', ...rest } = shown({ 'brick.log': log }, 'disk-full', 1, quote).evidence[0] ?? {};
     expect(rest).not.toHaveProperty('words');
@@ -123,24 +123,22 @@ describe('a line too long to quote', () => {
     return text;
   };
 
-  it.each([300, 140])('keeps the words that it is quoted for, within %i characters', (quote) =>
-    expect(quotedOf(`ERROR write of ${context} failed: No space left on device`, quote)).toMatch(
+  it.each([300, 140])('keeps the matched phrase within %i characters', (quote) =>
+    expect(quoted(`ERROR write of ${context} failed: No space left on device`, quote)).toMatch(
       /^\{key.*No space left on device$/,
     ),
   );
 
-  it('keeps its beginning, less its time, where they stand there', () =>
-    expect(quotedOf(`ERROR No space left on device: write of ${context}`, 300)).toMatch(
-      /^ERROR No space.*…$/,
-    ));
+  it('keeps its start without the timestamp if the phrase is there', () =>
+    expect(quoted(`ERROR No space left on device: write of ${context}`, 300)).toMatch(/^ERROR No space.*…$/));
 
-  it('shows no part of a secret that the quotation would begin in', () => {
+  it('does not start inside a secret', () => {
     const line = `ERROR ${context} password=${'hunter2'.repeat(20)} could not be stored: No space left on device`;
-    expect(quotedOf(line, 140)).not.toContain('hunter2');
+    expect(quoted(line, 140)).not.toContain('hunter2');
   });
 });
 
-it('does not take the address that a stack trace gives for its writer for that of the server', () => {
+it("does not take the caller's address in a stack trace for the server's", () => {
   const refused =
     'java.net.ConnectException: Call From archiver/10.0.0.6 to namenode:8020 failed on connection exception: java.net.ConnectException: Connection refused';
   const log = log4j(
@@ -151,7 +149,7 @@ it('does not take the address that a stack trace gives for its writer for that o
   expect(shown({ 'archiver.log': log }, 'node-crash').culprits).toEqual(['namenode']);
 });
 
-it('shows of a member that comes and goes a return, and the loss after it', () => {
+it('shows both a loss and a recovery of a flapping member', () => {
   const member = (lost: string[]): string =>
     rabbitmq(
       every(3, 1, 150, 'info checked queue #'),
@@ -166,7 +164,7 @@ it('shows of a member that comes and goes a return, and the loss after it', () =
   expect([...states].sort()).toEqual(['down', 'up']);
 });
 
-describe('a culprit that the lines of others', () => {
+describe('the summary', () => {
   const summaryWith = (host: string): string =>
     shown(
       {
@@ -184,12 +182,13 @@ describe('a culprit that the lines of others', () => {
       'node-crash',
     ).summary;
 
-  it('call by its address is told with that', () =>
+  it('explains an address that the evidence uses for the culprit', () =>
     expect(summaryWith('10.0.0.3')).toContain('In the evidence, 10.0.0.3 is stock.'));
-  it('call by its name is not', () => expect(summaryWith('stock')).not.toContain('In the evidence'));
+  it('adds nothing if the evidence names the culprit', () =>
+    expect(summaryWith('stock')).not.toContain('In the evidence'));
 });
 
-describe('a quoted record of JSON', () => {
+describe('a quoted JSON record', () => {
   const header = { level: 'warn', time: 1772323200013, pid: 7, hostname: 'ash', traceId: 'ab'.repeat(16) };
   const msg = 'the call failed '.repeat(10);
 
@@ -197,19 +196,19 @@ describe('a quoted record of JSON', () => {
     { status: 503, msg },
     { peer_id: 'birch', msg },
     { msg, pid2: 1 },
-  ])('begins with what happened', (rest) => {
-    expect(withoutHeader(JSON.stringify({ ...header, ...rest }))).toBe(JSON.stringify(rest).slice(1));
+  ])('starts after its header', (rest) => {
+    expect(stripJsonHeader(JSON.stringify({ ...header, ...rest }))).toBe(JSON.stringify(rest).slice(1));
   });
 
   it.each([JSON.stringify({ ...header, msg: 'short' }), JSON.stringify({ msg, ...header }), msg + msg])(
-    'stays whole where nothing is in the way',
+    'is unchanged if it is short or has no leading header',
     (line) => {
-      expect(withoutHeader(line)).toBe(line);
+      expect(stripJsonHeader(line)).toBe(line);
     },
   );
 });
 
-describe('a line that proves by where it stands', () => {
+describe('a note on an evidence line', () => {
   const steady = (fromS: number, toS: number): string => every(0.5, fromS, toS, 'info "request done" "n":#');
   const [pause] = diagnoseLogs({
     'node1.log': service('node1')(steady(0, 60), steady(90, 150)),
@@ -217,7 +216,7 @@ describe('a line that proves by where it stands', () => {
     'node3.log': service('node3')(steady(0, 150), every(3, 63, 90, 'warn "peer node1 is unreachable"')),
   });
 
-  it('says why it is quoted', () => {
+  it('marks the lines on either side of a gap', () => {
     const notes = pause?.evidence
       .filter(({ node }) => node === 'node1')
       .map(({ line, note }) => [line, note]);
@@ -227,7 +226,7 @@ describe('a line that proves by where it stands', () => {
     ]);
   });
 
-  it('is not one that speaks for itself', () => {
+  it('is absent if the text shows the fault', () => {
     const [full] = diagnoseLogs({
       'node1.log': service('node1')(steady(0, 150), every(3, 62, 90, 'error "No space left on device"')),
     });

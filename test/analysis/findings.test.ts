@@ -33,26 +33,26 @@ describe('findings', () => {
       { id: 'F2', role: 'consequence', caused_by: ['F1'] },
     ]);
   });
-  it('take their category and what to do from the catalogue', () => {
+  it('take their category and advice from the catalog', () => {
     const [finding] = find([full]);
     expect(finding?.category).toBe('performance');
     expect(finding?.recommendations?.length).toBeGreaterThan(0);
   });
-  it('are less grave as a consequence, and never grave where they are unsure', () => {
+  it('are less severe as a consequence or with a low score', () => {
     const order = ['critical', 'high', 'medium', 'low', 'info'];
     const rank = (finding: Finding | undefined): number => order.indexOf(finding?.severity ?? '');
     const [, consequence] = find([full, crash]);
     expect(rank(consequence)).toBeGreaterThan(rank(find([ranked('node-crash')])[0]));
     expect(rank(find([ranked('node-crash', { features: { score: 0.4 } })])[0])).toBeGreaterThan(1);
   });
-  it('have no end while they last, and no time where no line carries one', () => {
+  it('have no end while ongoing, and no time without timestamps', () => {
     expect(
       find([ranked('disk-full', { interval: { startMs: atSecond(10), endMs: undefined } })])[0]?.end,
     ).toBeNull();
     const timeless = ranked('disk-full', { evidence: [{ ...line(10, 1), timeMs: undefined }] });
     expect(find([timeless])[0]).not.toHaveProperty('start');
   });
-  it('quote the most telling lines first, each once, secrets masked', () => {
+  it('quote the strongest lines first, once each, with secrets masked', () => {
     const evidence = [
       line(10, 1),
       line(11, 5, 'login with password=hunter2 failed'),
@@ -70,7 +70,7 @@ describe('findings', () => {
     expect(find([ranked('disk-full', { evidence })])[0]?.evidence.length).toBeLessThanOrEqual(12);
   });
 
-  it('names the record of a line that is not its first, and of no other', () => {
+  it("include the record's first line only for a continuation line", () => {
     const inside = {
       ...line(11, 5, 'java.io.EOFException'),
       head: 'WARN Exception when following, password=x1',
@@ -82,15 +82,15 @@ describe('findings', () => {
     ]);
     expect(Object.keys(finding?.evidence[1] ?? {})).not.toContain('record');
   });
-  it('advise and tell how to verify where it is the root cause, and advise else only where it is grave', () => {
+  it('have verification steps only as a root cause, and advice otherwise only if severe', () => {
     const lag = ranked('replication-lag');
-    const [cause, grave, minor] = find([full, crash, lag]);
+    const [cause, severe, minor] = find([full, crash, lag]);
     expect(cause?.verify).toHaveLength(2);
-    expect(grave).toMatchObject({ severity: 'high', recommendations: expect.anything() });
-    expect(grave).not.toHaveProperty('verify');
+    expect(severe).toMatchObject({ severity: 'high', recommendations: expect.anything() });
+    expect(severe).not.toHaveProperty('verify');
     expect(minor).not.toHaveProperty('recommendations');
   });
-  it('propose no call twice, and one of what is no root cause', () => {
+  it('suggest no call twice, and at most one unless they are a root cause', () => {
     const lag = ranked('replication-lag', { evidence: [line(12, 1)] });
     const findings = find([full, crash, lag]);
     const calls = findings.flatMap(({ next_steps = [] }) =>
@@ -99,7 +99,7 @@ describe('findings', () => {
     expect(new Set(calls).size).toBe(calls.length);
     expect(findings.map(({ next_steps = [] }) => next_steps.length)).toEqual([2, 0, 1]);
   });
-  it('name the node that wrote a line, where only one writes its file', () => {
+  it('attribute a line to the sole writer of its file', () => {
     const own = buildFindings(ranking([full]).findings, {
       request: REQUEST,
       analysisId: 'an-1',
@@ -120,18 +120,18 @@ describe('findings', () => {
   });
 });
 
-describe('what was asked for', () => {
+describe('`check` and `nodes`', () => {
   const list = [ranked('disk-full'), ranked('network-partition', { culprits: [b], evidence: [line(1, 1)] })];
-  it('leaves out other areas', () => {
+  it('exclude other categories', () => {
     expect(find(list, { check: ['network-partition'] }).map((each) => each.pattern)).toEqual([
       'network-partition',
     ]);
   });
-  it('leaves out what does not concern the nodes', () => {
+  it('exclude findings on other nodes', () => {
     expect(find(list, { nodes: ['n1'] }).map((each) => each.pattern)).toEqual(['disk-full']);
     expect(find(list, { nodes: ['n9'] })).toEqual([]);
   });
-  it('makes a root cause of what was caused by something left out', () => {
+  it('turn a finding whose cause is excluded into a root cause', () => {
     const full = ranked('disk-full');
     const [finding] = find([full, ranked('network-partition')], {
       check: ['network-partition'],
@@ -140,7 +140,7 @@ describe('what was asked for', () => {
   });
 });
 
-const CONTEXT = { analysisId: 'an-test', paths: ['logs'], hasProblems: () => false };
+const CONTEXT = { analysisId: 'an-test', paths: ['logs'] };
 const toolsFor = (text: string): string[] =>
   nextSteps(undefined, [{ file: 'a.log', line: 1, node: 'a', text }], CONTEXT).map(({ tool }) => tool);
 

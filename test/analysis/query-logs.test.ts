@@ -89,15 +89,15 @@ describe('queryLogs', () => {
   });
 
   it('pages without loss or repetition', async () => {
-    const seen: string[] = [];
+    const found: string[] = [];
     let cursor: string | undefined;
     do {
       const page = await query({ limit: 2, ...(cursor !== undefined && { cursor }) });
       expect(page.total).toBe(7);
-      seen.push(...places(page.records));
+      found.push(...places(page.records));
       cursor = page.next_cursor;
     } while (cursor !== undefined);
-    expect(seen).toEqual(places((await query({})).records));
+    expect(found).toEqual(places((await query({})).records));
   });
 
   it('says how many records follow a page, and the call that shows them', async () => {
@@ -111,7 +111,7 @@ describe('queryLogs', () => {
     ]);
   });
 
-  it('cuts the page to the size asked for', async () => {
+  it('limits the page to the requested size', async () => {
     const answer = await query({ maxBytes: 700 });
     expect(Buffer.byteLength(JSON.stringify(answer))).toBeLessThanOrEqual(700);
     expect(answer.records.length).toBeGreaterThan(0);
@@ -125,7 +125,7 @@ describe('queryLogs', () => {
     expect(answer.hint).toBeUndefined();
   });
 
-  it('shows the lines around one as they stand, further lines of a record too', async () => {
+  it('shows the lines around one, including continuation lines', async () => {
     const { records } = await query({ around: { file: 'alpha.log', line: 4, before: 1, after: 2 } });
     expect(places(records)).toEqual(['alpha.log:3', 'alpha.log:4', 'alpha.log:5', 'alpha.log:6']);
     expect(records[1]?.text).toContain('SocketTimeoutException');
@@ -142,7 +142,7 @@ describe('queryLogs', () => {
     expect(total).toBe(7);
   });
 
-  it('counts by template, what varies left out', async () => {
+  it('counts by template', async () => {
     const { groups } = await query({ groupBy: grouping('template') });
     expect(groups?.find((group) => group.key.startsWith('became'))?.count).toBeGreaterThanOrEqual(1);
     expect(groups?.reduce((sum, group) => sum + group.count, 0)).toBe(7);
@@ -205,14 +205,14 @@ describe('queryLogs', () => {
     ['a bad regular expression', { text: '/(a/' }, /RE2/],
     ['lookaround', { text: '/(?=a)b/' }, /lookaround/],
     ['a bad flag', { text: '/a/q' }, /flag "q"/],
-    ['a cursor that is none', { cursor: 'next' }, /earlier answer/],
+    ['an invalid cursor', { cursor: 'next' }, /earlier answer/],
     [
       'a file that is not there',
       { around: { file: 'gamma.log', line: 1, before: 1, after: 1 } },
       /alpha\.log, beta\.log/,
     ],
     ['a missing path', { from: { paths: ['lgos'] } }, /lgos/],
-  ])('refuses %s in words that help', async (_name, request, words) => {
+  ])('rejects %s with a helpful message', async (_name, request, words) => {
     await expect(query(request)).rejects.toThrow(words);
   });
 });

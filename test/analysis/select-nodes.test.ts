@@ -25,14 +25,14 @@ describe('selectNodes', () => {
     expect(selectNodes([name], directory())).toEqual({ names: ['etcd1'], unknown: [] });
   });
 
-  it('tells names that stand for none from those that do', () => {
+  it('separates unknown names from known ones', () => {
     expect(selectNodes(['etcd2', 'etcd9', '10.9.9.9'], directory())).toEqual({
       names: ['etcd2'],
       unknown: ['etcd9', '10.9.9.9'],
     });
   });
 
-  it('refuses names of which none is known, and lists the nodes', () => {
+  it('rejects a list of unknown names, and lists the nodes', () => {
     expect(() => selectNodes(['etcd9'], directory())).toThrow(/"etcd9"; the nodes are etcd1, etcd2/);
   });
 });

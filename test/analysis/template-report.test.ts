@@ -18,59 +18,64 @@ async function analyze(...blocks: string[]): Promise<Analysis> {
   return (await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: folder })).analysis;
 }
 
-const rareOf = ({ templates }: Analysis): string[] => (templates.rare ?? []).map(({ template }) => template);
+const rareTemplates = ({ templates }: Analysis): string[] =>
+  (templates.rare ?? []).map(({ template }) => template);
 
-describe('the rare kinds of lines, where no failure is found', () => {
-  it('leave out what is written only at a start, its warnings too', async () => {
-    expect(rareOf(await analyze())).toEqual([]);
+describe('rare templates without a finding', () => {
+  it('exclude startup lines, including warnings', async () => {
+    expect(rareTemplates(await analyze())).toEqual([]);
   });
 
-  it('put complaints before news, and the earlier complaint first', async () => {
+  it('list warnings before other new lines, the earliest first', async () => {
     const analysis = await analyze(
       '40.5 info "price list changed hands"',
       '70.5 warn "ledger looks odd"',
       '50.5 warn "tariff has no zone"',
     );
-    expect(rareOf(analysis)).toEqual(['tariff has no zone', 'ledger looks odd', 'price list changed hands']);
+    expect(rareTemplates(analysis)).toEqual([
+      'tariff has no zone',
+      'ledger looks odd',
+      'price list changed hands',
+    ]);
     expect(analysis.templates.rare?.[0]?.start).toBe('2026-11-20T10:00:50.500Z');
   });
 
-  it('hold a report of several lines once, and no line without words', async () => {
+  it('list a multi-line report once, and no separator lines', async () => {
     const analysis = await analyze(
       '40.5 warn "**********"',
       '50.5 warn "tariff has no zone"',
       '50.5 warn "ledger looks odd"',
     );
-    expect(rareOf(analysis)).toEqual(['tariff has no zone']);
+    expect(rareTemplates(analysis)).toEqual(['tariff has no zone']);
   });
 
-  it('hold what is new and repeated, a complaint before news', async () => {
+  it('include new repeated lines, warnings first', async () => {
     const analysis = await analyze(
       every(9, 40.5, 100, 'warn "tariff has no zone"'),
       every(9, 41.5, 100, 'info "price list changed hands"'),
     );
-    expect(rareOf(analysis)).toEqual(['tariff has no zone', 'price list changed hands']);
+    expect(rareTemplates(analysis)).toEqual(['tariff has no zone', 'price list changed hands']);
   });
 
-  it('know a complaint by its words where its level says nothing', async () => {
+  it('recognize an error by its text at info level', async () => {
     const analysis = await analyze(
       '40.5 info "price list changed hands"',
       '60.5 info "cannot build the bridge: broken pipe"',
     );
-    expect(rareOf(analysis)[0]).toBe('cannot build the bridge: broken pipe');
+    expect(rareTemplates(analysis)[0]).toBe('cannot build the bridge: broken pipe');
   });
 
-  it('put a new complaint before one that has come since the start', async () => {
+  it('list a new warning before one that occurs from the start', async () => {
     const analysis = await analyze(
       every(20, 0.5, 120, 'warn "tariff has no zone"'),
       '70.5 warn "ledger looks odd"',
     );
-    expect(rareOf(analysis)).toEqual(['ledger looks odd', 'tariff has no zone']);
+    expect(rareTemplates(analysis)).toEqual(['ledger looks odd', 'tariff has no zone']);
   });
 });
 
-describe('the rare kinds of lines, beside a sure cause', () => {
-  it('are those few that came at its time, and not the one that is quoted for it', async () => {
+describe('rare templates with a confident cause', () => {
+  it('are those near its time, except its key line', async () => {
     const analysis = await analyze(
       '30.5 warn "ledger looks odd"',
       '70.5 error "write failed: no space left on device"',
@@ -79,50 +84,50 @@ describe('the rare kinds of lines, beside a sure cause', () => {
       every(1, 72.5, 78, 'warn "cache entry looks odd"'),
     );
     expect(analysis.findings[0]?.pattern).toBe('disk-full');
-    expect(rareOf(analysis)).toEqual(['tariff has no zone']);
+    expect(rareTemplates(analysis)).toEqual(['tariff has no zone']);
   });
 });
 
-describe('the next step, where no failure is found', () => {
-  it('leads to the first new complaint', async () => {
+describe('the next step without a finding', () => {
+  it('leads to the first new warning', async () => {
     const { next_steps, templates } = await analyze('70.5 warn "ledger looks odd"');
     const line = templates.rare?.[0]?.first.line;
     expect(next_steps?.[0]?.arguments.around).toMatchObject({ file: 'api.log', line });
   });
 
-  it('leads to no line where all complaints are those of a start', async () => {
+  it('is absent if all warnings are from startup', async () => {
     const { next_steps } = await analyze();
     expect(next_steps).toBeUndefined();
   });
 });
 
-describe('where no cause is sure', () => {
+describe('without a confident cause', () => {
   const ODD = 'warn "tariff looks odd" "zone":"z#"';
 
-  it('a kind has its first line, with what the template leaves out', async () => {
+  it('a template includes its first line', async () => {
     const [row] = (await analyze(every(1, 50.5, 53, ODD))).templates.rare ?? [];
     expect(row?.first.text).toContain('"zone":"z1"');
   });
 
-  it('a complaint that comes and goes has its spells, and one that lasts has one', async () => {
-    const spellsOf = async (...blocks: string[]) =>
+  it('an intermittent warning has several bursts, and a continuous one has one', async () => {
+    const bursts = async (...blocks: string[]) =>
       (await analyze(...blocks)).templates.rare?.[0]?.spells?.map(({ start, count }) => [
         start.slice(14, 19),
         count,
       ]);
-    expect(await spellsOf(every(1, 30.5, 34, ODD), every(1, 50.5, 53, ODD))).toEqual([
+    expect(await bursts(every(1, 30.5, 34, ODD), every(1, 50.5, 53, ODD))).toEqual([
       ['00:30', 4],
       ['00:50', 3],
     ]);
-    expect(await spellsOf(every(8, 30.5, 80, ODD))).toEqual([['00:30', 7]]);
+    expect(await bursts(every(8, 30.5, 80, ODD))).toEqual([['00:30', 7]]);
   });
 
-  it('what is new and often written is shown, though it has no word of trouble', async () => {
+  it('a new frequent template is shown even at info level', async () => {
     const { templates } = await analyze(every(0.5, 50.2, 90, 'info "caller sent to the annex"'));
     expect(templates.surging?.map(({ template }) => template)).toContain('caller sent to the annex');
   });
 
-  it('a node has its unusual silence and how it went on; one that wrote all the time has none', async () => {
+  it("a node's summary includes its unusual gap, if it has one", async () => {
     const work = (from: number, to: number, stepS = 1): string =>
       every(stepS, from, to, 'info "request done"');
     const folder = temporaryFolder({

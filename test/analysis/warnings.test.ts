@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { missingLogs } from '../../src/analysis/warnings.ts';
+import { missingLogWarnings } from '../../src/analysis/warnings.ts';
 import { emptyLogs, emptyLogWarnings } from '../../src/evidence/log-coverage.ts';
 import { buildLogs, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
 import { rabbitNode, rabbitStart } from '../synthetic/everyday-logs.ts';
@@ -13,27 +13,32 @@ const known = buildLogs({
   ),
 });
 
-describe('logs that are missing', () => {
-  it('are named where a root cause is put on a node that nobody speaks for', () => {
-    const [warning, ...more] = missingLogs([sampleFinding('F1', 1, { culprits: ['10.0.0.3'] })], known);
+describe('missing logs', () => {
+  it('are reported for a culprit without its own log', () => {
+    const [warning, ...more] = missingLogWarnings(
+      [sampleFinding('F1', 1, { culprits: ['10.0.0.3'] })],
+      known,
+    );
     expect(warning).toMatch(/^10\.0\.0\.3: F1 blames it .* its own log is missing/);
     expect(more).toEqual([]);
   });
-  it('are named once a node', () => {
+  it('are reported once per node', () => {
     const findings = ['F1', 'F2'].map((id) => sampleFinding(id, 1, { culprits: ['10.0.0.3'] }));
-    expect(missingLogs(findings, known)).toHaveLength(1);
+    expect(missingLogWarnings(findings, known)).toHaveLength(1);
   });
-  it('are no matter where the node speaks for itself', () => {
+  it('are not reported for a culprit with its own log', () => {
     expect(
-      missingLogs(
+      missingLogWarnings(
         [sampleFinding('F1', 1, { culprits: ['node-1'], start: '2026-11-20T10:00:30.000Z' })],
         known,
       ),
     ).toEqual([]);
   });
-  it('are no matter for what follows or is background', () => {
+  it('are not reported for consequences or background', () => {
     for (const role of ['consequence', 'background'] as const)
-      expect(missingLogs([sampleFinding('F1', 1, { culprits: ['10.0.0.3'], role })], known)).toEqual([]);
+      expect(missingLogWarnings([sampleFinding('F1', 1, { culprits: ['10.0.0.3'], role })], known)).toEqual(
+        [],
+      );
   });
 });
 
@@ -45,26 +50,26 @@ describe('a log that begins late', () => {
       rabbitStart(80, 'rabbit@rmq3'),
     );
     const logs = { 'rmq1.log': lost, 'rmq3.log': own };
-    return missingLogs(diagnoseLogs(logs), buildLogs(logs));
+    return missingLogWarnings(diagnoseLogs(logs), buildLogs(logs));
   };
 
-  it('is named where the fault of its node began before', () =>
+  it("is reported if its node's fault began earlier", () =>
     expect(warningsFrom(50)).toEqual([
       expect.stringMatching(/^rmq3: its log begins at .*10:01:20.*after F1 began/),
     ]));
-  it('is no matter where it holds that moment', () => expect(warningsFrom(30)).toEqual([]));
+  it('is not reported if it covers the start of the fault', () => expect(warningsFrom(30)).toEqual([]));
 });
 
-describe('where nothing is found', () => {
+describe('without a root cause', () => {
   const warningsFrom = (second: number): string[] => {
     const log = (fromS: number): string => rabbitmq(every(1, fromS, 200, 'info accepting AMQP connection #'));
-    return missingLogs([], buildLogs({ 'rmq1.log': log(0), 'rmq2.log': log(second) }));
+    return missingLogWarnings([], buildLogs({ 'rmq1.log': log(0), 'rmq2.log': log(second) }));
   };
 
-  it('a log is named that lacks most of the time of its fellows', () =>
+  it("a log that lacks most of its peers' time is reported", () =>
     expect(warningsFrom(150)).toEqual([expect.stringMatching(/^rmq2: no record before .*10:02:30/)]));
 
-  it('none is named that has most of it', () => expect(warningsFrom(60)).toEqual([]));
+  it('a log that covers most of it is not', () => expect(warningsFrom(60)).toEqual([]));
 });
 
 const warned = (sizes: Record<string, number>): string | undefined =>
@@ -85,6 +90,6 @@ it.each([
   ['one of the logs in its folder is empty', { 'db1/out.log': 90, 'db1/slow.log': 0 }],
   ['its logs lie deeper', { 'db1/out.log': 0, 'db1/run-7/server.log': 90 }],
   ['its log has just been rotated', { 'db1.log': 0, 'db1.log.1': 90 }],
-])('stays quiet where %s', (_, sizes) => {
+])('does not warn if %s', (_, sizes) => {
   expect(warned(sizes)).toBeUndefined();
 });

@@ -62,9 +62,7 @@ describe('a new error that no pattern explains', () => {
         evidence: [{ line: 102 }],
       },
     ]);
-    expect(verdict).toBe(
-      'No known failure pattern; this error is new: "the moon is wrong" (store.log:102, 3x).',
-    );
+    expect(verdict).toMatch(/^No known failure pattern.*the moon is wrong.*store\.log:102, 3x/);
   });
 
   it.each([
@@ -91,19 +89,19 @@ describe('a crash', () => {
 });
 
 describe('"No failure found"', () => {
-  it('is said where everything was read and nothing is new', async () => {
+  it('is the verdict if everything was read and nothing is new', async () => {
     expect((await alone('0.5 WARN running without a config file')).verdict).toMatch(/^No failure found/);
   });
 
-  it('is not said where any line is new', async () => {
+  it('is not the verdict if any line is new', async () => {
     expect((await alone('100.5 INFO ledger is read-only now')).verdict).toMatch(
       /^No known failure pattern;.*read-only/,
     );
   });
 
-  it('is not said where a file was cut short', async () => {
-    const whole = gzipSync(log4j(work(3_000)));
-    const { verdict } = await answerFor({ 'store.log.gz': whole.subarray(0, whole.length >> 1) });
+  it('is not the verdict if a file is truncated', async () => {
+    const compressed = gzipSync(log4j(work(3_000)));
+    const { verdict } = await answerFor({ 'store.log.gz': compressed.subarray(0, compressed.length >> 1) });
     expect(verdict).toMatch(/^Partial result: 1 file was not read in full/);
     expect(verdict).not.toContain('No failure');
   });

@@ -4,8 +4,8 @@ import { isObject, type JsonObject } from '../../logs/formats/json/parse.ts';
 import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { shapeOf } from '../../templates/shape.ts';
+import { formatTime } from '../iso.ts';
 import type { TextSearch } from './filters.ts';
-import { formatTime } from './parse-time.ts';
 import {
   exactNumber,
   type FieldValue,
@@ -67,7 +67,7 @@ export class RepeatFolder {
     const rest = (event.own ?? event).rest?.join('\n') ?? '';
     const text = this.#fields
       ? JSON.stringify(this.#fields.map((name) => record.field(name)))
-      : bodyOf(event);
+      : recordBody(event);
     // Further lines may differ in their numbers, unless a search may quote one of them.
     const restKey =
       this.#search !== undefined ? rest : this.#fields === undefined && rest !== '' && shapeOf(rest);
@@ -86,12 +86,12 @@ export class RepeatFolder {
 
   /** Offers the pending lines to the page. Call after the last record. */
   flush(): void {
-    for (const fold of this.#pending.values()) this.#page.offer(fold.position, () => this.#rowOf(fold));
+    for (const fold of this.#pending.values()) this.#page.offer(fold.position, () => this.#toRow(fold));
     this.#pending.clear();
     this.#pendingChars = 0;
   }
 
-  #rowOf({ record, count, lastMs }: Fold): FoldedRow {
+  #toRow({ record, count, lastMs }: Fold): FoldedRow {
     const { file, event, node } = record;
     const text = this.#fields
       ? selectFields(record, this.#fields).map(formatPair).join(' ')
@@ -110,7 +110,7 @@ export class RepeatFolder {
 export function compactText(event: LogEvent): string {
   const line = ownLine(event);
   // What was read as the end of the header may be the key of a secret: `INFO password: ...`.
-  return quoteLine(isMaskedByContext(event.message, line) ? line : bodyOf(event));
+  return quoteLine(isMaskedByContext(event.message, line) ? line : recordBody(event));
 }
 
 /**
@@ -146,7 +146,7 @@ export function formatLines(
   return { ...(date !== undefined && { date }), lines };
 }
 
-function bodyOf(event: LogEvent): string {
+function recordBody(event: LogEvent): string {
   const line = ownLine(event);
   const { message, format } = event;
   if (isJsonRecord(event) || format === 'logfmt') return structuredBody(event);
@@ -184,15 +184,15 @@ function structuredBody(event: LogEvent): string {
     TRACE_KEY.test(key) ||
     header.some((member) => member?.key === key && member.value === value) ||
     (typeof value === 'string' && value.length >= MIN_COPY_CHARS && text.includes(value));
-  const pairsOf = (object: JsonObject, prefix: string, depth: number): string[] =>
+  const flatten = (object: JsonObject, prefix: string, depth: number): string[] =>
     Object.entries(object).flatMap(([key, value]) => {
       const name = prefix + key;
       if (value === null || value === undefined || value === '' || isRedundant(key, value)) return [];
-      if (isObject(value) && depth < MAX_DEPTH) return pairsOf(value, `${name}.`, depth + 1);
+      if (isObject(value) && depth < MAX_DEPTH) return flatten(value, `${name}.`, depth + 1);
       if (typeof value === 'number') return formatPair([name, exactNumber(event, name, value)]);
       return typeof value === 'string' ? formatPair([name, value]) : `${name}=${JSON.stringify(value)}`;
     });
-  return [text, ...pairsOf(fields, '', 0)].join(' ').trim();
+  return [text, ...flatten(fields, '', 0)].join(' ').trim();
 }
 
 /** Quotes a value that has separators in it, so that masking sees where it ends. */

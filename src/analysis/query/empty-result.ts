@@ -3,13 +3,13 @@ import { nearestName } from '../../logs/nearest-name.ts';
 import { counted } from '../../logs/plural.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
 import { shapeOf } from '../../templates/shape.ts';
-import { formatTime } from './parse-time.ts';
+import { formatTime } from '../iso.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
 
-/** What the data holds, seen as it streams by, so that an empty answer can say why it is empty. */
+/** Counts the nodes, levels and times of the scanned records, so that an empty result can be explained. */
 export class DataProfile {
   records = 0;
-  /** How many records passed each filter and those before it, in order of the filters' names. */
+  /** For each filter in order, how many records passed it and all before it. */
   readonly #passed = new Map<string, number>();
   readonly #nodes = new Map<string, number>();
   readonly #levels = new Map<string, number>();
@@ -20,7 +20,7 @@ export class DataProfile {
     for (const filter of filters) this.#passed.set(filter, 0);
   }
 
-  see(event: LogEvent, node: string | undefined): void {
+  add(event: LogEvent, node: string | undefined): void {
     this.records += 1;
     const { timeMs } = event;
     if (timeMs !== undefined) {
@@ -38,7 +38,7 @@ export class DataProfile {
     this.#passed.set(filter, (this.#passed.get(filter) ?? 0) + 1);
   }
 
-  /** Names of nodes that speak in the data, the most talkative first. */
+  /** The names of the nodes, those with the most records first. */
   nodes(): string[] {
     return [...this.#nodes].sort((a, b) => b[1] - a[1]).map(([node]) => node);
   }

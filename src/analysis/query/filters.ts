@@ -5,7 +5,7 @@ import type { DataProfile, FieldCatalog } from './empty-result.ts';
 import { FieldCondition } from './field-conditions.ts';
 import type { QueryRecord } from './record-fields.ts';
 
-/** What a caller may ask of records; all that is given must hold. */
+/** The filters of a query. A record must pass all that are given. */
 export interface RecordFilters {
   nodes?: readonly string[];
   levels?: readonly Level[];
@@ -24,7 +24,7 @@ export interface RecordFilters {
 export interface NamedTest {
   name: string;
   test: (record: QueryRecord) => boolean;
-  /** Of a `where` entry. */
+  /** Set for a `where` entry. */
   condition?: FieldCondition;
 }
 
@@ -77,7 +77,7 @@ export async function recordTests(
   return { tests, search };
 }
 
-/** Whether a record passes all tests; the profile learns how far each record came. */
+/** Whether a record passes all tests. Each test that it passes is counted in the profile. */
 export function passes(tests: readonly NamedTest[], record: QueryRecord, profile: DataProfile): boolean {
   for (const { name, test } of tests) {
     if (!test(record)) return false;
@@ -86,7 +86,7 @@ export function passes(tests: readonly NamedTest[], record: QueryRecord, profile
   return true;
 }
 
-/** Says whether a record holds what was asked for. */
+/** Whether a record matches a filter. */
 export type RecordTest = (event: LogEvent) => boolean;
 
 /** A compiled substring or regular expression. */
@@ -103,13 +103,13 @@ const SLASHES = /^\/(.+)\/([a-z]*)$/s;
  * substring that ignores case.
  * @param parameter names the option in the `UserError` thrown for a bad regular expression.
  */
-export async function textSearch(text: string, parameter: string): Promise<TextSearch> {
+async function textSearch(text: string, parameter: string): Promise<TextSearch> {
   const slashes = SLASHES.exec(text);
   return slashes ? regexSearch(slashes[1] ?? '', slashes[2] ?? '', parameter) : substringSearch(text);
 }
 
 /** A test for one entry of `exclude`: a template as answers show it, a substring or a `/regex/`. */
-export async function matchExcluded(entry: string): Promise<RecordTest> {
+async function matchExcluded(entry: string): Promise<RecordTest> {
   // `/api/health` has the form of a regular expression with flags, but is a path.
   const isRegex = /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
   const { test } = isRegex ? await textSearch(entry, 'exclude') : substringSearch(entry);
@@ -118,8 +118,8 @@ export async function matchExcluded(entry: string): Promise<RecordTest> {
   return matchTemplate(entry);
 }
 
-/** A test for a trace id: the record shows it somewhere, with dashes or without, upper or lower case. */
-export function matchTraceId(traceId: string): RecordTest {
+/** A test for a trace id anywhere in a record, ignoring case, with or without its dashes. */
+function matchTraceId(traceId: string): RecordTest {
   const wanted = traceId.trim().toLowerCase();
   const plain = wanted.replaceAll('-', '');
   return (event) =>
@@ -130,17 +130,17 @@ export function matchTraceId(traceId: string): RecordTest {
 }
 
 /**
- * A test for a template as answers show them: its fixed parts in their order, anything where `<*>` or a mask stands.
- * One that was cut (`…`) needs only its beginning to fit.
+ * A test for a template as shown in answers. Its fixed parts must occur in order, and `<*>` or a mask matches
+ * anything. A truncated template (`…`) matches as a prefix.
  */
-export function matchTemplate(template: string): RecordTest {
+function matchTemplate(template: string): RecordTest {
   const open = template.trim().replace(/<?\*?…$/, '<*>');
   const parts = squeeze(open.replaceAll(REDACTED, '<*>')).split('<*>');
   return (event) => fits(squeeze(event.message), parts) || fits(squeeze(event.raw), parts);
 }
 
 /** Whether any line of a record passes a test. */
-export function recordHas(event: LogEvent, has: (line: string) => boolean): boolean {
+function recordHas(event: LogEvent, has: (line: string) => boolean): boolean {
   if (has(event.raw) || (event.message !== event.raw && has(event.message))) return true;
   return event.rest?.some(has) ?? false;
 }
@@ -184,7 +184,7 @@ async function regexSearch(source: string, flagText: string, parameter: string):
   }
 }
 
-/** Words and marks without the spaces between them, repeated marks once: templates and lines may differ in these. */
+/** Removes whitespace and collapses repeated punctuation, in which templates and lines may differ. */
 function squeeze(text: string): string {
   return text.replace(/\s+/g, '').replace(/\.{2,}|-{2,}|={2,}|\*{2,}/g, (marks) => marks.charAt(0));
 }

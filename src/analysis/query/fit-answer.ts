@@ -15,7 +15,7 @@ export interface QueryAnswer {
   lines?: string[];
   groups?: GroupRow[];
   stats?: OverallStats;
-  /** Records that match in all, wherever the page begins; a record of several lines counts once. */
+  /** The number of matching records on all pages. A multi-line record counts once. */
   total: number;
   next_cursor?: string;
   /** Why an empty answer is empty and what to try. */

@@ -19,8 +19,8 @@ export interface LogSource {
   nodeOf: (file: LogFile, event: LogEvent) => string | undefined;
 }
 
-/** The files of an analysis that was made before, under the names it gave its nodes. */
-export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
+/** The files and node names of an earlier analysis. */
+export function sourceFromAnalysis(analysis: StoredAnalysis): LogSource {
   const names = fileNames(analysis.files);
   const resolve = analysis.resolveNode ?? ((file, event) => streamName(event) ?? names.get(file.name));
   return {
@@ -32,8 +32,8 @@ export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
   };
 }
 
-/** Files by their paths. A record that names no stream is its file's. */
-export async function sourceOfPaths(
+/** Finds files by path. A record that names no stream belongs to the node named after its file. */
+export async function sourceFromPaths(
   paths: readonly string[],
   context: RunContext,
   dateOrder?: DateOrder,
@@ -51,8 +51,8 @@ export async function sourceOfPaths(
   };
 }
 
-/** The file that a caller means: by its name under the root, its absolute path, or the end of its path if that is unique. */
-export function fileNamed(source: LogSource, wanted: string): LogFile {
+/** Finds a file by its name under the root, its absolute path, or a unique suffix of its path. */
+export function findFile(source: LogSource, wanted: string): LogFile {
   const name = wanted.replace(/\\/g, '/').replace(/^\.\//, '');
   const exact = source.files.find(
     (file) => file.name === name || file.path === wanted || cleanName(file.name) === wanted,

@@ -7,10 +7,10 @@ const ISO =
 const OTHER_FORMS = ', or a relative time such as 1h, "10 minutes ago", now-1h or yesterday';
 
 /**
- * A time as callers give it, in milliseconds since the epoch: ISO 8601, UTC unless it names an offset, or epoch
- * seconds or milliseconds. `edge` says which end of a range it is: an end takes in all of the unit that was named
- * (`until 10:00:57` includes 10:00:57.9, a date the whole day). Throws a `UserError` that shows the form.
- * @param otherForms what else the caller accepts, for that error
+ * Parses ISO 8601 (UTC unless it has an offset) or epoch seconds or milliseconds into ms since the epoch. The end
+ * of a range includes its whole last unit: `until 10:00:57` includes 10:00:57.9, and a date includes the day.
+ * @param otherForms what else the caller accepts, for the error message
+ * @throws UserError that shows the expected form.
  */
 export function parseTime(text: string, name: string, edge: Edge, otherForms: string = ''): number {
   const given = text.trim();
@@ -39,8 +39,8 @@ export interface TimeRange {
   untilMs?: number;
 }
 
-/** A range as it was asked for: an end that is a time of day gets its date once the logs are known. */
-export interface AskedRange extends TimeRange {
+/** A requested range. An end that is a time of day gets its date once the logs are known. */
+export interface RequestedRange extends TimeRange {
   sinceTimeOfDay?: TimeOfDay;
   untilTimeOfDay?: TimeOfDay;
   /** Whether an end depends on the present or on the logs, so that a later call could resolve it differently. */
@@ -52,13 +52,13 @@ export interface AskedRange extends TimeRange {
  * @param timezone the zone in which `today` and `yesterday` begin
  * @throws UserError if one is malformed or the range is empty.
  */
-export function parseAskedRange(
+export function parseRequestedRange(
   since: string | undefined,
   until: string | undefined,
   timezone: string = 'UTC',
   nowMs: number = Date.now(),
-): AskedRange {
-  const range: AskedRange = {};
+): RequestedRange {
+  const range: RequestedRange = {};
   const read = (name: 'since' | 'until', text: string | undefined, edge: Edge): void => {
     if (text === undefined) return;
     const timeOfDay = parseTimeOfDay(text, edge);
@@ -87,18 +87,12 @@ export function checkOrder(
  * @throws UserError if one is malformed or a time of day, or the range is empty.
  */
 export function parseTimeRange(since?: string, until?: string): TimeRange {
-  const { sinceTimeOfDay, untilTimeOfDay, isRelative, ...range } = parseAskedRange(since, until);
+  const { sinceTimeOfDay, untilTimeOfDay, isRelative, ...range } = parseRequestedRange(since, until);
   const timeOfDay = sinceTimeOfDay ?? untilTimeOfDay;
   if (timeOfDay === undefined) return range;
   throw new UserError(
     `"${sinceTimeOfDay ? 'since' : 'until'}" needs a date, not only "${timeOfDay.text}"; expected a time such as "today ${timeOfDay.text}" or 2026-11-02T10:00:00Z`,
   );
-}
-
-/** ISO 8601 UTC with milliseconds, or undefined where there is no time that a date can show. */
-export function formatTime(timeMs: number | undefined): string | undefined {
-  if (timeMs === undefined || !(Math.abs(timeMs) <= 8.64e15)) return undefined;
-  return new Date(timeMs).toISOString();
 }
 
 /** Which end of a range a time is. An end includes all of the unit that was named: `until 10:00` includes 10:00:59. */
@@ -131,7 +125,7 @@ const UNITS = new Map(UNIT_NAMES.flatMap(([names, ms]) => names.split(' ').map((
 const TIME_OF_DAY = /^(\d\d?)(?::(\d\d)(?::(\d\d)(?:[.,](\d{1,9}))?)?)?\s?(?:([ap])\.?\s?m\.?)?\s?(z|utc)?$/i;
 
 /** Reads `13:00`, `13:00:04.5`, `1pm` or `1:30 p.m.`; undefined for anything else. `1pm` is 13:00. */
-export function parseTimeOfDay(given: string, edge: Edge): TimeOfDay | undefined {
+function parseTimeOfDay(given: string, edge: Edge): TimeOfDay | undefined {
   const text = given.trim();
   const [, hours, minutes, seconds, fraction, half, utc] = TIME_OF_DAY.exec(text) ?? [];
   if (hours === undefined || (minutes ?? half) === undefined) return undefined;
@@ -144,7 +138,7 @@ export function parseTimeOfDay(given: string, edge: Edge): TimeOfDay | undefined
 }
 
 /** From a clock time to the last moment of its smallest unit: a minute, a second, or the last digit of the fraction. */
-export function restOfUnitMs(seconds: string | undefined, fraction: string | undefined): number {
+function restOfUnitMs(seconds: string | undefined, fraction: string | undefined): number {
   if (seconds === undefined) return MINUTE_MS - 1;
   const digits = fraction?.length ?? 0;
   return digits >= 3 ? 0.999 : 10 ** (3 - digits) - 1;
@@ -155,12 +149,7 @@ export function restOfUnitMs(seconds: string | undefined, fraction: string | und
  * `today`, `yesterday`, `yesterday 13:00`. Undefined for anything else.
  * @param timezone the zone of `today` and `yesterday`
  */
-export function parseRelativeTime(
-  given: string,
-  edge: Edge,
-  timezone: string,
-  nowMs: number,
-): number | undefined {
+function parseRelativeTime(given: string, edge: Edge, timezone: string, nowMs: number): number | undefined {
   const text = given.trim().toLowerCase();
   if (text.length > MAX_LENGTH) return undefined;
   if (text === 'now') return nowMs;

@@ -16,7 +16,7 @@ export interface ScanOptions {
   /** Whether the query uses fields, so that CSV headers are needed. */
   readsFields: boolean;
   /** Whether to warn about files whose times have no zone. */
-  warnsOfZone: boolean;
+  warnAboutZone: boolean;
 }
 
 export interface Scan {
@@ -35,7 +35,7 @@ export async function scanRecords(
   const totalBytes = source.files.reduce((sum, file) => sum + file.bytes, 0);
   const deadlineMs = context.deadlineMs ?? Number.POSITIVE_INFINITY;
   const isMerged = source.files.length > 1;
-  const noted: FileWarnings[] = [];
+  const fileWarnings: FileWarnings[] = [];
   let doneBytes = 0;
   for (const [fileIndex, file] of source.files.entries()) {
     const header = options.readsFields ? await readCsvHeader(file) : undefined;
@@ -48,7 +48,7 @@ export async function scanRecords(
     const onEvent = (event: LogEvent): false | undefined => {
       place = event.line === line ? place + 1 : 0;
       line = event.line;
-      timeOrder.see(event);
+      timeOrder.add(event);
       lastTimeMs = event.timeMs ?? lastTimeMs;
       const record = new QueryRecord(event, file.name, source.nodeOf(file, event), header);
       onRecord(record, { order: isMerged ? lastTimeMs : 0, fileIndex, line, place });
@@ -57,7 +57,7 @@ export async function scanRecords(
       return late ? false : undefined;
     };
     // The reader warns only if it is given no zone, so naming its default turns the warning off.
-    const timezone = source.timezone ?? (options.warnsOfZone ? undefined : (file.timezone ?? 'UTC'));
+    const timezone = source.timezone ?? (options.warnAboutZone ? undefined : (file.timezone ?? 'UTC'));
     const report = await readEvents(file, onEvent, {
       asLines: options.asLines,
       ...(timezone !== undefined && { timezone }),
@@ -68,29 +68,28 @@ export async function scanRecords(
       },
     });
     context.signal?.throwIfAborted();
-    noted.push({ name: file.name, warnings: [...report.warnings, ...timeOrder.warnings(file.name)] });
+    fileWarnings.push({ name: file.name, warnings: [...report.warnings, ...timeOrder.warnings(file.name)] });
     const unread = source.files.slice(late ? fileIndex : fileIndex + 1);
     if (late || (unread.length > 0 && performance.now() > deadlineMs))
-      return { warnings: groupWarnings(noted), stopped: { file, line, unread } };
+      return { warnings: groupWarnings(fileWarnings), stopped: { file, line, unread } };
   }
-  return { warnings: groupWarnings(noted) };
+  return { warnings: groupWarnings(fileWarnings) };
 }
 
-/** Lines read before the window, so that a record which begins before it is seen whole. */
+/** Lines read before the window, so that a record that starts before it is complete. */
 const LEAD_LINES = 300;
 
 /**
- * The lines around one line, as they stand: every record that reaches into the window, and the further lines of
- * multi-line records as rows of their own. Blank lines have no row: the numbers show where they stand.
- * A warning says why the file could not be read that far.
- * @param textOf replaces the verbatim quote of a record's first line.
+ * The lines in a window, in file order. Each continuation line of a record gets its own row, and blank lines get
+ * none. A warning says why the file could not be read that far.
+ * @param formatText replaces the verbatim quote of a record's first line.
  */
 export async function readAround(
   source: LogSource,
   file: LogFile,
   window: { first: number; last: number },
   context: RunContext,
-  textOf?: (event: LogEvent) => string,
+  formatText?: (event: LogEvent) => string,
 ): Promise<{ rows: RecordRow[]; warnings: string[] }> {
   const rows: RecordRow[] = [];
   const start = await seekLine(file, window.first - LEAD_LINES, context);
@@ -98,7 +97,7 @@ export async function readAround(
     if (event.line > window.last) return false;
     const node = source.nodeOf(file, event);
     if (event.line >= window.first) {
-      const row = recordRow(file.name, event, node, textOf?.(event));
+      const row = recordRow(file.name, event, node, formatText?.(event));
       delete row.more_lines;
       if (row.text !== '') rows.push(row);
     }
@@ -110,7 +109,7 @@ export async function readAround(
     }
     return undefined;
   };
-  // What stands around a line is shown as it stands there, be it newest first or twice.
+  // Show the lines as they are in the file, even if it is reversed or duplicated.
   const report = await readEvents({ ...file, newestFirst: false, isDoubled: false }, collect, {
     asLines: true,
     ...(source.timezone !== undefined && { timezone: source.timezone }),
@@ -120,7 +119,7 @@ export async function readAround(
   return { rows, warnings: report.isIncomplete ? report.warnings.slice(0, 1) : [] };
 }
 
-/** A place at or before a line where reading can begin; undefined for the start of the file. */
+/** A position at or before a line where reading can start. Undefined for the start of the file. */
 async function seekLine(
   file: LogFile,
   line: number,

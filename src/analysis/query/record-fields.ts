@@ -21,7 +21,7 @@ type FieldSource = (record: QueryRecord) => JsonObject | undefined;
 
 /** Where a field is looked for, in order. The first source that has the name wins. */
 const SOURCES: readonly FieldSource[] = [
-  ({ event, header }) => header && cellsOf(event, header),
+  ({ event, header }) => header && namedCells(event, header),
   // The log readers keep punctuation in the values of text lines (`a=1,`), so these pairs come first.
   ({ event }) => (isJsonRecord(event) ? undefined : textPairs(ownLine(event))),
   ({ event }) => event.fields,
@@ -195,16 +195,16 @@ export async function readCsvHeader(file: LogFile): Promise<CsvHeader | undefine
 }
 
 /** The non-empty cells of a record by column name. The header row and the title rows above it have none. */
-export function cellsOf(event: LogEvent, header: CsvHeader): Record<string, string> {
+function namedCells(event: LogEvent, header: CsvHeader): Record<string, string> {
   if (event.line <= header.line) return {};
-  const cells = cellsOfRow(rowOf(event, header), header);
+  const cells = cellsOfRow(firstRow(event, header), header);
   return Object.fromEntries(
     header.names.flatMap((name, i) => (name && cells[i]?.value ? [[name, cells[i].value]] : [])),
   );
 }
 
 /** The first row of a record. Its further lines may be rows of their own, such as the frames of a stack trace. */
-function rowOf({ raw, rest = [] }: LogEvent, { separator }: CsvHeader): string {
+function firstRow({ raw, rest = [] }: LogEvent, { separator }: CsvHeader): string {
   if (rest.length === 0 || !opensCell(raw, separator)) return raw;
   const last = rest.findIndex((line) => continueCell(line, separator) !== 'open');
   return [raw, ...rest.slice(0, last < 0 ? undefined : last + 1)].join('\n');
@@ -225,7 +225,7 @@ const MAX_PAIRS = 200;
  * The `key=value` pairs anywhere in free text, including those in brackets: `Response(status=1, data={id=7})`.
  * Unlike in logfmt, the punctuation around a value is not part of it. The first of two equal keys wins.
  */
-export function textPairs(text: string): Record<string, string> {
+function textPairs(text: string): Record<string, string> {
   const pairs: Record<string, string> = Object.create(null);
   if (!text.includes('=')) return pairs;
   KEY.lastIndex = 0;

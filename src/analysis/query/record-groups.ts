@@ -7,10 +7,10 @@ import { quoteLine } from '../../safety/quote-line.ts';
 import { REDACTED } from '../../safety/secrets/redaction.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import { type Template, TemplateMiner } from '../../templates/template-miner.ts';
+import { formatTime } from '../iso.ts';
 import type { FieldCatalog } from './empty-result.ts';
 import { toQuantity, unitFromName } from './field-conditions.ts';
 import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
-import { formatTime } from './parse-time.ts';
 import type { QueryRecord } from './record-fields.ts';
 
 /** What records are counted by. */
@@ -160,7 +160,7 @@ export class RecordGroups {
 
   /** @param value the record's value of the summarized field. */
   add(record: QueryRecord, value: number | undefined): void {
-    const key = this.#keyOf(record) ?? NO_KEY[this.#grouping.by];
+    const key = this.#groupKey(record) ?? NO_KEY[this.#grouping.by];
     const { timeMs, line } = record.event;
     let group = this.#groups.get(key);
     if (group === undefined) {
@@ -197,11 +197,11 @@ export class RecordGroups {
     if (by === 'time' || by === 'minute') groups.sort((a, b) => a[1].startMs - b[1].startMs);
     else
       groups.sort((a, b) => (b[1].values?.count ?? 0) - (a[1].values?.count ?? 0) || b[1].count - a[1].count);
-    const rows = groups.slice(offset, offset + limit).map(([key, group]) => this.#rowOf(key, group));
+    const rows = groups.slice(offset, offset + limit).map(([key, group]) => this.#toRow(key, group));
     return { rows, total: groups.length };
   }
 
-  #keyOf(record: QueryRecord): Key | undefined {
+  #groupKey(record: QueryRecord): Key | undefined {
     const grouping = this.#grouping;
     const { event } = record;
     switch (grouping.by) {
@@ -264,7 +264,7 @@ export class RecordGroups {
     return [...merged].map(([id, group]) => [texts.get(id) ?? '', group]);
   }
 
-  #rowOf(key: Key, { count, first, startMs, endMs, values }: Group): GroupRow {
+  #toRow(key: Key, { count, first, startMs, endMs, values }: Group): GroupRow {
     const text = typeof key === 'number' ? (formatTime(key) ?? NO_KEY.time) : quoteLine(key);
     const row: GroupRow = { key: text === '' ? NO_KEY.template : text, count, first };
     const [start, end] = [formatTime(startMs), formatTime(endMs)];

@@ -1,11 +1,11 @@
 import { UserError } from '../../logs/user-error.ts';
 
-/** Where a record stands in an answer: by `order` (its time, or 0 within one file), then file, line, and place on the line. */
+/** The sort key of a record: `order` (its time, or 0 within one file), then file, line and position on the line. */
 export interface Position {
   order: number;
   fileIndex: number;
   line: number;
-  /** Of several records on one line, which. */
+  /** The index among the records on one line. */
   place: number;
 }
 
@@ -14,15 +14,12 @@ interface Entry<Row> {
   row: Row;
 }
 
-/**
- * The first `limit` records after a cursor, in order, out of records that come in any order: memory stays with the
- * page, however many match.
- */
+/** Keeps the first `limit` records after a cursor, from records in any order. Memory is bounded by the page size. */
 export class RecordPage<Row> {
   readonly #entries: Entry<Row>[] = [];
   readonly #limit: number;
   readonly #after: Position | undefined;
-  /** Records behind the cursor, whether they fit the page or not. */
+  /** The number of records after the cursor, on this page or later ones. */
   #following = 0;
 
   constructor(limit: number, cursor: string | undefined) {
@@ -30,7 +27,7 @@ export class RecordPage<Row> {
     this.#after = cursor === undefined ? undefined : parseCursor(cursor);
   }
 
-  /** Offers a record; its row is made only if the record gets a place. */
+  /** Offers a record. Its row is built only if it makes the page. */
   offer(position: Position, makeRow: () => Row): void {
     if (this.#after !== undefined && comparePositions(position, this.#after) <= 0) return;
     this.#following += 1;
@@ -45,7 +42,7 @@ export class RecordPage<Row> {
     return this.#entries.map((entry) => entry.row);
   }
 
-  /** The cursor behind the first `count` rows of the page; undefined where nothing follows them. */
+  /** The cursor after the first `count` rows of the page. Undefined if nothing follows them. */
   cursorAfter(count: number): string | undefined {
     const last = this.#entries[count - 1];
     if (last === undefined || count >= this.#following) return undefined;

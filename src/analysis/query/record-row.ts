@@ -2,8 +2,8 @@ import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { cleanText } from '../../safety/clean-text.ts';
 import { maskSecrets } from '../../safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine, truncateText } from '../../safety/quote-line.ts';
+import { formatTime } from '../iso.ts';
 import type { TextSearch } from './filters.ts';
-import { formatTime } from './parse-time.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
 
 /** Where the `text` filter matched, if the quoted start of the record does not show it. */
@@ -39,7 +39,7 @@ export function recordRow(
   file: string,
   event: LogEvent,
   node: string | undefined,
-  text: string = textOf(event),
+  text: string = quoteRecordText(event),
 ): RecordRow {
   const row: RecordRow = { file, line: event.line, text };
   const time = formatTime(event.timeMs);
@@ -95,8 +95,8 @@ function excerpt(line: string, search: TextSearch): string {
   return truncateText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
 }
 
-/** Always a verbatim part of the line. Time, node and level give what a cut takes from the header. */
-function textOf({ raw, message }: LogEvent): string {
+/** Always a verbatim part of the line. A long line loses its header, which the row's time, node and level repeat. */
+function quoteRecordText({ raw, message }: LogEvent): string {
   if (raw.length <= MAX_QUOTE_CHARS) return quoteLine(raw);
   const start = raw.startsWith('{') || message === '' ? -1 : raw.indexOf(message);
   return start < 0 ? quoteEvidence(raw) : quoteLine(raw.slice(start));

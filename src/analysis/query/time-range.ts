@@ -6,7 +6,7 @@ import { UserError } from '../../logs/user-error.ts';
 import { iso } from '../iso.ts';
 import type { RunContext } from '../types.ts';
 import type { TimeOfDay } from './parse-time.ts';
-import { type AskedRange, checkOrder, type TimeRange } from './parse-time.ts';
+import { checkOrder, type RequestedRange, type TimeRange } from './parse-time.ts';
 
 /**
  * Gives times of day their date: the latest day on which they lie within a log, else the day of the logs on which they
@@ -15,12 +15,12 @@ import { type AskedRange, checkOrder, type TimeRange } from './parse-time.ts';
  * @throws UserError if the logs have no times, or the range is empty.
  */
 export async function resolveRange(
-  asked: AskedRange,
+  requested: RequestedRange,
   files: readonly LogFile[],
   timezone: string | undefined,
   context: RunContext,
 ): Promise<{ range: TimeRange; warnings: string[] }> {
-  const { sinceTimeOfDay: since, untilTimeOfDay: until, sinceMs, untilMs } = asked;
+  const { sinceTimeOfDay: since, untilTimeOfDay: until, sinceMs, untilMs } = requested;
   const fixed = { ...(sinceMs !== undefined && { sinceMs }), ...(untilMs !== undefined && { untilMs }) };
   const first = since ?? until;
   if (first === undefined) return { range: fixed, warnings: [] };
@@ -32,8 +32,8 @@ export async function resolveRange(
   }
   const zoneOf = ({ isUtc }: TimeOfDay): string => (isUtc ? 'UTC' : (timezone ?? 'UTC'));
   const dayOf = (ms: number): number => Math.floor(wallClockMs(zoneOf(first), ms) / DAY_MS);
-  const whole = wholeSpan(spans);
-  const isOneDay = dayOf(whole.startMs) === dayOf(whole.endMs);
+  const covered = enclosingSpan(spans);
+  const isOneDay = dayOf(covered.startMs) === dayOf(covered.endMs);
   const wraps = !isOneDay && since !== undefined && until !== undefined && until.ms < since.ms;
   const on = (day: number, time: TimeOfDay): number =>
     localClock(zoneOf(time)).toUtc(day * DAY_MS + time.ms, 0);
@@ -44,10 +44,10 @@ export async function resolveRange(
     const endMs = until === undefined ? startMs : on(wraps ? day + 1 : day, until);
     const range = { ...fixed, ...(since && { sinceMs: startMs }), ...(until && { untilMs: endMs }) };
     const isEmpty = (range.sinceMs ?? -Infinity) > (range.untilMs ?? Infinity);
-    return { day, range, awayMs: isEmpty ? Number.MAX_VALUE : distanceMs({ startMs, endMs }, spans) };
+    return { day, range, gapMs: isEmpty ? Number.MAX_VALUE : distanceMs({ startMs, endMs }, spans) };
   });
   const { range } = options.reduce((best, next) =>
-    (next.awayMs - best.awayMs || best.day - next.day) < 0 ? next : best,
+    (next.gapMs - best.gapMs || best.day - next.day) < 0 ? next : best,
   );
   const absolute = absoluteArguments(range);
   checkOrder(range, absolute.since, absolute.until);
@@ -66,12 +66,12 @@ function daysToTry(firstDay: number, lastDay: number, wraps: boolean): number[] 
 /** How far a window is from the nearest log; 0 if it overlaps one. */
 function distanceMs({ startMs, endMs }: TimeSpan, spans: readonly TimeSpan[]): number {
   return spans.reduce(
-    (least, span) => Math.min(least, Math.max(0, span.startMs - endMs, startMs - span.endMs)),
+    (nearest, span) => Math.min(nearest, Math.max(0, span.startMs - endMs, startMs - span.endMs)),
     Infinity,
   );
 }
 
-function wholeSpan(spans: readonly TimeSpan[]): TimeSpan {
+function enclosingSpan(spans: readonly TimeSpan[]): TimeSpan {
   return spans.reduce((a, b) => ({
     startMs: Math.min(a.startMs, b.startMs),
     endMs: Math.max(a.endMs, b.endMs),
@@ -80,7 +80,7 @@ function wholeSpan(spans: readonly TimeSpan[]): TimeSpan {
 
 /** `from START to END` over all spans, of which there must be at least one. */
 export function describeSpans(spans: readonly TimeSpan[]): string {
-  const { startMs, endMs } = wholeSpan(spans);
+  const { startMs, endMs } = enclosingSpan(spans);
   return `from ${iso(startMs)} to ${iso(endMs)}`;
 }
 

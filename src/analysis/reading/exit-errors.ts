@@ -19,13 +19,13 @@ import { FIRST_LINES } from '../../scan/excerpts.ts';
 import { isSystemProgram } from '../../scan/programs.ts';
 import { shapeOf } from '../../templates/shape.ts';
 import type { Node } from '../../topology/node.ts';
-import { lastRecordOf } from '../summary.ts';
+import { lastRecord } from '../summary.ts';
 import type { AnalyzeRequest, RunContext } from '../types.ts';
-import { isLate } from './scan-file.ts';
+import { isPastDeadline } from './scan-file.ts';
 import type { Pass } from './scan-files.ts';
 
 /** The note on the line that says why a process exited. */
-export const EXIT_ERROR_NOTE = 'error before exit';
+const EXIT_ERROR_NOTE = 'error before exit';
 
 const CRASHES = new Set(['node-crash', 'crash-loop']);
 /** The number of findings for which a file is read again. */
@@ -34,7 +34,7 @@ const MAX_REREAD = 3;
 const NEAR_LINES = 2_048;
 /** A shorter error (`Aborting`, `BOOT FAILED`) says that the process ends, not why. */
 const MIN_WORDS = 4;
-/** Of the first error and the second. Both outweigh any line that only shows the exit. */
+/** The weights of the first and second error. Both outweigh any line that only shows the exit. */
 const WEIGHTS = [WEIGHT.cause + 2, WEIGHT.cause + 0.5];
 
 /** The last seconds of a process that exited by itself. */
@@ -65,9 +65,9 @@ export async function readExitErrors(
   const found = new Map<Ranked, ExitErrors>();
   let reread = 0;
   for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id))) {
-    const moment = lastMomentOf(finding.lead);
-    const canRead = moment !== undefined && reread++ < MAX_REREAD && !isLate(context.run);
-    const errors = canRead ? firstErrors(moment, await recordsOf(moment, context)) : [];
+    const moment = findLastMoment(finding.lead);
+    const canRead = moment !== undefined && reread++ < MAX_REREAD && !isPastDeadline(context.run);
+    const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context)) : [];
     const [first = listedError(finding.lead, context), ...more] = errors;
     if (first === undefined) continue;
     const listed = context.changes.find(({ sample }) => placeOf(sample.quote) === placeOf(first));
@@ -80,7 +80,7 @@ export async function readExitErrors(
 }
 
 /** Undefined if the process may have been killed. In a crash loop the second exit counts: the first often only set it off. */
-function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
+function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined {
   const exits = timeline.downtime.flatMap((down) =>
     down.kind === 'exit' &&
     candidate.culprits.includes(down.node) &&
@@ -92,7 +92,7 @@ function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
     candidate.pattern === 'crash-loop'
       ? (exits[1] ?? exits[0])
       : exits.find(({ ending }) => ending !== 'abrupt');
-  if (exit === undefined) return onlyRunOf(candidate);
+  if (exit === undefined) return singleRunMoment(candidate);
   const { node, startMs, endMs, lastLine, startLine } = exit;
   const fatal = exit.endLine && !isStatusReport(exit.endLine) ? exit.endLine : undefined;
   const last = fatal ?? lastLine ?? startLine;
@@ -111,15 +111,15 @@ function lastMomentOf({ candidate, timeline }: Scored): LastMoment | undefined {
   return last && { node, last, fromMs, toMs, hasExitStatus };
 }
 
-/** Of a loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
-function onlyRunOf({ evidence }: Scored['candidate']): LastMoment | undefined {
+/** In a crash loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
+function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefined {
   const last = evidence.find(({ observation }) => observation?.signal === FIRST_LINES);
   if (last?.timeMs === undefined) return undefined;
   return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
 }
 
 /** What the node wrote in its last moment. A line without a timestamp has that of the record before it. */
-async function recordsOf(
+async function readLastRecords(
   moment: LastMoment,
   { built, pass, request, run }: ExitContext,
 ): Promise<LogEvent[]> {
@@ -194,7 +194,7 @@ function listedError({ candidate }: Scored, { built, changes }: ExitContext): Ev
       crashMs - startMs <= REACTION_MS,
   );
   const [, streams = []] = [...built.streamsOf].find(([{ name }]) => name === node.name) ?? [];
-  const last = lastRecordOf(streams);
+  const last = lastRecord(streams);
   // A log with timestamps may end in a routine warning just before the process is killed.
   const isLastFatal =
     last !== undefined &&

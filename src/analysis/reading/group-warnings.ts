@@ -1,15 +1,14 @@
-/** Files named in one warning. */
-const NAMES_SHOWN = 3;
+const MAX_NAMES = 3;
 
-/** What reading one file had to say; each warning begins with the file's name. */
+/** The warnings from reading one file. Each starts with the file's name. */
 export interface FileWarnings {
   name: string;
   warnings: readonly string[];
 }
 
 /**
- * One warning a problem, however many files have it: the first file's own words, then which others are alike and how
- * many. Problems that differ in their numbers alone (which line, how many) are one. In the order of first mention.
+ * Merges the same warning from several files: the first file's text, then the other files and their number.
+ * Warnings that differ only in numbers are the same. The order of first occurrence is kept.
  */
 export function groupWarnings(files: readonly FileWarnings[]): string[] {
   const groups = new Map<string, { warning: string; others: string[] }>();
@@ -23,12 +22,12 @@ export function groupWarnings(files: readonly FileWarnings[]): string[] {
     }
   }
   return Array.from(groups.values(), ({ warning, others }) =>
-    others.length === 0 ? warning : `${warning} ${alike(others)}`,
+    others.length === 0 ? warning : `${warning} ${describeOthers(others)}`,
   );
 }
 
-function alike(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_SHOWN).join(', ');
-  const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
+function describeOthers(names: readonly string[]): string {
+  const shown = names.slice(0, MAX_NAMES).join(', ');
+  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
   return `(${names.length + 1} files in total: also ${shown}${more})`;
 }

@@ -1,132 +1,130 @@
 import { type BuiltEvidence, buildEvidence } from '../../evidence/build-evidence.ts';
-import { type ClusterEvidence, factsOf, type WrongClock } from '../../evidence/evidence.ts';
-import type { Observation } from '../../evidence/observation.ts';
-import { contains, type Interval } from '../../evidence/time.ts';
-import { wrongClocks } from '../../evidence/wrong-clocks.ts';
-import { candidateTitle } from '../../explain/explain.ts';
-import { duration } from '../../explain/format.ts';
+import type { Interval } from '../../evidence/time.ts';
+import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { Catalogue } from '../../patterns/catalogue.ts';
-import type { Ranked } from '../../ranking/rank.ts';
-import type { ScanVocabulary } from '../../scan/log-scan.ts';
-import type { Node } from '../../topology/node.ts';
-import { iso } from '../iso.ts';
-import type { AnalyzeRequest, Evidence, Finding, RunContext } from '../types.ts';
+import { findFiles } from '../../logs/files/find-files.ts';
+import { counted } from '../../logs/plural.ts';
+import { readTimeSpans } from '../../logs/time-spans.ts';
+import { inferTimeZones } from '../../logs/time-zones.ts';
+import { UserError } from '../../logs/user-error.ts';
+import { loadCatalogue } from '../../patterns/load-catalogue.ts';
+import { prepareVocabulary, type ScanVocabulary } from '../../scan/log-scan.ts';
+import { SignalMatcher } from '../../signals/signal-matcher.ts';
+import type { Run } from '../baseline.ts';
+import type { RequestedRange, TimeRange } from '../query/parse-time.ts';
+import { describeRange, describeSpans, resolveRange } from '../query/time-range.ts';
+import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
+import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
+import { rescanWindows } from './rescan.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
 
-/** What was read of the time asked for, and of the minutes around it that it is judged with. */
+/** The scan and the evidence of the requested time, alone and with its context. */
 interface Reading {
+  /** The requested time only. Counts and changes come from this. */
   pass: Pass;
   built: BuiltEvidence;
-  around: Pass | undefined;
-  judged: BuiltEvidence;
+  /** The pass that includes the context. Undefined if no context was read. */
+  extendedPass: Pass | undefined;
+  /** The evidence that is diagnosed: that of `extendedPass` if there is one. */
+  extended: BuiltEvidence;
+}
+
+/** Everything that was read for an analysis. */
+export interface LogInput extends Reading {
+  /** The folder that file names are relative to. */
+  root: string;
+  files: readonly LogFile[];
+  /** The request, with absolute times. */
+  request: AnalyzeRequest;
+  range: TimeRange;
+  /** `range` as an interval. */
+  interval: Interval;
+  baseline: (Run & { root: string }) | undefined;
+  /** Why part of the input was not read. */
+  unread: string | undefined;
+  warnings: string[];
+  omissions: Omission[];
 }
 
 /**
- * Reads logs onto one time line. Where the clock of a node differs from the others' all the time, they are read once more with
- * its times put right, and a warning says so: else what it tells seems to come before its cause. Not where a file holds the
- * records of other nodes too, or the time budget ends meanwhile.
+ * The context read on either side of the requested time. It covers normal operation to compare with, the shutdown
+ * before a start, and the end of a gap.
  */
-export async function readOnOneClock(
+export const CONTEXT_MS = 300_000;
+
+let cachedVocabulary: ScanVocabulary | undefined;
+
+function vocabulary(): ScanVocabulary {
+  cachedVocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
+  return cachedVocabulary;
+}
+
+/**
+ * Finds and scans the logs and the baseline of a request, and builds their evidence.
+ * @throws UserError if a path cannot be used or no record was read.
+ */
+export async function readLogs(
+  given: AnalyzeRequest & RequestedRange,
+  context: RunContext,
+): Promise<LogInput> {
+  const found = await findFiles(given.paths, context);
+  const dated = await inferDateOrders(found.files, given.dateOrder, context);
+  const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
+  const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
+  const request: AnalyzeRequest = { ...given, ...range };
+  const reading = await readOnOneClock(files, request, context);
+  const { pass } = reading;
+  const notes = {
+    warnings: [...rangeWarnings, ...found.warnings, ...pass.warnings],
+    omissions: [...pass.omissions],
+  };
+  const input = {
+    ...reading,
+    ...notes,
+    root: found.root,
+    files,
+    request,
+    range,
+    interval: { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs },
+    baseline: await readBaseline(request, context, notes),
+    unread: describeUnread(pass, found.unread),
+  };
+  if (pass.scan.streams.size === 0) throw new UserError(await explainNoRecords(input, context));
+  return input;
+}
+
+/**
+ * Reads the logs, and reads them again with corrected times if a node's clock has a constant offset. Otherwise its
+ * records could appear to precede their causes. The first reading is kept if the time budget ends.
+ */
+async function readOnOneClock(
   files: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext,
-  words: ScanVocabulary,
-  catalogue: Catalogue,
 ): Promise<Reading> {
-  const read = async (logs: readonly LogFile[], told: RunContext): Promise<Reading> => {
-    const pass = await scanFiles(logs, request, told, words);
-    const built = buildEvidence(pass.scan, catalogue, files);
-    const around = await readAround(pass, request, told, words);
-    return { pass, built, around, judged: around ? buildEvidence(around.scan, catalogue, files) : built };
+  const read = async (logs: readonly LogFile[], run: RunContext): Promise<Reading> => {
+    const pass = await scanFiles(logs, request, run, vocabulary());
+    const built = buildEvidence(pass.scan, loadCatalogue(), files);
+    const extendedPass = await readWithContext(pass, request, run);
+    const extended = extendedPass ? buildEvidence(extendedPass.scan, loadCatalogue(), files) : built;
+    return { pass, built, extendedPass, extended };
   };
   const first = await read(files, context);
-  const { pass, judged } = first;
-  const wrong = judged.systems.flatMap((input) =>
-    wrongClocks(input).filter(({ node }) => writesAlone(judged, node.name) && !wasStepped(input, node)),
-  );
-  if (wrong.length === 0 || pass.omissions.length > 0) return first;
-  const putRight = pass.files.map((file) => {
-    const clock = wrong.find(({ node }) => filesOf(judged, (name) => name === node.name).includes(file.name));
-    return clock ? { ...file, clockAheadMs: clock.aheadMs } : file;
-  });
-  const again = await read(putRight, { ...context, onProgress: () => undefined });
-  if (again.pass.omissions.length > 0) return first;
-  again.pass.warnings.unshift(...wrong.map(tell));
-  return {
-    ...again,
-    judged: withWrongClocks(
-      again.judged,
-      wrong.map((clock) => onCommonLine(clock, wrong)),
-    ),
-  };
+  const wrong = findCorrectableClocks(first.extended);
+  if (wrong.length === 0 || first.pass.omissions.length > 0) return first;
+  const second = await read(applyOffsets(first.pass.files, first.extended, wrong), withoutProgress(context));
+  if (second.pass.omissions.length > 0) return first;
+  second.pass.warnings.unshift(...wrong.map(clockWarning));
+  return { ...second, extended: recordCorrections(second.extended, wrong) };
 }
 
-/** A case that knows which clocks were put right for it; these may be of another reading of the same logs. */
-function withWrongClocks(built: BuiltEvidence, wrong: readonly WrongClock[]): BuiltEvidence {
-  const knowing = (input: ClusterEvidence): ClusterEvidence => ({
-    ...input,
-    wrongClocks: wrong.flatMap((clock) => {
-      const node = input.nodes.find(({ name }) => name === clock.node.name);
-      return node ? { ...clock, node } : [];
-    }),
-  });
-  return { ...built, input: knowing(built.input), systems: built.systems.map(knowing) };
-}
-
-function filesOf({ streamsOf }: BuiltEvidence, isMeant: (name: string) => boolean): string[] {
-  return [...streamsOf].flatMap(([{ name }, streams]) =>
-    isMeant(name) ? streams.flatMap(({ files }) => [...files]) : [],
-  );
-}
-
-/** A clock that was stepped was right for a time, in which its node may have told nothing that others tell. */
-function wasStepped(input: ClusterEvidence, node: Node): boolean {
-  return [...factsOf(input, 'time-backwards'), ...factsOf(input, 'time-forwards')].some(
-    (fact) => fact.node === node,
-  );
-}
-
-function writesAlone(built: BuiltEvidence, name: string): boolean {
-  const ofOthers = filesOf(built, (other) => other !== name);
-  return !filesOf(built, (other) => other === name).some((file) => ofOthers.includes(file));
-}
-
-/** A clock with the records that show it at their places on the common time line. */
-function onCommonLine(clock: WrongClock, wrong: readonly WrongClock[]): WrongClock {
-  const placed = (seen: Observation): Observation => ({
-    ...seen,
-    timeMs: seen.timeMs - (wrong.find(({ node }) => node === seen.observer)?.aheadMs ?? 0),
-  });
-  return {
-    ...clock,
-    moments: clock.moments.map((moment) => ({
-      ...moment,
-      one: placed(moment.one),
-      other: placed(moment.other),
-    })),
-  };
-}
-
-function tell({ node, aheadMs }: WrongClock): string {
-  const [is, put] = aheadMs > 0 ? ['ahead of', 'back'] : ['behind', 'forward'];
-  return `${node.name}: its clock is ${duration(Math.abs(aheadMs))} ${is} the others'. Its times were shifted ${put} by ${Math.abs(aheadMs)} ms; quoted lines and queries by path show the original times.`;
-}
-
-/** Enough for the calm to compare with, the stop before a start, and the way in which a silence ends. */
-const AROUND_MS = 300_000;
-
-/**
- * Reads the time asked for once more, with some minutes on either side: what is within it cannot be judged without them.
- * Undefined where the logs hold nothing there, or the time budget ends meanwhile.
- */
-export async function readAround(
+/** Reads the requested time again with its context. Undefined if the logs have none, or the time budget ends. */
+async function readWithContext(
   within: Pass,
   request: AnalyzeRequest,
   context: RunContext,
-  words: ScanVocabulary,
 ): Promise<Pass | undefined> {
-  const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = AROUND_MS } = request;
+  const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = CONTEXT_MS } = request;
   const wider = { ...request, sinceMs: sinceMs - aroundMs, untilMs: untilMs + aroundMs };
   const margins = [
     { fromMs: wider.sinceMs, toMs: sinceMs - 1 },
@@ -134,29 +132,73 @@ export async function readAround(
   ];
   const hasMore = [...within.indexes.values()].some((index) => index.linesOf(margins) !== undefined);
   if (aroundMs === 0 || !hasMore || within.omissions.length > 0) return undefined;
-  const quiet = { ...context, onProgress: () => undefined };
-  const around = await scanFiles(within.files, wider, quiet, words, within.indexes);
-  return around.omissions.length === 0 ? around : undefined;
+  const pass = await scanFiles(within.files, wider, withoutProgress(context), vocabulary(), within.indexes);
+  return pass.omissions.length === 0 ? pass : undefined;
 }
 
-const MOST_OUTSIDE = 2;
+function withoutProgress(context: RunContext): RunContext {
+  return { ...context, onProgress: () => undefined };
+}
 
-/** Warnings of what lies outside the time asked for: lines that findings quote, and faults that are no findings. */
-export function tellOutside(
-  requested: Interval,
-  outside: readonly Ranked[],
-  findings: readonly Finding[],
-): string[] {
-  const isOutside = ({ time = '' }: Evidence): boolean =>
-    time !== '' && !contains(requested, Date.parse(time), 1);
-  const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
-  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: ${AROUND_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
-  const faults = outside
-    .slice(0, MOST_OUTSIDE)
-    .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))
-    .map(
-      ({ title, startMs }) =>
-        `${startMs < requested.startMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
+/**
+ * Reads the healthy run in full, ignoring `since` and `until`. Undefined if there is none, or if the time budget ends
+ * before both runs are read: against half a run, everything looks new or missing.
+ * @throws UserError if it has no records.
+ */
+async function readBaseline(
+  request: AnalyzeRequest,
+  context: RunContext,
+  notes: { warnings: string[]; omissions: Omission[] },
+): Promise<(Run & { root: string }) | undefined> {
+  if (request.baselinePaths === undefined) return undefined;
+  const found = await findFiles(request.baselinePaths, context);
+  found.files = await inferDateOrders(found.files, request.dateOrder, context);
+  const unbounded: AnalyzeRequest = { ...request };
+  delete unbounded.sinceMs;
+  delete unbounded.untilMs;
+  const complete = notes.omissions.length === 0;
+  const pass = complete ? await scanFiles(found.files, unbounded, context, vocabulary()) : undefined;
+  if (pass === undefined || pass.omissions.length > 0) {
+    notes.omissions.push({
+      what: 'the baseline comparison: the time budget ended before both runs were read. Pass fewer files for each',
+      count: found.files.length,
+    });
+    return undefined;
+  }
+  notes.warnings.push(...found.warnings, ...pass.warnings);
+  if (pass.scan.streams.size === 0) {
+    throw new UserError(
+      `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );
-  return ids.length > 0 ? [quoted, ...faults] : faults;
+  }
+  const built = buildEvidence(pass.scan, loadCatalogue());
+  built.systems = await rescanWindows(built, pass, unbounded, context);
+  return { scan: pass.scan, built, root: found.root };
+}
+
+async function explainNoRecords(
+  { pass, files, range, request, warnings }: LogInput,
+  context: RunContext,
+): Promise<string> {
+  if (pass.omissions.length > 0)
+    return 'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.';
+  const during = describeRange(range);
+  const spans = during === '' ? [] : await readTimeSpans(files, request.timezone, context);
+  const advice =
+    spans.length > 0
+      ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`
+      : 'Pass non-empty logs, or widen the time range.';
+  return (
+    `no records found in ${counted(files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
+    `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`
+  );
+}
+
+/** Why part of the input was not read. Undefined if all of it was. */
+function describeUnread({ omissions, scan, reports }: Pass, unreadFiles: number): string | undefined {
+  if (omissions.length > 0) return 'the time budget ended before all logs were read';
+  const files = unreadFiles + reports.filter(({ isIncomplete }) => isIncomplete).length;
+  if (files > 0) return `${counted(files, 'file was', 'files were')} not read in full (see warnings)`;
+  if (scan.variants.isFull) return 'the logs have too many templates to list all changes';
+  return undefined;
 }

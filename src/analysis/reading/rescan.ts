@@ -17,13 +17,13 @@ import type { TemplateMiner } from '../../templates/template-miner.ts';
 import type { Node } from '../../topology/node.ts';
 import type { FrozenDirectory } from '../../topology/node-directory.ts';
 import type { AnalyzeRequest, RunContext } from '../types.ts';
-import { isLate } from './scan-file.ts';
+import { isPastDeadline } from './scan-file.ts';
 import type { Pass } from './scan-files.ts';
 import { sortedByTime } from './time-filters.ts';
 import { overlap, type Window } from './time-index.ts';
 
-/** Facts that a sample blurs; gaps, clocks and sequences are exact after the first pass. */
-const BLURRED: ReadonlySet<Fact['kind']> = new Set([
+/** Facts that sampling makes inexact. Gaps, clock steps and sequences are exact after the first pass. */
+const SAMPLED_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'latency-shift',
   'value-shift',
   'growth',
@@ -37,20 +37,20 @@ const BLURRED: ReadonlySet<Fact['kind']> = new Set([
   'clock-offset',
 ]);
 
-/** What a close-up shows from its beginning on may always be there. */
-const CALM_MS = 20_000;
+/** A fact that starts this early in a window may have been true before it. */
+const LEAD_IN_MS = 20_000;
 
-/** What each node wrote in a window. */
-interface CloseUp extends Window {
+/** A window with the facts of each node in it. */
+interface RescannedWindow extends Window {
   collectors: Map<Node, FactCollector>;
 }
 
 /**
- * Of hours of logs the first pass keeps a sample of the numbers and ids, in which half a minute of trouble is a hint at
- * best. Reads the minutes around such hints again, as if they were a short log, and gives the systems with what that shows.
- * Where the time budget ends meanwhile they stay as they are.
+ * In long logs the first pass samples numbers and ids, so a fault of half a minute barely shows. This reads the
+ * minutes around suspicious samples again without sampling, and returns the systems with the exact facts. A system
+ * is unchanged if the time budget ends.
  */
-export async function lookCloser(
+export async function rescanWindows(
   built: BuiltEvidence,
   pass: Pass,
   request: AnalyzeRequest,
@@ -60,19 +60,19 @@ export async function lookCloser(
   for (const input of built.systems) {
     const names = new Set(input.nodes.map(({ name }) => name));
     const collectors = [...built.collectors].flatMap(([{ name }, own]) => (names.has(name) ? own : []));
-    const closeUps = chooseWindows(input, collectors).map(({ fromMs, toMs }) => ({
+    const windows = chooseWindows(input, collectors).map(({ fromMs, toMs }) => ({
       fromMs: Math.max(fromMs, input.startMs),
       toMs: Math.min(toMs, input.endMs),
       collectors: new Map(),
     }));
-    await readInto(closeUps, input, built.directory, pass, request, context);
-    systems.push(closeUps.length === 0 || isLate(context) ? input : sharpened(input, closeUps));
+    await readInto(windows, input, built.directory, pass, request, context);
+    systems.push(windows.length === 0 || isPastDeadline(context) ? input : replaceFacts(input, windows));
   }
   return systems;
 }
 
 async function readInto(
-  closeUps: readonly CloseUp[],
+  windows: readonly RescannedWindow[],
   { nodes }: ClusterEvidence,
   directory: FrozenDirectory,
   pass: Pass,
@@ -82,29 +82,30 @@ async function readInto(
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const templateOf = templateFinder(pass.scan.miner);
   for (const [file, index] of pass.indexes) {
-    const isWanted = index.linesOf(closeUps);
-    if (isWanted === undefined || isLate(context)) continue;
-    const parts = closeUps.map((whole) => ({ whole, own: new Map<Node, FactCollector>() }));
+    const isWanted = index.linesOf(windows);
+    if (isWanted === undefined || isPastDeadline(context)) continue;
+    const parts = windows.map((window) => ({ window, own: new Map<Node, FactCollector>() }));
     const take = (event: LogEvent): void => {
       const { timeMs = Number.NaN } = event;
-      const own = parts.find(({ whole }) => timeMs >= whole.fromMs && timeMs <= whole.toMs)?.own;
+      const own = parts.find(({ window }) => timeMs >= window.fromMs && timeMs <= window.toMs)?.own;
       const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
       const template = node && templateOf(templateInput(event));
-      if (own && node && template !== undefined) collectorOf(own, node, file.name).add(event, template);
+      if (own && node && template !== undefined) ensureCollector(own, node, file.name).add(event, template);
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;
-    await readEvents(file, sorted?.see ?? take, {
+    await readEvents(file, sorted?.add ?? take, {
       isWanted,
       ...(timezone !== undefined && { timezone }),
       ...(context.signal && { signal: context.signal }),
     });
     sorted?.end();
-    for (const { whole, own } of parts)
-      for (const [node, collector] of own) collectorOf(whole.collectors, node, file.name).merge(collector);
+    for (const { window, own } of parts)
+      for (const [node, collector] of own)
+        ensureCollector(window.collectors, node, file.name).merge(collector);
   }
 }
 
-function collectorOf(collectors: Map<Node, FactCollector>, node: Node, file: string): FactCollector {
+function ensureCollector(collectors: Map<Node, FactCollector>, node: Node, file: string): FactCollector {
   const collector = collectors.get(node) ?? new FactCollector(node.name, file);
   collectors.set(node, collector);
   return collector;
@@ -121,18 +122,18 @@ function templateFinder(miner: TemplateMiner): (message: string) => number | und
   };
 }
 
-/** A case with the facts of its close-ups in place of their blurred likes; what outlasts a close-up stays as the whole log tells it. */
-function sharpened(input: ClusterEvidence, closeUps: readonly CloseUp[]): ClusterEvidence {
+/** Replaces sampled facts with those from the windows. A fact that extends beyond its window is kept. */
+function replaceFacts(input: ClusterEvidence, windows: readonly RescannedWindow[]): ClusterEvidence {
   let { facts } = input;
-  for (const { collectors, fromMs, toMs } of closeUps) {
+  for (const { collectors, fromMs, toMs } of windows) {
     const lasting = facts.filter(({ startMs, endMs }) => startMs < fromMs || endMs > toMs);
-    const sharp = nodeFacts(collectors, fromMs, toMs).filter(
+    const exact = nodeFacts(collectors, fromMs, toMs).filter(
       (fact) =>
-        BLURRED.has(fact.kind) &&
-        (fact.kind === 'growth' || fact.startMs >= fromMs + CALM_MS) &&
+        SAMPLED_FACTS.has(fact.kind) &&
+        (fact.kind === 'growth' || fact.startMs >= fromMs + LEAD_IN_MS) &&
         !lasting.some((other) => other.excerpts.length > 0 && areAlike(fact, other)),
     );
-    facts = [...facts.filter((fact) => !sharp.some((other) => areAlike(fact, other))), ...sharp];
+    facts = [...facts.filter((fact) => !exact.some((other) => areAlike(fact, other))), ...exact];
   }
   return { ...input, facts };
 }
@@ -145,60 +146,60 @@ function areAlike(a: NodeFact, b: NodeFact): boolean {
   );
 }
 
-/** Of a shorter log the first pass has kept enough. */
-const LONG_MS = 20 * 60_000;
-/** Calm to compare with. */
+/** Shorter logs need no second pass. */
+const MIN_LOG_MS = 20 * 60_000;
+/** A window includes this much normal operation to compare with. */
 const BEFORE_MS = 120_000;
 const AFTER_MS = 60_000;
-/** What lasts for such a part of the logs shows in a sample. */
-const LASTING = 0.1;
+/** An anomaly that lasts for this share of the logs is visible in the sample. */
+const MAX_WINDOW_SHARE = 0.1;
 const MAX_WINDOWS = 6;
-/** Records that are read again, in all. */
+/** The total number of records that may be read again. */
 const MAX_RECORDS = 150_000;
 
-/** Facts that rest on a sample of the ids: a few of them stand for many. */
-const OF_IDS: ReadonlySet<Fact['kind']> = new Set([
+/** Facts that are computed from a sample of the ids. */
+const ID_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'duplicate',
   'missing-answer',
   'late-transfer',
   'queue',
   'shared-id',
 ]);
-/** What ends a growth. */
-const USED_UP = ['out-of-memory', 'oom-killed'];
-/** A fact or a word weighs as a dozen values of four times the usual. */
-const TOLD = 24;
+/** Signals that end a period of memory growth. */
+const EXHAUSTION_SIGNALS = ['out-of-memory', 'oom-killed'];
+/** A fact or a signal weighs as much as twelve values of four times the usual. */
+const FACT_WEIGHT = 24;
 
-/** The minutes of long logs that are worth reading again; they do not overlap. */
-export function chooseWindows(input: ClusterEvidence, collectors: readonly FactCollector[]): Window[] {
+/** Chooses the windows of long logs to read again. They do not overlap. */
+function chooseWindows(input: ClusterEvidence, collectors: readonly FactCollector[]): Window[] {
   const spanMs = input.endMs - input.startMs;
-  if (spanMs < LONG_MS) return [];
+  if (spanMs < MIN_LOG_MS) return [];
   const cues: Excursion[] = [
-    ...collectors.flatMap(excursionsOf),
-    ...collectors.flatMap(({ activity }) => surgesOf(activity)),
+    ...collectors.flatMap(findExcursions),
+    ...collectors.flatMap(({ activity }) => findSurges(activity)),
     ...input.facts.flatMap(({ kind, startMs, endMs }) =>
-      OF_IDS.has(kind) ? { startMs, endMs, weight: TOLD } : [],
+      ID_FACTS.has(kind) ? { startMs, endMs, weight: FACT_WEIGHT } : [],
     ),
-    ...(collectors.some(hasGapsInIds) ? lullsOf(input) : []),
+    ...(collectors.some(hasSampledIds) ? findLulls(input) : []),
     ...new ObservationIndex(input.observations)
-      .find(USED_UP)
+      .find(EXHAUSTION_SIGNALS)
       .slice(0, MAX_WINDOWS)
-      .map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, weight: TOLD })),
+      .map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, weight: FACT_WEIGHT })),
   ];
   const recordsIn = ({ fromMs, toMs }: Window): number =>
     collectors.reduce((sum, { activity }) => sum + activity.countBetween(fromMs, toMs), 0);
   let windows: Window[] = [];
   for (const { startMs, endMs } of cues.sort((a, b) => b.weight - a.weight)) {
     const lastedMs = endMs - startMs;
-    if (lastedMs > spanMs * LASTING) continue;
-    const more = withWindow(windows, { fromMs: startMs - BEFORE_MS - lastedMs, toMs: endMs + AFTER_MS });
+    if (lastedMs > spanMs * MAX_WINDOW_SHARE) continue;
+    const more = mergeWindow(windows, { fromMs: startMs - BEFORE_MS - lastedMs, toMs: endMs + AFTER_MS });
     if (more.length <= MAX_WINDOWS && more.reduce((sum, each) => sum + recordsIn(each), 0) <= MAX_RECORDS)
       windows = more;
   }
   return windows;
 }
 
-function withWindow(windows: readonly Window[], added: Window): Window[] {
+function mergeWindow(windows: readonly Window[], added: Window): Window[] {
   const joined = [added, ...windows.filter((window) => overlap(window, added))];
   return [
     ...windows.filter((window) => !joined.includes(window)),
@@ -209,46 +210,47 @@ function withWindow(windows: readonly Window[], added: Window): Window[] {
   ];
 }
 
-function hasGapsInIds({ templates }: FactCollector): boolean {
+function hasSampledIds({ templates }: FactCollector): boolean {
   return [...templates.values()].some(({ columns }) => columns?.columns.some(({ ids }) => ids?.sampled));
 }
 
-/** So many records are lacking in a lull in which a queue may have grown. */
-const LACKING = 200;
+/** A lull with this many missing records may have let a queue grow. */
+const MIN_MISSING_RECORDS = 200;
 
-/** Times in which a busy node did nothing or little: only all ids tell whether its work piled up. */
-function lullsOf(input: ClusterEvidence): Excursion[] {
+/** Periods in which a busy node logged little or nothing. Only the full set of ids shows whether a backlog grew. */
+function findLulls(input: ClusterEvidence): Excursion[] {
   return [...factsOf(input, 'silence'), ...factsOf(input, 'rate-drop')].flatMap(
-    ({ startMs, endMs, expected }) => (expected >= LACKING ? { startMs, endMs, weight: TOLD / 2 } : []),
+    ({ startMs, endMs, expected }) =>
+      expected >= MIN_MISSING_RECORDS ? { startMs, endMs, weight: FACT_WEIGHT / 2 } : [],
   );
 }
 
-/** Of durations, and of what can be used up. */
-function excursionsOf({ templates }: FactCollector): Excursion[] {
+/** The excursions of durations and resource gauges. */
+function findExcursions({ templates }: FactCollector): Excursion[] {
   return [...templates.values()]
     .flatMap((kind) => kind.columns?.columns ?? [])
     .filter(({ role, name }) => role === 'duration' || (role === 'number' && isGaugeName(name)))
     .flatMap(({ series }) => series?.excursions.all() ?? []);
 }
 
-const STRETCH_MS = 10_000;
-const MAX_STRETCHES = 10_000;
-const TIMES_BUSIEST = 1.5;
-const LEAST_RECORDS = 10;
+const BUCKET_MS = 10_000;
+const MAX_BUCKETS = 10_000;
+const SURGE_FACTOR = 1.5;
+const MIN_BUCKET_RECORDS = 10;
 
-/** Stretches in which a node that is always at work does far more of it than in its busy ones; complaints are no work. */
-function surgesOf(activity: Activity): Excursion[] {
+/** Periods in which a constantly busy node logs far more than its 95th percentile, not counting warnings and errors. */
+function findSurges(activity: Activity): Excursion[] {
   const { firstMs = 0, lastMs = 0 } = activity;
-  const stepMs = Math.max(STRETCH_MS, (lastMs - firstMs) / MAX_STRETCHES);
+  const stepMs = Math.max(BUCKET_MS, (lastMs - firstMs) / MAX_BUCKETS);
   const beginMs = firstMs + BEFORE_MS;
   const counts: number[] = [];
   for (let ms = beginMs; ms < lastMs; ms += stepMs)
     counts.push(activity.countBetween(ms, ms + stepMs) - activity.problemsBetween(ms, ms + stepMs));
-  if (!(quantile(counts, 0.25) >= LEAST_RECORDS)) return [];
+  if (!(quantile(counts, 0.25) >= MIN_BUCKET_RECORDS)) return [];
   const busy = quantile(counts, 0.95);
   return counts.flatMap((count, i) => {
     const startMs = beginMs + i * stepMs;
-    return count > busy * TIMES_BUSIEST
+    return count > busy * SURGE_FACTOR
       ? { startMs, endMs: startMs + stepMs, weight: Math.log2(count / busy) }
       : [];
   });

@@ -8,13 +8,13 @@ import type { StreamScan } from '../../scan/stream-scan.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import { continuations, groupStreams, sharedNames } from '../../topology/streams.ts';
 
-/** A piece is searched so far for a time. */
+/** The number of lines searched for a file's first timestamp. */
 const MAX_PROBED_LINES = 200;
 
 /**
- * The files in their order, the pieces of a rotated log together and oldest first. Names do not always tell the age (ids
- * of containers, numbers that grow), so first records do, where each piece has one with a time. A piece that begins with
- * the end of the one before, as when a log is fetched twice, says how many of its lines are repeated.
+ * Groups the files of each rotated log, oldest first. Names do not always show the age (container ids, increasing
+ * numbers), so the first timestamps decide if every file has one. A file that repeats the end of the previous one,
+ * as when a log is fetched twice, gets `repeatedLines`.
  */
 export async function groupRotated(files: readonly LogFile[]): Promise<LogFile[][]> {
   const bySource = groupBy(files, ({ name, source = name }) => source);
@@ -44,7 +44,7 @@ async function oldestFirst(pieces: LogFile[]): Promise<LogFile[]> {
   return ordered;
 }
 
-/** The line of a piece at which the last record of the piece before it stands again; 0 where it does not. */
+/** The line of a file that repeats the last record of the previous file, or 0. */
 async function countRepeated(before: LogFile, file: LogFile, firstMs: number): Promise<number> {
   const tail = Buffer.from(fileTail(before), 'latin1').toString('utf8');
   const { events } = eventsOfText(tail, {
@@ -67,7 +67,7 @@ async function countRepeated(before: LogFile, file: LogFile, firstMs: number): P
 const MIN_UNCOVERED_MS = 1_000;
 
 /**
- * Where a node's log goes on in a further export file, keeps the border from looking like a restart or a silence.
+ * If a node's log continues in another export file, keeps the boundary from looking like a restart or a gap.
  * @param timings by file name
  */
 export function bridgeFileBorders(scan: LogScan, timings: ReadonlyMap<string, FileTiming>): void {
@@ -82,7 +82,7 @@ export function bridgeFileBorders(scan: LogScan, timings: ReadonlyMap<string, Fi
   const sources = new Set(nodes.flat().map(({ source }) => source));
   const files = [...groupBy(streams, ({ source }) => source)].filter(([source]) => sources.has(source));
   let coveredToMs: number | undefined;
-  for (const { file, fromMs, toMs } of files.flatMap(([, own]) => spanOf(own)).sort(byStart)) {
+  for (const { file, fromMs, toMs } of files.flatMap(([, own]) => coveredSpan(own)).sort(byStart)) {
     const timing = timings.get(file);
     const uncoveredMs = fromMs - (coveredToMs ?? fromMs);
     if (timing !== undefined && uncoveredMs > MIN_UNCOVERED_MS) timing.uncoveredBeforeMs = uncoveredMs;
@@ -122,7 +122,7 @@ interface Span {
 }
 
 /** The time that the streams of one log cover, and the file that it starts in; none if they have no times. */
-function spanOf(streams: readonly StreamScan[]): Span[] {
+function coveredSpan(streams: readonly StreamScan[]): Span[] {
   const spans = streams.flatMap(({ files: [file = ''], facts: { activity } }) =>
     activity.firstMs === undefined ? [] : { file, fromMs: activity.firstMs, toMs: activity.lastMs ?? 0 },
   );

@@ -5,16 +5,19 @@ import type { ProgramRoles, RolesByStream } from '../../scan/programs.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
 import { type FileWarnings, groupWarnings } from './group-warnings.ts';
 import { bridgeFileBorders, groupRotated } from './rotation.ts';
-import { type FilePass, isLate, type ScanContext, scanFile } from './scan-file.ts';
+import { type FilePass, isPastDeadline, type ScanContext, scanFile } from './scan-file.ts';
 import type { TimeIndex } from './time-index.ts';
 
-/** A log of this size is read as a long one where all together are long; smaller ones are read closely beside any. */
-const SIZEABLE_BYTES = 2 * 2 ** 20;
+/**
+ * A log of this size is sampled according to the total size of all logs. Smaller ones are sampled by their own
+ * size.
+ */
+const LARGE_LOG_BYTES = 2 * 2 ** 20;
 
-/** What one pass over some files gave. */
+/** The result of one pass over some files. */
 export interface Pass {
   scan: LogScan;
-  /** All files, with what was found out about those that were read. */
+  /** All files. Those that were read include their detected layout. */
   files: LogFile[];
   reports: FileReport[];
   indexes: Map<LogFile, TimeIndex>;
@@ -23,20 +26,20 @@ export interface Pass {
 }
 
 /**
- * Reads the logs one after the other; each has a scan of its own, and scans merge in any order. A file that holds several
- * logs, or each record twice, or stands newest first or out of order, is read once more as what it is; so is one with bystanders or several servers. `known`: which times stand where, from an earlier pass;
- * lines far from the time asked for are then passed over.
+ * Reads the logs in sequence, each into its own scan, and merges the scans. A file is read twice if it is
+ * concatenated, duplicated, reversed or unordered, or holds co-located programs or several servers.
+ * @param indexes from an earlier pass. With them, lines far from the requested time are skipped.
  */
 export async function scanFiles(
   files: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext,
-  words: ScanVocabulary,
-  known?: Pass['indexes'],
+  vocabulary: ScanVocabulary,
+  indexes?: Pass['indexes'],
 ): Promise<Pass> {
   const logs = reportsLast(await groupRotated(files));
   const pass: Pass = {
-    scan: new LogScan(words),
+    scan: new LogScan(vocabulary),
     files: logs.flat(),
     reports: [],
     indexes: new Map(),
@@ -44,7 +47,7 @@ export async function scanFiles(
     omissions: [],
   };
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
-  const noted: FileWarnings[] = [];
+  const fileWarnings: FileWarnings[] = [];
   const timings = new Map<string, FileTiming>();
   let doneBytes = 0;
   const onBytes = (bytes: number): void => {
@@ -54,12 +57,12 @@ export async function scanFiles(
   let index = 0;
   for (const pieces of logs) {
     const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
-    const newScan = (companies?: RolesByStream): LogScan =>
-      new LogScan(words, bytes >= SIZEABLE_BYTES ? totalBytes : bytes, companies);
+    const newScan = (roles?: RolesByStream): LogScan =>
+      new LogScan(vocabulary, bytes >= LARGE_LOG_BYTES ? totalBytes : bytes, roles);
     const reads = await scanLog(
-      sinceLogsBegin(pieces, pass.scan),
+      limitStatusReports(pieces, pass.scan),
       request,
-      { ...context, onBytes, known },
+      { ...context, onBytes, indexes },
       newScan,
     );
     for (const read of reads) {
@@ -68,19 +71,20 @@ export async function scanFiles(
       pass.scan.lengths.set(read.file.name, read.report);
       pass.indexes.set(read.file, read.index);
       timings.set(read.file.name, read.fileTiming);
-      noted.push({ name: read.file.name, warnings: read.warnings });
-      if (!read.cut) index++;
+      fileWarnings.push({ name: read.file.name, warnings: read.warnings });
+      if (!read.isPartial) index++;
     }
     if (reads[0]) pass.scan.merge(reads[0].scan);
-    if (isLate(context)) break;
+    if (isPastDeadline(context)) break;
   }
   bridgeFileBorders(pass.scan, timings);
-  if (index < files.length) pass.omissions.push(unread(pass.files.slice(index), doneBytes, totalBytes));
-  pass.warnings = groupWarnings(noted);
+  if (index < files.length)
+    pass.omissions.push(unreadOmission(pass.files.slice(index), doneBytes, totalBytes));
+  pass.warnings = groupWarnings(fileWarnings);
   return pass;
 }
 
-function unread(files: readonly LogFile[], doneBytes: number, totalBytes: number): Omission {
+function unreadOmission(files: readonly LogFile[], doneBytes: number, totalBytes: number): Omission {
   const names = files.slice(0, 20).map((file) => file.path);
   return {
     what: `the time budget ended after ${Math.round((100 * doneBytes) / Math.max(1, totalBytes))}% of the bytes; the findings cover only what was read. Continue with fewer files or with "since" and "until"`,
@@ -89,59 +93,63 @@ function unread(files: readonly LogFile[], doneBytes: number, totalBytes: number
   };
 }
 
-/** So much of a log mostly shows who stands by in it. */
-const TELLING_SHARE = 0.1;
-/** A smaller log is read twice sooner than guessed at. */
-const LEAST_GUESSED_BYTES = 2 * 2 ** 20;
+/** This share of a log usually shows its co-located programs. */
+const PREDICTION_SHARE = 0.1;
+/** A smaller log is simply read twice. */
+const MIN_PREDICTED_BYTES = 2 * 2 ** 20;
 
 /**
- * Reads the pieces of one log into one scan, so that a later piece is not taken for a log that begins. It is read once more
- * where its records prove to stand otherwise than one after the other, or to be in other company than was guessed.
+ * Reads the rotated files of one log into one scan, so that a later file does not look like a process start. The
+ * log is read again if it has a special layout, or if its programs have other roles than predicted.
  */
 export async function scanLog(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: ScanContext,
-  newScan: (companies?: RolesByStream) => LogScan,
+  newScan: (roles?: RolesByStream) => LogScan,
 ): Promise<FilePass[]> {
-  const { reads, guess } = await scanGuessing(pieces, request, context, newScan);
+  const { reads, predicted } = await scanWithPrediction(pieces, request, context, newScan);
   const scan = reads[0]?.scan;
-  if (scan === undefined || isLate(context)) return reads;
-  const untold = { ...context, onBytes: () => undefined };
-  if (reads.some(({ again }) => again !== undefined)) {
-    const arranged = reads.map(({ file, again }) => ({ ...file, ...again }));
-    return scanLog(arranged, request, untold, newScan);
+  if (scan === undefined || isPastDeadline(context)) return reads;
+  const withoutProgress = { ...context, onBytes: () => undefined };
+  if (reads.some(({ detectedLayout }) => detectedLayout !== undefined)) {
+    const arranged = reads.map(({ file, detectedLayout }) => ({ ...file, ...detectedLayout }));
+    return scanLog(arranged, request, withoutProgress, newScan);
   }
-  if ([...scan.streams].every(([key, { programs }]) => programs.confirms(guess?.get(key)))) return reads;
-  const again = await scanPieces(pieces, request, untold, newScan(companiesIn(scan)));
-  // All of a log with its bystanders says more than a part without them.
-  return isLate(context) ? reads : again;
+  if ([...scan.streams].every(([key, { programs }]) => programs.confirms(predicted?.get(key)))) return reads;
+  const reread = await scanPieces(pieces, request, withoutProgress, newScan(rolesByStream(scan)));
+  // A complete pass with unseparated programs is better than a partial one.
+  return isPastDeadline(context) ? reads : reread;
 }
 
-/** Reads a log; where its beginning shows bystanders, it begins anew with these set apart, which spares most second readings. */
-async function scanGuessing(
+/**
+ * Reads a log. If its beginning shows co-located programs, it starts over with those separated, which avoids most
+ * full second passes.
+ */
+async function scanWithPrediction(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,
   context: ScanContext,
-  newScan: (companies?: RolesByStream) => LogScan,
-): Promise<{ reads: FilePass[]; guess?: RolesByStream }> {
+  newScan: (roles?: RolesByStream) => LogScan,
+): Promise<{ reads: FilePass[]; predicted?: RolesByStream }> {
   const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
   const scan = newScan();
-  let [doneBytes, toldBytes] = [0, 0];
+  let [doneBytes, reportedBytes] = [0, 0];
   const onBytes = (more: number): void => {
     doneBytes += more;
-    if (doneBytes > toldBytes) context.onBytes(doneBytes - toldBytes);
-    toldBytes = Math.max(toldBytes, doneBytes);
+    if (doneBytes > reportedBytes) context.onBytes(doneBytes - reportedBytes);
+    reportedBytes = Math.max(reportedBytes, doneBytes);
   };
-  let guess: RolesByStream | undefined;
-  const isEnough = (): boolean => {
-    if (bytes >= LEAST_GUESSED_BYTES && doneBytes >= bytes * TELLING_SHARE) guess ??= guessedIn(scan);
-    return guess !== undefined && guess.size > 0;
+  let predicted: RolesByStream | undefined;
+  const shouldStop = (): boolean => {
+    if (bytes >= MIN_PREDICTED_BYTES && doneBytes >= bytes * PREDICTION_SHARE)
+      predicted ??= predictRoles(scan);
+    return predicted !== undefined && predicted.size > 0;
   };
-  const reads = await scanPieces(pieces, request, { ...context, onBytes, isEnough }, scan);
-  if (guess === undefined || guess.size === 0 || isLate(context)) return { reads };
+  const reads = await scanPieces(pieces, request, { ...context, onBytes, shouldStop }, scan);
+  if (predicted === undefined || predicted.size === 0 || isPastDeadline(context)) return { reads };
   doneBytes = 0;
-  return { reads: await scanPieces(pieces, request, { ...context, onBytes }, newScan(guess)), guess };
+  return { reads: await scanPieces(pieces, request, { ...context, onBytes }, newScan(predicted)), predicted };
 }
 
 async function scanPieces(
@@ -152,43 +160,46 @@ async function scanPieces(
 ): Promise<FilePass[]> {
   const reads: FilePass[] = [];
   for (const file of pieces) {
-    if (isLate(context) || context.isEnough?.() === true) break;
+    if (isPastDeadline(context) || context.shouldStop?.() === true) break;
     reads.push(await scanFile(file, request, context, scan));
   }
   return reads;
 }
 
-/** A guess at further servers could not be checked: each takes its records with it. */
-function guessedIn(scan: LogScan): RolesByStream {
-  const companies = companiesIn(scan);
-  return [...companies.values()].some(({ extraServers }) => extraServers.size > 0) ? new Map() : companies;
+/**
+ * Predicts nothing if there are further servers. Their records move to other streams, so the prediction could not
+ * be checked.
+ */
+function predictRoles(scan: LogScan): RolesByStream {
+  const roles = rolesByStream(scan);
+  return [...roles.values()].some(({ extraServers }) => extraServers.size > 0) ? new Map() : roles;
 }
 
-function companiesIn({ streams }: LogScan): RolesByStream {
-  const companies = new Map<string, ProgramRoles>();
+function rolesByStream({ streams }: LogScan): RolesByStream {
+  const roles = new Map<string, ProgramRoles>();
   for (const [key, { programs }] of streams) {
-    const company = programs.roles();
-    if (company) companies.set(key, company);
+    const streamRoles = programs.roles();
+    if (streamRoles) roles.set(key, streamRoles);
   }
-  return companies;
+  return roles;
 }
 
-/** What ended a container so long before all logs begin may yet be why they begin there. */
+/** A container exit this long before the logs start may be why they start there. */
 const LEAD_MS = 3_600_000;
 
-/** Logs in their order, then the status reports: these are read when it is known what time the logs cover. */
-export function reportsLast(logs: readonly LogFile[][]): LogFile[][] {
+/** Moves status reports to the end. They are read once the time range of the logs is known. */
+function reportsLast(logs: readonly LogFile[][]): LogFile[][] {
   const reports = logs.filter((pieces) => pieces.some(isStatusReport));
   return [...logs.filter((pieces) => !reports.includes(pieces)), ...reports];
 }
 
-/** A status keeps the last end of a container for months: beside logs, only what is of their time counts. */
-export function sinceLogsBegin(pieces: readonly LogFile[], { streams }: LogScan): LogFile[] {
+/** A status report keeps a container's last exit for months. If there are logs, only events near their time count. */
+function limitStatusReports(pieces: readonly LogFile[], { streams }: LogScan): LogFile[] {
   return pieces.map((file) => {
     if (!isStatusReport(file)) return file;
     const firstMs = [...streams.values()].reduce(
-      (least, { isStatusStream, facts }) =>
-        isStatusStream ? least : Math.min(least, facts.activity.firstMs ?? least),
+      (earliest, { isStatusStream, facts }) =>
+        isStatusStream ? earliest : Math.min(earliest, facts.activity.firstMs ?? earliest),
       Number.POSITIVE_INFINITY,
     );
     return Number.isFinite(firstMs) ? { ...file, sinceMs: firstMs - LEAD_MS } : file;

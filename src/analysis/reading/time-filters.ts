@@ -1,30 +1,30 @@
 import type { LogEvent } from '../../logs/event.ts';
 
-/** No banner is longer; a log that opens with more lines without a time may have no times at all. */
+/** The longest banner. A log that starts with more untimed lines may have no timestamps at all. */
 const BANNER_LINES = 100;
 
 /**
- * Passes on to `keep` the records of one file that lie between two times (ms since the epoch). A record without a time is of
- * the one before it, and a banner of the first one after it. Call `end` when the file is read.
+ * Passes the records of one file between two times (ms since the epoch) to `keep`. A record without a time follows
+ * the previous record, and a leading banner follows the first timed one. Call `end` after the last record.
  */
 export function withinTime(
   sinceMs: number,
   untilMs: number,
   keep: (event: LogEvent) => void,
-): { see: (event: LogEvent) => void; end: () => void } {
+): { add: (event: LogEvent) => void; end: () => void } {
   let banner: LogEvent[] | undefined = Number.isFinite(sinceMs) ? [] : undefined;
   let isOutside = false;
   const end = (): void => {
     if (!isOutside) for (const event of banner ?? []) keep(event);
     banner = undefined;
   };
-  const see = (event: LogEvent): void => {
+  const add = (event: LogEvent): void => {
     if (event.timeMs !== undefined) isOutside = event.timeMs < sinceMs || event.timeMs > untilMs;
     if (banner !== undefined && (event.timeMs !== undefined || banner.length >= BANNER_LINES)) end();
     if (banner !== undefined) banner.push(event);
     else if (!isOutside) keep(event);
   };
-  return { see, end };
+  return { add, end };
 }
 
 /** A file is held in memory to be sorted, so it may have at most this many bytes (decompressed) and records. */
@@ -41,17 +41,17 @@ export function canSort({ bytes, events }: { bytes: number; events: number }): b
  * keep their order, and one without a time stays behind the record above it.
  */
 export function sortedByTime(keep: (event: LogEvent) => void): {
-  see: (event: LogEvent) => void;
+  add: (event: LogEvent) => void;
   end: () => void;
 } {
   const records: { event: LogEvent; timeMs: number }[] = [];
   let timeMs = Number.MIN_SAFE_INTEGER;
-  const see = (event: LogEvent): void => {
+  const add = (event: LogEvent): void => {
     timeMs = event.timeMs ?? timeMs;
     records.push({ event, timeMs });
   };
   const end = (): void => {
     for (const { event } of records.splice(0).sort((a, b) => a.timeMs - b.timeMs)) keep(event);
   };
-  return { see, end };
+  return { add, end };
 }

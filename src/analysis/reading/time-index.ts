@@ -1,6 +1,6 @@
 import type { LogEvent } from '../../logs/event.ts';
 
-/** A stretch of time, ms since the epoch. */
+/** A time range in ms since the epoch. */
 export interface Window {
   fromMs: number;
   toMs: number;
@@ -8,11 +8,11 @@ export interface Window {
 
 const BLOCK_LINES = 2_048;
 
-/** Which times stand where in a file: the earliest and the latest of each block of lines (a zone map), in whatever order they come. */
+/** A zone map of a file: the earliest and latest time in each block of lines. Records may be in any order. */
 export class TimeIndex {
   readonly #blocks: (Window | undefined)[] = [];
 
-  see({ line, timeMs }: LogEvent): void {
+  add({ line, timeMs }: LogEvent): void {
     if (timeMs === undefined) return;
     const block = this.#blocks[blockOf(line)];
     if (block === undefined) this.#blocks[blockOf(line)] = { fromMs: timeMs, toMs: timeMs };
@@ -21,8 +21,8 @@ export class TimeIndex {
   }
 
   /**
-   * Whether a line has to be read for the records of some windows; undefined where the file holds none. Its first lines
-   * always have to: they tell how the others are written.
+   * Returns a test for the lines to read for some windows, or undefined if the file has no record in them. The
+   * first block is always read, because format detection needs it.
    */
   linesOf(windows: readonly Window[]): ((line: number) => boolean) | undefined {
     const wanted = this.#blocks.map(

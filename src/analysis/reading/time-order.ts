@@ -63,13 +63,13 @@ class Steps {
  * Counts how often time steps back and forward within each stream of a file. Steps between streams do not count: a merged
  * log of nodes whose clocks differ is in order for each of them.
  */
-export class StreamSteps {
+class StreamSteps {
   readonly back = new Steps();
   readonly forward = new Steps();
   readonly #byNode = new Map<string | undefined, Stream[]>();
   #streams = 0;
 
-  see(record: TimedRecord, timeMs: number): void {
+  add(record: TimedRecord, timeMs: number): void {
     const stream = this.#streamOf(record, timeMs);
     if (stream === undefined) return;
     const stepMs = timeMs - stream.lastMs;
@@ -91,16 +91,16 @@ export class StreamSteps {
   }
 }
 
-/** A record this much later than now comes from a wrong clock or a wrong zone. */
+/** A record this far in the future has a wrong clock or time zone. */
 const FUTURE_MS = 86_400_000;
-/** Threads write a little out of order; this much is more than that. */
-const BACK_MS = 10_000;
-/** Fewer steps back are a clock that was set, or logs put one behind the other. */
+/** Threads write slightly out of order, but by less than this. */
+const MIN_STEP_BACK_MS = 10_000;
+/** Fewer steps back suggest a clock step or concatenated logs. */
 const MIN_STEPS_BACK = 5;
-/** Fewer records without a time may be anything but a log. */
+/** A file with fewer untimed records may not be a log. */
 const MIN_UNTIMED = 3;
 
-/** Watches the times of one file's records as they stream by, for what a reader should know about them. */
+/** Tracks the timestamps of one file's records, to detect and warn of unusual order. */
 export class TimeOrder {
   readonly #latestMs: number;
   readonly #steps = new StreamSteps();
@@ -114,43 +114,43 @@ export class TimeOrder {
   #up = 0;
   #future = 0;
   #firstFuture = 0;
-  #summerTimeLine: number | undefined;
+  #dstLine: number | undefined;
   #origin: string | undefined;
 
   constructor(nowMs: number = Date.now()) {
     this.#latestMs = nowMs + FUTURE_MS;
   }
 
-  see(record: TimedRecord): void {
+  add(record: TimedRecord): void {
     const { timeMs, line, origin, format } = record;
     if (timeMs === undefined) {
       if (format !== POD_STATUS) this.#untimed += 1;
       return;
     }
-    this.#steps.see(record, timeMs);
+    this.#steps.add(record, timeMs);
     if (this.#timed++ === 0) this.#first = timeMs;
-    // Each file that was gathered into this one has its own order.
+    // Each source file within a combined file has its own order.
     if (origin !== this.#origin) this.#last = timeMs;
     this.#origin = origin;
-    if (timeMs < this.#last - BACK_MS && this.#back++ === 0) this.#firstBack = line;
+    if (timeMs < this.#last - MIN_STEP_BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
-    if (isDstTransition(this.#last, timeMs)) this.#summerTimeLine ??= line;
+    if (isDstTransition(this.#last, timeMs)) this.#dstLine ??= line;
     else if (timeMs < this.#last) this.#down += 1;
     else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
     this.#last = timeMs;
   }
 
-  /** Whether the latest record stands first, the earliest last. Threads and a clock that is set make fewer steps back than forth. */
+  /** Whether the file is ordered newest first. Threads and clock steps cause fewer steps back than forward. */
   get isNewestFirst(): boolean {
     return this.#down > this.#up && this.#last < this.#first && !this.#steps.forward.isDisorder(this.#timed);
   }
 
-  /** Whether the records of its nodes are in time order neither from the top nor from the bottom. */
+  /** Whether the records of its nodes are in neither ascending nor descending time order. */
   get isUnordered(): boolean {
     return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);
   }
 
-  /** Each begins with the file's name. `isSorted`: whether the analysis got the records sorted. */
+  /** Each warning starts with the file's name. `isSorted`: whether the records were sorted for the analysis. */
   warnings(name: string, isSorted = false): string[] {
     const found: string[] = [];
     if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
@@ -163,9 +163,9 @@ export class TimeOrder {
         `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set "until" to exclude ${plural(this.#future, 'it', 'them')}.`,
       );
     }
-    if (this.#summerTimeLine !== undefined && !this.isUnordered) {
+    if (this.#dstLine !== undefined && !this.isUnordered) {
       found.push(
-        `${name}: times jump by an hour at line ${this.#summerTimeLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
+        `${name}: times jump by an hour at line ${this.#dstLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
       );
     }
     if (isSorted || this.isUnordered) {
@@ -182,7 +182,7 @@ export class TimeOrder {
       );
     } else if (this.#back >= MIN_STEPS_BACK && this.#back >= this.#timed * MIN_SHARE) {
       found.push(
-        `${name}: ${records(this.#back)} more than ${BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
+        `${name}: ${records(this.#back)} more than ${MIN_STEP_BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
       );
     }
     return found;

@@ -8,7 +8,7 @@ const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {
   idle: 'while idle',
 };
 
-/** The line of a change with all that goes with it, as plain text for Markdown and HTML alike. */
+/** A change's line and details as plain text, for both Markdown and HTML. */
 export function describeChange(row: ChangeRow): string {
   const { text, exception, frame, field, before, during, after, note, finding } = row;
   const details = [
@@ -26,31 +26,31 @@ export function describeNodes({ nodes, node_count: count = nodes.length }: Chang
   return nodes.join(', ') + (count > nodes.length ? ` and ${count - nodes.length} more` : '');
 }
 
-/** How a node's log ends, as a clause that begins with a semicolon; nothing where that is not known. */
+/** How a node's log ends, as a clause that starts with a semicolon. Empty if unknown. */
 export function describeEnding({ ending, last_line: last }: NodeSummary): string {
   if (ending === undefined) return '';
   const how = ENDINGS[ending] ?? ending;
   return `; ends ${how}${last ? ` (${last.file}:${last.line}: ${last.text})` : ''}`;
 }
 
-/** When a finding began and ended, as a clause that begins with a comma; nothing where it has no time. */
-export function timeSpan({ start, end, end_unconfirmed: isUnconfirmed }: Finding): string {
+/** The start and end of a finding, as a clause that starts with a comma. Empty if it has no time. */
+export function describeTimeSpan({ start, end, end_unconfirmed: isUnconfirmed }: Finding): string {
   if (start === undefined) return '';
   if (end === null) return `, from ${start}, ongoing at the end of the logs`;
   const isMoment = end === undefined || end === start;
   if (!isUnconfirmed) return isMoment ? `, at ${start}` : `, ${start} to ${end}`;
-  // The last complaint is no end.
+  // The last error does not show a recovery.
   return `, from ${start}${isMoment ? '' : `, last seen at ${end}`}, no recovery logged`;
 }
 
-/** What an answer left out, with the calls that show it, as Markdown; what one call shows is one line. */
+/** What an answer left out, as Markdown, with one line for each call that shows more. */
 export function renderOmissions(omissions: readonly Omission[], style: MarkdownStyle): string {
   const byCall = new Map<string, string[]>();
   for (const { what, count, see } of omissions) {
     const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
-    const told = count === undefined ? what : `${what}: ${count}`;
-    byCall.set(call, [...(byCall.get(call) ?? []), told]);
+    const items = count === undefined ? what : `${what}: ${count}`;
+    byCall.set(call, [...(byCall.get(call) ?? []), items]);
   }
-  const lines = [...byCall].map(([call, told]) => `- ${told.join(', ')}${call}`);
+  const lines = [...byCall].map(([call, items]) => `- ${items.join(', ')}${call}`);
   return `Left out:\n${lines.join('\n')}`;
 }

@@ -1,7 +1,7 @@
 import { counted, countedOf } from '../../logs/plural.ts';
 import { escapeMarkup, PLAIN_STYLE } from '../../safety/markup.ts';
 import type { AnalysisAnswer, Finding, NextStep } from '../types.ts';
-import { describeChange, describeEnding, describeNodes, timeSpan } from './fragments.ts';
+import { describeChange, describeEnding, describeNodes, describeTimeSpan } from './fragments.ts';
 
 const STYLE = `
 body{font:15px/1.5 system-ui,sans-serif;margin:2rem auto;max-width:72rem;padding:0 1rem;color:#1b1f24;background:#fff}
@@ -15,7 +15,7 @@ code{font:.82rem ui-monospace,monospace;overflow-wrap:anywhere}
 @media (prefers-color-scheme:dark){body{color:#e2e6ea;background:#14181d}.verdict{background:#1b2733}td,th,.finding{border-color:#39424d}}
 `;
 
-/** An analysis as one HTML page that needs nothing else: no script, no remote file, all text escaped. */
+/** An analysis as a self-contained HTML page, with no scripts or remote files. All text is escaped. */
 export function renderHtml(answer: AnalysisAnswer): string {
   const { summary } = answer;
   const nodes = summary.nodes.map((node) => [
@@ -56,9 +56,9 @@ export function renderHtml(answer: AnalysisAnswer): string {
     other.why,
     other.would_tell,
   ]);
-  const templates = (['surging', 'rare', 'new_since_baseline'] as const).flatMap((kind) =>
-    (answer.templates[kind] ?? []).map((row) => [
-      kind.replaceAll('_', ' '),
+  const templates = (['surging', 'rare', 'new_since_baseline'] as const).flatMap((list) =>
+    (answer.templates[list] ?? []).map((row) => [
+      list.replaceAll('_', ' '),
       row.count,
       row.first.text ?? row.template,
       `${row.first.file}:${row.first.line}`,
@@ -108,8 +108,8 @@ function baselineHtml(baseline: AnalysisAnswer['baseline']): string {
     `${row.first.file}:${row.first.line}`,
     row.nodes.join(', '),
   ];
-  const counts = (['gone', 'surging', 'fading'] as const).flatMap((kind) =>
-    (baseline[kind] ?? []).map((row) => [kind, row.expected, row.count, `G² ${row.g2}`, ...place(row)]),
+  const counts = (['gone', 'surging', 'fading'] as const).flatMap((list) =>
+    (baseline[list] ?? []).map((row) => [list, row.expected, row.count, `G² ${row.g2}`, ...place(row)]),
   );
   const latencies = (baseline.latencies ?? []).map((row) => [
     `${row.z > 0 ? 'longer' : 'shorter'} ${row.field}`,
@@ -132,7 +132,7 @@ function baselineHtml(baseline: AnalysisAnswer['baseline']): string {
 function findingHtml(finding: Finding): string {
   const cause =
     finding.caused_by && finding.caused_by.length > 0 ? ` of ${finding.caused_by.join(', ')}` : '';
-  const facts = `${finding.pattern} (${finding.category}), ${finding.role}${cause}, confidence ${finding.confidence.toFixed(2)}${timeSpan(finding)}`;
+  const facts = `${finding.pattern} (${finding.category}), ${finding.role}${cause}, confidence ${finding.confidence.toFixed(2)}${describeTimeSpan(finding)}`;
   const rows = finding.evidence.map((line) => [
     `${line.file}:${line.line}`,
     line.time ?? '',

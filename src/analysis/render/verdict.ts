@@ -2,104 +2,108 @@ import { shorten } from '../../changes/record-text.ts';
 import { AFTERMATH_MS } from '../../evidence/time.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import { groupBy } from '../../statistics/collections.ts';
-import { ORDERLY_STOP } from '../event-list.ts';
+import { GRACEFUL_SHUTDOWN } from '../event-list.ts';
 import type { Analysis, DigestEntry, Finding } from '../types.ts';
-import { timeSpan } from './fragments.ts';
+import { describeTimeSpan } from './fragments.ts';
 
-/** Most other causes that a verdict names. */
-const MOST_OTHERS = 5;
-const MOST_CONSEQUENCES = 2;
+const MAX_OTHER_CAUSES = 5;
+const MAX_CONSEQUENCES = 2;
 const PROBABLE = 0.5;
-/** Most errors that a verdict quotes. */
-const MOST_QUOTED = 3;
-const LEAST_QUOTE_CHARS = 60;
+const MAX_QUOTED = 3;
+const MIN_QUOTE_CHARS = 60;
 
 /**
- * A few sentences that answer "what broke first, where, when, how sure, and what to do", for a reader who stops after
- * them. At most about `most` characters: fewer other causes and errors are named where there is less room.
+ * A few sentences that say what broke first, where, when, with what confidence, and what to do. `limit` is the
+ * approximate maximum length; with less room, fewer other causes and errors are named.
  */
-export function verdictOf(analysis: Analysis, most = 800): string {
+export function renderVerdict(analysis: Analysis, limit = 800): string {
   const partial = analysis.unread === undefined ? '' : `Partial result: ${analysis.unread}. `;
-  return partial + conclusion(analysis, most - partial.length);
+  return partial + conclusion(analysis, limit - partial.length);
 }
 
-function conclusion(analysis: Analysis, most: number): string {
+function conclusion(analysis: Analysis, limit: number): string {
   const { findings, outside, unexplained = [] } = analysis;
-  const grave = findings.filter(isInVerdict);
-  if (outside !== undefined && outside.pattern !== 'program-error') return causeOutside(outside, grave[0]);
-  const roots = grave.filter((finding) => finding.role === 'root-cause');
-  const [first, ...more] = roots.length > 0 ? roots : grave;
-  if (first === undefined || first.pattern === 'program-error') return noKnownCause(analysis, most);
+  const serious = findings.filter(isSerious);
+  if (outside !== undefined && outside.pattern !== 'program-error')
+    return describeExcludedCause(outside, serious[0]);
+  const roots = serious.filter((finding) => finding.role === 'root-cause');
+  const [first, ...more] = roots.length > 0 ? roots : serious;
+  if (first === undefined || first.pattern === 'program-error') return describeWithoutCause(analysis, limit);
   const others = more.filter(({ pattern }) => pattern !== 'program-error');
   const doubt =
     unexplained.length === 0
       ? ''
-      : ` It does not explain ${plural(unexplained.length, 'this new error', 'these new errors')}: ${quotes(unexplained, most / 3)}.`;
-  const what = `${sure(first)}: ${first.title} (${placeOf(first)}${timeSpan(first)}, confidence ${first.confidence.toFixed(2)}${again(first, others)}).${doubt}`;
+      : ` It does not explain ${plural(unexplained.length, 'this new error', 'these new errors')}: ${quoteChanges(unexplained, limit / 3)}.`;
+  const what = `${confidenceLabel(first)}: ${first.title} (${patternAndCulprits(first)}${describeTimeSpan(first)}, confidence ${first.confidence.toFixed(2)}${describeRepeats(first, others)}).${doubt}`;
   const [advice] = first.recommendations ?? [];
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
-  const open = outlasting(
+  const open = stillOngoing(
     first,
-    grave.filter(({ pattern }) => pattern !== 'program-error'),
+    serious.filter(({ pattern }) => pattern !== 'program-error'),
   );
-  const rest = others.filter((other) => placeOf(other) !== placeOf(first) && !open.includes(other));
-  for (let count = MOST_OTHERS; count >= 0; count--) {
-    const whole =
+  const rest = others.filter(
+    (other) => patternAndCulprits(other) !== patternAndCulprits(first) && !open.includes(other),
+  );
+  for (let count = MAX_OTHER_CAUSES; count >= 0; count--) {
+    const text =
       what +
       (count > 0
-        ? ledTo(
+        ? describeConsequences(
             first,
-            grave.filter((one) => !open.includes(one)),
+            serious.filter((one) => !open.includes(one)),
           )
         : '') +
-      notOver(open) +
+      describeOngoing(open) +
       act +
-      otherCauses(first, rest, count);
-    if (whole.length <= most) return whole;
+      describeOtherCauses(first, rest, count);
+    if (text.length <= limit) return text;
   }
-  return what.length + act.length <= most ? what + act : what;
+  return what.length + act.length <= limit ? what + act : what;
 }
 
-/** Whether a finding is grave enough for the verdict to call it a cause. */
-export function isInVerdict({ severity }: Finding): boolean {
+/** Whether a finding is severe enough for the verdict to call it a cause. */
+export function isSerious({ severity }: Finding): boolean {
   return severity !== 'low' && severity !== 'info';
 }
 
-/** What is still wrong though the first cause is over: a probable other cause, or a node that it left broken. */
-function outlasting(first: Finding, findings: readonly Finding[]): Finding[] {
+/** The faults that outlast the first cause: probable other root causes, and nodes that it left broken. */
+function stillOngoing(first: Finding, findings: readonly Finding[]): Finding[] {
   if (!first.end || first.end_unconfirmed) return [];
   const matters = (one: Finding): boolean =>
     one.role === 'root-cause' ? one.confidence >= PROBABLE : one.category === 'node';
-  return findings.filter((one) => one.end === null && matters(one)).slice(0, MOST_CONSEQUENCES);
+  return findings.filter((one) => one.end === null && matters(one)).slice(0, MAX_CONSEQUENCES);
 }
 
-function notOver(open: readonly Finding[]): string {
+function describeOngoing(open: readonly Finding[]): string {
   return open.length === 0 ? '' : ` Ongoing when the logs end: ${open.map(({ title }) => title).join('; ')}.`;
 }
 
-/** The gravest of what a cause brought about. */
-function ledTo(cause: Finding, grave: readonly Finding[]): string {
-  const titles = grave.flatMap(({ caused_by, title }) => (caused_by?.includes(cause.id) ? title : []));
-  return titles.length === 0 ? '' : ` It led to: ${titles.slice(0, MOST_CONSEQUENCES).join('; ')}.`;
+/** The leading consequences of a cause. */
+function describeConsequences(cause: Finding, serious: readonly Finding[]): string {
+  const titles = serious.flatMap(({ caused_by, title }) => (caused_by?.includes(cause.id) ? title : []));
+  return titles.length === 0 ? '' : ` It led to: ${titles.slice(0, MAX_CONSEQUENCES).join('; ')}.`;
 }
 
-/** The root cause lies outside the areas or nodes that were asked for. */
-function causeOutside(cause: Finding, listed: Finding | undefined): string {
+/** The verdict if `check` or `nodes` exclude the root cause. */
+function describeExcludedCause(cause: Finding, listed: Finding | undefined): string {
   const within = listed
-    ? `Within them: ${listed.title} (${placeOf(listed)}).`
+    ? `Within them: ${listed.title} (${patternAndCulprits(listed)}).`
     : 'No serious finding within them.';
-  const what = `${cause.title} (${placeOf(cause)}${timeSpan(cause)}, confidence ${cause.confidence.toFixed(2)})`;
-  return `${sure(cause)}, outside the requested areas or nodes: ${what}. ${within}`;
+  const what = `${cause.title} (${patternAndCulprits(cause)}${describeTimeSpan(cause)}, confidence ${cause.confidence.toFixed(2)})`;
+  return `${confidenceLabel(cause)}, outside the requested areas or nodes: ${what}. ${within}`;
 }
 
-/** No pattern fits: what is new all the same. Only logs in which nothing is, and that were read whole, get an all-clear. */
-function noKnownCause(analysis: Analysis, most: number): string {
+/**
+ * The verdict if no pattern fits: it quotes what is new. An all-clear requires that all logs were read and nothing
+ * is new.
+ */
+function describeWithoutCause(analysis: Analysis, limit: number): string {
   const { findings, digest, unexplained = [], unread } = analysis;
   const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== 'program-error');
-  const unsure = lead
+  const uncertain = lead
     ? ` Uncertain: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
     : describeEndedLogs(analysis);
-  const rest = unsure + plannedStops(analysis);
+  const rest = uncertain + describePlannedStops(analysis);
   const entries = digest?.changes ?? [];
   const rows = (test: (entry: DigestEntry) => boolean): DigestEntry[] => entries.filter(test);
   const notable: [one: string, many: string, rows: DigestEntry[]][] = [
@@ -134,29 +138,29 @@ function noKnownCause(analysis: Analysis, most: number): string {
   const [one, many, found] = notable.find(([, , found]) => found.length > 0) ?? [];
   if (one !== undefined && found !== undefined) {
     const opening = `No known failure pattern; ${plural(found.length, one, many)}: `;
-    return `${opening}${quotes(found, most - opening.length - rest.length)}.${rest}`;
+    return `${opening}${quoteChanges(found, limit - opening.length - rest.length)}.${rest}`;
   }
-  if (unsure !== '' || unread !== undefined)
-    return `No known failure pattern${whatWasRead(analysis)}.${rest}`;
+  if (uncertain !== '' || unread !== undefined)
+    return `No known failure pattern${describeInput(analysis)}.${rest}`;
   const minor = findings.length === 0 ? '' : `; ${counted(findings.length, 'minor observation')}`;
-  return `No failure found${whatWasRead(analysis)}${minor}.${rest}`;
+  return `No failure found${describeInput(analysis)}${minor}.${rest}`;
 }
 
-/** As many of some changes as fit into `most` characters, one at the least; the others are counted. */
-function quotes(rows: readonly DigestEntry[], most: number): string {
-  const all = rows.slice(0, MOST_QUOTED).map(({ row, brief }) => {
+/** Quotes as many changes as fit into `limit` characters, at least one, and counts the rest. */
+function quoteChanges(rows: readonly DigestEntry[], limit: number): string {
+  const all = rows.slice(0, MAX_QUOTED).map(({ row, brief }) => {
     const { nodes, count, file, line, field, before, during } = row;
     const amount = field === undefined ? `${count}x` : `${field} ${before} -> ${during}`;
     const writer = file.includes(nodes[0] ?? '') ? '' : `${nodes[0]}, `;
     const place = ` (${writer}${file}:${line}, ${amount})`;
-    return `"${shorten(brief, Math.max(LEAST_QUOTE_CHARS, Math.floor(most) - place.length))}"${place}`;
+    return `"${shorten(brief, Math.max(MIN_QUOTE_CHARS, Math.floor(limit) - place.length))}"${place}`;
   });
-  const told = (count: number): string =>
+  const joined = (count: number): string =>
     all.slice(0, count).join('; ') +
     (rows.length > count ? ` and ${rows.length - count} more in changes` : '');
   let count = all.length;
-  while (count > 1 && told(count).length >= most) count--;
-  return told(count);
+  while (count > 1 && joined(count).length >= limit) count--;
+  return joined(count);
 }
 
 /** A busy log that ends long before the others is no finding, since its job may be done, but it rules out an all-clear. */
@@ -171,33 +175,33 @@ function describeEndedLogs({ summary }: Analysis): string {
   return ` Uncertain: ${first.node} stopped logging at ${first.end} without a shutdown${more}.`;
 }
 
-function whatWasRead({ summary }: Analysis): string {
+function describeInput({ summary }: Analysis): string {
   const count = summary.nodes.length;
   const nodes = count === 0 ? '' : ` from ${counted(count, 'node')}`;
   const span = summary.start ? ` between ${summary.start} and ${summary.end ?? 'the end'}` : '';
   return ` in ${counted(summary.events, 'record')}${nodes}${span}`;
 }
 
-function plannedStops({ timeline = [] }: Analysis): string {
+function describePlannedStops({ timeline = [] }: Analysis): string {
   const stopped = new Set(
-    timeline.flatMap(({ event, node }) => (event.startsWith(ORDERLY_STOP) ? [node] : [])),
+    timeline.flatMap(({ event, node }) => (event.startsWith(GRACEFUL_SHUTDOWN) ? [node] : [])),
   );
   if (stopped.size === 0) return '';
   const names = [...stopped].slice(0, 4).join(', ');
   return ` Assumed planned: graceful shutdown of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
 }
 
-function again(first: Finding, others: readonly Finding[]): string {
-  const count = others.filter((other) => placeOf(other) === placeOf(first)).length;
+function describeRepeats(first: Finding, others: readonly Finding[]): string {
+  const count = others.filter((other) => patternAndCulprits(other) === patternAndCulprits(first)).length;
   return count === 0 ? '' : `; ${count} more like it`;
 }
 
-function sure(finding: Finding): string {
+function confidenceLabel(finding: Finding): string {
   if (finding.confidence >= 0.8) return 'Root cause';
   return finding.confidence >= PROBABLE ? 'Probable root cause' : 'Possible root cause';
 }
 
-/** Findings of one pattern in one place, which are told once; `start` is that of the earliest. */
+/** The findings with the same pattern and culprits. `start` is that of the earliest. */
 interface Cause {
   place: string;
   start: string;
@@ -205,50 +209,51 @@ interface Cause {
 }
 
 /**
- * The sentences of a verdict on the root causes beside the first: those of the same time that are at least half as
- * likely, then those before it and after it in the order of time. At most `most` are named, the others counted; who
- * asks what broke first finds the earliest among the named.
+ * The sentences on the other root causes: concurrent ones that are at least half as likely, then earlier and later
+ * ones in time order. At most `limit` are named, starting with the earliest, and the rest are counted.
  */
-export function otherCauses(first: Finding, others: readonly Finding[], most: number): string {
-  const beside = causesOf(
-    others.filter((other) => isTogether(first, other) && other.confidence >= first.confidence / 2),
+function describeOtherCauses(first: Finding, others: readonly Finding[], limit: number): string {
+  const concurrent = groupCauses(
+    others.filter((other) => areConcurrent(first, other) && other.confidence >= first.confidence / 2),
   );
-  const apart = causesOf(others.filter((other) => !isTogether(first, other)));
+  const apart = groupCauses(others.filter((other) => !areConcurrent(first, other)));
   const inTime = apart.toSorted((a, b) => a.start.localeCompare(b.start));
   const before = inTime.filter(({ start }) => start < (first.start ?? ''));
   const after = inTime.slice(before.length);
-  const named = [...new Set([...before.slice(0, 1), ...beside, ...apart])].slice(0, most);
-  const tell = (when: string, causes: readonly Cause[]): string => {
-    const shown = causes.filter((cause) => named.includes(cause)).map((cause) => told(cause, first));
+  const named = [...new Set([...before.slice(0, 1), ...concurrent, ...apart])].slice(0, limit);
+  const sentence = (when: string, causes: readonly Cause[]): string => {
+    const shown = causes.filter((cause) => named.includes(cause)).map((cause) => describeCause(cause, first));
     const more = causes.length - shown.length;
     if (more > 0) shown.push(shown.length > 0 ? `${more} more` : counted(more, 'more cause'));
     return shown.length === 0 ? '' : ` ${when}: ${shown.join('; ')}.`;
   };
-  return tell('At the same time', beside) + tell('Before it', before) + tell('After it', after);
+  return (
+    sentence('At the same time', concurrent) + sentence('Before it', before) + sentence('After it', after)
+  );
 }
 
 /** The pattern of a finding and its first few culprits: `node-crash on db2`. */
-export function placeOf({ pattern, culprits }: Finding): string {
+function patternAndCulprits({ pattern, culprits }: Finding): string {
   return culprits.length > 0 ? `${pattern} on ${culprits.slice(0, 4).join(', ')}` : pattern;
 }
 
-function isTogether(a: Finding, b: Finding): boolean {
+function areConcurrent(a: Finding, b: Finding): boolean {
   const from = (finding: Finding): string => finding.start ?? '';
   const to = (finding: Finding): string =>
     finding.end === null ? '9' : (finding.end ?? finding.start ?? '9');
   return from(a) <= to(b) && from(b) <= to(a);
 }
 
-function causesOf(findings: readonly Finding[]): Cause[] {
-  return [...groupBy(findings, placeOf)].map(([place, group]) => ({
+function groupCauses(findings: readonly Finding[]): Cause[] {
+  return [...groupBy(findings, patternAndCulprits)].map(([place, group]) => ({
     place,
     start: group.map(({ start = '' }) => start).sort()[0] ?? '',
     count: group.length,
   }));
 }
 
-/** The date is left out where it is that of the first cause. */
-function told({ place, start, count }: Cause, first: Finding): string {
+/** Omits the date if it is that of the first cause. */
+function describeCause({ place, start, count }: Cause, first: Finding): string {
   const often = count > 1 ? ` ${count} times` : '';
   if (start === '') return place + often;
   const time = start.slice(0, 10) === first.start?.slice(0, 10) ? start.slice(11, 19) : start;

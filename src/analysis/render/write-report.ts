@@ -6,7 +6,10 @@ import type { AnalysisAnswer, RunContext } from '../types.ts';
 import { renderHtml } from './html.ts';
 import { renderMarkdown } from './markdown.ts';
 
-/** Where a report may be written. Throws a `UserError` where it may not. */
+/**
+ * Resolves the path of a report.
+ * @throws UserError if it may not be written.
+ */
 export async function checkReportPath(path: string, context: RunContext): Promise<string> {
   return checkOutputPath(path, {
     parameter: 'report_path',
@@ -16,7 +19,7 @@ export async function checkReportPath(path: string, context: RunContext): Promis
   });
 }
 
-/** Writes the report whole or not at all, to a path that {@link checkReportPath} gave. */
+/** Writes the report atomically to a path from {@link checkReportPath}. */
 export async function writeReport(path: string, answer: AnalysisAnswer): Promise<void> {
   const safe = sanitize(answer);
   const isHtml = extname(path).toLowerCase() === '.html';

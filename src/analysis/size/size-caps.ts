@@ -1,11 +1,11 @@
-/** How much of each part of an answer is shown; counts, but for `quote` and `prose`. */
+/** How much of each part of an answer is shown. Numbers are item counts unless noted. */
 export interface SizeCaps {
   findings: number;
   /** Whether findings of severity low or info are shown. */
   minorFindings: boolean;
-  /** Whether doubtful findings, lines quoted before and advice on more than the first root cause are shown too. */
+  /** Whether to show doubtful findings, lines already quoted, and advice beyond the first root cause. */
   everything: boolean;
-  /** Lines a root cause, lines any other finding, and lines one of severity low or info. */
+  /** Evidence lines for a root cause, for any other finding, and for one of severity low or info. */
   evidence: number;
   minorEvidence: number;
   lowEvidence: number;
@@ -20,7 +20,7 @@ export interface SizeCaps {
   /** Rows of each list of templates. */
   templates: number;
   nodes: number;
-  /** Files named with a node. */
+  /** Files listed per node. */
   nodeFiles: number;
   formats: number;
   warnings: number;
@@ -29,7 +29,7 @@ export interface SizeCaps {
   changesPercent: number;
 }
 
-/** Where cutting begins. */
+/** The initial caps for each level of detail. */
 export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>> = {
   concise: {
     findings: 50,
@@ -75,7 +75,7 @@ export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>
   },
 };
 
-/** What is given up, one step after the other, the least valuable first, until an answer fits. */
+/** Caps that are applied in turn until an answer fits. The least valuable content goes first. */
 export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { templates: 20, nodeFiles: 6 },
   { timeline: 120 },
@@ -101,7 +101,7 @@ export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { changesPercent: 25 },
   { findings: 10, warnings: 4 },
   { evidence: 2, ruledOut: 1 },
-  // An incident that is left out is worse than any that is told briefly.
+  // Shorten findings before dropping any.
   { recommendations: 1, formats: 3, timeline: 0 },
   { changesPercent: 15, peers: 0 },
   { findings: 8 },
@@ -117,7 +117,7 @@ export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { changesPercent: 0 },
 ];
 
-/** Both, where the step asks for less. */
+/** The lower of each cap. */
 export function tightenCaps(caps: SizeCaps, step: Partial<SizeCaps>): SizeCaps {
   const tightened = { ...caps };
   if (step.minorFindings === false) tightened.minorFindings = false;

@@ -1,10 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import {
-  formatTime,
-  parseAskedRange,
-  parseTime,
-  parseTimeRange,
-} from '../../../src/analysis/query/parse-time.ts';
+import { formatTime } from '../../../src/analysis/iso.ts';
+import { parseRequestedRange, parseTime, parseTimeRange } from '../../../src/analysis/query/parse-time.ts';
 
 const iso = (text: string, edge: 'start' | 'end') => new Date(parseTime(text, 'since', edge)).toISOString();
 
@@ -29,7 +25,7 @@ describe('parseTime', () => {
     ['2026-11-02T10:00:57Z', '2026-11-02T10:00:57.999Z'],
     ['2026-11-02T10:00:57.1Z', '2026-11-02T10:00:57.199Z'],
     ['2026-11-02T10:00:57.123Z', '2026-11-02T10:00:57.123Z'],
-  ])('takes in the whole unit at the end of a range: %s', (text, expected) => {
+  ])('includes the full last unit at the end of a range: %s', (text, expected) => {
     expect(iso(text, 'end')).toBe(expected);
   });
 
@@ -47,7 +43,7 @@ describe('parseTime', () => {
   });
 });
 
-describe('parseAskedRange', () => {
+describe('parseRequestedRange', () => {
   const nowMs = Date.parse('2026-11-03T23:30:00Z');
 
   it.each([
@@ -64,11 +60,11 @@ describe('parseAskedRange', () => {
     ['yesterday', '2026-11-02T00:00'],
     ['yesterday 1pm', '2026-11-02T13:00'],
   ])('counts %s from the present', (text, time) => {
-    expect(parseAskedRange(text, undefined, 'UTC', nowMs).sinceMs).toBe(Date.parse(`${time}Z`));
+    expect(parseRequestedRange(text, undefined, 'UTC', nowMs).sinceMs).toBe(Date.parse(`${time}Z`));
   });
 
   it('takes all of yesterday in the given zone', () => {
-    expect(parseAskedRange('yesterday', 'yesterday', 'Europe/Berlin', nowMs)).toMatchObject({
+    expect(parseRequestedRange('yesterday', 'yesterday', 'Europe/Berlin', nowMs)).toMatchObject({
       sinceMs: Date.parse('2026-11-02T23:00:00Z'),
       untilMs: Date.parse('2026-11-03T22:59:59.999Z'),
     });
@@ -77,7 +73,9 @@ describe('parseAskedRange', () => {
   it.each(['12', '1 month', 'ago', 'now+1h', '1h 5', '25:00', '13pm', '999999999w', 'yesterday noon'])(
     'refuses %j and shows the forms',
     (text) =>
-      expect(() => parseAskedRange(text, undefined)).toThrow(/"since" is not a valid time.*10 minutes ago/),
+      expect(() => parseRequestedRange(text, undefined)).toThrow(
+        /"since" is not a valid time.*10 minutes ago/,
+      ),
   );
 
   it('accepts relative times but no time of day where there are no logs', () => {
@@ -87,7 +85,7 @@ describe('parseAskedRange', () => {
 });
 
 describe('formatTime', () => {
-  it('gives nothing for times that no date can show', () => {
+  it('returns undefined for times outside the range of Date', () => {
     expect(formatTime(undefined)).toBeUndefined();
     expect(formatTime(1e17)).toBeUndefined();
   });

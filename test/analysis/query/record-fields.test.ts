@@ -12,7 +12,7 @@ function json(members: object): string {
   return JSON.stringify({ time: '2026-11-02T10:00:00Z', level: 'info', msg: 'done', ...members });
 }
 
-function recordOf(line: string): QueryRecord {
+function parseRecord(line: string): QueryRecord {
   const [event] = eventsOfText(`${line}\n`).events;
   if (event === undefined) throw new Error('no record');
   return new QueryRecord(event, 'app.log', 'n1');
@@ -47,7 +47,7 @@ describe('the fields of a record', () => {
     [ACCESS, 'client', '10.0.0.7'],
     [ACCESS, 'user_agent', 'curl/8'],
   ])('of %s include %s', (line, name, expected) => {
-    expect(recordOf(line).field(name)).toBe(expected);
+    expect(parseRecord(line).field(name)).toBe(expected);
   });
 
   it.each([
@@ -61,7 +61,7 @@ describe('the fields of a record', () => {
     [`${TEXT}sent Cookie: sid=hunter2; theme=dark`, 'sid'],
     ['2026-11-02 10:00:00.000 INFO password: hunter2', 'message'],
   ])('hide the secret of %s when %s is asked for', (line, name) => {
-    const record = recordOf(line);
+    const record = parseRecord(line);
     const value = record.field(name) ?? '';
     expect(value).toContain('hunter');
     expect(record.quote(name, value)).toContain('[REDACTED]');
@@ -72,7 +72,7 @@ describe('the fields of a record', () => {
     'are read quickly from a long run of %s',
     (unit) => {
       const start = performance.now();
-      expect(recordOf(TEXT + unit.repeat(15_000)).field('absent')).toBeUndefined();
+      expect(parseRecord(TEXT + unit.repeat(15_000)).field('absent')).toBeUndefined();
       expect(performance.now() - start).toBeLessThan(2000);
     },
   );
@@ -136,17 +136,17 @@ describe('the compact text of a record', () => {
     ['ts=2026-11-02T10:00:00Z level=warn msg="slow disk" took=2s', 'slow disk took=2s'],
     [ACCESS, '10.0.0.7 "GET /a/b?status=7 HTTP/1.1" 502 17 "-" "curl/8"'],
   ])('of %s has no header', (line, expected) => {
-    expect(compactText(recordOf(line).event)).toBe(expected);
+    expect(compactText(parseRecord(line).event)).toBe(expected);
   });
 
   it('hides a secret whose key was read as part of the header', () => {
-    expect(compactText(recordOf('2026-11-02 10:00:00.000 INFO password: hunter2').event)).not.toContain(
+    expect(compactText(parseRecord('2026-11-02 10:00:00.000 INFO password: hunter2').event)).not.toContain(
       'hunter',
     );
   });
 });
 
-function rowOf(line: string) {
+function toRow(line: string) {
   const [event] = eventsOfText(`${line}\n`).events;
   if (event === undefined) throw new Error('no record');
   return recordRow('app.log', event, 'n1');
@@ -155,9 +155,9 @@ function rowOf(line: string) {
 const LONG = 'x'.repeat(400);
 
 describe('recordRow', () => {
-  it('shows a line that has room as it stands', () => {
+  it('quotes a short line verbatim', () => {
     const line = '{"time":"2026-11-02T10:00:00Z","level":"warn","msg":"slow","took_ms":912}';
-    expect(rowOf(line)).toMatchObject({
+    expect(toRow(line)).toMatchObject({
       line: 1,
       level: 'warn',
       time: '2026-11-02T10:00:00.000Z',
@@ -172,8 +172,8 @@ describe('recordRow', () => {
       '"msg":"slow","took_ms":912,',
     ],
     ['plain text', `2026-11-02 10:00:00.000 WARN [main] slow request ${LONG}`, 'slow request xxx'],
-  ])('quotes a long line from its message on, never in other words: %s', (_name, line, beginning) => {
-    const { text = '' } = rowOf(line);
+  ])('quotes a long line verbatim from its message on: %s', (_name, line, beginning) => {
+    const { text = '' } = toRow(line);
     expect(text.startsWith(beginning)).toBe(true);
     expect(text).toHaveLength(300);
     expect(text.endsWith('…')).toBe(true);

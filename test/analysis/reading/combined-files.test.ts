@@ -19,24 +19,24 @@ const work = (fromS: number, toS: number): string => every(1, fromS, toS, 'info 
 const namesIn = async (logs: Logs): Promise<string[]> =>
   (await analyzeFiles(logs)).summary.nodes.map(({ node }) => node).sort();
 
-describe.each(Object.entries(WAYS))('logs that %s has gathered', (_, gather) => {
-  it('are a node each, though their records name one service, and raise no alarm', async () => {
+describe.each(Object.entries(WAYS))('logs combined by %s', (_, gather) => {
+  it('are separate nodes, even with one service name, and raise no alarm', async () => {
     const logs = { 'web1.log': service('web')(work(30, 120)), 'web2.log': service('web')(work(0, 120)) };
     const { summary, findings, warnings = [] } = await analyzeFiles({ 'all.txt': gather(logs) });
     expect(summary.nodes.map(({ node }) => node).sort()).toEqual(['web1', 'web2']);
     expect([findings, warnings]).toEqual([[], []]);
   });
 
-  it('are quoted by the lines of the file that holds them', async () => {
+  it('are quoted with the line numbers of the combined file', async () => {
     const full = every(4, 50, 90, 'M # Write error saving DB on disk: No space left on device');
-    const calm = every(5, 0, 120, 'M * DB saved on disk');
-    const text = gather({ 'cache1.log': redis(7)(calm), 'cache2.log': redis(8)(calm, full) });
+    const healthy = every(5, 0, 120, 'M * DB saved on disk');
+    const text = gather({ 'cache1.log': redis(7)(healthy), 'cache2.log': redis(8)(healthy, full) });
     const [first] = (await analyzeFiles({ 'all.txt': text })).findings;
     expect(first).toMatchObject({ pattern: 'disk-full', culprits: ['cache2'] });
     expect(text.split('\n')[(first?.evidence[0]?.line ?? 0) - 1]).toContain('No space left');
   });
 
-  it('bear the names of their machines where each gave the same paths', async () => {
+  it('are named after their machines if the paths are the same', async () => {
     const text = gather({ '/var/log/shop/server.log': service('shop')(work(0, 60)) });
     expect(await namesIn({ 'oak.txt': text, 'elm.txt': text.replaceAll('sold', 'lent') })).toEqual([
       'elm',
@@ -44,14 +44,14 @@ describe.each(Object.entries(WAYS))('logs that %s has gathered', (_, gather) => 
     ]);
   });
 
-  it('are one node where the second is the older piece of the first, and no clock is wrong', async () => {
+  it('are one node if the second is a rotation of the first, and show no clock fault', async () => {
     const logs = { 'web1.log': service('web')(work(60, 120)), 'web1.log.1': service('web')(work(0, 60)) };
     const { summary, findings } = await analyzeFiles({ 'all.txt': gather(logs) });
     expect([summary.nodes.length, findings]).toEqual([1, []]);
   });
 });
 
-it('makes no node of each of thousands of names before the lines of a file', () => {
+it('limits the number of streams from file name prefixes', () => {
   const text = Array.from({ length: 2_100 }, (_, i) => `job${i}.log:2026-11-20T10:00:00Z INFO done\n`).join(
     '',
   );

@@ -8,7 +8,7 @@ import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { checkpoints, postgresStart } from '../../synthetic/everyday-logs.ts';
 import { every, log4j, postgres } from '../../synthetic/write-log.ts';
 
-// The logs are written for this test, in the wording of Kafka and PostgreSQL.
+// The logs are synthetic, with the messages of Kafka and PostgreSQL.
 
 const top = mkdtempSync(join(tmpdir(), 'dsdebug-last-errors-'));
 afterAll(() => rmSync(top, { recursive: true }));
@@ -29,7 +29,7 @@ const STOP = `
   58.1 FATAL:  terminating walreceiver process due to administrator command
   58.2 LOG:  database system is shut down`;
 
-describe('a process that ends at every start', () => {
+describe('a process that exits at every start', () => {
   const loop = database(
     STOP,
     every(10, 59, 110, START),
@@ -38,7 +38,7 @@ describe('a process that ends at every start', () => {
   );
 
   it.each(['db.log', 'db.log.gz'])(
-    'is quoted with its first error, in unknown words, from %s',
+    'is quoted with its first error, even one that matches no signal, from %s',
     async (name) => {
       const finding = await firstFinding(name, loop);
       expect(finding?.pattern).toBe('crash-loop');
@@ -48,7 +48,7 @@ describe('a process that ends at every start', () => {
     },
   );
 
-  it('is quoted with the cause in its trace, at the line of that', async () => {
+  it('is quoted with the cause in its stack trace, at that line', async () => {
     const cause = 'Caused by: java.io.IOException: Found null in currentEpoch';
     const text = log4j(
       every(10, 0, 60, 'INFO Registered kafka:type=kafka.Log4jController MBean'),
@@ -60,8 +60,8 @@ describe('a process that ends at every start', () => {
   });
 });
 
-describe('errors that ended nothing', () => {
-  it('are not quoted from the orderly stop before a start that fails', async () => {
+describe('errors that did not cause the exit', () => {
+  it('are not quoted from the graceful shutdown before a failed start', async () => {
     const denied =
       'postgres: could not access the server configuration file "postgresql.conf": Permission denied';
     const finding = await firstFinding('db.log', database(STOP) + `${denied}\n`.repeat(4));

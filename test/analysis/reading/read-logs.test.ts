@@ -8,12 +8,12 @@ import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { atSecond, etcd, every, hashicorp, service, skewed } from '../../synthetic/write-log.ts';
 
-/** For half an hour a shop calls a store, which is away from second 900 to 940. */
-function logs(lastWords: string): Record<string, string> {
+/** A shop calls a store for half an hour. The store is down from second 900 to 940. */
+function logs(lastLine: string): Record<string, string> {
   const work = (from: number, to: number): string => every(0.25, from, to, 'info "item read" "n":#');
   const start = (s: number): string => `${s} info "service starting"\n${s + 0.1} info "listening"`;
   return {
-    'store-1.log': service('store-1')(start(0), work(1, 900), lastWords, start(940), work(941, 1_800)),
+    'store-1.log': service('store-1')(start(0), work(1, 900), lastLine, start(940), work(941, 1_800)),
     'shop.log': service('shop')(
       start(0),
       work(1, 1_800),
@@ -25,17 +25,17 @@ function logs(lastWords: string): Record<string, string> {
 async function between(
   from: number,
   to: number,
-  lastWords = '',
+  lastLine = '',
   more: Partial<AnalyzeRequest> = {},
 ): Promise<Analysis> {
   const request = { ...REQUEST, paths: ['.'], sinceMs: atSecond(from), untilMs: atSecond(to), ...more };
-  return (await analyzeLogs(request, { baseFolder: temporaryFolder(logs(lastWords)) })).analysis;
+  return (await analyzeLogs(request, { baseFolder: temporaryFolder(logs(lastLine)) })).analysis;
 }
 
-const GOODBYE = '900 info "received SIGTERM, shutting down"';
+const SHUTDOWN = '900 info "received SIGTERM, shutting down"';
 
 describe('since and until', () => {
-  it('tell a fault that began before them from its beginning, and warn of that', async () => {
+  it('report an earlier fault from its start, with a warning', async () => {
     const { findings, warnings } = await between(910, 930);
     expect(findings[0]).toMatchObject({ pattern: 'node-crash', culprits: ['store-1'] });
     expect(Date.parse(findings[0]?.start ?? '')).toBeLessThanOrEqual(atSecond(901));
@@ -44,13 +44,13 @@ describe('since and until', () => {
     );
   });
 
-  it('count what is between them alone', async () => {
+  it('limit the counts to the range', async () => {
     const { summary } = await between(910, 930);
     expect(summary).toMatchObject({ start: iso(atSecond(910)), end: iso(atSecond(930)), events: 102 });
   });
 
-  it('stay quiet about a stop whose goodbye came before them', async () => {
-    expect((await between(910, 935, GOODBYE)).findings).toEqual([]);
+  it('do not report a graceful shutdown that began before them', async () => {
+    expect((await between(910, 935, SHUTDOWN)).findings).toEqual([]);
   });
 
   it('read no context if `aroundMs` is 0', async () => {
@@ -79,11 +79,11 @@ describe('since and until', () => {
 
 const ELECTIONS = [10, 170, 400];
 
-/** Three members that hear of some elections; `third` changes the lines of the last, whose disk is slow from second 300 on. */
-async function analysed(
+/** Three members log the same elections. `third` edits the lines of the last, whose disk is slow from second 300. */
+async function analyze(
   third: (lines: string) => string,
   elections = ELECTIONS,
-  asked = {},
+  range = {},
 ): Promise<Analysis> {
   const lines = [
     every(1, 0.25, 480, 'info "applied request" "index":#'),
@@ -95,19 +95,19 @@ async function analysed(
     'etcd2.log': etcd(lines.replaceAll('applied request', 'applied entry')),
     'etcd3.log': etcd(third(`${lines}\n${slow}`)),
   });
-  return (await analyzeLogs({ ...REQUEST, paths: ['.'], ...asked }, { baseFolder })).analysis;
+  return (await analyzeLogs({ ...REQUEST, paths: ['.'], ...range }, { baseFolder })).analysis;
 }
 
-const ofClocks = ({ warnings = [] }: Analysis): string[] =>
+const clockWarnings = ({ warnings = [] }: Analysis): string[] =>
   warnings.filter((text) => text.includes('its clock'));
 
-describe('a clock that differs from the others all the time', () => {
+describe('a constant clock offset', () => {
   it.each([
     [7, '7.0 s ahead of'],
     [-45, '45 s behind'],
     [0.8, '0.8 s ahead of'],
-  ])('is put right and told where it is off by %d s', async (offS, words) => {
-    const analysis = await analysed((lines) => skewed(offS, lines));
+  ])('of %d s is corrected and reported', async (offS, offset) => {
+    const analysis = await analyze((lines) => skewed(offS, lines));
     expect(analysis.findings.map(({ role, pattern, culprits }) => `${role} ${pattern} ${culprits}`)).toEqual([
       'root-cause slow-disk etcd3',
       'background clock-skew etcd3',
@@ -116,42 +116,44 @@ describe('a clock that differs from the others all the time', () => {
       time: iso(atSecond(300.5)),
       text: expect.stringContaining(iso(atSecond(300.5 + offS))),
     });
-    expect(ofClocks(analysis)).toEqual([expect.stringContaining(`etcd3: its clock is ${words} the others'`)]);
+    expect(clockWarnings(analysis)).toEqual([
+      expect.stringContaining(`etcd3: its clock is ${offset} the others'`),
+    ]);
   });
 
-  it('is found by events that lie beside the time asked for', async () => {
-    const asked = { sinceMs: atSecond(290), untilMs: atSecond(330) };
-    const analysis = await analysed((lines) => skewed(7, lines), ELECTIONS, asked);
+  it('is found from events outside the requested time', async () => {
+    const range = { sinceMs: atSecond(290), untilMs: atSecond(330) };
+    const analysis = await analyze((lines) => skewed(7, lines), ELECTIONS, range);
     expect(analysis.findings[0]?.evidence[0]?.time).toBe(iso(atSecond(300.5)));
-    expect(ofClocks(analysis)).toHaveLength(1);
+    expect(clockWarnings(analysis)).toHaveLength(1);
   });
 
-  it('is none where the difference is what a message takes', async () =>
-    expect(ofClocks(await analysed((lines) => skewed(0.2, lines)))).toEqual([]));
+  it('is not assumed for a network delay', async () =>
+    expect(clockWarnings(await analyze((lines) => skewed(0.2, lines)))).toEqual([]));
 
-  it('is none where one event alone is told late', async () =>
-    expect(ofClocks(await analysed((lines) => skewed(7, lines), [10]))).toEqual([]));
+  it('is not assumed from a single event', async () =>
+    expect(clockWarnings(await analyze((lines) => skewed(7, lines), [10]))).toEqual([]));
 
-  it('is none where it was stepped back after them', async () => {
-    const analysis = await analysed((lines) =>
+  it('is not assumed if the clock was stepped back later', async () => {
+    const analysis = await analyze((lines) =>
       lines.replace(/^[\d.]+(?= )/gm, (second) => (Number(second) < 420 ? `${second}~45` : second)),
     );
-    expect(ofClocks(analysis)).toEqual([]);
+    expect(clockWarnings(analysis)).toEqual([]);
     expect(analysis.findings).toContainEqual(
       expect.objectContaining({ pattern: 'clock-skew', role: 'root-cause' }),
     );
   });
 
-  it('is none where one event is told in time', async () => {
-    const analysis = await analysed((lines) => lines.replace(/^(170|400)\.125 /gm, '$1.125~7 '));
-    expect(ofClocks(analysis)).toEqual([]);
+  it('is not assumed if one event is on time', async () => {
+    const analysis = await analyze((lines) => lines.replace(/^(170|400)\.125 /gm, '$1.125~7 '));
+    expect(clockWarnings(analysis)).toEqual([]);
   });
 
-  it('is none where each is told late by another time', async () => {
-    const analysis = await analysed((lines) =>
+  it('is not assumed if the delays differ', async () => {
+    const analysis = await analyze((lines) =>
       lines.replace(/^(\d+)\.125 /gm, (_, second) => `${Math.round(Number(second) * 1.1)}.125 `),
     );
-    expect(ofClocks(analysis)).toEqual([]);
+    expect(clockWarnings(analysis)).toEqual([]);
   });
 });
 
@@ -160,17 +162,17 @@ const LOG = BANNER + hashicorp('10 [INFO]  agent: one', '20 [INFO]  agent: two',
 
 function linesKept(text: string, sinceS: number, untilS: number): number[] {
   const lines: number[] = [];
-  const { see, end } = withinTime(atSecond(sinceS), atSecond(untilS), ({ line }) => lines.push(line));
-  for (const event of eventsOfText(text).events) see(event);
+  const { add, end } = withinTime(atSecond(sinceS), atSecond(untilS), ({ line }) => lines.push(line));
+  for (const event of eventsOfText(text).events) add(event);
   end();
   return lines;
 }
 
-it('leaves out a banner with the records that follow it', () => {
+it('drops a banner if the records after it are out of range', () => {
   expect(linesKept(LOG, 15, 40)).toEqual([3, 4]);
 });
 
-it('keeps a banner with them, in its place', () => {
+it('keeps a banner in place if the records after it are in range', () => {
   expect(linesKept(LOG, 5, 25)).toEqual([1, 2, 3]);
 });
 

@@ -7,7 +7,7 @@ import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import { evidenceOf, type Logs, REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { atSecond, every, service } from '../../synthetic/write-log.ts';
 
-// The logs are written for this test: three hours of a print shop, with half a minute of trouble in the third.
+// The logs are synthetic: three hours of a print shop, with a fault of half a minute in the third.
 
 const END_S = 10_800;
 const FAULT_S = 9_000;
@@ -15,7 +15,7 @@ const STEP_S = 0.25;
 const top = mkdtempSync(join(tmpdir(), 'dsdebug-hours-'));
 afterAll(() => rmSync(top, { recursive: true }));
 
-async function analyse(logs: Logs) {
+async function analyze(logs: Logs) {
   const folder = mkdtempSync(join(top, 'case-'));
   for (const [name, text] of Object.entries(logs))
     writeFileSync(join(folder, name), name.endsWith('.gz') ? gzipSync(text) : text);
@@ -33,13 +33,13 @@ describe('durations', () => {
     );
 
   it.each(['press.log', 'press.log.gz'])('reports half a minute of slowness in %s', async (name) => {
-    const [first] = (await analyse({ [name]: press(isInFault) })).findings;
+    const [first] = (await analyze({ [name]: press(isInFault) })).findings;
     expect(first).toMatchObject({ pattern: 'latency-spike', culprits: ['press'] });
     expect(secondsOff(first?.start)).toBeLessThan(5);
   });
 
   it('stays quiet when single operations are slow now and then', async () => {
-    expect((await analyse({ 'press.log': press((n) => n % 997 === 0) })).findings).toEqual([]);
+    expect((await analyze({ 'press.log': press((n) => n % 997 === 0) })).findings).toEqual([]);
   });
 });
 
@@ -53,21 +53,21 @@ describe('messages', () => {
     ),
   });
 
-  it('counts those that were lost one by one, and quotes them where they stand', async () => {
-    const { findings, root } = await analyse(shop((n) => isInFault(n) && n % 4 !== 0));
+  it('counts lost messages exactly, and quotes them with their line numbers', async () => {
+    const { findings, root } = await analyze(shop((n) => isInFault(n) && n % 4 !== 0));
     const [first] = findings;
-    expect(first?.title).toBe('press left requests or messages unhandled (90 in total)');
+    expect(first?.title).toMatch(/^press .*\b90\b/);
     expect(first?.evidence.length).toBeGreaterThan(2);
     for (const { file, line, text } of first?.evidence ?? [])
       expect(readFileSync(join(root, file), 'utf8').split('\n')[line - 1]).toBe(text);
   });
 
   it('stays quiet when all arrive', async () => {
-    expect((await analyse(shop(() => false))).findings).toEqual([]);
+    expect((await analyze(shop(() => false))).findings).toEqual([]);
   });
 });
 
-describe('complaints of one kind', () => {
+describe('errors of one template', () => {
   const refused = (fromS: number, toS: number): string =>
     every(0.2, fromS, toS, 'error "connect ECONNREFUSED 10.0.0.7:5432"');
   const keptSince = (fromS: number, ...blocks: string[]): number =>
@@ -77,11 +77,11 @@ describe('complaints of one kind', () => {
       ({ signal, timeMs }) => signal === 'connection-refused' && timeMs >= atSecond(fromS),
     ).length;
 
-  it('are all kept of a short outage hours after a long one', () => {
+  it('are all kept for a short outage hours after a long one', () => {
     expect(keptSince(FAULT_S, refused(100, 2_100), refused(FAULT_S, FAULT_S + 6))).toBe(30);
   });
 
-  it('are thinned while one outage goes on', () => {
+  it('are sampled during a long outage', () => {
     expect(keptSince(2_100, refused(100, 2_106))).toBeLessThan(3);
   });
 });

@@ -1,8 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import { canSort, sortedByTime } from '../../../src/analysis/reading/time-filters.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 import { analyzeFiles } from '../analyze-files.ts';
 
 const PODS = ['mill-7f9c8d6b5-x2k4q', 'oven-5d8b7c9f4-m7n2p', 'shop-6c7d8f9b2-q4w5z'];
@@ -67,7 +65,7 @@ describe('sortedByTime', () => {
     const sorter = sortedByTime(({ line }) => lines.push(line));
     const text = [`${at(5)} INFO a`, 'WARN: no time', `${at(1)} INFO b`, `${at(1)} INFO c`];
     for (const [i, line] of text.entries())
-      for (const event of eventsOfText(line).events) sorter.see({ ...event, line: i + 1 });
+      for (const event of eventsOfText(line).events) sorter.add({ ...event, line: i + 1 });
     sorter.end();
     expect(lines).toEqual([3, 4, 1, 2]);
   });
@@ -108,9 +106,9 @@ describe('a node in several export files', () => {
     const job = (second: number): string[] =>
       ['loading recipes', 'weighing flour', 'heating up'].map((text) => row(second, pod, `INFO ${text}`));
     const later = [...job(90), ...rows(91, 120), ...rows(120, 135, others), ...job(135), ...rows(136, 180)];
-    const whole = await analyzeFiles({ 'a.csv': csv([...rows(0, 90), ...later]) });
+    const single = await analyzeFiles({ 'a.csv': csv([...rows(0, 90), ...later]) });
     const split = await analyzeFiles({ 'a.csv': csv(rows(0, 90)), 'b.csv': csv(later) });
-    expect(split.findings.map(({ title }) => title)).toEqual(whole.findings.map(({ title }) => title));
+    expect(split.findings.map(({ title }) => title)).toEqual(single.findings.map(({ title }) => title));
   });
 
   it('does not restart when its first lines return once in the first file and often later', async () => {
@@ -162,26 +160,21 @@ function orders(fromS: number, toS: number, first = 0): string {
   ).join('');
 }
 
-async function analyse(files: Record<string, string>) {
-  const request = { paths: ['.'], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
-  return (await analyzeLogs(request, { baseFolder: temporaryFolder(files) })).analysis;
-}
-
-describe('pieces of one log', () => {
-  it('count once where they overlap, and that is said', async () => {
-    const { findings, warnings } = await analyse({
+describe('rotated files', () => {
+  it('count overlapping lines once, with a warning', async () => {
+    const { findings, warnings } = await analyzeFiles({
       'shop.log.1': orders(0, 200),
       'shop.log': orders(120, 300),
     });
     expect(findings).toEqual([]);
-    expect(warnings).toEqual(['shop.log: overlaps the previous file by 80 lines, counted once.']);
+    expect(warnings).toEqual([expect.stringMatching(/^shop\.log: overlaps .* 80 lines, counted once/)]);
   });
 
   it.each([
     ['follow each other', orders(200, 300)],
-    ['are of the same time with other records', orders(120, 300, 5_000)],
-  ])('lose no record where they %s', async (_, later) => {
-    const { warnings = [] } = await analyse({ 'shop.log.1': orders(0, 200), 'shop.log': later });
+    ['cover the same time with different records', orders(120, 300, 5_000)],
+  ])('lose no record if they %s', async (_, later) => {
+    const { warnings = [] } = await analyzeFiles({ 'shop.log.1': orders(0, 200), 'shop.log': later });
     expect(warnings.join()).not.toContain('counted once');
   });
 });

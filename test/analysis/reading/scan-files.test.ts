@@ -9,9 +9,9 @@ import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 
 const RECORDS = 60_000;
-const words = prepareVocabulary(new SignalMatcher(loadCatalogue()));
+const vocabulary = prepareVocabulary(new SignalMatcher(loadCatalogue()));
 
-/** The syslog of a service; `other` gives what stands in the place of its record, if anything. */
+/** The syslog of a service. `other` may replace a record with another program's. */
 function syslog(other: (record: number) => string | undefined): string {
   return Array.from({ length: RECORDS }, (_, i) => {
     const time = new Date(Date.UTC(2026, 0, 1) + i * 100).toISOString();
@@ -19,72 +19,67 @@ function syslog(other: (record: number) => string | undefined): string {
   }).join('');
 }
 
-/** How often the log was read, how many of its records were set apart, and which share of its bytes was told as progress. */
+/** How often the log was read, how many records were co-located, and the share of bytes reported as progress. */
 async function read(text: string) {
   const { files } = await findFiles(['.'], { baseFolder: temporaryFolder({ syslog: text }) });
   const scans: LogScan[] = [];
-  let toldBytes = 0;
+  let reportedBytes = 0;
   const onBytes = (bytes: number): void => {
-    toldBytes += bytes;
+    reportedBytes += bytes;
   };
-  const [pass] = await scanLog(
-    files,
-    REQUEST,
-    { baseFolder: '.', onBytes, known: undefined },
-    (companies) => {
-      const scan = new LogScan(words, 0, companies);
-      scans.push(scan);
-      return scan;
-    },
-  );
+  const [pass] = await scanLog(files, REQUEST, { baseFolder: '.', onBytes, indexes: undefined }, (roles) => {
+    const scan = new LogScan(vocabulary, 0, roles);
+    scans.push(scan);
+    return scan;
+  });
   const records = scans.flatMap(({ streams }) => [...streams.values()].map((stream) => stream.records));
   const [stream] = pass?.scan.streams.values() ?? [];
   return {
     readings: Math.round(records.reduce((sum, n) => sum + n, 0) / RECORDS),
-    apart: stream?.colocatedFacts?.activity.total ?? 0,
-    told: toldBytes / text.length,
+    colocated: stream?.colocatedFacts?.activity.total ?? 0,
+    progress: reportedBytes / text.length,
   };
 }
 
 const cron = (i: number) => (i % 600 === 0 ? 'CRON[7]: (root) CMD (run-parts)' : undefined);
 
-describe('a long log of a machine', () => {
-  it('is read once where the service writes alone', async () => {
-    expect(await read(syslog(() => undefined))).toEqual({ readings: 1, apart: 0, told: 1 });
+describe('a long syslog', () => {
+  it('is read once if only the service logs', async () => {
+    expect(await read(syslog(() => undefined))).toEqual({ readings: 1, colocated: 0, progress: 1 });
   });
 
-  it('is read about once where its beginning shows who stands by', async () => {
-    expect(await read(syslog(cron))).toEqual({ readings: 1, apart: 100, told: 1 });
+  it('is read about once if its beginning shows the co-located programs', async () => {
+    expect(await read(syslog(cron))).toEqual({ readings: 1, colocated: 100, progress: 1 });
   });
 
-  it('is not read anew for a further program of the machine', async () => {
+  it('is not read again for a further system program', async () => {
     const text = syslog((i) => (i === 50_001 ? 'logrotate[9]: done' : cron(i)));
-    expect(await read(text)).toEqual({ readings: 1, apart: 101, told: 1 });
+    expect(await read(text)).toEqual({ readings: 1, colocated: 101, progress: 1 });
   });
 
-  it('is read anew where the first bystander comes late', async () => {
+  it('is read again if the first co-located program appears late', async () => {
     const text = syslog((i) => (i >= 30_000 ? cron(i) : undefined));
-    expect(await read(text)).toEqual({ readings: 2, apart: 50, told: 1 });
+    expect(await read(text)).toEqual({ readings: 2, colocated: 50, progress: 1 });
   });
 
-  it('is read anew where one that seemed to stand by falls silent', async () => {
+  it('is read again if a program that seemed co-located stops logging', async () => {
     const beside = (i: number) => (i % 10 === 5 && i < 30_000 ? 'billing[41]: tick' : cron(i));
     const text = syslog((i) => (i === 1 ? 'shop[40]: connection refused' : beside(i)));
-    expect(await read(text)).toEqual({ readings: 2, apart: 100, told: 1 });
+    expect(await read(text)).toEqual({ readings: 2, colocated: 100, progress: 1 });
   });
 });
 
 const zoneless = (name: string) => ({ name, warnings: [`${name}: times carry no zone`] });
 
 describe('groupWarnings', () => {
-  it('tells a problem of many files once, with their number and the first of them', () => {
+  it('merges the same warning from many files, with their number and first names', () => {
     const files = ['a', 'b', 'c', 'd', 'e', 'f'].map((name) => zoneless(`${name}.log`));
     expect(groupWarnings(files)).toEqual([
       'a.log: times carry no zone (6 files in total: also b.log, c.log, d.log and 2 more)',
     ]);
   });
 
-  it('takes problems that differ in their numbers alone for one', () => {
+  it('merges warnings that differ only in numbers', () => {
     const files = [7, 90].map((line) => ({
       name: `${line}.log`,
       warnings: [`${line}.log: line ${line} is cut`],

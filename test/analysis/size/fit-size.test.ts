@@ -13,7 +13,7 @@ const options = (changes: Partial<FitOptions> = {}): FitOptions => ({
 const bytes = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
 
 describe('fitSize', () => {
-  it('leaves a small analysis whole, without omissions', () => {
+  it('keeps all parts of a small analysis', () => {
     const analysis = sampleAnalysis(3);
     const answer = fitSize(analysis, options({ detail: 'full' }));
     expect(answer.omissions).toEqual([{ what: 'evidence lines', count: 81, see: expect.anything() }]);
@@ -22,7 +22,7 @@ describe('fitSize', () => {
     expect(answer.summary).toEqual(analysis.summary);
   });
 
-  describe('background that is rarely right', () => {
+  describe('a background finding with low confidence', () => {
     const doubtful = sampleFinding('F2', 1, { role: 'background', severity: 'low', confidence: 0.1 });
     const answerBeside = (confidence: number, detail: FitOptions['detail']) =>
       fitSize(
@@ -41,7 +41,7 @@ describe('fitSize', () => {
     });
   });
 
-  it('says nothing of omissions when all is there', () => {
+  it('has no omissions if everything fits', () => {
     const findings = [sampleFinding('F1', 2, { evidence_count: 2 })];
     expect(fitSize(sampleAnalysis(2, { findings }), options()).omissions).toBeUndefined();
   });
@@ -57,7 +57,7 @@ describe('fitSize', () => {
     }
   });
 
-  it('counts truly what it leaves out', () => {
+  it('counts exactly what it leaves out', () => {
     fc.assert(
       fc.property(
         fc.integer({ min: 1, max: 40 }),
@@ -86,7 +86,7 @@ describe('fitSize', () => {
     expect(answer.findings[0]?.evidence.length).toBeGreaterThanOrEqual(2);
   });
 
-  it('keeps the nodes that findings speak of', () => {
+  it('keeps the nodes that findings name', () => {
     const answer = fitSize(sampleAnalysis(60), options());
     expect(answer.summary.nodes.map((node) => node.node)).toEqual(
       expect.arrayContaining(['node-1', 'node-2', 'node-3']),
@@ -134,7 +134,7 @@ describe('fitSize', () => {
     expect(text.length).toBeLessThanOrEqual(300);
   });
 
-  it('changes nothing of the analysis it was given', () => {
+  it('does not modify the analysis', () => {
     const analysis = sampleAnalysis(20);
     const before = JSON.stringify(analysis);
     fitSize(analysis, options({ maxBytes: 3000 }));
