@@ -279,7 +279,7 @@ findings:
       lostTime: 0.42
       backlog: 0.15
       replaced: 0.16
-      falseTimeout: 0.3
+      falseTimeout: 0.36
       wholeCluster: 0.42
       peersWorking: 0.14
       peersBusier: 0.08

@@ -42,8 +42,8 @@ const DEVICE_FAILED: StatedFault = {
   signals: ['device-failed'],
   culprit: 'origin',
   gapMs: RETRY_GAP_MS,
-  // Some libraries report a full disk or a denied permission as an I/O error.
-  accepts: (line, timeline) => isLocal(line) && !alsoLogs(line, ['no-space', 'file-not-permitted'], timeline),
+  // Some libraries report a full disk as an I/O error.
+  accepts: (line, timeline) => isLocal(line) && !alsoLogs(line, ['no-space'], timeline),
   features: (stated, timeline) => ({ exited: exitsDuring(stated, timeline) }),
 };
 

@@ -11,7 +11,7 @@ import { dependsOn } from '../timeline/dependencies.ts';
 import { LIKELY, type Scored } from './score.ts';
 
 /** A cause may score this much lower than its effect. */
-const SCORE_MARGIN = 0.3;
+const SCORE_MARGIN = { likely: 0.3, ownSymptom: 0.12 };
 /** A fault with this score explains a simultaneous symptom even if no line connects their nodes. */
 const STRONG = 0.65;
 /** A cause must last for this share of its effect. */
@@ -57,11 +57,11 @@ function canCause(cause: Scored, effect: Scored): boolean {
   return isConnected(cause, effect) || isSideEffect(cause, effect);
 }
 
-/** A cause may score somewhat lower than its effect if it is likely, or if the effect is only a symptom of the same node. */
+/** A likely cause may score clearly lower than its effect. An unlikely one only slightly, and only for a symptom of its own node. */
 function isStrongEnough(cause: Scored, effect: Scored): boolean {
-  if (cause.score >= effect.score) return true;
   const isOwnSymptom = isSymptom(effect) && !isSymptom(cause) && sharesCulprit(cause, effect);
-  return cause.score >= effect.score - SCORE_MARGIN && (cause.score >= LIKELY || isOwnSymptom);
+  const margin = cause.score >= LIKELY ? SCORE_MARGIN.likely : isOwnSymptom ? SCORE_MARGIN.ownSymptom : 0;
+  return cause.score >= effect.score - margin;
 }
 
 /** Whether the catalog lists the effect: directly, or through one other pattern if the cause scores higher. */

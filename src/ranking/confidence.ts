@@ -37,8 +37,6 @@ const LIMITS = {
   routine: { confidence: 0.25, severity: 'low' },
 } as const satisfies Record<string, Limit>;
 const UNLIKELY = 0.25;
-/** A consequence or a weak candidate needs this confidence to be more than `low`. */
-const DOUBTFUL = 0.4;
 /** A candidate needs this score to be `high` or `critical`. */
 const ALARM_SCORE = 0.6;
 
@@ -103,6 +101,6 @@ export function severityOf(
     limit.severity,
   ];
   if (confidence < LIKELY || score < ALARM_SCORE) caps.push('medium');
-  if (confidence < (score < LIKELY || consequence ? DOUBTFUL : UNLIKELY)) caps.push('low');
+  if (confidence < (score < LIKELY || consequence ? LIKELY : UNLIKELY)) caps.push('low');
   return SEVERITIES.findLast((severity) => caps.includes(severity)) ?? 'low';
 }

@@ -53,9 +53,16 @@ export function listNames(nodes: readonly Node[], max = 4): string {
   return names.length < 2 ? (names[0] ?? '') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
 }
 
-/** The distinct names of some nodes as the logs have them: `db1` for `etcd@db1`, which is a generated name. */
+/**
+ * The distinct names of some nodes as the logs have them. A machine's name stands for a generated one (`db1` for `etcd@db1`),
+ * and for several of its servers.
+ */
 export function givenNames(nodes: readonly Node[]): string[] {
-  const givenName = ({ name, colocated }: Node): string =>
-    colocated && name.endsWith(`@${colocated.machine.name}`) ? colocated.machine.name : name;
+  const givenName = ({ name, colocated }: Node): string => {
+    if (colocated === undefined) return name;
+    const { machine, servers } = colocated;
+    const isWholeMachine = servers.filter((server) => nodes.includes(server)).length > 1;
+    return isWholeMachine || name.endsWith(`@${machine.name}`) ? machine.name : name;
+  };
   return [...new Set(nodes.map(givenName))];
 }

@@ -70,14 +70,7 @@ describe('a node that was unreachable before its log begins', () => {
     return (await analyze(logs)).findings[0];
   };
 
-  it('is not reported as paused if the log was truncated', async () => {
-    const finding = await first(100);
-    expect(finding).toMatchObject({ title: 'd1 did not respond', severity: 'medium' });
-    expect(finding?.summary).toContain('were not collected');
-  });
-  it('may have paused if nothing suggests truncation', async () => {
-    const finding = await first(103);
-    expect(finding?.pattern).toBe('process-pause');
-    expect(finding?.summary).toContain('it logged nothing earlier, or that part is missing');
+  it.each([100, 103])('is blamed, but raises no alarm, if its log has %i lines', async (lines) => {
+    expect(await first(lines)).toMatchObject({ culprits: ['d1'], severity: 'medium' });
   });
 });

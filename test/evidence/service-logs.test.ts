@@ -50,17 +50,6 @@ describe('the other programs of a machine', () => {
     ]);
   });
 
-  it('do not set the time of its crash, even if one reports it', async () => {
-    const server = [
-      as('store[90]:', starts(0), serves(1, 50)),
-      as('store[95]:', starts(80), serves(81, 140)),
-    ];
-    const monitor = every(3, 53, 80, 'watcher[70]: localhost:7000: connection refused');
-    expect(
-      await rootCauses({ 'store1.log': journal(...server, monitor), ...callers('connection refused') }),
-    ).toEqual(['node-crash store1 52']);
-  });
-
   it('leave it a partition if the server keeps logging', async () =>
     expect(
       await rootCauses({

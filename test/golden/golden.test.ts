@@ -30,21 +30,22 @@ describe('recorded incidents', () => {
       maxBytes: 40_000,
     };
     const { analysis } = await analyzeLogs(request, { baseFolder: folder });
-    const grave = analysis.findings.filter(
+    const alarms = analysis.findings.filter(
       (finding) => finding.severity === 'critical' || finding.severity === 'high',
     );
-    if (expected.quiet) expect(grave.map((finding) => finding.title)).toEqual([]);
+    if (expected.quiet) expect(alarms.map((finding) => finding.title)).toEqual([]);
     const [first] = analysis.findings;
     if (expected.first) {
       expect(expected.first.pattern).toContain(first?.pattern);
-      if (expected.first.culprits) expect(first?.culprits).toEqual(expected.first.culprits);
+      if (expected.first.culprits)
+        expect(first?.culprits.toSorted()).toEqual(expected.first.culprits.toSorted());
       const offMs = Math.abs(Date.parse(first?.start ?? '') - Date.parse(expected.first.startNear));
       expect(offMs).toBeLessThan(NEAR_MS);
     }
     for (const finding of analysis.findings) {
-      for (const proof of finding.evidence) {
-        const line = readFileSync(`${analysis.root}/${proof.file}`, 'utf8').split('\n')[proof.line - 1] ?? '';
-        expect(line).toContain(proof.text.replace(/…$/, ''));
+      for (const quote of finding.evidence) {
+        const line = readFileSync(`${analysis.root}/${quote.file}`, 'utf8').split('\n')[quote.line - 1] ?? '';
+        expect(line).toContain(quote.text.replace(/…$/, ''));
       }
     }
   });

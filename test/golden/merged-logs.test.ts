@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../src/logs/read-events.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
-import { type GraveFinding, graveIn } from './grave-in.ts';
+import { type Alarm, alarmsIn } from './alarms.ts';
 
 const RECORDINGS = [
   'etcd-healthy-rolling-restart',
@@ -25,15 +25,15 @@ const LABELS: Record<string, (node: string, line: string) => string> = {
   'a shipper': (node, line) => JSON.stringify({ kubernetes: { pod: { name: node } }, message: line }),
 };
 
-/** What is found grave, by the names of services. */
-async function found(path: string): Promise<GraveFinding[]> {
-  const findings = await graveIn(path);
+/** The alarms, with service names for culprits. */
+async function found(path: string): Promise<Alarm[]> {
+  const findings = await alarmsIn(path);
   return findings.map((each) => ({ ...each, culprits: each.culprits.map(withoutInstance) }));
 }
 
 const withoutInstance = (name: string): string => name.replace(POD, '').replace(/-1$/, '');
 
-describe('logs of several nodes in one file tell what they tell apart', () => {
+describe('logs of several nodes in one file give the same findings as separate files', () => {
   let folder = '';
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'merged-'));
@@ -58,7 +58,7 @@ describe('logs of several nodes in one file tell what they tell apart', () => {
 });
 
 it.each(RECORDINGS)(
-  '%s tells the same as `gcloud logging read` prints it: indented, newest first',
+  '%s gives the same findings as `gcloud logging read` prints it: indented, newest first',
   async (name) => {
     const logs = fileURLToPath(new URL(`${name}/logs`, import.meta.url));
     const entries = readdirSync(logs).flatMap((file) =>

@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { graveIn } from './grave-in.ts';
+import { alarmsIn } from './alarms.ts';
 
 const RECORDINGS = ['redis-crash-loop', 'etcd-healthy-rolling-restart', 'redis-sentinel-cut-pair'];
 const UID = '3e14c8df-19ab-4c77-a276-0c5fd3a90b12';
@@ -17,7 +17,7 @@ const NAMES: Record<string, (node: string, run: number) => string> = {
   'numbers that grow': (node, run) => (run === 0 ? `${node}.log` : `${node}.${run}.log`),
 };
 
-/** A log cut where it begins as it did at first: the runs of its process. */
+/** Splits a log at each repetition of its first line: the runs of its process. */
 function runsOf(log: string): string[] {
   const lines = log.split('\n');
   const [opening = ''] = lines;
@@ -27,7 +27,7 @@ function runsOf(log: string): string[] {
   return starts.map((start, i) => `${lines.slice(start, starts[i + 1]).join('\n')}\n`);
 }
 
-describe('a log of which each run of the process has a file of its own tells the same', () => {
+describe('one file per run of a process gives the same findings', () => {
   let folder = '';
   beforeAll(() => {
     folder = mkdtempSync(join(tmpdir(), 'runs-'));
@@ -46,7 +46,7 @@ describe('a log of which each run of the process has a file of its own tells the
           writeFileSync(path, text);
         }
       }
-      expect(await graveIn(root)).toEqual(await graveIn(logs));
+      expect(await alarmsIn(root)).toEqual(await alarmsIn(logs));
     },
   );
 
@@ -60,6 +60,6 @@ describe('a log of which each run of the process has a file of its own tells the
       writeFileSync(join(root, `${file}.1`), `${lines.slice(0, middle).join('\n')}\n`);
       writeFileSync(join(root, file), lines.slice(middle).join('\n'));
     }
-    expect(await graveIn(root)).toEqual(await graveIn(logs));
+    expect(await alarmsIn(root)).toEqual(await alarmsIn(logs));
   });
 });

@@ -74,16 +74,16 @@ it('does not ask for the log of a pod that never ran', async () => {
   expect((await analyse('no-room', 'pods.yaml')).warnings).toBeUndefined();
 });
 
-describe('an end that a status has kept', () => {
+describe('an earlier exit recorded in a status', () => {
   const status = textOf('memory-limit', 'pods.yaml');
   const diedMs = Date.parse(/finishedAt: "(.*)"/.exec(status)?.[1] ?? '');
   const logAfter = (ms: number): string => `${new Date(diedMs + ms).toISOString()} INFO sold\n`.repeat(3);
 
-  it('counts where the logs begin soon after it', async () => {
+  it('counts if the logs begin soon after it', async () => {
     const { findings } = await analyzeFiles({ 'pods.yaml': status, 'shop.log': logAfter(60_000) });
     expect(findings[0]?.pattern).toBe('memory-exhaustion');
   });
-  it('is left out, and said to be, where they begin hours later', async () => {
+  it('is left out with a warning if they begin hours later', async () => {
     const { findings, warnings } = await analyzeFiles({
       'pods.yaml': status,
       'shop.log': logAfter(7_200_000),
@@ -101,7 +101,7 @@ it('reads the log that follows a status in one file', async () => {
   expect(findings[0]?.pattern).toBe('disk-full');
 });
 
-it('quotes the last words of a pod that ends at every start', async () => {
+it('quotes the last output of a pod that exits at every start', async () => {
   const [first] = (await analyse('wrong-port', '.')).findings;
   expect(first?.evidence.map(({ text }) => text)).toContain("httpd: bad address 'http'");
 });
@@ -127,7 +127,7 @@ it('finds any line of a status by its text', async () => {
   expect((await queryLogs(request, { baseFolder: logsOf('killed') })).total).toBe(6);
 });
 
-it('names the one pod in trouble among thousands', async () => {
+it('names the one failing pod among thousands', async () => {
   const rows = Array.from(
     { length: 2_100 },
     (_, i) => `shop-${i}  1/1  Running  0  2d  10.244.${i >> 8}.${i & 255}\n`,
@@ -136,7 +136,7 @@ it('names the one pod in trouble among thousands', async () => {
   expect((await analyzeFiles({ 'pods.txt': table })).findings[0]?.culprits).toEqual(['mill-0']);
 });
 
-it('reads on behind the last words of a container, which describe prints at the margin', async () => {
+it('continues after the last output of a container, which describe prints at the margin', async () => {
   const words =
     '      Message:      starting\n2026-11-20T10:00:00Z INFO making the report\n\tat Report.make\n\n';
   const text = textOf('memory-limit', 'describe-pods.txt').replace(/(?<=OOMKilled\n)/, words);

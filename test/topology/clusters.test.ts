@@ -69,7 +69,7 @@ function raft(name: string, subnet: number, leads: readonly number[] = [], more 
       ...leads.map((second, turn) =>
         (turn % 3) + 1 === i
           ? `${second} [INFO]  raft: entering leader state: leader="Node at ${at(i)}"`
-          : '',
+          : `${second - 0.1} [INFO]  raft: entering follower state: follower="Node at ${at(i)}"`,
       ),
       i === 1 ? more : '',
     );

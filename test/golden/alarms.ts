@@ -1,14 +1,14 @@
 import { tmpdir } from 'node:os';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 
-export interface GraveFinding {
+export interface Alarm {
   pattern: string;
   culprits: string[];
   start: string | undefined;
 }
 
-/** What is found grave in a folder or file. */
-export async function graveIn(path: string): Promise<GraveFinding[]> {
+/** The high and critical findings for a folder or file. */
+export async function alarmsIn(path: string): Promise<Alarm[]> {
   const request = { paths: [path], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
   const { analysis } = await analyzeLogs(request, { baseFolder: tmpdir() });
   return analysis.findings

@@ -3,14 +3,14 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
-import { graveIn } from './grave-in.ts';
+import { alarmsIn } from './alarms.ts';
 
 const RECORDINGS = ['etcd-healthy-rolling-restart', 'galera-transfer-denied', 'redis-crash-loop'];
 
 const textOf = (lines: readonly string[]): string => lines.map((line) => `${line}\n`).join('');
 const half = (lines: readonly string[]): number => lines.length >> 1;
 
-/** The files in which the log of a node reaches whoever is on call. */
+/** Ways in which the log of a node is saved. */
 const WAYS: Record<string, (node: string, lines: string[]) => Record<string, string>> = {
   'with numbered lines': (node, lines) => ({
     [`${node}.log`]: textOf(lines.map((line, i) => `${String(i + 1).padStart(6)}\t${line}`)),
@@ -30,7 +30,7 @@ const WAYS: Record<string, (node: string, lines: string[]) => Record<string, str
   }),
 };
 
-describe('logs tell the same however they are handed over', () => {
+describe('the findings do not depend on how the logs were saved', () => {
   it.each(RECORDINGS.flatMap((name) => Object.keys(WAYS).map((way) => [name, way] as const)))(
     '%s, %s',
     async (name, way) => {
@@ -38,7 +38,7 @@ describe('logs tell the same however they are handed over', () => {
       const files = readdirSync(logs).map((file) =>
         WAYS[way]?.(basename(file, '.log'), readFileSync(join(logs, file), 'utf8').trimEnd().split('\n')),
       );
-      expect(await graveIn(temporaryFolder(Object.assign({}, ...files)))).toEqual(await graveIn(logs));
+      expect(await alarmsIn(temporaryFolder(Object.assign({}, ...files)))).toEqual(await alarmsIn(logs));
     },
   );
 });

@@ -6,12 +6,12 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import { analyzeFiles } from '../analysis/analyze-files.ts';
 
-const TROUBLE = /"level":"(?:warn|error|fatal)"/;
+const PROBLEM_LEVEL = /"level":"(?:warn|error|fatal)"/;
 
-describe('logs of which someone kept the warnings and errors alone', () => {
+describe('logs that were filtered to warnings and errors', () => {
   let folder = '';
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'trouble-'));
+    folder = mkdtempSync(join(tmpdir(), 'filtered-'));
   });
   afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
@@ -27,23 +27,27 @@ describe('logs of which someone kept the warnings and errors alone', () => {
     const request = { paths: [out], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
     return (await analyzeLogs(request, { baseFolder: tmpdir() })).analysis;
   }
-  const isGrave = ({ severity }: { severity: string }): boolean =>
+  const isAlarm = ({ severity }: { severity: string }): boolean =>
     severity === 'critical' || severity === 'high';
 
   it('raise no alarm over a planned restart, and say what is missing', async () => {
-    const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE);
-    expect(findings.filter(isGrave)).toEqual([]);
+    const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', PROBLEM_LEVEL);
+    expect(findings.filter(isAlarm)).toEqual([]);
     expect(warnings?.join()).toContain('only warnings and errors');
   });
 
-  it('are known as such behind a banner that has no level', async () => {
-    const { warnings } = await analyse('etcd-healthy-rolling-restart', TROUBLE, 'Welcome to the store\n');
+  it('are recognized behind a banner that has no level', async () => {
+    const { warnings } = await analyse(
+      'etcd-healthy-rolling-restart',
+      PROBLEM_LEVEL,
+      'Welcome to the store\n',
+    );
     expect(warnings?.join()).toContain('only warnings and errors');
   });
 
-  it('are known as such where they were chosen by their words', async () => {
+  it('are recognized if they were filtered by keywords', async () => {
     const { findings, warnings } = await analyse('etcd-healthy-rolling-restart', /error|warn|fail/i);
-    expect(findings.filter(isGrave)).toEqual([]);
+    expect(findings.filter(isAlarm)).toEqual([]);
     expect(warnings?.join()).toContain('only warnings and errors');
   });
 
@@ -53,21 +57,21 @@ describe('logs of which someone kept the warnings and errors alone', () => {
       'a failure is in the name of the program',
       (i: number) => `failover[7]: ${['looked', 'all is well', 'the next look is due soon'][i % 3]}`,
     ],
-  ])('are not taken for such where %s', async (_, text) => {
+  ])('are not assumed if %s', async (_, text) => {
     const lines = Array.from({ length: 30 }, (_, i) => `Nov 20 10:00:${10 + i} mill ${text(i)}\n`);
     const { warnings } = await analyzeFiles({ 'mill.log': lines.join('') });
     expect(warnings?.join() ?? '').not.toContain('only warnings and errors');
   });
 
-  it('still name what failed, less surely', async () => {
-    const { findings } = await analyse('etcd-cut-pair', TROUBLE);
+  it('still name what failed, without an alarm', async () => {
+    const { findings } = await analyse('etcd-cut-pair', PROBLEM_LEVEL);
     expect(findings[0]?.pattern).toMatch(/partition/);
-    expect(findings[0]?.confidence).toBeLessThan(0.5);
+    expect(findings[0]?.severity).toBe('medium');
   });
 
-  it('are not taken for such where other records are among them', async () => {
+  it('are not assumed if other records are among them', async () => {
     const { findings, warnings } = await analyse('etcd-cut-pair', /./);
-    expect(findings.filter(isGrave)).not.toEqual([]);
+    expect(findings.filter(isAlarm)).not.toEqual([]);
     expect(warnings?.join() ?? '').not.toContain('only warnings and errors');
   });
 });
