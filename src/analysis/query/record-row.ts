@@ -34,7 +34,7 @@ const MATCH_CONTEXT_CHARS = 80;
 /** Characters for all selected values of one record together. */
 const MAX_FIELDS_CHARS = 900;
 
-/** The row of a record. A line too long to quote whole is quoted from its message on. */
+/** The row of a record. A line that is too long is quoted from its message on. */
 export function recordRow(
   file: string,
   event: LogEvent,
@@ -87,7 +87,7 @@ export function hiddenMatches(event: LogEvent, shown: string, search: TextSearch
   return { matches, ...(offsets.length > MAX_MATCHES && { more_matches: offsets.length - MAX_MATCHES }) };
 }
 
-/** Quotes a line so that the match is visible. The whole line is masked first: a cut could hide a secret's key. */
+/** Quotes a line so that the match is visible. The whole line is masked first: truncation could drop a secret's key. */
 function excerpt(line: string, search: TextSearch): string {
   const safe = maskSecrets(cleanText(line)).trim();
   const index = safe.length > MAX_QUOTE_CHARS ? search.indexIn(safe) : 0;

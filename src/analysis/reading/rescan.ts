@@ -228,7 +228,7 @@ function findLulls(input: ClusterEvidence): Excursion[] {
 /** The excursions of durations and resource gauges. */
 function findExcursions({ templates }: FactCollector): Excursion[] {
   return [...templates.values()]
-    .flatMap((kind) => kind.columns?.columns ?? [])
+    .flatMap((stats) => stats.columns?.columns ?? [])
     .filter(({ role, name }) => role === 'duration' || (role === 'number' && isGaugeName(name)))
     .flatMap(({ series }) => series?.excursions.all() ?? []);
 }
