@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=hints.schema.json
 # Keyword rules for records that no phrase in signals/ matches. A record needs one word from each list, and the first matching
-# rule wins. A keyword match is weak evidence: README.md lists when it is used.
+# rule wins. A keyword match is weak evidence: README.md describes how it is used.
 # A trailing * matches any word ending; a trailing $ matches the end of the message.
 - signal: planned-maintenance
   words:
@@ -189,7 +189,7 @@
   says: [the client limit of 60 is hit]
   silent: [the client limit is 60]
 
-# Must precede the next rule: a read error may be about the data that was read.
+# The data-corruption rules must precede disk-error: a read error may be about the data, not the disk.
 - signal: data-corruption
   words:
     - [invalid page, bad page, invalid block, bad block]
@@ -459,7 +459,7 @@
   says: ["depot didn't respond to PING", 'Full -> Deleted (InactivityTimer)']
   silent: ['depot responded to PING, timeouts=0']
 
-# Must precede the next rule: a node that shuts down has not lost a peer.
+# Must precede the next rule: a node that logs "shutting down" has not lost a peer.
 - signal: process-stopping
   words:
     - [shutting down]
@@ -484,7 +484,6 @@
   says: [remote node pool2 has joined]
   silent: [sending a snapshot to pool2, pool2 hung up, waiting for pool2 to be online]
 
-# Only against the claim that members found no leader: see leaderless.ts.
 - signal: leader-elected
   words:
     - [leader, leadership, master, primary, coordinator, election]
@@ -499,9 +498,9 @@
   says: [Stopped]
   silent: [stopwatch reset]
 
-# These count only in a rare template after a gap in the log. Each entry is one startup step: logging the version,
-# announcing the start, initializing components, binding ports, becoming ready, reading the configuration.
-# A restarted component shows only one or two of these steps, however many lines it logs.
+# Each of the following rules is one step of a process start: logging the version, announcing the start, logging the pid,
+# initializing components, binding ports, becoming ready, reading the configuration. They apply only to rare templates.
+# src/timeline/starts.ts counts the distinct steps, because a restarted component logs only one or two of them.
 - signal: process-started
   words:
     - [version, versions, build info, build context, built with, built on, built by, copyright, welcome, argv, command line]

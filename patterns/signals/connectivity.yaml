@@ -1924,23 +1924,6 @@
       - 'Setting newly assigned partitions: orders-0, orders-1'
       - '[GridDiscoveryManager] Topology snapshot [ver=3, locNode=af27, servers=3, clients=0, state=ACTIVE]'
 
-- signal: hung-up-on-purpose
-  summary: A member closes a working connection so that all members see the same partition.
-  tone: neutral
-  about: peer
-  phrases:
-    any:
-      - '{intentionally|deliberately} {disconnect|disconnects|disconnected|disconnecting} from'
-    rabbitmq:
-      - 'Partial partition disconnect from <peer>'
-  cases:
-    says:
-      - '[error] <0.481.0> We will therefore intentionally disconnect from rabbit@mq1'
-      - '[error] <0.602.0> Partial partition disconnect from rabbit@mq2'
-    silent:
-      - '[error] <0.481.0> Partial partition detected:'
-      - '[info] <0.481.0> node rabbit@mq1 down: disconnect'
-
 - signal: dns-failure
   summary: A host name could not be resolved.
   tone: bad
@@ -2545,16 +2528,3 @@
       - 'connected to kv-2:2181'
       - 'clients connecting too fast'
       - '1798329420: Bridge to-centre sending CONNECT'
-
-- signal: repeats-suppressed
-  summary: A program rate-limits a repeated error.
-  tone: neutral
-  about: self
-  phrases:
-    rdkafka:
-      - 'identical error(s) suppressed'
-  cases:
-    says:
-      - 'Connect to ipv4#10.0.0.4:9092 failed: Connection refused (after 0ms in state CONNECT, 1 identical error(s) suppressed)'
-    silent:
-      - 'Connect to ipv4#10.0.0.4:9092 failed: Connection refused (after 0ms in state CONNECT)'

@@ -655,23 +655,6 @@
       - 'INFO  Compacting: merged 4 segments into 1'
       - 'Autoheal finished according to all nodes.'
 
-- signal: group-rebalanced
-  summary: A group's work is rebalanced among its members.
-  tone: neutral
-  about: self
-  phrases:
-    any:
-      - 'rebalancing {consumer|worker} group <word>'
-    kafka:
-      - 'preparing to rebalance group <word>'
-      - 'groupId=<word>] (Re-)joining group'
-  cases:
-    says:
-      - '[2026-11-22 10:00:00,123] INFO [GroupCoordinator 1]: Preparing to rebalance group orders in state PreparingRebalance with old generation 14 (__consumer_offsets-7)'
-      - '[Consumer clientId=c1, groupId=orders] (Re-)joining group'
-    silent:
-      - 'INFO rebalanced 3 shards'
-      - '[GroupCoordinator 1]: Stabilized group orders generation 15 with 3 members'
 - signal: id-in-use
   summary: Another running node has this node's id or name.
   tone: bad

@@ -219,20 +219,6 @@
       - 'gc purge interval set to 30s'
       - 'starting log GC of old segments'
 
-- signal: timeout-agreed
-  summary: A process logs its session timeout.
-  tone: neutral
-  about: self
-  phrases:
-    zookeeper:
-      - '{sessionid|session id} = <any> negotiated timeout = <ms>'
-  cases:
-    says:
-      - 'INFO Session establishment complete on server zk/10.0.0.1:2181, sessionid = 0x10001830d9b0002, negotiated timeout = 6000'
-      - 'INFO Session establishment complete on server zk/10.0.0.1:2181, session id = 0x10001830d9b0002, negotiated timeout = 18000'
-    silent:
-      - 'INFO Established session 0x10001830d9b0002 with negotiated timeout 6000 for client /10.0.0.2:50366'
-      - 'INFO Expiring session 0x10001830d9b0002, timeout of 6000ms exceeded'
 - signal: blocked-by-command
   summary: A single-threaded server is blocked by a long command or script.
   tone: bad

@@ -80,23 +80,6 @@
       - 'client configured with retry.backoff.ms = 100, retries = 5'
       - 'request completed'
 
-- signal: reconnecting
-  summary: The retry is of a lost connection, not of a piece of work.
-  tone: neutral
-  about: peer
-  phrases:
-    any:
-      - '{reconnecting|re-connecting}'
-      - 'reconnect attempt'
-      - '{attempting to|trying to|will try to|attempting|will} reconnect'
-  cases:
-    says:
-      - 'nats reconnecting: broker:4222'
-      - 'Attempting to reconnect to mq1:5672'
-    silent:
-      - 'Reconnected to mq1:5672'
-      - 'reconnect.backoff.ms = 50'
-
 - signal: retries-exhausted
   summary: An operation failed after all its retries.
   tone: bad
