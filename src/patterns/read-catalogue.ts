@@ -6,7 +6,7 @@ import { counted } from '../logs/plural.ts';
 import { calibrationFile } from './calibration-schema.ts';
 import type { Catalogue } from './catalogue.ts';
 import { CATEGORIES } from './categories.ts';
-import { type PatternEntry, patternFile } from './pattern-schema.ts';
+import { type FindingSpec, type PatternEntry, patternFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
@@ -110,7 +110,7 @@ function yamlFiles(folder: string): string[] {
     .sort();
 }
 
-/** One problem for each reference from a pattern or hint to a signal or pattern that does not exist. */
+/** One problem for each reference from a pattern or hint to a signal, pattern or feature that does not exist. */
 export function checkReferences(catalogue: Catalogue): string[] {
   const problems = catalogue.hints.flatMap(({ signal }, index) =>
     catalogue.signals.has(signal)
@@ -140,7 +140,27 @@ export function checkReferences(catalogue: Catalogue): string[] {
       else if (!catalogue.patterns.has(slug))
         problems.push(`${name}: ${key}: no pattern ${slug} in the catalogue`);
     }
+    for (const [id, finding] of Object.entries(pattern.findings))
+      problems.push(
+        ...checkFinding(finding, catalogue).map((problem) => `${name}: findings.${id}.${problem}`),
+      );
   }
+  return problems;
+}
+
+function checkFinding(finding: FindingSpec, { patterns }: Catalogue): string[] {
+  const { score, against = {}, includes = [], reasons_of: reasonsOf } = finding;
+  const problems: string[] = [];
+  for (const key of Object.keys(against)) {
+    const feature = key.replace(/^no-/, '');
+    if (feature === 'base' || !Object.hasOwn(score, feature))
+      problems.push(`against.${key}: no feature ${feature} in score`);
+  }
+  includes.forEach((slug, index) => {
+    if (!patterns.has(slug)) problems.push(`includes[${index}]: no pattern ${slug} in the catalog`);
+  });
+  if (reasonsOf !== undefined && !patterns.has(reasonsOf))
+    problems.push(`reasons_of: no pattern ${reasonsOf} in the catalog`);
   return problems;
 }
 

@@ -1,7 +1,9 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/types.ts';
 import type { Detector } from '../../src/detectors/detector.ts';
-import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
+import { renderAll } from '../../src/explain/messages.ts';
+import type { Scored } from '../../src/ranking/score.ts';
+import { diagnosisOf, type Logs } from '../synthetic/diagnose-logs.ts';
 import { atSecond } from '../synthetic/write-log.ts';
 
 /** Logs in which a pattern is the first root cause. */
@@ -39,7 +41,7 @@ export function describeDetector(
     it.each(fires)(
       'reports $pattern: $name',
       ({ logs, pattern, culprits, startS, withinS = 10, first = true }) => {
-        const findings = diagnoseLogs(logs);
+        const findings = checkedFindings(logs);
         const context = `found:\n${findings.map(summarize).join('\n')}`;
         const found = first ? findings[0] : findings.find((finding) => finding.pattern === pattern);
         expect(detector.patterns).toContain(pattern);
@@ -57,7 +59,7 @@ export function describeDetector(
     );
 
     it.each(quiet)('stays quiet: $name', ({ logs, healthy, patterns = detector.patterns }) => {
-      const reported = diagnoseLogs(logs).filter(({ severity, pattern, confidence }) =>
+      const reported = checkedFindings(logs).filter(({ severity, pattern, confidence }) =>
         healthy
           ? severity === 'critical' || severity === 'high'
           : patterns.includes(pattern) && confidence >= LIKELY,
@@ -65,6 +67,26 @@ export function describeDetector(
       expect(reported.map(summarize)).toEqual([]);
     });
   });
+}
+
+/** The findings of some logs. Every candidate, also one that loses, must fit its entry in the catalog. */
+function checkedFindings(logs: Logs): Finding[] {
+  const { candidates, findings } = diagnosisOf(logs);
+  expect([...new Set(candidates.flatMap(mismatchesOf))]).toEqual([]);
+  return findings;
+}
+
+/** Scoring treats a missing feature as 0 and leaves out incomplete sentences, so neither mistake shows otherwise. */
+function mismatchesOf({ candidate, spec }: Scored): string[] {
+  const { pattern, message, features } = candidate;
+  const unusedWeights = Object.keys(spec.score).filter((name) => name !== 'base' && !(name in features));
+  const incomplete = (['title', 'summary'] as const).filter(
+    (key) => renderAll(spec[key], candidate).length === 0,
+  );
+  return [
+    ...unusedWeights.map((name) => `has a weight for "${name}", which the candidate does not emit`),
+    ...incomplete.map((key) => `has no ${key} that the candidate can fill in`),
+  ].map((problem) => `${pattern}/${message.id} ${problem}`);
 }
 
 function summarize({ role, pattern, culprits, start, confidence, title }: Finding): string {

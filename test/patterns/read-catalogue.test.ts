@@ -158,3 +158,24 @@ it('reports unknown signals, unknown patterns and a pattern that names itself', 
     'node/a.yaml: confusable[0].pattern: no pattern c in the catalogue',
   ]);
 });
+
+it('reports a finding that names unknown features and patterns', () => {
+  const finding = [
+    'score: { base: 0.5, brief: -0.2, stated: 0.3 }',
+    'title: It failed',
+    'summary: It failed.',
+    'against: { brief: it was brief, no-stated: no line says so, no-repeats: it happened once }',
+    'includes: [b, c]',
+    'reasons_of: d',
+  ];
+  const files = {
+    'signals/a.yaml': SIGNALS,
+    'node/a.yaml': patternText('a', 'b', `findings: { failed: { ${finding.join(', ')} } }`),
+    'node/b.yaml': patternText('b', 'a'),
+  };
+  expect(referenceProblems(files)).toEqual([
+    'node/a.yaml: findings.failed.against.no-repeats: no feature repeats in score',
+    'node/a.yaml: findings.failed.includes[1]: no pattern c in the catalog',
+    'node/a.yaml: findings.failed.reasons_of: no pattern d in the catalog',
+  ]);
+});

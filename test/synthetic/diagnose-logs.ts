@@ -7,6 +7,7 @@ import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { detect, rank } from '../../src/ranking/rank.ts';
+import type { Scored } from '../../src/ranking/score.ts';
 import { LogScan, prepareVocabulary, type ScanVocabulary } from '../../src/scan/log-scan.ts';
 import { SignalMatcher } from '../../src/signals/signal-matcher.ts';
 import { buildTimeline, type ClusterTimeline } from '../../src/timeline/timeline.ts';
@@ -28,18 +29,31 @@ export function realVocabulary(): ScanVocabulary {
 
 /** The findings of logs in memory, by the way that `analyze_logs` takes. */
 export function diagnoseLogs(logs: Logs): Finding[] {
+  return diagnosisOf(logs).findings;
+}
+
+interface Diagnosis {
+  /** Everything that the detectors proposed. */
+  candidates: Scored[];
+  findings: Finding[];
+}
+
+/** The findings of logs in memory, with the candidates that they were selected from. */
+export function diagnosisOf(logs: Logs): Diagnosis {
   const files = Object.entries(logs).map(([name, text]) => ({ name, bytes: text.length }));
-  return findingsOf(scanLogs(logs), files);
+  return diagnoseScan(scanLogs(logs), files);
 }
 
 /** The findings of a finished scan. */
 export function findingsOf(scan: LogScan, files: Parameters<typeof buildEvidence>[2] = []): Finding[] {
+  return diagnoseScan(scan, files).findings;
+}
+
+function diagnoseScan(scan: LogScan, files: Parameters<typeof buildEvidence>[2]): Diagnosis {
   const timelines = buildEvidence(scan, loadCatalogue(), files).systems.map(frozenTimeline);
-  const { findings } = rank(
-    timelines,
-    timelines.flatMap((timeline) => detect(timeline, DETECTORS)),
-  );
-  return buildFindings(findings, { request: REQUEST, analysisId: 'an-test' });
+  const candidates = timelines.flatMap((timeline) => detect(timeline, DETECTORS));
+  const { findings } = rank(timelines, candidates);
+  return { candidates, findings: buildFindings(findings, { request: REQUEST, analysisId: 'an-test' }) };
 }
 
 /** Any attempt to change the evidence or the timeline throws. */
