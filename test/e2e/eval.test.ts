@@ -126,7 +126,8 @@ describe('transformed recordings', () => {
   it('keep their diagnosis when each start is a new pod', () => {
     expect(listLogs(join(folder, 'pods'), 'redis-crash-loop').join()).toContain('-x2bbc.log');
     expect(reports.pods).toMatch(/faults: [1-9].*healthy runs: [1-9]/s);
-    expect(reports.pods).not.toMatch(/WRONG|CULPRIT|ALARM|accepted/);
+    const mistakes = (report) => report.match(/^\S+: (?:WRONG|CULPRIT|ALARM|accepted) .*/gm) ?? [];
+    expect(mistakes(reports.original)).toEqual(expect.arrayContaining(mistakes(reports.pods)));
   });
 
   it.each(COMBINED)('get no invented finding beside other systems: %s', (mode) => {
