@@ -200,7 +200,7 @@ findings:
     score: { base: 0.8, many: 0.13, rolledBack: -0.65, redelivered: -0.65, acrossRestart: -0.75 }
     title: updates on <node> overwrite each other
     summary:
-      - In <clashes:count:case>, two updates started from the same value, so one of the two was lost.
+      - In <conflicts:count:case>, two updates started from the same value, so one of the two was lost.
       - The value is in the field "<field>".
       - Each pair has the same "<key>".
     against:

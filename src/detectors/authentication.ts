@@ -1,15 +1,15 @@
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { distinct, groupBy, maxBy } from '../statistics/collections.ts';
-import { durationOf, type Episode, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import { distinct, groupBy, maxBy, soleItem } from '../statistics/collections.ts';
+import { durationOf, type Episode, episodesOf, lineCount, rangeOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
+import { endsOf, isError } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isPublicAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
 import { type Candidate, type Detector, ramp } from './detector.ts';
 import {
-  isError,
   isExcerpt,
   type StatedFault,
   statedCandidate,
@@ -31,7 +31,7 @@ const REJECTED: StatedFault = {
     duringMaintenance: transientInMaintenance(episode, timeline),
     attempts: isExcerpt(timeline) ? 1 : ramp(attemptsIn(episode), 1, MANY_ATTEMPTS),
     betweenNodes: episode.some(({ subjects }) => subjects.some(hasOwnLog)),
-    badCertificate: timeline.observations.has(CERTIFICATE_FAULTS, spanOf(episode)),
+    badCertificate: timeline.observations.has(CERTIFICATE_FAULTS, { ...rangeOf(episode), baseline: true }),
     fromOutside: isFromOutside(episode),
     afterOutage: endsOutage(episode, timeline),
   }),
@@ -52,24 +52,24 @@ const FORBIDDEN: StatedFault = {
 };
 
 const CERTIFICATE_FAULTS = ['certificate-rejected', 'own-certificate-refused', 'certificate-expired'];
-/** This many failed attempts are no typing error. */
+/** This many failed attempts are not a mistyped password. */
 const MANY_ATTEMPTS = 6;
 /** Failed logins from this many unknown addresses are password guessing. */
-const MANY_STRANGERS = 5;
+const MANY_UNKNOWN_ADDRESSES = 5;
 
 /** Points that make a node the end at fault, in addition to one for each node that it fails with. */
 const BLAME = {
   /** It was restarted or reloaded just before, which is when credentials are read. */
   changed: 0.6,
-  /** It is told that its login or certificate is not accepted. */
+  /** Its own login or certificate is rejected. */
   refused: 0.6,
-  /** It finds fault with the certificate of the other end. */
+  /** It rejects the certificate of the other end. */
   refuses: -0.6,
   /** Its peers have no such errors, so the other end accepts their credentials. */
   peersAccepted: 0.4,
   /** It cannot replicate, so it is the end that logs in. */
   replica: 0.4,
-  /** It logs them as errors; a server takes a rejected client less seriously than the client does. */
+  /** It logs them as errors; a server logs a rejection at a lower level than its client does. */
   logsErrors: 0.1,
   /** Times the share of lines that name it. */
   named: 0.3,
@@ -103,13 +103,13 @@ function withoutStartup(episode: Episode, { maintenance }: ClusterTimeline): Epi
 /** The one node that was just changed, or else the end that the rejections have in common. `BLAME` decides between two ends. */
 function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefined {
   const { observations, nodes } = timeline;
-  const span = spanOf(episode);
+  const span = { ...rangeOf(episode), baseline: true };
   const partners = partnersOf(episode);
   const linesBy = groupBy(episode, ({ observer }) => observer);
   const linesAbout = groupBy(episode, ({ subjects }) => subjects[0]);
   const brokenReplication = placesOf(observations.find(['replication-broken'], span));
   const changed = nodes.filter((node) => wasChanged(node, span.fromMs, timeline));
-  const [onlyChanged] = changed.length === 1 ? changed : [];
+  const onlyChanged = soleItem(changed);
   if (onlyChanged && mayBeEnd(onlyChanged, episode)) return onlyChanged;
 
   return maxBy(partners.keys(), (node) => {
@@ -158,11 +158,6 @@ function partnersOf(episode: Episode): Map<Node, Set<Node>> {
   return partners;
 }
 
-/** The node that wrote a line and the node that it names. */
-function endsOf({ observer, subjects }: Observation): Node[] {
-  return [observer, ...subjects.slice(0, 1)];
-}
-
 /** Whether a node reports that it could not log in at another. A database does not log in at an application. */
 function isOwnLogin({ signal, observer, subjects: [subject] }: Observation): boolean {
   if (signal !== 'auth-failure' || subject === undefined) return false;
@@ -193,7 +188,10 @@ function isFromOutside(episode: Episode): boolean {
   const others = distinct(episode.flatMap(({ caller, subjects }) => caller ?? subjects));
   if (others.length === 0 || others.some(hasOwnLog)) return false;
   const areLogins = episode.every(({ signal }) => signal === 'auth-failure');
-  return (areLogins && others.length >= MANY_STRANGERS) || others.every(({ name }) => isPublicAddress(name));
+  return (
+    (areLogins && others.length >= MANY_UNKNOWN_ADDRESSES) ||
+    others.every(({ name }) => isPublicAddress(name))
+  );
 }
 
 /** A short burst late in an outage: tokens have expired and callers have abandoned their handshakes. A wrong secret stays wrong. */
@@ -207,8 +205,4 @@ function endsOutage(episode: Episode, { outages, downtime }: ClusterTimeline): b
     durationOf(episode) <= REACTION_MS &&
     periods.some((period) => period.startMs <= timeMs - TIMEOUT_MS && contains(period, timeMs, REACTION_MS))
   );
-}
-
-function spanOf(episode: Episode): { fromMs: number; toMs: number; baseline: true } {
-  return { fromMs: episode[0].timeMs, toMs: lastOf(episode).timeMs, baseline: true };
 }

@@ -110,8 +110,10 @@ function measureQueue(
     affected: [...senders, ...nodesNamed(timeline, queue.downstream)],
     interval: { startMs, endMs: outcome === 'growing' ? undefined : endMs },
     evidence: [
-      ...queue.unprocessed.flatMap((line) => citeSaid(timeline, line, WEIGHT.key, 'sent, never processed')),
-      ...pairs.flatMap(([, processed]) => citeSaid(timeline, processed, WEIGHT.key)),
+      ...queue.unprocessed.flatMap((line) =>
+        citeStreamLine(timeline, line, WEIGHT.key, 'sent, never processed'),
+      ),
+      ...pairs.flatMap(([, processed]) => citeStreamLine(timeline, processed, WEIGHT.key)),
     ],
     pairs,
     support: depth,
@@ -139,7 +141,7 @@ function retriesAtHead(
   consumers: readonly Node[],
   isStopped: boolean,
 ): EvidenceLine[] {
-  if (stuckAt) return citeSaid(timeline, stuckAt.first, WEIGHT.cause, 'first attempt');
+  if (stuckAt) return citeStreamLine(timeline, stuckAt.first, WEIGHT.cause, 'first attempt');
   const errors = factsOf(timeline, 'burst').filter(
     (burst) =>
       burst.level === 'error' &&
@@ -153,7 +155,7 @@ function retriesAtHead(
     : [];
 }
 
-function citeSaid(
+function citeStreamLine(
   timeline: ClusterTimeline,
   { stream, ...line }: StreamExcerpt,
   weight: number,

@@ -14,6 +14,7 @@ import type { Excerpt } from '../facts/excerpt.ts';
 import { distinct, groupBy, maxBy } from '../statistics/collections.ts';
 import { reportedMs } from '../timeline/downtime.ts';
 import { endOf, episodesOf } from '../timeline/episodes.ts';
+import { endsOf } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, cite, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
@@ -169,7 +170,7 @@ function constantOffset({ startMs }: ClusterTimeline, { node, aheadMs, moments }
   };
 }
 
-/** Software that compares clocks reports a difference. A node whose own clock jumped is no witness against others. */
+/** Software that compares clocks reports a difference. Reports from a node whose own clock jumped are ignored. */
 function reportedDifferences(timeline: ClusterTimeline, stepped: ReadonlySet<Node>): Candidate[] {
   const reports = timeline.observations
     .find(['clock-difference', 'clock-set-back'], { baseline: true })
@@ -216,9 +217,9 @@ function suspectsOf(reports: readonly Observation[]): Map<Observation, Node> {
   return suspects;
 }
 
-/** Whether either node was down or cut off while the message was under way: then it is old, and no clock is wrong. */
+/** Whether either node was paused or unreachable while the message was in transit: then it is old, and no clock is wrong. */
 function wasDelayed({ downtime, outages }: ClusterTimeline, line: Observation): boolean {
-  const ends = [line.observer, ...line.subjects.slice(0, 1)];
+  const ends = endsOf(line);
   const transit: Interval = {
     startMs: line.timeMs - (reportedMs(line) ?? 0) - TIMEOUT_MS,
     endMs: line.timeMs,

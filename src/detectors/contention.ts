@@ -1,16 +1,16 @@
 import { type FactOf, factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
-import type { Observation, ObservationFilter } from '../evidence/observation.ts';
+import type { Observation } from '../evidence/observation.ts';
 import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
 import { isIdName } from '../facts/fields/names.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
-import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import { type Episode, endOf, episodesOf, lineCount, rangeOf } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
 import { fromFact, nodesNamed } from './fact-candidate.ts';
 import { type StatedFault, statedCandidate, statedEpisodes, statedFaults } from './stated-fault.ts';
 
-/** Concurrent work that gets in its own way: deadlocks, lock waits, conflicts, lost updates and missed barriers. */
+/** Contention between concurrent operations: deadlocks, lock waits, conflicts, lost updates and missed barriers. */
 export const contention: Detector = {
   id: 'contention',
   patterns: [
@@ -64,10 +64,11 @@ function clientOfDatabase(
   return near.find((line) => line.observer.kind !== 'database')?.observer ?? observer;
 }
 
-/** Lock waits that no software has called a deadlock. They are one if they form a cycle; otherwise a holder is slow. */
+/** Lock waits with no reported deadlock. They are a deadlock if they form a cycle; otherwise a holder is slow. */
 function lockWaits(timeline: ClusterTimeline): Candidate[] {
   const { observations } = timeline;
-  const isUndiagnosed = (waits: Episode): boolean => !observations.has(['deadlock'], around(waits));
+  const isUndiagnosed = (waits: Episode): boolean =>
+    !observations.has(['deadlock'], rangeOf(waits, QUIET_GAP_MS));
   const cycles = episodesOf(observations.find(['lock-wait']))
     .filter(isUndiagnosed)
     .flatMap((waits) => waitCycle(timeline, waits));
@@ -84,10 +85,6 @@ const MIN_WAITS = 4;
 /** A few short waits for locks are normal. */
 function isSerious(waits: Episode): boolean {
   return lineCount(waits) >= MIN_WAITS || waits.some(({ attrs }) => (attrs.ms ?? 0) >= MIN_OUTAGE_MS);
-}
-
-function around(episode: Episode): ObservationFilter {
-  return { fromMs: episode[0].timeMs - QUIET_GAP_MS, toMs: lastOf(episode).timeMs + QUIET_GAP_MS };
 }
 
 /** An edge of the wait-for graph. Waiters and holders are transactions, sessions or nodes. */
@@ -121,7 +118,7 @@ function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
   // A caller repeats the error of the node that it names.
   const lockOwners = distinct(lines.map(({ observer, subjects }) => subjects[0] ?? observer));
   // Waiters that release their locks and retry at once are not stuck, but they may collide again and again.
-  const retries = placesOf(timeline.observations.find(['retry'], around(episode)));
+  const retries = placesOf(timeline.observations.find(['retry'], rangeOf(episode, QUIET_GAP_MS)));
   const isYielding =
     lines.filter((line) => retries.has(placeOf(line)) && !line.attrs.ms).length > lines.length / 2;
   const locks = new Set(
@@ -177,12 +174,12 @@ function withoutAcyclic(waits: readonly Wait[]): Wait[] {
   return waits.filter(({ holder }) => !free.has(holder));
 }
 
-const MIN_CLASHES = 2;
+const MIN_CONFLICTS = 2;
 
 /** Two updates of one key start from the same value, so the second overwrites the first. */
 function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): Candidate[] {
   const { node, conflicts, keyField, beforeField, writers, excerpts } = fact;
-  if (conflicts < MIN_CLASHES) return [];
+  if (conflicts < MIN_CONFLICTS) return [];
   const evidence = excerpts.flatMap((line, i) =>
     citeLine(line, nodesNamed(timeline, [writers?.[i]])[0] ?? node, WEIGHT.key),
   );
@@ -190,12 +187,12 @@ function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): 
     {
       ...fromFact(fact, ['one update', 'starts from the same value as']),
       pattern: 'lost-update',
-      message: { id: 'racing-updates', data: { clashes: conflicts, key: keyField, field: beforeField } },
+      message: { id: 'racing-updates', data: { conflicts, key: keyField, field: beforeField } },
       culprits: distinct(evidence.map((line) => line.node)),
       evidence,
       support: conflicts,
       features: {
-        many: ramp(conflicts, MIN_CLASHES, 10),
+        many: ramp(conflicts, MIN_CONFLICTS, 10),
         rolledBack: factsOf(timeline, 'bad-requests').some(
           (bad) =>
             bad.node === node && bad.problem === 'error' && overlap(bad, fact) && bad.count >= conflicts / 2,

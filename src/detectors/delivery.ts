@@ -6,7 +6,7 @@ import { isIdName, isRequestName, isWaitName } from '../facts/fields/names.ts';
 import { lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers } from '../topology/node.ts';
-import { type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
+import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
 import { fromFact, nodesNamed } from './fact-candidate.ts';
 import { type StatedFault, statedFaults } from './stated-fault.ts';
 
@@ -21,6 +21,7 @@ export const delivery: Detector = {
     'causal-order-violation',
   ],
   detect: (timeline) => [
+    // Any crash, partition or pause disturbs delivery, so a fault at the same time is the better root cause.
     ...[
       ...factsOf(timeline, 'duplicate').flatMap((fact) => repeatedIds(timeline, fact)),
       ...factsOf(timeline, 'sequence-hole').flatMap((fact) => sequenceGap(timeline, fact)),
@@ -44,11 +45,6 @@ const DISCARDED: readonly StatedFault[] = [
   { pattern: 'message-loss', message: 'truncated', signals: ['messages-gone'], culprit: 'observer' },
   { pattern: 'message-loss', message: 'slow-consumer', signals: ['backlog-dropped'], culprit: 'observer' },
 ];
-
-/** Any crash, partition or pause disturbs delivery, so a fault at the same time is the better root cause. */
-function asNonspecific(candidate: Candidate): Candidate {
-  return { ...candidate, caveats: { ...candidate.caveats, nonspecific: true } };
-}
 
 function reports({ observations }: ClusterTimeline): StatedFault[] {
   // A message that is redelivered after its handler failed was not processed twice.

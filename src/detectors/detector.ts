@@ -38,7 +38,7 @@ export interface Candidate {
 }
 
 /** What the evidence leaves open. */
-export interface Caveats {
+interface Caveats {
   /** A planned action or an idle process would look the same. */
   readonly mayBePlanned?: boolean;
   /** Another pattern fits about equally well. */
@@ -125,6 +125,11 @@ export function citeLine(
 /** The sample lines of a structural fact as evidence. */
 export function citeFact({ excerpts, node }: NodeFact, weight: number): EvidenceLine[] {
   return excerpts.flatMap((excerpt) => citeLine(excerpt, node, weight));
+}
+
+/** Marks a candidate as one that any other fault at the same time explains. */
+export function asNonspecific(candidate: Candidate): Candidate {
+  return { ...candidate, caveats: { ...candidate.caveats, nonspecific: true } };
 }
 
 /** A feature for a count or a duration: 0 at or below `low`, 1 at or above `high`, and logarithmic in between. */

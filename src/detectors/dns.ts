@@ -10,16 +10,16 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { distinct, groupBy } from '../statistics/collections.ts';
-import { type Episode, lastOf } from '../timeline/episodes.ts';
+import { distinct, groupBy, soleItem } from '../statistics/collections.ts';
+import { type Episode, lastOf, rangeOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
+import { isError } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
 import type { Candidate, Detector } from './detector.ts';
 import {
   exitsDuring,
-  isError,
   isExcerpt,
   type StatedEpisode,
   type StatedFault,
@@ -53,13 +53,13 @@ function candidateOf(episode: Episode, timeline: ClusterTimeline): Candidate {
   const clients = distinct(episode.map(({ observer }) => observer));
   const names = namesSought(episode);
   const server = nameServerAtFault(episode, clients, timeline);
-  const span = { fromMs: episode[0].timeMs, toMs: lastOf(episode).timeMs, baseline: true };
+  const span = { ...rangeOf(episode), baseline: true };
   const nameUnknown = !server && timeline.observations.has(['name-unknown'], span);
   const culprit =
     server ?? (clients.length === 1 ? clients[0] : nameUnknown ? onlyTarget(episode) : undefined);
   const data = {
     server,
-    name: names.length === 1 ? names[0] : undefined,
+    name: soleItem(names),
     nameUnknown,
     shared: !culprit && !nameUnknown,
   };
@@ -88,10 +88,7 @@ function namesSought(episode: Episode): string[] {
 
 /** The one node that all lookups seek. */
 function onlyTarget(episode: Episode): Node | undefined {
-  const targets = distinct(episode.flatMap(({ subjects }) => subjects)).filter(
-    ({ name }) => !isAddress(name),
-  );
-  return targets.length === 1 ? targets[0] : undefined;
+  return soleItem(episode.flatMap(({ subjects }) => subjects).filter(({ name }) => !isAddress(name)));
 }
 
 /** The name server that was down. If several clients fail, also the only one, or the only one that logged nothing. */

@@ -35,7 +35,7 @@ export function originsOf(
   timeline: ClusterTimeline,
 ): Map<Observation, Node | undefined> {
   const quotes = timeline.observations.find(['server-answer', 'server-quoted'], { baseline: true });
-  // A server logs its own answers in the words in which its clients receive them.
+  // A server logs its own errors with the same text that its clients receive.
   const quoted = new Set(
     quotes.filter(({ signal, observer }) => signal === 'server-quoted' || !isServer(observer)).map(recordOf),
   );
@@ -115,7 +115,7 @@ function namedOrigin(report: Report, reports: ReadonlyMap<Node, Report>): Node |
   if (theirs === undefined)
     return isQuote || (isClient && named.cluster !== observer.cluster) ? named : undefined;
   if (theirs.named !== observer) return named;
-  // Of two nodes that name each other, the one that logged it first quotes nobody.
+  // Of two nodes that name each other, the one that logged the error first is its origin.
   const isSecond = isQuote === theirs.isQuote ? theirs.first.timeMs < first.timeMs : isQuote;
   return isSecond ? named : undefined;
 }

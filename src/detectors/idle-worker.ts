@@ -2,10 +2,12 @@ import { CLOCK_TOLERANCE_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts'
 import { excerptOf } from '../facts/excerpt.ts';
 import type { Attempt, WorkerPool } from '../facts/tasks.ts';
 import { distinct } from '../statistics/collections.ts';
+import type { Period } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, citeLine, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';
+import { nodesNamed } from './fact-candidate.ts';
 
 /** A worker that is up and logs no error, but takes no part in the work while its peers do all of it. */
 export const idleWorker: Detector = {
@@ -13,11 +15,9 @@ export const idleWorker: Detector = {
   patterns: ['byzantine-silent-failure'],
   detect: (timeline) =>
     timeline.tasks.pools.flatMap((pool) =>
-      timeline.nodes
-        .filter(({ name }) => pool.workers.includes(name))
-        .flatMap((node) =>
-          idlePeriods(timeline, pool, node).flatMap((idle) => candidateOf(timeline, pool, node, idle)),
-        ),
+      nodesNamed(timeline, pool.workers).flatMap((node) =>
+        idlePeriods(timeline, pool, node).flatMap((idle) => candidateOf(timeline, pool, node, idle)),
+      ),
     ),
 };
 
@@ -27,11 +27,6 @@ const MIN_TASK_LENGTHS = 10;
 const MIN_MISSED_TASKS = 8;
 /** It logs at least this many other records meanwhile. */
 const MIN_RECORDS = 2;
-
-interface Period {
-  readonly startMs: number;
-  readonly endMs: number;
-}
 
 /** The long periods in which a worker mentions no task of its pool. */
 function idlePeriods(
@@ -61,7 +56,10 @@ function candidateOf(timeline: ClusterTimeline, pool: WorkerPool, node: Node, id
     ({ worker, taken }) => worker === node.name && taken.timeMs <= idle.startMs,
   );
   const holdsTask = last !== undefined && (last.outcome === 'open' || last.last.timeMs >= idle.endMs);
-  const peers = timeline.nodes.filter(({ name }) => meanwhile.some(({ worker }) => worker === name));
+  const peers = nodesNamed(
+    timeline,
+    meanwhile.map(({ worker }) => worker),
+  );
   const peer = peers.find(({ name }) => name === meanwhile.at(-1)?.worker);
   return [
     {

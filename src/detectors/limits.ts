@@ -16,7 +16,7 @@ const CONNECTIONS: StatedFault = {
   features: (stated, timeline) => ({ exited: exitsDuring(stated, timeline) }),
 };
 
-/** A client waits in vain for a connection from its own pool. */
+/** A client cannot get a connection from its own pool. */
 const POOL: StatedFault = {
   pattern: 'connection-exhaustion',
   message: 'pool-empty',
@@ -58,7 +58,7 @@ export const limits: Detector = {
   ],
 };
 
-/** A pool also runs dry when its server takes no connections. A pool that names no server is most likely a database's. */
+/** A pool is also exhausted when its server accepts no connections. A pool that names no server is most likely a database's. */
 function cannotConnect({ episode: [first] }: StatedEpisode, { observations }: ClusterTimeline): boolean {
   const isSameServer = ({ observer, subjects }: Observation): boolean =>
     first.subjects.length > 0

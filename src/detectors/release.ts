@@ -3,6 +3,7 @@ import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evid
 import { PROBLEM } from '../scan/excerpts.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { durationOf, type Episode, endOf, episodesOf, lineCount } from '../timeline/episodes.ts';
+import { isError, isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import {
@@ -16,7 +17,7 @@ import {
   WEIGHT,
 } from './detector.ts';
 import { type Rollout, rolloutsOf } from './rollouts.ts';
-import { isError, isInfo, type StatedFault, statedFaults, transientInMaintenance } from './stated-fault.ts';
+import { type StatedFault, statedFaults, transientInMaintenance } from './stated-fault.ts';
 
 const VERSION_MISMATCH: StatedFault = {
   pattern: 'version-skew',

@@ -2,12 +2,12 @@ import { type FactOf, factsOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { contains, MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { groupBy } from '../statistics/collections.ts';
-import { type Episode, endOf, episodesOf, lastOf } from '../timeline/episodes.ts';
+import { type Episode, endOf, episodesOf, lastOf, rangeOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers, type Node } from '../topology/node.ts';
-import { type Candidate, citeAll, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
-import { labeledPairs } from './fact-candidate.ts';
+import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
+import { fromFact } from './fact-candidate.ts';
 import { type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** Replicas that fall behind or differ, writes that are discarded, and reads that return outdated data. */
@@ -15,7 +15,8 @@ export const replication: Detector = {
   id: 'replication',
   patterns: ['replication-lag', 'snapshot-loop', 'state-divergence', 'lost-update', 'stale-read'],
   detect: (timeline) => [
-    ...statedFaults(timeline, LAG).map(asSymptom),
+    // Any fault of a replica, its source or the link between them delays replication.
+    ...statedFaults(timeline, LAG).map(asNonspecific),
     ...[LOG_PURGED, REPLAY_STOPPED, DIVERGED, DISCARDED_WRITES, STALE_READS].flatMap((fault) =>
       statedFaults(timeline, fault),
     ),
@@ -79,11 +80,6 @@ const STALE_READS: StatedFault = {
   culprit: 'subject',
   minLines: 2,
 };
-
-/** Any fault of a replica, its source or the link between them delays replication. */
-function asSymptom(candidate: Candidate): Candidate {
-  return { ...candidate, caveats: { ...candidate.caveats, nonspecific: true } };
-}
 
 /** Copies are missing during a planned restart, and not every line says whose. */
 function isPeerRestarting({ nodes, maintenance }: ClusterTimeline, episode: Episode): boolean {
@@ -157,7 +153,7 @@ function hasReasonToResync({ incarnations, leadership }: ClusterTimeline, copies
 function resyncLoop(timeline: ClusterTimeline, copies: Episode): Candidate {
   const [{ observer: replica, timeMs }] = copies;
   const breaks = timeline.observations
-    .find(LINK_BROKEN, { fromMs: timeMs, toMs: lastOf(copies).timeMs })
+    .find(LINK_BROKEN, rangeOf(copies))
     .filter(({ observer, subjects }) => observer === replica || subjects.includes(replica));
   return {
     pattern: 'snapshot-loop',
@@ -175,15 +171,11 @@ function resyncLoop(timeline: ClusterTimeline, copies: Episode): Candidate {
 }
 
 function staleVersions(fact: FactOf<'stale-version'>): Candidate {
-  const { node, startMs, endMs, stale, among, field } = fact;
+  const { stale, among, field } = fact;
   return {
     pattern: 'stale-read',
     message: { id: 'older-versions', data: { stale, among, field } },
-    culprits: [node],
-    affected: [],
-    interval: { startMs, endMs },
-    evidence: citeFact(fact, WEIGHT.key),
-    pairs: labeledPairs(fact, ['newer version', 'older version than']),
+    ...fromFact(fact, ['newer version', 'older version than']),
     support: stale,
     features: { repeats: ramp(stale, 2, 20) },
   };

@@ -8,7 +8,7 @@ import { isPod, replicaSetOf, workloadOf } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 
 /** A moment at which a node may have received new code or new settings. */
-export interface Deployment {
+interface Deployment {
   readonly node: Node;
   /** `new-pod`: the first start of a pod whose template replaces another of its workload. */
   readonly kind: 'restart' | 'new-pod' | 'reload';

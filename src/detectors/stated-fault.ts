@@ -8,10 +8,10 @@ import {
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { isProblem } from '../logs/event.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
 import { durationOf, type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
+import { endsOf, isError, isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, cite, type EvidenceLine, type MessageData, ramp, WEIGHT } from './detector.ts';
@@ -48,7 +48,7 @@ export interface StatedFault {
 }
 
 /** The node that a line blames; undefined if the logs do not show it. */
-export type CulpritOf = (observation: Observation, timeline: ClusterTimeline) => Node | undefined;
+type CulpritOf = (observation: Observation, timeline: ClusterTimeline) => Node | undefined;
 
 /** The lines of one occurrence of a fault, and the node that they blame. */
 export interface StatedEpisode {
@@ -86,7 +86,7 @@ export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Can
 export function statedEpisodes(timeline: ClusterTimeline, fault: StatedFault): StatedEpisode[] {
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
   const matches = timeline.observations.find(signals, { keywords: true, baseline: true });
-  const lines = withoutStartupChatter(matches, timeline).filter(
+  const lines = withoutStartupNoise(matches, timeline).filter(
     (line) => fault.accepts?.(line, timeline) ?? true,
   );
   if (lines.length === 0) return [];
@@ -150,8 +150,8 @@ export function exitsDuring({ episode, culprit }: StatedEpisode, { downtime }: C
 }
 
 /**
- * Replaces `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting. A first start excuses
- * its lines, but a restart only if they soon stop.
+ * Replaces `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting. Lines during a first
+ * start always count as expected, and lines during a restart only if they soon stop.
  */
 export function transientInMaintenance(episode: Episode, timeline: ClusterTimeline): number {
   if (durationOf(episode) <= TIMEOUT_MS) return shareInMaintenance(episode, timeline);
@@ -163,20 +163,10 @@ function shareInMaintenance(
   { maintenance }: ClusterTimeline,
   kinds?: readonly MaintenanceWindow['kind'][],
 ): number {
-  const expected = episode.filter(({ observer, subjects, timeMs }) =>
-    [observer, ...subjects.slice(0, 1)].some((node) => isInMaintenance(maintenance, node, timeMs, kinds)),
+  const expected = episode.filter((line) =>
+    endsOf(line).some((node) => isInMaintenance(maintenance, node, line.timeMs, kinds)),
   );
   return expected.length / episode.length;
-}
-
-/** Whether a line is an error or fatal. */
-export function isError({ level }: Observation): boolean {
-  return level === 'error' || level === 'fatal';
-}
-
-/** Whether a line is at info level or below. What a runtime prints between records does not have their level. */
-export function isInfo({ level, head }: Observation): boolean {
-  return level !== undefined && !isProblem(level) && head === undefined;
 }
 
 /** Whether the logs are only a few records, such as a pasted error. */
@@ -188,17 +178,14 @@ export function isExcerpt({ nodes, activity, observations }: ClusterTimeline): b
   return records <= EXCERPT.records && observations.all.every(({ line }) => line <= EXCERPT.lines);
 }
 
-/** Drops the keyword matches of templates that a process logs as it starts: settings and probes use the words of faults too. */
-function withoutStartupChatter(
-  lines: readonly Observation[],
-  { maintenance }: ClusterTimeline,
-): Observation[] {
+/** Drops the keyword matches of templates that a process logs as it starts: settings and probes contain fault keywords too. */
+function withoutStartupNoise(lines: readonly Observation[], { maintenance }: ClusterTimeline): Observation[] {
   const isWeak = (line: Observation): boolean => line.match === 'keyword' && !isError(line);
   const atStart = lines.filter(
     (line) => isWeak(line) && isInMaintenance(maintenance, line.observer, line.timeMs, ['startup']),
   );
-  const chatter = new Set(atStart.map(({ templateId }) => templateId));
-  return lines.filter((line) => !(isWeak(line) && chatter.has(line.templateId)));
+  const noisyTemplates = new Set(atStart.map(({ templateId }) => templateId));
+  return lines.filter((line) => !(isWeak(line) && noisyTemplates.has(line.templateId)));
 }
 
 function blameOf(
@@ -213,7 +200,7 @@ function blameOf(
   return (line) => origins.get(line);
 }
 
-/** Quotes the first line of each template and observer. The culprit's own words and known phrases come first. */
+/** Quotes the first line of each template and observer. The culprit's own lines and known phrases come first. */
 function citeEpisode({ episode, culprit }: StatedEpisode): EvidenceLine[] {
   const firsts = groupBy(episode, ({ observer, templateId }) => `${observer.name} ${templateId}`);
   return [...firsts.values()].flatMap((lines) =>

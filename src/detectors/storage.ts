@@ -1,8 +1,9 @@
 import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, REACTION_MS } from '../evidence/time.ts';
+import { isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Detector } from './detector.ts';
-import { exitsDuring, isInfo, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
+import { exitsDuring, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** Writers retry only now and then, so errors of a disk can be far apart. */
 const RETRY_GAP_MS = AFTERMATH_MS;

@@ -113,13 +113,13 @@ function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
     evidence: [
       ...citeAll(exits, WEIGHT.cause),
       ...common.evidence,
-      ...lastWords(timeline, episode[0].observer, exits),
+      ...lastOutput(timeline, episode[0].observer, exits),
     ],
   };
 }
 
 /** The log of a container that exits at once holds one run, and its few lines say why. */
-function lastWords(
+function lastOutput(
   { observations }: ClusterTimeline,
   pod: Node,
   exits: readonly Observation[],

@@ -3,12 +3,11 @@ import { byTime, type Observation } from '../evidence/observation.ts';
 import { MIN_OUTAGE_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import { FIRST_LINES_AGAIN } from '../scan/excerpts.ts';
 import { groupBy } from '../statistics/collections.ts';
+import { SAME_PROCESS_MS } from './node-log.ts';
 
 const START_SIGNALS = ['process-started', 'process-ready', FIRST_LINES_AGAIN];
 /** A banner belongs to a timestamped start line at most this many lines further down. */
 const MAX_LINES_APART = 3;
-/** Records closer than this to a start line belong to that start. */
-const MIN_RESTART_MS = 500;
 
 /**
  * Moves start and shutdown banners without a timestamp to the records that follow them. Such a line inherits the time of
@@ -49,7 +48,7 @@ function atShutdown(
   activity: NodeActivity | undefined,
 ): Observation | undefined {
   const timeMs = activity?.firstAfter(banner.timeMs + SAME_MOMENT_MS) ?? banner.timeMs;
-  const isTeardown = timeMs - banner.timeMs >= MIN_OUTAGE_MS && start.timeMs - timeMs >= MIN_RESTART_MS;
+  const isTeardown = timeMs - banner.timeMs >= MIN_OUTAGE_MS && start.timeMs - timeMs >= SAME_PROCESS_MS;
   return isTeardown ? { ...banner, timeMs } : undefined;
 }
 

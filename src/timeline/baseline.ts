@@ -39,7 +39,7 @@ const MEMBERSHIP = [
 export function markBaseline(observed: Observed, incarnations: Incarnations): Observation[] {
   const noise = new Set([
     ...chronicErrors(observed),
-    ...hangUps(observed),
+    ...probeDisconnects(observed),
     ...startupNotices(observed, incarnations),
   ]);
   return observed.observations.all.map((one) => (noise.has(one) ? { ...one, isBaseline: true } : one));
@@ -66,7 +66,7 @@ function chronicErrors(observed: Observed): Observation[] {
   return [...series.values()].flatMap((own) => {
     const observers = distinct(own.map(({ observer }) => observer));
     const keptFromMs = Math.min(...observers.map((node) => activity.get(node)?.keptFromMs ?? inUseMs));
-    return isEven(own, Math.max(inUseMs, keptFromMs), endMs) ? own : [];
+    return hasSteadyRate(own, Math.max(inUseMs, keptFromMs), endMs) ? own : [];
   });
 }
 
@@ -81,10 +81,10 @@ function inUseFrom({ observations, startMs }: Observed): number {
 const MIN_OCCURRENCES = 6;
 /** The wait before the first and after the last error is at most this many usual gaps, and this share of the period. */
 const MAX_EDGE = { gaps: 3, share: 0.25 };
-/** No one of this many equal parts of the period has more than this share of the errors. */
+/** If the period is split into this many equal parts, none has more than this share of the errors. */
 const SURGE = { parts: 6, share: 0.45 };
 
-function isEven(errors: readonly Observation[], fromMs: number, toMs: number): boolean {
+function hasSteadyRate(errors: readonly Observation[], fromMs: number, toMs: number): boolean {
   const occurrences = new Set(errors.map(({ timeMs }) => Math.round(timeMs / SAME_MOMENT_MS))).size;
   const periodMs = toMs - fromMs;
   if (occurrences < MIN_OCCURRENCES || periodMs < QUIET_GAP_MS) return false;
@@ -99,7 +99,7 @@ function isEven(errors: readonly Observation[], fromMs: number, toMs: number): b
   return [...parts.values()].every((part) => lineCount(part) <= limit);
 }
 
-const HUNG_UP = ['peer-unreachable', 'connection-reset', 'connection-timeout', 'unreadable-data'];
+const DISCONNECTED = ['peer-unreachable', 'connection-reset', 'connection-timeout', 'unreadable-data'];
 /** These show that the observer opened the connection. */
 const OUTBOUND = ['connect-unanswered', 'connection-refused', 'upstream-failed'];
 const MIN_CONNECTIONS = 3;
@@ -107,13 +107,13 @@ const MIN_CONNECTIONS = 3;
 const REUSED_PORT_SHARE = 0.1;
 
 /** The broken connections of health checks and scanners: addresses without a log that connect from a new port each time. */
-function hangUps({ observations }: Observed): Observation[] {
+function probeDisconnects({ observations }: Observed): Observation[] {
   const aboutAddresses = observations
     .find('any', { keywords: true })
     .filter(({ subjects }) => subjects.length === 1 && subjects[0]?.streams.length === 0);
   return [...groupBy(aboutAddresses, ({ subjects }) => subjects[0]).values()]
     .filter(areShortInboundConnections)
-    .flatMap((lines) => lines.filter(({ signal }) => HUNG_UP.includes(signal)));
+    .flatMap((lines) => lines.filter(({ signal }) => DISCONNECTED.includes(signal)));
 }
 
 function areShortInboundConnections(lines: readonly Observation[]): boolean {
@@ -130,7 +130,7 @@ function portOfSubject({ text, head = '', subjects }: Observation): number | und
   return addressesIn(`${head} ${text}`).find(({ host }) => host === subjects[0]?.name)?.port;
 }
 
-/** Settings and tuning advice that a process prints at its start use the words of these. */
+/** Settings and tuning advice that a process prints at its start contain the keywords of these. */
 const SHORTAGES = [
   'out-of-memory',
   'oom-killed',

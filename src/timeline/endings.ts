@@ -11,16 +11,17 @@ import {
 import { isProblem } from '../logs/event.ts';
 import { CRASH_REPORT } from '../scan/excerpts.ts';
 import { FATAL_SIGNALS, linesOf, type Run } from './node-log.ts';
+import { isInfo } from './observed.ts';
 
 /** How a process ended. */
 export interface Ending {
-  /** `fatal`: it logged an error and exited. `abrupt`: it ended without a word. */
+  /** `fatal`: it logged an error and exited. `abrupt`: it ended without logging why. */
   readonly ending: 'running' | 'graceful' | 'fatal' | 'failed-start' | 'abrupt';
   /** The line that shows how it ended. */
   readonly endLine: Observation | undefined;
 }
 
-/** A shutdown in unknown words logs at least this many different lines. */
+/** A shutdown that matches only keywords logs at least this many different lines. */
 const MIN_SHUTDOWN_TEMPLATES = 3;
 
 /** Reads from a run's last lines how it ended. */
@@ -47,7 +48,7 @@ function lastLines(run: Run, signals: readonly string[]): Observation[] {
 
 /** A worker or a thread can die while the process goes on, so the log must end or restart after it. */
 function fatalLine(run: Run): Observation | undefined {
-  // A client quotes the last words of its server.
+  // A client quotes the fatal error of its server.
   const quoted = placesOf(run.log.node.kind ? [] : lastLines(run, ['server-answer']));
   return lastLines(run, FATAL_SIGNALS).find(
     (line) =>
@@ -61,10 +62,10 @@ function fatalLine(run: Run): Observation | undefined {
 /** What fails to start in a process that has been serving is one of its components, unless the process ends with it. */
 function startupFailure(run: Run): Observation | undefined {
   const [ready] = linesOf(run, ['process-ready']);
-  return lastLines(run, ['startup-failed']).find(({ timeMs, subjects, level, head }) => {
+  return lastLines(run, ['startup-failed']).find((line) => {
+    const { timeMs, subjects } = line;
     // A process that is about to exit does not say so at info level and then go on.
-    const isInfo = level !== undefined && !isProblem(level) && head === undefined;
-    if (isInfo && run.log.activity.count(timeMs + SAME_MOMENT_MS / 2, run.endMs + 1) > 0) return false;
+    if (isInfo(line) && run.log.activity.count(timeMs + SAME_MOMENT_MS / 2, run.endMs + 1) > 0) return false;
     const isLast = run.endMs - timeMs <= REACTION_MS;
     const hadServed = ready !== undefined && timeMs - ready.timeMs > MIN_OUTAGE_MS;
     if (subjects.length > 0) return isLast && run.nextStart !== undefined;
@@ -88,19 +89,20 @@ function removalLine(run: Run): Observation | undefined {
 function inferGracefulShutdown(run: Run): Ending | undefined {
   const { log, startMs, endMs, nextStart } = run;
 
-  const hints = log.hints(
+  const hints = log.linesWithKeywords(
     ['process-stopping'],
     Math.max(startMs, endMs - MIN_OUTAGE_MS),
     endMs + SAME_MOMENT_MS,
   );
-  const windsDown = new Set(hints.map(({ templateId }) => templateId)).size >= MIN_SHUTDOWN_TEMPLATES;
+  const hasShutdownKeywords =
+    new Set(hints.map(({ templateId }) => templateId)).size >= MIN_SHUTDOWN_TEMPLATES;
   if (nextStart === undefined)
-    return windsDown && log.reports(endMs - REACTION_MS, endMs + REACTION_MS).length > 0
+    return hasShutdownKeywords && log.reports(endMs - REACTION_MS, endMs + REACTION_MS).length > 0
       ? { ending: 'graceful', endLine: hints[0] }
       : undefined;
   // A process that reloads its configuration may log all that it logs at a start.
   const [reload] = log.lines(['config-reloaded'], nextStart.timeMs - REACTION_MS, nextStart.line.timeMs);
-  if (windsDown || reload) return { ending: 'graceful', endLine: reload ?? hints[0] };
+  if (hasShutdownKeywords || reload) return { ending: 'graceful', endLine: reload ?? hints[0] };
   return nextStart.line.previousEnd === 'farewell' && !recoversAfter(run)
     ? { ending: 'graceful', endLine: undefined }
     : undefined;

@@ -1,9 +1,15 @@
-import type { ClusterEvidence } from '../evidence/evidence.ts';
+import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SETTLE_MS } from '../evidence/time.ts';
 
 /** Observations of one problem, in time order. Never empty. */
 export type Episode = readonly [Observation, ...Observation[]];
+
+/** An interval with a known end. */
+export interface Period {
+  readonly startMs: number;
+  readonly endMs: number;
+}
 
 /** Sampling doubles the gaps between the records that are kept, and records arrive unevenly. */
 const SAMPLED_GAP_FACTOR = 3;
@@ -78,9 +84,14 @@ export function durationOf(episode: Episode): number {
   return lastOf(episode).timeMs - episode[0].timeMs;
 }
 
+/** The time range of an episode as an observation filter, widened by `slackMs` at both ends. */
+export function rangeOf(episode: Episode, slackMs = 0): { fromMs: number; toMs: number } {
+  return { fromMs: episode[0].timeMs - slackMs, toMs: lastOf(episode).timeMs + slackMs };
+}
+
 /** How many lines some observations stand for. A line with several signals counts once, a sampled line several times. */
 export function lineCount(observations: readonly Observation[]): number {
-  const weights = new Map(observations.map(({ file, line, weight }) => [`${file}:${line}`, weight]));
+  const weights = new Map(observations.map((line) => [placeOf(line), line.weight]));
   return Math.round([...weights.values()].reduce((sum, weight) => sum + weight, 0));
 }
 

@@ -4,7 +4,7 @@ import { TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, QUIET_GAP_MS } from '../evidence/time.ts';
 import { distinct, groupBy, soleItem } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
-import { type Episode, episodesOf, lastOf } from './episodes.ts';
+import { type Episode, episodesOf, lastOf, rangeOf } from './episodes.ts';
 import type { LogGaps } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
 
@@ -66,11 +66,7 @@ function timedOutBefore({ observations }: Observed, node: Node, timeMs: number):
 }
 
 function lookupsAround({ observations }: Observed, lookups: Episode): Observation[] {
-  const span = {
-    fromMs: lookups[0].timeMs - CLOCK_TOLERANCE_MS,
-    toMs: lastOf(lookups).timeMs + CLOCK_TOLERANCE_MS,
-  };
-  return observations.find(['dns-failure'], span);
+  return observations.find(['dns-failure'], rangeOf(lookups, CLOCK_TOLERANCE_MS));
 }
 
 /** The concurrent lookups of other nodes that do not say which name failed, if no other name does. */

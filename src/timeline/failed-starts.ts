@@ -1,12 +1,10 @@
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import { REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import { groupBy, maxBy } from '../statistics/collections.ts';
-import { EXIT_SIGNALS, linesOf, type NodeLog, type Run, type Start } from './node-log.ts';
+import { EXIT_SIGNALS, linesOf, type NodeLog, type Run, SAME_PROCESS_MS, type Start } from './node-log.ts';
 
 /** The same exit line must occur this often to show starts that left no other trace. */
 const MIN_REPEATS = { timed: 3, untimed: 2 };
-/** Exit lines that are closer together are from one process. */
-const MIN_STEP_MS = 500;
 /** A start that fails within moments logs at most this many records. */
 const MAX_RECORDS = 8;
 
@@ -29,7 +27,9 @@ export function failedStartsIn(run: Run): Start[] {
   const isOwnExit = !hasExited && (first.untimed || first.timeMs - run.startMs < REACTION_MS);
   const starts = failures.map((line, i): Start => {
     const earliestMs = (failures[i - 1] ?? shutdown)?.timeMs ?? run.startMs;
-    const lastRecordMs = line.untimed ? line.timeMs : run.log.activity.lastBefore(line.timeMs - MIN_STEP_MS);
+    const lastRecordMs = line.untimed
+      ? line.timeMs
+      : run.log.activity.lastBefore(line.timeMs - SAME_PROCESS_MS);
     return {
       line,
       timeMs: line.timeMs,
@@ -70,7 +70,7 @@ function isAnotherExit(before: Observation | undefined, line: Observation): bool
   if (before === undefined) return true;
   if (isShutdown(line) && line.pid === before.pid) return false;
   if (line.untimed) return line.level === 'fatal' || line.head === undefined;
-  return line.timeMs - before.timeMs >= MIN_STEP_MS;
+  return line.timeMs - before.timeMs >= SAME_PROCESS_MS;
 }
 
 /** A process that survives an error goes on logging. */
@@ -80,7 +80,7 @@ function isSilentBetween(
   { timeMs: toMs, untimed }: Observation,
 ): boolean {
   const stepMs = toMs - fromMs;
-  if (untimed) return stepMs < MIN_STEP_MS;
+  if (untimed) return stepMs < SAME_PROCESS_MS;
   if (stepMs < REACTION_MS) return activity.count(fromMs + 1, toMs) <= MAX_RECORDS;
   return activity.count(fromMs + stepMs / 3, fromMs + stepMs / 2) === 0;
 }

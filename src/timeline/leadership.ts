@@ -70,6 +70,11 @@ export function termAt({ terms }: Leadership, cluster: string, timeMs: number): 
   return terms.findLast(({ leader, startMs }) => leader.cluster === cluster && startMs <= timeMs);
 }
 
+/** The terms of each cluster, in time order. */
+export function termsByCluster({ terms }: Leadership): LeaderTerm[][] {
+  return [...groupBy(terms, ({ leader }) => leader.cluster).values()];
+}
+
 /** The node that a record declares leader; undefined if it only says that an election is over. */
 function leaderIn(line: Observation, claims: ObservationIndex): Node | undefined {
   const { observer, signal, timeMs, peer, named, attrs } = line;
@@ -143,13 +148,16 @@ function tookPart({ activity }: Observed, previous: Node, { startMs }: LeaderTer
   return (activity.get(previous)?.count(startMs - MIN_OUTAGE_MS, startMs + REACTION_MS) ?? 1) > 0;
 }
 
+/** Errors this close before a new term are caused by the change itself. */
+const HANDOVER_MS = 50;
+
 function followsFailure(
   { observations }: Observed,
   previous: Node,
   { leader, startMs }: LeaderTerm,
   fromMs: number,
 ): boolean {
-  const before = { fromMs, toMs: startMs - 50 };
+  const before = { fromMs, toMs: startMs - HANDOVER_MS };
   return (
     observations.has(UNREACHABLE, { ...before, subject: previous }) ||
     observations.has(['quorum-lost'], { fromMs, toMs: startMs + REACTION_MS, observer: previous }) ||
@@ -172,7 +180,7 @@ export function shardOf({ attrs, text }: Observation): string | undefined {
 }
 
 /** Drops the records about the leaders of shards, since every member leads some shards at all times. */
-export function withoutShards(lines: readonly Observation[]): Observation[] {
+function withoutShards(lines: readonly Observation[]): Observation[] {
   const shards = new Map(lines.map((line) => [placeOf(line), shardOf(line)]));
   const labeled = lines.filter((line) => shards.get(placeOf(line)) !== undefined);
   const ofSeveralShards = [...groupBy(labeled, ({ observer }) => observer.cluster).values()].filter(

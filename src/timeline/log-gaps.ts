@@ -14,7 +14,7 @@ import type { Incarnations } from './incarnations.ts';
 import type { Observed } from './observed.ts';
 
 /** A period in which a node logged nothing, planned or not. It shows which node a failure can be about. */
-export interface LogGap {
+interface LogGap {
   readonly node: Node;
   readonly startMs: number;
   readonly endMs: number;

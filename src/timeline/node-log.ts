@@ -13,7 +13,7 @@ export interface NodeLog {
   /** Its own lines that match the phrases of some signals. */
   lines(signals: readonly string[], fromMs?: number, toMs?: number): Observation[];
   /** The same, with keyword matches. */
-  hints(signals: readonly string[], fromMs?: number, toMs?: number): Observation[];
+  linesWithKeywords(signals: readonly string[], fromMs?: number, toMs?: number): Observation[];
   /** The lines in which other nodes report it as unreachable. */
   reports(fromMs: number, toMs: number): Observation[];
 }
@@ -40,6 +40,8 @@ export interface Run {
 
 /** A restart leaves at least this gap in a log. */
 export const MIN_GAP_MS = 300;
+/** Start or exit lines that are closer together than this are from one process. */
+export const SAME_PROCESS_MS = 500;
 /** A process died. */
 export const FATAL_SIGNALS: readonly string[] = ['panic', 'oom-killed', 'process-killed', CRASH_REPORT];
 /** A process ends, for any reason. */
@@ -65,7 +67,7 @@ export function nodeLogsOf({ nodes, activity: activities, observations }: Observ
           .filter((line) => !isStatusReport(line));
     const reports: NodeLog['reports'] = (fromMs, toMs) =>
       about.slice(firstFrom(about, fromMs), firstFrom(about, toMs + 1));
-    return { node, activity, lines: find(false), hints: find(true), reports };
+    return { node, activity, lines: find(false), linesWithKeywords: find(true), reports };
   });
 }
 

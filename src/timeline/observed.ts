@@ -1,5 +1,7 @@
 import type { ClusterEvidence } from '../evidence/evidence.ts';
 import { type Observation, ObservationIndex } from '../evidence/observation.ts';
+import { isProblem } from '../logs/event.ts';
+import type { Node } from '../topology/node.ts';
 
 /** The evidence with its observations indexed: the input of every part of the timeline. */
 export interface Observed extends Omit<ClusterEvidence, 'observations'> {
@@ -12,4 +14,19 @@ export function withObservations(
   observations: readonly Observation[],
 ): Observed {
   return { ...evidence, observations: new ObservationIndex(observations) };
+}
+
+/** Whether a line is an error or fatal. */
+export function isError({ level }: Observation): boolean {
+  return level === 'error' || level === 'fatal';
+}
+
+/** Whether a line is at info level or below. What a runtime prints between records does not have their level. */
+export function isInfo({ level, head }: Observation): boolean {
+  return level !== undefined && !isProblem(level) && head === undefined;
+}
+
+/** The node that wrote a line and the first node that it names. */
+export function endsOf({ observer, subjects }: Observation): Node[] {
+  return [observer, ...subjects.slice(0, 1)];
 }

@@ -81,7 +81,7 @@ const KINDS: readonly (readonly [string, LossKind])[] = [
 const MAX_SUBJECTS = 3;
 /** What a node logs when a connection was closed on purpose. */
 const CLOSED = ['connection-reset', 'peer-unreachable'];
-/** Contact a moment later retracts these: a new leader needs a moment to listen, and a member refutes a rumor of its death. */
+/** Contact a moment later retracts these: a new leader needs a moment to listen, and a member refutes a false report that it failed. */
 const RETRACTABLE = ['connection-refused', 'peer-unreachable', 'member-removed'];
 /** An HTTP 5xx status, but not the digits of `10:00:05,503`, `sshd[503]`, `main.go:503` or `503 ms`. */
 const SERVER_ERROR = /(?<![\w.*#]|\d,|\w[-[]|\.[a-z]{1,4}:)5\d\d(?![\w.#]| ms\b)/;

@@ -15,12 +15,12 @@ import { groupBy } from '../statistics/collections.ts';
 import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
 import {
   type Burst,
+  EXPLICIT_START,
   exitBefore,
   exitsBetween,
   keywordSteps,
   MIN_KEYWORD_STEPS,
   repeatsFirstStart,
-  STATED,
   startAt,
   startupBursts,
 } from './startup-lines.ts';
@@ -140,7 +140,7 @@ function firstLinesOf(log: NodeLog, start: Burst): Observation[] {
 /** The templates of the first start of which a restart repeats at least one. */
 function signatureOf(log: NodeLog, opening: Burst): Set<number> {
   const byStream = groupBy(firstLinesOf(log, opening), ({ stream }) => stream);
-  const stated = opening.filter(({ signal }) => STATED.includes(signal));
+  const stated = opening.filter(({ signal }) => EXPLICIT_START.includes(signal));
   return templatesOf([...[...byStream.values()].flatMap((lines) => lines[0] ?? []), ...stated]);
 }
 

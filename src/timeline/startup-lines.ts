@@ -8,8 +8,8 @@ import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from '.
 /** Consecutive lines that may belong to one start, in time order. */
 export type Burst = readonly [Observation, ...Observation[]];
 
-/** These state a start in known words. */
-export const STATED: readonly string[] = [
+/** Phrases that report a start explicitly. */
+export const EXPLICIT_START: readonly string[] = [
   'process-started',
   'process-ready',
   'unit-started',
@@ -37,7 +37,7 @@ export function startupBursts(log: NodeLog): Burst[] {
 function startupLines(log: NodeLog): Observation[] {
   const shutdowns = placesOf(log.lines(['process-stopping']));
   const lines = log
-    .hints([...STATED, ...SUGGESTED, NEW_PROCESS])
+    .linesWithKeywords([...EXPLICIT_START, ...SUGGESTED, NEW_PROCESS])
     .filter(
       (line) => (line.match === 'phrase' || line.signal === START_KEYWORD) && !shutdowns.has(placeOf(line)),
     );
@@ -53,10 +53,10 @@ function startupLines(log: NodeLog): Observation[] {
 
 function hasOtherSign(log: NodeLog, line: Observation): boolean {
   const { timeMs } = line;
-  if (log.lines(STATED, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
+  if (log.lines(EXPLICIT_START, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
   const gapMs = gapBefore(startAt(log, line));
   if (gapMs < MIN_GAP_MS) return false;
-  const keywords = log.hints([START_KEYWORD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS);
+  const keywords = log.linesWithKeywords([START_KEYWORD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS);
   return (
     repeatsFirstStart(log, line) ||
     keywordSteps(keywords) >= MIN_KEYWORD_STEPS ||
@@ -82,7 +82,7 @@ export function repeatsFirstStart(log: NodeLog, { templateId, file }: Observatio
   const firstLines = log.lines([FIRST_LINES], firstMs, firstMs + SETTLE_MS);
   const first = firstLines.find((line) => line.templateId === templateId && line.file === file);
   if (first === undefined) return false;
-  const stated = log.lines(STATED, first.timeMs, first.timeMs + REACTION_MS);
+  const stated = log.lines(EXPLICIT_START, first.timeMs, first.timeMs + REACTION_MS);
   return stated.some((line) => line.file === file && isAfter(line, first));
 }
 

@@ -9,13 +9,14 @@ import {
   SAME_MOMENT_MS,
   SETTLE_MS,
 } from '../../evidence/time.ts';
-import { distinct, groupBy } from '../../statistics/collections.ts';
+import { distinct } from '../../statistics/collections.ts';
 import { durationOf, lastOf } from '../../timeline/episodes.ts';
-import type { LeaderTerm } from '../../timeline/leadership.ts';
+import { type LeaderTerm, termsByCluster } from '../../timeline/leadership.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import {
+  asNonspecific,
   type Candidate,
   cite,
   citeAll,
@@ -31,8 +32,8 @@ export const leadership: Detector = {
   id: 'leadership',
   patterns: ['leader-election-churn', 'consensus-timeout', 'stale-leader', 'vote-manipulation'],
   detect: (timeline) => [
-    ...[...groupBy(timeline.leadership.terms, ({ leader }) => leader.cluster).values()].flatMap((terms) =>
-      runsOf(unplannedChanges(timeline, terms)).flatMap(churn),
+    ...termsByCluster(timeline.leadership).flatMap((terms) =>
+      splitAtStableTerms(unplannedChanges(timeline, terms)).flatMap(churn),
     ),
     ...statedFaults(timeline, DOUBLE_VOTE),
     ...statedFaults(timeline, DEPOSED_LEADER),
@@ -88,7 +89,7 @@ function symptoms(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
         durationOf(episode) >= SETTLE_MS || lastOf(episode).timeMs >= timeline.endMs - MIN_OUTAGE_MS,
     )
     .map((stated) => statedCandidate(timeline, fault, stated))
-    .map((candidate) => ({ ...candidate, caveats: { ...candidate.caveats, nonspecific: true } }));
+    .map(asNonspecific);
 }
 
 /** The start of a term that no planned work explains. */
@@ -148,7 +149,7 @@ function changeOf(timeline: ClusterTimeline, before: LeaderTerm | undefined, ter
 }
 
 /** Splits leader changes where a leader lasted. */
-function runsOf(changes: readonly LeaderChange[]): LeaderChange[][] {
+function splitAtStableTerms(changes: readonly LeaderChange[]): LeaderChange[][] {
   const runs: LeaderChange[][] = [];
   let previousMs = -Infinity;
   for (const change of changes) {

@@ -76,7 +76,7 @@ function ofDowntime(downtime: Downtime, losses: readonly ContactLoss[]): Absence
   );
   const startMs = first?.timeMs ?? downtime.startMs;
   const evidence = citeAll(reports, WEIGHT.supporting);
-  // A gap in a log is no absence unless somebody missed the node.
+  // A gap in a log counts only if another node reported this one unreachable.
   if (downtime.kind === 'silence')
     return first ? [{ node, kind: 'unresponsive', startMs, endMs, evidence }] : [];
   const { endLine, lastLine } = downtime.incarnation;

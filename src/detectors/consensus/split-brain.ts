@@ -9,8 +9,14 @@ import {
   SETTLE_MS,
   SUSTAINED_MS,
 } from '../../evidence/time.ts';
-import { groupBy } from '../../statistics/collections.ts';
-import { type LeaderTerm, STEPPED_DOWN, shardOf, wasRequested } from '../../timeline/leadership.ts';
+import { soleItem } from '../../statistics/collections.ts';
+import {
+  type LeaderTerm,
+  STEPPED_DOWN,
+  shardOf,
+  termsByCluster,
+  wasRequested,
+} from '../../timeline/leadership.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
@@ -22,7 +28,7 @@ export const splitBrain: Detector = {
   id: 'split-brain',
   patterns: ['split-brain'],
   detect: (timeline) => [
-    ...[...groupBy(timeline.leadership.terms, ({ leader }) => leader.cluster).values()].flatMap((terms) =>
+    ...termsByCluster(timeline.leadership).flatMap((terms) =>
       terms.flatMap((term, i) => overlappingTerms(timeline, terms[i - 1], term)),
     ),
     ...statedFaults(timeline, TWO_ACTIVE),
@@ -97,7 +103,7 @@ function overlappingTerms(
 
 /**
  * A higher term number fences the previous leader: it can no longer commit (Raft, Ongaro and Ousterhout 2014).
- * The leaders of different shards are no rivals either.
+ * The leaders of different shards do not conflict either.
  */
 function canBothCommit(before: LeaderTerm, term: LeaderTerm): boolean {
   const shards = new Set(before.lines.map(shardOf));
@@ -115,8 +121,7 @@ function originalPrimary(
   const wasReplica = (observer: Node): boolean =>
     observations.has(['role-replica'], { observer, toMs: startMs });
   if (term !== undefined || !wasReplica(leader)) return undefined;
-  const others = nodes.filter((node) => arePeers(node, leader) && !wasReplica(node));
-  return others.length === 1 ? others[0] : undefined;
+  return soleItem(nodes.filter((node) => arePeers(node, leader) && !wasReplica(node)));
 }
 
 function isRunning({ downtime, maintenance }: ClusterTimeline, node: Node, timeMs: number): boolean {

@@ -208,8 +208,8 @@ function silentCallees(timeline: ClusterTimeline): Candidate[] {
 
 /** A caller that waits for its database also stops calling other services, so their silence means nothing. */
 function isCallToService(line: Observation): boolean {
-  const namesNobody = line.subjects.every((node) => node === line.inferredSubject);
-  return namesNobody && protocolCalledIn(line) === undefined;
+  const namesNoCallee = line.subjects.every((node) => node === line.inferredSubject);
+  return namesNoCallee && protocolCalledIn(line) === undefined;
 }
 
 function isSilentDuring(silence: FactOf<'silence'>, timeouts: Symptom): boolean {

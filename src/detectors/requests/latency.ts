@@ -4,7 +4,7 @@ import { PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
 import { AFTERMATH_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { isBareDuration, isWaitName } from '../../facts/fields/names.ts';
 import { maxBy } from '../../statistics/collections.ts';
-import { lineCount } from '../../timeline/episodes.ts';
+import { lineCount, type Period } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { baseName } from '../../topology/names.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
@@ -27,7 +27,6 @@ import {
   NOTICEABLE_MS,
   namesUpstream,
   nodesOf,
-  type Period,
   preferred,
   type Symptom,
   spanOf,

@@ -5,7 +5,7 @@ import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SUSTAINED_MS, TIMEOUT_MS } from '
 import { gaugeKind, isProgressName, isWaitName } from '../../facts/fields/names.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { deepestOf } from '../../timeline/dependencies.ts';
-import { lineCount } from '../../timeline/episodes.ts';
+import { lineCount, type Period } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
@@ -20,7 +20,6 @@ import {
   lengthOf,
   loadFactor,
   nodesOf,
-  type Period,
   preferred,
   type Symptom,
   spanOf,
@@ -30,7 +29,7 @@ import {
 
 const RETRIES = ['retry', 'retries-exhausted'];
 const CALL_FAILED = [...TIMED_OUT, 'upstream-failed', 'request-failed', 'connection-refused'];
-/** What those who wait for a busy key or shard log. */
+/** Logged by requests that wait for a busy key or shard. */
 const CONTENTION = [
   'slow-operation',
   'request-timeout',
@@ -164,10 +163,10 @@ function overloads(timeline: ClusterTimeline): Candidate[] {
   });
 }
 
-function growthOf(timeline: ClusterTimeline, stock: 'backlog' | 'handles'): FactOf<'growth'>[] {
+function growthOf(timeline: ClusterTimeline, gauge: 'backlog' | 'handles'): FactOf<'growth'>[] {
   return factsOf(timeline, 'growth').filter(
     ({ field, from, to }) =>
-      gaugeKind(field) === stock && to >= Math.max(MIN_GROWTH.size, from * MIN_GROWTH.factor),
+      gaugeKind(field) === gauge && to >= Math.max(MIN_GROWTH.size, from * MIN_GROWTH.factor),
   );
 }
 
@@ -246,12 +245,12 @@ function hotKeys(timeline: ClusterTimeline): Candidate[] {
     const reporters = distinct(group.map((fact) => fact.node));
     const slow = distinct(slowdowns.map((fact) => fact.node));
     const shard = timeline.nodes.find(({ name }) => name.toLowerCase() === value.toLowerCase());
-    const suffering = preferred(deepestOf(timeline.dependencies, reporters), [(one) => slow.includes(one)]);
+    const overloaded = preferred(deepestOf(timeline.dependencies, reporters), [(one) => slow.includes(one)]);
     const key = value.length > MAX_KEY_LENGTH ? `${value.slice(0, MAX_KEY_LENGTH)}…` : value;
     return {
       pattern: 'hot-spot',
       message: { id: 'key', data: { reporter: node, field, key, share, usualShare, count, slow } },
-      culprits: shard ? [shard] : suffering,
+      culprits: shard ? [shard] : overloaded,
       affected: [...reporters, ...slow],
       interval: intervalOf(timeline, busiest),
       evidence: [

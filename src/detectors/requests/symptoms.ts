@@ -12,19 +12,13 @@ import {
 } from '../../evidence/time.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { deepestOf, dependsOn } from '../../timeline/dependencies.ts';
-import { endOf, episodesOf, lastOf, lineCount } from '../../timeline/episodes.ts';
+import { endOf, episodesOf, lastOf, lineCount, type Period } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 import { citeAll, citeFact, type EvidenceLine, type MessageData, WEIGHT } from '../detector.ts';
 
-/** An interval with a known end. */
-export interface Period {
-  readonly startMs: number;
-  readonly endMs: number;
-}
-
-/** A period in which the requests of one node went badly. */
+/** A period in which the requests of one node failed or were slow. */
 export interface Symptom<Kind extends string = string> extends Period {
   readonly kind: Kind;
   /** The node that it points to: the callee if the lines name one, otherwise the node that logged them. */

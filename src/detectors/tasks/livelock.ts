@@ -5,7 +5,7 @@ import { distinct } from '../../statistics/collections.ts';
 import { lineCount } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers } from '../../topology/node.ts';
-import { type Candidate, citeLine, ramp, WEIGHT } from '../detector.ts';
+import { asNonspecific, type Candidate, citeLine, ramp, WEIGHT } from '../detector.ts';
 import { fromFact, nodesNamed } from '../fact-candidate.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 
@@ -16,10 +16,7 @@ export function livelockCandidates(timeline: ClusterTimeline): Candidate[] {
     ...factsOf(timeline, 'handed-back').flatMap((fact) => handoffLoop(timeline, fact)),
     ...statedFaults(timeline, PROCESSING_TIMEOUT),
     // Work also stalls whenever something that it needs is unavailable.
-    ...statedFaults(timeline, NO_PROGRESS).map((candidate) => ({
-      ...candidate,
-      caveats: { ...candidate.caveats, nonspecific: true },
-    })),
+    ...statedFaults(timeline, NO_PROGRESS).map(asNonspecific),
   ];
 }
 

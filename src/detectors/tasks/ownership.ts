@@ -6,7 +6,7 @@ import { median } from '../../statistics/quantile.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
-import { type Candidate, citeLine, ramp, WEIGHT } from '../detector.ts';
+import { asNonspecific, type Candidate, citeLine, ramp, WEIGHT } from '../detector.ts';
 import { fromFact, nodesNamed } from '../fact-candidate.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 import {
@@ -27,10 +27,7 @@ export function ownershipCandidates(timeline: ClusterTimeline): Candidate[] {
     ]),
     ...factsOf(timeline, 'shared-id').flatMap((fact) => sharedIds(timeline, fact)),
     // Leases also expire whenever a worker or its store is unavailable.
-    ...LEASES.flatMap((fault) => statedFaults(timeline, fault)).map((candidate) => ({
-      ...candidate,
-      caveats: { ...candidate.caveats, nonspecific: true },
-    })),
+    ...LEASES.flatMap((fault) => statedFaults(timeline, fault)).map(asNonspecific),
   ];
 }
 

@@ -5,10 +5,11 @@ import { MIN_OUTAGE_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { durationOf, type Episode, episodesOf, lineCount } from '../../timeline/episodes.ts';
+import { isInfo } from '../../timeline/observed.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
+import { asNonspecific, type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { fromFact } from '../fact-candidate.ts';
-import { commonFeatures, isInfo, type StatedFault, statedCandidate, statedFaults } from '../stated-fault.ts';
+import { commonFeatures, type StatedFault, statedCandidate, statedFaults } from '../stated-fault.ts';
 import {
   attemptsByTask,
   citeAttempts,
@@ -164,14 +165,13 @@ function badInput(timeline: ClusterTimeline, episode: Episode): Candidate[] {
     !timeline.observations.has([episode[0].signal], { observer, toMs: timeMs - 1, baseline: true });
   return [
     {
-      ...stated,
+      ...asNonspecific(stated),
       culprits: distinct(episode.map((line) => line.observer)),
       features: {
         ...stated.features,
         workedBefore,
         frequent: durationOf(episode) / lineCount(episode) <= MIN_OUTAGE_MS,
       },
-      caveats: { ...stated.caveats, nonspecific: true },
     },
   ];
 }
