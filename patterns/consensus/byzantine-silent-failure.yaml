@@ -215,9 +215,9 @@ findings:
       - <node> was running but completed no tasks for <duration>
       - <node> is running but completes no tasks
     summary:
-      - <node> kept logging but mentioned no task <during>, while <affected> completed <count>.
-      - It held <task>, so it is hung unless that task is much larger than usual.
-      - <!holdsTask?>It is hung, stopped polling for work, or is assigned none.
+      - <during>, <node> kept logging but mentioned no task, while <affected> completed <count:count:task>.
+      - It held <task>, so it probably hung, unless that task is much larger than usual.
+      - <!holdsTask?>It may have hung, stopped polling for work, or been assigned none.
 verify:
   - the member acknowledges writes at the same rate as its peers; a passing health check is not enough
   - the member voting before it has fully caught up; a hung thread that the restart only hid

@@ -192,14 +192,14 @@ findings:
     title: [leadership changed <count> times in <duration>, leadership changed <count> times]
     summary:
       - <leaders> became leader in turn <during>, each only briefly.
-      - <node> each stalled or became unreachable while leading, so the fault follows the role.
+      - <node> each stalled or became unreachable while leading, which suggests that the fault follows the leader role, not one node.
     advice:
       lasting: find what stalls whichever member is leader (garbage collection, CPU limit, disk syncs or network load)
       over: find what stalled whichever member was leader (garbage collection, CPU limit, disk syncs or network load)
   frequent-changes:
     score: { base: 0.25, changes: 0.45, stalledLeaders: 0.15 }
     title: [leadership changed <count> times in <duration>, leadership changed <count> times]
-    summary: <leaders> became leader <count> times <during>, each time only briefly.
+    summary: <during>, leadership changed <count> times among <leaders>, and no leader lasted long.
   reported:
     score: { base: 0.25, repeats: 0.15, sustained: 0.1, severalObservers: 0, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: <node> reported repeated failovers

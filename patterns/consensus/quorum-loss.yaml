@@ -208,10 +208,10 @@ findings:
       - 'quorum lost: <absent> unavailable, <left> of <total> left'
       - 'quorum lost: <absent> unavailable'
     summary:
-      - <absent> were unavailable at the same time, <during>.
+      - <during>, <absent> were unavailable at the same time.
       - <planned?>All of them had been shut down gracefully.
       - <leaderless?><lines>.
-      - <!votes?>No line mentions voting; if the nodes serve independently, these are only simultaneous failures.
+      - <!votes?>No line mentions voting; if the nodes serve independently, these are simultaneous failures and no quorum was lost.
     against:
       leaderElected: the remaining members elected a leader
       no-majority: most members were still available
@@ -220,14 +220,14 @@ findings:
     includes: [node-crash, network-partition, asymmetric-partition, membership-flapping]
     title: ['quorum lost: no leader for <duration>', 'quorum lost: no member can reach a majority']
     summary:
-      - <reporters> were running but had no leader <during>.
-      - They lost contact with each other, and no group that could still communicate elected one.
+      - <during>, <reporters> were running but had no leader.
+      - Members lost contact with each other, and no line shows that any group of them elected a leader.
   reported:
     score: { base: -0.05, stated: 0.25, everyMember: 0.25, sustained: 0.25, repeats: 0.1, duringStartup: -0.6, briefRestart: -0.25 }
     title: ['<stated?><reporters> reported too few members for a quorum', '<reporters> had no leader']
     summary:
       - <lines>.
-      - <missing> did not respond at that time.
+      - <missing> could not be reached at that time.
       - <!missing?>The logs do not show which members were missing.
     against:
       no-everyMember: other members reported no loss of their leader or quorum

@@ -188,9 +188,9 @@ findings:
       - lock waits form a cycle on <node>
     summary:
       - <lines>.
-      - The holders of these locks wait for each other.
+      - The lock holders that these lines name form a cycle, each waiting for the next.
     against:
-      singleLock: All wait for the same lock, so they take turns holding it.
+      singleLock: all waits are for the same lock, which its holders take in turn
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

@@ -190,22 +190,22 @@ findings:
     title: <node> repeatedly yield to each other
     summary:
       - <lines>.
-      - Each wants a lock that another holds, releases its own and retries.
+      - Each needs a lock that another holds and retries instead of waiting, so they keep colliding.
     against:
-      singleLock: All wait for the same lock, so they take turns holding it.
+      singleLock: all waits are for the same lock, which its holders take in turn
   stalled-counter:
     score: { base: 0.4, countsAttempts: 0.5 }
     title: <node> stayed busy without progress
     summary: <during>, "<growing>" grew by <grownBy> while "<stuck>" did not change.
     against:
-      no-countsAttempts: The growing counter is of failures or waiting work, which add up in any lasting fault.
+      no-countsAttempts: the growing counter counts failures or queued work, which grow during any lasting fault
   handoff-loop:
     score: { base: 0.4, many: 0.25, severalItems: 0.2, retried: -0.55, duringDowntime: -0.3 }
     title: <node> pass the same work back and forth
     summary: <during>, they handled the same <ids:count:work item> in turn, <times:count:time> in total. Other items appear once.
     against:
-      retried: The work failed and was retried, not handed back.
-      duringDowntime: A process exited at the time, so its work was repeated.
+      retried: the work failed and was retried, not handed back
+      duringDowntime: a process exited at the time, which also causes work to be repeated
   processing-timeout:
     score: { base: 0.75, repeats: 0.1, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
     title: messages on <node> exceed the processing timeout and are redelivered

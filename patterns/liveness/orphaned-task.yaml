@@ -145,10 +145,10 @@ findings:
     score: { base: 0.2, othersCompleted: 0.48 }
     title: <node> left <tasks> unfinished
     summary:
-      - Its process exited at <time> in the middle of this work.
-      - No log shows it being resumed for <idle:duration>, while a task normally takes <usual:duration>.
+      - Its process exited at <time> without logging that it had finished this work.
+      - No log shows the work being resumed for <idle:duration>, while a task normally takes <usual:duration>.
     against:
-      no-othersCompleted: Few other tasks were completed either.
+      no-othersCompleted: few other tasks were completed either
   lease-expired:
     score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: <observers> reported tasks abandoned by their workers

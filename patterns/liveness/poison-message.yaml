@@ -157,12 +157,12 @@ reasons:
 findings:
   failing-task:
     score: { base: 0.15, repeats: 0.15, othersSucceed: 0.55 }
-    title: no worker can complete <tasks>
+    title: workers keep failing on <tasks>
     summary:
       - <during>, <workers> failed <failures:count:time>, while <succeeded:count:other task> succeeded.
-      - The task itself is at fault, and nothing removed it from the queue.
+      - <othersSucceed?>The same work fails on several workers, so its content is the likely cause.
     against:
-      no-othersSucceed: Other tasks did not succeed either.
+      no-othersSucceed: other tasks did not succeed either
   retried:
     score: { base: 0.55, repeats: 0.15, parseError: 0.17, duringMaintenance: -0.4, failsToStart: -0.55 }
     title:
@@ -170,17 +170,17 @@ findings:
       - <node> keeps failing on the same input
     summary:
       - '<during>, <node> failed <times:count:time> with an identical error: <quote>.'
-      - It will keep failing until that data is removed or the code is fixed.
+      - That suggests it is retrying the same input, and will keep failing until the input is removed or the code is fixed.
     against:
-      failsToStart: The error occurs before the process is ready, so it concerns its own files.
+      failsToStart: the error occurs before the process is ready, so it is probably about its own configuration or data
   bad-input:
     score: { base: -0.15, frequent: 0.25, repeats: 0.1, sustained: 0.03, severalObservers: 0, errorLevel: 0.03, infoOnly: 0, duringMaintenance: -0.3, workedBefore: 0.36 }
     title: code on <node> throws exceptions on unexpected input
     summary:
       - <lines>.
-      - <workedBefore?>It logged no such error before.
+      - <workedBefore?>The earlier part of the log has no such errors.
     against:
-      no-workedBefore: Such errors were logged earlier too.
+      no-workedBefore: such errors were logged earlier too
   head-of-line:
     score: { base: 0.62, sameMessage: 0.2 }
     title:
@@ -188,7 +188,7 @@ findings:
       - <node> failed repeatedly while messages queued up
     summary:
       - <node> logged <tries:count:error> about the message that it was processing at <time>.
-      - '<!sameMessage?><node> processed nothing and logged fewer errors than messages, as when the first message is retried. The errors do not identify it.'
+      - '<!sameMessage?><node> processed nothing and logged fewer errors than there were messages waiting, as if retrying the first one. The errors name no message.'
       - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
       - The backlog drained by <drained:time>.
   too-large:

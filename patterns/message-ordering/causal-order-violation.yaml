@@ -168,7 +168,7 @@ advice:
 findings:
   reported:
     score: { base: 0.55, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
-    title: <node> sees effects before their causes
+    title: <node> receives events before the ones they depend on
     summary: <lines>.
 verify:
   - a checker that reads what it wrote finds no violation for an hour of usual load

@@ -179,24 +179,24 @@ findings:
     title: messages from <from> reach <receiver> late
     summary:
       - <during>, <count:count:message> took about <late:duration> from <from> to <receiver>, measured between lines with the same ID. Normally they take <usual:duration>.
-      - <oneSender?>Messages from another sender arrived in time.
+      - <oneSender?>Messages from another sender arrived on time.
     against:
-      betweenPeers: Sender and receiver are members of one cluster, so this is replication.
-      slowReceiver: The receiver itself took that long to process each message.
-      duringMaintenance: A node was being started or stopped on purpose at the time.
+      betweenPeers: sender and receiver are members of one cluster, so this is probably replication traffic
+      slowReceiver: the processing time of the receiver accounts for much of the delay
+      duringMaintenance: a node was being started or stopped on purpose at the time
   backlog:
     score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title:
       - <isFlood?>messages arrived faster than <node> could process them
       - a message backlog built up for <node>
     summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done>, versus <expected> at the earlier rate.
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> in total, versus <expected> expected at its earlier rate.
       - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
       - The backlog drained by <drained:time>.
       - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.
     advice:
-      lasting: <isFlood?>find who sends more to <node> from <time> on, and throttle it or add instances
-      over: <isFlood?>find who sends more to <node> from <time> on, and throttle it or add instances
+      lasting: <isFlood?>find why traffic to <node> rose at <time>, and throttle the sender or add instances
+      over: <isFlood?>find why traffic to <node> rose at <time>, and throttle the sender or add instances
   reported:
     score: { base: 0.42, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.35, duringMaintenance: -0.3 }
     title: messages reach <node> late

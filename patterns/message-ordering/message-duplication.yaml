@@ -201,17 +201,17 @@ findings:
     score: { base: 0.25, many: 0.3, namedAsId: 0.12, redelivered: 0.25, retriedRequests: -0.35, duringMaintenance: -0.25 }
     title: <node> processed the same messages more than once
     summary:
-      - <during>, it repeated the same step for <ids:count:ID>, <extra:count:extra time> in total. Normally each appears once.
+      - <during>, it logged the same step more than once for <ids:count:ID> (<extra:count:duplicate> in total). Normally each ID appears once.
       - The IDs are in the field "<field>".
     against:
-      retriedRequests: The repeated IDs belong to requests that their callers retried.
-      duringMaintenance: A node was being started or stopped on purpose at the time.
+      retriedRequests: the repeated IDs appear to belong to requests that their callers retried
+      duringMaintenance: a node was being started or stopped on purpose at the time
   reported:
     score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
     title: messages reach <node> more than once
     summary: <lines>.
     against:
-      duringMaintenance: A node was being started or stopped on purpose at the time.
+      duringMaintenance: a node was being started or stopped on purpose at the time
 verify:
   - each message id is processed once under the load that caused the duplicates
   - uncorrected effects of the duplicates (charges, emails, counters); slower redelivery if acknowledgement timeouts were raised

@@ -211,33 +211,33 @@ findings:
     summary:
       - <during>, its log lacks <missing> of <total:count:sequence number>.
       - The numbers are in the field "<field>".
-      - <sender> logged sending them.
+      - <sender> logged sending the missing ones.
     against:
-      failedInstead: About as many errors were logged, so the messages arrived and failed.
-      sharedCounter: Numbers are missing from the start of the log, so other nodes may draw from the same counter.
+      failedInstead: many errors were logged at the time, so the messages may have arrived and failed
+      sharedCounter: the sequence has gaps throughout the log, so other nodes may share the counter
   unhandled:
     score: { base: 0.3, many: 0.3, betweenPeers: -0.25, momentary: -0.25, requestIds: -0.2, failedInstead: -0.35, duringMaintenance: -0.35 }
     title: <receiver> left requests or messages unhandled (<missing> in total)
     summary:
       - <during>, <missing> of <total:count:ID> logged by <senders> never appeared in the lines that normally follow on <receiver>.
       - The IDs are in the field "<field>".
-      - <ofSender?>Those from another sender arrived.
+      - <ofSender?>Messages from another sender arrived.
     against:
-      betweenPeers: Sender and receiver are members of one cluster, so this is replication.
-      failedInstead: About as many requests failed with an error, so they were not lost silently.
-      duringMaintenance: A node was being started or stopped on purpose at the time.
+      betweenPeers: sender and receiver are members of one cluster, so this is probably replication traffic
+      failedInstead: many requests failed with an error at the time, so they may not have been lost silently
+      duringMaintenance: a node was being started or stopped on purpose at the time
   skipped:
     score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title: messages from <senders> never reached <node>
     summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done>, versus <expected> at the earlier rate.
-      - About <depth:count:message> never arrived, though later ones did.
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> in total, versus <expected> expected at its earlier rate.
+      - Its log has no trace of about <depth:count:message>, though it has later ones.
   reported:
     score: { base: 0.3, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.1, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: messages on <node> are dropped or unacknowledged
     summary: <lines>.
     against:
-      duringMaintenance: A node was being started or stopped on purpose at the time.
+      duringMaintenance: a node was being started or stopped on purpose at the time
   truncated:
     score: { base: 0.65, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: 0 }
     title: <node> reports that acknowledged messages are missing

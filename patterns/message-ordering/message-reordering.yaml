@@ -179,7 +179,7 @@ findings:
       - The numbers are in the field "<field>".
       - <sender> had logged them in order.
     against:
-      no-sentInOrder: No sender logged them in order, so concurrent processing explains it.
+      no-sentInOrder: no sender logged them in order, so concurrent processing may explain it
   reported:
     score: { base: 0.48, repeats: 0.2, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: messages reach <node> out of order

@@ -207,7 +207,7 @@ findings:
     summary:
       - <during>, <from> could not reach <to>.
       - <isMutual?>The other direction failed too.
-      - <unaffected> reported no loss, so only some links failed.
+      - <unaffected> reported no loss of contact, which suggests that only some links failed.
       - <hearers> still received messages from <center>, so that direction worked.
       - <refusedWhileRunning?><center> kept running while its port refused connections; check its listen address and firewall.
     against:

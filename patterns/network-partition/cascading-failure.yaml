@@ -187,11 +187,11 @@ findings:
     summary:
       - '<!unknownCallee?><during>, <count:count:request> to <node> failed with server errors.'
       - <unknownCallee?><during>, <node> logged <count:count:failed call> without naming the service that was called.
-      - Requests on <affected> failed at the same time, and <node> appears to be deepest in the call chain.
+      - Requests on <affected> failed at the same time, and the errors appear to begin at <node>.
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - <healthy> showed no such errors.
       - <isProxy?>A proxy logs the errors of its upstream servers as its own.
-      - <noLog?>No log of <node> was given.
+      - <noLog?>No log of <node> was provided.
     advice:
       lasting:
         - <unknownCallee?>find which service the failing calls of <node> go to, and add its log
@@ -205,8 +205,8 @@ findings:
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> failed.
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
-      - Its other servers show no such problem (<spared>).
-      - Another server answered <retried> of them.
+      - The other backends showed no such problem (<spared>).
+      - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       no-typical: the requests got no response, not an error response

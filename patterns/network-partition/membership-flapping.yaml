@@ -192,8 +192,8 @@ findings:
       - <rejoins?><node> dropped out and rejoined <times:count:time>
       - <node> became unreachable <times:count:time>
     summary:
-      - <during>, contact between <node> and <partners> was lost <times:count:time>.
-      - <rejoins?>It was restored in between.
+      - <during>, <node> lost contact with <partners> <times:count:time>.
+      - <rejoins?>Contact was restored in between.
       - <!rejoins?>No recovery is logged, but the errors stopped in between.
       - A flapping link and a repeatedly paused process both look like this.
     against:

@@ -197,8 +197,8 @@ findings:
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
       - <unreachable?>They timed out while connecting; a host that is down looks the same.
-      - Its other servers show no such problem (<spared>).
-      - Another server answered <retried> of them.
+      - The other backends showed no such problem (<spared>).
+      - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       no-typical: the access log shows no timeouts while connecting
@@ -265,7 +265,7 @@ findings:
       - <node> could not connect to other hosts
     summary:
       - <lines>.
-      - <leaderless?><unaffected> carried on without it.
+      - <leaderless?><unaffected> kept running without it.
       - <!linkDown?>These lines do not name the other end.
   no-traffic:
     score:

@@ -202,7 +202,7 @@ findings:
     summary:
       - <lines>.
       - The reported difference is <offsetMs:duration>.
-      - <node> finds the clocks of <accused> all wrong, so its own is the likely outlier.
+      - <node> reports a difference to each of <accused>, so its own clock is the likely outlier.
     against:
       delayed: the nodes were paused or out of contact just before, so their messages were old
       widespread: several nodes report a difference at once, as when messages or their time source are delayed

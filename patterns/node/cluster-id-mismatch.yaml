@@ -76,7 +76,7 @@ findings:
     summary:
       - <lines>.
       - <justStarted?><node> had started shortly before.
-      - 'A restart will not help: the cause is in its data or configuration.'
+      - 'A restart alone is unlikely to help: the ID comes from its data or configuration.'
 verify:
   - all nodes report one cluster id, and the node is in the member list and has caught up
   - missing writes that the node acknowledged while it was outside the cluster

@@ -253,7 +253,7 @@ findings:
   unscheduled:
     score: { base: 0.85 }
     title: <node> cannot be scheduled
-    summary: The scheduler found no node that meets the requirements of <node>, and lists what the nodes lack. The pod has not run and has no log.
+    summary: The scheduler found no node that meets the requirements of <node>; its event lists the reasons. The pod has not run and has no log.
     advice:
       lasting: compare the requests, selectors, tolerations and volumes of <node> with what the nodes have available (kubectl describe nodes); if a node is being added, wait for it
 verify:

@@ -179,8 +179,8 @@ findings:
       - <observers> cannot resolve names
     summary:
       - <lines>.
-      - '<nameUnknown?>The name does not exist. It is wrong or unregistered, or its owner is down: a stopped container or pod has no DNS name.'
-      - '<shared?>Several nodes fail at once, which points to something they share: the DNS server, its records or the network path to it.'
+      - '<nameUnknown?>The DNS server answered that the name does not exist. It is wrong or unregistered, or its owner is down: a stopped container or pod has no DNS name.'
+      - '<shared?>Lookups fail on several nodes at once, which points to something they share: the DNS server, its records or the network path to it.'
     advice:
       lasting:
         - <nameUnknown?>check whether the service named in these lines is running and ready, and read its log
@@ -189,8 +189,8 @@ findings:
         - <nameUnknown?>check whether the service named in these lines was down at <time>, and read its log
         - <shared?>read the log of the DNS server used by <observers>, from <time> on
     against:
-      targetDown: The node that was looked up was not running, and a stopped container or pod has no DNS name.
-      contactLostFirst: Contact was lost before the first lookup failed.
+      targetDown: the node that was looked up was not running, and a stopped container or pod has no DNS name
+      contactLostFirst: contact was lost before the first lookup failed
 verify:
   - each client resolves each name it uses, against each resolver, at its usual rate
   - 'addresses pinned or cached as a workaround; remove them, or they break when the host moves'

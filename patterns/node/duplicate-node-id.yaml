@@ -69,7 +69,7 @@ findings:
     summary:
       - <lines>.
       - <justStarted?><node> had started shortly before.
-      - 'A restart will not help: the cause is in its data or configuration.'
+      - 'A restart alone is unlikely to help: the ID comes from its data or configuration.'
   sessions-replaced:
     score: { base: 0.45, repeats: 0.2, sustained: 0.2, severalObservers: 0, errorLevel: 0, infoOnly: 0, duringMaintenance: 0, justStarted: 0.05, ongoing: 0.05 }
     title: connections with the same client ID evict each other (<node>)

@@ -65,14 +65,14 @@ findings:
       - <ownErrors?><node> has been failing since a <change>
       - requests have been failing since a <change> of <node>
     summary:
-      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was not seen before.
+      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was rare or absent before.
       - The version changed from <from> to <to>.
       - <rolledBack?>The failures ended with the next restart or reload.
     advice:
       lasting: roll back what changed on <node> with the <change> (release, configuration)
     against:
-      no-specificError: No line shows an error in the code itself.
-      no-outlastsRollout: The failures ended soon after the <change>.
+      no-specificError: no line shows an error in the code itself
+      no-outlastsRollout: the failures ended soon after the <change>
 verify:
   - each instance runs the intended build and configuration, and the requests that failed succeed on all of them
   - rows, messages and cache entries that the faulty release wrote; the next deployment bringing it back

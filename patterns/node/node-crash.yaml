@@ -225,10 +225,10 @@ findings:
       - <reporter> gets no response from <upstream>
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
-      - <refused?>That is typical of refused or reset connections.
+      - <refused?>The way they failed is typical of refused or reset connections.
       - <noneHealthy?>The servers may be down, or only failing their health checks.
-      - Its other servers show no such problem (<spared>).
-      - Another server answered <retried> of them.
+      - The other backends showed no such problem (<spared>).
+      - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:
       keptLogging: <upstream> kept logging
@@ -267,7 +267,7 @@ findings:
     score: { base: 0.85 }
     title: node <node> was not ready
     summary:
-      - Kubernetes marked <node> not ready at <time> and evicts its pods if that lasts.
+      - Kubernetes marked <node> not ready at <time>. It evicts the pods of a node that stays not ready.
       - A failed or removed host, a hung kubelet and a partition look the same.
     advice:
       lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)

@@ -260,9 +260,9 @@ findings:
       - <lines>.
       - <!others?>No line names another node with a log; look for a shared key or secret.
     against:
-      fromOutside: The rejected clients are unknown addresses, as in a scan or password guessing.
-      afterOutage: The rejections are one short burst at the end of an outage.
-      duringMaintenance: The rejections occurred while a node was starting or stopping.
+      fromOutside: the rejected clients are unknown addresses, as in a scan or password guessing
+      afterOutage: the rejections are one short burst at the end of an outage
+      duringMaintenance: the rejections occurred while a node was starting or stopping
   forbidden:
     score:
       base: 0.35
@@ -272,7 +272,7 @@ findings:
       errorLevel: 0.05
       infoOnly: -0.1
       duringMaintenance: -0.2
-    title: requests on <node> are denied for lack of a permission
+    title: requests on <node> are denied for lack of permission
     summary:
       - <lines>.
   rejected-requests:
@@ -280,8 +280,8 @@ findings:
     title: <server> rejects requests as unauthorized (<status>)
     summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
     advice:
-      lasting: find which key, token or permission expired at <time>, on <server> or its callers
-      over: find which key, token or permission expired at <time>, on <server> or its callers
+      lasting: find which key, token or permission expired or changed at <time>, on <server> or its callers
+      over: find which key, token or permission expired or changed at <time>, on <server> or its callers
 verify:
   - each pair of components authenticates after both are restarted
   - checks loosened or secrets shared as a workaround; old credentials that still work

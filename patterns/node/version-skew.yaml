@@ -178,9 +178,9 @@ findings:
       outlastsRollout: 0.15
     title: incompatible data or versions since a <change> of <node>
     summary:
-      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was not seen before.
+      - Since a <change> of <node> at <time>, <writers> logged <count:count:failure> of a kind that was rare or absent before.
       - The version changed from <from> to <to>.
-      - What came with the <change> does not fit the data, the schema or the other services.
+      - The errors suggest that the code or configuration after the <change> is incompatible with the data, the schema or another service.
     advice:
       lasting: compare the first error with what the <change> of <node> changed (messages, queries, stored data), and roll back if they match
 verify:

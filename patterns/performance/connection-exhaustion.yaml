@@ -262,19 +262,19 @@ findings:
     summary:
       - <lines>.
     against:
-      serverUnreachable: Connections to the server failed at the same time, which empties a pool too.
+      serverUnreachable: connections to the server failed at the same time, which also exhausts a pool
   upstream:
     score: { base: 0.25, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: 0.05 }
     title: <reporter> has no connections left for <upstream>
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> hit the limit on connections or pending requests.
-      - Its other servers show no such problem (<spared>).
-      - Another server answered <retried> of them.
+      - The other backends showed no such problem (<spared>).
+      - Another backend answered <retried> of these requests.
   growing-handles:
     score: { base: 0.5 }
     title: <node> reports a growing number of open connections or files
     summary:
-      - <during>, <field> in the log of <node> rose from <from> to <to>.
+      - <during>, "<field>" in the log of <node> rose from <from> to <to>.
       - No log shows more load than before, so they may be leaking.
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours

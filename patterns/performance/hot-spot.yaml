@@ -168,7 +168,7 @@ findings:
     title: <field> "<key>" takes most of the load
     summary:
       - <during>, <share:percent> of <count:count:line> on <reporter> have <field> "<key>", normally <usualShare:percent>.
-      - Meanwhile <slow> became slow.
+      - Meanwhile, <slow> became slow.
       - '<!contention?>No log shows that requests suffered from it.'
     against:
       no-contention: no log shows that requests suffered from it
@@ -176,7 +176,7 @@ findings:
     score: { base: 0.68, retried: -0.3 }
     title: <node> takes most of the load
     summary:
-      - <during>, <node> logged <factor> times its normal workload, and each operation took <slowMs:duration> instead of <usualMs:duration>.
+      - <during>, <node> logged <factor> times as many lines as normal, and a typical operation took <slowMs:duration> instead of <usualMs:duration>.
       - Load on <peers> did not rise.
     against:
       retried: its callers timed out and retried, which also raises the load

@@ -206,13 +206,13 @@ findings:
       - <during>, durations in the log of <node> rose from a typical <usualMs:duration> to <slowMs:duration>.
       - '<!slowdown?><lines>.'
       - <slowdown?><waiting> logged <timeoutCount:count:timeout> waiting for it.
-      - '<!waiting?>Calls from <callers> wait for it.'
+      - '<!waiting?>Its callers were affected too (<callers>).'
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
       - <several?>Several instances were affected alike, which points to something they share.
       - '<!slowdown?><!slowOperations?><timeouts?>A paused or partitioned server looks the same to its callers.'
     advice:
       lasting:
-        - find the source of the <load> times higher load from <time> on (users, a batch job, a crawler, retries); shed it or add instances
+        - find why the load rose to <load> times normal at <time> (users, a batch job, a crawler, retries); shed it or add instances
         - <heldWorkers?>find what requests on <node> wait for (slow log, a worker's stack, database locks); more workers or a longer timeout will not fix it
         - <several?>find what <node> all wait for from <time> on (a database, a cache, another service), and add its log
     against:
@@ -231,8 +231,8 @@ findings:
       - <slow?>They normally take <usualMs:duration>.
       - <timeout?><during>, <count> of <among> requests from <reporter> to <upstream> timed out. A paused or partitioned server looks the same.
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
-      - Its other servers show no such problem (<spared>).
-      - Another server answered <retried> of them.
+      - The other backends showed no such problem (<spared>).
+      - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
   route:
     score: { base: 0.5 }

@@ -115,14 +115,14 @@ findings:
     title: calls from <observers> are rate-limited
     summary:
       - <lines>.
-      - These lines do not show who else uses that account.
+      - Other clients may count toward the same limit; these lines do not show them.
   rejected-requests:
     score: { base: 0.6 }
     title: <server> rejects requests as rate-limited (<status>)
     summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
     advice:
-      lasting: find which rate limit on <server> was lowered at <time>, or who shares it
-      over: find which rate limit on <server> was lowered at <time>, or who shares it
+      lasting: check whether a rate limit on <server> was lowered at <time>, or which other clients share it
+      over: check whether a rate limit on <server> was lowered at <time>, or which other clients share it
 verify:
   - a new object of that type is created without an error, and the count has months of headroom
   - rejected requests that were never retried; similar counts that are near their limits

@@ -168,11 +168,11 @@ findings:
     score: { base: 0.52, growth: 0.42, monotone: 0.05, betweenCollections: -0.3, freed: -0.2 }
     title: memory use of <node> keeps growing
     summary:
-      - <inBytes?><field> rose from <from:bytes> to <to:bytes> (<perMinute:bytes> per minute).
-      - <!inBytes?><field> rose from <from> to <to> (<perMinute> per minute).
+      - <inBytes?>The logged value "<field>" rose from <from:bytes> to <to:bytes> (<perMinute:bytes> per minute).
+      - <!inBytes?>The logged value "<field>" rose from <from> to <to> (<perMinute> per minute).
     against:
-      betweenCollections: A heap also grows like this between two garbage collections.
-      freed: The memory was freed again without a restart.
+      betweenCollections: a heap also grows like this between two garbage collections
+      freed: the memory was freed again without a restart
 verify:
   - memory after garbage collection is flat over several hours of normal load
   - restarts that hide the leak; more misses in caches that were shrunk

@@ -182,8 +182,8 @@ findings:
     title: <upstream> did not respond to <reporter>
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> timed out.
-      - Its other servers show no such problem (<spared>).
-      - Another server answered <retried> of them.
+      - The other backends showed no such problem (<spared>).
+      - Another backend answered <retried> of these requests.
     against:
       keptLogging: <upstream> kept logging
   silent-callee:
@@ -232,7 +232,7 @@ findings:
     title: <node> did not respond to systemd in time and was killed
     summary:
       - At <end>, systemd gave up waiting for <node> and killed it.
-      - Calls from <affected> timed out from <time> on. systemd runs on the same host, so the network was not the cause.
+      - Calls from <affected> timed out from <time> on. systemd runs on the same host, so a network fault is unlikely.
     advice:
       over: 'find what <node> was waiting for (its last lines, its disk; a stack dump next time): systemd only reacted to that'
   silent-and-unreachable:
@@ -299,7 +299,7 @@ findings:
       - Its own log reports a stall of about <lostMs:duration>.
       - <replaced?>On resuming, it found that its role or task had been reassigned.
       - Calls from <observers> timed out during that time.
-      - '<!isConfirmed?>No node reported it unreachable, so it was paused or received no traffic.'
+      - '<!isConfirmed?>No node reported it unreachable, so it may have been paused or just received no traffic.'
     against:
       waiting: <node> was waiting for <waitsFor>
       otherFault: another failure at that time could have left <node> without work

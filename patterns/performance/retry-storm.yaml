@@ -186,7 +186,7 @@ findings:
     score: { base: 0.45, rate: 0.1 }
     title: <node> retries without backoff
     summary:
-      - <during>, <node> logged <rate> failed calls per second and <factor> times as many lines as normal, so the same requests are being retried.
+      - <during>, <node> logged <rate> failed calls per second and <factor> times as many lines as normal, which suggests that it retries the same requests.
       - The calls went to <affected>.
 verify:
   - attempts per request are back near one, and stay there when a dependency failure is injected

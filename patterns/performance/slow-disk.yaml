@@ -184,7 +184,7 @@ findings:
       - <lines>.
       - The longest reported duration is <longest:duration>.
     against:
-      afterPause: <node> reported slow writes only on resuming from a pause.
+      afterPause: <node> reported slow writes only on resuming from a pause
 verify:
   - sync times are back at their usual percentiles under the same write load
   - extra load elsewhere from the work that was moved or throttled

@@ -189,14 +189,14 @@ findings:
       - <lessWork?>a backlog built up while throughput of <node> dropped
       - <reporter> reports a growing backlog
     summary:
-      - <field> in the log of <reporter> rose from <from> to <to> <during>.
-      - <lessWork?>Meanwhile <node> logged much less work than before.
+      - <during>, "<field>" in the log of <reporter> rose from <from> to <to>.
+      - <lessWork?>Meanwhile, <node> logged much less work than before.
       - "<!lessWork?>No log shows lower throughput: load may exceed capacity, or the consumer's log is missing."
   stalled-consumer:
     score: { base: 0.5, longWait: 0.15, slowerHandler: -0.15, absorbedBurst: -0.35, logEndsEarly: -0.1, duringMaintenance: -0.4 }
     title: <node> consumed no messages while more arrived
     summary:
-      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done>, versus <expected> at the earlier rate.
+      - <during>, <senders> sent <rate> messages/s (<usualRate> before), and <node> processed <done> in total, versus <expected> expected at its earlier rate.
       - About <depth:count:message> queued up, the oldest waiting <wait:duration> (normally <usualWait:duration>).
       - The backlog drained by <drained:time>.
       - <logEndsEarly?>The log of <node> ends early. A log that was collected before the others looks the same, so collect it again.

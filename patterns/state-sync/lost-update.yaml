@@ -200,13 +200,13 @@ findings:
     score: { base: 0.8, many: 0.13, rolledBack: -0.65, redelivered: -0.65, acrossRestart: -0.75 }
     title: updates on <node> overwrite each other
     summary:
-      - In <conflicts:count:case>, two updates started from the same value, so one of the two was lost.
+      - In <conflicts:count:case>, two updates started from the same value, so one probably overwrote the other.
       - The value is in the field "<field>".
       - Each pair has the same "<key>".
     against:
-      rolledBack: About as many requests failed, so their updates may have been rolled back.
-      redelivered: The same message was logged twice.
-      acrossRestart: A restart separates the two updates, and state in memory starts over.
+      rolledBack: many requests failed at the time, so their updates may have been rolled back
+      redelivered: the same message was logged twice
+      acrossRestart: a restart separates the two updates, and a restart resets state in memory
   writes-discarded:
     score: { base: 0.35, repeats: 0.05, sustained: 0.05, severalObservers: 0, errorLevel: 0.1, infoOnly: -0.1, duringMaintenance: -0.3 }
     title: <node> discarded writes

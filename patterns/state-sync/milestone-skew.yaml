@@ -132,7 +132,7 @@ findings:
     title: a barrier timed out on <observers>
     summary:
       - <lines>.
-      - Some participants did not reach it in time.
+      - At least one participant did not reach the barrier in time.
 verify:
   - all participants report the same phase, and the barrier opens
   - 'missing output from steps that were skipped as a workaround'

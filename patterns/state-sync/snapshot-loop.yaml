@@ -124,8 +124,8 @@ advice:
 findings:
   repeated-resyncs:
     score: { base: 0.2, repeats: 0.15, breaksEachTime: 0.55 }
-    title: <node> is fully resynced repeatedly
-    summary: <node> began <count> full syncs <during>, without a restart or a new source.
+    title: <node> keeps starting full resyncs
+    summary: <during>, <node> began <count> full syncs, with no restart or leader change to explain them.
 verify:
   - the replica completes one snapshot and then follows the log
   - 'higher disk usage on the source from a longer log or backlog'

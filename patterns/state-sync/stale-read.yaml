@@ -205,7 +205,7 @@ findings:
   older-versions:
     score: { base: 0.7, repeats: 0.2 }
     title: <node> returns stale versions
-    summary: <stale> of <among:count:line> on <node> <during> show an older version of the same <field> than was seen before.
+    summary: <during>, <stale> of <among:count:line> on <node> showed an older version than an earlier line with the same "<field>".
 verify:
   - a checker that reads immediately after writing always sees its own write
   - extra load and latency from reads sent to the leader or a quorum

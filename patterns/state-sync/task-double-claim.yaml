@@ -142,7 +142,7 @@ findings:
       - A second worker claimed <tasks> while the first was still working, typically <after:duration> later.
       - A task normally takes <usual:duration>, so these may have outlasted their lease.
     against:
-      no-exclusiveBefore: Tasks overlapped from the start, so the system may run them twice on purpose.
+      no-exclusiveBefore: few tasks were completed before the overlaps began, so the system may run them twice on purpose
   shared-ids:
     score: { base: 0.58, many: 0.17, replicas: -0.6, memberJoining: -0.6 }
     title: <node> processed the same tasks
@@ -150,8 +150,8 @@ findings:
       - <during>, both logged the same <ids:count:ID>, typically <apart:duration> apart. Previously each appeared on only one of them.
       - The IDs are in the field "<field>".
     against:
-      replicas: The nodes are replicas, which are meant to apply the same work.
-      memberJoining: A member was joining at the time and had to catch up.
+      replicas: the nodes are replicas, which are meant to apply the same work
+      memberJoining: a member was joining at the time and had to catch up
   claim-lost:
     score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
     title: tasks are taken from <node> before they finish
