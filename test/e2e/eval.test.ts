@@ -89,7 +89,7 @@ describe('transformed recordings', () => {
     );
     for (const [i, mode] of modes.entries()) reports[mode] = texts[i];
   }, 0);
-  afterAll(() => rmSync(folder, { recursive: true, force: true }));
+  afterAll(() => rmSync(folder, { recursive: true, force: true }), 0);
 
   it('keep their diagnosis after a day of quiet logs', () => {
     expect(reports.long).toMatch(/^\nfaults: 1\n.*healthy runs: 1\n/s);
