@@ -194,7 +194,7 @@ findings:
     against:
       singleLock: all waits are for the same lock, which its holders take in turn
   stalled-counter:
-    score: { base: 0.4, countsAttempts: 0.5 }
+    score: { base: 0.4, countsAttempts: 0.35 }
     title: <node> stayed busy without progress
     summary: <during>, "<growing>" grew by <grownBy> while "<stuck>" did not change.
     against:

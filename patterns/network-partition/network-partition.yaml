@@ -213,7 +213,7 @@ findings:
       bothDirections: 0.08
       timedOut: 0.06
       reported: 0.06
-      silent: -0.04
+      silent: -0.1
       readTimeouts: -0.08
       wokeUp: -0.1
       lostTime: -0.1

@@ -272,6 +272,12 @@ findings:
     advice:
       lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
       over: read the kernel and kubelet logs of <node> at <time>
+  log-ended:
+    score: { base: 0.35 }
+    title: <node> stopped logging while its peers kept working
+    summary:
+      - <node> logged nothing after <silentFrom:time>, and no node reported it unreachable.
+      - It crashed, hung or finished its work.
   log-stopped:
     score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.28 }
     title:
@@ -279,7 +285,6 @@ findings:
       - <node> stopped logging and did not come back
     summary:
       - <node> logged nothing after <silentFrom:time>, and <observers> could not reach it from <noticedAt:time> on.
-      - '<!observers?><node> logged nothing after <silentFrom:time> while its peers kept working. It crashed, hung or finished its work.'
       - <refused?>Its host refused connections, so the process was not running.
       - Its log continues at <end> without a recognized restart.
     against:

@@ -1258,6 +1258,7 @@
       - 'アドレスは既に使用中です'
       - '주소가 이미 사용 중입니다'
   unless:
+    - falling back
     - 'start {a|the|new|a new} transaction'
     - 'Failed to check for updates'
     - 'WAL streaming'

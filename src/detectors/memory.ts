@@ -1,7 +1,6 @@
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
-import { isStatusReport, type Observation } from '../evidence/observation.ts';
-import { AFTERMATH_MS, contains, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { isProblem } from '../logs/event.ts';
+import { isAboutChildProcess } from '../evidence/observation.ts';
+import { AFTERMATH_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, cite, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
 import { labeledPairs } from './fact-candidate.ts';
@@ -16,7 +15,7 @@ const EXHAUSTED: StatedFault = {
   recovery: ['memory-relieved'],
   culprit: 'origin',
   gapMs: AFTERMATH_MS,
-  accepts: (line, timeline) => !isAboutAnotherProcess(line, timeline),
+  accepts: (line) => !isAboutChildProcess(line),
   features: (stated, timeline) => ({
     allocationFailed: stated.episode.some(({ signal }) => signal !== 'memory-pressure'),
     exited: exitsDuring(stated, timeline),
@@ -48,21 +47,6 @@ export const memory: Detector = {
   ],
 };
 
-/** An application that notes a kill at info level and keeps running reports on a worker or a task, often one that it stopped. */
-function isAboutAnotherProcess(line: Observation, { downtime }: ClusterTimeline): boolean {
-  const { signal, level, program, observer, timeMs } = line;
-  return (
-    signal === 'oom-killed' &&
-    level !== undefined &&
-    !isProblem(level) &&
-    program === undefined &&
-    !isStatusReport(line) &&
-    !downtime.some(
-      (down) => down.kind === 'exit' && down.node === observer && contains(down, timeMs, TIMEOUT_MS),
-    )
-  );
-}
-
 /** A runtime's last message has no timestamp, and the record before it may be old. The first peer to lose contact dates it. */
 function datedByPeers(candidate: Candidate, { outages }: ClusterTimeline): Candidate {
   const { culprits, interval, evidence, features } = candidate;
@@ -82,6 +66,7 @@ function isMemoryGrowth({ field, from, to, monotone, inBytes }: Growth): boolean
   const unitsPerMegabyte = inBytes ? 1e6 : Number(MEGABYTES_FIELD.test(field));
   return (
     MEMORY_FIELD.test(field) &&
+    from > 0 &&
     to > from * MIN_GROWTH.factor &&
     monotone > MIN_GROWTH.monotone &&
     to - from >= MIN_GROWTH.megabytes * unitsPerMegabyte
@@ -112,7 +97,7 @@ function leakOf(growth: Growth, timeline: ClusterTimeline): Candidate {
     evidence: citeFact(growth, WEIGHT.key),
     pairs: labeledPairs(growth, ['before the growth', 'higher than']),
     features: {
-      growth: ramp(to / Math.max(from, Number.EPSILON), MIN_GROWTH.factor, CLEAR_FACTOR),
+      growth: ramp(to / from, MIN_GROWTH.factor, CLEAR_FACTOR),
       monotone: ramp(monotone, MIN_GROWTH.monotone, 1),
       betweenCollections: HEAP_FIELD.test(field) && endMs - startMs < COLLECTION_INTERVAL_MS,
       freed: fellBack && !exited,

@@ -1,3 +1,4 @@
+import { isProblem } from '../logs/event.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { Node } from '../topology/node.ts';
 
@@ -44,6 +45,15 @@ export function isAfter(one: Observation, other: Observation): boolean {
 /** Whether a record is a status report from Kubernetes or Docker, not the node's own output. */
 export function isStatusReport({ observer, stream }: Observation): boolean {
   return observer.statusStreams?.includes(stream) === true;
+}
+
+/** Whether an application notes at info level that a process was killed. That is a worker or a task, often one that it stopped. */
+export function isAboutChildProcess(line: Observation): boolean {
+  const { signal, level, program } = line;
+  const isInfo = level !== undefined && !isProblem(level);
+  return (
+    (signal === 'oom-killed' || signal === 'process-killed') && isInfo && !program && !isStatusReport(line)
+  );
 }
 
 /** Identifies a record. All lines of a stack trace share it. */

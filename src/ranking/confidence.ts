@@ -36,6 +36,8 @@ const LIMITS = {
   noImpact: { confidence: 0.6, severity: 'medium' },
   routine: { confidence: 0.25, severity: 'low' },
 } as const satisfies Record<string, Limit>;
+/** An earlier fault with this score may be the real cause. */
+const PLAUSIBLE = 0.4;
 const UNLIKELY = 0.25;
 /** A candidate needs this score to be `high` or `critical`. */
 const ALARM_SCORE = 0.6;
@@ -83,10 +85,15 @@ export function confidenceOf(features: ConfidenceFeatures, { timeline }: Scored)
 }
 
 /** The most that may be claimed for a root cause and its consequences. */
-export function limitOf({ candidate, isKeywordOnly, isChronic }: Scored, impact: Impact): Limit {
+export function limitOf(
+  { candidate, isKeywordOnly, isChronic }: Scored,
+  impact: Impact,
+  { preceded }: ConfidenceFeatures,
+): Limit {
   if (!impact.isObserved) return impact.isRoutine ? LIMITS.routine : LIMITS.noImpact;
   if (isKeywordOnly || isChronic || candidate.caveats?.mayBePlanned) return LIMITS.unconfirmed;
-  return impact.isCorroborated && !candidate.caveats?.ambiguous ? LIMITS.none : LIMITS.uncorroborated;
+  const isClear = impact.isCorroborated && !candidate.caveats?.ambiguous && preceded < PLAUSIBLE;
+  return isClear ? LIMITS.none : LIMITS.uncorroborated;
 }
 
 /** The pattern's severity, one step lower for a consequence, and capped where the finding is doubtful. */

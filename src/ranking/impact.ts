@@ -96,7 +96,9 @@ function examine({ candidate }: Scored): {
 }
 
 /** Whether a culprit exited, was silent or was unreachable for a noticeable time. */
-function wasDown({ candidate: { culprits, interval }, timeline }: Scored): boolean {
+function wasDown({ candidate: { culprits, interval }, pattern, timeline }: Scored): boolean {
+  // A partitioned node may be the only one that logs the loss.
+  const isPartition = pattern.category === 'network-partition';
   const isLong = (startMs: number, endMs = Infinity): boolean => endMs - startMs >= REACTION_MS;
   const hadDowntime = timeline.downtime.some(
     (down) =>
@@ -108,7 +110,7 @@ function wasDown({ candidate: { culprits, interval }, timeline }: Scored): boole
     (outage) =>
       overlap(interval, outage, TIMEOUT_MS) &&
       outage.losses.some(
-        ({ observer, subject }) => culprits.includes(subject) || culprits.includes(observer),
+        ({ observer, subject }) => culprits.includes(subject) || (isPartition && culprits.includes(observer)),
       ),
   );
   return hadDowntime || (wasUnreachable && isLong(interval.startMs, interval.endMs));

@@ -147,7 +147,7 @@ function judgeSystem(
       selected.filter((one) => !related.includes(one)),
       cause !== undefined,
     );
-    const limit = limitOf(root, impact);
+    const limit = limitOf(root, impact, features);
     const doubt = cause ? 1 : doubtFrom(unexplained, lead.candidate);
     const confidence = Math.min(confidenceOf(features, best), limit.confidence) * doubt;
     const background = backgroundOf(best);

@@ -1,3 +1,4 @@
+import { type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import {
   contains,
@@ -7,6 +8,7 @@ import {
   SETTLE_MS,
   SUSTAINED_MS,
 } from '../evidence/time.ts';
+import { maxBy } from '../statistics/collections.ts';
 import { LIKELY, type Scored } from './score.ts';
 
 /** A candidate that was selected, and those that lost to it, best first. */
@@ -75,7 +77,7 @@ function competes(winner: Scored, explained: ReadonlySet<string>, other: Scored)
   const [a, b] = [winner.candidate, other.candidate];
   if (!overlap(a.interval, b.interval, MIN_OUTAGE_MS)) return false;
   const sharesCulprit = b.culprits.length === 0 || b.culprits.some((node) => a.culprits.includes(node));
-  const isExplained = explainedShare(other, explained) >= EXPLAINED_SHARE;
+  const isExplained = addsNothing(other, explained);
   if (a.pattern === b.pattern) return sharesCulprit || isExplained;
   const isSameEvent = sharesCulprit && coincide(a.interval, b.interval);
   if (winner.detector.exclusive && winner.detector === other.detector) return isSameEvent || isExplained;
@@ -84,13 +86,15 @@ function competes(winner: Scored, explained: ReadonlySet<string>, other: Scored)
   return isExplained || (isSameEvent && looksAlike);
 }
 
-function explainedShare({ candidate: { evidence } }: Scored, explained: ReadonlySet<string>): number {
-  let [known, total] = [0, 0];
-  for (const line of evidence) {
-    total += line.weight;
-    if (explained.has(placeOf(line))) known += line.weight;
-  }
-  return total === 0 ? 0 : known / total;
+/** Whether a candidate's stated cause, if it has one, and most of its evidence are explained already. */
+function addsNothing({ candidate: { evidence } }: Scored, explained: ReadonlySet<string>): boolean {
+  const key = maxBy(evidence, ({ weight }) => weight);
+  if (key === undefined || (key.weight >= WEIGHT.cause && !explained.has(placeOf(key)))) return false;
+  const weightOf = (lines: readonly EvidenceLine[]): number =>
+    lines.reduce((sum, { weight }) => sum + weight, 0);
+  return (
+    weightOf(evidence.filter((line) => explained.has(placeOf(line)))) >= weightOf(evidence) * EXPLAINED_SHARE
+  );
 }
 
 /** Whether two intervals share at least half of the shorter one, or begin together. */

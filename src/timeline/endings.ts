@@ -1,5 +1,5 @@
 import { placeOf, placesOf } from '../evidence/evidence.ts';
-import { isAfter, type Observation } from '../evidence/observation.ts';
+import { isAboutChildProcess, isAfter, type Observation } from '../evidence/observation.ts';
 import {
   LONG_TIMEOUT_MS,
   MIN_OUTAGE_MS,
@@ -54,6 +54,7 @@ function fatalLine(run: Run): Observation | undefined {
     (line) =>
       line.subjects.length === 0 &&
       !quoted.has(placeOf(line)) &&
+      !isAboutChildProcess(line) &&
       (line.signal !== CRASH_REPORT || line.level === 'fatal') &&
       (run.nextStart !== undefined || run.endMs - line.timeMs < REACTION_MS),
   );

@@ -1,5 +1,5 @@
 import type { Observation } from '../../evidence/observation.ts';
-import { LEADERLESS, UNREACHABLE } from '../../evidence/signal-groups.ts';
+import { CONNECTION_CLOSED, LEADERLESS, UNREACHABLE } from '../../evidence/signal-groups.ts';
 import {
   AFTERMATH_MS,
   CLOCK_TOLERANCE_MS,
@@ -11,6 +11,7 @@ import {
 } from '../../evidence/time.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import type { ExitDowntime } from '../../timeline/downtime.ts';
+import { episodesOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { cite, citeAll, citeLine, type EvidenceLine, type Onset, WEIGHT } from '../detector.ts';
@@ -44,13 +45,22 @@ export function exitsOf(timeline: ClusterTimeline): Exit[] {
   return timeline.downtime
     .filter((downtime) => downtime.kind === 'exit')
     .map((downtime) => {
-      const reports = (losses.get(downtime) ?? [])
-        .filter(({ subject }) => subject === downtime.node)
-        .map(({ line }) => line);
+      const reports = sinceLastClosed(
+        (losses.get(downtime) ?? [])
+          .filter(({ subject }) => subject === downtime.node)
+          .map(({ line }) => line),
+      );
       const sideEffects = sideEffectsOf(timeline, downtime);
       return { downtime, reports, sideEffects, ...timeOf(timeline, downtime, reports, sideEffects) };
     })
     .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+/** A quiet node may have run for long after its last record. Reports before the last run of closed connections are of other events. */
+function sinceLastClosed(reports: readonly Observation[]): readonly Observation[] {
+  const isClosed = ({ signal }: Observation): boolean => CONNECTION_CLOSED.includes(signal);
+  const [first] = episodesOf(reports, AFTERMATH_MS).findLast((episode) => episode.some(isClosed)) ?? [];
+  return first === undefined ? reports : reports.filter(({ timeMs }) => timeMs >= first.timeMs);
 }
 
 function sideEffectsOf(

@@ -26,7 +26,7 @@ function explanationsOf(timeline: ClusterTimeline, silence: Silence): Candidate[
   if (reports.length === 0) {
     const context = contextFeatures(timeline, silence);
     // A log that ends unnoticed usually belongs to a finished job, unless the node's peers still have work.
-    if (endMs === undefined) return context.peersWorking ? [propose('node-crash', 'log-stopped', {})] : [];
+    if (endMs === undefined) return context.peersWorking ? [propose('node-crash', 'log-ended', {})] : [];
     const hasSign =
       own.lostTime || own.replaced || context.falseTimeout || context.wholeCluster || own.backlog > 0.5;
     return downtime || hasSign ? [propose('process-pause', 'silent', { ...own, ...context })] : [];

@@ -8,7 +8,7 @@ import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 
 /** A gap in a node's log. */
-export interface Gap extends Interval {
+interface Gap extends Interval {
   readonly node: Node;
   /** Undefined for a gap in a sparse log, which by itself shows nothing. */
   readonly downtime: SilentDowntime | undefined;
