@@ -184,12 +184,13 @@ findings:
     score:
       base: 0.04
       refusedWhileRunning: 0.4
+      onlyReadTimeouts: -0.08
       sustained: 0.26
       pairOnly: 0.18
       connectTimeouts: 0.16
       oneCaller: 0.14
       reportsLoss: 0.12
-      stillHeard: 0.12
+      stillHeard: 0.22
       logging: 0.06
       silent: -0.08
       lostSeveral: -0.12

@@ -215,6 +215,7 @@ findings:
       reported: 0.06
       silent: -0.1
       readTimeouts: -0.08
+      onlyReadTimeouts: -0.19
       wokeUp: -0.1
       lostTime: -0.1
       stillHeard: -0.12

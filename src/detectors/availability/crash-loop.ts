@@ -1,5 +1,5 @@
 import { isStatusReport } from '../../evidence/observation.ts';
-import { AFTERMATH_MS, MAX_BACKOFF_MS, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
+import { AFTERMATH_MS, MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
 import { CRASH_REPORT } from '../../scan/excerpts.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
@@ -71,7 +71,7 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
     culprits: distinct(incarnations.map(({ node }) => node)),
     affected: series.flatMap(({ reports }) => reports.map(({ observer }) => observer)),
     interval: {
-      startMs: dated.onset?.latestMs ?? dated.timeMs,
+      startMs: loopStartMs(dated),
       endMs: isOver ? last.downtime.endMs : undefined,
     },
     onset: dated.onset,
@@ -81,6 +81,12 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
       reported: series.some(({ reports, sideEffects }) => reports.length + sideEffects.length > 0),
     },
   };
+}
+
+/** A loop restarts at once, so an exit that left no trace happened just before the next start. */
+function loopStartMs({ downtime: { incarnation }, timeMs, onset }: Exit): number {
+  const restartMs = incarnation.endLine ? undefined : incarnation.next?.startMs;
+  return Math.max(onset?.latestMs ?? timeMs, (restartMs ?? 0) - MIN_OUTAGE_MS);
 }
 
 function isShortLived({ startLine, startMs, endMs }: Incarnation): boolean {

@@ -3,6 +3,7 @@ import { CONNECTION_CLOSED, LEADERLESS, UNREACHABLE } from '../../evidence/signa
 import {
   AFTERMATH_MS,
   CLOCK_TOLERANCE_MS,
+  LONG_TIMEOUT_MS,
   MIN_OUTAGE_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
@@ -105,7 +106,8 @@ function timeOf(
   const sign = sideEffects.find((line) => isDown(line) && leadsUp(line)) ?? report;
   const latestMs = Math.max(startMs, sign?.timeMs ?? next?.startMs ?? startMs);
   if (sign?.signal === 'connection-reset') return { timeMs: latestMs, onset: undefined };
-  if (sign?.signal !== 'connection-refused' && wasBusy(timeline, downtime))
+  const isPlausibleDelay = sign === undefined || latestMs - startMs <= LONG_TIMEOUT_MS;
+  if (sign?.signal !== 'connection-refused' && isPlausibleDelay && wasBusy(timeline, downtime))
     return { timeMs: startMs, onset: undefined };
   const onset = latestMs - startMs > TIMEOUT_MS ? { earliestMs: startMs, latestMs } : undefined;
   return { timeMs: sign ? latestMs : startMs, onset };

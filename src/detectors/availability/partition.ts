@@ -25,6 +25,7 @@ const FEATURES = {
     'reported',
     'silent',
     'readTimeouts',
+    'onlyReadTimeouts',
     'wokeUp',
     'lostTime',
     'stillHeard',
@@ -40,6 +41,7 @@ const FEATURES = {
   ],
   link: [
     'refusedWhileRunning',
+    'onlyReadTimeouts',
     'sustained',
     'pairOnly',
     'connectTimeouts',

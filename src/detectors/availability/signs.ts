@@ -110,6 +110,8 @@ function errorSigns({ observations }: ClusterTimeline, suspect: Suspect) {
     connectTimeouts: shareOf('connect-timeout') > 0,
     timedOut: shareOf('connect-timeout') + shareOf('read-timeout') + shareOf('timeout') > 0,
     readTimeouts: shareOf('read-timeout'),
+    /** Every loss is a timeout on an open connection, which a slow server causes as well. */
+    onlyReadTimeouts: shareOf('read-timeout') === 1 && symptoms.length === 0,
     refused: Math.min(1, 2 * shareOf('refused')),
     closed: shareOf('closed'),
     closedFirst: first?.kind === 'closed' || first?.kind === 'refused',
