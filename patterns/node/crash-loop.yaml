@@ -212,13 +212,14 @@ reasons:
       - back up its data directory before letting it reinitialize
 findings:
   restarts:
-    score: { base: 0.45, fatal: 0.42, reported: 0.38 }
+    score: { base: 0.45, fatal: 0.42, reported: 0.38, repeats: 0.2, followsFailedCalls: -0.2 }
     includes: [data-corruption]
     title:
       - <several?><node> exit soon after starting
       - <node> crashes on every start
     summary:
       - From <time> to <lastCrash:time>, <node> crashed <crashes:count:time>. It was started <starts:count:time>.
+      - <followsFailedCalls?>Its own calls timed out just before, so the fault may be in what it calls.
       - <isOver?>The last start succeeded at <end>.
       - '<!isOver?>Nothing shows that the loop is over.'
       - <affected> lost contact with it.

@@ -182,7 +182,7 @@ advice:
     - if it crashes again, keep it out of service and investigate the exit reason
 findings:
   exited:
-    score: { base: 0.46, fatal: 0.25, recovery: 0.15, reported: 0.17, closed: 0.1, sideEffects: 0.12, longDown: 0.12, replaced: 0.18, atEndOfLogs: -0.38 }
+    score: { base: 0.46, fatal: 0.25, recovery: 0.15, reported: 0.17, closed: 0.1, sideEffects: 0.12, longDown: 0.12, replaced: 0.18, followsFailedCalls: -0.15, atEndOfLogs: -0.38 }
     title:
       - <replacement?><!fatal?><node> crashed or was deleted
       - <mayBePlanned?><node> crashed or was restarted
@@ -191,6 +191,7 @@ findings:
       - <fatal?><node> crashed <onset>.
       - '<!fatal?><!precedesLog?><node> stopped <onset> without logging a shutdown.'
       - <precedesLog?><node> went down <onset>. Its log begins only after that, so how it exited is unknown.
+      - <followsFailedCalls?>Its own calls timed out just before, so the fault may be in what it calls.
       - <restarted?>It was back at <end>.
       - <rebooted?>Its host booted before that, so the whole machine went down.
       - <replacement> replaced it at <end>; the pod's events show whether it was evicted or deleted, or its host was lost.

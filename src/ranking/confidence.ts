@@ -67,7 +67,9 @@ export function featuresOf(
   return {
     score,
     margin: score - bestOf(concurrent([...alternatives, ...unrelated])),
-    preceded: bestOf(concurrent(unrelated).filter(isEarlier)),
+    preceded: bestOf(
+      concurrent(unrelated).filter((other) => isEarlier(other) && other.pattern.role !== 'symptom'),
+    ),
     signals: saturating(signals.size),
     observers: saturating(new Set(evidence.map(({ node }) => node)).size),
     consequence: Number(isConsequence),

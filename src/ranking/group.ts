@@ -1,4 +1,4 @@
-import { MIN_OUTAGE_MS } from '../evidence/time.ts';
+import { MIN_OUTAGE_MS, REACTION_MS } from '../evidence/time.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { arePeers, type Node } from '../topology/node.ts';
 import { rootOf } from './causes.ts';
@@ -47,15 +47,18 @@ function faultKey({ candidate, score, isChronic }: Scored): string {
   return `${candidate.pattern} ${names} ${score >= LIKELY} ${isChronic}`;
 }
 
-/** Whether the same thing happened at one moment to peers, or to the servers of one machine. */
+/** Whether the same thing began at one moment on peers or on the servers of one machine, or also ended at one moment. */
 function happenTogether(a: Scored, b: Scored): boolean {
   const areRelated = (one: Node, other: Node): boolean =>
     arePeers(one, other) || one.colocated?.servers.includes(other) === true;
+  const [first, second] = [a.candidate, b.candidate];
+  const endsApartMs = Math.abs((first.interval.endMs ?? Infinity) - (second.interval.endMs ?? -Infinity));
   return (
     a.pattern === b.pattern &&
     a.score >= LIKELY === b.score >= LIKELY &&
     a.isChronic === b.isChronic &&
-    Math.abs(a.candidate.interval.startMs - b.candidate.interval.startMs) <= MIN_OUTAGE_MS &&
-    a.candidate.culprits.some((one) => b.candidate.culprits.some((other) => areRelated(one, other)))
+    Math.abs(first.interval.startMs - second.interval.startMs) <= MIN_OUTAGE_MS &&
+    (first.culprits.some((one) => second.culprits.some((other) => areRelated(one, other))) ||
+      (a.spec === b.spec && endsApartMs <= REACTION_MS))
   );
 }

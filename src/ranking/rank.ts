@@ -50,8 +50,14 @@ export interface RankingContext {
 const UNEXPLAINED_FACTOR = { before: 0.75, after: 0.9 };
 /** A finding needs this confidence to account for errors and to be listed before unexplained ones. */
 const CREDIBLE = 0.3;
-/** In the order of root causes, what users felt comes before what is more certain but harmed nobody. */
-const PRIORITY = { perConsequence: 0.03, maxConsequences: 5, failedRequests: 20, userImpact: 0.2 };
+/** In the order of root causes, what users felt comes before what is more certain but harmed nobody, and a fault before a symptom. */
+const PRIORITY = {
+  perConsequence: 0.03,
+  maxConsequences: 5,
+  failedRequests: 20,
+  userImpact: 0.2,
+  symptom: 0.1,
+};
 
 /** Runs the detectors on one system and scores what they propose. */
 export function detect(timeline: ClusterTimeline, detectors: readonly Detector[]): Scored[] {
@@ -205,7 +211,8 @@ function inOrder(findings: readonly Ranked[]): Ranked[] {
       const consequences = findings.filter((other) => other !== one && chainOf(other).includes(one)).length;
       const wasFelt = (one.impact?.failedRequests ?? 0) >= PRIORITY.failedRequests;
       const bonus = Math.min(consequences, PRIORITY.maxConsequences) * PRIORITY.perConsequence;
-      return [one, one.confidence + bonus + (wasFelt ? PRIORITY.userImpact : 0)];
+      const penalty = one.lead.pattern.role === 'symptom' ? PRIORITY.symptom : 0;
+      return [one, one.confidence + bonus - penalty + (wasFelt ? PRIORITY.userImpact : 0)];
     }),
   );
   return findings.toSorted(

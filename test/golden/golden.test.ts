@@ -13,10 +13,10 @@ const expectation = z.strictObject({
       pattern: z.array(z.string()),
       culprits: z.array(z.string()).optional(),
       startNear: z.iso.datetime(),
+      withinS: z.number().default(10),
     })
     .optional(),
 });
-const NEAR_MS = 10_000;
 
 /** Recordings of real clusters, with a fault injected or none. */
 describe('recorded incidents', () => {
@@ -40,7 +40,7 @@ describe('recorded incidents', () => {
       if (expected.first.culprits)
         expect(first?.culprits.toSorted()).toEqual(expected.first.culprits.toSorted());
       const offMs = Math.abs(Date.parse(first?.start ?? '') - Date.parse(expected.first.startNear));
-      expect(offMs).toBeLessThan(NEAR_MS);
+      expect(offMs).toBeLessThan(expected.first.withinS * 1_000);
     }
     for (const finding of analysis.findings) {
       for (const quote of finding.evidence) {

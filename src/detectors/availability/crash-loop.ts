@@ -4,7 +4,7 @@ import { CRASH_REPORT } from '../../scan/excerpts.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { type Candidate, citeAll, WEIGHT } from '../detector.ts';
+import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { citeExit, type Exit } from './exits.ts';
 
 /** Exits of consecutive incarnations, in time order. */
@@ -65,6 +65,7 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
       weight: Math.min(line.weight, EXIT_WEIGHTS[i] ?? WEIGHT.context),
     })),
   );
+  const followsFailedCalls = series.some((exit) => exit.followsFailedCalls);
   return {
     pattern: 'crash-loop',
     message: { id: 'restarts', data: { starts, crashes: series.length, lastCrash: last.timeMs, isOver } },
@@ -79,7 +80,10 @@ export function crashLoop(timeline: ClusterTimeline, series: Series): Candidate 
     features: {
       fatal: incarnations.some(({ ending }) => ending !== 'abrupt'),
       reported: series.some(({ reports, sideEffects }) => reports.length + sideEffects.length > 0),
+      repeats: ramp(incarnations.filter(isShortLived).length, MIN_LOOP_EXITS - 1, 2 * MIN_LOOP_EXITS),
+      followsFailedCalls,
     },
+    caveats: { ambiguous: followsFailedCalls },
   };
 }
 

@@ -78,11 +78,11 @@ function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
         next.startMs - timeMs >= MIN_OUTAGE_MS &&
         (isNoticed || wasActive(timeline, exit)),
       replaced: replacement !== undefined,
-
+      followsFailedCalls: exit.followsFailedCalls,
       // When a whole system is stopped, its last seconds are full of errors.
       atEndOfLogs: !next && !isNoticed && timeline.nodes.length > 1 && timeline.endMs - timeMs < REACTION_MS,
     },
-    caveats: { mayBePlanned, ambiguous: replacement !== undefined },
+    caveats: { mayBePlanned, ambiguous: replacement !== undefined || exit.followsFailedCalls },
   };
 }
 

@@ -1,10 +1,11 @@
 import type { Observation } from '../../evidence/observation.ts';
-import { CONNECTION_CLOSED, LEADERLESS, UNREACHABLE } from '../../evidence/signal-groups.ts';
+import { CONNECTION_CLOSED, LEADERLESS, TIMED_OUT, UNREACHABLE } from '../../evidence/signal-groups.ts';
 import {
   AFTERMATH_MS,
   CLOCK_TOLERANCE_MS,
   LONG_TIMEOUT_MS,
   MIN_OUTAGE_MS,
+  REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
   STARTUP_MS,
@@ -24,6 +25,8 @@ export interface Exit {
   readonly reports: readonly Observation[];
   /** New errors of other nodes while it was down that name nobody. */
   readonly sideEffects: readonly Observation[];
+  /** It exited by itself right after its own calls failed, so the fault may be in what it called. */
+  readonly followsFailedCalls: boolean;
   /** The best estimate of when it exited. */
   readonly timeMs: number;
   readonly onset: Onset | undefined;
@@ -52,7 +55,14 @@ export function exitsOf(timeline: ClusterTimeline): Exit[] {
           .map(({ line }) => line),
       );
       const sideEffects = sideEffectsOf(timeline, downtime);
-      return { downtime, reports, sideEffects, ...timeOf(timeline, downtime, reports, sideEffects) };
+      const followsFailedCalls = exitsOnFailedCalls(timeline, downtime);
+      return {
+        downtime,
+        reports,
+        sideEffects,
+        followsFailedCalls,
+        ...timeOf(timeline, downtime, reports, sideEffects),
+      };
     })
     .sort((a, b) => a.timeMs - b.timeMs);
 }
@@ -62,6 +72,15 @@ function sinceLastClosed(reports: readonly Observation[]): readonly Observation[
   const isClosed = ({ signal }: Observation): boolean => CONNECTION_CLOSED.includes(signal);
   const [first] = episodesOf(reports, AFTERMATH_MS).findLast((episode) => episode.some(isClosed)) ?? [];
   return first === undefined ? reports : reports.filter(({ timeMs }) => timeMs >= first.timeMs);
+}
+
+function exitsOnFailedCalls(
+  { observations }: ClusterTimeline,
+  { node, incarnation: { endLine } }: ExitDowntime,
+): boolean {
+  if (endLine === undefined) return false;
+  const before = { observer: node, fromMs: endLine.timeMs - REACTION_MS, toMs: endLine.timeMs };
+  return observations.has([...TIMED_OUT, 'no-route', 'connect-unanswered'], before);
 }
 
 function sideEffectsOf(
