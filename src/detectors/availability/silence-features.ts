@@ -35,13 +35,18 @@ export function ownFeatures(timeline: ClusterTimeline, silence: Silence) {
   const logged = (signals: readonly string[], fromMs: number, toMs: number): boolean =>
     observations.has(signals, { observer: node, fromMs, toMs });
   const later = [endMs + MIN_OUTAGE_MS, endMs + SETTLE_MS] as const;
+  const role = observations
+    .find(['role-primary', 'role-replica'], { observer: node, toMs: startMs + BIN_MS })
+    .at(-1);
+  // A replica that is pointed at another primary has lost no role.
+  const losses = REPLACED.filter((signal) => signal !== 'role-replica' || role?.signal !== signal);
   return {
     unusualGap: ramp(downtime?.surprise ?? 0, 1.5, 5),
     long: ramp(endMs - startMs, REACTION_MS, QUIET_GAP_MS),
     lostTime: onResume.some(showsLostTime),
     backlog: backlogOf(timeline, silence),
     replaced:
-      hasAny(onResume, REPLACED) ||
+      hasAny(onResume, losses) ||
       (successorOf(timeline, silence) !== undefined && hasAny(onResume, LEADERLESS)),
     // A node that is cut off notices before it runs out of work; a paused one has no chance to.
     lostOthersFirst:
