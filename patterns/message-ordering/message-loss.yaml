@@ -221,7 +221,7 @@ findings:
     summary:
       - <during>, <missing> of <total:count:ID> logged by <senders> never appeared in the lines that normally follow on <receiver>.
       - The IDs are in the field "<field>".
-      - <ofSender?>Messages from another sender arrived.
+      - <isSenderSpecific?>Messages from another sender arrived.
     against:
       betweenPeers: sender and receiver are members of one cluster, so this is probably replication traffic
       failedInstead: many requests failed with an error at the time, so they may not have been lost silently

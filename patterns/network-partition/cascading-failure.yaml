@@ -205,7 +205,7 @@ findings:
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> failed.
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
-      - The other backends showed no such problem (<spared>).
+      - The other backends showed no such problem (<healthy>).
       - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:

@@ -197,7 +197,7 @@ findings:
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
       - <unreachable?>They timed out while connecting; a host that is down looks the same.
-      - The other backends showed no such problem (<spared>).
+      - The other backends showed no such problem (<healthy>).
       - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:

@@ -228,7 +228,7 @@ findings:
       - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
       - <refused?>The way they failed is typical of refused or reset connections.
       - <noneHealthy?>The servers may be down, or only failing their health checks.
-      - The other backends showed no such problem (<spared>).
+      - The other backends showed no such problem (<healthy>).
       - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
     against:

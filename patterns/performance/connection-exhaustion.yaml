@@ -268,7 +268,7 @@ findings:
     title: <reporter> has no connections left for <upstream>
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> hit the limit on connections or pending requests.
-      - The other backends showed no such problem (<spared>).
+      - The other backends showed no such problem (<healthy>).
       - Another backend answered <retried> of these requests.
   growing-handles:
     score: { base: 0.5 }

@@ -231,7 +231,7 @@ findings:
       - <slow?>They normally take <usualMs:duration>.
       - <timeout?><during>, <count> of <among> requests from <reporter> to <upstream> timed out. A paused or partitioned server looks the same.
       - On <routeOn>, <route> was affected most; <otherRoutes:count:other route was:other routes were> served normally.
-      - The other backends showed no such problem (<spared>).
+      - The other backends showed no such problem (<healthy>).
       - Another backend answered <retried> of these requests.
       - '<!named?>The access log does not name the upstream; check the error log.'
   route:

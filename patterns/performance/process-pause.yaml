@@ -182,7 +182,7 @@ findings:
     title: <upstream> did not respond to <reporter>
     summary:
       - <during>, <count> of <among> requests from <reporter> to <upstream> timed out.
-      - The other backends showed no such problem (<spared>).
+      - The other backends showed no such problem (<healthy>).
       - Another backend answered <retried> of these requests.
     against:
       keptLogging: <upstream> kept logging

@@ -134,7 +134,7 @@ function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'missing-answer'>)
       pattern: 'message-loss',
       message: {
         id: 'unhandled',
-        data: { receiver: node, senders, missing, total: sent.ids, field, ofSender: isSenderSpecific },
+        data: { receiver: node, senders, missing, total: sent.ids, field, isSenderSpecific },
       },
       culprits: isSenderSpecific && senders.length > 0 ? senders : [node],
       affected: [node, ...senders],

@@ -6,10 +6,10 @@ import type { SignalAttrs } from '../signals/signal.ts';
 export const MAX_SIGNAL_TEXT = 800;
 
 /**
- * How a log ended before a startup line. `talk`: in the middle of routine output, as after a kill. `farewell`:
+ * How a log ended before a startup line. `routine`: in the middle of routine output, as after a kill. `shutdown`:
  * with a line that it logs only before restarts, as after a graceful shutdown.
  */
-export type PreviousEnd = 'talk' | 'farewell';
+export type PreviousEnd = 'routine' | 'shutdown';
 
 /** A record of one log stream that matches a signal. */
 export interface SignalExcerpt extends Excerpt {

@@ -25,7 +25,7 @@ export const CRASH_REPORT = 'crash-report';
 export const PROBLEM = 'problem';
 
 /** Keywords that a process rarely logs except at startup. */
-export const START_KEYWORD = 'start-told';
+export const START_KEYWORD = 'start-keyword';
 
 /** Whether a signal is derived from the structure of a log instead of its text. */
 export function isStructuralSignal(signal: string): boolean {

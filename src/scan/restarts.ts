@@ -90,10 +90,10 @@ export function inferPreviousEnd(stream: StreamScan, timeMs = 0): PreviousEnd | 
   // Threads log out of order, so the first record of a new process may follow others of that process.
   const isOutOfOrder = gapMs < 0 && lastRare !== undefined && timeMs - lastRare.timeMs >= MIN_RESTART_GAP_MS;
   if (gapMs < MIN_RESTART_GAP_MS && !isOutOfOrder) return undefined;
-  if (endsWithShutdownLine(stream, Math.min(previousMs, timeMs))) return 'farewell';
+  if (endsWithShutdownLine(stream, Math.min(previousMs, timeMs))) return 'shutdown';
   if (isOutOfOrder || previousInfoTemplate === undefined) return undefined;
   const count = facts.templates.get(previousInfoTemplate)?.count ?? 0;
-  return count > Math.max(MAX_RARE_COUNT, recurrences[0] ?? 0) ? 'talk' : undefined;
+  return count > Math.max(MAX_RARE_COUNT, recurrences[0] ?? 0) ? 'routine' : undefined;
 }
 
 /**

@@ -104,7 +104,7 @@ function inferGracefulShutdown(run: Run): Ending | undefined {
   // A process that reloads its configuration may log all that it logs at a start.
   const [reload] = log.lines(['config-reloaded'], nextStart.timeMs - REACTION_MS, nextStart.line.timeMs);
   if (hasShutdownKeywords || reload) return { ending: 'graceful', endLine: reload ?? hints[0] };
-  return nextStart.line.previousEnd === 'farewell' && !recoversAfter(run)
+  return nextStart.line.previousEnd === 'shutdown' && !recoversAfter(run)
     ? { ending: 'graceful', endLine: undefined }
     : undefined;
 }

@@ -206,10 +206,10 @@ function signsAround(log: NodeLog, burst: Burst, lastStart: Burst | undefined): 
       (gap || exit?.signal === 'process-stopping') && Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
     interruptsRoutine:
       gapMs >= TIMEOUT_MS &&
-      withSignal(burst, FIRST_LINES_AGAIN).some(({ previousEnd }) => previousEnd === 'talk'),
+      withSignal(burst, FIRST_LINES_AGAIN).some(({ previousEnd }) => previousEnd === 'routine'),
     samePid: !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid),
     exitBefore:
-      first.previousEnd === 'farewell' || (exit !== undefined && !(lastStart && isAfter(lastStart[0], exit))),
+      first.previousEnd === 'shutdown' || (exit !== undefined && !(lastStart && isAfter(lastStart[0], exit))),
     resumes: losses.length > 0 && !has(burst, BANNER),
     unreachable: reports.length > 0,
     refused: reports.some(({ signal }) => signal === 'connection-refused'),

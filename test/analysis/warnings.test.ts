@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { missingLogWarnings } from '../../src/analysis/warnings.ts';
 import { emptyLogs, emptyLogWarnings } from '../../src/evidence/log-coverage.ts';
 import { buildLogs, diagnoseLogs } from '../synthetic/diagnose-logs.ts';
-import { rabbitNode, rabbitStart } from '../synthetic/everyday-logs.ts';
+import { rabbitNode, rabbitStart } from '../synthetic/routine-logs.ts';
 import { every, log4j, rabbitmq } from '../synthetic/write-log.ts';
 import { sampleFinding } from './sample-analysis.ts';
 

@@ -1,5 +1,5 @@
 import { authentication } from '../../src/detectors/authentication.ts';
-import { app, checkpoints, postgresStart } from '../synthetic/everyday-logs.ts';
+import { app, checkpoints, postgresStart } from '../synthetic/routine-logs.ts';
 import { restart } from '../synthetic/shops.ts';
 import { every, postgres, syslog } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';

@@ -1,6 +1,6 @@
 import { contention } from '../../src/detectors/contention.ts';
 import type { Logs } from '../synthetic/diagnose-logs.ts';
-import { app, checkpoints, postgresStart } from '../synthetic/everyday-logs.ts';
+import { app, checkpoints, postgresStart } from '../synthetic/routine-logs.ts';
 import { every, postgres } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

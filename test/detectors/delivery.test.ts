@@ -1,6 +1,6 @@
 import { delivery } from '../../src/detectors/delivery.ts';
 import type { Logs } from '../synthetic/diagnose-logs.ts';
-import { app } from '../synthetic/everyday-logs.ts';
+import { app } from '../synthetic/routine-logs.ts';
 import { every, service } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

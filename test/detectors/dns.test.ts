@@ -1,5 +1,5 @@
 import { dns } from '../../src/detectors/dns.ts';
-import { app } from '../synthetic/everyday-logs.ts';
+import { app } from '../synthetic/routine-logs.ts';
 import { restart } from '../synthetic/shops.ts';
 import { every, service } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';

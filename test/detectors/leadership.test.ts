@@ -1,6 +1,6 @@
 import { leadership } from '../../src/detectors/consensus/leadership.ts';
 import type { Logs } from '../synthetic/diagnose-logs.ts';
-import { app, etcdMember } from '../synthetic/everyday-logs.ts';
+import { app, etcdMember } from '../synthetic/routine-logs.ts';
 import { every } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

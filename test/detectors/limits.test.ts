@@ -1,5 +1,5 @@
 import { limits } from '../../src/detectors/limits.ts';
-import { app, checkpoints, postgresStart, rabbitNode } from '../synthetic/everyday-logs.ts';
+import { app, checkpoints, postgresStart, rabbitNode } from '../synthetic/routine-logs.ts';
 import { every, postgres } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

@@ -1,5 +1,5 @@
 import { memory } from '../../src/detectors/memory.ts';
-import { app, rabbitNode } from '../synthetic/everyday-logs.ts';
+import { app, rabbitNode } from '../synthetic/routine-logs.ts';
 import { every, redis, service, syslog } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

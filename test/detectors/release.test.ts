@@ -1,5 +1,5 @@
 import { release } from '../../src/detectors/release.ts';
-import { app, checkpoints, postgresStart } from '../synthetic/everyday-logs.ts';
+import { app, checkpoints, postgresStart } from '../synthetic/routine-logs.ts';
 import { restart, shopsWith, THROWN } from '../synthetic/shops.ts';
 import { every, postgres, service } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';

@@ -1,6 +1,6 @@
 import { replication } from '../../src/detectors/replication.ts';
 import type { Logs } from '../synthetic/diagnose-logs.ts';
-import { app, checkpoints, postgresStart } from '../synthetic/everyday-logs.ts';
+import { app, checkpoints, postgresStart } from '../synthetic/routine-logs.ts';
 import { every, postgres, redis } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

@@ -1,5 +1,5 @@
 import { storage } from '../../src/detectors/storage.ts';
-import { app, checkpoints, etcdMember, postgresStart } from '../synthetic/everyday-logs.ts';
+import { app, checkpoints, etcdMember, postgresStart } from '../synthetic/routine-logs.ts';
 import { etcd, every, postgres } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

@@ -1,6 +1,6 @@
 import { supervisor } from '../../src/detectors/supervisor.ts';
 import type { Logs } from '../synthetic/diagnose-logs.ts';
-import { app } from '../synthetic/everyday-logs.ts';
+import { app } from '../synthetic/routine-logs.ts';
 import { atSecond, every, service, syslog } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';
 

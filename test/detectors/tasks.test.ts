@@ -1,6 +1,6 @@
 import { tasks as detector } from '../../src/detectors/tasks/tasks.ts';
 import type { Logs } from '../synthetic/diagnose-logs.ts';
-import { app } from '../synthetic/everyday-logs.ts';
+import { app } from '../synthetic/routine-logs.ts';
 import { starts, task, tasks, workers } from '../synthetic/worker-logs.ts';
 import { every, service } from '../synthetic/write-log.ts';
 import { describeDetector } from './describe-detector.ts';

@@ -8,7 +8,7 @@ import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 import { analyzeJobs } from './analyze.mjs';
 import { fitLogistic, predict } from './fit-logistic.mjs';
-import { faultOf, hasCulprits, isGrave } from './judge.mjs';
+import { faultOf, hasCulprits, isAlarm } from './judge.mjs';
 import { labelledIncidents } from './labelled-incidents.mjs';
 import { reliability, reliabilityTable } from './reliability.mjs';
 import { signatureSets, softwareName } from './software.mjs';
@@ -102,12 +102,12 @@ function report(title, judged, bySystem = false) {
   const complete = judged.filter(({ variant }) => variant === 'all logs');
   const groups = [
     ['all findings', judged],
-    ['of severity high or critical', judged.filter(isGrave)],
+    ['of severity high or critical', judged.filter(isAlarm)],
     ['all logs given', complete],
-    ['all logs given, high or critical', complete.filter(isGrave)],
+    ['all logs given, high or critical', complete.filter(isAlarm)],
     [
       'without its signatures, high or critical',
-      judged.filter((f) => f.variant === 'without its signatures' && isGrave(f)),
+      judged.filter((f) => f.variant === 'without its signatures' && isAlarm(f)),
     ],
   ];
   if (bySystem)

@@ -58,7 +58,7 @@ function normalizeName(name) {
 /** Scores a healthy or single-fault incident: whether the first finding names the fault, and the right culprit. */
 export function outcomeOf(findings, incident) {
   const [fault] = incident.faults;
-  const alarms = findings.filter(isGrave);
+  const alarms = findings.filter(isAlarm);
   if (!fault) return { healthy: true, falseAlarms: alarms.length };
   const topThree = findings.slice(0, 3);
   const hit =
@@ -75,10 +75,10 @@ export function outcomeOf(findings, incident) {
 
 /** Medium severity does not count as an alarm, but the verdict still names such a finding as a root cause. */
 export function isInVerdict(finding) {
-  return isGrave(finding) || finding.severity === 'medium';
+  return isAlarm(finding) || finding.severity === 'medium';
 }
 
 /** Whether a finding counts as an alarm. */
-export function isGrave(finding) {
+export function isAlarm(finding) {
   return finding.severity === 'high' || finding.severity === 'critical';
 }

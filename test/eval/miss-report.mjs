@@ -1,7 +1,7 @@
 // Lists the labeled incidents whose answer is not entirely right, one per line, and counts those that are.
 // test/recordings/README.md explains the marks.
 import { analyzeJobs } from './analyze.mjs';
-import { faultOf, hasCulprits, isGrave, isInVerdict, outcomeOf, rootCausesOf } from './judge.mjs';
+import { faultOf, hasCulprits, isAlarm, isInVerdict, outcomeOf, rootCausesOf } from './judge.mjs';
 
 const TOLERANCE_S = 10;
 
@@ -45,7 +45,7 @@ function singleFaultFlaws(findings, incident) {
   const { healthy, hit1, hit1Lenient, inVerdict, culprit } = outcomeOf(findings, incident);
   const reported = findings.filter(isInVerdict);
   if (healthy)
-    return reported.map((finding) => `${isGrave(finding) ? 'ALARM' : 'NOISE'} ${describe(finding)}`);
+    return reported.map((finding) => `${isAlarm(finding) ? 'ALARM' : 'NOISE'} ${describe(finding)}`);
   const minor = hit1Lenient ? minorFlaws(findings[0], reported, incident) : [];
   if (hit1Lenient && !inVerdict) minor.push(`UNTOLD ${findings[0].role}, ${findings[0].severity}`);
   if (hit1 && culprit) return minor;
@@ -87,7 +87,7 @@ function multiFaultFlaws(findings, incident) {
       )
       .map((fault) => `CULPRIT of ${describe(fault)}`),
     ...roots
-      .filter((finding, i) => isGrave(finding) && !found[i])
+      .filter((finding, i) => isAlarm(finding) && !found[i])
       .map((finding) => `WRONG ${describe(finding)}`),
   ];
 }

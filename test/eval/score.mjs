@@ -1,6 +1,6 @@
 // Scores answers against the truth of their recordings: one row per recording, and totals over the rows.
 // test/recordings/README.md defines the measures.
-import { faultOf, isGrave, outcomeOf, rootCausesOf } from './judge.mjs';
+import { faultOf, isAlarm, outcomeOf, rootCausesOf } from './judge.mjs';
 
 const ONSET_TOLERANCE_S = 10;
 const SURE_CONFIDENCE = 0.8;
@@ -16,7 +16,7 @@ export function scoreRecording(incident, answer) {
   };
   if (incident.long) return { ...common, kind: 'multi-fault', ...scoreMultiFault(incident, answer) };
   if (incident.faults.length === 0)
-    return { ...common, kind: 'healthy', falseAlarm: answer.findings.some(isGrave) };
+    return { ...common, kind: 'healthy', falseAlarm: answer.findings.some(isAlarm) };
   return { ...common, kind: 'fault', ...scoreFault(incident, answer) };
 }
 
@@ -29,7 +29,7 @@ function scoreFault(incident, { findings, alternatives }) {
   const [first] = findings;
   const { hit1: exact, hit1Lenient: accepted, culprit } = outcomeOf(findings, incident);
   const candidates = [...findings.slice(0, 3), ...alternatives.slice(0, 3)];
-  const isSevere = first !== undefined && isGrave(first);
+  const isSevere = first !== undefined && isAlarm(first);
   return {
     exact,
     accepted,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { timelineOf } from '../synthetic/diagnose-logs.ts';
-import { app } from '../synthetic/everyday-logs.ts';
+import { app } from '../synthetic/routine-logs.ts';
 import { atSecond, every, service } from '../synthetic/write-log.ts';
 
 const start = (second: number): string =>

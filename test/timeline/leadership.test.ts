@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { type Logs, timelineOf } from '../synthetic/diagnose-logs.ts';
-import { etcdMember } from '../synthetic/everyday-logs.ts';
+import { etcdMember } from '../synthetic/routine-logs.ts';
 import { atSecond, every, log4j } from '../synthetic/write-log.ts';
 
 const elected = (second: number, leader: number, term: number): string =>

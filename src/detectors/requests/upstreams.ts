@@ -152,7 +152,7 @@ function describe(fact: AccessFact): MessageData {
     tookMs,
     usualMs,
     retried: retried || undefined,
-    spared: listOf(healthyServers),
+    healthy: listOf(healthyServers),
   };
 }
 

@@ -5,7 +5,7 @@ import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
-import { checkpoints, postgresStart } from '../../synthetic/everyday-logs.ts';
+import { checkpoints, postgresStart } from '../../synthetic/routine-logs.ts';
 import { every, log4j, postgres } from '../../synthetic/write-log.ts';
 
 // The logs are synthetic, with the messages of Kafka and PostgreSQL.
