@@ -73,7 +73,7 @@ export function shareTemplates(run: Run, baseline: Run): SharedTemplates {
 }
 
 /** The templates whose frequency differs between two runs, the most significant first. */
-export interface CountChanges {
+interface CountChanges {
   /** Records in this run per record in the baseline, estimated from the templates that both have. */
   scale: number;
   added: TemplateChange[];

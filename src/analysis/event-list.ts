@@ -38,7 +38,7 @@ function findingEvents(finding: Finding, all: readonly Finding[]): TimelineEntry
 }
 
 /** A change in a node's state or role, with the line that reports it. */
-export interface Transition {
+interface Transition {
   timeMs: number;
   node: string;
   event: string;

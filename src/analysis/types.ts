@@ -4,7 +4,7 @@ import type { DateOrder } from '../logs/times/numeric-date.ts';
 import { type Category, SEVERITIES, type Severity } from '../patterns/categories.ts';
 
 /** Severities, highest first. */
-export { SEVERITIES, type Severity };
+export { SEVERITIES };
 
 /** A line that supports a claim. `text` is a verbatim part of that line (secrets masked, control characters made visible). */
 export interface Evidence {
@@ -63,7 +63,7 @@ export interface Finding {
 }
 
 /** A next-best explanation, and what evidence would decide. */
-export interface RuledOut {
+interface RuledOut {
   pattern: string;
   culprits?: string[];
   /** `open`: nothing in the logs contradicts it. */

@@ -36,7 +36,7 @@ function pathArguments({ paths }: Record<string, unknown>): string[] {
   return Array.isArray(paths) ? paths.map(String) : [];
 }
 
-export interface Progress {
+interface Progress {
   update: (doneBytes: number, totalBytes: number) => void;
   stop: () => void;
 }

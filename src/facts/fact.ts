@@ -328,7 +328,7 @@ export interface Queue {
 }
 
 /** Requests that a stream served or proxied failed or were slow far more often than at baseline. */
-export interface BadRequests {
+interface BadRequests {
   kind: 'bad-requests';
   /** Why they got no response, or else `error` (5xx), `slow` or `rejected` (4xx). */
   problem: Failure | 'error' | 'slow' | 'rejected';
@@ -350,7 +350,7 @@ export interface BadRequests {
 }
 
 /** The same for one route. */
-export interface BadRoute extends Omit<BadRequests, 'kind'> {
+interface BadRoute extends Omit<BadRequests, 'kind'> {
   kind: 'bad-route';
   /** For example `GET /books/*`. */
   route: string;

@@ -26,7 +26,7 @@ export function taskLedger(collectors: readonly FactCollector[]): TaskLedger {
 }
 
 /** A record that contains an id. */
-export interface Mention {
+interface Mention {
   /** Where the id appears: the template id and the field name. */
   slot: string;
   timeMs: number;
@@ -35,7 +35,7 @@ export interface Mention {
 }
 
 /** One stream's mentions of each id, in time order. */
-export type Mentions = ReadonlyMap<string, readonly Mention[]>;
+type Mentions = ReadonlyMap<string, readonly Mention[]>;
 
 /** The possible task ids in a stream. Undefined unless all its records were kept. */
 function collectMentions({ templates }: FactCollector): Mentions | undefined {

@@ -21,7 +21,7 @@ export interface AnomalyRow {
   operations: OperationRow[];
 }
 
-export interface Omission {
+interface Omission {
   what: string;
   count?: number;
   see?: { tool: string; arguments: Record<string, unknown> };

@@ -80,7 +80,7 @@ const line = z.strictObject({
 });
 
 /** What one line of an export holds; the history is oldest first. */
-export interface ExportedMemory {
+interface ExportedMemory {
   record: NewRecord;
   history: HistoryEntry[];
 }

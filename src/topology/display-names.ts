@@ -314,7 +314,7 @@ function isProgramLog(stem: string): boolean {
 const PM2_LOG = /^(.+)-(?:out|error)-\d+$/;
 
 /** The stem of each source. A role suffix is dropped if the folder holds another file with the same base. */
-export function stemsOf(sources: readonly string[]): Map<string, string> {
+function stemsOf(sources: readonly string[]): Map<string, string> {
   const bases = new Map<string, number>();
   const underPm2 = new Set(sources.filter((source) => stemOf(source) === 'pm2').map(folderOf));
   const baseOf = (source: string): string =>
@@ -336,7 +336,7 @@ export function stemsOf(sources: readonly string[]): Map<string, string> {
 const SUPPORT_BUNDLE = /(?<=^|\/)sosreport-([^/]{1,120}?)(?:-\d{5,12})?-20\d\d-\d\d-\d\d-[a-z]{7}(?=\/|$)/;
 
 /** The folder of a log, without leading or trailing slash. A support bundle's folder is shortened to its host. */
-export function folderOf(source: string): string {
+function folderOf(source: string): string {
   return source
     .slice(0, Math.max(0, source.lastIndexOf('/')))
     .replace(SUPPORT_BUNDLE, '$1')

@@ -1,4 +1,3 @@
-import { diagnoseLogs, type Logs } from './diagnose-logs.ts';
 import { log4j } from './write-log.ts';
 
 /** The log of a quiet member: its start, some `blocks`, and a line two minutes on. */
@@ -9,9 +8,3 @@ export const member = (...blocks: string[]): string =>
     ...blocks,
     '120 INFO compaction done',
   );
-
-/** The root causes of some logs, as `pattern culprit,culprit`. */
-export const rootsOf = (logs: Logs): string[] =>
-  diagnoseLogs(logs)
-    .filter(({ role }) => role === 'root-cause')
-    .map(({ pattern, culprits }) => `${pattern} ${culprits.toSorted().join()}`);

@@ -97,12 +97,6 @@ export const log4j = writer(
   (iso, text) => `[${iso.slice(0, 10)} ${iso.slice(11, 23).replace('.', ',')}] ${text}`,
 );
 
-/** `12.5 I REPL "message" "key":"value"`. */
-export const mongodb = writer((iso, text) => {
-  const [, severity, component, message, attr] = /^(\w) (\w+) +("(?:[^"\\]|\\.)*") ?(.*)$/.exec(text) ?? [];
-  return `{"t":{"$date":"${iso.replace('Z', '+00:00')}"},"s":"${severity}","c":"${component}","id":1,"ctx":"conn1","msg":${message},"attr":{${attr ?? ''}}}`;
-});
-
 /** `12.5 [Warning] text`: MySQL and Galera. */
 export const mysql = writer((iso, text) => `${iso.slice(0, 10)} ${iso.slice(11, 19)} 0 ${text}`);
 
@@ -111,6 +105,3 @@ export const syslog = (host: string) => writer((iso, text) => `${iso} ${host} ${
 
 /** `12.5 [11] [INFO] text`. */
 export const gunicorn = writer((iso, text) => `[${iso.slice(0, 10)} ${iso.slice(11, 19)} +0000] ${text}`);
-
-/** `12.5 NOTICE: text`; all logs of the tests are of one day. */
-export const phpFpm = writer((iso, text) => `[20-Nov-2026 ${iso.slice(11, 19)}] ${text}`);

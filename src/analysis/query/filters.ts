@@ -87,7 +87,7 @@ export function passes(tests: readonly NamedTest[], record: QueryRecord, profile
 }
 
 /** Whether a record matches a filter. */
-export type RecordTest = (event: LogEvent) => boolean;
+type RecordTest = (event: LogEvent) => boolean;
 
 /** A compiled substring or regular expression. */
 export interface TextSearch {

@@ -209,12 +209,12 @@ const NAMES_SHOWN = 5;
  * @param given as the caller wrote it
  * @param path absolute; its surroundings are shown only if `mayRead` allows
  */
-export function missingPathError(given: string, path: string, mayRead: (path: string) => boolean): UserError {
+function missingPathError(given: string, path: string, mayRead: (path: string) => boolean): UserError {
   return new UserError(`No such file or folder: ${given}. ${describeSurroundings(path, mayRead)}`);
 }
 
 /** Describes the nearest existing folder above an absolute path: names like the missing one, else its first names. */
-export function describeSurroundings(path: string, mayRead: (path: string) => boolean): string {
+function describeSurroundings(path: string, mayRead: (path: string) => boolean): string {
   let wanted = path;
   let folder = dirname(path);
   while (!isFolder(folder) && dirname(folder) !== folder) {

@@ -193,7 +193,7 @@ const TIMED_SHARE = 0.25;
  * Whether a text file is not a log. Configuration and notes mention failures that never happened.
  * @param name its path below the folder that holds all files
  */
-export function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
+function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
   if (/\.log$/.test(name) || isStatusReport(file)) return false;
   const head = fileHead(file);
   if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
@@ -215,10 +215,7 @@ type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
  * equal files the shortest path is kept. Comparing both ends is enough, since timestamps make different logs differ
  * there.
  */
-export function dropCopies<File extends Sized>(
-  files: readonly File[],
-  onCopy: (path: string) => void,
-): File[] {
+function dropCopies<File extends Sized>(files: readonly File[], onCopy: (path: string) => void): File[] {
   const copies = new Set<File>();
   const byBeginning = new Map<string, File[]>();
   for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {

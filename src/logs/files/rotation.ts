@@ -127,7 +127,7 @@ const UNDATED = '~';
  * Reads the name of a file that holds one run of a process, or a part of one. The runs of a program on one node are one
  * log, `NODE.log#PROGRAM`; undefined for other names.
  */
-export function readRunFile(path: string): Rotation | undefined {
+function readRunFile(path: string): Rotation | undefined {
   for (const names of RUN_FILES) {
     const found = names.exec(path);
     if (found?.groups === undefined) continue;

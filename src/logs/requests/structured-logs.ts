@@ -11,7 +11,7 @@ import {
 } from './served-request.ts';
 
 /** The keys that lead to a field of a record, outermost first. */
-export type FieldPath = readonly string[];
+type FieldPath = readonly string[];
 
 const MAX_DEPTH = 3;
 
@@ -19,7 +19,7 @@ const MAX_DEPTH = 3;
  * Indexes the fields of a record by key and by full path, both in lower case and without `_`, `-`, `@` and `.`. So
  * `http.response.status_code` is found whether it is one key or three. If names collide, the shallower field wins.
  */
-export function indexFields(fields: Record<string, unknown>): Map<string, FieldPath> {
+function indexFields(fields: Record<string, unknown>): Map<string, FieldPath> {
   const paths = new Map<string, FieldPath>();
   const walk = (members: Record<string, unknown>, above: FieldPath): void => {
     for (const key in members) {
@@ -41,7 +41,7 @@ function normalizeName(name: string): string {
 }
 
 /** The string or number at a path, as a string. */
-export function fieldText(event: Pick<LogEvent, 'fields'>, path: FieldPath | undefined): string | undefined {
+function fieldText(event: Pick<LogEvent, 'fields'>, path: FieldPath | undefined): string | undefined {
   const key = path?.[0];
   if (path === undefined || key === undefined) return undefined;
   const value = getField(event, key, path[1], path[2]);

@@ -45,12 +45,12 @@ function parseNumericDate(text: string): NumericDate | undefined {
 }
 
 /** Midnight at the start of a date, ms since the epoch, as if it were UTC. */
-export function startOfDateMs({ year, month, day }: CalendarDate): number {
+function startOfDateMs({ year, month, day }: CalendarDate): number {
   return daysSinceEpoch(year, month, day) * DAY_MS;
 }
 
 /** Whether the layout has dots, with which no locale puts the month first. */
-export const isDotted = (layout: string): boolean => layout.startsWith('.');
+const isDotted = (layout: string): boolean => layout.startsWith('.');
 
 /** Reads the numeric dates of one file in that file's order. */
 export class NumericDateReader {

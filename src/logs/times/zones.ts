@@ -58,7 +58,7 @@ const ABBREVIATIONS: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Minutes east of Greenwich of a zone's abbreviation, or undefined. */
-export function zoneMinutes(abbreviation: string): number | undefined {
+function zoneMinutes(abbreviation: string): number | undefined {
   return ABBREVIATIONS.get(abbreviation);
 }
 

@@ -162,7 +162,7 @@ const NAME_BEFORE_NUMBER = /(?:[A-Za-z]{2}|[A-Za-z][-_#])$/;
  * Removes from a line the header that all lines of one trace carry; undefined where the line has another
  * header.
  */
-export type HeaderStripper = (line: LogEvent) => string | undefined;
+type HeaderStripper = (line: LogEvent) => string | undefined;
 
 /**
  * Derives the header from a trace's first frame: everything before the frame's indentation. This needs no knowledge of the
