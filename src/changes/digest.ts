@@ -97,10 +97,10 @@ function byImportance(changes: readonly Change[]): Change[] {
   const instants = groupBy(changes, ({ sample }) => `${sample.file} ${sample.timeMs}`);
   const isInReport = ({ file, timeMs = 0 }: Change['sample']): boolean =>
     timeMs % 1000 !== 0 && (instants.get(`${file} ${timeMs}`)?.length ?? 0) >= REPORT.minLines;
-  const seen = new Map<string, number>();
+  const counts = new Map<string, number>();
   const repeats = (key: string): number => {
-    const before = seen.get(key) ?? 0;
-    seen.set(key, before + 1);
+    const before = counts.get(key) ?? 0;
+    counts.set(key, before + 1);
     return before;
   };
   for (const entry of scored.sort(descending)) {

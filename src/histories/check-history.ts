@@ -161,8 +161,8 @@ async function checkEachKey(
   const parts = request.partition ? partition(operations) : [];
   if (parts.length < 2) return check(parts[0]?.operations ?? operations);
   const checks: CheckResult[] = [];
-  for (const { key, operations: forKey } of parts) {
-    const { anomalies, ...rest } = await check(forKey);
+  for (const { key, operations } of parts) {
+    const { anomalies, ...rest } = await check(operations);
     const named = anomalies.map((one): Anomaly => ({ ...one, summary: `key ${key}: ${one.summary}` }));
     checks.push({ ...rest, anomalies: named });
   }

@@ -33,8 +33,8 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
   if (answer.visualization !== undefined) parts.push(codeBlock(answer.visualization, 'text'));
   const anomalies = answer.anomalies ?? [];
   if (anomalies.length > 0) {
-    const lines = anomalies.flatMap(({ type, summary: description, pattern, count, operations: rows }) => [
-      `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${description}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
+    const lines = anomalies.flatMap(({ type, summary, pattern, count, operations: rows }) => [
+      `- **${type}**${count === undefined ? '' : ` (${counted(count, 'occurrence')})`}: ${summary}${pattern === undefined ? '' : ` [pattern ${pattern}]`}`,
       ...(isSameRows(rows, smallest) ? [] : rows.map((row) => `  ${operationLine(row)}`)),
     ]);
     parts.push(section('Anomalies', lines));

@@ -183,15 +183,15 @@ function solveMesh(
       [...hosts].some((host) => mentions.has(host)) && free.every((address) => own.has(address)),
   );
   const open = lacking
-    .map(([node, own]) => ({ node, unspoken: new Set(free.filter((address) => !own.has(address))) }))
-    .filter(({ unspoken: unmentioned }) => unmentioned.size > 0 && unmentioned.size < free.length / 2);
+    .map(([node, own]) => ({ node, unmentioned: new Set(free.filter((address) => !own.has(address))) }))
+    .filter(({ unmentioned }) => unmentioned.size > 0 && unmentioned.size < free.length / 2);
   if (open.length + placed.length < MIN_MESH_SIZE || open.length !== free.length) return mesh;
   while (mesh.size < open.length) {
-    const next = open.find(({ unspoken: unmentioned }) => unmentioned.size === 1);
-    const [address] = next?.unspoken ?? [];
+    const next = open.find(({ unmentioned }) => unmentioned.size === 1);
+    const [address] = next?.unmentioned ?? [];
     if (next === undefined || address === undefined) return new Map();
     mesh.set(next.node, address);
-    for (const { unspoken: unmentioned } of open) unmentioned.delete(address);
+    for (const { unmentioned } of open) unmentioned.delete(address);
   }
   return mesh;
 }

@@ -41,7 +41,7 @@ describeDetector(availability, {
       startS: 60,
     },
     {
-      name: 'only the isolated member complains',
+      name: 'only the isolated member logs errors',
       logs: cluster('', '', noRoute(['node1', 'node2'])),
       pattern: 'network-partition',
       culprits: ['node3'],

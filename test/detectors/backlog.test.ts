@@ -9,7 +9,11 @@ import { describeDetector } from './describe-detector.ts';
 
 const ALIVE = every(2, 1, 160, 'INFO heap in order');
 /** The pricer stops consuming, and logs some other lines. */
-const stalled = (lines: string): Pipeline => ({ fault: 'hangs', at: 'pricer', says: { pricer: lines } });
+const stalled = (lines: string): Pipeline => ({
+  fault: 'hangs',
+  at: 'pricer',
+  extraLines: { pricer: lines },
+});
 const failures = (stepS: number, text: string): string => every(stepS, FROM_S + 0.2, TO_S, text);
 
 describeDetector(backlog, {
@@ -26,7 +30,12 @@ describeDetector(backlog, {
       pattern: 'throughput-collapse',
       culprits: ['checker-2'],
       startS: FROM_S,
-      logs: pipeline({ fault: 'hangs', at: 'checker-2', partitioned: true, says: { 'checker-2': ALIVE } }),
+      logs: pipeline({
+        fault: 'hangs',
+        at: 'checker-2',
+        partitioned: true,
+        extraLines: { 'checker-2': ALIVE },
+      }),
     },
     {
       name: 'a consumer falls behind',
@@ -46,7 +55,7 @@ describeDetector(backlog, {
       name: 'the messages of a period never arrive',
       pattern: 'message-loss',
       startS: FROM_S,
-      logs: pipeline({ fault: 'drops', at: 'pricer', says: { ledger: ALIVE, mailer: ALIVE } }),
+      logs: pipeline({ fault: 'drops', at: 'pricer', extraLines: { ledger: ALIVE, mailer: ALIVE } }),
     },
     {
       name: 'a consumer retries the first message',

@@ -53,7 +53,7 @@ describeDetector(cascade, {
   fires: [
     fromRates('request ids show who calls whom', ERRORS),
     fromRates('the deepest service fails fastest', { ...ERRORS, format: 'no-ids' }),
-    fromRates('the other services log failed calls', { ...ERRORS, format: 'plain', complaint: axios }),
+    fromRates('the other services log failed calls', { ...ERRORS, format: 'plain', errorMessage: axios }),
     fromRates('an HTTP client logs its calls', { ...ERRORS, format: 'httpx' }),
     {
       name: 'failed calls name their callees',

@@ -23,16 +23,16 @@ const truncationWarning = ({ warnings }: Analysis): string | undefined =>
   warnings?.find((text) => text.includes('suggests tail'));
 
 describe('logs truncated to their last lines', () => {
-  const [busy, calm] = [service('d1')(work(0, 200, 0.5)), service('d2')(work(0, 200))];
+  const [busy, quiet] = [service('d1')(work(0, 200, 0.5)), service('d2')(work(0, 200))];
 
   it('are reported, with the time from which all are complete', async () => {
-    const analysis = await analyze({ 'd1.log': tail(busy, 50), 'd2.log': tail(calm, 50) });
+    const analysis = await analyze({ 'd1.log': tail(busy, 50), 'd2.log': tail(quiet, 50) });
     expect(truncationWarning(analysis)).toMatch(
       /^d1 and d2: exactly 50 lines, .* Lines before \S+:02:5\d\S* are missing/,
     );
   });
   it('are reported if they share a file', async () => {
-    const lines = [tail(busy, 50), tail(calm, 50)].flatMap((text, i) =>
+    const lines = [tail(busy, 50), tail(quiet, 50)].flatMap((text, i) =>
       text.split('\n').map((line) => `d${i + 1}  | ${line}`),
     );
     expect(truncationWarning(await analyze({ 'compose.log': lines.join('\n') }))).toContain(
@@ -41,12 +41,12 @@ describe('logs truncated to their last lines', () => {
   });
   it('are not assumed for a length that is not round', async () => {
     expect(
-      truncationWarning(await analyze({ 'd1.log': tail(busy, 53), 'd2.log': tail(calm, 53) })),
+      truncationWarning(await analyze({ 'd1.log': tail(busy, 53), 'd2.log': tail(quiet, 53) })),
     ).toBeUndefined();
   });
   it('are not assumed next to a longer log', async () => {
     expect(
-      truncationWarning(await analyze({ 'd1.log': tail(busy, 100), 'd2.log': tail(calm, 137) })),
+      truncationWarning(await analyze({ 'd1.log': tail(busy, 100), 'd2.log': tail(quiet, 137) })),
     ).toBeUndefined();
   });
   it('are not assumed if they begin with a startup', async () => {

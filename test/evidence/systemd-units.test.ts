@@ -61,9 +61,9 @@ describe.each([
   });
 
   it('does not hide the crash of the server', async () => {
-    const lives = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
+    const runs = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
     const logs = {
-      'store1.log': journal(...lives, fails(20), fails(60), fails(100)),
+      'store1.log': journal(...runs, fails(20), fails(60), fails(100)),
       ...callers('connection refused'),
     };
     expect(await rootCauses(logs)).toEqual([expect.stringMatching(/^node-crash store1 5[02]$/)]);
@@ -131,8 +131,8 @@ describe('a server that logs nothing before systemd reports its exit', () => {
 
 describe('a server that ends without a message', () => {
   const summaryWith = async (...more: string[]): Promise<string | undefined> => {
-    const lives = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
-    const logs = { 'store1.log': syslog('store1')(...lives, ...more), ...callers('connection refused') };
+    const runs = [as('store[90]:', starts(0), serves(1, 50)), as('store[95]:', starts(80), serves(81, 140))];
+    const logs = { 'store1.log': syslog('store1')(...runs, ...more), ...callers('connection refused') };
     return (await analyze(logs)).findings[0]?.summary;
   };
 

@@ -90,12 +90,12 @@ describe('readEvents', () => {
   });
 
   it('stops when the receiver returns false', async () => {
-    let seen = 0;
+    let visited = 0;
     await readEvents(fileOf('stop.log', '2024-01-15T10:30:45Z INFO a.b.C: x\n'.repeat(100)), () => {
-      seen++;
-      return seen === 3 ? false : undefined;
+      visited++;
+      return visited === 3 ? false : undefined;
     });
-    expect(seen).toBe(3);
+    expect(visited).toBe(3);
   });
 
   it.each([

@@ -77,9 +77,9 @@ describe('signals', () => {
   });
 
   it('of normal operation weigh little without a bad signal', () => {
-    const calm = weightFor('membership-flapping', 'peer-reachable', 'peer-reachable');
-    const trouble = weightFor('membership-flapping', 'peer-reachable', 'peer-reachable', 'panic');
-    expect(calm).toBeLessThan(trouble / 2);
+    const benign = weightFor('membership-flapping', 'peer-reachable', 'peer-reachable');
+    const withPanic = weightFor('membership-flapping', 'peer-reachable', 'peer-reachable', 'panic');
+    expect(benign).toBeLessThan(withPanic / 2);
   });
 });
 

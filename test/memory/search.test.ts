@@ -142,8 +142,8 @@ describe('search', () => {
     const now = Date.now();
     await createMemory({ content: 'old', importance: 0.5 }, now - 300 * DAY_MS);
     await createMemory({ content: 'new', importance: 0.5 }, now);
-    await createMemory({ content: 'grave', importance: 1 }, now);
-    expect(await titles({})).toEqual(['grave', 'new', 'old']);
+    await createMemory({ content: 'important', importance: 1 }, now);
+    expect(await titles({})).toEqual(['important', 'new', 'old']);
   });
 
   it('respects the size limit and reports omissions', async () => {

@@ -4,7 +4,7 @@ import { keepTokens, shapeOf } from '../../src/templates/shape.ts';
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf({
-  trouble: [
+  failure: [
     'events dropped',
     'queue full',
     'corruption found',

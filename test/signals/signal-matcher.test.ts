@@ -168,7 +168,7 @@ describe('rematch', () => {
 });
 
 it('lists exactly the words with digits in its phrases and the zeros that negate them', () => {
-  const { significantTokens } = matcherOf({ trouble: ['E11000 duplicate', 'code 503', 'frames dropped'] });
+  const { significantTokens } = matcherOf({ failure: ['E11000 duplicate', 'code 503', 'frames dropped'] });
   expect([...significantTokens].sort()).toEqual(['0 frames', 'code 503', 'dropped 0', 'e11000']);
 });
 

@@ -21,13 +21,13 @@ export const REQUEST = { paths: [], maxFindings: 10, detail: 'full' as const, ma
 
 let vocabulary: ScanVocabulary | undefined;
 
-/** The vocabulary of the real catalogue; made once a test file. */
+/** The vocabulary of the real catalog, built once per test file. */
 export function realVocabulary(): ScanVocabulary {
   vocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
   return vocabulary;
 }
 
-/** The findings of logs in memory, by the way that `analyze_logs` takes. */
+/** The findings of logs in memory, computed by the same steps as in `analyze_logs`. */
 export function diagnoseLogs(logs: Logs): Finding[] {
   return diagnosisOf(logs).findings;
 }
@@ -61,7 +61,7 @@ function frozenTimeline(evidence: ClusterEvidence): ClusterTimeline {
   return deepFreeze(buildTimeline(deepFreeze(evidence)));
 }
 
-/** One scan over all files, each record given to `keep` first: `false` leaves it out. */
+/** Scans all files, skipping the records that `keep` rejects. */
 export function scanLogs(logs: Logs, keep: (event: LogEvent) => boolean = () => true): LogScan {
   const scan = new LogScan(realVocabulary());
   for (const [file, text] of Object.entries(logs)) {

@@ -4,17 +4,17 @@ import { every, log4j } from './write-log.ts';
 export const start = (s: number, version = '3.1.0'): string =>
   `${s} INFO Starting server version ${version}\n${s + 1} INFO ready to accept connections`;
 
-/** It handles a request every second. */
+/** A server handles a request every second. */
 export const work = (fromS: number, toS: number): string => every(1, fromS, toS, 'INFO handled request #');
 
-/** It is told to stop. */
+/** A server receives SIGTERM. */
 export const shutdown = (s: number): string => `${s} INFO received signal 15, shutting down`;
 
 /** The log of a server that starts, works until `untilS`, and then logs `blocks`. */
 export const server = (untilS: number, ...blocks: string[]): string =>
   log4j(start(0), work(2, untilS), ...blocks);
 
-/** The log of a server that ends without a word at `downS` and starts again at `upS`. */
+/** The log of a server that stops without a shutdown message at `downS` and starts again at `upS`. */
 export const restarted = (downS: number, upS: number, ...blocks: string[]): string =>
   server(downS, start(upS), work(upS + 2, 150), ...blocks);
 

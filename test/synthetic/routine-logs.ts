@@ -1,6 +1,6 @@
 import { etcd, every, rabbitmq, service } from './write-log.ts';
 
-// The everyday of some systems, two minutes of it; written for these tests, in the wording of the systems.
+// Two minutes of routine logs for several systems, written for these tests in each system's wording.
 
 /** An etcd member that applies a request a second for two minutes. */
 export const etcdMember = (i: number, ...blocks: string[]): string =>
@@ -26,11 +26,11 @@ export const rabbitNode = (i: number, ...blocks: string[]): string =>
     ...blocks,
   );
 
-/** How PostgreSQL starts. */
+/** PostgreSQL's startup lines. */
 export const postgresStart = `0 LOG:  starting PostgreSQL 15.4 on x86_64-pc-linux-gnu
   0.2 LOG:  database system is ready to accept connections`;
 
-/** Its checkpoints, for two minutes. */
+/** PostgreSQL's checkpoint lines for two minutes. */
 export const checkpoints = every(5, 2, 120, 'LOG:  checkpoint complete: wrote # buffers');
 
 /** A RabbitMQ node that starts and is ready two seconds later. */

@@ -21,7 +21,7 @@ function writer(header: Header): (...blocks: string[]) => string {
   };
 }
 
-/** Its place in the log, the second that its clock shows, and its text. */
+/** Splits a line into its true time, which orders the log, its possibly skewed timestamp, and its text. */
 function parse(line: string): { second: number; shown: number; text: string } | undefined {
   const trimmed = line.trim();
   if (trimmed === '') return undefined;
@@ -30,12 +30,12 @@ function parse(line: string): { second: number; shown: number; text: string } | 
   return { second: Number(second), shown: Number(second) + Number(skew ?? 0), text };
 }
 
-/** The same lines, written by a clock that is off by so many seconds. */
+/** The same lines, written by a clock that is off by `offsetS` seconds. */
 export function skewed(offsetS: number, block: string): string {
   return block.replace(/^([\d.]+) /gm, `$1~${offsetS} `);
 }
 
-/** Lines that come again and again; `#` in the text stands for the number of the line, but for that of Redis's warnings (`S # text`). */
+/** Periodic lines. `#` in the text becomes the line's number, except in Redis's warning marker (`S # text`). */
 export function every(
   stepS: number,
   fromS: number,
@@ -44,13 +44,13 @@ export function every(
 ): string {
   const lines: string[] = [];
   for (let i = 0; fromS + i * stepS < toS - 1e-6; i++) {
-    const told = typeof text === 'string' ? text.replace(/(?<!^[A-Z] )#/g, String(i + 1)) : text(i + 1);
-    lines.push(`${(fromS + i * stepS).toFixed(3)} ${told}`);
+    const message = typeof text === 'string' ? text.replace(/(?<!^[A-Z] )#/g, String(i + 1)) : text(i + 1);
+    lines.push(`${(fromS + i * stepS).toFixed(3)} ${message}`);
   }
   return lines.join('\n');
 }
 
-/** `12.5 warn "message" "key":"value"`: a JSON object a line, as zap writes it. */
+/** `12.5 warn "message" "key":"value"`: one JSON object per line, as zap writes it. */
 export const etcd = writer((iso, text) => {
   const [, level, message, members] = /^(\w+) ("(?:[^"\\]|\\.)*") ?(.*)$/.exec(text) ?? [];
   if (!message) throw new Error(`level, quoted message, members: ${text}`);

@@ -169,9 +169,9 @@ describe('the address of a member', () => {
 });
 
 describe('an empty log', () => {
-  const culprits = (trouble: string, empty: string): string[] | undefined =>
+  const culprits = (error: string, empty: string): string[] | undefined =>
     diagnoseLogs({
-      'shop.log': log4j(every(1, 0, 150, 'INFO page served'), every(1, 60, 90, `ERROR ${trouble}`)),
+      'shop.log': log4j(every(1, 0, 150, 'INFO page served'), every(1, 60, 90, `ERROR ${error}`)),
       [empty]: '',
     })[0]?.culprits;
 

@@ -90,8 +90,8 @@ function shard(name: string, subnet: number, more = ''): Logs {
 /** The members of each cluster. */
 function clustersOf(logs: Logs): string[] {
   const { nodes } = evidenceOf(logs);
-  const families = groupBy(nodes, ({ cluster: family }) => family);
-  return [...families.values()].map((members) => members.map(({ name }) => name).join(' '));
+  const byCluster = groupBy(nodes, ({ cluster }) => cluster);
+  return [...byCluster.values()].map((members) => members.map(({ name }) => name).join(' '));
 }
 
 const alike = (logs: Logs): Logs =>

@@ -79,10 +79,10 @@ describe('resolveNodes', () => {
   });
 
   it('knows a member by an id that it and others put beside its address', () => {
-    const told = 'received=NotifyJoin node=01HQ7ZK3V9 addr=10.1.0.1:9094';
+    const joinLine = 'received=NotifyJoin node=01HQ7ZK3V9 addr=10.1.0.1:9094';
     const directory = resolveNodes([
-      stream('a.log', [told, 'level=info msg="Listening on" address=10.1.0.1:9093']),
-      stream('b.log', [told, 'level=info msg="Listening on" address=10.1.0.2:9093']),
+      stream('a.log', [joinLine, 'level=info msg="Listening on" address=10.1.0.1:9093']),
+      stream('b.log', [joinLine, 'level=info msg="Listening on" address=10.1.0.2:9093']),
     ]);
     expect(directory.resolve('01HQ7ZK3V9')?.name).toBe('a');
     expect(directory.resolve('10.1.0.2')?.name).toBe('b');
@@ -95,8 +95,8 @@ describe('resolveNodes', () => {
     ]);
     expect(directory.resolve('10.1.0.1')?.name).toBe('north');
     expect(directory.resolve('10.1.0.2')?.name).toBe('south');
-    const told = resolveNodes([stream('north.log', ['sent to ethel:10.1.0.3, no answer'])]);
-    expect(told.resolve('north')?.hosts.size).toBe(0);
+    const mentioned = resolveNodes([stream('north.log', ['sent to ethel:10.1.0.3, no answer'])]);
+    expect(mentioned.resolve('north')?.hosts.size).toBe(0);
   });
 
   it('does not take the end of a connection in a quoted error for the own address', () => {
@@ -140,19 +140,19 @@ describe('resolveNodes', () => {
   });
 
   it("gives a member the address that follows its name, where that is nobody else's", () => {
-    const told = ['EventMemberJoin: elm 10.1.0.1', 'EventMemberFailed: oak 10.1.0.2'];
-    const directory = resolveNodes([stream('elm.log', []), stream('oak.log', []), stream('ash.log', told)]);
+    const lines = ['EventMemberJoin: elm 10.1.0.1', 'EventMemberFailed: oak 10.1.0.2'];
+    const directory = resolveNodes([stream('elm.log', []), stream('oak.log', []), stream('ash.log', lines)]);
     expect(directory.resolve('10.1.0.1')?.name).toBe('elm');
     expect(directory.resolve('10.1.0.2')?.name).toBe('oak');
   });
 
   it('gives a member the address in brackets behind its full name, and none to a word that is no member', () => {
-    const told = [
+    const lines = [
       'connect from elm.mail.example[10.1.0.1]',
       'No response from oak[ident@10.1.0.2]',
       'connect from unknown[10.1.0.3]',
     ];
-    const directory = resolveNodes([stream('elm.log', []), stream('oak.log', []), stream('ash.log', told)]);
+    const directory = resolveNodes([stream('elm.log', []), stream('oak.log', []), stream('ash.log', lines)]);
     expect(['10.1.0.1', '10.1.0.2', '10.1.0.3'].map((address) => directory.resolve(address)?.name)).toEqual([
       'elm',
       'oak',
@@ -161,11 +161,11 @@ describe('resolveNodes', () => {
   });
 
   it('takes no address from a word that stands before several, or before one that others bear', () => {
-    const told = ['told oak 10.1.0.2', 'told oak 10.1.0.3', 'told elm 10.1.0.9'];
+    const lines = ['told oak 10.1.0.2', 'told oak 10.1.0.3', 'told elm 10.1.0.9'];
     const directory = resolveNodes([
       stream('elm.log', ['my address is 10.1.0.1']),
       stream('oak.log', []),
-      stream('ash.log', told),
+      stream('ash.log', lines),
     ]);
     expect(directory.resolve('oak')?.hosts.size).toBe(0);
     expect([...(directory.resolve('elm')?.hosts ?? [])]).toEqual(['10.1.0.1']);

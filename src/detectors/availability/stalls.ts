@@ -105,9 +105,9 @@ function sharedStall(timeline: ClusterTimeline, group: readonly Silence[]): Cand
       affected: clients,
       interval,
       evidence: [
-        ...group.flatMap(({ node, downtime: gap }) => [
-          ...citeLine(gap?.before, node, WEIGHT.key, 'last line before the gap'),
-          ...citeLine(gap?.after, node, WEIGHT.key, 'first line after the gap'),
+        ...group.flatMap(({ node, downtime }) => [
+          ...citeLine(downtime?.before, node, WEIGHT.key, 'last line before the gap'),
+          ...citeLine(downtime?.after, node, WEIGHT.key, 'first line after the gap'),
         ]),
         ...citeAll(timeouts, WEIGHT.supporting),
       ],

@@ -86,8 +86,8 @@ describe('records of several lines', () => {
   });
 
   it('end where a restarted process crashes again', () => {
-    const death = "thread 'main' (7) panicked at src/main.rs:63:70:\ncurve: Invalid\nstack backtrace:";
-    expect(shape(`${HEADER}\n${death}\n\n${death}`)).toEqual([
+    const panic = "thread 'main' (7) panicked at src/main.rs:63:70:\ncurve: Invalid\nstack backtrace:";
+    expect(shape(`${HEADER}\n${panic}\n\n${panic}`)).toEqual([
       [1, 0],
       [2, 3],
       [6, 2],
