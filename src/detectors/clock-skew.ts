@@ -40,6 +40,8 @@ type Step = Pick<FactOf<'time-backwards'>, 'node' | 'startMs' | 'endMs' | 'jumpM
 
 /** No clock is set back this often in one file: its records are out of order. */
 const MAX_STEPS_BACK = 3;
+/** This many records in a row can be written late. */
+const MAX_LATE_LINES = 5;
 /** What a process logs when it notices that its clock has changed. */
 const STEP_NOTICED = ['time-jump', 'clock-set-back', 'pause-noted'];
 /** Waits up to a fixed limit, which delay records by as constant an amount as a wrong clock does. */
@@ -72,10 +74,20 @@ function noticedStep(line: Observation): Step[] {
 
 function isSteppedBack(steps: readonly Step[]): boolean {
   const back = steps.filter(({ jumpMs }) => jumpMs < 0);
-  const isUndoneAtOnce = ({ endMs }: Step): boolean =>
-    steps.some(({ jumpMs, startMs }) => jumpMs > 0 && startMs >= endMs && startMs - endMs < REACTION_MS);
+  const isUndoneAtOnce = (step: Step): boolean => steps.some((forward) => undoesAtOnce(forward, step));
   const byFile = groupBy(back, ({ excerpts }) => excerpts[0]?.file);
   return [...byFile.values()].some((own) => own.length < MAX_STEPS_BACK && !own.every(isUndoneAtOnce));
+}
+
+/** Whether a jump forward follows a jump back so soon, in true time or in lines, that a few records were only written late. */
+function undoesAtOnce(forward: Step, back: Step): boolean {
+  const lines = Math.abs((forward.excerpts[1]?.line ?? 0) - (back.excerpts[1]?.line ?? 0));
+  return (
+    forward.jumpMs > 0 &&
+    forward.startMs >= back.endMs &&
+    forward.startMs - back.endMs < REACTION_MS &&
+    (lines <= MAX_LATE_LINES || forward.endMs - back.startMs < TIMEOUT_MS)
+  );
 }
 
 /** A clock that jumped, and perhaps jumped back. Its interval is in true time, taken from outside the two jumps. */

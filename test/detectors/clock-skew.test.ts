@@ -37,6 +37,19 @@ const pattern = 'clock-skew';
 describeDetector(clockSkew, {
   fires: [
     {
+      name: 'a quiet node that logs only its startup on the wrong clock',
+      logs: {
+        'db.log': service('db')(
+          work(1, 50),
+          skewed(-400, every(0.02, 51, 51.2, 'info "opened segment" "n":#')),
+          work(75, 110),
+        ),
+      },
+      pattern,
+      culprits: ['db'],
+      startS: 50,
+    },
+    {
       name: 'timestamps that jump back and later forward',
       logs: workers([work(1, 40), skewed(-47, work(40, 70)), work(70, 110)], [busy]),
       pattern,

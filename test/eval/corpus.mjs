@@ -12,6 +12,7 @@ const USAGE = `Usage: npm run eval:corpus -- [OPTIONS]
   --subset      the recordings in the tree, instead of the full corpus from the git history
   --only TEXT   only recordings whose name contains TEXT
   --every N     only every Nth recording, in name order (after --only)
+  --offset N    skip the first N recordings (after --only, before --every)
   --rows FILE   also write one line of JSON per recording to FILE
   --json        print the totals as JSON
   --cache DIR   where to extract the full corpus (default: the user's cache folder)
@@ -49,6 +50,7 @@ function readOptions() {
           subset: { type: 'boolean' },
           only: { type: 'string', default: '' },
           every: { type: 'string', default: '1' },
+          offset: { type: 'string', default: '0' },
           rows: { type: 'string' },
           json: { type: 'boolean' },
           cache: { type: 'string', default: envPaths('dsdebug', { suffix: '' }).cache },
@@ -62,14 +64,15 @@ function readOptions() {
     process.exit(0);
   }
   if (!/^[1-9]\d*$/.test(values.every)) exit(`--every takes a positive integer, not "${values.every}".`);
-  return { ...values, every: Number(values.every) };
+  if (!/^\d+$/.test(values.offset)) exit(`--offset takes a whole number, not "${values.offset}".`);
+  return { ...values, every: Number(values.every), offset: Number(values.offset) };
 }
 
-function selectIncidents({ subset, cache, only, every }) {
+function selectIncidents({ subset, cache, only, every, offset }) {
   const folder = subset ? SUBSET : orExit(() => extractCorpus(cache));
   const matching = labelledIncidents([folder]).filter(({ name }) => name.includes(only));
   if (matching.length === 0) exit(`No recording has "${only}" in its name. Names are SYSTEM-SCENARIO.`);
-  return matching.filter((_, i) => i % every === 0);
+  return matching.slice(offset).filter((_, i) => i % every === 0);
 }
 
 function formatTotals(rows) {
