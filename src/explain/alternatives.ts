@@ -63,7 +63,7 @@ function runnerUp(winner: Scored, loser: Scored): Alternative {
     pattern: loser.pattern.id,
     culprits: givenNames(candidate.culprits),
     status: isRuledOut ? 'ruled out' : 'open',
-    why: isRuledOut ? why : `not ruled out: ${why}`,
+    why: isRuledOut ? why : `${objections.length > 0 ? 'less likely' : 'not ruled out'}: ${why}`,
     would_tell: distinction(winner.pattern, loser.pattern),
   };
 }
@@ -72,7 +72,7 @@ function runnerUp(winner: Scored, loser: Scored): Alternative {
 function distinction(found: PatternEntry, other: PatternEntry): string {
   const between = (from: PatternEntry, to: PatternEntry): string | undefined =>
     from.confusable.find(({ pattern }) => pattern === to.id)?.tell;
-  return between(found, other) ?? between(other, found) ?? `expected with ${other.id}: ${other.expects[0]}`;
+  return between(found, other) ?? between(other, found) ?? `With ${other.id}, ${other.expects[0]}.`;
 }
 
 /** The patterns that the catalog lists as confusable. Those that some line supports come first. */
