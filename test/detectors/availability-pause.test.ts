@@ -122,6 +122,7 @@ describeDetector(availability, {
       logs: clients(backlog),
       pattern,
       culprits: [],
+      first: false,
       startS: 50,
     },
     {

@@ -92,7 +92,7 @@ describe('the memory tools', () => {
       { content: 'x', ttl_hours: 1, expires_at: '2030-01-01' },
       /one of the two/,
     ],
-    ['two megabytes', 'memory_create', { content: 'x '.repeat(1_000_000) }, /at maxBytes 100000/],
+    ['two megabytes', 'memory_create', { content: 'x '.repeat(1_000_000) }, /at most 100000/],
   ])('reject %s with a message', async (_name, tool, args, message) => {
     const { call } = await startServer(temporaryFolder());
     const result = await call(tool, args);

@@ -26,7 +26,7 @@ describe('selection', () => {
   });
 
   it('keeps the same pattern on unrelated nodes or at other times', () => {
-    const candidates = [candidate('disk-full', db1, [10, 20]), candidate('disk-full', api, [10, 20])];
+    const candidates = [candidate('disk-full', db1, [10, 20]), candidate('disk-full', api, [10, 50])];
     expect(outline([...candidates, candidate('disk-full', db1, [90, 100])])).toHaveLength(3);
   });
 
@@ -132,9 +132,15 @@ describe('grouping', () => {
     expect(findings.map(({ occurrences }) => occurrences?.length)).toEqual([3]);
   });
 
-  it('reports the same fault of peers at one moment as one finding', () => {
-    const findings = findingsFor([db1, db2].map((node) => candidate('disk-full', node, [10, 40])));
-    expect(findings.map(({ culprits }) => culprits)).toEqual([['db1', 'db2']]);
+  it.each([
+    ['begins together on peers', db2, 70],
+    ['begins and ends together on any nodes', api, 40],
+  ])('reports a fault that %s as one finding', (_, other, endS) => {
+    const findings = findingsFor([
+      candidate('disk-full', db1, [10, 40]),
+      candidate('disk-full', other, [10, endS]),
+    ]);
+    expect(findings.map(({ culprits }) => culprits)).toEqual([['db1', other.name]]);
   });
 });
 
