@@ -1,6 +1,6 @@
 # yaml-language-server: $schema=hints.schema.json
 # Keyword rules for records that no phrase in signals/ matches. A record needs one word from each list, and the first matching
-# rule wins. A keyword match is weak evidence: README.md lists when it is used.
+# rule wins. A keyword match is weak evidence: README.md describes how it is used.
 # A trailing * matches any word ending; a trailing $ matches the end of the message.
 - signal: planned-maintenance
   words:
@@ -189,7 +189,7 @@
   says: [the client limit of 60 is hit]
   silent: [the client limit is 60]
 
-# Before the next: an error in reading may be one of what was read.
+# The data-corruption rules must precede disk-error: a read error may be about the data, not the disk.
 - signal: data-corruption
   words:
     - [invalid page, bad page, invalid block, bad block]
@@ -459,7 +459,7 @@
   says: ["depot didn't respond to PING", 'Full -> Deleted (InactivityTimer)']
   silent: ['depot responded to PING, timeouts=0']
 
-# Before the next: who shuts down has lost nobody.
+# Must precede the next rule: a node that logs "shutting down" has not lost a peer.
 - signal: process-stopping
   words:
     - [shutting down]
@@ -484,7 +484,6 @@
   says: [remote node pool2 has joined]
   silent: [sending a snapshot to pool2, pool2 hung up, waiting for pool2 to be online]
 
-# Only against the claim that members found no leader: see leaderless.ts.
 - signal: leader-elected
   words:
     - [leader, leadership, master, primary, coordinator, election]
@@ -499,17 +498,9 @@
   says: [Stopped]
   silent: [stopwatch reset]
 
-# Only beside a duration as long as the silence before the record: see tell-lost-time.ts.
-- signal: pause-noted
-  words:
-    - [timer, timers, tick, ticks, loop, watchdog, heartbeat, keepalive, scheduled, slept, sleep, woke, wakeup, jumped, delay,
-       late, overdue, inactive, stall*, paused, suspended, frozen, no event, no events]
-  says: [the main loop overran by 21.3 s]
-  silent: [the export was written in 21.3 s]
-
-# Only as a log's new words after a silence: see with-hinted-starts.ts. What a process does but once, a step to each entry:
-# it says what it is, that it starts, makes its parts ready, takes its ports, is up, and reads its settings. A part that is
-# started anew takes one or two of these steps, however many lines it writes.
+# Each of the following rules is one step of a process start: logging the version, announcing the start, logging the pid,
+# initializing components, binding ports, becoming ready, reading the configuration. They apply only to rare templates.
+# src/timeline/starts.ts counts the distinct steps, because a restarted component logs only one or two of them.
 - signal: process-started
   words:
     - [version, versions, build info, build context, built with, built on, built by, copyright, welcome, argv, command line]
@@ -548,10 +539,3 @@
     - [load, loading, loaded, read, reading, parsing, parsed, using, initial, values, recognized]
   says: [Loading configuration...]
   silent: [configuration was sent to db2]
-
-# The same, of what a process also does in the middle of its life.
-- signal: process-ready
-  words:
-    - [start, starting, started, ready, running, opening, opened, created, loading, loaded, recovering, enabled, disabled, using]
-  says: [relayd started a compaction]
-  silent: [relayd sent 4 blocks]

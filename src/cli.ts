@@ -2,8 +2,8 @@
 import type { CommandSpec, Terminal } from './commands/define-command.ts';
 import { tuneEngine } from './commands/tune-engine.ts';
 import { UserError } from './logs/user-error.ts';
+import { cleanUpOnSignals } from './safety/output-file.ts';
 import { sanitizeLine, sanitizeLines } from './safety/safe-output.ts';
-import { cleanUpOnSignals } from './safety/write-whole.ts';
 
 /** Each command is loaded when it is called, so that `serve` starts at once. */
 const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {
@@ -15,14 +15,14 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>
   templates: () => import('./commands/templates.ts'),
   memory: () => import('./commands/memory.ts'),
   doctor: () => import('./commands/doctor.ts'),
-  serve: () => import('./commands/serve-command.ts'),
+  serve: () => import('./commands/serve.ts'),
 };
 
 const terminal: Terminal = {
   out: (text) => void process.stdout.write(text),
   // A message may quote a name from a log, so each one is sanitized to a single line.
   err: (text) => void process.stderr.write(`${sanitizeLine(text.trimEnd())}\n`),
-  colour: process.stdout.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb',
+  color: process.stdout.isTTY === true && !process.env.NO_COLOR && process.env.TERM !== 'dumb',
   progress: process.stderr.isTTY === true,
 };
 
@@ -38,7 +38,7 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   const options = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
   if (name === '--version' || name === '-v' || options.includes('--version')) {
-    const { packageVersion } = await import('./commands/package-version.ts');
+    const { packageVersion } = await import('./commands/help.ts');
     terminal.out(`${packageVersion()}\n`);
     return 0;
   }
@@ -62,7 +62,7 @@ async function unknownCommand(name: string): Promise<string> {
   return `unknown command "${name}"${near ? `; did you mean ${near}?` : ''} (commands: ${names.join(', ')})`;
 }
 
-// A reader that has seen enough (`| head`) is no fault.
+// A closed pipe (`| head`) is not an error.
 process.stdout.on('error', (error: NodeJS.ErrnoException) => process.exit(error.code === 'EPIPE' ? 0 : 2));
 
 tuneEngine();

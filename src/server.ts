@@ -19,14 +19,12 @@ import { z } from 'zod';
 import { createAnalysisStore } from './analysis/analysis-store.ts';
 import { nearestName } from './logs/nearest-name.ts';
 import { UserError } from './logs/user-error.ts';
-import type { ResourceContext } from './resources/define-resource.ts';
+import type { ResourceContext } from './resources/providers.ts';
 import { type AllowedFolders, allowedPaths, folderStatus, isAllowed } from './safety/allowed-paths.ts';
-import { callTool } from './tools/call-tool.ts';
+import { callTool, withFolderErrors } from './tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from './tools/define-tool.ts';
-import { withFolderErrors } from './tools/folder-errors.ts';
-import { TOOLS } from './tools/index.ts';
-import { INSTRUCTIONS } from './tools/instructions.ts';
-import { jsonSchemaOf, outputSchemaOf } from './tools/json-schema.ts';
+import { INSTRUCTIONS, TOOLS } from './tools/index.ts';
+import { toJsonSchema, toOutputSchema } from './tools/json-schema.ts';
 import { log } from './tools/logger.ts';
 
 type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
@@ -34,16 +32,17 @@ type Extra = RequestHandlerExtra<ServerRequest, ServerNotification>;
 export interface ServerOptions {
   version: string;
   allowed: AllowedFolders;
-  /** A call that takes longer answers with what it has. */
+  /** Time limit of a call, after which it returns a partial answer. */
   budgetMs: number;
 }
 
-/** Least time between two progress notifications of one call. */
+/** Minimum time between two progress notifications of one call. */
 const PROGRESS_INTERVAL_MS = 250;
 
 /**
- * The MCP server, not yet connected. The one file that knows the SDK: tools are specs free of it. The low-level
- * `Server` is used because faults in arguments are answers here, worded for the model, and not protocol errors.
+ * Builds the MCP server without connecting it. Tools, resources and prompts are independent of the SDK. The
+ * low-level `Server` is used so that invalid arguments become tool results worded for the model, not protocol
+ * errors.
  */
 export function buildServer(options: ServerOptions): Server {
   const analyses = createAnalysisStore();
@@ -57,8 +56,8 @@ export function buildServer(options: ServerOptions): Server {
   );
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
   server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
-  serveTexts(server, { analyses });
-  // A handler of the SDK's own kind would answer malformed arguments with a protocol error before we see them.
+  serveResourcesAndPrompts(server, { analyses });
+  // A regular SDK handler would reject malformed arguments with a protocol error before they reach this code.
   server.fallbackRequestHandler = async ({ method, params }, extra) => {
     if (method !== 'tools/call') throw new McpError(ErrorCode.MethodNotFound, `Method not found: ${method}`);
     const call = callParams.safeParse(params);
@@ -73,7 +72,7 @@ export function buildServer(options: ServerOptions): Server {
       mayRead,
       signal: extra.signal,
       deadlineMs: performance.now() + options.budgetMs,
-      ...progressOf(_meta?.progressToken, extra),
+      ...progressReporter(_meta?.progressToken, extra),
     };
     const outcome = await callTool(withFolderErrors(tool, folders), args, context);
     if (!outcome.ok) {
@@ -90,31 +89,31 @@ export function buildServer(options: ServerOptions): Server {
 
 const NOT_FOUND = -32002;
 
-/** Resources and prompts. Their texts are loaded when they are asked for. */
-function serveTexts(server: Server, context: ResourceContext): void {
+/** Registers the resource and prompt handlers. Their modules are loaded on first use. */
+function serveResourcesAndPrompts(server: Server, context: ResourceContext): void {
   server.setRequestHandler(ListResourcesRequestSchema, async () => {
-    const { listResources } = await import('./resources/list-resources.ts');
+    const { listResources } = await import('./resources/index.ts');
     return { resources: await listResources(context) };
   });
   server.setRequestHandler(ListResourceTemplatesRequestSchema, async () => {
-    const { listTemplates } = await import('./resources/list-resources.ts');
+    const { listTemplates } = await import('./resources/index.ts');
     return { resourceTemplates: listTemplates() };
   });
   server.setRequestHandler(ReadResourceRequestSchema, async ({ params: { uri } }) => {
-    const { readResource } = await import('./resources/find-resource.ts');
-    const text = await mended(NOT_FOUND, () => readResource(uri, context));
+    const { readResource } = await import('./resources/index.ts');
+    const text = await translateUserErrors(NOT_FOUND, () => readResource(uri, context));
     return { contents: [{ uri, mimeType: 'text/markdown', text }] };
   });
   server.setRequestHandler(ListPromptsRequestSchema, async () => {
-    const { PROMPTS } = await import('./prompts/index.ts');
+    const { PROMPTS } = await import('./prompts/definitions.ts');
     return {
       prompts: PROMPTS.map(({ build, ...prompt }) => ({ ...prompt, arguments: [...prompt.arguments] })),
     };
   });
   server.setRequestHandler(GetPromptRequestSchema, async ({ params }) => {
-    const { fillPrompt } = await import('./prompts/fill-prompt.ts');
-    const { readResource } = await import('./resources/find-resource.ts');
-    return mended(ErrorCode.InvalidParams, async () => {
+    const { fillPrompt } = await import('./prompts/index.ts');
+    const { readResource } = await import('./resources/index.ts');
+    return translateUserErrors(ErrorCode.InvalidParams, async () => {
       const { text, resource: uri } = fillPrompt(params.name, params.arguments ?? {});
       const parts = [
         { type: 'text' as const, text },
@@ -131,7 +130,7 @@ function serveTexts(server: Server, context: ResourceContext): void {
     });
   });
   server.setRequestHandler(CompleteRequestSchema, async ({ params: { ref, argument } }) => {
-    const { completePrompt, completeResource } = await import('./resources/find-resource.ts');
+    const { completePrompt, completeResource } = await import('./resources/index.ts');
     const values =
       ref.type === 'ref/resource'
         ? await completeResource(ref.uri, argument.value, context)
@@ -140,8 +139,8 @@ function serveTexts(server: Server, context: ResourceContext): void {
   });
 }
 
-/** Words for the caller become a protocol error: these requests know no other. */
-async function mended<Answer>(code: number, answer: () => Promise<Answer>): Promise<Answer> {
+/** Turns a `UserError` into a protocol error, the only kind of failure that these requests support. */
+async function translateUserErrors<Answer>(code: number, answer: () => Promise<Answer>): Promise<Answer> {
   try {
     return await answer();
   } catch (error) {
@@ -161,14 +160,14 @@ function listedTool(tool: ToolSpec): Tool {
     name: tool.name,
     title: tool.title,
     description: tool.description,
-    inputSchema: jsonSchemaOf(tool.input),
-    outputSchema: outputSchemaOf(tool.output),
+    inputSchema: toJsonSchema(tool.input),
+    outputSchema: toOutputSchema(tool.output),
     annotations: tool.annotations,
   };
 }
 
-/** Progress goes out only where the client gave a token, a few times a second, and never backwards. */
-function progressOf(
+/** Sends throttled, increasing progress notifications if the client gave a token. */
+function progressReporter(
   progressToken: string | number | undefined,
   extra: Extra,
 ): Pick<ToolContext, 'onProgress'> {

@@ -176,6 +176,21 @@ reasons:
     advice:
       - 'find what held the locks that <node> waited for at <time>: either one long transaction or several waiting in a cycle'
       - keep transactions short, and take locks in one fixed order
+findings:
+  reported:
+    score: { base: 0.75, repeats: 0.12, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.1, duringMaintenance: 0 }
+    title: transactions deadlock on <node>
+    summary: <lines>.
+  wait-cycle:
+    score: { base: 0.72, repeats: 0.2, singleLock: -0.75 }
+    title:
+      - <betweenNodes?><node> wait for each other
+      - lock waits form a cycle on <node>
+    summary:
+      - <lines>.
+      - The lock holders that these lines name form a cycle, each waiting for the next.
+    against:
+      singleLock: all waits are for the same lock, which its holders take in turn
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

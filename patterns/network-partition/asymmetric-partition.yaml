@@ -179,6 +179,42 @@ advice:
     - find what changed on the links of <node> at <time> (firewall rule, route, MTU, switch port), or it will recur
     - check that all members agree on the membership again
     - enable pre-vote, check-quorum or indirect probes where the system has them
+findings:
+  link:
+    score:
+      base: 0.04
+      refusedWhileRunning: 0.4
+      onlyReadTimeouts: -0.08
+      sustained: 0.26
+      pairOnly: 0.18
+      connectTimeouts: 0.16
+      oneCaller: 0.14
+      reportsLoss: 0.12
+      stillHeard: 0.22
+      logging: 0.06
+      silent: -0.08
+      lostSeveral: -0.12
+      minor: -0.16
+      refused: -0.18
+      keywords: -0.2
+      closed: -0.24
+      rejoins: -0.26
+      noRoute: -0.4
+    title:
+      - <refusedWhileRunning?><center> was running but refused connections
+      - <isMutual?><node> could not reach each other
+      - <stillHeard?><from> lost <to>, but <hearers> still heard from <center>
+      - <from> could not reach <to>
+    summary:
+      - <during>, <from> could not reach <to>.
+      - <isMutual?>The other direction failed too.
+      - <unaffected> reported no loss of contact, which suggests that only some links failed.
+      - <hearers> still received messages from <center>, so that direction worked.
+      - <refusedWhileRunning?><center> kept running while its port refused connections; check its listen address and firewall.
+    against:
+      noRoute: there was no route at all
+      silent: <center> logged nothing meanwhile
+      lostSeveral: <center> lost several nodes at once
 verify:
   - each node reaches each other one, in both directions, on the cluster ports
   - the same rule, route or switch affecting other pairs; the excluded node not catching up

@@ -165,7 +165,7 @@ contradicts:
   - the suspected node logged a graceful shutdown just before
   - the only errors are "connection refused" (the host responds, so the network works)
   - only one pair of nodes reports errors while both reach all others
-causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse]
+causes: [quorum-loss, leader-election-churn, split-brain, stale-leader, replication-lag, cascading-failure, message-loss, message-delay, membership-flapping, split-brain-recovery, partition-detection-delay, latency-spike, state-divergence, retry-storm, connection-exhaustion, throughput-collapse, dns-failure, message-duplication]
 confusable:
   - { pattern: node-crash, tell: 'A crashed node logs nothing and restarts with a startup banner; a partitioned one keeps logging.' }
   - { pattern: process-pause, tell: 'A paused process has a gap in its own log and then resumes with the same process id; a partitioned one has no gap.' }
@@ -190,6 +190,106 @@ advice:
     - find what partitioned <node> at <time> (firewall or route changes, link events in the kernel log, the switch), or it will recur
     - check that any replica on <node> has caught up before failing back
     - look for work that failed during the partition, and for writes that the minority side accepted
+findings:
+  upstream:
+    score: { base: 0.18, typical: 0.26, named: 0.14, rare: -0.15, keptLogging: 0.05 }
+    title: <reporter> cannot reach <upstream>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
+      - <unreachable?>They timed out while connecting; a host that is down looks the same.
+      - The other backends showed no such problem (<healthy>).
+      - Another backend answered <retried> of these requests.
+      - '<!named?>The access log does not name the upstream; check the error log.'
+    against:
+      no-typical: the access log shows no timeouts while connecting
+  isolated:
+    score:
+      base: 0.4
+      noRoute: 0.28
+      connectTimeouts: 0.16
+      lostSeveral: 0.1
+      leaderless: 0.1
+      sustained: 0.1
+      bothDirections: 0.08
+      timedOut: 0.06
+      reported: 0.06
+      silent: -0.1
+      readTimeouts: -0.08
+      onlyReadTimeouts: -0.19
+      wokeUp: -0.1
+      lostTime: -0.1
+      stillHeard: -0.12
+      pairOnly: -0.12
+      rejoins: -0.26
+      refused: -0.16
+      bothWorking: -0.16
+      closedFirst: -0.18
+      otherFaults: -0.18
+      minor: -0.18
+      exited: -0.2
+      keywords: -0.2
+    title:
+      - <keywords?><node> may have lost contact with <partners>
+      - <!keptLogging?><!noRoute?><!lost?><!several?><node> was unreachable from <partners>
+      - <several?><node> were partitioned from <partners>
+      - <node> was partitioned from <partners>
+    summary:
+      - <during>, <node> could not reach <lost>.
+      - <!lost?><during>, <observers> could not reach <node>.
+      - <lost?><observers> lost contact with <node> too.
+      - <noRoute?>There was no route between them.
+      - <keptLogging?><node> kept logging, so it had not crashed or paused.
+      - '<!keptLogging?><!noRoute?>No log shows whether <node> kept running: a paused process and a failed host look the same.'
+    against:
+      exited: the log of <node> shows that its process ended
+      silent: <node> logged nothing meanwhile, and a partitioned process keeps logging
+      refused: connections were refused, so the network delivered them
+      readTimeouts: requests timed out on open connections, which a slow or paused server also causes
+      rejoins: contact was restored and lost again several times
+      pairOnly: the other members lost neither of the two
+      no-bothDirections: only one side reported the loss
+  alone:
+    score:
+      base: 0.08
+      linkDown: 0.45
+      noRoute: 0.4
+      reported: 0.25
+      connectTimeouts: 0.14
+      timeouts: 0.14
+      leaderless: 0.14
+      sustained: 0.06
+      exited: -0.25
+    title:
+      - <linkDown?>a network interface on <node> went down
+      - <reported?><node> reported a network partition
+      - <leaderless?><node> lost contact with its cluster
+      - <node> could not connect to other hosts
+    summary:
+      - <lines>.
+      - <leaderless?><unaffected> kept running without it.
+      - <!linkDown?>These lines do not name the other end.
+  no-traffic:
+    score:
+      base: 0.28
+      connectTimeouts: 0.38
+      noRoute: 0.3
+      lostOthersFirst: 0.08
+      stillUnreachable: 0.1
+      ownLosses: 0.03
+      refused: -0.15
+      lostTime: -0.2
+      backlog: -0.1
+    title: <node> was partitioned from <observers>
+    summary:
+      - <observers> could not reach <node> from <noticedAt:time> on.
+      - It logged nothing after <silentFrom:time>, most likely because no traffic reached it.
+      - <connectTimeouts?>New connections to it timed out; the host of a paused process would have accepted them.
+      - <noRoute?>There was no route to or from it.
+    against:
+      lostTime: <node> reported lost time on resuming
+      refused: the host of <node> refused connections, so it was reachable
+      backlog: <node> worked off a backlog at once, so traffic had reached its host
+      no-ownLosses: <node> did not report losing the others, as a running process would
 verify:
   - every node lists all others as reachable, and all replicas have caught up
   - writes accepted on both sides; clients left on the wrong side; a repeat with the next firewall change

@@ -210,6 +210,53 @@ reasons:
     advice:
       - compare the version in the error with the one that runs on <node> (an image tag that moved, a rollback), and start the one that wrote the data; a version that never existed means a corrupt file
       - back up its data directory before letting it reinitialize
+findings:
+  restarts:
+    score: { base: 0.45, fatal: 0.42, reported: 0.38, repeats: 0.2, followsFailedCalls: -0.2 }
+    includes: [data-corruption]
+    title:
+      - <several?><node> exit soon after starting
+      - <node> crashes on every start
+    summary:
+      - From <time> to <lastCrash:time>, <node> crashed <crashes:count:time>. It was started <starts:count:time>.
+      - <followsFailedCalls?>Its own calls timed out just before, so the fault may be in what it calls.
+      - <isOver?>The last start succeeded at <end>.
+      - '<!isOver?>Nothing shows that the loop is over.'
+      - <affected> lost contact with it.
+  untimed:
+    score: { base: 0.88 }
+    title: <node> crashed with the same error <crashes:count:time>
+    summary: <node> exited repeatedly with <quote>.
+  unit-restarts:
+    score: { base: 0.98 }
+    title: <node> crashes on every start
+    summary:
+      - From <time> to <lastRestart:time>, systemd restarted <node> repeatedly.
+      - It was ready again at <end>.
+  back-off:
+    score: { base: 0.88 }
+    title:
+      - <byProbe?><node> is restarted repeatedly by its liveness probe
+      - <node> exits repeatedly
+    summary:
+      - <node> has been restarting with increasing back-off since <time> or earlier.
+      - <byProbe?>Kubernetes stops the container because its liveness probe fails.
+    advice:
+      lasting:
+        - <byProbe?>check why the liveness probe of <node> fails (its events show the response), and whether it allows enough time for startup
+        - 'read the last lines of <node> before it exited (for a pod: kubectl logs --previous) to find the cause'
+  unstarted:
+    score: { base: 0.85 }
+    title: <node> cannot be started
+    summary: Kubernetes fails to start a container of <node>. The program never runs, so its log does not show why.
+    advice:
+      lasting: fix what the events of <node> report (kubectl describe pod), or roll back the last release
+  unscheduled:
+    score: { base: 0.85 }
+    title: <node> cannot be scheduled
+    summary: The scheduler found no node that meets the requirements of <node>; its event lists the reasons. The pod has not run and has no log.
+    advice:
+      lasting: compare the requests, selectors, tolerations and volumes of <node> with what the nodes have available (kubectl describe nodes); if a node is being added, wait for it
 verify:
   - the process runs under load without a restart for ten times the period of the loop
   - changes or data lost in the rollback or rebuild; a missing alert for the next crash loop

@@ -180,6 +180,117 @@ advice:
     - check the supervisor and kernel logs for why <node> exited at <time> (panic text, signal, exit code, out-of-memory kill)
     - check that it has caught up, and what happened to its in-flight work
     - if it crashes again, keep it out of service and investigate the exit reason
+findings:
+  exited:
+    score: { base: 0.46, fatal: 0.25, recovery: 0.15, reported: 0.17, closed: 0.1, sideEffects: 0.12, longDown: 0.12, replaced: 0.18, followsFailedCalls: -0.15, atEndOfLogs: -0.38 }
+    title:
+      - <replacement?><!fatal?><node> crashed or was deleted
+      - <mayBePlanned?><node> crashed or was restarted
+      - <node> crashed
+    summary:
+      - <fatal?><node> crashed <onset>.
+      - '<!fatal?><!precedesLog?><node> stopped <onset> without logging a shutdown.'
+      - <precedesLog?><node> went down <onset>. Its log begins only after that, so how it exited is unknown.
+      - <followsFailedCalls?>Its own calls timed out just before, so the fault may be in what it calls.
+      - <restarted?>It was back at <end>.
+      - <rebooted?>Its host booted before that, so the whole machine went down.
+      - <replacement> replaced it at <end>; the pod's events show whether it was evicted or deleted, or its host was lost.
+      - <stillDown?>It was still down when the logs end.
+      - <witnesses> lost contact with it.
+      - '<timedOut?>The first errors were timeouts, not closed connections: it may have hung before it exited, or its host was down.'
+      - <mayBePlanned?><!precedesLog?>Some software logs nothing on a planned restart either; ask whether this was one.
+    against:
+      atEndOfLogs: the logs end at that moment, so the whole system may have been stopped
+      no-reported: no other node reports losing contact with <node>
+  failed-start:
+    score: { base: 0.74, reported: 0.18 }
+    reasons_of: crash-loop
+    title: <node> failed to start
+    summary:
+      - <node> failed to start <onset> and logged <quote>.
+      - <restarted?>It was started again at <end>.
+      - <stillDown?>It was still down when the logs end.
+      - <witnesses> could not reach it.
+    advice:
+      lasting: fix the error that <node> logged, or roll back the last change, and start it again
+      over: confirm that the error that <node> logged is fixed permanently, also on the other members before they restart
+  untimed:
+    score: { base: 0.7 }
+    reasons_of: crash-loop
+    title: <node> crashed
+    summary: <node> exited with <quote>.
+  upstream:
+    score: { base: 0.22, typical: 0.22, named: 0.16, rare: -0.15, keptLogging: -0.35 }
+    title:
+      - <noneHealthy?><reporter> has no healthy server for <upstream>
+      - <reporter> gets no response from <upstream>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> got no response.
+      - <refused?>The way they failed is typical of refused or reset connections.
+      - <noneHealthy?>The servers may be down, or only failing their health checks.
+      - The other backends showed no such problem (<healthy>).
+      - Another backend answered <retried> of these requests.
+      - '<!named?>The access log does not name the upstream; check the error log.'
+    against:
+      keptLogging: <upstream> kept logging
+      no-typical: connections timed out, while the host of a crashed process refuses them
+  refusing:
+    score:
+      base: -0.04
+      repeated: 0.26
+      refused: 0.24
+      noLog: 0.2
+      witnesses: 0.08
+      suspected: 0.06
+      logging: -0.16
+      minor: -0.16
+      wokeUp: -0.18
+      reportsLoss: -0.22
+    title: <node> was down
+    summary:
+      - <refused?><during>, <node> refused connections from <observers>.
+      - <!refused?>At <time>, <observers> lost their connections to <node>, as when a process exits.
+      - <noLog?>Its own log was not provided.
+      - <!noLog?><!keptLogging?>It logged nothing meanwhile.
+    against:
+      logging: <node> kept logging meanwhile
+      reportsLoss: <node> itself reported losing its peers, so it was running
+      no-refused: no connection to <node> was refused
+  reported-exit:
+    score: { base: 0.8 }
+    title:
+      - <byProbe?><node> was restarted by its liveness probe
+      - <node> crashed
+    summary:
+      - At <time>, its supervisor reported <quote>.
+      - It was started again at <end>.
+  not-ready:
+    score: { base: 0.85 }
+    title: node <node> was not ready
+    summary:
+      - Kubernetes marked <node> not ready at <time>. It evicts the pods of a node that stays not ready.
+      - A failed or removed host, a hung kubelet and a partition look the same.
+    advice:
+      lasting: check whether <node> is up and reachable; if so, read its kubelet log (journalctl -u kubelet)
+      over: read the kernel and kubelet logs of <node> at <time>
+  log-ended:
+    score: { base: 0.35 }
+    title: <node> stopped logging while its peers kept working
+    summary:
+      - <node> logged nothing after <silentFrom:time>, and no node reported it unreachable.
+      - It crashed, hung or finished its work.
+  log-stopped:
+    score: { base: 0.35, refused: 0.4, closedFirst: 0.15, timeouts: -0.1, resumed: -0.28 }
+    title:
+      - <resumed?><node> was down for about <duration>
+      - <node> stopped logging and did not come back
+    summary:
+      - <node> logged nothing after <silentFrom:time>, and <observers> could not reach it from <noticedAt:time> on.
+      - <refused?>Its host refused connections, so the process was not running.
+      - Its log continues at <end> without a recognized restart.
+    against:
+      resumed: the log of <node> continues without a restart
+      no-refused: no connection to <node> was refused
 verify:
   - the node serves its share of traffic, has caught up, and has had no further unclean restart
   - 'another crash if the exit reason is still unknown; overload on the nodes that took over its work'

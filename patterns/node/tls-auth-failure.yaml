@@ -154,7 +154,7 @@ contradicts:
   - errors are timeouts or refused connections only
   - occasional failed user logins among many successful ones
   - the same two components talk to each other over the same port at that moment
-causes: [quorum-loss, replication-lag, node-crash, crash-loop, cascading-failure, membership-flapping]
+causes: [quorum-loss, replication-lag, node-crash, crash-loop, cascading-failure, membership-flapping, network-partition, asymmetric-partition]
 confusable:
   - { pattern: clock-skew, tell: 'If only one host finds the certificate expired or not yet valid, look at its clock.' }
   - { pattern: network-partition, tell: 'In a partition the TCP connection fails.' }
@@ -238,6 +238,50 @@ reasons:
     advice:
       - compare the permissions that the denied requests at <node> need with the user's grants (roles, ACLs); the login itself works
       - 'find out what changed last: the grants, or a release that needs more of them'
+findings:
+  rejected:
+    score:
+      base: 0.21
+      repeats: 0.05
+      sustained: 0.07
+      severalObservers: 0.05
+      errorLevel: 0.05
+      infoOnly: -0.05
+      duringMaintenance: -0.6
+      attempts: 0.42
+      betweenNodes: 0.14
+      badCertificate: 0.15
+      fromOutside: -0.6
+      afterOutage: -0.35
+    title:
+      - <what> between <node> and <others> are rejected
+      - <what> on <node> are rejected
+    summary:
+      - <lines>.
+      - <!others?>No line names another node with a log; look for a shared key or secret.
+    against:
+      fromOutside: the rejected clients are unknown addresses, as in a scan or password guessing
+      afterOutage: the rejections are one short burst at the end of an outage
+      duringMaintenance: the rejections occurred while a node was starting or stopping
+  forbidden:
+    score:
+      base: 0.35
+      repeats: 0.15
+      sustained: 0.1
+      severalObservers: 0
+      errorLevel: 0.05
+      infoOnly: -0.1
+      duringMaintenance: -0.2
+    title: requests on <node> are denied for lack of permission
+    summary:
+      - <lines>.
+  rejected-requests:
+    score: { base: 0.6 }
+    title: <server> rejects requests as unauthorized (<status>)
+    summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
+    advice:
+      lasting: find which key, token or permission expired or changed at <time>, on <server> or its callers
+      over: find which key, token or permission expired or changed at <time>, on <server> or its callers
 verify:
   - each pair of components authenticates after both are restarted
   - checks loosened or secrets shared as a workaround; old credentials that still work

@@ -154,7 +154,7 @@ expects:
 contradicts:
   - the server itself was paused, down or locked when the pool ran out (then the pool is a consequence)
   - connections are refused while the count is far below every limit
-causes: [cascading-failure, latency-spike, throughput-collapse, retry-storm, node-crash]
+causes: [cascading-failure, latency-spike, throughput-collapse, retry-storm, node-crash, crash-loop, network-partition, asymmetric-partition]
 confusable:
   - { pattern: cascading-failure, tell: 'If queries were slow first and the pool filled behind them, the slow component is the cause.' }
   - { pattern: process-pause, tell: 'A pool that times out while the server is silent points to the server.' }
@@ -228,6 +228,54 @@ reasons:
     title: '<node> reached its limit of channels, subscriptions or requests in flight'
     advice:
       - 'find the client that holds the most at <node>: one that opens them for each request and never closes them reaches any limit'
+findings:
+  no-connections:
+    score:
+      base: 0.66
+      repeats: 0.15
+      sustained: 0.06
+      severalObservers: 0.05
+      errorLevel: 0.05
+      infoOnly: -0.1
+      duringMaintenance: -0.05
+      exited: 0.25
+    title:
+      - <node> ran out of connections
+      - a server that <observers> calls ran out of connections
+    summary:
+      - <lines>.
+      - <!node?>The error comes from a server that the log does not name.
+    advice:
+      lasting: <!node?>find out which server <observers> calls, and add that server's log
+      over: <!node?>find out which server <observers> calls, and add that server's log
+  pool-empty:
+    score:
+      base: 0.45
+      repeats: 0.28
+      sustained: 0.08
+      severalObservers: 0.03
+      errorLevel: 0.07
+      infoOnly: -0.3
+      duringMaintenance: -0.15
+      serverUnreachable: -0.45
+    title: <node> ran out of connections
+    summary:
+      - <lines>.
+    against:
+      serverUnreachable: connections to the server failed at the same time, which also exhausts a pool
+  upstream:
+    score: { base: 0.25, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: 0.05 }
+    title: <reporter> has no connections left for <upstream>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> hit the limit on connections or pending requests.
+      - The other backends showed no such problem (<healthy>).
+      - Another backend answered <retried> of these requests.
+  growing-handles:
+    score: { base: 0.5 }
+    title: <node> reports a growing number of open connections or files
+    summary:
+      - <during>, "<field>" in the log of <node> rose from <from> to <to>.
+      - No log shows more load than before, so they may be leaking.
 verify:
   - open connections stay well below the limit at peak load and do not creep up over hours
   - 'higher memory use from raised limits, and callers waiting on smaller pools'

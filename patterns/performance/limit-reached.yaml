@@ -83,6 +83,46 @@ reasons:
     advice:
       - compare the addresses that <node> has reserved with those in use, and release those of departed holders
       - if all are in use, widen the range or shorten the leases
+findings:
+  fixed-limit:
+    score:
+      base: 0.38
+      repeats: 0.34
+      sustained: 0.1
+      severalObservers: 0.03
+      errorLevel: 0.1
+      infoOnly: -0.2
+      duringMaintenance: -0.1
+    title:
+      - a fixed limit was reached on <node>
+      - a fixed limit was reached on a server that <observers> calls
+    summary:
+      - <lines>.
+      - <!node?>The error comes from a server that the log does not name.
+    advice:
+      lasting: <!node?>find out which server <observers> calls, and add that server's log
+      over: <!node?>find out which server <observers> calls, and add that server's log
+  rate-limit:
+    score:
+      base: 0.22
+      repeats: 0.07
+      sustained: 0.05
+      severalObservers: 0
+      errorLevel: 0.25
+      infoOnly: -0.1
+      duringMaintenance: -0.1
+      backlog: 0.3
+    title: calls from <observers> are rate-limited
+    summary:
+      - <lines>.
+      - Other clients may count toward the same limit; these lines do not show them.
+  rejected-requests:
+    score: { base: 0.6 }
+    title: <server> rejects requests as rate-limited (<status>)
+    summary: <during>, <count> of <among> requests in the log of <reporter> got status <status>, under normal load.
+    advice:
+      lasting: check whether a rate limit on <server> was lowered at <time>, or which other clients share it
+      over: check whether a rate limit on <server> was lowered at <time>, or which other clients share it
 verify:
   - a new object of that type is created without an error, and the count has months of headroom
   - rejected requests that were never retried; similar counts that are near their limits

@@ -2,6 +2,7 @@ id: memory-exhaustion
 title: Memory exhausted
 status: stable
 severity: critical
+role: local
 summary: A process or host runs out of memory; it is killed, aborts, or blocks its clients.
 aliases: [out of memory, OOM, memory alarm, OOM kill]
 symptoms:
@@ -208,6 +209,36 @@ reasons:
     advice:
       - find the transaction at <node> that locks many tables, partitions or rows; the machine may not be low on memory
       - split it, or raise the limit that the error names
+findings:
+  out-of-memory:
+    score:
+      base: 0.66
+      repeats: 0.12
+      sustained: 0.08
+      severalObservers: 0.04
+      errorLevel: 0.05
+      infoOnly: -0.4
+      duringMaintenance: -0.05
+      allocationFailed: 0.1
+      exited: 0.1
+    title:
+      - <!allocationFailed?><node> reached its memory limit
+      - <node> ran out of memory
+      - a server that <observers> calls ran out of memory
+    summary:
+      - <lines>.
+      - <!node?>The error comes from a server that the log does not name.
+    advice:
+      lasting: <!node?>find out which server <observers> calls, and add that server's log
+      over: <!node?>find out which server <observers> calls, and add that server's log
+  back-off:
+    score: { base: 0.97 }
+    title: <node> is OOM-killed and exits repeatedly
+    summary:
+      - <node> has been restarting with increasing back-off since <time> or earlier.
+      - The last exit, the only one with a recorded reason, was an OOM kill.
+    advice:
+      lasting: 'compare the memory limit of <node> with what it needs; its last lines (for a pod: kubectl logs --previous) show what it was doing'
 verify:
   - memory stays below its limit at peak load, with no further kills or alarms
   - 'rejected requests and dropped work caused by tighter limits; queue length'

@@ -176,6 +176,185 @@ advice:
     - find what paused <node> at <time> (garbage collection log, hypervisor events, SIGSTOP, swap)
     - check whether it acted on a lease or leadership that it lost during the pause
     - set lease and session times above the longest expected pause, and fence late writers
+findings:
+  upstream:
+    score: { base: 0.22, typical: 0.2, named: 0.14, rare: -0.15, keptLogging: -0.35 }
+    title: <upstream> did not respond to <reporter>
+    summary:
+      - <during>, <count> of <among> requests from <reporter> to <upstream> timed out.
+      - The other backends showed no such problem (<healthy>).
+      - Another backend answered <retried> of these requests.
+    against:
+      keptLogging: <upstream> kept logging
+  silent-callee:
+    score: { base: 0.68 }
+    title: <node> completed no requests, and calls from <caller> timed out
+    summary:
+      - <during>, <node> logged nothing, while <caller> logged <count:count:timeout>. Request logs show that its calls go there.
+      - A paused process, one that is blocked on a dependency, and a partition look the same here.
+  unresponsive:
+    score:
+      base: 0.12
+      wokeUp: 0.22
+      readTimeouts: 0.2
+      witnesses: 0.16
+      lostTime: 0.12
+      timedOut: 0.1
+      sustained: 0.08
+      recovered: 0.08
+      suspected: 0.08
+      leaderless: -0.08
+      otherFaults: -0.1
+      reportsLoss: -0.1
+      keywords: -0.12
+      noLog: -0.12
+      refused: -0.24
+      noRoute: -0.24
+      logging: -0.3
+    title:
+      - <wokeUp?><node> was paused or unreachable for about <duration>
+      - <node> did not respond
+    summary:
+      - <during>, <observers> got no answer from <node>.
+      - <noLog?>Its own log was not provided.
+      - <!noLog?><!keptLogging?>It logged nothing meanwhile.
+      - A paused process, a partition and a failed host look much the same from outside.
+    advice:
+      lasting: 'check from its own host whether <node> responds: if it does, check the network; if not, take a thread dump'
+      over: 'check the metrics of <node> for activity at <time>: if there was any, check the network; if not, the process and its host'
+    against:
+      logging: <node> kept logging meanwhile
+      reportsLoss: <node> itself reported losing its peers, so it was running
+      noRoute: there was no route to <node>, and the host of a paused process still answers
+      refused: connections were refused, and a paused process still accepts them
+  unit-hung:
+    score: { base: 0.55, callersTimedOut: 0.35 }
+    title: <node> did not respond to systemd in time and was killed
+    summary:
+      - At <end>, systemd gave up waiting for <node> and killed it.
+      - Calls from <affected> timed out from <time> on. systemd runs on the same host, so a network fault is unlikely.
+    advice:
+      over: 'find what <node> was waiting for (its last lines, its disk; a stack dump next time): systemd only reacted to that'
+  silent-and-unreachable:
+    score:
+      base: -0.05
+      unusualGap: 0.12
+      long: 0.18
+      noticedLate: 0.2
+      severalPeers: 0.26
+      timeouts: 0.16
+      lostTime: 0.32
+      backlog: 0.15
+      foundClosed: 0.15
+      replaced: 0.05
+      lostOthersFirst: -0.22
+      stillUnreachable: -0.16
+      starting: -0.16
+      refused: -0.2
+      connectTimeouts: -0.35
+      noRoute: -0.25
+      peersSilentToo: -0.15
+      otherFault: -0.12
+    title:
+      - <isConfirmed?><node> was paused for about <duration>
+      - <node> was paused or unreachable for about <duration>
+      - <node> stopped logging and does not respond
+    summary:
+      - <node> logged nothing from <silentFrom:time> to <end>, then resumed without a recognized restart.
+      - '<!end?><node> logged nothing after <silentFrom:time>.'
+      - <observers> could not reach it from <noticedAt:time> on.
+      - Its own log reports a stall of about <lostMs:duration>.
+    against:
+      lostOthersFirst: <node> reported timeouts or lost contact itself before it fell silent
+      stillUnreachable: contact was still lost after <node> resumed logging
+      refused: connections to <node> were refused, but the host of a paused process accepts them
+      connectTimeouts: new connections to <node> timed out, but the host of a paused process accepts them
+      noRoute: there was no route to or from <node>, which a pause does not cause
+      no-noticedLate: <node> logged again as soon as the others lost contact with it
+  silent:
+    score:
+      base: -0.15
+      unusualGap: 0.12
+      long: 0.3
+      lostTime: 0.42
+      backlog: 0.15
+      replaced: 0.16
+      falseTimeout: 0.36
+      wholeCluster: 0.42
+      peersWorking: 0.14
+      peersBusier: 0.08
+      othersTimedOut: 0.15
+      waiting: -0.1
+      otherFault: -0.24
+      recentlyCutOff: -0.25
+      lostOthersFirst: -0.2
+      stillUnreachable: -0.06
+      peersSilentToo: -0.15
+      starting: -0.1
+    title:
+      - <isConfirmed?><node> was paused for about <duration>
+      - <node> logged nothing for <duration>
+    summary:
+      - <node> logged nothing from <silentFrom:time> to <end>, then resumed without a recognized restart.
+      - Its own log reports a stall of about <lostMs:duration>.
+      - <replaced?>On resuming, it found that its role or task had been reassigned.
+      - Calls from <observers> timed out during that time.
+      - '<!isConfirmed?>No node reported it unreachable, so it may have been paused or just received no traffic.'
+    against:
+      waiting: <node> was waiting for <waitsFor>
+      otherFault: another failure at that time could have left <node> without work
+      lostOthersFirst: <node> reported timeouts or lost contact itself before it fell silent
+      stillUnreachable: contact was still lost after <node> resumed logging
+  shared:
+    score:
+      base: 0.05
+      clients: 0.15
+      long: 0.15
+      backlog: 0.18
+      timeouts: 0.1
+      oneServer: 0.14
+      othersWorking: -0.25
+      otherFault: -0.25
+    title:
+      - <node> was paused or unreachable for <duration>
+      - a shared dependency was paused or unreachable for <duration>
+    summary:
+      - <clients> stopped logging at <time> and resumed <duration> later.
+      - <node> is the only server that logged nothing in that period.
+      - '<!node?>No log shows what they waited for: a shared server, the network or their host.'
+    advice:
+      lasting: '<!node?>find what <clients> share (a server, a host, a network), and add its log or metrics'
+      over: '<!node?>find what <clients> share (a server, a host, a network), and add its log or metrics for <time>'
+    against:
+      otherFault: a process was down at that time, which could have left <clients> without work
+      no-backlog: <clients> had no backlog on resuming, so they may have been idle
+  stalling:
+    score:
+      base: 0.1
+      long: 0.35
+      unreachable: 0.25
+      repeats: 0.12
+      sustained: 0.1
+      onlyHeartbeats: -0.25
+      severalObservers: 0.02
+      errorLevel: 0.03
+      infoOnly: -0.1
+      duringMaintenance: -0.3
+    title:
+      - <node> stalled for up to <longest:duration>
+      - <node> reports stalls
+    summary:
+      - <lines>.
+      - <observers> could not reach it at that time, and a network fault would not cause such stalls.
+    against:
+      no-unreachable: no node lost contact with <node> during the stalls
+  blocked:
+    score: { base: 0.8, repeats: 0.1, sustained: 0.05, severalObservers: 0.05, errorLevel: 0.02, infoOnly: -0.1, duringMaintenance: -0.3 }
+    title: a long-running command blocked <node>
+    summary: [<lines>., The server runs one command at a time and served nothing else meanwhile.]
+    advice:
+      lasting: find the command or script that <node> runs and who sent it; kill it if it has not written yet
+      over: find the command or script that <node> ran at <time> and who sent it, and split its work into batches
 verify:
   - no gap in the log or in heartbeats longer than a lease, under the same load
   - actions taken under an expired lease; slower crash detection if leases were lengthened

@@ -1,237 +1,80 @@
-import { randomBytes } from 'node:crypto';
-import { digestOf } from '../changes/digest.ts';
-import { type Diagnosis, diagnose } from '../diagnosis/diagnose.ts';
-import { condense } from '../diagnosis/ranking/condense.ts';
-import { findFiles } from '../logs/files/find-files.ts';
-import { counted } from '../logs/plural.ts';
-import { settleDateOrders } from '../logs/settle-date-orders.ts';
-import { settleZones } from '../logs/settle-zones.ts';
-import { timeSpansOf } from '../logs/time-spans.ts';
-import { UserError } from '../logs/user-error.ts';
-import { loadCatalogue } from '../patterns/load-catalogue.ts';
-import { prepareVocabulary, type ScanVocabulary } from '../scan/log-scan.ts';
-import { SignalMatcher } from '../signals/signal-matcher.ts';
+import { DETECTORS } from '../detectors/registry.ts';
+import { writerOf } from '../evidence/record-source.ts';
+import { detect, type Ranking, rank } from '../ranking/rank.ts';
+import { buildTimeline, type ClusterTimeline } from '../timeline/timeline.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
-import { compareRuns } from './baseline/compare-runs.ts';
-import { readBaseline } from './baseline/read-baseline.ts';
-import { setAsideUsual } from './baseline/set-aside-usual.ts';
-import { buildFindings, causeOutside } from './build-findings.ts';
-import type { BuiltCase } from './case/build-case.ts';
-import { writerOf } from './case/writer-of.ts';
-import { digestEntry, digestRows } from './change-rows.ts';
-import { lookCloser } from './closer-look/look-closer.ts';
-import { quoteLastErrors } from './closer-look/quote-last-errors.ts';
-import { baselineChanges, baselineReference, digestInput, earlierReference } from './digest-input.ts';
-import { emptyLogs, tellEmpty } from './empty-logs.ts';
-import type { Analysis, AnalyzeRequest, Omission, RuledOut, RunContext } from './finding.ts';
-import { hasSureCause } from './has-sure-cause.ts';
-import { lineKinds } from './line-kinds.ts';
-import { logEndings } from './log-endings.ts';
-import { missingLogs, tellTailed } from './missing-logs.ts';
-import { neighboursTold } from './neighbours-told.ts';
-import { stepsWhereQuiet } from './next-steps.ts';
-import { peersOf } from './peers.ts';
-import { phaseTest } from './planned-work.ts';
-import type { AskedRange, TimeRange } from './query/parse-time.ts';
-import { describeRange, describeSpans, resolveRange } from './query/time-range.ts';
-import { tellOutside } from './reading/read-around.ts';
-import { readOnOneClock } from './reading/read-on-one-clock.ts';
-import type { Pass } from './reading/scan-files.ts';
-import { isInVerdict } from './render/verdict.ts';
-import { reviewDiagnosis } from './review/review.ts';
-import { nodesNamed, selectNodes, unknownNodes } from './select-nodes.ts';
-import { summarize } from './summarize.ts';
-import { templateReport } from './template-report.ts';
-import { buildTimeline } from './timeline/build-timeline.ts';
+import { buildAnalysis } from './build-analysis.ts';
+import { listChanges } from './digest.ts';
+import type { RequestedRange, TimeRange } from './query/parse-time.ts';
+import { readExitErrors } from './reading/exit-errors.ts';
+import { type LogInput, readLogs } from './reading/read-logs.ts';
+import { rescanWindows } from './reading/rescan.ts';
+import { nodesNamed } from './select-nodes.ts';
+import type { Analysis, AnalyzeRequest, RunContext } from './types.ts';
 
-/** An analysis, and what later questions about it need. */
+/** An analysis, and what later calls need from it. */
 export interface AnalysisRun {
   analysis: Analysis;
-  /** What the findings were made of, before `check`, `nodes` and `max_findings` chose among them. */
-  diagnosis: Diagnosis;
+  /** The ranking before `check`, `nodes` and `max_findings` were applied. */
+  ranking: Ranking;
+  timelines: readonly ClusterTimeline[];
   stored: StoredAnalysis;
-  /** The absolute times that `since` and `until` stood for. */
+  /** `since` and `until` as absolute times. */
   range: TimeRange;
 }
 
-/** The most that `max_findings` may ask for. */
-const MOST_FINDINGS = 200;
-
-let vocabulary: ScanVocabulary | undefined;
-
 /**
- * Reads all logs under the given paths in one pass (of long ones a few minutes once more), diagnoses them together and gives the findings, root cause first.
- * @throws UserError where a path cannot be used; a problem with one of many files is a warning.
+ * Diagnoses all logs under some paths together. The steps are numbered as in `docs/architecture.md`.
+ * @throws UserError if a path cannot be used. A problem with one of several files is a warning.
  */
 export async function analyzeLogs(
-  given: AnalyzeRequest & AskedRange,
+  given: AnalyzeRequest & RequestedRange,
   context: RunContext,
 ): Promise<AnalysisRun> {
-  const catalogue = loadCatalogue();
-  vocabulary ??= prepareVocabulary(new SignalMatcher(catalogue));
-  const found = await findFiles(given.paths, context);
-  found.files = await settleDateOrders(found.files, given.dateOrder, context);
-  if (given.timezone === undefined) found.files = settleZones(found.files);
-  const { range, warnings: rangeWarnings } = await resolveRange(given, found.files, given.timezone, context);
-  const request: AnalyzeRequest = { ...given, ...range };
-  const { pass, built, around, judged } = await readOnOneClock(
-    found.files,
-    request,
-    context,
-    vocabulary,
-    catalogue,
-  );
-  const warnings = [...rangeWarnings, ...found.warnings, ...pass.warnings];
-  const omissions: Omission[] = [...pass.omissions];
-  const baseline = await readBaseline(request, context, vocabulary, { warnings, omissions });
-  if (pass.scan.streams.size === 0 && pass.omissions.length > 0) {
-    throw new UserError(
-      'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.',
-    );
-  }
-  if (pass.scan.streams.size === 0) {
-    const during = describeRange(range);
-    const spans = during === '' ? [] : await timeSpansOf(found.files, request.timezone, context);
-    const advice =
-      spans.length > 0
-        ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`
-        : 'Pass non-empty logs, or widen the time range.';
-    throw new UserError(
-      `no records found in ${counted(found.files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
-        `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`,
-    );
-  }
-  const empty = emptyLogs(found.files);
-  const systems = await lookCloser(judged, around ?? pass, request, context);
-  const diagnosis = diagnose(systems, {
-    fromMs: request.sinceMs ?? -Infinity,
-    toMs: request.untilMs ?? Infinity,
+  // 1-5: read, parse, scan, identify nodes, collect evidence.
+  const input = await readLogs(given, context);
+  const { request, extended } = input;
+  const pass = input.extendedPass ?? input.pass;
+  const systems = await rescanWindows(extended, pass, request, context);
+
+  // 6-7: build the timeline, list changes.
+  const timelines = systems.map(buildTimeline);
+  const changeList = listChanges(input, timelines);
+  const { changes } = changeList.digest;
+
+  // 8-9: detect, rank.
+  const ranking = rank(timelines, detectAll(timelines), {
+    changes,
+    requested: input.interval,
+    baseline: input.baseline && detectAll(input.baseline.built.systems.map(buildTimeline)),
   });
-  const against = baseline && compareRuns({ scan: pass.scan, built }, baseline, baseline.root);
-  if (baseline) diagnosis.ranked = setAsideUsual(diagnosis.ranked, diagnose(baseline.built.systems).ranked);
-  diagnosis.ranked = condense(
-    diagnosis.ranked,
-    diagnosis.models.flatMap(({ input }) => input.nodes),
-  );
-  await quoteLastErrors(diagnosis, around ?? pass, request, context);
-  const run = { scan: pass.scan, built };
-  const reference =
-    baseline && against
-      ? baselineReference(run, baseline, against.comparison.scale)
-      : around && earlierReference(run, { scan: around.scan, built: judged }, request.sinceMs);
-  const phaseOf = phaseTest(diagnosis.models);
-  const digest = digestOf(
-    digestInput(run, phaseOf, reference),
-    baseline && against && baselineChanges(against.comparison, pass.scan, baseline.scan),
-  );
-  const unread = unreadPart(pass, found.unread);
-  const { ranked, unexplained } = reviewDiagnosis(diagnosis, digest, judged);
-  diagnosis.ranked = ranked;
-  const id = `an-${randomBytes(4).toString('hex')}`;
-  const asked = askedOf(request, judged, warnings);
-  const logContext = { writerOf: writersOf(judged) };
-  const all = buildFindings(ranked, catalogue, asked, id, logContext);
-  const outside = causeOutside(ranked, catalogue, asked, id, logContext);
-  const findings = all.slice(0, request.maxFindings);
-  if (all.length > findings.length) {
-    const more = { max_findings: Math.min(all.length, MOST_FINDINGS) };
-    omissions.push({
-      what: 'weaker findings',
-      count: all.length - findings.length,
-      see: { tool: 'analyze_logs', arguments: more },
-    });
-  }
-  if (diagnosis.ranked.length > all.length) {
-    omissions.push({
-      what: 'findings outside the areas or nodes asked for',
-      count: diagnosis.ranked.length - all.length,
-      see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
-    });
-  }
-  warnings.unshift(
-    ...tellTailed(judged),
-    ...missingLogs(findings, judged.input),
-    ...tellEmpty(empty),
-    ...neighboursTold(judged),
-    ...tellOutside(diagnosis, findings),
-  );
-  if (judged.input.onlyTrouble === true) warnings.unshift(ONLY_TROUBLE);
-  const timeline = buildTimeline(diagnosis, findings);
-  const ruledOut: RuledOut[] = diagnosis.rivals.map(({ wouldTell, ...rival }) => ({
-    ...rival,
-    would_tell: wouldTell,
-  }));
-  const summary = summarize(
-    built,
-    pass.reports,
-    logEndings(built, diagnosis.models, pass.scan.lengths),
-    hasSureCause(findings),
-  );
-  const kinds = lineKinds(pass.scan, built, diagnosis.models);
-  const rows = digestRows(digest);
-  const peers = peersOf(built.input, phaseOf);
-  const steps = all.some(isInVerdict) ? [] : stepsWhereQuiet(rows, id);
-  const analysis: Analysis = {
-    analysis_id: id,
-    root: found.root,
-    summary,
-    findings,
-    ...(steps.length > 0 && { next_steps: steps }),
-    digest: rows,
-    unexplained: unexplained.map((error) => digestEntry(error)),
-    ...(outside && { outside }),
-    ...(unread !== undefined && { unread }),
-    ...(peers.length > 0 && { peers }),
-    ...(ruledOut.length > 0 && { ruled_out: ruledOut }),
-    ...(timeline.length > 0 && { timeline }),
-    templates: templateReport(kinds, against?.fresh ?? [], findings),
-    ...(against && { baseline: against.comparison }),
-    ...(warnings.length > 0 && { warnings }),
-    ...(omissions.length > 0 && { omissions }),
-  };
-  const { directory } = judged.input;
-  const stored: StoredAnalysis = {
+
+  // 10-11: explain, answer.
+  const exitErrors = await readExitErrors(ranking.findings, {
+    built: extended,
+    changes,
+    pass,
+    request,
+    run: context,
+  });
+  const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors });
+  return { analysis, ranking, timelines, stored: toStored(analysis, input), range: input.range };
+}
+
+function detectAll(timelines: readonly ClusterTimeline[]): ReturnType<typeof detect> {
+  return timelines.flatMap((timeline) => detect(timeline, DETECTORS));
+}
+
+function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput): StoredAnalysis {
+  const { timezone } = input.request;
+  const { directory } = input.extended;
+  return {
     id,
-    root: found.root,
-    files: pass.files,
-    ...(request.timezone !== undefined && { timezone: request.timezone }),
+    root,
+    files: input.pass.files,
+    ...(timezone !== undefined && { timezone }),
     nodesNamed: (name) => nodesNamed(name, directory),
     findings,
     resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
   };
-  return { analysis, diagnosis, stored, range };
-}
-
-const ONLY_TROUBLE =
-  'These logs contain only warnings and errors, so a planned restart or leader change looks like a failure. Provide unfiltered logs to tell them apart.';
-
-/** The request with its nodes under the names of the analysis; names that stand for none become a warning. */
-function askedOf(request: AnalyzeRequest, { input }: BuiltCase, warnings: string[]): AnalyzeRequest {
-  if (request.nodes === undefined) return request;
-  const { names, unknown } = selectNodes(request.nodes, input.directory);
-  if (unknown.length > 0) warnings.unshift(unknownNodes(unknown, input.directory));
-  return { ...request, nodes: names };
-}
-
-/** The node that wrote a file, where only one did. */
-function writersOf({ streamsOf }: BuiltCase): (file: string) => string | undefined {
-  const writers = new Map<string, Set<string>>();
-  for (const [node, streams] of streamsOf) {
-    for (const file of streams.flatMap((stream) => [...stream.files])) {
-      writers.set(file, (writers.get(file) ?? new Set<string>()).add(node.name));
-    }
-  }
-  return (file) => {
-    const names = writers.get(file);
-    return names?.size === 1 ? [...names][0] : undefined;
-  };
-}
-
-/** Why some of the input was not read; undefined where all was. */
-function unreadPart({ omissions, scan, reports }: Pass, unreadFiles: number): string | undefined {
-  if (omissions.length > 0) return 'the time budget ended before all logs were read';
-  const files = unreadFiles + reports.filter(({ isIncomplete }) => isIncomplete).length;
-  if (files > 0) return `${counted(files, 'file was', 'files were')} not read in full (see warnings)`;
-  if (scan.variants.isFull) return 'the logs have too many templates to list all changes';
-  return undefined;
 }

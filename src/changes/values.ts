@@ -1,20 +1,20 @@
 import type { Fact } from '../facts/fact.ts';
-import { toValue } from '../facts/field-value.ts';
-import type { Pending } from '../facts/pending-record.ts';
-import { scanFields } from '../facts/text-fields.ts';
+import { scanFields } from '../facts/fields/text-fields.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
+import { toValue } from '../facts/fields/values.ts';
 import type { Quantity } from '../logs/quantity.ts';
 import { maskSecrets } from '../safety/mask-secrets.ts';
-import { REDACTED } from '../safety/redacted.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
+import { groupBy } from '../statistics/collections.ts';
 import { median, quantile } from '../statistics/quantile.ts';
-import { bodyOf, fieldsOf, sampleOfKept, sampleOfLine } from './record-text.ts';
-import type { Change, DigestInput, NodeLog } from './types.ts';
+import type { Change, DigestInput, NodeLog } from './change.ts';
+import { dataFields, parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
 type Value = Quantity | string;
 
 /** A record with the values of its fields. */
 interface Row {
-  record: Pending;
+  record: KeptRecord;
   values: Map<string, Value>;
 }
 
@@ -26,50 +26,50 @@ interface Shift {
 
 const MIN_ROWS = 6;
 const MAX_ROWS = 400;
-/** The work for all templates and nodes together. */
-const MAX_ROWS_IN_ALL = 60_000;
+/** Bounds the work for all templates and nodes together. */
+const MAX_TOTAL_ROWS = 60_000;
 const MIN_BEFORE = 3;
 const MIN_DURING = 2;
-/** A number has moved at so many times the top of its usual range, or such a fraction of the bottom. */
+/** A number has changed if it is this many times above or below its usual range. */
 const FACTOR = 4;
 const MIN_RISE_MS = 50;
 /** A field with more runs of equal values is a variable, not a state. */
 const MAX_STATE_RUNS = 5;
 const MAX_STATE_CHARS = 40;
 const MAX_SUBJECTS = 8;
-const MAX_FIELDS_OF_TEMPLATE = 2;
+const MAX_FIELDS_PER_TEMPLATE = 2;
 const IDENTIFIER = /(?:\b|_)(?:id|pid|port|seq|offset|index|key|lsn|timestamp)$|[a-z]Id$|^#?\d*$/;
 
-/** Numbers and states that moved: before, during and after. */
-export function movedValues(input: DigestInput): Change[] {
+/** Numbers and states that changed, with their values before, during and after. */
+export function valueChanges(input: DigestInput): Change[] {
   const series = input.nodes.reduce((sum, { records }) => sum + records.size, 0);
-  const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_ROWS_IN_ALL / series));
+  const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_TOTAL_ROWS / series));
   return input.nodes.flatMap((node) => {
-    const measured = node.facts.flatMap((fact) => changeOfFact(fact, node, input));
+    const measured = node.facts.flatMap((fact) => factToChange(fact, node, input));
     const sampled = [...node.records].flatMap(([templateId, records]) =>
       records.length < MIN_ROWS
         ? []
-        : bySubject(evenly(records, maxRows).map(rowOf))
+        : bySubject(sampleEvenly(records, maxRows).map(toRow))
             .flatMap((rows) => changesIn(rows, templateId, node))
-            .slice(0, MAX_FIELDS_OF_TEMPLATE),
+            .slice(0, MAX_FIELDS_PER_TEMPLATE),
     );
-    return [...sampled, ...measured].map(withoutSecret);
+    return [...sampled, ...measured].map(maskSecretValue);
   });
 }
 
-/** Taken out of its record, a secret looks like any other value: it is masked where masking the record removes it. */
-function withoutSecret(change: Change): Change {
+/** Outside its record a secret looks like any other value. Masks a value if masking the record removes it. */
+function maskSecretValue(change: Change): Change {
   const { value, sample } = change;
   if (value === undefined) return change;
-  const masked = maskSecrets(bodyOf(sample));
+  const masked = maskSecrets(recordBody(sample));
   const isShown = !masked.includes(REDACTED) || masked.includes(value.during);
   if (isShown || !`${sample.message} ${sample.quote.text}`.includes(value.during)) return change;
   const after = value.after === undefined ? undefined : REDACTED;
   return { ...change, value: { field: value.field, before: REDACTED, during: REDACTED, after } };
 }
 
-/** The scan follows numbers through logs of any length; only their first records are kept whole. */
-function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
+/** The scan tracks numbers through logs of any length, but keeps only the first records in full. */
+function factToChange(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
   if (fact.kind !== 'latency-shift' && fact.kind !== 'value-shift' && fact.kind !== 'growth') return [];
   const line = fact.contrasts?.[0]?.[1] ?? fact.excerpts.at(fact.kind === 'growth' ? -1 : 0);
   if (line === undefined) return [];
@@ -79,35 +79,35 @@ function changeOfFact(fact: Fact, node: NodeLog, { finalId }: DigestInput): Chan
   return [
     {
       change: 'value',
-      sample: sampleOfLine(line),
+      sample: parseSample(line),
       startMs: fact.startMs,
       endMs: fact.endMs,
       nodes: [node.name],
       count: fact.kind === 'latency-shift' ? fact.count : fact.excerpts.length,
-      gravity: 'plain',
+      severity: 'plain',
       templateId: finalId(fact.templateId),
       detail: '',
       value: {
         field: fact.field,
-        before: show({ value: before, unit }),
-        during: show({ value: during, unit }),
+        before: formatQuantity({ value: before, unit }),
+        during: formatQuantity({ value: during, unit }),
       },
     },
   ];
 }
 
-function evenly<Item>(items: readonly Item[], most: number): readonly Item[] {
-  const step = Math.min(1, most / items.length);
+function sampleEvenly<Item>(items: readonly Item[], limit: number): readonly Item[] {
+  const step = Math.min(1, limit / items.length);
   return items.filter((_, i) => Math.floor(i * step) > Math.floor((i - 1) * step));
 }
 
-function rowOf(record: Pending): Row {
+function toRow(record: KeptRecord): Row {
   const values = new Map<string, Value>();
   scanFields(record.event.message, {
     number: (name, value, unit) => values.set(name, { value, unit }),
     word: (name, value) => values.set(name, value),
   });
-  for (const [name, raw] of fieldsOf(record.event)) {
+  for (const [name, raw] of dataFields(record.event)) {
     const value = toValue(typeof raw === 'boolean' ? String(raw) : raw);
     if (value !== undefined)
       values.set(name, typeof value === 'number' ? { value, unit: /ms$/i.test(name) ? 'ms' : '' } : value);
@@ -145,12 +145,12 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
     return [
       {
         change: 'value',
-        sample: sampleOfKept(first),
+        sample: parseKeptSample(first),
         startMs: first.event.timeMs,
         endMs: rows[to - 1]?.record.event.timeMs,
         nodes: [node.name],
         count: to - from,
-        gravity: 'plain',
+        severity: 'plain',
         templateId,
         detail: '',
         value,
@@ -159,7 +159,7 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
   });
 }
 
-/** A value that was constant, and then was another for a while. */
+/** Finds a value that was constant and then changed for a while. */
 function stateShift(values: readonly Value[]): Shift | undefined {
   const texts = values.map((value) => (typeof value === 'string' ? value : String(value.value)));
   const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : [i]));
@@ -169,8 +169,8 @@ function stateShift(values: readonly Value[]): Shift | undefined {
     values.some((value) => (typeof value === 'string' ? value.length > MAX_STATE_CHARS : value.unit !== ''))
   )
     return undefined;
-  const isLongKnown = from >= Math.max(MIN_BEFORE, texts.length / 10);
-  return isLongKnown && to - from >= MIN_DURING ? { from, to } : undefined;
+  const isEstablished = from >= Math.max(MIN_BEFORE, texts.length / 10);
+  return isEstablished && to - from >= MIN_DURING ? { from, to } : undefined;
 }
 
 /** The longest run of numbers far outside the range of the first quarter. Counters have none. */
@@ -181,11 +181,9 @@ function numberShift(values: readonly Value[]): Shift | undefined {
   const rises = usual.filter((value, i) => value > (usual[i - 1] ?? value)).length;
   if (rises >= 0.8 * (usual.length - 1)) return undefined;
   const [low, high] = [quantile(usual, 0.1), quantile(usual, 0.9)];
-  const leastRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms')
-    ? MIN_RISE_MS
-    : 2;
+  const minRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms') ? MIN_RISE_MS : 2;
   const isOutside = (value: number): boolean =>
-    value > Math.max(high * FACTOR, high + leastRise) || (low > leastRise && value < low / FACTOR);
+    value > Math.max(high * FACTOR, high + minRise) || (low > minRise && value < low / FACTOR);
   let best: Shift = { from: 0, to: 0 };
   let from = MIN_BEFORE;
   for (let i = MIN_BEFORE; i <= numbers.length; i++) {
@@ -197,15 +195,15 @@ function numberShift(values: readonly Value[]): Shift | undefined {
   return best.to - best.from >= Math.max(MIN_DURING + 1, numbers.length / 40) ? best : undefined;
 }
 
-/** The median of numbers, or the last of some words. */
+/** The median of numbers, or the last value of a state. */
 function typical(values: readonly Value[]): string {
   const last = values.at(-1) ?? '';
   if (typeof last === 'string') return last;
   const numbers = values.flatMap((value) => (typeof value === 'string' ? [] : value.value));
-  return show({ value: median(numbers), unit: last.unit });
+  return formatQuantity({ value: median(numbers), unit: last.unit });
 }
 
-/** A number with its unit, to four digits unless it is whole. */
-export function show({ value, unit }: Quantity): string {
+/** Formats a number with its unit. Non-integers get four significant digits. */
+export function formatQuantity({ value, unit }: Quantity): string {
   return `${Number.isInteger(value) ? value : Number(value.toPrecision(4))}${unit}`;
 }

@@ -1,36 +1,36 @@
-import { isProblem } from '../logs/is-problem.ts';
+import { isProblem } from '../logs/event.ts';
 import { median, quantile } from '../statistics/quantile.ts';
 import type { Activity } from './activity.ts';
 import type { BurstFact, RateDropFact } from './fact.ts';
-import type { Kind } from './kind.ts';
+import type { TemplateStats } from './template-stats.ts';
 
-/** Fewer stretches with records are a single batch of lines, not a burst. */
+/** Anything shorter is a single batch of lines, not a burst. */
 const MIN_BURST_MS = 2500;
 const STARTUP_MS = 5000;
-const MIN_LIFE_MS = 25_000;
-const MIN_CALM_MS = 10_000;
-const LONG_CALM_MS = 90_000;
+const MIN_LOG_MS = 25_000;
+const MIN_BASELINE_MS = 10_000;
+const LONG_BASELINE_MS = 90_000;
 const BRIDGE_MS = 5000;
 const MIN_BURST = 10;
 const TIMES_USUAL = 4;
 const MAX_FACTS = 4;
 const EXCERPTS = 6;
-/** A slowed kind writes less than this share of its usual rate. */
+/** A rate drop is below this share of the baseline rate. */
 const LOW = 0.3;
 const MIN_DEFICIT = 8;
 const MIN_DROP_MS = 3000;
 
-/** Records of a kind in equal stretches from the stream's start to its end. */
+/** A template's record counts in equal bins, from the start of the stream to its end. */
 interface Rate {
   startMs: number;
   widthMs: number;
   counts: number[];
 }
 
-function rateOf(kind: Kind, activity: Activity): Rate | undefined {
+function toRate(template: TemplateStats, activity: Activity): Rate | undefined {
   const { firstMs, lastMs } = activity;
-  if (firstMs === undefined || lastMs === undefined || lastMs - firstMs < MIN_LIFE_MS) return undefined;
-  const bins = kind.rate;
+  if (firstMs === undefined || lastMs === undefined || lastMs - firstMs < MIN_LOG_MS) return undefined;
+  const bins = template.rate;
   const first = bins.indexOf(firstMs);
   const last = bins.indexOf(lastMs);
   if (last - first > 4096) return undefined;
@@ -39,42 +39,45 @@ function rateOf(kind: Kind, activity: Activity): Rate | undefined {
   return { startMs: bins.startOf(first), widthMs: bins.widthMs, counts };
 }
 
-/** Times in which a kind of record comes many times as often as usual; start-up chatter (until `startedMs`) is usual. */
-export function burstsOf(
+/**
+ * Finds intervals in which a template is logged at many times its baseline rate. Startup, until `startedMs`, is
+ * ignored.
+ */
+export function findBursts(
   stream: string,
   templateId: number,
-  kind: Kind,
+  template: TemplateStats,
   activity: Activity,
   startedMs: number,
 ): BurstFact[] {
-  if (kind.count < MIN_BURST) return [];
-  const rate = rateOf(kind, activity);
+  if (template.count < MIN_BURST) return [];
+  const rate = toRate(template, activity);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
-  // Errors that begin after a long calm are no rate of this system's, however much of the log they fill.
-  const isNew = isProblem(kind.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_CALM_MS;
+  // Errors that first appear after a long quiet period have a baseline of zero, however much of the log they fill.
+  const isNew = isProblem(template.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_BASELINE_MS;
   const base = isNew ? 0 : lowMean(counts);
   const threshold = Math.max(1, TIMES_USUAL * base + Math.sqrt(base));
   const startup = Math.ceil((startedMs - rate.startMs + STARTUP_MS) / widthMs);
   const atStart = Math.max(0, ...counts.slice(0, startup));
   const facts: BurstFact[] = [];
-  for (const [from, to] of runsOf(counts, (n) => n >= threshold, Math.ceil(BRIDGE_MS / widthMs))) {
+  for (const [from, to] of findRuns(counts, (n) => n >= threshold, Math.ceil(BRIDGE_MS / widthMs))) {
     const within = counts.slice(from, to);
     const count = sum(within);
     const peak = Math.max(...within);
-    const calm = counts.length - within.length;
+    const outside = counts.length - within.length;
     if (count < MIN_BURST || from < startup || peak <= atStart * 1.5) continue;
     if (
       within.length * widthMs < MIN_BURST_MS ||
-      from * widthMs < MIN_CALM_MS ||
-      (calm < within.length / 2 && !isNew)
+      from * widthMs < MIN_BASELINE_MS ||
+      (outside < within.length / 2 && !isNew)
     )
       continue;
     const usual = base / widthMs;
     if (count / (within.length * widthMs) < TIMES_USUAL * usual) continue;
     const startMs = rate.startMs + from * widthMs;
     const endMs = rate.startMs + to * widthMs;
-    const excerpts = kind.linesBetween(startMs, endMs, EXCERPTS);
+    const excerpts = template.linesBetween(startMs, endMs, EXCERPTS);
     facts.push({
       kind: 'burst',
       stream,
@@ -84,29 +87,28 @@ export function burstsOf(
       excerpts,
       count,
       usualPerMinute: usual * 60_000,
-      peakPerMinute: (peak / widthMs) * 60_000,
-      level: kind.level,
+      level: template.level,
     });
   }
   return facts.sort((a, b) => b.count - a.count).slice(0, MAX_FACTS);
 }
 
-/** Times in which a steady kind of record (nearly) stops although its stream writes on. */
-export function rateDropsOf(
+/** Finds intervals in which a steady template stops, or nearly stops, while its stream keeps logging. */
+export function findRateDrops(
   stream: string,
   templateId: number,
-  kind: Kind,
+  template: TemplateStats,
   activity: Activity,
 ): RateDropFact[] {
-  if (kind.count < 30) return [];
-  const fine = rateOf(kind, activity);
+  if (template.count < 30) return [];
+  const fine = toRate(template, activity);
   if (fine === undefined) return [];
-  const rate = steady(fine);
+  const rate = steadyRate(fine);
   if (rate === undefined) return [];
   const { counts, widthMs } = rate;
   const usual = median(counts);
   const facts: RateDropFact[] = [];
-  for (const [from, to] of runsOf(counts, (n) => n < usual * LOW, 0)) {
+  for (const [from, to] of findRuns(counts, (n) => n < usual * LOW, 0)) {
     const startMs = rate.startMs + from * widthMs;
     const endMs = rate.startMs + to * widthMs;
     const count = sum(counts.slice(from, to));
@@ -120,20 +122,18 @@ export function rateDropsOf(
       startMs,
       endMs,
       excerpts: [
-        ...kind.linesBetween(0, startMs - 1, Number.POSITIVE_INFINITY).slice(-1),
-        ...kind.linesBetween(startMs, endMs + 2 * widthMs, 2),
+        ...template.linesBetween(0, startMs - 1, Number.POSITIVE_INFINITY).slice(-1),
+        ...template.linesBetween(startMs, endMs + 2 * widthMs, 2),
       ],
       count,
       expected,
-      usualPerMinute: (usual * 60_000) / widthMs,
-      lowPerMinute: (count * 60_000) / (endMs - startMs),
     });
   }
   return facts.sort((a, b) => b.expected - a.expected).slice(0, MAX_FACTS);
 }
 
-/** The rate in stretches just long enough to hold 4 records usually; undefined where it varies too much to be steady. */
-function steady(rate: Rate): Rate | undefined {
+/** Widens the bins until most hold at least 4 records. Undefined if the rate varies too much to be steady. */
+function steadyRate(rate: Rate): Rate | undefined {
   let { counts, widthMs } = rate;
   while (isMostlyBelow(counts, 4)) {
     if (counts.length < 20) return undefined;
@@ -153,7 +153,7 @@ function isMostlyBelow(counts: readonly number[], limit: number): boolean {
   return below * 2 >= counts.length;
 }
 
-/** Mean of the lower part of the counts: the rate when nothing surges. */
+/** The mean of the lowest 70% of the counts, which is the rate without bursts. */
 function lowMean(counts: readonly number[]): number {
   const sorted = new Uint32Array(counts).sort();
   const low = Math.max(1, Math.floor(sorted.length * 0.7));
@@ -162,8 +162,8 @@ function lowMean(counts: readonly number[]): number {
   return total / low;
 }
 
-/** Ranges [from, to) of counts that hold, holes of up to `bridge` in them bridged. */
-function runsOf(
+/** The ranges [from, to) of counts that satisfy a predicate, joined across holes of up to `bridge` bins. */
+function findRuns(
   counts: readonly number[],
   holds: (count: number) => boolean,
   bridge: number,

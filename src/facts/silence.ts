@@ -1,41 +1,42 @@
 import type { Activity } from './activity.ts';
 import type { SilenceFact } from './fact.ts';
-import type { Gap, Strand } from './strand.ts';
+import type { FileClock, Gap } from './file-clock.ts';
 
-/** Silences reported of one stream, the most surprising ones. */
+/** Only the most surprising silences of a stream are reported. */
 const MAX_FACTS = 12;
 const MIN_SURPRISE = 0.8;
 const MAX_SURPRISE_AT_END = 5;
-const LIFE_MS = 60_000;
-/** So many of the longest gaps may be out of the ordinary; the others say what is usual. */
+const LONG_RUN_MS = 60_000;
+/** Up to this many of the longest gaps can be anomalies. The rest define the baseline. */
 const MAX_UNUSUAL = 10;
-/** Start-up chatter says nothing of the usual rate. */
+/** Startup logging does not count toward the baseline rate. */
 const STARTUP_MS = 3000;
-/** A gap is measured against so much time before it. */
+/** A gap is compared with at least this much time before it. */
 const MIN_PACE_WINDOW_MS = 20_000;
 
 /**
- * Gaps much longer than this stream usually leaves, while it was speaking steadily before.
- * `endMs`: end of all logs, so that a stream that stopped before the others is silent to the end.
+ * Finds gaps that are much longer than usual in a stream that was logging steadily before.
+ * @param explained gaps that are clock steps
+ * @param endMs the end of all logs; a stream that stops earlier is silent until then
  */
-export function silencesOf(
+export function findSilences(
   stream: string,
-  strands: readonly Strand[],
+  clocks: readonly FileClock[],
   explained: ReadonlySet<Gap>,
   activity: Activity,
   endMs: number,
 ): SilenceFact[] {
-  const gaps = commonGaps(strands, explained, endMs);
+  const gaps = commonGaps(clocks, explained, endMs);
   if (gaps.length === 0) return [];
   const longest = longestUsualGap(gaps);
-  const times = timesInGaps(strands);
+  const times = timesInGaps(clocks);
   let perSecond: number | undefined;
   const facts: SilenceFact[] = [];
   for (const gap of gaps) {
     const gapMs = gap.toMs - gap.fromMs;
     if (gap.before === undefined || gapMs < longest * 1.5) break;
     const typicalGapMs = Math.min(...timesAround(times, gap).map(({ time }) => typicalGap(time, gapMs)));
-    const surprise = surpriseOf(gap, Math.max(longest, typicalGapMs), activity);
+    const surprise = scoreSurprise(gap, Math.max(longest, typicalGapMs), activity);
     if (surprise < MIN_SURPRISE) continue;
     perSecond ??= activity.usualPerSecond();
     const fact: SilenceFact = {
@@ -56,12 +57,12 @@ export function silencesOf(
   return facts.sort((a, b) => b.surprise - a.surprise).slice(0, MAX_FACTS);
 }
 
-/** Gaps in which none of the strands wrote, longest first; the one at the end included. */
-function commonGaps(strands: readonly Strand[], explained: ReadonlySet<Gap>, endMs: number): Gap[] {
+/** The gaps common to all files of a stream, longest first, including the one after the last record. */
+function commonGaps(clocks: readonly FileClock[], explained: ReadonlySet<Gap>, endMs: number): Gap[] {
   let common: Gap[] | undefined;
-  for (const strand of strands) {
-    if (strand.records === 0) continue;
-    const own = withEdges(strand, explained);
+  for (const clock of clocks) {
+    if (clock.records === 0) continue;
+    const own = gapsWithEdges(clock, explained);
     common = common === undefined ? own : intersect(common, own);
   }
   const gaps: Gap[] = [];
@@ -73,14 +74,14 @@ function commonGaps(strands: readonly Strand[], explained: ReadonlySet<Gap>, end
   return gaps.sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
 }
 
-/** The gaps of a strand in order of time, with the time before its first and after its last record. */
-function withEdges(strand: Strand, explained: ReadonlySet<Gap>): Gap[] {
-  const gaps = strand.gaps.filter((gap) => !explained.has(gap)).sort((a, b) => a.fromMs - b.fromMs);
-  const { first, last } = strand;
-  gaps.unshift({ fromMs: Number.NEGATIVE_INFINITY, toMs: strand.minMs, before: undefined, after: first });
-  // Where the clock was put back, the last record is not the latest, and it is not silence that follows.
-  if (last?.timeMs !== undefined && last.timeMs >= strand.maxMs) {
-    gaps.push({ fromMs: strand.maxMs, toMs: Number.POSITIVE_INFINITY, before: last, after: undefined });
+/** The gaps of one file in time order, plus the time before its first record and after its last. */
+function gapsWithEdges(clock: FileClock, explained: ReadonlySet<Gap>): Gap[] {
+  const gaps = clock.gaps.filter((gap) => !explained.has(gap)).sort((a, b) => a.fromMs - b.fromMs);
+  const { first, last } = clock;
+  gaps.unshift({ fromMs: Number.NEGATIVE_INFINITY, toMs: clock.minMs, before: undefined, after: first });
+  // If the clock was set back, the last record is not the latest, and the time after it is not a silence.
+  if (last?.timeMs !== undefined && last.timeMs >= clock.maxMs) {
+    gaps.push({ fromMs: clock.maxMs, toMs: Number.POSITIVE_INFINITY, before: last, after: undefined });
   }
   return gaps;
 }
@@ -103,7 +104,10 @@ function intersect(left: readonly Gap[], right: readonly Gap[]): Gap[] {
   }
 }
 
-/** Length of the longest usual gap: below the widest step among the longest ones. `gaps` are longest first. */
+/**
+ * The longest normal gap: the one below the largest ratio between consecutive lengths. `gaps` are sorted longest
+ * first.
+ */
 function longestUsualGap(gaps: readonly Gap[]): number {
   const lengths = gaps.map((gap) => gap.toMs - gap.fromMs);
   let widest = 1.3;
@@ -119,21 +123,21 @@ function longestUsualGap(gaps: readonly Gap[]): number {
   return usual;
 }
 
-/** Of several strands, one with so small a part of the busiest one's records says nothing of the usual gap. */
-const SELDOM = 0.05;
+/** A file with less than this share of the busiest file's records is ignored for the typical gap. */
+const MIN_RECORD_SHARE = 0.05;
 
-/** How long one file of a stream was silent: the time spent in gaps of 2^i to 2^(i+1) ms. */
+/** The time that one file spent in gaps of 2^i to 2^(i+1) ms, and its time range. */
 interface FileTimes {
   time: Float64Array;
   minMs: number;
   maxMs: number;
 }
 
-function timesInGaps(strands: readonly Strand[]): FileTimes[] {
+function timesInGaps(clocks: readonly FileClock[]): FileTimes[] {
   const byFile = new Map<string, FileTimes>();
-  const most = Math.max(...strands.map(({ records }) => records));
-  for (const { file, records, timeInGaps, minMs, maxMs } of strands) {
-    if (records < most * SELDOM) continue;
+  const maxRecords = Math.max(...clocks.map(({ records }) => records));
+  for (const { file, records, timeInGaps, minMs, maxMs } of clocks) {
+    if (records < maxRecords * MIN_RECORD_SHARE) continue;
     const own = byFile.get(file) ?? { time: new Float64Array(40), minMs, maxMs };
     own.minMs = Math.min(own.minMs, minMs);
     own.maxMs = Math.max(own.maxMs, maxMs);
@@ -143,7 +147,10 @@ function timesInGaps(strands: readonly Strand[]): FileTimes[] {
   return [...byFile.values()];
 }
 
-/** Files written around a gap: the one that is written most tells what is usual. Else all together, as of a log in many files. */
+/**
+ * The files that span a gap; the busiest of them defines the typical gap. If none does, as in a rotated log, all
+ * files are combined.
+ */
 function timesAround(times: readonly FileTimes[], { fromMs, toMs }: Gap): FileTimes[] {
   const around = times.filter(({ minMs, maxMs }) => minMs <= fromMs && maxMs >= toMs);
   if (around.length > 0) return around;
@@ -153,7 +160,7 @@ function timesAround(times: readonly FileTimes[], { fromMs, toMs }: Gap): FileTi
   return [all];
 }
 
-/** The gap around a usual moment, ms: the middle of all time spent in gaps other than this one, to half a power of two. */
+/** The time-weighted median length of all other gaps in ms, accurate to half a power of two. */
 function typicalGap(time: Float64Array, gapMs: number): number {
   const own = 31 - Math.clz32(Math.min(gapMs, 0x7fffffff));
   let all = 0;
@@ -167,15 +174,15 @@ function typicalGap(time: Float64Array, gapMs: number): number {
   return gapMs;
 }
 
-/** How much longer than usual, as far as the stream's steady pace before the gap bears it out. */
-function surpriseOf(gap: Gap, usualMs: number, activity: Activity): number {
+/** Scores how much longer than usual a gap is, capped by how steadily the stream logged before it. */
+function scoreSurprise(gap: Gap, usualMs: number, activity: Activity): number {
   const gapMs = gap.toMs - gap.fromMs;
   const longer = 4 * Math.log10(gapMs / usualMs);
   const earliest = (activity.firstMs ?? gap.fromMs) + STARTUP_MS;
   const from = Math.max(earliest, gap.fromMs - Math.max(4 * gapMs, MIN_PACE_WINDOW_MS));
-  const before = activity.busyStretches(from, gap.fromMs, usualMs);
+  const before = activity.activeWindows(from, gap.fromMs, usualMs);
   if (before.busy < 3) return 0;
-  const always = activity.busyStretches(earliest, activity.lastMs ?? gap.toMs, usualMs);
+  const always = activity.activeWindows(earliest, activity.lastMs ?? gap.toMs, usualMs);
   const others = Math.max(
     1,
     always.all - Math.max(0, Math.min(gap.toMs, activity.lastMs ?? 0) - gap.fromMs) / usualMs,
@@ -184,6 +191,6 @@ function surpriseOf(gap: Gap, usualMs: number, activity: Activity): number {
   const expected = (gapMs / usualMs) * share;
   const surprise = Math.min(longer, expected * 0.6);
   if (gap.after !== undefined) return surprise;
-  // A stream that never came back may have been a job that was done, the more so the shorter it lived.
-  return Math.min(MAX_SURPRISE_AT_END, surprise) * Math.min(1, (gap.fromMs - earliest) / LIFE_MS);
+  // A stream that never resumes may be a finished job, especially if it ran only briefly.
+  return Math.min(MAX_SURPRISE_AT_END, surprise) * Math.min(1, (gap.fromMs - earliest) / LONG_RUN_MS);
 }

@@ -1,27 +1,27 @@
+import { jsonBytes } from '../safety/safe-output.ts';
 import type { Verdict } from './check.ts';
 
-/** An operation as an answer shows it. */
 export interface OperationRow {
-  /** Where it begins and ends in the file. */
+  /** The lines of its invocation and completion. */
   line: number;
   end_line?: number;
   process?: string;
   operation: string;
-  /** Said where it did not end well: `fail` had no effect, of `info` nobody knows. */
+  /** Absent on success. `fail` had no effect; `info` may or may not have had one. */
   outcome?: 'fail' | 'info';
 }
 
 export interface AnomalyRow {
   type: string;
   summary: string;
-  /** How many of this type there are, where not all are shown. */
+  /** The total for this type, if it occurs more than once. */
   count?: number;
-  /** The pattern of the catalogue that tells of causes and cures. */
+  /** The catalog pattern that describes causes and fixes. */
   pattern?: string;
   operations: OperationRow[];
 }
 
-export interface Omission {
+interface Omission {
   what: string;
   count?: number;
   see?: { tool: string; arguments: Record<string, unknown> };
@@ -31,22 +31,109 @@ export interface Omission {
 export interface HistoryAnswer {
   verdict: Verdict;
   summary: string;
-  /** Relative to `root`; absent where the history came with the call. */
+  /** Relative to `root`. Absent if the history was passed inline. */
   file?: string;
   root?: string;
   model: string;
-  /** Why this model, where none was named. */
+  /** Why the model was chosen, if the caller named none. */
   model_reason?: string;
-  /** Isolation levels that a history of transactions was held to, and those that it rules out. */
+  /** The isolation levels that were checked, and those that the history rules out. */
   consistency_models?: string[];
   ruled_out?: string[];
   operations: number;
   anomalies?: AnomalyRow[];
   smallest_counterexample?: OperationRow[];
   visualization?: string;
-  /** How far a check came that could not end. */
+  /** How far an unfinished check got. */
   progress?: string;
   elapsed_ms: number;
   warnings?: string[];
   omissions?: Omission[];
+}
+
+/** The catalog pattern that describes the causes and fixes of each anomaly type. */
+export const ANOMALY_PATTERNS: Readonly<Record<string, string>> = {
+  'stale-read': 'stale-read',
+  'cyclic-versions': 'stale-read',
+  'G-single-item-process': 'stale-read',
+  'G-single-item-realtime': 'stale-read',
+  'lost-update': 'lost-update',
+  'aborted-read': 'dirty-read',
+  'wrong-total': 'dirty-read',
+  'dirty-update': 'dirty-read',
+  G1a: 'dirty-read',
+  G1b: 'dirty-read',
+  G1c: 'dirty-read',
+  G0: 'concurrent-update-conflict',
+  'G2-item': 'concurrent-update-conflict',
+  'incompatible-order': 'state-divergence',
+  'long-fork': 'causal-order-violation',
+  'causal-order-violation': 'causal-order-violation',
+  'G-nonadjacent-item': 'causal-order-violation',
+  'duplicate-elements': 'message-duplication',
+  'counted-twice': 'message-duplication',
+  'delivered-twice': 'message-duplication',
+  'out-of-order': 'message-reordering',
+};
+
+/** The upper limit of `max_bytes`. */
+const MAX_BYTES = 40_000;
+/** Operations shown per anomaly, tried in order until the answer fits. */
+const OPERATION_LIMITS = [24, 12, 6, 3];
+const OMISSION_BYTES = 500;
+
+/**
+ * Truncates an answer to `maxBytes`. Long anomalies lose their earlier operations first; then anomalies are
+ * dropped. Omissions report how much is missing.
+ * @param call the arguments of the call, for the follow-up call
+ */
+export function fitHistoryAnswer(
+  full: HistoryAnswer,
+  maxBytes: number,
+  call: Record<string, unknown>,
+): HistoryAnswer {
+  const room = maxBytes - OMISSION_BYTES - (maxBytes < MAX_BYTES ? jsonBytes(call) : 0);
+  let fitted = full;
+  for (const max of OPERATION_LIMITS) {
+    fitted = limitOperations(full, max);
+    if (jsonBytes(fitted) <= room) return addOmissions(fitted, full, maxBytes, call);
+  }
+  delete fitted.visualization;
+  const anomalies = [...(fitted.anomalies ?? [])];
+  while (anomalies.length > 1 && jsonBytes({ ...fitted, anomalies }) > room) anomalies.pop();
+  return addOmissions({ ...fitted, anomalies }, full, maxBytes, call);
+}
+
+function limitOperations(answer: HistoryAnswer, max: number): HistoryAnswer {
+  const { anomalies, smallest_counterexample: smallest } = answer;
+  return {
+    ...answer,
+    ...(anomalies && {
+      anomalies: anomalies.map((row) => ({ ...row, operations: row.operations.slice(-max) })),
+    }),
+    ...(smallest && { smallest_counterexample: smallest.slice(-max) }),
+  };
+}
+
+function addOmissions(
+  fitted: HistoryAnswer,
+  full: HistoryAnswer,
+  maxBytes: number,
+  call: Record<string, unknown>,
+): HistoryAnswer {
+  const counts: [string, number][] = [
+    ['anomalies', (full.anomalies?.length ?? 0) - (fitted.anomalies?.length ?? 0)],
+    ['earlier operations of anomalies', countOperations(full) - countOperations(fitted)],
+  ];
+  const omissions: Omission[] = counts.flatMap(([what, count]) => (count > 0 ? [{ what, count }] : []));
+  const [first] = omissions;
+  if (first === undefined) return fitted;
+  // An inline history is too large to repeat in a follow-up call.
+  if (maxBytes < MAX_BYTES && call.path !== undefined)
+    first.see = { tool: 'check_history', arguments: { ...call, max_bytes: MAX_BYTES } };
+  return { ...fitted, omissions };
+}
+
+function countOperations({ anomalies = [], smallest_counterexample: smallest = [] }: HistoryAnswer): number {
+  return anomalies.reduce((sum: number, row: AnomalyRow) => sum + row.operations.length, smallest.length);
 }

@@ -1,13 +1,15 @@
 import type { LogEvent } from './event.ts';
-import { isPython, linksTraces, pythonErrorIn } from './formats/python-trace.ts';
+import { unhandledErrorOffset } from './formats/crash.ts';
+import { lettersEnd, levelBetween } from './formats/text/levels.ts';
+import { linksTraces, pythonErrorOffset, startsPythonTrace } from './formats/traces/python.ts';
 
-/** What a stack trace says, without its frames. */
+/** A summary of a stack trace. */
 export interface StackTrace {
   /** The line that names the exception that was logged. */
   exception: string;
   /** The line that names its deepest cause; the same as `exception` where there is no chain. */
   cause: string;
-  /** Where `cause` stands in the record: 0 for its first line, also where the trace is a JSON field. */
+  /** The line offset of `cause` in the record; 0 if the trace is in a JSON field. */
   causeOffset: number;
   /** The innermost frame that is not the runtime's or a library's. */
   frame: string | undefined;
@@ -29,7 +31,7 @@ export function isFrame(line: string): boolean {
 }
 
 /** The stack trace of a record, from its continuation lines or from a JSON field; undefined where it has none. */
-export function stackTraceOf(event: LogEvent): StackTrace | undefined {
+export function parseStackTrace(event: LogEvent): StackTrace | undefined {
   const { raw, rest } = event.own ?? event;
   if (rest !== undefined) return summarize([event.format === 'crash' ? raw : event.message, ...rest]);
   const text = traceField(event.fields ?? {}, 0) ?? event.message;
@@ -51,7 +53,9 @@ function traceField(fields: object, depth: number): string | undefined {
 }
 
 function summarize(lines: readonly string[]): StackTrace | undefined {
-  const { outer, deepest, frames } = lines.some(isPython) ? pythonChain(lines) : causedByChain(lines);
+  const { outer, deepest, frames } = lines.some(startsPythonTrace)
+    ? pythonChain(lines)
+    : causedByChain(lines);
   if (outer < 0) return undefined;
   const own = frames.filter(isFrame);
   const frame = own.find((line) => !LIBRARY_FRAME.test(line)) ?? own[0];
@@ -74,9 +78,9 @@ interface Chain {
 
 /** Python prints the cause first, and the innermost frame last. */
 function pythonChain(lines: readonly string[]): Chain {
-  const outer = pythonErrorIn(lines);
+  const outer = pythonErrorOffset(lines);
   const link = lines.findIndex(linksTraces);
-  const first = link < 0 ? -1 : pythonErrorIn(lines.slice(0, link));
+  const first = link < 0 ? -1 : pythonErrorOffset(lines.slice(0, link));
   const deepest = first < 0 ? outer : first;
   return { outer, deepest, frames: lines.slice(0, deepest).reverse() };
 }
@@ -92,4 +96,35 @@ function causedByChain(lines: readonly string[]): Chain {
     lines.findLastIndex((line) => CAUSED_BY.test(line)),
   );
   return { outer, deepest, frames: [...lines.slice(deepest), ...lines.slice(0, deepest)] };
+}
+
+/** A stack trace line that names an exception or its cause. */
+const EXCEPTION = /^\s{0,8}(?:Caused by: )?[A-Za-z_][\w.$]{0,200}(?:Exception|Error)[\w$]{0,40}(?:[:;] |$)/;
+const CAUSE = /^\s{0,8}Caused by: /;
+
+/**
+ * The offset within a record (0 is its first line) of the line that states the error; undefined if there is none. For a
+ * stack trace this is the innermost cause. The output of a crashing program has no header, so it is part of the record
+ * logged before it.
+ */
+export function errorLine(event: LogEvent): number | undefined {
+  const { raw, rest = [] } = event.own ?? event;
+  const lines = [raw, ...rest];
+  const offset =
+    unhandledErrorOffset(event) ??
+    (event.level === 'error' || event.level === 'fatal'
+      ? 0
+      : lines.findIndex((line, i) => (i > 0 || event.level === undefined) && startsWithErrorLevel(line)));
+  // A Python traceback after a warning may belong to the warning or to an unhandled exception.
+  if (offset < 0 && !lines.some(startsPythonTrace)) return undefined;
+  const cause = lines.findLastIndex((line) => CAUSE.test(line));
+  const isException = (line: string, i: number): boolean => i > 0 && EXCEPTION.test(line);
+  const thrown = lines.some(startsPythonTrace) ? pythonErrorOffset(lines) : lines.findIndex(isException);
+  return Math.max(0, offset, cause, thrown);
+}
+
+function startsWithErrorLevel(line: string): boolean {
+  const end = lettersEnd(line, 0);
+  const level = end > 0 ? levelBetween(line, 0, end) : undefined;
+  return level === 'error' || level === 'fatal';
 }

@@ -1,11 +1,12 @@
 import type { Catalogue } from '../patterns/catalogue.ts';
+import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
-import { type SignalWeights, weighSignals } from './signal-weights.ts';
+import { type SignalWeights, weighSignals } from './evidence.ts';
 import { SymptomIndex } from './symptom-index.ts';
 import { Vocabulary } from './vocabulary.ts';
 import { WordFit } from './word-fit.ts';
 
-/** The catalogue, made ready to be compared with text. */
+/** The catalog with the indexes that match it against text. */
 export interface Matcher {
   catalogue: Catalogue;
   vocabulary: Vocabulary;
@@ -15,7 +16,7 @@ export interface Matcher {
   signalWeights: SignalWeights;
 }
 
-/** Some hundreds of milliseconds of work: make it once and keep it. */
+/** Takes a few hundred milliseconds, so the result should be reused. */
 export function createMatcher(catalogue: Catalogue): Matcher {
   const vocabulary = new Vocabulary(catalogue.words);
   return {
@@ -26,4 +27,12 @@ export function createMatcher(catalogue: Catalogue): Matcher {
     signals: new SignalMatcher(catalogue),
     signalWeights: weighSignals(catalogue),
   };
+}
+
+let loaded: Matcher | undefined;
+
+/** The matcher for the built-in catalog, created on first use. */
+export function loadMatcher(): Matcher {
+  loaded ??= createMatcher(loadCatalogue());
+  return loaded;
 }

@@ -1,66 +1,65 @@
 import type { LogEvent } from '../logs/event.ts';
-import { withoutEscapes } from '../logs/formats/without-escapes.ts';
+import { stripEscapes } from '../logs/formats/text/escapes.ts';
 import { eventsOfText } from '../logs/read-events.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 
-/** One time that a record states a signal. */
-export interface Statement {
+/** One occurrence of a signal in a record. */
+export interface SignalHit {
   signal: string;
   /** Line of the excerpt, from 1. */
   line: number;
   /** The whole line. */
   text: string;
-  /** Who speaks, as far as the record says. */
+  /** The node that wrote the record; empty if unknown. */
   stream: string;
 }
 
-/** An excerpt of a log, read. */
-export interface LogReading {
-  statements: Statement[];
-  /** The messages of its records without their headers: where some have a level, only of those that complain. */
+export interface ParsedExcerpt {
+  hits: SignalHit[];
+  /** Record messages without headers. If the log has levels, only severe records and those with a bad signal. */
   messages: { line: number; text: string }[];
   records: number;
 }
 
-/** What a program tells at other levels is its ordinary work, in whatever words. */
-const GRAVE = new Set(['warn', 'error', 'fatal']);
+/** Records at other levels describe normal operation, whatever words they use. */
+const SEVERE_LEVELS = new Set(['warn', 'error', 'fatal']);
 
-/** Reads the records of an excerpt and what each states. The excerpt may be of any format and of several nodes. */
+/** Parses an excerpt and matches signals in it. It may have any format and mix several nodes. */
 export function readLog(
   text: string,
   matcher: SignalMatcher,
   isBad: (signal: string) => boolean,
-): LogReading {
-  const { events } = eventsOfText(withoutEscapes(text), { asLines: true });
-  const statements: Statement[] = [];
-  const messages: LogReading['messages'] = [];
-  const isLevelled = events.some(({ level }) => level !== undefined);
+): ParsedExcerpt {
+  const { events } = eventsOfText(stripEscapes(text), { asLines: true });
+  const hits: SignalHit[] = [];
+  const messages: ParsedExcerpt['messages'] = [];
+  const hasLevels = events.some(({ level }) => level !== undefined);
   for (const event of events) {
     const found = matcher.match(event);
-    if (!isLevelled || GRAVE.has(event.level ?? '') || found.some(({ signal }) => isBad(signal)))
+    if (!hasLevels || SEVERE_LEVELS.has(event.level ?? '') || found.some(({ signal }) => isBad(signal)))
       messages.push({ line: event.line, text: event.message });
     for (const { signal, lineOffset } of found) {
-      statements.push({
+      hits.push({
         signal,
         line: event.line + lineOffset,
-        text: lineOf(event, lineOffset),
+        text: rawLine(event, lineOffset),
         stream: event.node ?? '',
       });
     }
   }
-  return { statements, messages, records: events.length };
+  return { hits, messages, records: events.length };
 }
 
-function lineOf(event: LogEvent, offset: number): string {
+function rawLine(event: LogEvent, offset: number): string {
   return offset === 0 ? event.raw : (event.rest?.[offset - 1] ?? event.raw);
 }
 
-/** What the sentences of a person's account state in the words of logs, such as a quoted error. */
-export function statementsOfText(
+/** Matches log signals in the sentences of a description, which may quote an error. */
+export function findQuotedSignals(
   text: string,
   passages: readonly { start: number; end: number }[],
   matcher: SignalMatcher,
-): Statement[] {
+): SignalHit[] {
   return passages.flatMap(({ start, end }, index) => {
     const sentence = text.slice(start, end);
     return matcher

@@ -1,55 +1,55 @@
-import { stem } from './stem.ts';
 import type { Vocabulary } from './vocabulary.ts';
+import { stem } from './vocabulary.ts';
 
-/** A word or term that carries meaning; its opposite bears a leading `!`. */
+/** A meaningful word or multi-word term. */
 export interface Unit {
-  /** What it may stand for: concepts of the vocabulary (`#lost`), else the stem of the word. */
+  /** Its vocabulary concepts (`#lost`), or else its stem. A negated feature starts with `!`. */
   features: readonly string[];
 }
 
-/** A sentence or a line, as what it means. */
+/** A sentence or line, reduced to its features. */
 export interface Passage {
-  /** Place in the text. */
+  /** Offsets in the text. */
   start: number;
   end: number;
   units: readonly Unit[];
   features: ReadonlySet<string>;
-  /** Whether it asks for a change of the software (`Add a limit of retries`) rather than tells what happened. */
-  asks: boolean;
+  /** Whether it requests a software change (`Add a limit of retries`) instead of reporting an event. */
+  isRequest: boolean;
 }
 
-/** Longest passage, characters; more is cut into several. */
+/** Longer passages are split. */
 const MAX_PASSAGE_CHARS = 600;
-/** How many words a negation reaches. */
+/** The number of following words that a negation affects. */
 const NEGATION_REACH = 3;
 /** Words at which a negation ends. */
 const CLAUSE_ENDS: ReadonlySet<string> = new Set(
   'but although though while because when and after since until once so then that if'.split(' '),
 );
-/** Negations of a whole statement: `no message was lost` says that nothing was lost. */
-const WHOLE_NEGATORS: ReadonlySet<string> = new Set(
+/** Words that negate a whole statement: in `no message was lost` they also negate `lost`. */
+const SENTENCE_NEGATORS: ReadonlySet<string> = new Set(
   ['no', 'nothing', 'none', 'nobody', 'neither', 'nor'].map(stem),
 );
 
-/** The sentences and lines of a text as what they mean. Linear in the length of the text. */
+/** Splits text into passages and extracts their features, in linear time. */
 export function readText(text: string, vocabulary: Vocabulary): Passage[] {
   const passages: Passage[] = [];
-  for (const { start, end } of sentencesOf(text)) {
+  for (const { start, end } of splitSentences(text)) {
     const sentence = text.slice(start, end);
-    const words = wordsOf(sentence);
-    const units = unitsOf(words, vocabulary);
+    const words = splitWords(sentence);
+    const units = toUnits(words, vocabulary);
     if (units.length === 0) continue;
     const features = new Set<string>();
     for (const unit of units) for (const feature of unit.features) features.add(feature);
-    const asks =
-      vocabulary.opensRequest(opening(sentence)) || vocabulary.opensRequest(opening(afterMarks(sentence)));
-    passages.push({ start, end, units, features, asks });
+    const isRequest =
+      vocabulary.opensRequest(opening(sentence)) || vocabulary.opensRequest(opening(stripPrefix(sentence)));
+    passages.push({ start, end, units, features, isRequest });
   }
   return passages;
 }
 
-/** Spans of sentences: a full stop, question or exclamation mark or semicolon before white space, or the end of a line. */
-function sentencesOf(text: string): { start: number; end: number }[] {
+/** A sentence ends at a line break, or at `.`, `?`, `!` or `;` followed by whitespace. */
+function splitSentences(text: string): { start: number; end: number }[] {
   const spans: { start: number; end: number }[] = [];
   let start = 0;
   const close = (end: number): void => {
@@ -81,7 +81,7 @@ interface Word {
 
 const WORD = /[\p{L}\p{N}]+(?:['’][\p{L}]+)?|[,:()]/gu;
 
-function wordsOf(sentence: string): Word[] {
+function splitWords(sentence: string): Word[] {
   const words: Word[] = [];
   // `CrashLoopBackOff` is four words.
   for (const [word] of sentence.replace(/(\p{Ll})(?=\p{Lu})/gu, '$1 ').matchAll(WORD)) {
@@ -98,8 +98,8 @@ function wordsOf(sentence: string): Word[] {
   return words;
 }
 
-/** Marks before the sentence proper: `[raft]`, `fix(pool):`. */
-const MARKS = /^(?:\[[^\]]{0,40}\] ?|[\w-]{1,40}(?:\([^)]{0,40}\))?: ?){0,3}/;
+/** Prefixes of issue and commit titles, such as `[raft]` and `fix(pool):`. */
+const TITLE_PREFIX = /^(?:\[[^\]]{0,40}\] ?|[\w-]{1,40}(?:\([^)]{0,40}\))?: ?){0,3}/;
 
 /** The first two words of a sentence, lower-case. */
 function opening(sentence: string): string[] {
@@ -112,11 +112,11 @@ function opening(sentence: string): string[] {
   );
 }
 
-function afterMarks(sentence: string): string {
-  return sentence.slice(0, 200).replace(MARKS, '');
+function stripPrefix(sentence: string): string {
+  return sentence.slice(0, 200).replace(TITLE_PREFIX, '');
 }
 
-function unitsOf(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
+function toUnits(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
   const stems = words.map((word) => word.stem);
   const units: Unit[] = [];
   let negated = 0;
@@ -126,11 +126,11 @@ function unitsOf(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
     const negator = term.length > 1 ? 0 : vocabulary.negatorAt(stems, i);
     if (negator > 0 || words[i]?.negates) {
       negated = NEGATION_REACH;
-      certain = WHOLE_NEGATORS.has(stems[i] ?? '') ? 2 : 1;
+      certain = SENTENCE_NEGATORS.has(stems[i] ?? '') ? 2 : 1;
       i += Math.max(1, negator);
     } else {
       if (term.known || !isNoise(stems[i] ?? '', vocabulary)) {
-        units.push(unitOf(term, negated > 0, certain > 0, vocabulary.oppositeAt(stems, i, term.length)));
+        units.push(toUnit(term, negated > 0, certain > 0, vocabulary.oppositeAt(stems, i, term.length)));
         if (negated > 0) negated -= 1;
         if (certain > 0) certain -= 1;
       }
@@ -144,19 +144,19 @@ function unitsOf(words: readonly Word[], vocabulary: Vocabulary): Unit[] {
   return units;
 }
 
-/** Words that carry no meaning here, and numbers that the vocabulary does not know. */
+/** Filler words, and numbers that are not in the vocabulary. */
 function isNoise(stemmed: string, vocabulary: Vocabulary): boolean {
   return vocabulary.isFiller(stemmed) || /^\d+$/.test(stemmed);
 }
 
-/** Next to a negation a word is its opposite for certain; those further on may or may not be. */
-function unitOf(
+/** A word next to a negation is inverted. A more distant one is ambiguous and keeps both readings. */
+function toUnit(
   { concepts }: { concepts: readonly string[] },
   negated: boolean,
   certain: boolean,
   opposites: readonly string[],
 ): Unit {
   if (!negated) return { features: concepts };
-  const turned = [...opposites, ...concepts.map((concept) => `!${concept}`)];
-  return { features: certain ? turned : [...turned, ...concepts] };
+  const inverted = [...opposites, ...concepts.map((concept) => `!${concept}`)];
+  return { features: certain ? inverted : [...inverted, ...concepts] };
 }

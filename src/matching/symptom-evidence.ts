@@ -3,28 +3,31 @@ import type { Matcher } from './matcher.ts';
 import type { Passage } from './read-text.ts';
 import type { PhraseMatch } from './symptom-index.ts';
 
-/** Each further phrase of one subject tells this much of what the one before did. */
+/** Each further phrase of a subject counts this share of the previous one. */
 const FURTHER_PHRASE_FACTOR = 0.75;
-/** Information from which a word counts as telling; words such as `node` stand everywhere. */
-const LEAST_TELLING = 1;
-/** What each further subject that says the same takes off. */
+/** Features below this information, such as `node`, are too common to distinguish subjects. */
+const MIN_INFORMATIVE = 1;
+/** Penalty for each other subject that matches the same features. */
 const SHARED_COST = 0.25;
-/** Share of a text from which on a pattern gains by accounting for it; long reports never reach it. */
-const PLAIN_SHARE = 0.4;
-/** What a pattern gains that accounts for all that was written. */
+/** A pattern gets a bonus if it explains more than this share of a text. Long reports never reach it. */
+const MIN_EXPLAINED_SHARE = 0.4;
+/** The relative bonus for explaining the entire text. */
 const EXPLAINED_GAIN = 1;
-/** Sentences up to which an ordinary matter in one of them explains a whole account; of more it explains less, unless the first asks for a change. */
+/**
+ * An ordinary topic counts in full in a text of up to this many sentences, or one that opens with a request. In
+ * longer texts it is discounted.
+ */
 const BRIEF_PASSAGES = 2;
-/** Fewer units of information are not worth saying. */
-const LEAST_WEIGHT = 0.4;
+/** Weaker evidence is dropped. */
+const MIN_WEIGHT = 0.4;
 
-/** What people's words say for each pattern, and for ordinary matters. */
+/** Evidence from a description, for failure patterns and for ordinary topics. */
 export function symptomEvidence(matcher: Matcher, text: string, passages: readonly Passage[]): Evidence[] {
   const matches = matcher.symptoms.match(passages);
-  const explained = explainedBy(matcher, matches, passages);
-  const brief = passages[0]?.asks === true || passages.length <= BRIEF_PASSAGES;
+  const explained = explainedShares(matcher, matches, passages);
+  const brief = passages[0]?.isRequest === true || passages.length <= BRIEF_PASSAGES;
   const ordinaryShare = brief ? 1 : Math.sqrt(BRIEF_PASSAGES / passages.length);
-  return evidenceOf(matches, (passage) => ({
+  return phraseEvidence(matches, (passage) => ({
     quote: text.slice(passage.start, passage.end),
     where: 'symptoms',
   })).map((each) => ({
@@ -36,67 +39,68 @@ export function symptomEvidence(matcher: Matcher, text: string, passages: readon
   }));
 }
 
-/** Subject → how far its phrases account for all that a text says: 1 for a short, plain complaint, 0 for a report. */
-function explainedBy(
+/** How much of the text each subject's phrases explain: 1 for a short, focused description, 0 for a long report. */
+function explainedShares(
   matcher: Matcher,
   matches: readonly PhraseMatch[],
   passages: readonly Passage[],
 ): Map<string, number> {
   const features = new Set(passages.flatMap((passage) => [...passage.features]));
   let all = 0;
-  for (const feature of features) all += matcher.symptoms.informationOf(feature);
-  const met = new Map<string, Set<string>>();
+  for (const feature of features) all += matcher.symptoms.information(feature);
+  const matched = new Map<string, Set<string>>();
   for (const match of matches) {
-    const known = met.get(match.subject) ?? new Set<string>();
-    for (const feature of match.met.keys()) known.add(feature);
-    met.set(match.subject, known);
+    const known = matched.get(match.subject) ?? new Set<string>();
+    for (const feature of match.matched.keys()) known.add(feature);
+    matched.set(match.subject, known);
   }
   const shares = new Map<string, number>();
-  for (const [subject, own] of met) {
+  for (const [subject, own] of matched) {
     let sum = 0;
-    for (const feature of own) sum += matcher.symptoms.informationOf(feature);
-    if (own.size > 1) shares.set(subject, Math.max(0, (sum / all - PLAIN_SHARE) / (1 - PLAIN_SHARE)));
+    for (const feature of own) sum += matcher.symptoms.information(feature);
+    if (own.size > 1)
+      shares.set(subject, Math.max(0, (sum / all - MIN_EXPLAINED_SHARE) / (1 - MIN_EXPLAINED_SHARE)));
   }
   return shares;
 }
 
-/** Phrases of one subject that say the same thing count once: each adds only the features that are new. */
-function evidenceOf(
+/** Converts matches to evidence. Overlapping phrases of a subject count once: each adds only its new features. */
+function phraseEvidence(
   matches: readonly PhraseMatch[],
-  placeOf: (passage: Passage) => { quote: string; where: string },
+  locate: (passage: Passage) => { quote: string; where: string },
 ): Evidence[] {
-  const shares = sharesOf(matches);
+  const shares = ambiguityDiscounts(matches);
   const bySubject = groupBySubject(matches);
   const evidence: Evidence[] = [];
   for (const [subject, own] of bySubject) {
     own.sort((a, b) => b.weight - a.weight);
-    const told = new Set<string>();
+    const counted = new Set<string>();
     let factor = 1;
     for (const match of own) {
       let fresh = 0;
       let all = 0;
-      for (const [feature, weight] of match.met) {
+      for (const [feature, weight] of match.matched) {
         all += weight;
-        if (!told.has(feature)) fresh += weight;
-        told.add(feature);
+        if (!counted.has(feature)) fresh += weight;
+        counted.add(feature);
       }
       const weight = match.weight * factor * (shares.get(match) ?? 1) * (all === 0 ? 0 : fresh / all);
-      if (weight < LEAST_WEIGHT) continue;
+      if (weight < MIN_WEIGHT) continue;
       factor *= FURTHER_PHRASE_FACTOR;
-      evidence.push({ pattern: subject, weight, signal: match.phrase, ...placeOf(match.passage) });
+      evidence.push({ pattern: subject, weight, signal: match.phrase, ...locate(match.passage) });
     }
   }
   return evidence;
 }
 
-/** What several subjects say in the same words tells little for each. */
-function sharesOf(matches: readonly PhraseMatch[]): Map<PhraseMatch, number> {
+/** Discounts a match by the number of subjects that match the same informative features. */
+function ambiguityDiscounts(matches: readonly PhraseMatch[]): Map<PhraseMatch, number> {
   const subjects = new Map<string, Set<string>>();
   const keys = new Map<PhraseMatch, string>();
   for (const match of matches) {
-    const telling: string[] = [];
-    for (const [feature, weight] of match.met) if (weight >= LEAST_TELLING) telling.push(feature);
-    const key = telling.sort().join(' ');
+    const informative: string[] = [];
+    for (const [feature, weight] of match.matched) if (weight >= MIN_INFORMATIVE) informative.push(feature);
+    const key = informative.sort().join(' ');
     keys.set(match, key);
     const known = subjects.get(key);
     if (known === undefined) subjects.set(key, new Set([match.subject]));

@@ -3,66 +3,65 @@ import type { OrdinaryEntry } from '../patterns/word-schema.ts';
 import { type Passage, readText, type Unit } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 
-/** A description that people's words are compared with: a failure pattern or an ordinary matter. */
+/** A failure pattern, or an ordinary topic that is not a failure. */
 interface Subject {
   id: string;
   ordinary: boolean;
 }
 
-/** A phrase of a subject, read. */
-interface Wording {
+interface ParsedPhrase {
   text: string;
-  /** A name of the subject: its words must stand together. */
+  /** Whether it is a title or alias, whose words must be adjacent to count in full. */
   name: boolean;
   units: readonly Unit[];
 }
 
-interface Phrase extends Wording {
+interface Phrase extends ParsedPhrase {
   subject: Subject;
-  /** Information of each unit, and in all. */
+  /** The information of each unit, and their sum. */
   weights: readonly number[];
   total: number;
 }
 
-/** A phrase of the catalogue that was met in a text. */
+/** A catalog phrase that was found in a text. */
 export interface PhraseMatch {
   subject: string;
   phrase: string;
   weight: number;
-  /** Features of the phrase that were met, with their information. */
-  met: ReadonlyMap<string, number>;
-  /** The passage that says most of it. */
+  /** The matched features, with their information. */
+  matched: ReadonlyMap<string, number>;
+  /** The passage that contains most of the phrase. */
   passage: Passage;
 }
 
-/** Share of a phrase's information that must be met. */
-const LEAST_COVERAGE = 0.45;
-/** Share that says nothing yet. */
-const IDLE_COVERAGE = 0.3;
-/** Passages that stand side by side count less than one that says it all, a whole text still less. */
-const NEIGHBOUR_FACTOR = 0.85;
+/** The share of a phrase's information that must match. */
+const MIN_COVERAGE = 0.45;
+/** A match's weight rises linearly from zero at this coverage. */
+const ZERO_WEIGHT_COVERAGE = 0.3;
+/** Discounts for a phrase that is spread over two adjacent passages, or over the whole text. */
+const ADJACENT_FACTOR = 0.85;
 const WHOLE_TEXT_FACTOR = 0.6;
-/** A whole text is compared only where it is as short as a person's account. */
-const MOST_PASSAGES_OF_ACCOUNT = 14;
-/** A subject in which a word stands this often counts half as one that is all about it. */
-const SOFTNESS = 1;
-/** Bounds of what a feature counts for a subject, and the lift at which it counts as it is. */
-const LEAST_AFFINITY = 0.6;
-const MOST_AFFINITY = 1.3;
-const USUAL_LIFT = 1.5;
-/** A word that is not in the vocabulary says less than its rareness in the catalogue suggests. */
+/** Longer texts are not matched as a whole. */
+const MAX_WHOLE_TEXT_PASSAGES = 14;
+/** A subject with this many occurrences of a feature adds one half to its document frequency. */
+const HALF_SATURATION_COUNT = 1;
+/** Bounds of a feature's affinity to a subject, and the lift at which the affinity is 1. */
+const MIN_AFFINITY = 0.6;
+const MAX_AFFINITY = 1.3;
+const NEUTRAL_LIFT = 1.5;
+/** A word outside the vocabulary is less informative than its rarity in the catalog suggests. */
 const UNKNOWN_WORD_FACTOR = 0.6;
-/** The words of a name that do not stand together. */
+/** Discount for a name whose words are not adjacent. */
 const SCATTERED_NAME_FACTOR = 0.3;
-/** What a sentence that asks for a change tells of failures: that they could happen; and those after it. */
-const ASKED_FACTOR = 0.35;
-const AFTER_ASKED_FACTOR = 0.7;
-/** One word alone says little, unless it names the failure. */
+/** A change request describes failures that could happen. Discounts for it, and for a text that opens with one. */
+const REQUEST_FACTOR = 0.35;
+const AFTER_REQUEST_FACTOR = 0.7;
+/** Discount for a one-word match, unless the word names a failure by itself. */
 const SINGLE_WORD_FACTOR = 0.35;
 
 /**
- * Finds the catalogue's symptom phrases in text by what they mean: the concepts of a phrase must stand near each
- * other. A concept weighs by its inverse document frequency over the subjects (Spärck Jones 1972).
+ * Finds the catalog's symptom phrases in text by concept: a phrase matches if its concepts occur close together.
+ * Each concept is weighted by its inverse document frequency over the subjects (Spärck Jones 1972).
  */
 export class SymptomIndex {
   readonly #phrases: Phrase[] = [];
@@ -70,30 +69,30 @@ export class SymptomIndex {
   readonly #postings = new Map<string, { phrase: number; unit: number }[]>();
   readonly #frequencies = new Map<string, number>();
   readonly #words = new Map<string, ReadonlyMap<string, number>>();
-  /** How often each feature stands in phrases of patterns, and all of them together. */
+  /** Occurrences of each feature in the phrases of patterns, and their total. */
   readonly #counts = new Map<string, number>();
   #total = 0;
   /** How many features the phrases of each pattern have. */
   readonly #sizes = new Map<string, number>();
   readonly #subjectCount: number;
-  readonly #telling: ReadonlySet<string>;
+  readonly #standalone: ReadonlySet<string>;
 
   constructor(patterns: Iterable<PatternEntry>, ordinary: readonly OrdinaryEntry[], vocabulary: Vocabulary) {
-    const documents: { subject: Subject; phrases: Wording[] }[] = [];
+    const documents: { subject: Subject; phrases: ParsedPhrase[] }[] = [];
     for (const { id, title, aliases, symptoms } of patterns) {
-      const phrases = wordings([title, ...aliases], symptoms, vocabulary);
+      const phrases = parsePhrases([title, ...aliases], symptoms, vocabulary);
       documents.push({ subject: { id, ordinary: false }, phrases });
     }
     for (const { id, symptoms } of ordinary)
-      documents.push({ subject: { id, ordinary: true }, phrases: wordings([], symptoms, vocabulary) });
+      documents.push({ subject: { id, ordinary: true }, phrases: parsePhrases([], symptoms, vocabulary) });
     this.#subjectCount = documents.length;
-    this.#telling = vocabulary.telling;
+    this.#standalone = vocabulary.standalone;
     for (const { subject, phrases } of documents) this.#count(subject, phrases);
     for (const { subject, phrases } of documents)
       for (const phrase of phrases) this.#addPhrase(subject, phrase);
   }
 
-  #count({ id, ordinary }: Subject, phrases: readonly Wording[]): void {
+  #count({ id, ordinary }: Subject, phrases: readonly ParsedPhrase[]): void {
     const counts = new Map<string, number>();
     let size = 0;
     for (const { units } of phrases) {
@@ -103,7 +102,10 @@ export class SymptomIndex {
       }
     }
     for (const [feature, count] of counts) {
-      this.#frequencies.set(feature, (this.#frequencies.get(feature) ?? 0) + count / (count + SOFTNESS));
+      this.#frequencies.set(
+        feature,
+        (this.#frequencies.get(feature) ?? 0) + count / (count + HALF_SATURATION_COUNT),
+      );
       if (!ordinary) this.#counts.set(feature, (this.#counts.get(feature) ?? 0) + count);
     }
     if (ordinary) return;
@@ -112,11 +114,11 @@ export class SymptomIndex {
     this.#total += size;
   }
 
-  #addPhrase(subject: Subject, { text, name, units }: Wording): void {
+  #addPhrase(subject: Subject, { text, name, units }: ParsedPhrase): void {
     const index = this.#phrases.length;
     const weights = units.map((unit) =>
       Math.max(
-        ...unit.features.map((feature) => this.informationOf(feature) * this.#affinity(subject, feature)),
+        ...unit.features.map((feature) => this.information(feature) * this.#affinity(subject, feature)),
       ),
     );
     const total = weights.reduce((sum, weight) => sum + weight, 0);
@@ -131,8 +133,8 @@ export class SymptomIndex {
   }
 
   /**
-   * How much a subject is about a feature beside the others: the square root of their rates, within bounds. Of "slow
-   * queries after a node left" it is `slow` that speaks for a latency spike.
+   * How characteristic a feature is of a subject: the bounded square root of its rate there over its overall rate.
+   * In "slow queries after a node left", `slow` is what indicates a latency spike.
    */
   #affinity({ id }: Subject, feature: string): number {
     const words = this.#words.get(id);
@@ -140,48 +142,48 @@ export class SymptomIndex {
     if (words === undefined || count === undefined) return 1;
     const rate = (words.get(feature) ?? 0) / (this.#sizes.get(id) ?? 1);
     const lift = Math.sqrt((rate * this.#total) / count);
-    return Math.min(MOST_AFFINITY, Math.max(LEAST_AFFINITY, lift / USUAL_LIFT));
+    return Math.min(MAX_AFFINITY, Math.max(MIN_AFFINITY, lift / NEUTRAL_LIFT));
   }
 
-  /** What it tells to meet a feature: the rarer among the subjects, the more. */
-  informationOf(feature: string): number {
+  /** The inverse document frequency of a feature over the subjects. */
+  information(feature: string): number {
     const frequency = this.#frequencies.get(feature) ?? 0;
-    const rareness = Math.log(1 + (this.#subjectCount - frequency + 0.5) / (frequency + 0.5));
-    return feature.includes('#') ? rareness : rareness * UNKNOWN_WORD_FACTOR;
+    const idf = Math.log(1 + (this.#subjectCount - frequency + 0.5) / (frequency + 0.5));
+    return feature.includes('#') ? idf : idf * UNKNOWN_WORD_FACTOR;
   }
 
-  /** The phrases that a text states, the best place of each. */
+  /** Finds the phrases in a text and returns the best match of each. */
   match(passages: readonly Passage[]): PhraseMatch[] {
-    const told = passages[0]?.asks ? AFTER_ASKED_FACTOR : 1;
+    const contextFactor = passages[0]?.isRequest ? AFTER_REQUEST_FACTOR : 1;
     const best = new Map<number, PhraseMatch>();
-    const see = (window: readonly Passage[], factor: number): void => {
-      for (const [index, match] of this.#matchWindow(window, factor, told)) {
+    const scan = (window: readonly Passage[], factor: number): void => {
+      for (const [index, match] of this.#matchWindow(window, factor, contextFactor)) {
         const known = best.get(index);
         if (known === undefined || known.weight < match.weight) best.set(index, match);
       }
     };
     for (const [at, passage] of passages.entries()) {
-      see([passage], 1);
+      scan([passage], 1);
       const next = passages[at + 1];
-      if (next !== undefined) see([passage, next], NEIGHBOUR_FACTOR);
+      if (next !== undefined) scan([passage, next], ADJACENT_FACTOR);
     }
-    if (passages.length > 2 && passages.length <= MOST_PASSAGES_OF_ACCOUNT) see(passages, WHOLE_TEXT_FACTOR);
+    if (passages.length > 2 && passages.length <= MAX_WHOLE_TEXT_PASSAGES) scan(passages, WHOLE_TEXT_FACTOR);
     return [...best.values()];
   }
 
-  #matchWindow(window: readonly Passage[], factor: number, told: number): Map<number, PhraseMatch> {
-    const met = new Map<number, Map<number, string>>();
+  #matchWindow(window: readonly Passage[], factor: number, contextFactor: number): Map<number, PhraseMatch> {
+    const matched = new Map<number, Map<number, string>>();
     for (const passage of window) {
       for (const feature of passage.features) {
         for (const { phrase, unit } of this.#postings.get(feature) ?? []) {
-          const units = met.get(phrase);
-          if (units === undefined) met.set(phrase, new Map([[unit, feature]]));
+          const units = matched.get(phrase);
+          if (units === undefined) matched.set(phrase, new Map([[unit, feature]]));
           else units.set(unit, feature);
         }
       }
     }
     const matches = new Map<number, PhraseMatch>();
-    for (const [index, units] of met) {
+    for (const [index, units] of matched) {
       const phrase = this.#phrases[index];
       if (phrase === undefined) continue;
       let sum = 0;
@@ -192,21 +194,23 @@ export class SymptomIndex {
         features.set(feature, weight);
       }
       const coverage = sum / phrase.total;
-      const alone = units.size === 1 && !this.#telling.has(features.keys().next().value ?? '');
-      if (coverage < LEAST_COVERAGE || (alone && phrase.units.length > 1)) continue;
+      const alone = units.size === 1 && !this.#standalone.has(features.keys().next().value ?? '');
+      if (coverage < MIN_COVERAGE || (alone && phrase.units.length > 1)) continue;
       const weight =
         sum *
-        ((coverage - IDLE_COVERAGE) / (1 - IDLE_COVERAGE)) *
+        ((coverage - ZERO_WEIGHT_COVERAGE) / (1 - ZERO_WEIGHT_COVERAGE)) *
         factor *
         (alone ? SINGLE_WORD_FACTOR : 1) *
-        (phrase.name && !stands(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
-      const passage = passageOf(window, features);
+        (phrase.name && !isContiguous(phrase.units, window) ? SCATTERED_NAME_FACTOR : 1);
+      const passage = bestPassage(window, features);
       if (passage !== undefined)
         matches.set(index, {
           subject: phrase.subject.id,
           phrase: phrase.text,
-          weight: phrase.subject.ordinary ? weight : weight * (passage.asks ? ASKED_FACTOR : told),
-          met: features,
+          weight: phrase.subject.ordinary
+            ? weight
+            : weight * (passage.isRequest ? REQUEST_FACTOR : contextFactor),
+          matched: features,
           passage,
         });
     }
@@ -214,7 +218,11 @@ export class SymptomIndex {
   }
 }
 
-function wordings(names: readonly string[], symptoms: readonly string[], vocabulary: Vocabulary): Wording[] {
+function parsePhrases(
+  names: readonly string[],
+  symptoms: readonly string[],
+  vocabulary: Vocabulary,
+): ParsedPhrase[] {
   return [...new Set([...names, ...symptoms])].map((text) => ({
     text,
     name: names.includes(text),
@@ -222,8 +230,8 @@ function wordings(names: readonly string[], symptoms: readonly string[], vocabul
   }));
 }
 
-/** Whether the words of a name stand together, in any order, in one of the passages. */
-function stands(name: readonly Unit[], window: readonly Passage[]): boolean {
+/** Whether the words of a name are adjacent, in any order, in one of the passages. */
+function isContiguous(name: readonly Unit[], window: readonly Passage[]): boolean {
   const wanted = new Set(name.flatMap(({ features }) => features));
   for (const { units } of window) {
     let run = 0;
@@ -235,7 +243,7 @@ function stands(name: readonly Unit[], window: readonly Passage[]): boolean {
   return false;
 }
 
-/** A phrase that says one thing in two words needs it to be met once. */
+/** Removes units with the same features, so that a concept that a phrase repeats needs only one match. */
 function distinct(units: readonly Unit[]): Unit[] {
   const seen = new Set<string>();
   return units.filter(({ features }) => {
@@ -246,14 +254,14 @@ function distinct(units: readonly Unit[]): Unit[] {
   });
 }
 
-function passageOf(window: readonly Passage[], features: ReadonlyMap<string, number>): Passage | undefined {
+function bestPassage(window: readonly Passage[], features: ReadonlyMap<string, number>): Passage | undefined {
   let best: Passage | undefined;
-  let most = -1;
+  let bestSum = -1;
   for (const passage of window) {
     let sum = 0;
     for (const [feature, weight] of features) if (passage.features.has(feature)) sum += weight;
-    if (sum > most) {
-      most = sum;
+    if (sum > bestSum) {
+      bestSum = sum;
       best = passage;
     }
   }

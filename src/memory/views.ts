@@ -1,9 +1,9 @@
-import { cutText } from '../safety/quote-line.ts';
-import type { HistoryRow } from '../store/history-rows.ts';
-import type { MemoryRecord } from '../store/memory-record.ts';
-import type { WholeMemory } from './get-memory.ts';
-import { contentWords, isObject } from './read-content.ts';
-import type { SearchHit } from './search-memory.ts';
+import { truncateText } from '../safety/quote-line.ts';
+import type { HistoryRow } from '../store/memories.ts';
+import type { MemoryRecord } from '../store/record.ts';
+import { contentWords, isObject } from './content.ts';
+import type { MemoryDetails } from './get.ts';
+import type { SearchHit } from './search.ts';
 
 /** A link as an answer shows it. */
 interface LinkView {
@@ -12,7 +12,7 @@ interface LinkView {
   title?: string;
 }
 
-/** A memory as an index shows it: enough to choose which to read. */
+/** A search result: enough of a memory to decide whether to read it. */
 export interface HitView {
   id: string;
   title: string;
@@ -59,52 +59,52 @@ export function hitView({ memory, score, weak, snippet, why }: SearchHit, nowMs:
   };
 }
 
-/** How often it helped and misled, where it did. */
+/** The feedback counts that are not zero. */
 function usedView({ helped, misled }: MemoryRecord): { helped?: number; misled?: number } {
   return { ...(helped > 0 && { helped }), ...(misled > 0 && { misled }) };
 }
 
-/** One thing that was done to a memory. */
+/** One history entry. */
 interface HistoryView {
   at: string;
   action: string;
   changed?: string[];
   note?: string;
   by?: string;
-  /** What the fields held before. */
+  /** The previous values of the changed fields. */
   was?: Record<string, unknown>;
 }
 
 /** How much of a memory is shown. */
-export interface WholeCaps {
+export interface DetailLimits {
   /** Characters of the content, from `offset` on. */
   contentChars: number;
   offset: number;
   history: number;
   /** Whether the history shows what the fields held before. */
   was: boolean;
-  /** Lines of evidence, links of each direction. */
+  /** Maximum number of evidence lines, and of links in each direction. */
   lists: number;
 }
 
-/** A memory whole. */
-export interface WholeView {
+/** A memory in full. */
+export interface DetailView {
   id: string;
   title: string;
   type: string;
   status: string;
   outcome?: string;
   importance: number;
-  /** An object where it was one and is shown whole. */
+  /** Text, or an object if the content is JSON and not truncated. */
   content: unknown;
   [field: string]: unknown;
 }
 
 /** A memory as `memory_get` shows it, within limits. */
-export function wholeView(
-  { memory, links, linkedFrom, supersedes, history }: WholeMemory,
-  caps: WholeCaps,
-): WholeView {
+export function detailView(
+  { memory, links, linkedFrom, supersedes, history }: MemoryDetails,
+  caps: DetailLimits,
+): DetailView {
   return {
     id: memory.id,
     title: memory.title,
@@ -137,7 +137,7 @@ export function wholeView(
   };
 }
 
-function contentView(memory: MemoryRecord, { offset, contentChars }: WholeCaps): unknown {
+function contentView(memory: MemoryRecord, { offset, contentChars }: DetailLimits): unknown {
   if (offset === 0 && memory.content.length <= contentChars)
     return memory.is_json ? JSON.parse(memory.content) : memory.content;
   return memory.content.slice(offset, offset + contentChars);
@@ -161,7 +161,7 @@ function historyView({ at_ms, action, details }: HistoryRow, withValues: boolean
   return view;
 }
 
-/** The names by which callers know the fields of a record. */
+/** Converts record field names to the names that tools use. */
 export function publicNames(names: readonly string[]): string[] {
   return names.flatMap((name) => publicName(name) ?? []);
 }
@@ -170,14 +170,14 @@ function publicName(name: string): string | undefined {
   return name === 'is_json' ? undefined : name.replace(/_ms$/, '_at');
 }
 
-/** What a field held before: times as ISO, long texts cut. */
+/** Formats a previous value: times as ISO, long text truncated. */
 function formerValue(name: string, value: unknown): unknown {
   if (typeof value === 'number' && name.endsWith('_ms')) return iso(value);
-  if (typeof value === 'string') return cutText(value, 1000);
+  if (typeof value === 'string') return truncateText(value, 1000);
   return value ?? 'none';
 }
 
-/** A memory on one line of a module's record. */
+/** A one-line summary of a memory in a module's answer. */
 export interface SessionView {
   id: string;
   title: string;
@@ -200,7 +200,7 @@ export function sessionView(memory: MemoryRecord): SessionView {
     status,
     ...(outcome !== undefined && { outcome }),
     created_at: iso(memory.created_ms),
-    text: cutText(words, SESSION_CHARS),
+    text: truncateText(words, SESSION_CHARS),
   };
 }
 

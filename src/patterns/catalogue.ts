@@ -1,36 +1,38 @@
 import type { Calibration } from './calibration-schema.ts';
-import type { HintEntry } from './hint-schema.ts';
 import type { PatternEntry } from './pattern-schema.ts';
-import type { SignalEntry } from './signal-schema.ts';
+import type { ProductsEntry } from './product-schema.ts';
+import type { HintEntry, SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
-/** What to look for: the words systems log, by signal type, the failure patterns, by slug, and the words people use. */
+/** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */
 export interface Catalogue {
   signals: ReadonlyMap<string, SignalEntry>;
-  /** What single words hint at where no phrase of a signal fits. */
+  /** Keyword heuristics for records that match no phrase. */
   hints: readonly HintEntry[];
   patterns: ReadonlyMap<string, PatternEntry>;
   words: WordsEntry;
-  /** What people write that is no failure. */
+  products: ProductsEntry;
+  /** Descriptions that are not failures. */
   ordinary: readonly OrdinaryEntry[];
-  /** How the traits of a finding become its confidence; without it the strength that its rule states is taken. */
+  /** Maps a finding's features to its confidence. Without it, the score is used. */
   calibration?: Calibration | undefined;
 }
 
-/** The compiled catalogue, one JSON file. Its entries were checked when it was compiled, so start-up does not. */
+/** The catalog as one JSON file. It is validated at build time, not at startup. */
 interface CompiledCatalogue {
   format: typeof FORMAT;
   signals: SignalEntry[];
   hints: readonly HintEntry[];
   patterns: PatternEntry[];
   words: WordsEntry;
+  products: ProductsEntry;
   ordinary: readonly OrdinaryEntry[];
   calibration?: Calibration | undefined;
 }
 
 const FORMAT = 'dsdebug catalogue 3';
 
-/** Writes a catalogue as JSON text for `catalogueFromJson`. */
+/** Serializes a catalog for `catalogueFromJson`. */
 export function catalogueToJson(catalogue: Catalogue): string {
   const compiled: CompiledCatalogue = {
     format: FORMAT,
@@ -38,13 +40,14 @@ export function catalogueToJson(catalogue: Catalogue): string {
     hints: catalogue.hints,
     patterns: [...catalogue.patterns.values()],
     words: catalogue.words,
+    products: catalogue.products,
     ordinary: catalogue.ordinary,
     calibration: catalogue.calibration,
   };
   return JSON.stringify(compiled);
 }
 
-/** Reads what `catalogueToJson` wrote. @throws Error where it is something else */
+/** Parses the output of `catalogueToJson`. @throws Error for any other input */
 export function catalogueFromJson(json: string): Catalogue {
   const compiled: unknown = JSON.parse(json);
   if (!isCompiledCatalogue(compiled)) {
@@ -57,6 +60,7 @@ export function catalogueFromJson(json: string): Catalogue {
     hints: compiled.hints,
     patterns: new Map(compiled.patterns.map((entry) => [entry.id, entry])),
     words: compiled.words,
+    products: compiled.products,
     ordinary: compiled.ordinary,
     calibration: compiled.calibration,
   };
@@ -73,6 +77,7 @@ function isCompiledCatalogue(value: unknown): value is CompiledCatalogue {
     'patterns' in value &&
     Array.isArray(value.patterns) &&
     'words' in value &&
+    'products' in value &&
     'ordinary' in value &&
     Array.isArray(value.ordinary)
   );

@@ -1,12 +1,11 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { catalogueToJson } from './catalogue.ts';
-import { checkReferences } from './check-references.ts';
-import { CatalogueError, readCatalogue } from './read-catalogue.ts';
+import { CatalogueError, checkReferences, readCatalogue } from './read-catalogue.ts';
 
 /**
- * Reads and checks the catalogue in a folder and writes it to one JSON file.
- * @throws CatalogueError with all problems; nothing is written then
+ * Validates the catalog in a folder and writes it to one JSON file.
+ * @throws CatalogueError with all problems, without writing anything
  */
 export function compileCatalogue(folder: string, target: string): void {
   const catalogue = readCatalogue(folder);

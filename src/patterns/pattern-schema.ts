@@ -4,27 +4,58 @@ import { slug } from './signal-schema.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
 const texts = z.array(text).default([]);
-/** Observations stand each by itself: what goes on from the one before cannot be looked for. */
+/** Each observation is checked separately, so none may continue the previous one. */
 const observation = text.refine(
   (each) => !/^(?:or|and)\s/i.test(each),
   'must be a complete observation, not a continuation of the previous one',
 );
-const ofNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
-const atLeast = <Item extends z.ZodType>(least: number, item: Item) =>
-  z.array(item).min(least, `needs at least ${least}`);
+const textWithNode = text.refine((each) => each.includes('<node>'), 'must say where, with <node>');
+const atLeast = <Item extends z.ZodType>(minimum: number, item: Item) =>
+  z.array(item).min(minimum, `needs at least ${minimum}`);
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
 
 const reason = z.strictObject({
   signal: slug.describe('A signal that a record of the fault also matches'),
   mostly: z.boolean().default(false).describe('One such record is not enough: most must match'),
   title: text.describe('Title of the finding; <title> is the default title, <node> the nodes at fault'),
-  advice: z.tuple([ofNode], text).describe('Replaces the default advice, during the fault and after it'),
-  over: ofNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
+  advice: z
+    .tuple([textWithNode], text)
+    .describe('Replaces the default advice, during the fault and after it'),
+  over: textWithNode.optional().describe('Replaces the first step of that advice once the fault has ended'),
   verify: z.tuple([text, text]).optional().describe('Replaces the default verification steps'),
 });
 
-/** One way in which a failure comes about, with what to do about it. */
+/** One cause of a failure, with its remediation. */
 export type Reason = z.infer<typeof reason>;
+
+const templates = z.union([text, z.array(text).min(1)]);
+
+const finding = z.strictObject({
+  score: z
+    .object({ base: z.number() })
+    .catchall(z.number())
+    .describe('The score is base plus each feature times its weight, limited to 0..1'),
+  title: templates.describe('The title; of several, the first whose placeholders all have values'),
+  summary: templates.describe('Sentences; one whose placeholder has no value is left out'),
+  advice: z
+    .strictObject({ lasting: templates.optional(), over: templates.optional() })
+    .optional()
+    .describe("A first step before the pattern's advice; of several, the first that has all its values"),
+  includes: z
+    .array(slug)
+    .optional()
+    .describe('Patterns that are part of this finding, and not reported again on its nodes during its time'),
+  reasons_of: slug.optional().describe('Another pattern whose reasons apply to this finding'),
+  against: z
+    .record(z.string(), text)
+    .optional()
+    .describe(
+      'Why it lost as an alternative: by a feature that counts against it, or by no-FEATURE if one is absent',
+    ),
+});
+
+/** One kind of finding that a detector reports: its score weights and its sentences. */
+export type FindingSpec = z.infer<typeof finding>;
 
 const caseText = {
   symptoms: text.describe('A description of the symptoms').optional(),
@@ -34,21 +65,27 @@ const caseText = {
     .describe('Where it was reported; a case without a source was written for the test')
     .optional(),
 };
-const saysSomething = (each: { symptoms?: string | undefined; logs?: string | undefined }): boolean =>
+const hasText = (each: { symptoms?: string | undefined; logs?: string | undefined }): boolean =>
   each.symptoms !== undefined || each.logs !== undefined;
 const needsText = 'needs symptoms or logs';
-const matchCase = z.strictObject(caseText).refine(saysSomething, needsText);
+const matchCase = z.strictObject(caseText).refine(hasText, needsText);
 const confusableCase = z
   .strictObject({ ...caseText, expect: slug.describe('The pattern that must rank higher') })
-  .refine(saysSomething, needsText);
+  .refine(hasText, needsText);
 
-/** A failure pattern as its file states it. */
+/** The content of a failure pattern's file. */
 export const patternFile = z
   .strictObject({
     id: slug.describe('Must equal the file name'),
     title: text,
     status: z.enum(['experimental', 'stable', 'deprecated']),
     severity: z.enum(['critical', 'high', 'medium', 'low']).describe('Severity as a root cause'),
+    role: z
+      .enum(['fault', 'local', 'symptom', 'independent'])
+      .default('fault')
+      .describe(
+        'How it links to other findings. local: only a fault of the same node causes it. symptom: any fault can cause it, and it explains only its own node and callers. independent: always a root cause',
+      ),
     summary: text,
     aliases: texts.describe('Other common names'),
     symptoms: z.array(text).min(1, 'needs at least one symptom').describe('Short phrases people use'),
@@ -75,13 +112,16 @@ export const patternFile = z
     mitigations: atLeast(3, text).describe('What to do, in this order'),
     advice: z
       .strictObject({
-        lasting: ofNode
+        lasting: textWithNode
           .refine((each) => !each.includes('<time>'), 'must not contain <time>: not every log has timestamps')
           .describe('Replaces the first mitigation while the fault is ongoing'),
-        over: z.tuple([ofNode], text).describe('What to do after it has ended; <time> is when it began'),
+        over: z
+          .tuple([textWithNode], text)
+          .describe('What to do after it has ended; <time> is when it began'),
       })
       .optional()
       .describe('Advice for a finding in logs; <node> is the nodes at fault'),
+    findings: z.record(slug, finding).default({}).describe('What detectors report, by message id'),
     reasons: z.array(reason).default([]).describe('Variants that need a different fix, most specific first'),
     verify: z
       .tuple([text, text])
@@ -107,7 +147,7 @@ export const patternFile = z
   })
   .describe('A failure pattern');
 
-/** A failure pattern with the category that its folder gives it. */
+/** A failure pattern with the category of its folder. */
 const patternEntry = patternFile.extend({ category: z.enum(CATEGORIES) });
 
 export type PatternEntry = z.infer<typeof patternEntry>;

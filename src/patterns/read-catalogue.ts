@@ -1,17 +1,17 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { LineCounter, parseDocument } from 'yaml';
 import type * as z from 'zod';
 import { counted } from '../logs/plural.ts';
 import { calibrationFile } from './calibration-schema.ts';
 import type { Catalogue } from './catalogue.ts';
 import { CATEGORIES } from './categories.ts';
-import { hintsFile } from './hint-schema.ts';
-import { type PatternEntry, patternFile } from './pattern-schema.ts';
-import { readYaml } from './read-yaml.ts';
-import { type SignalEntry, signalFile } from './signal-schema.ts';
+import { type FindingSpec, type PatternEntry, patternFile } from './pattern-schema.ts';
+import { productsFile } from './product-schema.ts';
+import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
 
-/** Files of the catalogue that cannot be used; the message has one line for each problem. */
+/** An invalid catalog. The message has one line per problem. */
 export class CatalogueError extends Error {
   override readonly name = 'CatalogueError';
   readonly problems: readonly string[];
@@ -24,7 +24,7 @@ export class CatalogueError extends Error {
 
 /**
  * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
- * `words.yaml`, `ordinary.yaml` and `calibration.yaml`; the last four may be missing.
+ * `words.yaml`, `products.yaml`, `ordinary.yaml` and `calibration.yaml`; the last five may be missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogueError that names file, line, entry and key of each problem
  */
@@ -38,6 +38,7 @@ export function readCatalogue(folder: string): Catalogue {
   const patterns = readPatterns(folder, problems);
   const hints = readOne(folder, 'hints.yaml', hintsFile, problems);
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
+  const products = readOne(folder, 'products.yaml', productsFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
   const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
   if (problems.length > 0) throw new CatalogueError(problems);
@@ -46,6 +47,7 @@ export function readCatalogue(folder: string): Catalogue {
     hints: hints ?? [],
     patterns,
     words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
+    products: products ?? productsFile.parse({}),
     ordinary: ordinary ?? [],
     calibration,
   };
@@ -63,14 +65,15 @@ function readOne<T extends z.ZodType>(
 
 function readSignals(folder: string, problems: string[]): Map<string, SignalEntry> {
   const signals = new Map<string, SignalEntry>();
-  const homes = new Map<string, string>();
+  const definedIn = new Map<string, string>();
   for (const file of yamlFiles(join(folder, 'signals'))) {
     const name = `signals/${file}`;
     const entries = readYaml(signalFile, name, readFileSync(join(folder, name), 'utf8'), problems) ?? [];
     for (const entry of entries) {
-      const home = homes.get(entry.signal);
-      if (home !== undefined) problems.push(`${name}: signal ${entry.signal} is already defined in ${home}`);
-      homes.set(entry.signal, name);
+      const earlier = definedIn.get(entry.signal);
+      if (earlier !== undefined)
+        problems.push(`${name}: signal ${entry.signal} is already defined in ${earlier}`);
+      definedIn.set(entry.signal, name);
       signals.set(entry.signal, entry);
     }
   }
@@ -105,4 +108,131 @@ function yamlFiles(folder: string): string[] {
   return readdirSync(folder)
     .filter((file) => file.endsWith('.yaml'))
     .sort();
+}
+
+/** One problem for each reference from a pattern or hint to a signal, pattern or feature that does not exist. */
+export function checkReferences(catalogue: Catalogue): string[] {
+  const problems = catalogue.hints.flatMap(({ signal }, index) =>
+    catalogue.signals.has(signal)
+      ? []
+      : `hints.yaml: [${index}].signal: no signal ${signal} in signals/*.yaml`,
+  );
+  for (const pattern of catalogue.patterns.values()) {
+    const name = `${pattern.category}/${pattern.id}.yaml`;
+    for (const key of ['signals', 'reasons'] as const)
+      pattern[key].forEach(({ signal }, index) => {
+        if (!catalogue.signals.has(signal))
+          problems.push(`${name}: ${key}[${index}].signal: no signal ${signal} in signals/*.yaml`);
+      });
+    const slugs = [
+      ...pattern.causes.map((slug, index) => ({ slug, key: `causes[${index}]` })),
+      ...pattern.confusable.map(({ pattern: slug }, index) => ({
+        slug,
+        key: `confusable[${index}].pattern`,
+      })),
+    ];
+    pattern.cases.confusable.forEach(({ expect: slug }, index) => {
+      if (!catalogue.patterns.has(slug))
+        problems.push(`${name}: cases.confusable[${index}].expect: no pattern ${slug} in the catalogue`);
+    });
+    for (const { slug, key } of slugs) {
+      if (slug === pattern.id) problems.push(`${name}: ${key}: names the pattern itself`);
+      else if (!catalogue.patterns.has(slug))
+        problems.push(`${name}: ${key}: no pattern ${slug} in the catalogue`);
+    }
+    for (const [id, finding] of Object.entries(pattern.findings))
+      problems.push(
+        ...checkFinding(finding, catalogue).map((problem) => `${name}: findings.${id}.${problem}`),
+      );
+  }
+  return problems;
+}
+
+function checkFinding(finding: FindingSpec, { patterns }: Catalogue): string[] {
+  const { score, against = {}, includes = [], reasons_of: reasonsOf } = finding;
+  const problems: string[] = [];
+  for (const key of Object.keys(against)) {
+    const feature = key.replace(/^no-/, '');
+    if (feature === 'base' || !Object.hasOwn(score, feature))
+      problems.push(`against.${key}: no feature ${feature} in score`);
+  }
+  includes.forEach((slug, index) => {
+    if (!patterns.has(slug)) problems.push(`includes[${index}]: no pattern ${slug} in the catalog`);
+  });
+  if (reasonsOf !== undefined && !patterns.has(reasonsOf))
+    problems.push(`reasons_of: no pattern ${reasonsOf} in the catalog`);
+  return problems;
+}
+
+/**
+ * Parses YAML text and validates it against a schema.
+ * @param name the file name to use in problems
+ * @param problems receives one line per problem: file, line, path and what was expected
+ * @returns the content, or undefined if there were problems
+ */
+function readYaml<T extends z.ZodType>(
+  schema: T,
+  name: string,
+  text: string,
+  problems: string[],
+): z.infer<T> | undefined {
+  const lines = new LineCounter();
+  const document = parseDocument(text, { lineCounter: lines });
+  if (document.errors.length > 0) {
+    for (const error of document.errors) problems.push(`${name}: ${error.message.split('\n')[0] ?? ''}`);
+    return undefined;
+  }
+  const checked = schema.safeParse(document.toJS());
+  if (checked.success) return checked.data;
+  for (const issue of checked.error.issues) {
+    const line = lines.linePos(offsetOf(document, issue.path)).line;
+    problems.push(`${name}:${line}: ${describePath(document, issue.path)}${describe(issue)}`);
+  }
+  return undefined;
+}
+
+type Document = ReturnType<typeof parseDocument>;
+type Path = readonly PropertyKey[];
+
+/** The offset of the deepest node on the path that exists. */
+function offsetOf(document: Document, path: Path): number {
+  for (let length = path.length; length > 0; length--) {
+    const node = document.getIn(path.slice(0, length), true);
+    if (typeof node === 'object' && node !== null && 'range' in node && Array.isArray(node.range)) {
+      const start: unknown = node.range[0];
+      if (typeof start === 'number') return start;
+    }
+  }
+  return 0;
+}
+
+/** `entry 3 (peer-unreachable), phrases.any[2] ` */
+function describePath(document: Document, path: Path): string {
+  const [first, ...rest] = path;
+  const keys = typeof first === 'number' ? rest : path;
+  let place = '';
+  if (typeof first === 'number') {
+    const signal: unknown = document.getIn([first, 'signal']);
+    place = `entry ${first + 1}${typeof signal === 'string' ? ` (${signal})` : ''}`;
+  }
+  let key = '';
+  for (const part of keys)
+    key += typeof part === 'number' ? `[${part}]` : `${key === '' ? '' : '.'}${String(part)}`;
+  const parts = [place, key].filter((part) => part !== '').join(', ');
+  return parts === '' ? '' : `${parts}: `;
+}
+
+function describe(issue: z.core.$ZodIssue): string {
+  switch (issue.code) {
+    case 'invalid_value':
+      return `must be one of ${issue.values.map(String).join(', ')}`;
+    case 'unrecognized_keys':
+      return `unknown key ${issue.keys.map((key) => JSON.stringify(key)).join(', ')}`;
+    case 'invalid_key':
+      return `the key ${issue.issues[0]?.message ?? 'is not valid'}`;
+    case 'invalid_type':
+      return `${issue.message.includes('received undefined') ? 'is missing: ' : ''}expected ${issue.expected}`;
+    default:
+      return issue.message;
+  }
 }

@@ -1,29 +1,107 @@
-import type { CaptureName } from '../patterns/parse-phrase.ts';
+import type { CaptureName, Phrase } from '../patterns/phrase.ts';
 import { type CanonicalLine, isAlphanumeric } from './canonical-line.ts';
-import type { CompiledPhrase, CompiledSegment } from './compiled-phrase.ts';
-import { type Reading, scanCapture } from './scan-capture.ts';
+import { type CaptureValue, scanCapture } from './captures.ts';
 
-/** The most characters that `...` stands for. */
+/** Text as UTF-16 codes, or a capture. */
+type CompiledPart = Uint16Array | CaptureName;
+
+interface CompiledSegment {
+  parts: readonly CompiledPart[];
+  /** The character before must not be a letter or digit. */
+  boundaryBefore: boolean;
+  /** The character after must not be a letter or digit. */
+  boundaryAfter: boolean;
+}
+
+/** A phrase compiled for `PhraseFinder`. */
+export interface CompiledPhrase {
+  source: string;
+  segments: readonly CompiledSegment[];
+  /** The capture before the first literal, if there is one. */
+  lead: CaptureName | undefined;
+  /** The first literal. */
+  head: Uint16Array;
+  /**
+   * The offset of the anchor's end from the start of the first literal. Undefined if the anchor is in a later one.
+   */
+  anchorEnd: number | undefined;
+}
+
+/** Longer anchors would hardly be more selective. */
+const MAX_ANCHOR_CHARS = 16;
+
+/** Makes a parsed phrase ready for matching. */
+export function compilePhrase(phrase: Phrase): CompiledPhrase {
+  const segments = phrase.segments.map((segment): CompiledSegment => {
+    const first = segment.parts[0];
+    const last = segment.parts[segment.parts.length - 1];
+    return {
+      parts: segment.parts.map((part) => (part.kind === 'text' ? toCodes(part.text) : part.capture)),
+      boundaryBefore:
+        segment.wordStart && (first?.kind !== 'text' || isAlphanumeric(first.text.charCodeAt(0))),
+      boundaryAfter:
+        segment.wordEnd &&
+        last?.kind === 'text' &&
+        isAlphanumeric(last.text.charCodeAt(last.text.length - 1)),
+    };
+  });
+  const { head, longest } = literalParts(phrase);
+  const first = phrase.segments[0]?.parts[0];
+  return {
+    source: phrase.source,
+    segments,
+    lead: first?.kind === 'capture' ? first.capture : undefined,
+    head: toCodes(head),
+    anchorEnd: longest === head ? Math.min(longest.length, MAX_ANCHOR_CHARS) : undefined,
+  };
+}
+
+/** A literal that every match of the phrase contains. Lines are searched for it first. */
+export function phraseAnchor(phrase: Phrase): string {
+  return literalParts(phrase).longest.slice(0, MAX_ANCHOR_CHARS);
+}
+
+/** The first literal of a phrase, and the first of its longest. */
+function literalParts({ segments }: Phrase): { head: string; longest: string } {
+  let head = '';
+  let longest = '';
+  for (const { parts } of segments) {
+    for (const part of parts) {
+      if (part.kind !== 'text') continue;
+      if (head === '') head = part.text;
+      if (part.text.length > longest.length) longest = part.text;
+    }
+  }
+  return { head, longest };
+}
+
+function toCodes(text: string): Uint16Array {
+  const codes = new Uint16Array(text.length);
+  for (let i = 0; i < text.length; i++) codes[i] = text.charCodeAt(i);
+  return codes;
+}
+
+/** The maximum number of characters that `...` matches. */
 const MAX_GAP_CHARS = 80;
-/** How far before its first text a phrase may begin, where it begins with a capture. */
+/** The maximum length of a leading capture. */
 const MAX_LEAD_CHARS = 128;
 
-interface FoundCapture extends Reading {
+interface FoundCapture extends CaptureValue {
   capture: CaptureName;
 }
 
 /**
- * Finds phrases in one canonical line. Each part either matches at a place in one way or not at all, and no place is
+ * Finds phrases in one canonical line. Each part matches at a position in at most one way, and no position is
  * tried twice for the same segment, so the cost is linear in the line's length.
  */
 export class PhraseFinder {
   start = 0;
   end = 0;
-  /** The captures of the last match, in their order; only the first `captureCount` count. */
+  /** The captures of the last match, in order. Only the first `captureCount` are valid. */
   readonly captures: FoundCapture[] = [];
   captureCount = 0;
   readonly #line: CanonicalLine;
-  /** For each segment, the first place that was not yet tried for the phrase at hand. */
+  /** For each segment of the current phrase, the first position not yet tried. */
   readonly #untried: number[] = [];
 
   constructor(line: CanonicalLine) {
@@ -32,7 +110,7 @@ export class PhraseFinder {
 
   /** Looks for the leftmost match in the whole line. */
   find(phrase: CompiledPhrase): boolean {
-    this.#forgetTried(phrase);
+    this.#resetTried(phrase);
     const { codes, length } = this.#line;
     const head = phrase.head;
     const first = head[0];
@@ -42,13 +120,13 @@ export class PhraseFinder {
     return false;
   }
 
-  /** Looks for a match whose first text begins at a place. */
+  /** Looks for a match whose first literal begins at `headAt`. */
   findAt(phrase: CompiledPhrase, headAt: number): boolean {
-    this.#forgetTried(phrase);
+    this.#resetTried(phrase);
     return this.#findAtHead(phrase, headAt);
   }
 
-  #forgetTried(phrase: CompiledPhrase): void {
+  #resetTried(phrase: CompiledPhrase): void {
     for (let i = 1; i < phrase.segments.length; i++) this.#untried[i] = 0;
   }
 
@@ -63,7 +141,7 @@ export class PhraseFinder {
     return false;
   }
 
-  /** The leftmost place where a capture may begin that ends right before `end`. */
+  /** The leftmost possible start of a capture that ends at `end`. */
   #leadStart(lead: CaptureName, end: number): number {
     const codes = this.#line.codes;
     let words = lead === 'ms' || lead === 'bytes' ? 2 : 1;
@@ -125,18 +203,18 @@ export class PhraseFinder {
     return at;
   }
 
-  /** Reads a capture; a name is cut back to where the text that must follow it stands. */
+  /** Reads a capture. A name is shortened until the next literal follows it. */
   #matchCapture(capture: CaptureName, at: number, next: Uint16Array | undefined, afterGap: boolean): number {
     const codes = this.#line.codes;
     const found = this.#freeCapture();
     found.capture = capture;
-    // A number after a gap could be any number of the line, so one that can have a unit must have it.
+    // After a gap any number in the line would match, so durations and sizes need a unit there.
     if (afterGap && at > 0 && isPartOfToken(codes[at - 1])) return -1;
     let end = scanCapture(capture, codes, at, found);
     if (end < 0 || (afterGap && (capture === 'ms' || capture === 'bytes') && !found.unit)) return -1;
-    if (next !== undefined && isName(capture) && !standsAt(next, codes, end)) {
+    if (next !== undefined && isName(capture) && !matchesAt(next, codes, end)) {
       let cut = end - 1;
-      while (cut > found.from && !standsAt(next, codes, cut)) cut--;
+      while (cut > found.from && !matchesAt(next, codes, cut)) cut--;
       if (cut <= found.from) return -1;
       end = cut;
       found.to = cut;
@@ -155,7 +233,7 @@ export class PhraseFinder {
   }
 }
 
-function standsAt(text: Uint16Array, codes: Uint16Array, at: number): boolean {
+function matchesAt(text: Uint16Array, codes: Uint16Array, at: number): boolean {
   for (let i = 0; i < text.length; i++) if (codes[at + i] !== text[i]) return false;
   return true;
 }
@@ -164,7 +242,7 @@ function isName(capture: CaptureName): boolean {
   return capture === 'peer' || capture === 'word' || capture === 'any';
 }
 
-/** Letters, digits and what joins them: `.`, `-`, `_`. */
+/** Letters, digits, `.`, `-` and `_`. */
 function isPartOfToken(code: number | undefined): boolean {
   return isAlphanumeric(code) || code === 45 || code === 46 || code === 95;
 }

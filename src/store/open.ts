@@ -2,57 +2,55 @@ import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSy
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { UserError } from '../logs/user-error.ts';
-import { checkStore, type Soundness } from './check-store.ts';
 import { Database } from './database.ts';
-import type { Driver } from './driver.ts';
+import { type Driver, storeFault } from './driver.ts';
 import { loadDriver } from './load-driver.ts';
-import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrate.ts';
+import type { StoreLocation } from './location.ts';
+import { APPLICATION_ID, migrate, SCHEMA_VERSION, schemaVersion } from './migrations/index.ts';
 import { connectReadOnly, fileVersion, whyReadOnly } from './read-only.ts';
 import { salvageAdvice, setAside } from './set-aside.ts';
-import { storeFault } from './store-fault.ts';
-import type { StorePlace } from './store-path.ts';
 
-/** How long opening goes on trying where SQLite does not wait by itself (the change to WAL). */
+/** How long opening is retried where SQLite's busy timeout does not apply (the switch to WAL). */
 const OPEN_RETRY_MS = 5000;
 const JOURNAL_LIMIT_BYTES = 16 * 1024 * 1024;
-/** Pages of 4 KB in the log before it is carried over: rarely enough that few writes pay for it. */
+/** WAL size in 4 KB pages that triggers a checkpoint. Large, so that few writes pay for one. */
 const CHECKPOINT_PAGES = 4000;
 
 /** An open database. */
 export interface Store {
   db: Database;
   path: string;
-  /** `wal`, or what it fell back to. */
+  /** `wal`, or the fallback mode. */
   journalMode: string;
-  /** Why nothing can be written; absent where it can. */
+  /** Why the database is read-only; absent if it is writable. */
   readOnly?: string;
-  /** What the user should know of the file, each said once. */
+  /** Pending warnings about the file. Each is reported once. */
   notices: string[];
   /** False once the file was replaced or removed, or a read-only connection is out of date. */
   isCurrent(): boolean;
 }
 
 /**
- * Opens the memory; makes it, with its folder, where it is missing. A damaged file is set aside and a new one begun; a
- * newer schema, and a file that may not be written, are opened read-only. Throws a `UserError` for what the user can mend.
+ * Opens the database, creating it and its folder if needed. A damaged file is set aside and replaced by an empty
+ * one. A newer schema or an unwritable file is opened read-only. Throws a `UserError` for problems the user can fix.
  */
-export async function openStore(place: StorePlace): Promise<Store> {
+export async function openStore(location: StoreLocation): Promise<Store> {
   const driver = await loadDriver();
   const notices: string[] = [];
   const deadlineMs = performance.now() + OPEN_RETRY_MS;
   for (let repairs = 0; ; ) {
     try {
-      refuseForeign(place);
-      return openOnce(driver, place.path, notices);
+      refuseForeign(location);
+      return openOnce(driver, location.path, notices);
     } catch (error) {
       const fault = storeFault(error);
       if (fault === 'busy' && performance.now() < deadlineMs) {
         await sleep(20 + Math.random() * 50);
         continue;
       }
-      if (fault !== 'damaged' || repairs > 1 || whyReadOnly(place.path) !== undefined) throw error;
+      if (fault !== 'damaged' || repairs > 1 || whyReadOnly(location.path) !== undefined) throw error;
       repairs += 1;
-      notices.push(...(await repair(driver, place.path)));
+      notices.push(...(await repair(driver, location.path)));
     }
   }
 }
@@ -61,22 +59,24 @@ export async function openStore(place: StorePlace): Promise<Store> {
  * Opens an existing memory in one read transaction, which lasts until the caller closes it, and checks its integrity.
  * Creates, migrates and repairs nothing. Throws a `UserError` for a file that is no memory.
  */
-export async function openForExport(place: StorePlace): Promise<{ db: Database; soundness: Soundness }> {
-  refuseForeign(place);
+export async function openForExport(
+  location: StoreLocation,
+): Promise<{ db: Database; integrity: Integrity }> {
+  refuseForeign(location);
   const driver = await loadDriver();
-  const soundness = checkStore(driver, place.path);
-  const db = connectReadOnly(driver, place.path, soundness.state === 'damaged');
+  const integrity = checkStore(driver, location.path);
+  const db = connectReadOnly(driver, location.path, integrity.state === 'damaged');
   try {
     db.exec('BEGIN');
-    requireMemory(db, place.path);
-    return { db, soundness };
+    requireMemory(db, location.path);
+    return { db, integrity };
   } catch (error) {
     db.close();
     throw error;
   }
 }
 
-/** Sets a damaged database aside, or builds its index anew where only that is damaged. Says what was done. */
+/** Sets a damaged database aside, or rebuilds its index if only that is damaged. Returns notices for the user. */
 export async function repair(driver: Driver, path: string): Promise<string[]> {
   const { state, details } = checkStore(driver, path);
   if (state === 'index-damaged') {
@@ -149,8 +149,8 @@ function setUp(db: Database, notices: string[]): string {
       `The file system of the memory does not support a write-ahead log, which is common on network file systems. The journal mode is ${journalMode}, so concurrent writers wait longer.`,
     );
   }
-  // With a write-ahead log NORMAL outlives the death of the process; only a power cut can cost the last writes, never the
-  // file. To flush each write made creating a memory twice as slow.
+  // In WAL mode, NORMAL survives a process crash. A power failure can lose the last writes but not corrupt the file.
+  // Syncing every write made creating a memory twice as slow.
   db.pragma(`synchronous = ${journalMode === 'wal' ? 'NORMAL' : 'FULL'}`);
   db.pragma(`journal_size_limit = ${JOURNAL_LIMIT_BYTES}`);
   db.pragma(`wal_autocheckpoint = ${CHECKPOINT_PAGES}`);
@@ -159,7 +159,7 @@ function setUp(db: Database, notices: string[]): string {
   return journalMode;
 }
 
-/** WAL where the file system bears it, else a rollback journal. Returns what holds. */
+/** Selects WAL if the file system supports it, else a rollback journal. Returns the mode in effect. */
 export function chooseJournal(db: Database): string {
   try {
     const mode = String(db.pragma('journal_mode = WAL'));
@@ -171,7 +171,7 @@ export function chooseJournal(db: Database): string {
   return String(db.pragma('journal_mode = DELETE'));
 }
 
-/** The folder is for its user alone if it is ours to make; the file always. */
+/** Restricts the file to its owner, and also the folder if this call creates it. */
 function makePrivate(path: string): void {
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   if (!existsSync(path)) closeSync(openSync(path, 'a', 0o600));
@@ -194,8 +194,8 @@ export function isSqliteFile(path: string): boolean {
   return head.toString('latin1') === 'SQLite format 3';
 }
 
-/** A file that somebody named by mistake is not ours to set aside. */
-function refuseForeign({ path, isDefault }: StorePlace): void {
+/** Rejects a path that was probably named by mistake, so that an unrelated file is never set aside as damaged. */
+function refuseForeign({ path, isDefault }: StoreLocation): void {
   const stat = statSync(path, { throwIfNoEntry: false });
   if (stat?.isDirectory())
     throw new UserError(`${path} is a folder; DSDEBUG_DB must name a file, such as ${path}/memory.db`);
@@ -218,4 +218,31 @@ function refuseOtherPrograms(db: Database, path: string): void {
   throw new UserError(
     `${path} is another program's database and was not changed; DSDEBUG_DB must name a dsdebug memory file or a file that does not exist yet`,
   );
+}
+
+/** The result of an integrity check. `index-damaged` means that only the search index is affected. */
+export interface Integrity {
+  state: 'ok' | 'index-damaged' | 'damaged';
+  /** The first few lines of SQLite's report. */
+  details: string[];
+}
+
+/** Checks the whole file on a fresh connection, which sees what is on disk. Reads only. */
+export function checkStore(driver: Driver, path: string): Integrity {
+  let db: Database | undefined;
+  try {
+    db = connectReadOnly(driver, path);
+    const details = db.column('PRAGMA integrity_check(10)').map(String);
+    if (details.join() === 'ok') return { state: 'ok', details: [] };
+    const isIndex = details.every((line) => /fts5/i.test(line));
+    return {
+      state: isIndex ? 'index-damaged' : 'damaged',
+      details: details.slice(0, 3).map((line) => line.replaceAll('\n', ' ')),
+    };
+  } catch (error) {
+    if (storeFault(error) !== 'damaged') throw error;
+    return { state: 'damaged', details: [error instanceof Error ? error.message : String(error)] };
+  } finally {
+    db?.close();
+  }
 }

@@ -15,8 +15,8 @@ import { plural } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { Database } from './database.ts';
 import type { Connection, Driver } from './driver.ts';
+import { storeFault } from './driver.ts';
 import { isSetAside } from './set-aside.ts';
-import { storeFault } from './store-fault.ts';
 
 /** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
 const JOURNALS = ['-wal', '-journal'];
@@ -48,7 +48,7 @@ function writeRefusal(path: string): string | undefined {
  * Opens an existing database without changing it or leaving files beside it. To read a database in WAL mode SQLite needs
  * its `-wal` and `-shm` files; where they cannot be created (a read-only folder, a full disk) the result is a snapshot,
  * which is current for as long as {@link fileVersion} stays the same. With `salvage` a truncated file, which SQLite
- * otherwise refuses whole, is opened too.
+ * otherwise refuses to open, is opened too.
  */
 export function connectReadOnly(driver: Driver, path: string, salvage = false): Database {
   const real = realpathSync(path);

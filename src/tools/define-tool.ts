@@ -1,7 +1,7 @@
 import type { z } from 'zod';
 import type { AnalysisStore } from '../analysis/analysis-store.ts';
-import type { RunContext } from '../analysis/finding.ts';
-import type { MarkdownStyle } from '../safety/markdown-style.ts';
+import type { RunContext } from '../analysis/types.ts';
+import type { MarkdownStyle } from '../safety/markup.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
 export interface ToolContext extends RunContext {
@@ -38,7 +38,7 @@ export interface ToolSpec<Input extends z.ZodObject = z.ZodObject, Output extend
   handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult<NoInfer<z.output<Output>>>>;
 }
 
-/** Types a tool; changes nothing. */
+/** Identity function that infers a tool's input and output types. */
 export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject>(
   spec: ToolSpec<Input, Output>,
 ): ToolSpec<Input, Output> {

@@ -4,14 +4,17 @@ import { checkTimezone, clampMaxBytes } from './schema.ts';
 import { reconstructTraceInput, reconstructTraceOutput } from './schemas/reconstruct-trace.ts';
 
 /** The arguments of the call, without default values. */
-function sameCall({ max_bytes, ...args }: z.output<typeof reconstructTraceInput>): Record<string, unknown> {
-  const usual: Record<string, unknown> = {
+function nonDefaultArguments({
+  max_bytes,
+  ...args
+}: z.output<typeof reconstructTraceInput>): Record<string, unknown> {
+  const defaults: Record<string, unknown> = {
     visualize: 'none',
     analyze_flow: false,
     adjust_clock_skew: false,
     limit: 10,
   };
-  return Object.fromEntries(Object.entries(args).filter(([key, value]) => usual[key] !== value));
+  return Object.fromEntries(Object.entries(args).filter(([key, value]) => defaults[key] !== value));
 }
 
 export const reconstructTraceTool = defineTool({
@@ -25,20 +28,19 @@ export const reconstructTraceTool = defineTool({
   ].join('\n'),
   input: reconstructTraceInput,
   output: reconstructTraceOutput,
-  // With output_path or html it writes a file; it overwrites nothing but its own earlier picture.
+  // With output_path or html it writes a file; it overwrites nothing but its own earlier diagram.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { parseAskedRange, parseTimeRange } = await import('../analysis/query/parse-time.ts');
+    const { parseRequestedRange, parseTimeRange } = await import('../analysis/query/parse-time.ts');
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const { reconstructTraces } = await import('../traces/reconstruct-traces.ts');
     const { fitAnswer } = await import('../traces/fit-answer.ts');
-    const { drawPicture } = await import('../traces/render/draw-picture.ts');
+    const { checkDiagramPath, drawDiagram, writeDiagram } = await import('../traces/render/diagram.ts');
     const { renderTraceMarkdown } = await import('../traces/render/markdown.ts');
-    const { checkPicturePath, writePicture } = await import('../traces/render/write-picture.ts');
-    const path = await checkPicturePath(args, context);
+    const path = await checkDiagramPath(args, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
     const range = parseTimeRange(args.since, args.until);
-    const isRelative = parseAskedRange(args.since, args.until).isRelative === true;
+    const isRelative = parseRequestedRange(args.since, args.until).isRelative === true;
     const found = await reconstructTraces(
       {
         paths: args.paths,
@@ -55,13 +57,13 @@ export const reconstructTraceTool = defineTool({
       },
       context,
     );
-    const picture = drawPicture(found, args.visualize, path, maxBytes / 3);
-    if (picture?.file !== undefined && path !== undefined) await writePicture(path, picture.file);
-    if (picture !== undefined) found.answer.visualization = picture.shown;
+    const diagram = drawDiagram(found, args.visualize, path, maxBytes / 3);
+    if (diagram?.file !== undefined && path !== undefined) await writeDiagram(path, diagram.file);
+    if (diagram !== undefined) found.answer.visualization = diagram.shown;
     const answer = fitAnswer(
       found,
       maxBytes,
-      sameCall({ ...args, ...(isRelative && absoluteArguments(range)) }),
+      nonDefaultArguments({ ...args, ...(isRelative && absoluteArguments(range)) }),
     );
     return toolResult(answer, renderTraceMarkdown);
   },

@@ -2,70 +2,69 @@ import type { LogFile } from '../logs/event.ts';
 import type { FoundFiles } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
 import { readEvents } from '../logs/read-events.ts';
-import { groupBy } from '../statistics/group-by.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
-import { isSpanLine } from './readers/json-documents.ts';
 import { LogMessages } from './readers/log-messages.ts';
 import { LogRecords } from './readers/log-records.ts';
-import { spansOfRecords } from './readers/log-spans.ts';
+import { buildLogSpans } from './readers/log-spans.ts';
 import { readJsonSpans, type SpanFileReport } from './readers/read-json-spans.ts';
-import { detectSpanLayout, type SpanLayout } from './readers/span-layout.ts';
-import { normalId, type Span } from './span.ts';
+import { detectSpanLayout, isSpanLine, type SpanLayout } from './readers/span-layout.ts';
+import { normalizeId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
-/** What surrounds a run: where relative paths start, what may be read, how to stop it and tell progress. */
+/** The environment of a run: base for relative paths, read permission, cancellation and progress. */
 export interface TraceContext {
   baseFolder: string;
   mayRead?: (realPath: string) => boolean;
   signal?: AbortSignal;
   onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** `performance.now()` value past which the run stops and answers with what it has. */
+  /** The `performance.now()` value at which the run stops and returns a partial result. */
   deadlineMs?: number;
 }
 
-/** The spans of some files, and the log records that carry their ids. */
+/** The spans of the input files, and the log records with trace ids. */
 export interface LoadedTraces {
   root: string;
   files: LogFile[];
   store: SpanStore;
   logs: LogRecords;
-  /** Messages that log records tell of, where they are asked for. */
+  /** Messages found in log records, if requested. */
   messages: LogMessages | undefined;
-  /** Vector clocks of structured log records, where they are asked for. */
+  /** Vector clocks found in structured log records, if requested. */
   clocks: JsonClocks | undefined;
-  /** Spans read by format; `log` for those put together from log lines. */
+  /** Span counts by format. `log` stands for spans built from log lines. */
   formats: Map<string, number>;
-  /** Whether who called whom was inferred from the order of log lines, for some traces. */
-  guessedTraces: number;
+  /** The number of traces whose call structure was inferred from log lines. */
+  inferredTraces: number;
   warnings: string[];
-  /** Files that the time budget left unread, or read in part. */
+  /** Files not read completely before the deadline. */
   unread: LogFile[];
 }
 
-export interface LoadOptions {
-  /** Id of the trace to keep whole, in its normal form. */
-  wanted?: string;
-  /** Kinds of messages that another load has found, so that both can be compared. */
+interface LoadOptions {
+  /** The normalized id of a trace that is exempt from sampling. */
+  requestedId?: string;
+  /** The template miner of another load, so that template ids are comparable. */
   miner?: TemplateMiner;
-  /** Whether messages are followed that records tell of. */
+  /** Pair the sends and receives found in log records. */
   followMessages?: boolean;
-  /** Whether the vector clocks of structured log records are collected. */
+  /** Collect the vector clocks of structured log records. */
   collectClocks?: boolean;
-  /** Zone of logs that name none. */
+  /** The time zone of timestamps that have none. */
   timezone?: string;
-  /** Files that are read in another way. */
+  /** Files that another reader handles. */
   skip?: ReadonlySet<string>;
 }
 
-/** Reads the spans of files, each by its own format. One that cannot be read is a warning. */
+/** Reads the spans of all files, detecting the format of each. An unreadable file causes a warning. */
 export async function loadTraces(
   found: FoundFiles,
   context: TraceContext,
   options: LoadOptions = {},
 ): Promise<LoadedTraces> {
   const { root, files } = found;
-  const store = new SpanStore(options.wanted);
+  const store = new SpanStore(options.requestedId);
   const loaded: LoadedTraces = {
     root,
     files,
@@ -74,15 +73,15 @@ export async function loadTraces(
     messages: options.followMessages === true ? new LogMessages() : undefined,
     clocks: options.collectClocks === true ? new JsonClocks() : undefined,
     formats: new Map(),
-    guessedTraces: 0,
+    inferredTraces: 0,
     warnings: [...found.warnings],
     unread: [],
   };
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const deadlineMs = context.deadlineMs ?? Number.POSITIVE_INFINITY;
   let stopped = false;
-  /** Whoever asks and hears that it is late stops reading. */
-  const isLate = (): boolean => {
+  /** Latches, so that `stopped` is true exactly if a reader was told to stop. */
+  const shouldStop = (): boolean => {
     stopped ||= performance.now() > deadlineMs;
     return stopped;
   };
@@ -93,13 +92,13 @@ export async function loadTraces(
       doneBytes += bytes;
       context.onProgress?.(doneBytes, totalBytes);
     },
-    isLate,
+    shouldStop,
     ...(options.timezone !== undefined && { timezone: options.timezone }),
   };
   for (const [index, file] of files.entries()) {
     context.signal?.throwIfAborted();
     if (options.skip?.has(file.name) === true || file.bytes === 0) continue;
-    if (!isLate()) await readOne(file, loaded, reading);
+    if (!shouldStop()) await readOne(file, loaded, reading);
     if (stopped) {
       loaded.unread = files.slice(index);
       break;
@@ -112,7 +111,7 @@ export async function loadTraces(
 interface Reading {
   signal?: AbortSignal;
   onBytes: (bytes: number) => void;
-  isLate: () => boolean;
+  shouldStop: () => boolean;
   timezone?: string;
 }
 
@@ -146,7 +145,7 @@ async function readSpans(
   return report;
 }
 
-/** @param amongSpans whether the file is a span export, in which text without a time is a piece of that export */
+/** @param amongSpans the file is a span export, so lines without a timestamp are fragments of that export */
 async function readLog(
   file: LogFile,
   loaded: LoadedTraces,
@@ -170,7 +169,7 @@ async function readLog(
         loaded.messages?.add(event, file);
         loaded.clocks?.add(event, file);
       }
-      return (events & 1023) === 0 && reading.isLate() ? false : undefined;
+      return (events & 1023) === 0 && reading.shouldStop() ? false : undefined;
     },
     reading,
   );
@@ -187,16 +186,16 @@ async function readLog(
   };
 }
 
-/** Traces that only logs tell of become spans; those that an export holds keep its spans alone. */
+/** Builds spans for the traces that appear only in logs. A trace with exported spans keeps just those. */
 function addLogSpans(loaded: LoadedTraces): void {
   const { store, logs } = loaded;
-  const exported = new Set([...store.traceIds(), ...store.keptIds()].map(normalId));
-  const ofLogsAlone = logs.records.filter(({ traceId }) => !exported.has(traceId));
-  const byTrace = groupBy(ofLogsAlone, ({ traceId }) => traceId);
+  const exported = new Set([...store.traceIds(), ...store.requestedIds()].map(normalizeId));
+  const logOnly = logs.records.filter(({ traceId }) => !exported.has(traceId));
+  const byTrace = groupBy(logOnly, ({ traceId }) => traceId);
   let spans = 0;
   for (const records of byTrace.values()) {
-    const found: { spans: Span[]; guessed: boolean } = spansOfRecords(records);
-    if (found.guessed) loaded.guessedTraces += 1;
+    const found: { spans: Span[]; inferred: boolean } = buildLogSpans(records);
+    if (found.inferred) loaded.inferredTraces += 1;
     for (const span of found.spans) store.add(span);
     spans += found.spans.length;
   }

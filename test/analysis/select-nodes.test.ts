@@ -1,14 +1,14 @@
 import { describe, expect, it } from 'vitest';
 import { selectNodes } from '../../src/analysis/select-nodes.ts';
-import { NodeDirectory } from '../../src/nodes/node-directory.ts';
+import { type FrozenDirectory, NodeDirectory } from '../../src/topology/node-directory.ts';
 
-function directory(): NodeDirectory {
+function directory(): FrozenDirectory {
   const nodes = new NodeDirectory();
   const first = nodes.add('etcd1', ['etcd1.log']);
   nodes.add('etcd2', ['etcd2.log']);
   nodes.addAlias(first, '8e9e05c52164694d');
   nodes.addAlias(first, '10.0.0.1');
-  return nodes;
+  return nodes.freeze();
 }
 
 describe('selectNodes', () => {
@@ -25,14 +25,14 @@ describe('selectNodes', () => {
     expect(selectNodes([name], directory())).toEqual({ names: ['etcd1'], unknown: [] });
   });
 
-  it('tells names that stand for none from those that do', () => {
+  it('separates unknown names from known ones', () => {
     expect(selectNodes(['etcd2', 'etcd9', '10.9.9.9'], directory())).toEqual({
       names: ['etcd2'],
       unknown: ['etcd9', '10.9.9.9'],
     });
   });
 
-  it('refuses names of which none is known, and lists the nodes', () => {
+  it('rejects a list of unknown names, and lists the nodes', () => {
     expect(() => selectNodes(['etcd9'], directory())).toThrow(/"etcd9"; the nodes are etcd1, etcd2/);
   });
 });

@@ -1,6 +1,6 @@
 // Scores answers against the truth of their recordings: one row per recording, and totals over the rows.
 // test/recordings/README.md defines the measures.
-import { faultOf, isGrave, outcomeOf, rootCausesOf } from './judge.mjs';
+import { faultOf, isAlarm, outcomeOf, rootCausesOf } from './judge.mjs';
 
 const ONSET_TOLERANCE_S = 10;
 const SURE_CONFIDENCE = 0.8;
@@ -12,15 +12,15 @@ export function scoreRecording(incident, answer) {
     name: incident.name,
     system: incident.system,
     expected: incident.faults.map(({ pattern, culprits }) => ({ pattern, culprits })),
-    first: first ? summarise(first) : null,
+    first: first ? summarize(first) : null,
   };
   if (incident.long) return { ...common, kind: 'multi-fault', ...scoreMultiFault(incident, answer) };
   if (incident.faults.length === 0)
-    return { ...common, kind: 'healthy', falseAlarm: answer.findings.some(isGrave) };
+    return { ...common, kind: 'healthy', falseAlarm: answer.findings.some(isAlarm) };
   return { ...common, kind: 'fault', ...scoreFault(incident, answer) };
 }
 
-function summarise({ pattern, culprits, severity, confidence, start, title }) {
+function summarize({ pattern, culprits, severity, confidence, start, title }) {
   return { pattern, culprits, severity, confidence, start, title };
 }
 
@@ -29,7 +29,7 @@ function scoreFault(incident, { findings, alternatives }) {
   const [first] = findings;
   const { hit1: exact, hit1Lenient: accepted, culprit } = outcomeOf(findings, incident);
   const candidates = [...findings.slice(0, 3), ...alternatives.slice(0, 3)];
-  const isSevere = first !== undefined && isGrave(first);
+  const isSevere = first !== undefined && isAlarm(first);
   return {
     exact,
     accepted,

@@ -1,6 +1,6 @@
 import type { HistoryAnswer } from '../../src/histories/answer.ts';
+import type { HistoryRequest } from '../../src/histories/check.ts';
 import { checkHistory } from '../../src/histories/check-history.ts';
-import type { HistoryRequest } from '../../src/histories/request.ts';
 
 /** Checks a history given as text; a step such as `0 :ok :read 1` is one line. */
 export function checkText(
@@ -25,8 +25,8 @@ export function checkText(
   );
 }
 
-/** Log lines of operations that run one after the other: `0 write 1` begins and ends, `0 read 1` gives 1. */
-export function oneByOne(...steps: string[]): string {
+/** Log lines of sequential operations. Each step, such as `0 write 1`, becomes an invocation and a completion. */
+export function sequential(...steps: string[]): string {
   return steps
     .flatMap((step) => {
       const [process, f = '', ...value] = step.split(' ');

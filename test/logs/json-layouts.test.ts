@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { JsonLayouts, JsonValues } from '../../src/logs/formats/json-layouts.ts';
+import { JsonLayouts, JsonValues } from '../../src/logs/formats/json/layouts.ts';
 
 function leavesOf(value: unknown): unknown[] {
   if (typeof value === 'object') return Object.values(value ?? {}).flatMap(leavesOf);
@@ -29,7 +29,7 @@ describe('layouts of JSON', () => {
     );
   });
 
-  it('know no line that is cut off', () => {
+  it('reject a truncated line', () => {
     fc.assert(
       fc.property(anyLine, fc.nat(), (line, cut) => {
         expect(valuesOf(line.slice(0, cut % line.length), [line])).toBeUndefined();

@@ -1,7 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { checkReferences } from '../../src/patterns/check-references.ts';
-import { readCatalogue } from '../../src/patterns/read-catalogue.ts';
+import { checkReferences, readCatalogue } from '../../src/patterns/read-catalogue.ts';
 import { explainMiss } from '../../src/signals/explain-miss.ts';
 import type { Rule } from '../../src/signals/phrase-index.ts';
 import { SignalMatcher } from '../../src/signals/signal-matcher.ts';
@@ -10,11 +9,17 @@ import { recordOf } from '../signals/signals-fixture.ts';
 const catalogue = readCatalogue(fileURLToPath(new URL('../../patterns', import.meta.url)));
 const matcher = new SignalMatcher(catalogue);
 
-it('names no signal and no pattern that it does not have', () => {
+it('has no dangling references', () => {
   expect(checkReferences(catalogue)).toEqual([]);
 });
 
-it('reads the same off a record when its phrases are known', () => {
+it('words objections as clauses, because an answer joins them with semicolons', () => {
+  const findings = [...catalogue.patterns.values()].flatMap((pattern) => Object.values(pattern.findings));
+  const objections = findings.flatMap(({ against = {} }) => Object.values(against));
+  expect(objections.filter((text) => /^[A-Z](?![A-Z])|\.$/.test(text))).toEqual([]);
+});
+
+it('gives the same matches on a rematch', () => {
   const records = [...catalogue.signals.values()].flatMap(({ cases }) => cases.says.map(recordOf));
   for (const record of records) {
     const found: Rule[] = [];
@@ -23,7 +28,7 @@ it('reads the same off a record when its phrases are known', () => {
   }
 });
 
-it('finds each of its phrases that is text alone where that text stands', () => {
+it('matches each literal phrase against its own text', () => {
   const missed = [...catalogue.signals.values()].flatMap(({ signal, phrases }) =>
     Object.values(phrases)
       .flat()
@@ -42,12 +47,12 @@ describe.each([...catalogue.signals.values()])('signal $signal', (entry) => {
   const stated = (text: string) =>
     matcher.match(recordOf(text)).find(({ signal }) => signal === entry.signal);
 
-  it('is read off the records that say it', () => {
+  it('matches its positive cases', () => {
     const missed = entry.cases.says.filter((text) => stated(text) === undefined);
     expect(missed.map((text) => `${text}\n  ${explainMiss(entry, recordOf(text))}`)).toEqual([]);
   });
 
-  it('stays quiet on near misses', () => {
+  it('does not match its near misses', () => {
     const found = entry.cases.silent.filter((text) => stated(text) !== undefined);
     expect(found.map((text) => `${text}\n  ${explainMiss(entry, recordOf(text))}`)).toEqual([]);
   });

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { CatalogueError, readCatalogue } from '../../src/patterns/read-catalogue.ts';
+import { CatalogueError, checkReferences, readCatalogue } from '../../src/patterns/read-catalogue.ts';
 import { patternText, SIGNALS, withFolder } from './catalogue-fixture.ts';
 
 /** The problems that reading a folder with these files reports. */
@@ -15,7 +15,7 @@ function problemsOf(files: Record<string, string>): readonly string[] {
   });
 }
 
-it('reads signals and patterns, the category from the folder, and fills in what was left out', () => {
+it('reads signals and patterns, takes the category from the folder, and fills in defaults', () => {
   const files = {
     'signals/network.yaml': SIGNALS,
     'node/node-crash.yaml': patternText('node-crash', 'split'),
@@ -124,8 +124,58 @@ it('refuses a pattern whose file has another name', () => {
   ]);
 });
 
-it('refuses a folder that is no category', () => {
+it('refuses a folder that is not a category', () => {
   expect(problemsOf({ 'nodes/a.yaml': patternText('a', 'c') })).toEqual([
     'nodes/: is not a category; valid categories are consensus, message-ordering, state-sync, network-partition, performance, liveness, node',
+  ]);
+});
+
+function referenceProblems(files: Record<string, string>): string[] {
+  return checkReferences(withFolder(files, readCatalogue));
+}
+
+it('accepts valid references', () => {
+  const files = {
+    'signals/a.yaml': SIGNALS,
+    'node/a.yaml': patternText('a', 'b', 'causes: [b]'),
+    'node/b.yaml': patternText('b', 'a'),
+  };
+  expect(referenceProblems(files)).toEqual([]);
+});
+
+it('reports a hint with an unknown signal', () => {
+  const hints = '- { signal: no-space, words: [[full]], says: [it is full], silent: [it is empty] }';
+  expect(referenceProblems({ 'hints.yaml': hints })).toEqual([
+    'hints.yaml: [0].signal: no signal no-space in signals/*.yaml',
+  ]);
+});
+
+it('reports unknown signals, unknown patterns and a pattern that names itself', () => {
+  expect(referenceProblems({ 'node/a.yaml': patternText('a', 'c', 'causes: [a]') })).toEqual([
+    'node/a.yaml: signals[0].signal: no signal connection-refused in signals/*.yaml',
+    'node/a.yaml: cases.confusable[0].expect: no pattern c in the catalogue',
+    'node/a.yaml: causes[0]: names the pattern itself',
+    'node/a.yaml: confusable[0].pattern: no pattern c in the catalogue',
+  ]);
+});
+
+it('reports a finding that names unknown features and patterns', () => {
+  const finding = [
+    'score: { base: 0.5, brief: -0.2, stated: 0.3 }',
+    'title: It failed',
+    'summary: It failed.',
+    'against: { brief: it was brief, no-stated: no line says so, no-repeats: it happened once }',
+    'includes: [b, c]',
+    'reasons_of: d',
+  ];
+  const files = {
+    'signals/a.yaml': SIGNALS,
+    'node/a.yaml': patternText('a', 'b', `findings: { failed: { ${finding.join(', ')} } }`),
+    'node/b.yaml': patternText('b', 'a'),
+  };
+  expect(referenceProblems(files)).toEqual([
+    'node/a.yaml: findings.failed.against.no-repeats: no feature repeats in score',
+    'node/a.yaml: findings.failed.includes[1]: no pattern c in the catalog',
+    'node/a.yaml: findings.failed.reasons_of: no pattern d in the catalog',
   ]);
 });

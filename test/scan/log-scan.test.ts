@@ -1,12 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import type { Finding } from '../../src/analysis/finding.ts';
+import type { Finding } from '../../src/analysis/types.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/excerpts.ts';
 import type { LogScan } from '../../src/scan/log-scan.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/unworded-excerpt.ts';
-import { findingsOf, type Logs, scanLogs } from '../diagnosis/diagnose-logs.ts';
-import { nodeCrash } from '../diagnosis/rules/node-crash.ts';
-import { overload } from '../diagnosis/rules/overload.ts';
-import { processPause } from '../diagnosis/rules/process-pause.ts';
-import { atSecond, every, redis, service } from '../diagnosis/write-log.ts';
+import { findingsOf, type Logs, scanLogs } from '../synthetic/diagnose-logs.ts';
+import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';
+import { atSecond, every, redis, service } from '../synthetic/write-log.ts';
 
 /** What a finding claims, without its wording. */
 const claims = (findings: readonly Finding[]): unknown[] =>
@@ -26,9 +24,12 @@ function merged(...parts: LogScan[]): LogScan {
 }
 const one = (logs: Logs, file: string): Logs => ({ [file]: logs[file] ?? '' });
 
-const CASES = [nodeCrash, processPause, overload].flatMap(({ fires }) => fires.slice(0, 1));
+const CASES = Object.entries({ crash: CRASH, pause: PAUSE, 'full disk': FULL_DISK }).map(([name, logs]) => ({
+  name,
+  logs,
+}));
 
-describe('a scan merged of parts', () => {
+describe('a scan merged from parts', () => {
   it.each(CASES)('gives the findings of one scan, whatever the order of its files: $name', ({ logs }) => {
     const files = Object.keys(logs);
     const whole = claims(findingsOf(scanLogs(logs)));
@@ -62,20 +63,20 @@ describe('a scan', () => {
     let total = 0;
     for (let i = 0; i < (bins?.length ?? 0); i++) total += bins?.count(i) ?? 0;
     expect(total).toBe(6_000);
-    const kept = stream?.excerpts.all().filter((seen) => seen.signal === 'connection-refused');
+    const kept = stream?.excerpts.all().filter((found) => found.signal === 'connection-refused');
     expect(kept?.length).toBeLessThan(1_500);
-    const stoodFor = kept?.reduce((sum, seen) => sum + seen.weight, 0) ?? 0;
-    expect(stoodFor / 6_000).toBeCloseTo(1, 0);
+    const totalWeight = kept?.reduce((sum, found) => sum + found.weight, 0) ?? 0;
+    expect(totalWeight / 6_000).toBeCloseTo(1, 0);
   });
-  it('knows where each kind of record was first seen', () => {
+  it('records the first occurrence of each template', () => {
     const scan = scanLogs(logs);
     const template = scan.miner.templates().find(({ text }) => text.includes('cache emptied'));
     expect(template?.count).toBe(1);
     expect(scan.origins.get(template?.id ?? -1)).toMatchObject({ file: 'api.log', line: 3_006 });
   });
-  it('has no excerpts where no record states a signal', () => {
+  it('has no excerpts if no record matches a signal', () => {
     const scan = scanLogs(one(logs, 'redis1.log'));
-    const seen = [...scan.streams.values()].flatMap((each) => each.excerpts.all());
-    expect(seen.filter(({ signal }) => signal !== FIRST_LINES && signal !== FIRST_LINES_AGAIN)).toEqual([]);
+    const found = [...scan.streams.values()].flatMap((each) => each.excerpts.all());
+    expect(found.filter(({ signal }) => signal !== FIRST_LINES && signal !== FIRST_LINES_AGAIN)).toEqual([]);
   });
 });

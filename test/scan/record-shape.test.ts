@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
-import { shapeOfRecord } from '../../src/scan/record-shape.ts';
+import { ShapeTable, shapeOfRecord } from '../../src/scan/record-shape.ts';
 import { keepTokens } from '../../src/templates/shape.ts';
 
 const kept = keepTokens(['refused', 'timeout', 'deadlocks 0']);
@@ -22,7 +22,7 @@ describe('the shape of a long stack trace', () => {
     'depends on what follows %s',
     (link) => expect(shape(trace(`${link} refused`))).not.toBe(shape(trace(`${link} timeout`))),
   );
-  it('does not depend on its far frames', () => {
+  it('does not depend on its deep frames', () => {
     expect(shape(trace('Caused by: x', 'main'))).toBe(shape(trace('Caused by: x', 'run')));
   });
 });
@@ -50,17 +50,17 @@ describe('the shape of a record', () => {
     ['the message of an object', json({}), json({ msg: 'request failed' })],
     ['whether there were none of what a phrase counts', json({ deadlocks: 0 }), json({ deadlocks: 3 })],
     [
-      'what an error says',
+      'the message of an error',
       json({ err: { message: 'connection refused' } }),
       json({ err: { message: 'connection timeout' } }),
     ],
     [
-      'what an error among its attributes says',
+      'the message of an error among its attributes',
       json({ attr: { error: { errmsg: 'connection refused' } } }),
       json({ attr: { error: { errmsg: 'connection timeout' } } }),
     ],
     [
-      'a member that says what happened',
+      'a member that describes the event',
       json({ error: 'connection refused' }),
       json({ error: 'no such host' }),
     ],
@@ -73,4 +73,26 @@ describe('the shape of a record', () => {
   ])('depends on %s', (_, a, b) => {
     expect(shape(a)).not.toBe(shape(b));
   });
+});
+
+it('finds exactly the added values after growing many times', () => {
+  const table = new ShapeTable<string>();
+  const shapes = Array.from({ length: 20_000 }, (_, i) => (i * 0x9e3779b97f) % 2 ** 53);
+  for (const shape of shapes) table.add(shape, `kind ${shape}`);
+  expect(table.size).toBe(shapes.length);
+  expect(shapes.every((shape) => table.get(shape) === `kind ${shape}`)).toBe(true);
+  expect(table.get(12_345)).toBeUndefined();
+});
+
+it('distinguishes shapes that share their low bits', () => {
+  const table = new ShapeTable<number>();
+  for (let high = 0; high < 500; high++) table.add(high * 2 ** 32 + 5, high);
+  for (let high = 0; high < 500; high++) expect(table.get(high * 2 ** 32 + 5)).toBe(high);
+});
+
+it('holds the shape zero', () => {
+  const table = new ShapeTable<string>();
+  expect(table.get(0)).toBeUndefined();
+  table.add(0, 'empty line');
+  expect(table.get(0)).toBe('empty line');
 });

@@ -1,6 +1,6 @@
 import { counted } from '../../logs/plural.ts';
-import { jsonBytes } from '../../safety/json-bytes.ts';
-import type { Omission } from '../finding.ts';
+import { jsonBytes } from '../../safety/safe-output.ts';
+import type { Omission } from '../types.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
 import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';
 import { groupCursor, type RecordPage } from './record-page.ts';
@@ -15,7 +15,7 @@ export interface QueryAnswer {
   lines?: string[];
   groups?: GroupRow[];
   stats?: OverallStats;
-  /** Records that match in all, wherever the page begins; a record of several lines counts once. */
+  /** The number of matching records on all pages. A multi-line record counts once. */
   total: number;
   next_cursor?: string;
   /** Why an empty answer is empty and what to try. */

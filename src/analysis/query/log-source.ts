@@ -1,14 +1,14 @@
+import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { findFiles } from '../../logs/files/find-files.ts';
-import { streamOf } from '../../logs/formats/gathered.ts';
-import { settleDateOrders } from '../../logs/settle-date-orders.ts';
-import { settleZones } from '../../logs/settle-zones.ts';
+import { streamName } from '../../logs/formats/envelopes/origin.ts';
+import { inferTimeZones } from '../../logs/time-zones.ts';
 import type { DateOrder } from '../../logs/times/numeric-date.ts';
 import { UserError } from '../../logs/user-error.ts';
-import { displayNames } from '../../nodes/display-names.ts';
 import { cleanName } from '../../safety/clean-text.ts';
+import { displayNames } from '../../topology/display-names.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
-import type { RunContext } from '../finding.ts';
+import type { RunContext } from '../types.ts';
 
 /** The files a query reads, and how records in them are named. */
 export interface LogSource {
@@ -19,10 +19,10 @@ export interface LogSource {
   nodeOf: (file: LogFile, event: LogEvent) => string | undefined;
 }
 
-/** The files of an analysis that was made before, under the names it gave its nodes. */
-export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
+/** The files and node names of an earlier analysis. */
+export function sourceFromAnalysis(analysis: StoredAnalysis): LogSource {
   const names = fileNames(analysis.files);
-  const resolve = analysis.resolveNode ?? ((file, event) => streamOf(event) ?? names.get(file.name));
+  const resolve = analysis.resolveNode ?? ((file, event) => streamName(event) ?? names.get(file.name));
   return {
     root: analysis.root,
     files: analysis.files,
@@ -32,27 +32,27 @@ export function sourceOfAnalysis(analysis: StoredAnalysis): LogSource {
   };
 }
 
-/** Files by their paths. A record that names no stream is its file's. */
-export async function sourceOfPaths(
+/** Finds files by path. A record that names no stream belongs to the node named after its file. */
+export async function sourceFromPaths(
   paths: readonly string[],
   context: RunContext,
   dateOrder?: DateOrder,
 ): Promise<LogSource> {
   const found = await findFiles(paths, context);
   const { root, warnings } = found;
-  const files = settleZones(await settleDateOrders(found.files, dateOrder, context));
+  const files = inferTimeZones(await inferDateOrders(found.files, dateOrder, context));
   const names = fileNames(files);
   return {
     root,
     files,
     timezone: undefined,
     warnings,
-    nodeOf: (file, event) => streamOf(event) ?? names.get(file.name),
+    nodeOf: (file, event) => streamName(event) ?? names.get(file.name),
   };
 }
 
-/** The file that a caller means: by its name under the root, its absolute path, or the end of its path if that is unique. */
-export function fileNamed(source: LogSource, wanted: string): LogFile {
+/** Finds a file by its name under the root, its absolute path, or a unique suffix of its path. */
+export function findFile(source: LogSource, wanted: string): LogFile {
   const name = wanted.replace(/\\/g, '/').replace(/^\.\//, '');
   const exact = source.files.find(
     (file) => file.name === name || file.path === wanted || cleanName(file.name) === wanted,

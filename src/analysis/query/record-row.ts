@@ -1,9 +1,9 @@
-import { type LogEvent, lineIn } from '../../logs/event.ts';
+import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { cleanText } from '../../safety/clean-text.ts';
 import { maskSecrets } from '../../safety/mask-secrets.ts';
-import { cutText, MAX_QUOTE_CHARS, quoteEvidence, quoteLine } from '../../safety/quote-line.ts';
-import type { TextSearch } from './match-text.ts';
-import { formatTime } from './parse-time.ts';
+import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine, truncateText } from '../../safety/quote-line.ts';
+import { formatTime } from '../iso.ts';
+import type { TextSearch } from './filters.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
 
 /** Where the `text` filter matched, if the quoted start of the record does not show it. */
@@ -34,12 +34,12 @@ const MATCH_CONTEXT_CHARS = 80;
 /** Characters for all selected values of one record together. */
 const MAX_FIELDS_CHARS = 900;
 
-/** The row of a record. A line too long to quote whole is quoted from its message on. */
+/** The row of a record. A line that is too long is quoted from its message on. */
 export function recordRow(
   file: string,
   event: LogEvent,
   node: string | undefined,
-  text: string = textOf(event),
+  text: string = quoteRecordText(event),
 ): RecordRow {
   const row: RecordRow = { file, line: event.line, text };
   const time = formatTime(event.timeMs);
@@ -83,20 +83,20 @@ export function hiddenMatches(event: LogEvent, shown: string, search: TextSearch
   if (offsets.length === 0) return {};
   const matches = offsets
     .slice(0, MAX_MATCHES)
-    .map((offset) => ({ line: lineIn(event, offset), text: excerpt(lines[offset] ?? '', search) }));
+    .map((offset) => ({ line: lineNumberAt(event, offset), text: excerpt(lines[offset] ?? '', search) }));
   return { matches, ...(offsets.length > MAX_MATCHES && { more_matches: offsets.length - MAX_MATCHES }) };
 }
 
-/** Quotes a line so that the match is visible. The whole line is masked first: a cut could hide a secret's key. */
+/** Quotes a line so that the match is visible. The whole line is masked first: truncation could drop a secret's key. */
 function excerpt(line: string, search: TextSearch): string {
   const safe = maskSecrets(cleanText(line)).trim();
   const index = safe.length > MAX_QUOTE_CHARS ? search.indexIn(safe) : 0;
   const start = Math.min(index - MATCH_CONTEXT_CHARS, safe.length - MAX_QUOTE_CHARS + 1);
-  return cutText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
+  return truncateText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
 }
 
-/** Always a verbatim part of the line. Time, node and level give what a cut takes from the header. */
-function textOf({ raw, message }: LogEvent): string {
+/** Always a verbatim part of the line. A long line loses its header, which the row's time, node and level repeat. */
+function quoteRecordText({ raw, message }: LogEvent): string {
   if (raw.length <= MAX_QUOTE_CHARS) return quoteLine(raw);
   const start = raw.startsWith('{') || message === '' ? -1 : raw.indexOf(message);
   return start < 0 ? quoteEvidence(raw) : quoteLine(raw.slice(start));

@@ -1,19 +1,106 @@
+import type { LogEvent } from '../../logs/event.ts';
 import { counted, plural } from '../../logs/plural.ts';
 import { POD_STATUS } from '../../logs/states/pod-records.ts';
-import { isChangeOfSummerTime } from '../../logs/times/summer-time.ts';
-import { StreamSteps, type TimedRecord } from './disorder.ts';
+import { isDstTransition } from '../../logs/times/zones.ts';
 
-/** A record this much later than now comes from a wrong clock or a wrong zone. */
-const FUTURE_MS = 86_400_000;
-/** Threads write a little out of order; this much is more than that. */
-const BACK_MS = 10_000;
-/** Fewer steps back are a clock that was set, or logs put one behind the other. */
-const MIN_STEPS_BACK = 5;
+/** Threads write slightly out of order, which times given to the second turn into steps of one second. */
+const MIN_STEP_MS = 1_000;
+/** An access log may date a request by its start, so a line is late by as long as its request took. */
+const MIN_ACCESS_LOG_STEP_MS = 30_000;
+/** A node's clock may be stepped a few times: up to this many steps back, beyond the first of each stream. */
+const MAX_REPEATED_CLOCK_STEPS = 3;
+/** More steps than that mean disorder where they are this share of the records, or this many. */
 const MIN_SHARE = 0.01;
-/** Fewer records without a time may be anything but a log. */
+const MANY_STEPS = 32;
+/** Buffered writers leave many records late by less than this. */
+const JITTER_MS = 10_000;
+const MIN_JITTER_STEPS = 10;
+/** A step this many times larger than the jitter is a step of the clock. */
+const OUTLIER_RATIO = 5;
+const LARGEST_KEPT = MAX_REPEATED_CLOCK_STEPS + 2;
+const MAX_STREAMS = 2_000;
+
+export type TimedRecord = Pick<LogEvent, 'timeMs' | 'line' | 'origin'> &
+  Partial<Pick<LogEvent, 'node' | 'program' | 'format'>>;
+
+/** The records of one program on one node. Formats are kept apart, since they may use different time zones. */
+interface Stream {
+  origin: string | undefined;
+  program: string | undefined;
+  format: string | undefined;
+  lastMs: number;
+}
+
+/** The steps of a file's streams in one direction of time. */
+class Steps {
+  count = 0;
+  firstLine = 0;
+  readonly #streams = new Set<Stream>();
+  /** Largest first. */
+  readonly #largest: number[] = [];
+
+  add(stream: Stream, sizeMs: number, line: number): void {
+    if (this.count++ === 0) this.firstLine = line;
+    this.#streams.add(stream);
+    if (sizeMs <= (this.#largest[LARGEST_KEPT - 1] ?? 0)) return;
+    this.#largest.push(sizeMs);
+    this.#largest.sort((a, b) => b - a).splice(LARGEST_KEPT);
+  }
+
+  /** Whether there are too many for steps of a clock, in a file of `records` records. */
+  isDisorder(records: number): boolean {
+    const repeated = this.count - this.#streams.size;
+    if (repeated <= MAX_REPEATED_CLOCK_STEPS) return false;
+    const [largest = 0] = this.#largest;
+    const usual = this.#largest.at(-1) ?? 0;
+    // Sorting away the jitter would erase the clock step too.
+    if (this.count >= MIN_JITTER_STEPS && usual < JITTER_MS && largest >= usual * OUTLIER_RATIO) return false;
+    return this.count >= records * MIN_SHARE || repeated >= MANY_STEPS;
+  }
+}
+
+/**
+ * Counts how often time steps back and forward within each stream of a file. Steps between streams do not count: a merged
+ * log of nodes whose clocks differ is in order for each of them.
+ */
+class StreamSteps {
+  readonly back = new Steps();
+  readonly forward = new Steps();
+  readonly #byNode = new Map<string | undefined, Stream[]>();
+  #streams = 0;
+
+  add(record: TimedRecord, timeMs: number): void {
+    const stream = this.#streamOf(record, timeMs);
+    if (stream === undefined) return;
+    const stepMs = timeMs - stream.lastMs;
+    stream.lastMs = timeMs;
+    const minMs = record.format === 'access-log' ? MIN_ACCESS_LOG_STEP_MS : MIN_STEP_MS;
+    if (stepMs < -minMs) this.back.add(stream, -stepMs, record.line);
+    else if (stepMs > minMs) this.forward.add(stream, stepMs, record.line);
+  }
+
+  #streamOf({ node, origin, program, format }: TimedRecord, timeMs: number): Stream | undefined {
+    const streams = this.#byNode.get(node) ?? [];
+    for (const stream of streams)
+      if (stream.program === program && stream.format === format && stream.origin === origin) return stream;
+    if (this.#streams++ < MAX_STREAMS) {
+      streams.push({ origin, program, format, lastMs: timeMs });
+      this.#byNode.set(node, streams);
+    }
+    return undefined;
+  }
+}
+
+/** A record this far in the future has a wrong clock or time zone. */
+const FUTURE_MS = 86_400_000;
+/** Threads write slightly out of order, but by less than this. */
+const MIN_STEP_BACK_MS = 10_000;
+/** Fewer steps back suggest a clock step or concatenated logs. */
+const MIN_STEPS_BACK = 5;
+/** A file with fewer untimed records may not be a log. */
 const MIN_UNTIMED = 3;
 
-/** Watches the times of one file's records as they stream by, for what a reader should know about them. */
+/** Tracks the timestamps of one file's records, to detect and warn of unusual order. */
 export class TimeOrder {
   readonly #latestMs: number;
   readonly #steps = new StreamSteps();
@@ -27,43 +114,43 @@ export class TimeOrder {
   #up = 0;
   #future = 0;
   #firstFuture = 0;
-  #summerTimeLine: number | undefined;
+  #dstLine: number | undefined;
   #origin: string | undefined;
 
   constructor(nowMs: number = Date.now()) {
     this.#latestMs = nowMs + FUTURE_MS;
   }
 
-  see(record: TimedRecord): void {
+  add(record: TimedRecord): void {
     const { timeMs, line, origin, format } = record;
     if (timeMs === undefined) {
       if (format !== POD_STATUS) this.#untimed += 1;
       return;
     }
-    this.#steps.see(record, timeMs);
+    this.#steps.add(record, timeMs);
     if (this.#timed++ === 0) this.#first = timeMs;
-    // Each file that was gathered into this one has its own order.
+    // Each source file within a combined file has its own order.
     if (origin !== this.#origin) this.#last = timeMs;
     this.#origin = origin;
-    if (timeMs < this.#last - BACK_MS && this.#back++ === 0) this.#firstBack = line;
+    if (timeMs < this.#last - MIN_STEP_BACK_MS && this.#back++ === 0) this.#firstBack = line;
     if (timeMs > this.#latestMs && this.#future++ === 0) this.#firstFuture = line;
-    if (isChangeOfSummerTime(this.#last, timeMs)) this.#summerTimeLine ??= line;
+    if (isDstTransition(this.#last, timeMs)) this.#dstLine ??= line;
     else if (timeMs < this.#last) this.#down += 1;
     else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
     this.#last = timeMs;
   }
 
-  /** Whether the latest record stands first, the earliest last. Threads and a clock that is set make fewer steps back than forth. */
+  /** Whether the file is ordered newest first. Threads and clock steps cause fewer steps back than forward. */
   get isNewestFirst(): boolean {
     return this.#down > this.#up && this.#last < this.#first && !this.#steps.forward.isDisorder(this.#timed);
   }
 
-  /** Whether the records of its nodes are in time order neither from the top nor from the bottom. */
+  /** Whether the records of its nodes are in neither ascending nor descending time order. */
   get isUnordered(): boolean {
     return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);
   }
 
-  /** Each begins with the file's name. `isSorted`: whether the analysis got the records sorted. */
+  /** Each warning starts with the file's name. `isSorted`: whether the records were sorted for the analysis. */
   warnings(name: string, isSorted = false): string[] {
     const found: string[] = [];
     if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
@@ -76,9 +163,9 @@ export class TimeOrder {
         `${name}: ${records(this.#future)} in the future, starting at line ${this.#firstFuture}: a clock, the year or "timezone" is wrong; set "until" to exclude ${plural(this.#future, 'it', 'them')}.`,
       );
     }
-    if (this.#summerTimeLine !== undefined && !this.isUnordered) {
+    if (this.#dstLine !== undefined && !this.isUnordered) {
       found.push(
-        `${name}: times jump by an hour at line ${this.#summerTimeLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
+        `${name}: times jump by an hour at line ${this.#dstLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
       );
     }
     if (isSorted || this.isUnordered) {
@@ -95,7 +182,7 @@ export class TimeOrder {
       );
     } else if (this.#back >= MIN_STEPS_BACK && this.#back >= this.#timed * MIN_SHARE) {
       found.push(
-        `${name}: ${records(this.#back)} more than ${BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
+        `${name}: ${records(this.#back)} more than ${MIN_STEP_BACK_MS / 1000} s older than the previous one, starting at line ${this.#firstBack}: the file is out of order; each record's own timestamp is used. Silences and restarts are detected better in the original files.`,
       );
     }
     return found;

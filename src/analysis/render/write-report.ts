@@ -1,13 +1,15 @@
 import { extname } from 'node:path';
-import { renderEscaped } from '../../safety/markdown-style.ts';
+import { renderEscaped } from '../../safety/markup.ts';
 import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
 import { sanitize } from '../../safety/safe-output.ts';
-import type { AnalysisAnswer } from '../answer.ts';
-import type { RunContext } from '../finding.ts';
-import { renderHtml } from './render-html.ts';
-import { renderMarkdown } from './render-markdown.ts';
+import type { AnalysisAnswer, RunContext } from '../types.ts';
+import { renderHtml } from './html.ts';
+import { renderMarkdown } from './markdown.ts';
 
-/** Where a report may be written. Throws a `UserError` where it may not. */
+/**
+ * Resolves the path of a report.
+ * @throws UserError if it may not be written.
+ */
 export async function checkReportPath(path: string, context: RunContext): Promise<string> {
   return checkOutputPath(path, {
     parameter: 'report_path',
@@ -17,7 +19,7 @@ export async function checkReportPath(path: string, context: RunContext): Promis
   });
 }
 
-/** Writes the report whole or not at all, to a path that {@link checkReportPath} gave. */
+/** Writes the report atomically to a path from {@link checkReportPath}. */
 export async function writeReport(path: string, answer: AnalysisAnswer): Promise<void> {
   const safe = sanitize(answer);
   const isHtml = extname(path).toLowerCase() === '.html';

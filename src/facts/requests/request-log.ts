@@ -1,29 +1,96 @@
+import { isDigit } from '../../logs/chars.ts';
 import type { ServedRequest } from '../../logs/requests/served-request.ts';
-import { groupBy } from '../../statistics/group-by.ts';
-import type { Spot } from '../excerpt.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import type { RecordRef } from '../excerpt.ts';
 import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import { isPlausibleTime } from '../time-bins.ts';
-import { badRequestsOf, type ServiceTracks } from './bad-requests-of.ts';
-import { badRoutesOf } from './bad-routes-of.ts';
-import { RequestSpans } from './request-spans.ts';
-import { RequestTrack, type UsualRequest } from './request-track.ts';
-import { RouteTracks } from './route-tracks.ts';
+import { findBadRequests, findBadRoutes, type ServiceTracks } from './bad-requests.ts';
+import { RequestTrack } from './request-track.ts';
+import { RequestSpans } from './spans.ts';
+
+/** A node in the trie of routes. */
+interface Branch {
+  route: string;
+  below: Map<string, Branch>;
+  track: RequestTrack | undefined;
+}
+
+const ANY = '*';
+/** More distinct names than this at one path position are entities (articles, users), not routes. */
+const MAX_NAMES = 24;
+const MAX_BRANCHES = 256;
+/** The number of segments, counting the method. */
+const MAX_DEPTH = 7;
+/** A word, an API version or a framework's placeholder. Any other segment may be an id or a secret. */
+const NAME = /^(?:[A-Za-z_.:{}<>-]{1,24} ?|v\d\d?)$/;
+
+/** Groups a service's requests by route: the method and path, with `*` for variable segments (`GET /books/*`). */
+export class RouteTracks {
+  readonly tracks = new Map<string, RequestTrack>();
+  readonly #root: Branch = { route: '', below: new Map(), track: undefined };
+  #branches = 0;
+  readonly #room: { branches: number };
+
+  /** @param room the budget of trie nodes shared by all services of a log; it is decremented */
+  constructor(room: { branches: number }) {
+    this.#room = room;
+  }
+
+  /**
+   * The track for a request's route. A 4xx response does not create a route, because scanners request thousands of
+   * paths.
+   */
+  trackOf({ target, status }: ServedRequest): RequestTrack | undefined {
+    if (target === undefined) return undefined;
+    const mayBeNew = status < 400 || status >= 500;
+    let branch: Branch | undefined = this.#root;
+    for (let from = 0, depth = 0; branch && from < target.length && depth < MAX_DEPTH; depth++) {
+      const slash = target.indexOf('/', from);
+      const to = slash < 0 ? target.length : slash;
+      if (to > from)
+        branch = this.#below(
+          branch,
+          isDigit(target.charCodeAt(from)) ? ANY : target.slice(from, to),
+          mayBeNew,
+        );
+      from = to + 1;
+    }
+    if (branch !== undefined && branch.track === undefined && mayBeNew) {
+      branch.track = new RequestTrack();
+      this.tracks.set(branch.route, branch.track);
+    }
+    return branch?.track;
+  }
+
+  #below({ route, below }: Branch, part: string, mayBeNew: boolean): Branch | undefined {
+    const known = below.get(part);
+    if (known !== undefined) return known;
+    const name = below.size < MAX_NAMES && NAME.test(part) ? part : ANY;
+    let branch = below.get(name);
+    if (branch === undefined && mayBeNew && this.#branches++ < MAX_BRANCHES && this.#room.branches-- > 0) {
+      const joined = route === '' ? `${name}/` : route.endsWith('/') ? route + name : `${route}/${name}`;
+      branch = { route: joined, below: new Map(), track: undefined };
+      below.set(name, branch);
+    }
+    return branch;
+  }
+}
 
 type Tracks = ServiceTracks & { routes: RouteTracks };
 
-/** Services and servers of one stream beyond so many are not followed one by one; nor are its routes. */
+/** The limit on the services and servers tracked for one stream, and separately on its routes. */
 const MAX_TRACKS = 2_000;
 
-/** The requests that one stream served or passed on, by service, by server and by route, in bounded memory. */
+/** The requests that one stream served or proxied, by service, server and route, in bounded memory. */
 export class RequestLog {
-  /** Some of those that it served itself. */
+  /** A sample of the requests that it served itself. */
   readonly spans = new RequestSpans();
   readonly #services = new Map<string | undefined, Tracks>();
   #merged: Tracks[] = [];
   #tracks = 0;
   readonly #roomForRoutes = { branches: MAX_TRACKS };
 
-  add(request: ServedRequest, event: Spot, file: string): void {
+  add(request: ServedRequest, event: RecordRef, file: string): void {
     const { timeMs } = event;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
     const { service, upstream } = request;
@@ -47,18 +114,18 @@ export class RequestLog {
     tracks.servers.get(upstream)?.add(request, timeMs, event, file);
   }
 
-  /** Joins what another saw of the same stream, in any order. */
+  /** Merges another chunk of the same stream, in any order. */
   merge(other: RequestLog): void {
     this.#merged = [...this.#merged, ...other.#all()];
     this.spans.merge(other.spans);
   }
 
-  /** The times in which requests went far worse than usual. */
+  /** The intervals with far more bad requests than at baseline. */
   facts(stream: string): (BadRequestsFact | BadRouteFact)[] {
     const services = groupBy(this.#all(), ({ service }) => service);
     return [...services].flatMap(([service, parts]) => [
-      ...badRequestsOf(stream, parts),
-      ...badRoutesOf(
+      ...findBadRequests(stream, parts),
+      ...findBadRoutes(
         stream,
         service,
         parts.map(({ routes }) => routes.tracks),
@@ -66,18 +133,12 @@ export class RequestLog {
     ]);
   }
 
-  /** The usual one of the requests that it served itself, by the piece of its log that holds most. */
-  usual(): UsualRequest | undefined {
-    const own = this.#all().flatMap(({ service, all }) => (service === undefined ? (all.usual ?? []) : []));
-    return own.sort((a, b) => b.count - a.count)[0];
-  }
-
-  /** Whether it served any itself. */
+  /** Whether the stream served any requests itself. */
   get serves(): boolean {
     return this.#all().some(({ service }) => service === undefined);
   }
 
-  /** The services that it called or passed requests on to, as it names them. */
+  /** The services that the stream called or proxied to, by its own names for them. */
   services(): string[] {
     return [...new Set(this.#all().flatMap(({ service }) => service ?? []))];
   }

@@ -1,13 +1,13 @@
-/** An edge of a graph, by its place in the list that the graph was made of. */
+/** An edge is identified by its index in the list that the graph was built from. */
 export interface Edge {
   from: number;
   to: number;
 }
 
-/** A directed graph in flat arrays. */
+/** A directed graph in compressed sparse row form. */
 export class Graph {
   readonly size: number;
-  /** Edges of node n are `edges[offsets[n]]` to `edges[offsets[n + 1]]`, as places in the list given. */
+  /** The edge indexes of node n run from `edges[offsets[n]]` up to `edges[offsets[n + 1]]`. */
   readonly offsets: Int32Array;
   readonly edges: Int32Array;
   readonly targets: Int32Array;
@@ -30,8 +30,8 @@ export class Graph {
   }
 
   /**
-   * The strongly connected component of each node (Tarjan, 1972, without recursion). A component has a higher number than
-   * all that can be reached from it.
+   * The strongly connected component of each node (Tarjan, 1972, iterative). A component has a higher number than
+   * every component that it reaches.
    */
   components(): Int32Array {
     const { size, offsets, targets } = this;
@@ -41,7 +41,7 @@ export class Graph {
     const next = offsets.slice(0, size);
     const open: number[] = [];
     const path: number[] = [];
-    let seen = 0;
+    let visited = 0;
     let components = 0;
     for (let root = 0; root < size; root++) {
       if (order[root] !== 0) continue;
@@ -49,9 +49,9 @@ export class Graph {
       while (path.length > 0) {
         const node = path[path.length - 1] ?? 0;
         if (order[node] === 0) {
-          seen += 1;
-          order[node] = seen;
-          lowest[node] = seen;
+          visited += 1;
+          order[node] = visited;
+          lowest[node] = visited;
           open.push(node);
         }
         const at = next[node] ?? 0;
@@ -78,8 +78,8 @@ export class Graph {
   }
 
   /**
-   * The edges of a shortest path, at least one, as places in the list given; undefined where there is none.
-   * @param mayEnter whether a node may be on the way
+   * The edge indexes of a shortest non-empty path, or undefined if there is none.
+   * @param mayEnter whether the path may visit a node
    */
   path(
     from: number,
@@ -89,28 +89,28 @@ export class Graph {
     const { offsets, edges, targets } = this;
     const cameFrom = new Map<number, number>();
     const cameBy = new Map<number, number>();
-    let front = [from];
-    while (front.length > 0) {
+    let frontier = [from];
+    while (frontier.length > 0) {
       const reached: number[] = [];
-      for (const node of front) {
+      for (const node of frontier) {
         for (let at = offsets[node] ?? 0; at < (offsets[node + 1] ?? 0); at++) {
           const target = targets[at] ?? 0;
           if (cameFrom.has(target) || !mayEnter(target)) continue;
           cameFrom.set(target, node);
           cameBy.set(target, edges[at] ?? 0);
           if (isGoal(target)) {
-            const way: number[] = [];
+            const path: number[] = [];
             let back = target;
             do {
-              way.push(cameBy.get(back) ?? 0);
+              path.push(cameBy.get(back) ?? 0);
               back = cameFrom.get(back) ?? from;
             } while (back !== from);
-            return way.reverse();
+            return path.reverse();
           }
           reached.push(target);
         }
       }
-      front = reached;
+      frontier = reached;
     }
     return undefined;
   }

@@ -1,29 +1,33 @@
-import type { LogEvent } from '../event.ts';
-import { codeAt } from '../times/code-at.ts';
-import type { EventParts, FormatContext, ReadResult } from './format.ts';
-import { levelOfSeverity, levelOfWord } from './levels.ts';
-import { levelOfMnemonic } from './network-device.ts';
 import {
+  BACKSLASH,
   CLOSE_BRACKET,
   COLON,
   closingBracket,
+  codeAt,
+  DOT,
   digitsEnd,
   GREATER,
   isDigit,
   isLetter,
+  isLetterOrDigit,
+  MINUS,
   numberBetween,
   OPEN_BRACKET,
+  QUOTE,
+  SLASH,
   SPACE,
   skipSpaces,
   TAB,
   tokenEnd,
-} from './text.ts';
-import { unwrap } from './unwrap.ts';
+  UNDERSCORE,
+} from '../chars.ts';
+import type { LogEvent } from '../event.ts';
+import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
+import { unwrap } from './envelopes/unwrap.ts';
+import type { EventParts, FormatContext, LogFormat, ReadResult } from './format.ts';
+import { lettersEnd, levelBetween, levelOfSeverity } from './text/levels.ts';
 
-const MAX_TAG = 64;
-
-/** Reads syslog lines that begin with a priority: RFC 5424, RFC 3164, and the kernel's own buffer. */
-export function readSyslogPriority(text: string, context: FormatContext): ReadResult {
+function readSyslogPriority(text: string, context: FormatContext): ReadResult {
   const end = digitsEnd(text, 1);
   if (end === 1 || end > 4 || codeAt(text, end) !== GREATER) return undefined;
   const priority = numberBetween(text, 1, end);
@@ -35,12 +39,10 @@ export function readSyslogPriority(text: string, context: FormatContext): ReadRe
   at = skipSpaces(text, at);
   if (context.time.readAt(text, at))
     return readHostAndTag(text, context.time.end, { timeMs: context.time.ms, level }, context);
-  const message = text.slice(at);
-  const inner = unwrap(message, 'syslog', { level }, context);
-  return inner;
+  return unwrap(text.slice(at), 'syslog', { level }, context);
 }
 
-/** `TIMESTAMP HOST APP PROCID MSGID SD MSG` behind `<PRI>1 `. */
+/** Reads `TIMESTAMP HOST APP PROCID MSGID SD MSG` after `<PRI>1 `. */
 function readRfc5424(
   text: string,
   pos: number,
@@ -66,131 +68,133 @@ function readRfc5424(
   return unwrap(message, 'syslog', { timeMs, level, node: host, component: app, pid }, context);
 }
 
-/** Behind `-` or `[id name="value" ...]...`; a quoted value may hold a bracket. */
+/** The position after `-` or `[id name="value" ...]...`. A quoted value may contain a bracket. */
 function skipStructuredData(text: string, pos: number): number {
-  if (codeAt(text, pos) === 45 && (pos + 1 >= text.length || codeAt(text, pos + 1) === SPACE)) return pos + 1;
+  if (codeAt(text, pos) === MINUS && (pos + 1 >= text.length || codeAt(text, pos + 1) === SPACE))
+    return pos + 1;
   let at = pos;
   let quoted = false;
   if (codeAt(text, at) !== OPEN_BRACKET || !isLetterOrDigit(codeAt(text, at + 1))) return pos;
   for (; at < text.length; at++) {
     const c = codeAt(text, at);
-    if (c === 92) at++;
-    else if (c === 34) quoted = !quoted;
-    else if (c === 93 && !quoted && codeAt(text, at + 1) !== OPEN_BRACKET) return at + 1;
+    if (c === BACKSLASH) at++;
+    else if (c === QUOTE) quoted = !quoted;
+    else if (c === CLOSE_BRACKET && !quoted && codeAt(text, at + 1) !== OPEN_BRACKET) return at + 1;
   }
   return pos;
 }
 
-const isLetterOrDigit = (c: number): boolean => isLetter(c) || isDigit(c);
-
-/** Reads `Jan 31 10:11:12 host tag[pid]: message`; the time is already read and ends at `context.time.end`. */
-export function readSyslog(text: string, context: FormatContext): ReadResult {
-  if (codeAt(text, context.time.end) !== SPACE) return undefined;
-  // No syslog puts a tab behind the host: these are columns of a program's own, the first a part of it.
-  if (codeAt(text, tokenEnd(text, context.time.end + 1)) === TAB) return undefined;
-  return readHostAndTag(text, context.time.end, { timeMs: context.time.ms }, context);
+function readSyslog(text: string, pos: number, context: FormatContext): ReadResult {
+  // After a weekday, only BusyBox's priority shows that the line is syslog.
+  const hasWeekday = !isDigit(codeAt(text, skipSpaces(text, text.indexOf(' '))));
+  if (hasWeekday && !isPriorityAt(text, pos + 1)) return undefined;
+  if (levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined) return undefined;
+  // Syslog never puts a tab after the host. These are a program's own columns.
+  if (codeAt(text, tokenEnd(text, pos + 1)) === TAB) return undefined;
+  return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
 
-/** `docker/orders-1[912]: `: what Docker's driver writes for a container, which is the node, and not its machine. */
-const CONTAINER = /^(?:docker|podman|container)\/(?:[^/]{1,120}\/)?([^/]{1,120})$/;
-
-/** Reads `HOST TAG[PID]: MESSAGE` and adds to `parts`, whose node, where it has one, stays; undefined when no host can be read. */
-export function readHostAndTag(
-  text: string,
-  pos: number,
-  parts: EventParts,
-  context: FormatContext,
-): LogEvent | undefined {
-  const hostStart = skipSpaces(text, pos);
-  const hostEnd = tokenEnd(text, hostStart);
-  if (hostEnd === hostStart) return undefined;
-  const first = codeAt(text, hostStart);
-  // `unbound[8:0] notice: ...`: a process, and no host before it.
-  const isProcess = codeAt(text, hostEnd - 1) === CLOSE_BRACKET && text.indexOf('[', hostStart) < hostEnd;
-  const hostLess =
-    isProcess ||
-    isPriorityAt(text, hostStart) ||
-    codeAt(text, hostEnd - 1) === COLON ||
-    !(isLetterOrDigit(first) || first === 58 || first === 35);
-  if (!hostLess) parts.node ??= text.slice(hostStart, hostEnd);
-  const tagStart = readPriority(text, hostLess ? hostStart : skipSpaces(text, hostEnd), parts);
-  const tag = readTag(text, tagStart);
-  if (tag === undefined) return unwrap(text.slice(tagStart), 'syslog', parts, context);
-  parts.component = text.slice(tagStart, tag.nameEnd);
-  const container = CONTAINER.exec(parts.component)?.[1];
-  if (container !== undefined) parts.node = container;
-  parts.pid = tag.pid;
-  if (parts.component.startsWith('%')) parts.level ??= levelOfMnemonic(parts.component);
-  return unwrap(text.slice(tag.end), 'syslog', parts, context);
+function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadResult {
+  if (codeAt(text, 4) !== MINUS || codeAt(text, pos + 2) === SLASH) return undefined;
+  const hostEnd = tokenEnd(text, pos + 1);
+  if (codeAt(text, hostEnd) === TAB || levelBetween(text, pos + 1, lettersEnd(text, pos + 1)) !== undefined)
+    return undefined;
+  if (codeAt(text, hostEnd - 1) === COLON) return readHeroku(text, pos + 1, hostEnd, context);
+  const tag = readTag(text, hostEnd + 1);
+  if (tag === undefined || codeAt(text, hostEnd + 1) === SPACE) return undefined;
+  const tagStart = hostEnd + 1;
+  const spaced = text.indexOf(' ', tagStart) < tag.nameEnd && text.indexOf(' ', tagStart) >= 0;
+  const isLevel = levelBetween(text, tagStart, lettersEnd(text, tagStart)) !== undefined;
+  if (spaced || isLevel || !isHost(text, pos + 1, hostEnd)) return undefined;
+  if (tag.pid === undefined && isSentence(text.slice(10, tag.nameEnd))) return undefined;
+  return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
 
-const PRIORITY =
-  /(?:kern|user|mail|daemon|auth|authpriv|syslog|lpr|news|uucp|cron|ftp|local[0-7])\.(emerg|alert|crit|err|warn|warning|notice|info|debug) /y;
+/**
+ * Signs of a program's own line: a time without a zone, or a capitalized and a plain word (`Requested flags:
+ * `).
+ */
+const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [a-z]{1,30}$/;
+const isSentence = (header: string): boolean => SENTENCE.test(header) && !header.endsWith(' kernel');
 
-/** Whether `daemon.warn ` stands there, as BusyBox and OpenWrt write a priority. */
-export function isPriorityAt(text: string, pos: number): boolean {
-  PRIORITY.lastIndex = pos;
-  return PRIORITY.test(text);
+/** Reads Heroku's `app[web.1]: message`. */
+function readHeroku(text: string, start: number, end: number, context: FormatContext): ReadResult {
+  const open = text.indexOf('[', start);
+  if (open < 0 || open >= end || closingBracket(text, open, 60) !== end - 2) return undefined;
+  const inner = text.slice(open + 1, end - 2);
+  const numeric = /^\d+$/.test(inner);
+  const parts = { timeMs: context.time.ms, component: text.slice(start, open) };
+  const source = numeric ? { pid: Number(inner) } : { node: /[.\d]/.test(inner) ? inner : undefined };
+  return unwrap(text.slice(end + 1), 'syslog', { ...parts, ...source }, context);
 }
 
-/** Reads the level of such a priority into `parts`; the position behind it, or `pos`. */
-function readPriority(text: string, pos: number, parts: EventParts): number {
-  PRIORITY.lastIndex = pos;
-  const severity = PRIORITY.exec(text)?.[1];
-  if (severity === undefined) return pos;
-  parts.level ??= levelOfWord(severity);
-  return PRIORITY.lastIndex;
-}
-
-/** `sshd[123]: `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `; undefined when the message has no tag. */
-export function readTag(
-  text: string,
-  pos: number,
-): { nameEnd: number; pid: number | undefined; end: number } | undefined {
-  let at = pos;
-  for (; at < pos + MAX_TAG; at++) {
+function isHost(text: string, start: number, end: number): boolean {
+  if (isDigit(codeAt(text, start)) && !isDigit(codeAt(text, end - 1))) return false;
+  for (let at = start; at < end; at++) {
     const c = codeAt(text, at);
-    if (c === COLON && (codeAt(text, at + 1) === SPACE || at + 1 >= text.length)) {
-      return at === pos
-        ? undefined
-        : { nameEnd: at, pid: undefined, end: at + 1 + (at + 1 < text.length ? 1 : 0) };
-    }
-    if (c === OPEN_BRACKET) break;
-    if (c === SPACE && !isDigit(codeAt(text, at + 1)) && !isDashed(text, pos, at))
-      return readSpacedTag(text, pos);
-    if (c < 0) return undefined;
+    if (!isLetter(c) && !isDigit(c) && c !== MINUS && c !== DOT && c !== UNDERSCORE && c !== COLON)
+      return false;
   }
-  if (at === pos || codeAt(text, at) !== OPEN_BRACKET) return undefined;
-  const close = closingBracket(text, at, 40);
-  if (close < 0) return undefined;
-  let end = close + 1;
-  if (codeAt(text, end) === SPACE && codeAt(text, end + 1) === 40) {
-    const paren = closingBracket(text, end + 1);
-    if (paren > 0) end = paren + 1;
-  }
-  if (codeAt(text, end) !== COLON) return undefined;
-  const digits = digitsEnd(text, at + 1);
-  const pid = digits > at + 1 && digits - at < 11 ? numberBetween(text, at + 1, digits) : undefined;
-  return { nameEnd: at, pid, end: skipOneSpace(text, end + 1) };
+  return true;
 }
 
-/** Names with spaces before a process: Pacemaker's `name    [pid] message`, macOS's `Microsoft Word[123]: message`. */
-function readSpacedTag(text: string, pos: number): ReturnType<typeof readTag> {
-  const open = text.indexOf('[', pos);
-  if (open < 0 || open - pos > 48) return undefined;
-  const close = digitsEnd(text, open + 1);
-  if (close === open + 1 || codeAt(text, close) !== 93) return undefined;
-  const column = codeAt(text, open - 1) === SPACE;
-  if (!column && codeAt(text, close + 1) !== COLON) return undefined;
-  const name = text.slice(pos, open);
-  if (!/^[\w.-]+(?: [\w.-]+){0,3} *$/.test(name)) return undefined;
-  const pid = numberBetween(text, open + 1, close);
-  return { nameEnd: pos + name.trimEnd().length, pid, end: skipSpaces(text, column ? close + 1 : close + 2) };
-}
+/** The traditional syslog file. */
+export const syslogFormat: LogFormat = {
+  name: 'syslog',
+  after: 'named-time',
+  lead: /^ [A-Za-z\d:-]/,
+  parse: readSyslog,
+  samples: [
+    {
+      text: 'Jan 15 10:30:45 db-1 sshd[812]: Connection closed',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'db-1',
+      message: 'Connection closed',
+    },
+  ],
+};
 
-const skipOneSpace = (text: string, pos: number): number => (codeAt(text, pos) === SPACE ? pos + 1 : pos);
+/** The file format of rsyslog, and Heroku's logs. */
+export const isoSyslogFormat: LogFormat = {
+  name: 'syslog-iso',
+  after: 'iso-time',
+  lead: /^ [A-Za-z\d]/,
+  parse: readIsoSyslog,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45+00:00 db-1 sshd[812]: Connection closed',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'db-1',
+      message: 'Connection closed',
+    },
+    {
+      text: '2024-01-15T10:30:45+00:00 app[web.1]: listening',
+      time: '2024-01-15T10:30:45.000Z',
+      node: 'web.1',
+      message: 'listening',
+    },
+  ],
+};
 
-/** `-- root[2421]: ...`: a tag of dashes before the name. */
-function isDashed(text: string, start: number, at: number): boolean {
-  return codeAt(text, start) === 45 && codeAt(text, at - 1) === 45;
-}
+/** Lines that start with a priority: RFC 5424, RFC 3164 and the kernel's raw buffer. */
+export const prioritySyslogFormat: LogFormat = {
+  name: 'syslog-priority',
+  lead: /^<\d/,
+  parse: readSyslogPriority,
+  samples: [
+    {
+      text: '<11>1 2024-01-15T10:30:45.123Z db-1 api 812 - - boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+    {
+      text: '<11>Jan 15 10:30:45 db-1 api[812]: boom',
+      time: '2024-01-15T10:30:45.000Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+  ],
+};

@@ -1,5 +1,6 @@
-import { codeAt } from './code-at.ts';
-import { isDigit, isLetter, shortNumber, twoDigits } from './digits.ts';
+import { codeAt, isDigit, isLetter, shortNumber, twoDigits } from '../chars.ts';
+import { isDate, isWeekdayAt, monthAt } from './calendar.ts';
+import type { CalendarDate } from './numeric-date.ts';
 
 const HOUR_MS = 3_600_000;
 const MINUTE_MS = 60_000;
@@ -21,8 +22,8 @@ function isDottedClock(text: string, pos: number): boolean {
   return codeAt(text, pos - 1) === MINUS || DOTTED_CLOCK.test(text);
 }
 
-/** Position behind `AM`, `pm`, `a.m.` or `p. m.`, whose first letter is at `pos`; -1 if it is another word. */
-function halfOfDayEnd(text: string, pos: number): number {
+/** The position after `AM`, `pm`, `a.m.` or `p. m.` at `pos`; -1 for any other word. */
+function meridiemEnd(text: string, pos: number): number {
   let at = pos + 1;
   const hasDots = codeAt(text, at) === DOT;
   if (hasDots) at += isBlank(codeAt(text, at + 1)) ? 2 : 1;
@@ -32,14 +33,14 @@ function halfOfDayEnd(text: string, pos: number): number {
   return isLetter(next) || isDigit(next) ? -1 : at;
 }
 
-/** Reads times of day. After a call that did not give -1, `end` is the position behind the clock. */
+/** Reads times of day. After a successful read, `end` is the position after the time. */
 export class ClockReader {
   end = 0;
   #fraction = 0;
 
   /**
-   * `10:11:12`, a fraction behind `.` or `,` (or `:` and three digits), AM or PM.
-   * @param dated a date stands before it: the seconds may be missing, and dots may separate
+   * `10:11:12`, a fraction after `.` or `,` (or `:` and three digits), AM or PM.
+   * @param dated a date precedes it, so the seconds may be missing and the separator may be a dot
    * @param loose minutes and seconds may have one digit
    * @returns milliseconds of the day, fractions kept, or -1
    */
@@ -75,7 +76,7 @@ export class ClockReader {
       ms += this.#fraction;
     } else if (isDigit(codeAt(text, at)) || !(dated || (codeAt(text, at + 1) & 95) === 77)) return -1;
     this.end = at;
-    return this.#addHalfOfDay(text, at, hour, ms);
+    return this.#applyMeridiem(text, at, hour, ms);
   }
 
   /** `203615` or Traffic Server's `20h36m15s`, with an optional fraction; milliseconds of the day, or -1. */
@@ -90,12 +91,12 @@ export class ClockReader {
     return hour * HOUR_MS + minute * MINUTE_MS + second * 1000 + this.#fraction;
   }
 
-  /** AM or PM behind the clock, where there is one. */
-  #addHalfOfDay(text: string, pos: number, hour: number, ms: number): number {
+  /** Applies a trailing AM or PM. */
+  #applyMeridiem(text: string, pos: number, hour: number, ms: number): number {
     const at = isBlank(codeAt(text, pos)) ? pos + 1 : pos;
     const half = codeAt(text, at) | 32;
     if (half !== 97 && half !== 112) return ms;
-    const end = halfOfDayEnd(text, at);
+    const end = meridiemEnd(text, at);
     const isAfternoon = half === 112;
     if (end < 0 || (hour > 12 && !isAfternoon)) return ms;
     this.end = end;
@@ -103,7 +104,7 @@ export class ClockReader {
     return hour === 12 ? ms - 12 * HOUR_MS : ms;
   }
 
-  /** Reads a fraction of a second at `pos` into `#fraction` (ms); gives the position behind it. */
+  /** Reads a fraction of a second at `pos` into `#fraction` (ms) and returns the position after it. */
   #addFraction(text: string, pos: number): number {
     this.#fraction = 0;
     const c = codeAt(text, pos);
@@ -126,4 +127,74 @@ export class ClockReader {
     while (isDigit(codeAt(text, at))) at++;
     return at;
   }
+}
+
+/** The separators between a date and a time of day, other than a space. */
+const BEFORE_CLOCK: ReadonlySet<number> = new Set([...',:-_Tt\t'].map((sign) => sign.charCodeAt(0)));
+/** Words that locales put between a date and a clock: `4 mars 2026 à 13:05:06`. */
+const CONNECTOR = /(?:at|um|à|a las?|alle(?: ore)?|às|om|kl\.?|klo) (?=\d)/iy;
+
+/** The start of the time of day after a date that ends at `pos`; -1 if no separator follows. */
+export function clockStartAfterDate(text: string, pos: number): number {
+  let at = pos;
+  const c = codeAt(text, at);
+  if (BEFORE_CLOCK.has(c)) at++;
+  else if (c !== SPACE) return -1;
+  while (codeAt(text, at) === SPACE && at < pos + 4) at++;
+  const next = codeAt(text, at);
+  if (isDigit(next)) return at;
+  if (next === COLON) return at + 1;
+  CONNECTOR.lastIndex = at;
+  if (CONNECTOR.test(text)) return CONNECTOR.lastIndex;
+  return text.startsWith('-- ', at) ? at + 3 : at;
+}
+
+/** A date, and the position after it. */
+export interface TrailingDate extends CalendarDate {
+  end: number;
+  /** Whether it was read in the date order of its file. */
+  isNumeric?: boolean;
+}
+
+/** Reads a date such as `03/11/2026` in the order of its file. */
+type ReadNumeric = (date: string) => CalendarDate | undefined;
+
+const NUMERIC = /^(?:(\d{4})([-/.])(\d\d?)\2(\d\d?)|\d\d?([-/.])\d\d?\5\d{4})(?![\w.:/-]\w)/;
+/** `Thu Dec 31 2026`, as network devices write it. */
+const NAMED = /^[A-Z][a-z]{2} [A-Z][a-z]{2} {1,2}(\d\d?) (\d{4})\b/;
+const MAX_DATE_CHARS = 18;
+
+/**
+ * The date that follows a time of day and its zone at `pos`, after one space: `31.12.2026`, `12/31/2026`, `2026-12-31`,
+ * `Thu Dec 31 2026`. A date with its own time of day belongs to the message and is ignored.
+ */
+export function readTrailingDate(
+  text: string,
+  pos: number,
+  readNumeric: ReadNumeric,
+): TrailingDate | undefined {
+  if (pos + 8 >= text.length || text.charCodeAt(pos) !== SPACE) return undefined;
+  const first = text.charCodeAt(pos + 1);
+  const isNumber = first >= 48 && first <= 57;
+  if (!isNumber && !isWeekdayAt(text, pos + 1)) return undefined;
+  const after = text.slice(pos + 1, pos + 1 + MAX_DATE_CHARS);
+  const date = isNumber ? numericDate(after, readNumeric) : namedDate(after);
+  if (date === undefined || !isDate(date.year, date.month, date.day)) return undefined;
+  return /^[ T]\d\d?:\d/.test(after.slice(date.end)) ? undefined : { ...date, end: pos + 1 + date.end };
+}
+
+function numericDate(text: string, readNumeric: ReadNumeric): TrailingDate | undefined {
+  const match = NUMERIC.exec(text);
+  if (match === null) return undefined;
+  const [{ length: end }, year, , month, day] = match;
+  if (year !== undefined) return { year: Number(year), month: Number(month), day: Number(day), end };
+  const date = readNumeric(match[0]);
+  return date && { ...date, end, isNumeric: true };
+}
+
+function namedDate(text: string): TrailingDate | undefined {
+  const match = NAMED.exec(text);
+  return match === null
+    ? undefined
+    : { year: Number(match[2]), month: monthAt(text, 4), day: Number(match[1]), end: match[0].length };
 }

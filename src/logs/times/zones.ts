@@ -1,10 +1,11 @@
+import { codeAt, fourDigits, isDigit, isLetter, isUpper, twoDigits } from '../chars.ts';
 import { UserError } from '../user-error.ts';
 import { DAY_MS } from './calendar.ts';
 
 const MINUTE_MS = 60_000;
 const CACHE_MS = 15 * MINUTE_MS;
 
-/** Zone names that stand in logs, minutes east of Greenwich. Ambiguous ones (IST, CST, BST) take their commonest meaning. */
+/** UTC offsets in minutes of zone abbreviations. Ambiguous ones (IST, CST, BST) have their most common meaning. */
 const ABBREVIATIONS: ReadonlyMap<string, number> = new Map([
   ['Z', 0],
   ['UTC', 0],
@@ -57,30 +58,30 @@ const ABBREVIATIONS: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** Minutes east of Greenwich of a zone's abbreviation, or undefined. */
-export function zoneMinutes(abbreviation: string): number | undefined {
+function zoneMinutes(abbreviation: string): number | undefined {
   return ABBREVIATIONS.get(abbreviation);
 }
 
 /** The wall clock of a zone. */
 export interface LocalClock {
   /**
-   * Turns a time, given as if it were UTC, into real UTC milliseconds. One that comes twice is the earlier, unless the
-   * time before it, `previousMs`, is past that.
+   * Converts a wall-clock time, read as if it were UTC, to real UTC milliseconds. A time in the repeated hour resolves
+   * to its first occurrence, unless the previous timestamp is already past that.
    */
   toUtc(localMs: number, previousMs: number): number;
-  /** Whether the last time is of the hour that comes twice: its digits alone do not tell it. */
+  /** Whether the last time was in the repeated hour, where its digits alone are ambiguous. */
   isInRepeatedHour(): boolean;
 }
 
-/** A fixed distance from UTC as a zone's name: 120 is `UTC+02:00`. */
+/** The zone name for a UTC offset in minutes: 120 is `UTC+02:00`. */
 export function fixedZone(minutes: number): string {
   const clock = [Math.floor(Math.abs(minutes) / 60), Math.abs(minutes) % 60];
   return `UTC${minutes < 0 ? '-' : '+'}${clock.map((part) => String(part).padStart(2, '0')).join(':')}`;
 }
 
 /**
- * The clock of an IANA zone or a fixed one. Offsets are asked of Intl once a quarter of an hour of log time.
- * @throws UserError when the zone is not known.
+ * The clock of an IANA or fixed zone. Offsets from `Intl` are cached for 15 minutes of log time.
+ * @throws UserError when the zone is unknown.
  */
 export function localClock(timezone: string): LocalClock {
   const fixed = /^UTC(?:([+-])(\d\d):(\d\d))?$/.exec(timezone);
@@ -113,7 +114,10 @@ export function wallClockMs(timezone: string, utcMs: number): number {
   return timezone === 'UTC' ? utcMs : utcMs + offsetAt(zoneFormat(timezone), utcMs);
 }
 
-/** The offsets at which a clock shows a time first and last: they differ in the hour that comes twice when summer time ends. */
+/**
+ * The offsets of the first and last occurrence of a wall-clock time. They differ in the hour that repeats when DST
+ * ends.
+ */
 function offsetsAt(format: Intl.DateTimeFormat, localMs: number): [number, number] {
   const around = [localMs - DAY_MS, localMs + DAY_MS].map((ms) => offsetAt(format, ms));
   const [first = around[0] ?? 0, second = first] = around.filter(
@@ -141,13 +145,120 @@ function offsetAt(format: Intl.DateTimeFormat, utcMs: number): number {
   return match[1] === '-' ? -ms : ms;
 }
 
-/** Zones are whole half hours apart, but for a few that nobody mixes with others. */
+/** Zones are multiples of half an hour apart. The few exceptions are ignored. */
 const STEP_MINUTES = 30;
-const FARTHEST_MINUTES = 14 * 60;
+const MAX_OFFSET_MINUTES = 14 * 60;
 
-/** A distance as that of two zones, minutes, 0 within one; undefined where it is not within `nearMs` of any. */
-export function minutesOfZones(apartMs: number, nearMs: number): number | undefined {
+/**
+ * Rounds a time difference to a zone offset in minutes, which may be 0; undefined if it is not within `nearMs` of one.
+ */
+export function roundToZoneOffset(apartMs: number, nearMs: number): number | undefined {
   const minutes = Math.round(apartMs / MINUTE_MS / STEP_MINUTES) * STEP_MINUTES;
   const isNear = Math.abs(apartMs - minutes * MINUTE_MS) < nearMs;
-  return isNear && Math.abs(minutes) <= FARTHEST_MINUTES ? minutes : undefined;
+  return isNear && Math.abs(minutes) <= MAX_OFFSET_MINUTES ? minutes : undefined;
+}
+
+/** Returned instead of an offset when there is no zone. */
+export const NO_ZONE = -10_000;
+const SPACE = 32;
+const PLUS = 43;
+const MINUS = 45;
+const DOT = 46;
+const COLON = 58;
+const UPPER_Z = 90;
+const NAMED_OFFSET = /([+-])(1[0-4]|0?\d)(?::?([0-5]\d))?(?!\w)/y;
+
+/** Reads the zone after a time of day. After a successful read, `end` is the position after the zone. */
+export class ZoneReader {
+  end = 0;
+
+  /** Minutes east of Greenwich of the zone written at `pos` (`Z`, `+02:00`, ` -0500`, ` CET`), or `NO_ZONE`. */
+  read(text: string, pos: number): number {
+    let at = pos;
+    let c = codeAt(text, at);
+    const spaced = c === SPACE;
+    if (spaced) c = codeAt(text, ++at);
+    if (c === PLUS || c === MINUS) return this.#offsetAt(text, at, c, spaced);
+    if (!isUpper(c)) return NO_ZONE;
+    let end = at + 1;
+    while (isUpper(codeAt(text, end)) && end < at + 5) end++;
+    const length = end - at;
+    if (c === UPPER_Z && length === 1 && !isLetter(codeAt(text, end))) {
+      this.end = end;
+      return 0;
+    }
+    const after = codeAt(text, end);
+    if (length < 3 || !canEndZone(codeAt(text, end - 1)) || isLetter(after) || isDigit(after)) return NO_ZONE;
+    const minutes = zoneMinutes(text.slice(at, end));
+    if (minutes === undefined) return NO_ZONE;
+    this.end = end;
+    return minutes === 0 && (after === PLUS || after === MINUS) ? this.#offsetFromUtc(text, end) : minutes;
+  }
+
+  /** The offset in `GMT+1`, `UTC-05:00` or `GMT+0530`; 0 if none is at `pos`. */
+  #offsetFromUtc(text: string, pos: number): number {
+    NAMED_OFFSET.lastIndex = pos;
+    const [, sign, hours, minutes = 0] = NAMED_OFFSET.exec(text) ?? [];
+    if (sign === undefined) return 0;
+    this.end = NAMED_OFFSET.lastIndex;
+    return (Number(hours) * 60 + Number(minutes)) * (sign === '-' ? -1 : 1);
+  }
+
+  #offsetAt(text: string, pos: number, sign: number, spaced: boolean): number {
+    const hours = twoDigits(text, pos + 1);
+    if (hours < 0 || hours > 14) return NO_ZONE;
+    let at = pos + 3;
+    const colon = codeAt(text, at) === COLON;
+    const minutes = twoDigits(text, colon ? at + 1 : at);
+    if (minutes >= 0 && minutes < 60) at += colon ? 3 : 2;
+    else if (spaced) return NO_ZONE;
+    const after = codeAt(text, at);
+    if (isDigit(after) || isLetter(after)) return NO_ZONE;
+    this.end = at;
+    const total = hours * 60 + Math.max(0, minutes);
+    return sign === MINUS ? -total : total;
+  }
+}
+
+/** Zone abbreviations end in T, C, D, K, B or Z; most level names do not. */
+const canEndZone = (c: number): boolean => c === 84 || (c >= 66 && c <= 68) || c === 75 || c === UPPER_Z;
+
+/** The position of the year in ` 2024` or ` CET 2024` after a time of day; 0 if there is none. */
+export function trailingYearStart(text: string, pos: number): number {
+  if (codeAt(text, pos) !== SPACE) return 0;
+  let at = pos + 1;
+  while (isUpper(codeAt(text, at)) && at < pos + 6) at++;
+  if (at > pos + 1) {
+    if (codeAt(text, at) !== SPACE || zoneMinutes(text.slice(pos + 1, at)) === undefined) return 0;
+    at++;
+  }
+  const year = fourDigits(text, at);
+  const after = codeAt(text, at + 4);
+  const alone = !isDigit(after) && !isLetter(after) && after !== DOT;
+  return year >= 1990 && year < 2100 && alone ? at : 0;
+}
+
+const HOUR_MS = 3_600_000;
+/** Clocks change on a Sunday in March, April, September, October or November, between 01:00 and 04:00. */
+const DST_MONTHS = [2, 3, 8, 9, 10];
+const DST_HOURS = [1, 2, 3];
+/** The longest real gap between the records on both sides of a transition. */
+const MAX_DST_GAP_MS = 600_000;
+
+/**
+ * Whether the step between two timestamps is the start or end of daylight saving time, when an hour is skipped or
+ * repeated. Both are wall-clock times in milliseconds, read as if they were UTC.
+ */
+export function isDstTransition(fromMs: number, toMs: number): boolean {
+  const stepMs = toMs - fromMs;
+  const passedMs = stepMs < 0 ? stepMs + HOUR_MS : stepMs - HOUR_MS;
+  if (passedMs < 0 || passedMs > MAX_DST_GAP_MS) return false;
+  const changeMs = Math.ceil(fromMs / HOUR_MS) * HOUR_MS;
+  const hour = new Date(stepMs < 0 ? changeMs - HOUR_MS : changeMs);
+  return (
+    changeMs <= fromMs + passedMs &&
+    hour.getUTCDay() === 0 &&
+    DST_MONTHS.includes(hour.getUTCMonth()) &&
+    DST_HOURS.includes(hour.getUTCHours())
+  );
 }

@@ -1,6 +1,6 @@
 import { stem } from './stem.ts';
 
-/** Articles, prepositions of place and question words: they tell no memory from another. `after` and `before` often do. */
+/** Articles, prepositions of place and question words. `after` and `before` often matter, so they are kept. */
 const STOP = new Set(
   'a an the of in on at by for from to with into about and or as is are was were be been it its this that these those what which who whom whose when where why how do does did'.split(
     ' ',
@@ -10,7 +10,7 @@ const STOP = new Set(
 const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
 
 /** The words of a text as SQLite's tokenizer `unicode61` splits and folds them: letters and digits, no case, no accents. */
-export function wordsOf(text: string): string[] {
+export function tokenize(text: string): string[] {
   return fold(text).match(WORD) ?? [];
 }
 
@@ -20,18 +20,18 @@ function fold(text: string): string {
 }
 
 /** The stems of the words of a text, in order. */
-export function stemsOf(text: string): string[] {
-  return wordsOf(text).map(stem);
+export function stemAll(text: string): string[] {
+  return tokenize(text).map(stem);
 }
 
-/** Whether a folded word says nothing in a search. */
+/** Expects a word that `tokenize` has folded. */
 export function isStopWord(word: string): boolean {
   return STOP.has(word);
 }
 
 /**
- * The parts of compound identifiers (`plan-sync` and `plan_sync` fall apart by themselves; `XMinioServer`, `etcd1` and
- * `ErrCompacted` do not), without repeats, folded.
+ * The distinct, folded parts of identifiers such as `XMinioServer`, `etcd1` and `ErrCompacted`. The tokenizer
+ * already splits `plan-sync` and `plan_sync`.
  */
 export function identifierParts(text: string): string[] {
   const parts = new Set<string>();

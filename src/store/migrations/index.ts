@@ -1,3 +1,4 @@
+import type { Database } from '../database.ts';
 import { memories } from './0001-memories.ts';
 
 export interface Migration {
@@ -5,5 +6,30 @@ export interface Migration {
   sql: string;
 }
 
-/** All migrations, oldest first; the version of a database is how many of them it has seen. */
+/** All migrations, oldest first. A database's schema version is the number of migrations applied to it. */
 export const MIGRATIONS: readonly Migration[] = [memories];
+
+/** Marks a file as a memory of this program: `DSDB` in ASCII. */
+export const APPLICATION_ID = 0x44534442;
+
+/** The newest schema version that this program supports. */
+export const SCHEMA_VERSION = MIGRATIONS.length;
+
+/**
+ * Migrates a database in one immediate transaction, so a concurrent process waits and then finds nothing to do.
+ * Leaves a newer schema unchanged. Returns the resulting schema version.
+ */
+export function migrate(db: Database): number {
+  if (schemaVersion(db) >= SCHEMA_VERSION) return schemaVersion(db);
+  return db.transaction(() => {
+    const from = schemaVersion(db);
+    for (const { sql } of MIGRATIONS.slice(from)) db.exec(sql);
+    if (from === 0) db.pragma(`application_id = ${APPLICATION_ID}`);
+    if (from < SCHEMA_VERSION) db.pragma(`user_version = ${SCHEMA_VERSION}`);
+    return Math.max(from, SCHEMA_VERSION);
+  });
+}
+
+export function schemaVersion(db: Database): number {
+  return Number(db.pragma('user_version'));
+}

@@ -3,25 +3,26 @@ import { readText } from '../../logs/files/read-bytes.ts';
 import { counted } from '../../logs/plural.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { detectSpanLayout } from '../readers/span-layout.ts';
-import type { Execution } from './clock-event.ts';
-import { looksLikeClockLog, parseKnownShape, parserInFile } from './known-shapes.ts';
-import { type ClockParser, compileParser, parseWithRegex } from './parse-with-regex.ts';
+import { type ClockParser, compileParser, parseWithRegex } from './regex-parser.ts';
+import { looksLikeClockLog, parseBuiltInFormat, readParserHeader } from './text-formats.ts';
+import type { Execution } from './vector-clock.ts';
 
-/** Clocks are compared all with all: a log beyond this is more than a person can look at. */
+/** Events are compared pairwise, and a larger log is too much to inspect. */
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 const HEAD_BYTES = 64 * 1024;
 
-/** The executions of all files with vector clocks, and the files that they stand in. */
-export interface LoadedExecutions {
+/** The executions found, and the names of the files that contain them. */
+interface LoadedExecutions {
   executions: Execution[];
   files: Set<string>;
   warnings: string[];
 }
 
 /**
- * Reads the files that hold vector clocks: with a `parser` all that it matches, without one those of a known shape, or
- * that begin with a parser of their own. Files without a delimiter are parts (one a host) of one execution.
- * Throws a `UserError` where a parser is no regular expression, or matches nothing at all.
+ * Reads the files with vector clocks. With a `parser`, those are the files that it matches; without one, files in
+ * a built-in format or with a parser header. Files without a delimiter are parts of one execution, typically one
+ * per host.
+ * @throws UserError if the parser is invalid or matches nothing
  */
 export async function loadExecutions(
   files: readonly LogFile[],
@@ -29,51 +30,52 @@ export async function loadExecutions(
   signal?: AbortSignal,
 ): Promise<LoadedExecutions> {
   const loaded: LoadedExecutions = { executions: [], files: new Set(), warnings: [] };
-  const asked = given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
+  const requested =
+    given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
   for (const file of files) {
     if (file.bytes === 0) continue;
     const { text: head } = await readStart(file, HEAD_BYTES, signal);
-    const own = asked === undefined ? parserInFile(head) : undefined;
-    if (asked === undefined && own === undefined && !looksLikeClockLog(head)) continue;
+    const own = requested === undefined ? readParserHeader(head) : undefined;
+    if (requested === undefined && own === undefined && !looksLikeClockLog(head)) continue;
     const layout = await detectSpanLayout(file, signal);
     if (layout === 'nested' || layout === 'bare') continue;
-    const text = await readWhole(file, loaded.warnings, signal);
-    const parser = asked ?? (own && (await compileParser(own.parser, given.delimiter ?? own.delimiter)));
-    for (const found of executionsOf(text, parser)) {
+    const text = await readLimited(file, loaded.warnings, signal);
+    const parser = requested ?? (own && (await compileParser(own.parser, given.delimiter ?? own.delimiter)));
+    for (const found of parseExecutions(text, parser)) {
       if (found.events.length === 0 && found.unreadable === 0) continue;
       loaded.files.add(file.name);
       if (found.label !== '') loaded.executions.push(found);
       else addEvents(loaded.executions, found);
     }
   }
-  if (asked !== undefined && loaded.executions.every(({ events }) => events.length === 0))
+  if (requested !== undefined && loaded.executions.every(({ events }) => events.length === 0))
     throw new UserError(
       `"parser" matches no event with a clock in ${counted(files.length, 'file')}. It is applied to the entire text: ^ and $ match at line boundaries, and . does not match a newline. The clock group must match JSON such as {"a":1,"b":2}.`,
     );
   return loaded;
 }
 
-function executionsOf(text: string, parser: ClockParser | undefined): Execution[] {
-  return parser === undefined ? [parseKnownShape(text)] : parseWithRegex(text, parser);
+function parseExecutions(text: string, parser: ClockParser | undefined): Execution[] {
+  return parser === undefined ? [parseBuiltInFormat(text)] : parseWithRegex(text, parser);
 }
 
-async function readWhole(
+async function readLimited(
   file: LogFile,
   warnings: string[],
   signal: AbortSignal | undefined,
 ): Promise<string> {
-  const { text, isCut, problem } = await readStart(file, MAX_TEXT_BYTES, signal);
+  const { text, isTruncated, problem } = await readStart(file, MAX_TEXT_BYTES, signal);
   if (problem !== undefined) warnings.push(`${file.name}: ${problem}`);
-  if (isCut) warnings.push(`${file.name}: only its first 64 MiB were read`);
+  if (isTruncated) warnings.push(`${file.name}: only its first 64 MiB were read`);
   return text;
 }
 
-/** The start of a file as text, with line feeds for line ends. */
+/** The start of a file as text, with line endings normalized. */
 async function readStart(
   file: LogFile,
   maxBytes: number,
   signal: AbortSignal | undefined,
-): Promise<{ text: string; isCut: boolean; problem: string | undefined }> {
+): Promise<{ text: string; isTruncated: boolean; problem: string | undefined }> {
   const parts: Buffer[] = [];
   let bytes = 0;
   const problem = await readText(
@@ -86,14 +88,14 @@ async function readStart(
     signal ? { signal } : {},
   );
   const text = new TextDecoder().decode(Buffer.concat(parts)).replace(/\r\n?/g, '\n');
-  return { text, isCut: bytes > maxBytes, problem };
+  return { text, isTruncated: bytes > maxBytes, problem };
 }
 
-/** Adds events to the execution without a label, which comes first. */
+/** Adds events to the unlabeled execution, which is kept first. */
 export function addEvents(executions: Execution[], found: Omit<Execution, 'label'>): void {
   if (found.events.length === 0 && found.unreadable === 0) return;
-  const whole = executions[0]?.label === '' ? executions[0] : { label: '', events: [], unreadable: 0 };
-  if (whole !== executions[0]) executions.unshift(whole);
-  for (const event of found.events) whole.events.push(event);
-  whole.unreadable += found.unreadable;
+  const unlabeled = executions[0]?.label === '' ? executions[0] : { label: '', events: [], unreadable: 0 };
+  if (unlabeled !== executions[0]) executions.unshift(unlabeled);
+  for (const event of found.events) unlabeled.events.push(event);
+  unlabeled.unreadable += found.unreadable;
 }

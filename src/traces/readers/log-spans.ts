@@ -1,54 +1,54 @@
-import { createSpan, normalId, type Span } from '../span.ts';
+import { createSpan, normalizeId, type Span } from '../span.ts';
 import type { TraceRecord } from './log-records.ts';
 
-/** Spans of a trace put together from the records of logs, and what was inferred. */
-export interface LogSpans {
+/** The spans of a trace, built from log records. */
+interface LogSpans {
   spans: Span[];
-  /** Whether who called whom was inferred from the order of records. */
-  guessed: boolean;
+  /** Whether the call structure was inferred. */
+  inferred: boolean;
 }
 
 /**
- * The spans that the records of one trace tell of. Records with span ids give one span each id: from its first record to
- * its last, or as long as it says it took. Records with the trace's id alone give one span for each stay in a service:
- * a service that speaks next was called by the one before, one that speaks again got its answer.
+ * Builds spans from the log records of one trace. Records with span ids give one span per id, from the first
+ * record to the last or with the logged duration. Records with only a trace id give one span per visit to a
+ * service: a new service was called by the previous one, and a service that logs again has received its response.
  */
-export function spansOfRecords(records: readonly TraceRecord[]): LogSpans {
+export function buildLogSpans(records: readonly TraceRecord[]): LogSpans {
   const ordered = records
     .filter((record) => !Number.isNaN(record.timeMs))
     .sort((a, b) => a.timeMs - b.timeMs);
   const withIds = ordered.filter((record) => record.spanId !== undefined);
-  // Lines without a span id beside lines with one add nothing to the tree.
-  if (withIds.length === 0) return { spans: spansByOrder(ordered), guessed: ordered.length > 0 };
+  // Records without a span id add nothing to the tree if others have one.
+  if (withIds.length === 0) return { spans: spansByOrder(ordered), inferred: ordered.length > 0 };
   const spans = spansById(withIds);
-  return { spans, guessed: guessParents(spans) };
+  return { spans, inferred: inferParents(spans) };
 }
 
-/** Spans of one trace for which comparing all with all is worth it. */
-const MOST_COMPARED = 2000;
+/** Parent inference is quadratic, so larger traces skip it. */
+const MAX_INFERENCE_SPANS = 2000;
 
 /**
- * A parent that logged nothing (mostly the caller's side of the call) is stood in for by the shortest span of another
- * service that lasts around the span. True where one was.
+ * Replaces a parent that logged nothing (usually the client side of a call) with the shortest enclosing span of
+ * another service. Returns whether any parent was replaced.
  */
-function guessParents(spans: Span[]): boolean {
-  if (spans.length > MOST_COMPARED) return false;
-  const ids = new Set(spans.map(({ spanId }) => normalId(spanId)));
-  let guessed = false;
+function inferParents(spans: Span[]): boolean {
+  if (spans.length > MAX_INFERENCE_SPANS) return false;
+  const ids = new Set(spans.map(({ spanId }) => normalizeId(spanId)));
+  let inferred = false;
   for (const span of spans) {
-    if (span.parentId === undefined || ids.has(normalId(span.parentId))) continue;
+    if (span.parentId === undefined || ids.has(normalizeId(span.parentId))) continue;
     let best: Span | undefined;
     for (const other of spans) {
       if (other.service === span.service || other.durationUs <= span.durationUs) continue;
-      const around =
+      const encloses =
         other.startUs <= span.startUs && other.startUs + other.durationUs >= span.startUs + span.durationUs;
-      if (around && (best === undefined || other.durationUs < best.durationUs)) best = other;
+      if (encloses && (best === undefined || other.durationUs < best.durationUs)) best = other;
     }
     if (best === undefined) continue;
     span.parentId = best.spanId;
-    guessed = true;
+    inferred = true;
   }
-  return guessed;
+  return inferred;
 }
 
 interface Draft {
@@ -60,10 +60,10 @@ interface Draft {
   error: TraceRecord | undefined;
 }
 
-function draftOf(record: TraceRecord): Draft {
+function createDraft(record: TraceRecord): Draft {
   return {
     first: record,
-    startMs: startOf(record),
+    startMs: startTime(record),
     endMs: record.timeMs,
     parentId: record.parentId,
     operation: record.operation,
@@ -71,13 +71,13 @@ function draftOf(record: TraceRecord): Draft {
   };
 }
 
-/** A record that says how long the work took was written at its end. */
-function startOf(record: TraceRecord): number {
+/** A record with a duration was logged at the end of the work. */
+function startTime(record: TraceRecord): number {
   return record.timeMs - (record.durationMs ?? 0);
 }
 
 function extend(draft: Draft, record: TraceRecord): void {
-  draft.startMs = Math.min(draft.startMs, startOf(record));
+  draft.startMs = Math.min(draft.startMs, startTime(record));
   draft.endMs = Math.max(draft.endMs, record.timeMs);
   draft.parentId ??= record.parentId;
   draft.operation ??= record.operation;
@@ -88,40 +88,40 @@ function spansById(records: readonly TraceRecord[]): Span[] {
   const drafts = new Map<string, Draft>();
   for (const record of records) {
     // Both sides of a call may log the same span id.
-    const key = `${normalId(record.spanId ?? '')} ${record.service}`;
+    const key = `${normalizeId(record.spanId ?? '')} ${record.service}`;
     const draft = drafts.get(key);
-    if (draft === undefined) drafts.set(key, draftOf(record));
+    if (draft === undefined) drafts.set(key, createDraft(record));
     else extend(draft, record);
   }
-  return [...drafts.values()].map((draft) => spanOf(draft, draft.first.spanId ?? '', draft.parentId));
+  return [...drafts.values()].map((draft) => toSpan(draft, draft.first.spanId ?? '', draft.parentId));
 }
 
-/** Services that can wait for each other in a row; more are no calls within calls. */
-const MOST_WAITING = 50;
+/** A deeper chain of services is unlikely to be nested calls. */
+const MAX_CALL_DEPTH = 50;
 
 function spansByOrder(records: readonly TraceRecord[]): Span[] {
   const drafts: { draft: Draft; parent: number }[] = [];
-  /** Indexes of the services that wait, outermost first. */
-  let waiting: number[] = [];
+  /** The call stack, as indexes into `drafts`, outermost first. */
+  let stack: number[] = [];
   for (const record of records) {
-    const level = waiting.findIndex((at) => drafts[at]?.draft.first.service === record.service);
-    if (level >= 0) waiting = waiting.slice(0, level + 1);
-    else waiting.push(drafts.push({ draft: draftOf(record), parent: waiting.at(-1) ?? -1 }) - 1);
-    if (waiting.length > MOST_WAITING) waiting.shift();
-    // Who waits is busy at least until the last word of those it called.
-    for (const at of waiting) {
+    const level = stack.findIndex((at) => drafts[at]?.draft.first.service === record.service);
+    if (level >= 0) stack = stack.slice(0, level + 1);
+    else stack.push(drafts.push({ draft: createDraft(record), parent: stack.at(-1) ?? -1 }) - 1);
+    if (stack.length > MAX_CALL_DEPTH) stack.shift();
+    // A caller lasts at least until the last record of its callees.
+    for (const at of stack) {
       const draft = drafts[at]?.draft;
       if (draft === undefined) continue;
-      if (at === waiting.at(-1)) extend(draft, record);
+      if (at === stack.at(-1)) extend(draft, record);
       else draft.endMs = Math.max(draft.endMs, record.timeMs);
     }
   }
   return drafts.map(({ draft, parent }, i) =>
-    spanOf(draft, `line-${i + 1}`, parent < 0 ? undefined : `line-${parent + 1}`),
+    toSpan(draft, `line-${i + 1}`, parent < 0 ? undefined : `line-${parent + 1}`),
   );
 }
 
-function spanOf(draft: Draft, spanId: string, parentId: string | undefined): Span {
+function toSpan(draft: Draft, spanId: string, parentId: string | undefined): Span {
   const { first, error } = draft;
   const startUs = Math.round(draft.startMs * 1000);
   return createSpan(first.writtenId, spanId, {

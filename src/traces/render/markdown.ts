@@ -1,11 +1,11 @@
 import { counted } from '../../logs/plural.ts';
-import { codeBlock } from '../../safety/escape-markup.ts';
-import type { MarkdownStyle } from '../../safety/markdown-style.ts';
+import type { MarkdownStyle } from '../../safety/markup.ts';
+import { codeBlock } from '../../safety/markup.ts';
 import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';
 
-/** The answer of `reconstruct_trace` as compact Markdown: the same facts as its JSON. */
+/** Renders the answer of `reconstruct_trace` as compact Markdown with the same content as the JSON. */
 export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): string {
   const { summary } = answer;
   const parts: string[] = [];

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { layoutOf } from '../../../src/logs/requests/request-in-text.ts';
-import { requestReaderOf } from '../../../src/logs/requests/request-reader.ts';
+import { findLayout } from '../../../src/logs/requests/access-logs.ts';
+import { createRequestReader } from '../../../src/logs/requests/request-reader.ts';
+import { isRequest } from '../../../src/logs/requests/served-request.ts';
 
 function requestIn(line: string) {
   const [event] = eventsOfText(line).events;
-  return event && requestReaderOf(event)?.(event);
+  return event && createRequestReader(event)?.(event);
 }
 
 const COMMON = '198.51.100.7 - - [20/Nov/2026:10:00:00 +0000] "GET /cart HTTP/1.1"';
@@ -26,7 +27,7 @@ describe('the target of a request', () => {
   ])('in %s is %s', (line, target) => expect(requestIn(line)?.target).toBe(target));
 });
 
-describe('what an access log says of a request', () => {
+describe('a request in an access log', () => {
   it.each([
     [
       'the combined format',
@@ -105,8 +106,8 @@ describe('what an access log says of a request', () => {
       }),
       { service: CLUSTER, upstream: undefined, failure: 'none-healthy' },
     ],
-  ])('is read of %s', (_, line, said) => {
-    expect(requestIn(line)).toMatchObject(said);
+  ])('is parsed from %s', (_, line, expected) => {
+    expect(requestIn(line)).toMatchObject(expected);
   });
 
   it('takes no server from what a client wrote into its headers', () => {
@@ -119,24 +120,45 @@ describe('what an access log says of a request', () => {
     json({ msg: 'job ended', status: 503 }),
     json({ msg: 'order stored', path: '/orders', status: 'paid' }),
     json({ msg: 'child ended', path: '/bin/sync', status: 0 }),
-  ])('is nothing in %s', (line) => {
+  ])('is not found in %s', (line) => {
     expect(requestIn(line)).toBeUndefined();
   });
 });
 
 describe('the short line of a web framework', () => {
-  const statusIn = (line: string): number | undefined => layoutOf(line)?.(line)?.status;
+  const statusIn = (line: string): number | undefined => findLayout(line)?.(line)?.status;
 
   it.each([
     'GET /books/7 500 33 - 2.314 ms',
     ' POST /api/orders 500 in 41ms',
     'I, [2026-11-20T10:00:00.000000 #18]  INFO -- : Completed 500 Internal Server Error in 12ms',
     '[GIN] 2026/11/20 - 10:00:00 | 500 |     1.2ms |  10.0.0.7 | GET      /books',
-  ])('tells its status: %s', (line) => expect(statusIn(line)).toBe(500));
+  ])('yields the status: %s', (line) => expect(statusIn(line)).toBe(500));
   it.each([
     'Completed 500 jobs in 12ms',
     'GET /books/7 took 500 ms',
     'GET /books 500 rows',
     'import Completed 500 of them',
   ])('is not: %s', (line) => expect(statusIn(line)).toBeUndefined());
+});
+
+it.each(['10.0.0.9 - - "GET /cart HTTP/1.1" 200', 'TCP_MISS/200 14019 GET http://www/68.txt'])(
+  'takes %s for a request',
+  (text) => {
+    expect(isRequest({ text })).toBe(true);
+  },
+);
+
+it.each(['TARGET /srv/data is mounted', 'GET requests are cached'])(
+  'does not take %s for a request',
+  (text) => {
+    expect(isRequest({ text })).toBe(false);
+  },
+);
+
+it.each([
+  ['2001:db8::9 - - [15/Jan/2024 10:30:45] code 400, message Bad request syntax', true],
+  ['2024-01-15 10:30:45,123 - INFO [main] closed for today', false],
+])('recognizes a malformed request by its leading client address: %s', (text, is) => {
+  expect(isRequest({ text })).toBe(is);
 });

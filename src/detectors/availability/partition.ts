@@ -1,0 +1,207 @@
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { type Candidate, cite, citeAll, type EvidenceLine, WEIGHT } from '../detector.ts';
+import { flapsOf, MIN_FLAPS } from './flapping.ts';
+import { isolationCandidates } from './isolation.ts';
+import { type Contacts, contactsOf, type Signs, signsOf } from './signs.ts';
+import { joinConsecutive, type Suspect, suspectsOf } from './suspects.ts';
+
+/** A suspect with what is known about it. */
+interface Profile {
+  readonly suspect: Suspect;
+  readonly contacts: Contacts;
+  readonly signs: Signs;
+}
+
+/** The signs that each finding is scored by. */
+const FEATURES = {
+  isolated: [
+    'noRoute',
+    'connectTimeouts',
+    'lostSeveral',
+    'leaderless',
+    'sustained',
+    'bothDirections',
+    'timedOut',
+    'reported',
+    'silent',
+    'readTimeouts',
+    'onlyReadTimeouts',
+    'wokeUp',
+    'lostTime',
+    'stillHeard',
+    'pairOnly',
+    'rejoins',
+    'refused',
+    'bothWorking',
+    'closedFirst',
+    'otherFaults',
+    'minor',
+    'exited',
+    'keywords',
+  ],
+  link: [
+    'refusedWhileRunning',
+    'onlyReadTimeouts',
+    'sustained',
+    'pairOnly',
+    'connectTimeouts',
+    'oneCaller',
+    'reportsLoss',
+    'stillHeard',
+    'logging',
+    'silent',
+    'lostSeveral',
+    'minor',
+    'refused',
+    'keywords',
+    'closed',
+    'rejoins',
+    'noRoute',
+  ],
+  refusing: [
+    'repeated',
+    'refused',
+    'noLog',
+    'witnesses',
+    'suspected',
+    'logging',
+    'minor',
+    'wokeUp',
+    'reportsLoss',
+  ],
+  unresponsive: [
+    'wokeUp',
+    'readTimeouts',
+    'witnesses',
+    'lostTime',
+    'timedOut',
+    'sustained',
+    'recovered',
+    'suspected',
+    'leaderless',
+    'otherFaults',
+    'reportsLoss',
+    'keywords',
+    'noLog',
+    'refused',
+    'noRoute',
+    'logging',
+  ],
+  flapping: ['rejoins', 'bursts', 'noRoute', 'lostTime', 'silent', 'closed', 'exited', 'keywords', 'minor'],
+} as const satisfies Record<string, readonly (keyof Signs)[]>;
+
+/** From this share of its losses on, a suspect's downtime is known, and other modules propose the crash or the pause. */
+const MOSTLY = 0.5;
+
+/** Proposes, for each node that others lost contact with, every explanation that its peers' logs allow. */
+export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
+  const suspects = suspectsOf(timeline);
+  const examine = (suspect: Suspect): Profile => {
+    const contacts = contactsOf(timeline, suspect);
+    return { suspect, contacts, signs: signsOf(timeline, suspect, contacts) };
+  };
+  return [
+    ...suspects.map(examine).flatMap(explanationsOf),
+    ...joinConsecutive(suspects, () => true)
+      .filter((series) => timesLost(series) >= MIN_FLAPS)
+      .map(examine)
+      .map(flapping),
+    ...isolationCandidates(timeline, suspects),
+  ];
+}
+
+function explanationsOf(profile: Profile): Candidate[] {
+  const { signs, contacts } = profile;
+  const candidates = [partition(profile)];
+  if (signs.exited < MOSTLY) candidates.push(partialPartition(profile));
+  if (signs.exited + signs.silent >= MOSTLY || contacts.witnesses.length === 0) return candidates;
+  if (signs.refused > 0 || signs.closed > 0) candidates.push(crash(profile));
+  return [...candidates, pause(profile)];
+}
+
+function partition(profile: Profile): Candidate {
+  const { signs } = profile;
+  const ambiguous = !signs.logging && !signs.noRoute && !signs.reportsLoss;
+  return propose(profile, 'network-partition', 'isolated', { ambiguous, nonspecific: signs.keywords });
+}
+
+/** One link or one direction failed. Nothing shows which end of a single link is at fault, so both are culprits. */
+function partialPartition(profile: Profile): Candidate {
+  const { suspect, contacts, signs } = profile;
+  const { onlyPartner, lost, witnesses, unaffected, heard } = contacts;
+  const base = propose(profile, 'asymmetric-partition', 'link', { nonspecific: signs.keywords });
+  const other = onlyPartner && [onlyPartner];
+  const [from, to] = lost.length > 0 ? [suspect.nodes, other ?? lost] : [other ?? witnesses, suspect.nodes];
+  const isMutual = onlyPartner !== undefined && signs.bothDirections;
+  const hearers = heard.map(({ observer }) => observer);
+  const data = { from, to, unaffected, hearers, center: suspect.nodes[0], isMutual };
+  return {
+    ...base,
+    message: { id: 'link', data },
+    culprits: [...suspect.nodes, ...(other ?? [])],
+    evidence: [...base.evidence, ...citeAll(heard, WEIGHT.supporting)],
+  };
+}
+
+function crash(profile: Profile): Candidate {
+  return propose(profile, 'node-crash', 'refusing', { ambiguous: profile.signs.refused === 0 });
+}
+
+function pause(profile: Profile): Candidate {
+  const { wokeUp, keywords } = profile.signs;
+  return propose(profile, 'process-pause', 'unresponsive', { ambiguous: !wokeUp, nonspecific: keywords });
+}
+
+function flapping(profile: Profile): Candidate {
+  const { suspect } = profile;
+  const base = propose(profile, 'membership-flapping', 'flapping', {});
+  return {
+    ...base,
+    message: { id: 'flapping', data: { partners: suspect.partners, times: timesLost(suspect) } },
+    evidence: [...base.evidence, ...citeAll(suspect.recoveries, WEIGHT.supporting)],
+  };
+}
+
+function timesLost(suspect: Suspect): number {
+  const { rejoins, bursts } = flapsOf(suspect);
+  return rejoins >= MIN_FLAPS ? rejoins : bursts;
+}
+
+function propose(
+  { suspect, contacts, signs }: Profile,
+  pattern: string,
+  id: keyof typeof FEATURES,
+  caveats: Candidate['caveats'],
+): Candidate {
+  const { nodes, partners, interval, recovery, losses } = suspect;
+  const { witnesses: observers, lost } = contacts;
+  return {
+    pattern,
+    message: { id, data: { partners, observers, lost, noLog: signs.noLog, keptLogging: signs.logging > 0 } },
+    culprits: nodes,
+    affected: partners,
+    interval,
+    evidence: evidenceOf(suspect),
+    support: losses.length,
+    features: Object.fromEntries(FEATURES[id].map((name) => [name, signs[name]])),
+    caveats: { ...caveats, endUnconfirmed: recovery === undefined && interval.endMs !== undefined },
+  };
+}
+
+function evidenceOf({ losses, symptoms, earlySigns, recovery }: Suspect): EvidenceLine[] {
+  const lines = losses.map(({ line }) => line);
+  return [
+    ...citeAll(
+      lines.filter(({ match }) => match === 'phrase'),
+      WEIGHT.key,
+    ),
+    ...citeAll(
+      lines.filter(({ match }) => match === 'keyword'),
+      WEIGHT.supporting,
+    ),
+    ...citeAll(symptoms, WEIGHT.supporting),
+    ...earlySigns.slice(0, 1).map((line) => cite(line, WEIGHT.supporting)),
+    ...earlySigns.slice(1).map((line) => cite(line, WEIGHT.context)),
+    ...(recovery ? [cite(recovery, WEIGHT.supporting)] : []),
+  ];
+}

@@ -1,0 +1,226 @@
+import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
+import type { FactCollector } from '../facts/fact-collector.ts';
+import type { RecordData } from '../facts/fields/values.ts';
+import type { ContinuationLine } from '../facts/stack-traces.ts';
+import type { TemplateStats } from '../facts/template-stats.ts';
+import { isProblem } from '../logs/event.ts';
+import type { Catalogue } from '../patterns/catalogue.ts';
+import type { SignalExcerpt } from '../scan/excerpt-log.ts';
+import { PROBLEM, START_KEYWORD } from '../scan/excerpts.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import { stripExceptionClass } from '../scan/record-template.ts';
+import { longestDurationMs } from '../signals/captures.ts';
+import { quotedDataStart } from '../signals/exclusions.ts';
+import { hintMatcher } from '../signals/keyword-matcher.ts';
+import type { SignalMatcher } from '../signals/signal-matcher.ts';
+import { groupBy } from '../statistics/collections.ts';
+import type { Node } from '../topology/node.ts';
+import { placeOf, placesOf } from './evidence.ts';
+import type { Observation } from './observation.ts';
+import type { NodeExcerpts } from './observe.ts';
+import { GENERIC_FAILURE, UNREACHABLE } from './signal-groups.ts';
+
+const HARMLESS = ['connection-probe', 'not-ready-yet'];
+/** These signals report a failure but not its cause, which keywords can add. */
+const CAUSE_UNSTATED = [
+  ...UNREACHABLE,
+  'write-failed',
+  'startup-failed',
+  'panic',
+  'upstream-failed',
+  'permission-denied',
+];
+const MAX_RECORDS = 2_000;
+
+/**
+ * Matches keywords in the records that no phrase explains, rarest templates first and up to a limit. Other warnings and
+ * errors become `PROBLEM` and startup words `START_KEYWORD`.
+ */
+export function keywordExcerpts(
+  collectors: ReadonlyMap<Node, FactCollector>,
+  phrases: readonly Observation[],
+  { hints, signals }: Catalogue,
+  { miner, vocabulary }: Pick<LogScan, 'miner' | 'vocabulary'>,
+): NodeExcerpts[] {
+  const matchesOf = keywordMatcher(hints, vocabulary.matcher);
+  const texts = new Map(miner.templates().map(({ id, text }) => [id, stripExceptionClass(text)]));
+  const isNew = noveltyTest(phrases, signals);
+  return [...collectors].map(([observer, { templates, activity }]) => ({
+    observer,
+    firstMs: activity.firstMs,
+    excerpts: rarestTemplates(templates).flatMap(([templateId, kind]) =>
+      sampleLines(kind, texts.get(templateId) ?? '').flatMap(({ excerpt, words }) => {
+        const matches = matchesOf(words, excerpt.text, kind).filter((match) => isNew(excerpt, match));
+        if (matches.length === 0 || excerpt.timeMs === undefined || quotedDataStart(excerpt.text) >= 0)
+          return [];
+        const stream = observer.streams[0] ?? '';
+        const base = {
+          stream,
+          ...EXCERPT_DEFAULTS,
+          ...excerpt,
+          placedMs: excerpt.timeMs,
+          level: kind.level,
+          templateId,
+        };
+        return matches.map((match) => ({ ...base, ...match, text: trimStack(excerpt.text, match) }));
+      }),
+    ),
+  }));
+}
+
+/**
+ * Tests whether a keyword match adds to the phrase matches of its line. On a line that already reports a failure, and
+ * on a continuation line, only a cause does.
+ */
+function noveltyTest(
+  phrases: readonly Observation[],
+  signals: Catalogue['signals'],
+): (excerpt: SampledLine['excerpt'], match: KeywordMatch) => boolean {
+  const specific = phrases.filter(
+    ({ tone, signal }) =>
+      (tone !== 'neutral' || HARMLESS.includes(signal)) && !GENERIC_FAILURE.includes(signal),
+  );
+  const known = placesOf(specific);
+  const explained = placesOf(specific.filter(({ signal }) => !CAUSE_UNSTATED.includes(signal)));
+  const ends = placesOf(specific.filter(({ signal }) => signal === 'startup-failed' || signal === 'panic'));
+  // A harmless reason on a continuation line applies to the entire record.
+  const harmless = new Set(
+    phrases.filter(({ head, signal }) => head !== undefined && HARMLESS.includes(signal)).map(momentOf),
+  );
+  return (excerpt, { signal }) => {
+    const place = placeOf(excerpt);
+    if (explained.has(place) || harmless.has(momentOf(excerpt))) return false;
+    if (signal === 'startup-failed') return !ends.has(place);
+    const isCause = signals.get(signal)?.tone === 'bad' && !UNREACHABLE.includes(signal);
+    return isCause || !(known.has(place) || 'head' in excerpt);
+  };
+}
+
+/** A stack frame inside a JSON string. */
+const FRAME = /\\n(?: {2,8}|\\t)(?:at |File )/;
+
+/**
+ * Drops the stack trace from a vague match. A client library in the stack does not implicate its server: it also
+ * decodes replies.
+ */
+function trimStack(text: string, { signal }: KeywordMatch): string {
+  const end = signal === 'peer-unreachable' || signal === PROBLEM ? text.search(FRAME) : -1;
+  return end < 0 ? text : text.slice(0, end);
+}
+
+const EXCERPT_DEFAULTS = {
+  head: undefined,
+  weight: 1,
+  pid: undefined,
+  previousPid: undefined,
+  previous: undefined,
+};
+
+function rarestTemplates(kinds: ReadonlyMap<number, TemplateStats>): [number, TemplateStats][] {
+  let records = 0;
+  return [...kinds]
+    .sort(([, a], [, b]) => a.count - b.count)
+    .filter(([, { kept, count, afterPauses }]) => {
+      records += kept.length === count ? Math.min(count, MAX_PER_TEMPLATE) : afterPauses.length;
+      return records <= MAX_RECORDS;
+    });
+}
+
+/** The lines of one record share this key. */
+function momentOf({ file, timeMs }: { file: string; timeMs?: number | undefined }): string {
+  return `${file}:${timeMs}`;
+}
+
+/** A line and the text in which to look for keywords. */
+interface SampledLine {
+  excerpt: Excerpt | ContinuationLine;
+  words: string;
+}
+
+/** At most this many records of a template are read. */
+const MAX_PER_TEMPLATE = 100;
+/** Exception class names give false keyword matches. */
+const EXCEPTION_CLASS = /^\s{0,8}[\w.:]{1,140}: /;
+
+/** A sample of a template's first lines and continuation lines. `template` is its text. */
+function sampleLines(kind: TemplateStats, template: string): SampledLine[] {
+  return [
+    ...sampleRecords(kind, template),
+    ...kind.continuations.map((excerpt) => ({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') })),
+  ];
+}
+
+/**
+ * Evenly spaced records with their own text, if all were kept. Otherwise the first record after each gap, with the
+ * template's text.
+ */
+function sampleRecords({ kept, count, afterPauses }: TemplateStats, template: string): SampledLine[] {
+  if (kept.length < count) return afterPauses.map((excerpt) => ({ excerpt, words: template }));
+  const stride = Math.ceil(count / MAX_PER_TEMPLATE);
+  const taken = kept.filter((_, i) => i % stride === 0);
+  const thrown = taken.map(({ event }) => thrownWords(event));
+  const alike = groupBy(thrown, shapeOf);
+  return taken.map(({ file, event }, i) => {
+    const error = thrown[i] ?? '';
+    const isRepeated = error !== '' && (alike.get(shapeOf(error))?.length ?? 0) >= MIN_REPEATS;
+    return {
+      excerpt: excerptOf(file, event),
+      words: isRepeated ? `${wordsOf(event)} ${error}` : wordsOf(event),
+    };
+  });
+}
+
+/** Applications also throw on user errors, in arbitrary words, so an exception counts only if it repeats. */
+const MIN_REPEATS = 3;
+const shapeOf = (words: string): string => words.replace(/\d+/g, '');
+
+const REASONS = ['err', 'error', 'reason', 'cause'];
+
+/** The message and the reason fields of a record, without logger and thread names. */
+function wordsOf({ message, fields }: RecordData): string {
+  return [
+    message,
+    ...REASONS.map((name) => fields?.[name]).filter((value) => typeof value === 'string'),
+  ].join(' ');
+}
+
+/** The message of the error object in a structured record, or an empty string. */
+function thrownWords({ fields }: RecordData): string {
+  const error = fields?.err ?? fields?.error ?? fields?.exception;
+  const hasMessage = typeof error === 'object' && error !== null && 'message' in error;
+  return hasMessage && typeof error.message === 'string' ? error.message : '';
+}
+
+/** A signal that the keywords of a line suggest. */
+type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
+
+/** Its keywords count only in a rare template, and only after a gap in the log. */
+const START_SIGNAL = 'process-started';
+const MAX_START_RECORDS = 40;
+/** Its match carries the duration, because a longer wait is stronger evidence. */
+const LOCK_SIGNAL = 'lock-wait';
+
+/**
+ * Returns a function that matches keywords in the words of a record. An `unless` phrase anywhere in the line cancels a
+ * match.
+ */
+function keywordMatcher(
+  hints: Catalogue['hints'],
+  matcher: SignalMatcher,
+): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
+  const hintIn = hintMatcher(hints.filter(({ signal }) => signal !== START_SIGNAL));
+  const startIn = hintMatcher(hints.filter(({ signal }) => signal === START_SIGNAL));
+  return (words, line, { level, count }) => {
+    const hinted = hintIn(words)?.signal;
+    const isValid = hinted !== undefined && ![words, line].some((text) => matcher.rulesOut(hinted, text));
+    const signal = isValid ? hinted : isProblem(level) ? PROBLEM : undefined;
+    // Some programs log their startup as a warning, so that it appears at any log level.
+    const mayBeStart = !isProblem(level) || (level === 'warn' && !isValid);
+    const hint = count <= MAX_START_RECORDS && mayBeStart ? startIn(words) : undefined;
+    const attrs = signal === LOCK_SIGNAL ? { ms: longestDurationMs(words) ?? 0 } : {};
+    return [
+      ...(signal === undefined ? [] : [{ signal, attrs }]),
+      ...(hint === undefined ? [] : [{ signal: START_KEYWORD, attrs: {}, step: hints.indexOf(hint) }]),
+    ];
+  };
+}

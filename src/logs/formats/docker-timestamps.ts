@@ -1,0 +1,55 @@
+import { codeAt, digitsEnd, MINUS, OPEN_BRACKET, SLASH } from '../chars.ts';
+import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
+
+/**
+ * Length of `2026-10-06T16:13:48.2501552Z`. A shorter timestamp is the program's own, unless a date follows
+ * it, as in the output of `ts`.
+ */
+const STAMP_LENGTH = 28;
+
+/**
+ * Some programs write such timestamps themselves. Their header has no second time, and their lines are left
+ * to the generic format.
+ */
+function readStamped(text: string, end: number, context: FormatContext): ReadResult {
+  const isStamp = end >= STAMP_LENGTH && text[end - 1] === 'Z' && text[10] === 'T';
+  if (!isStamp && !beginsWithDate(text, end + 1)) return undefined;
+  const timeMs = context.time.ms;
+  const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);
+  context.time.readAt(text, 0);
+  const isPlain = context.isTimedByEnvelope === true && /^(?:stamped|text)$/.test(event.format);
+  const isCollected = context.selfTimed?.has('stamped') || isCrashOutput(event.message, context);
+  if (!isPlain || context.continues || (isStamp && isCollected)) return event;
+  return rejectEnvelope(context);
+}
+
+/** Whether a year and a month start at `pos`, with or without a bracket. */
+function beginsWithDate(text: string, pos: number): boolean {
+  const at = codeAt(text, pos) === OPEN_BRACKET ? pos + 1 : pos;
+  const separator = codeAt(text, at + 4);
+  return (
+    (separator === MINUS || separator === SLASH) &&
+    codeAt(text, at + 7) === separator &&
+    digitsEnd(text, at) === at + 4
+  );
+}
+
+/**
+ * The prefix that `docker logs --timestamps` and `kubectl logs --timestamps` put on every line, even in stack
+ * traces.
+ */
+export const dockerTimestampsFormat: LogFormat = {
+  name: 'stamped',
+  after: 'time',
+  lead: /^(?: |$)/,
+  parse: readStamped,
+  samples: [
+    {
+      text: '2024-01-15T10:30:45.250155298Z 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      message: 'boom',
+    },
+  ],
+};

@@ -1,0 +1,69 @@
+import type { LogEvent } from '../event.ts';
+import { type FormatContext, type LogFormat, type ReadResult, setRawJson } from './format.ts';
+import { recordOfObject } from './json/envelopes.ts';
+import { isObject, parseJson, parseLooseJson, parseTruncatedJson } from './json/parse.ts';
+import { recordOfMembers } from './json/record.ts';
+
+/**
+ * Reads a JSON object or an array of objects. Truncated, concatenated or loose JSON is accepted if it has a
+ * time.
+ */
+export function readJson(text: string, context: FormatContext): ReadResult {
+  const value = parseJson(text);
+  if (Array.isArray(value)) {
+    if (value.length === 0 || !value.every(isObject)) return undefined;
+    return value.flatMap((item) => setRawJson(recordOfObject(item, text, context), item));
+  }
+  if (isObject(value)) return recordOfObject(value, text, context);
+  if (value !== undefined) return undefined;
+  return (
+    timedRecord(parseTruncatedJson(text), text, context) ??
+    readConcatenated(text, context) ??
+    timedRecord(parseLooseJson(text), text, context)
+  );
+}
+
+function timedRecord(value: unknown, text: string, context: FormatContext): LogEvent | undefined {
+  const record = isObject(value) ? recordOfMembers(value, text, context) : undefined;
+  return record?.timeMs === undefined ? undefined : record;
+}
+
+/**
+ * Reads records with no line break between them. Concurrent threads write such lines, and so does a restart
+ * after a crash in the middle of a record. Each record starts with the line's first key.
+ */
+function readConcatenated(text: string, context: FormatContext): LogEvent[] | undefined {
+  const opening = /^\{"[^"]{1,40}":/.exec(text)?.[0];
+  if (opening === undefined) return undefined;
+  const records = text
+    .split(opening)
+    .slice(1)
+    .flatMap((rest) => {
+      const raw = opening + rest;
+      const record = timedRecord(parseJson(raw) ?? parseTruncatedJson(raw), raw, context);
+      if (record !== undefined) record.raw = raw;
+      return record ?? [];
+    });
+  return records.length > 0 ? records : undefined;
+}
+
+/** One JSON value per line. `json/keys.ts` lists the field names, and `json/envelopes.ts` the wrappers. */
+export const jsonLinesFormat: LogFormat = {
+  name: 'json',
+  lead: /^\[?\{/,
+  parse: readJson,
+  samples: [
+    {
+      text: '{"ts":1705314645.123,"level":"error","host":"db-1","msg":"boom"}',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'db-1',
+      message: 'boom',
+    },
+    {
+      text: '{"log":"listening\\n","stream":"stdout","time":"2024-01-15T10:30:45.123Z"}',
+      time: '2024-01-15T10:30:45.123Z',
+      message: 'listening',
+    },
+  ],
+};

@@ -1,0 +1,120 @@
+import { isUtf8 } from 'node:buffer';
+import { DAY_MS } from '../../times/calendar.ts';
+import type { FormatContext } from '../format.ts';
+import { createRecordJoiner } from '../records/joiner.ts';
+import { END_BYTES } from './file-ends.ts';
+
+// What the last lines of a log show before it is read: its margin, and the year or date that its timestamps
+// omit.
+
+/**
+ * The times of the records in some sample lines, UTC ms. Only the context's timestamp parser keeps state from
+ * them.
+ */
+export function recordTimes(lines: readonly string[], context: FormatContext): number[] {
+  const { margin } = context;
+  const times: number[] = [];
+  const joiner = createRecordJoiner({ ...context }, ({ timeMs }) => {
+    if (timeMs !== undefined) times.push(timeMs);
+  });
+  for (const line of lines.map(decodeUtf8))
+    joiner.push(margin === undefined ? line : line.replace(margin, ''), 0);
+  joiner.end();
+  return times;
+}
+
+/** File ends are read one character per byte, but month names and the space before `PM` may be non-ASCII. */
+function decodeUtf8(line: string): string {
+  if (!/[\xc2-\xf4][\x80-\xbf]/.test(line) || /[\u0100-\uffff]/.test(line)) return line;
+  const bytes = Buffer.from(line, 'latin1');
+  return isUtf8(bytes) ? bytes.toString('utf8') : line;
+}
+
+/** `12:` and `13-` of `grep -n`; `    12<tab>` of `cat -n` and `nl`; `12→` and `12 | ` of editors. */
+const NUMBER = /^ {0,8}(\d{1,9})(?:[:\t→-]| [|│] ?|$)/;
+/** A context line of `grep`. If all lines look like this, the number is a year. */
+const CONTEXT_LINE = /^\d{1,9}-/;
+/** The prefix that text gets when it is pasted into a ticket or an email. */
+const INDENT = /^[ \t>]{1,16}/;
+/** The line that `grep` prints between groups of matches. */
+const GROUP_SEPARATOR = '--';
+
+/**
+ * Finds a prefix of all lines that is not part of the log: increasing line numbers or an indentation. It is
+ * accepted if at least as many records have a time without it.
+ */
+export function detectMargin(tail: string, context: FormatContext): RegExp | undefined {
+  const lines = tail
+    .slice(-END_BYTES)
+    .split('\n')
+    .slice(tail.length < END_BYTES ? 0 : 1)
+    .filter((line) => line.trim() !== '' && line !== GROUP_SEPARATOR);
+  const margin = numberMargin(lines) ?? indentMargin(lines);
+  if (margin === undefined) return undefined;
+  const isMargin =
+    recordTimes(lines, { ...context, margin }).length >= Math.max(1, recordTimes(lines, context).length);
+  context.time.forgetLines();
+  return isMargin ? margin : undefined;
+}
+
+function numberMargin(lines: readonly string[]): RegExp | undefined {
+  let last = 0;
+  for (const line of lines) {
+    const number = Number(NUMBER.exec(line)?.[1] ?? 0);
+    if (number <= last) return undefined;
+    last = number;
+  }
+  return lines.length > 1 && !lines.every((line) => CONTEXT_LINE.test(line)) ? NUMBER : undefined;
+}
+
+function indentMargin(lines: readonly string[]): RegExp | undefined {
+  let common = INDENT.exec(lines[0] ?? '')?.[0] ?? '';
+  for (const line of lines) while (!`${line} `.startsWith(common)) common = common.slice(0, -1);
+  return common === '' ? undefined : new RegExp(`^${common}`);
+}
+
+/** UTC+14, the zone that is farthest ahead. */
+const FARTHEST_ZONE_MS = (14 / 24) * DAY_MS;
+
+/**
+ * Sets the upper bound for timestamps without a year from the end of a log. The newest is not after
+ * `latestMs`, and no earlier line is more than a day after the newest. If the end has no date either, it is
+ * placed on the day of the last write, by the log's own clock. Does nothing if the end has a year.
+ */
+export function inferYear(tail: string, context: FormatContext): void {
+  const { time } = context;
+  const lines = tail.slice(-END_BYTES).split('\n').slice(1);
+  const newestMs = Math.max(...recordTimes(lines, context));
+  if (time.sawYearless && newestMs + DAY_MS < time.latestMs) time.setLatest(newestMs + DAY_MS, false);
+  // Without times at the end, allow for any time zone.
+  if (newestMs === Number.NEGATIVE_INFINITY) time.setLatest(time.latestMs - DAY_MS + FARTHEST_ZONE_MS, false);
+  else if (time.sawDateless)
+    time.setLatest(datedEndMs(lines, context) ?? nearestDay(newestMs, time.latestMs - DAY_MS), false);
+  time.forgetLines();
+}
+
+const HOUR_MS = DAY_MS / 24;
+
+/**
+ * The end of a log in which one logger writes dates and another only the time of day, if both wrote in its
+ * last hour. This is more reliable than the modification time, which copying changes.
+ */
+function datedEndMs(lines: readonly string[], context: FormatContext): number | undefined {
+  const times = lines.flatMap((line) => {
+    context.time.forgetLines();
+    return recordTimes([line], context).map((ms) => ({ ms, isDated: !context.time.sawDateless }));
+  });
+  const dated = times.findLast(({ isDated }) => isDated);
+  const clock = times.findLast(({ isDated }) => !isDated);
+  if (dated === undefined || clock === undefined) return undefined;
+  const endMs = nearestDay(clock.ms, dated.ms);
+  return Math.abs(endMs - dated.ms) <= HOUR_MS ? Math.max(endMs, dated.ms) : undefined;
+}
+
+/**
+ * Moves a time of day to the day on which it is nearest to `writtenMs`. A zone shifts it by at most half a
+ * day.
+ */
+function nearestDay(clockMs: number, writtenMs: number): number {
+  return clockMs - Math.round((clockMs - writtenMs) / DAY_MS) * DAY_MS;
+}

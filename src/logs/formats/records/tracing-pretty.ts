@@ -1,0 +1,32 @@
+import type { LogEvent } from '../../event.ts';
+
+/**
+ * The pretty format of Rust's `tracing`. The first line ends with the module, and message and fields follow
+ * indented. It is recognized only when the record is complete, so it is not in the registry.
+ */
+export const TRACING_PRETTY = 'tracing-pretty';
+
+/** `raft::node::election` or `my_crate`, but not `pg_controldata:`, which introduces a command's output. */
+const MODULE = /^[a-z][a-z\d]{0,60}(?:_|::)[\w:]{0,200}\w$/;
+const INDENTED = /^ {2}\S/;
+const FIELD = /^ {4}([\w.]{1,40}): (.{1,200})/;
+const MAX_LINES = 20;
+
+/** Takes the message from the second line if the parsed message is only a module name. */
+export function finishTracingPretty(event: LogEvent): void {
+  const second = (event.own ?? event).rest?.[0] ?? '';
+  if (!INDENTED.test(second) || !MODULE.test(event.message)) return;
+  event.format = TRACING_PRETTY;
+  event.component = event.message;
+  event.message = second.trim();
+}
+
+/** The value of the first field of the record, or of one of its spans, whose name matches. */
+export function prettyField(event: LogEvent, name: RegExp): string | undefined {
+  if (event.format !== TRACING_PRETTY) return undefined;
+  for (const line of (event.own ?? event).rest?.slice(0, MAX_LINES) ?? []) {
+    const [, key, value] = FIELD.exec(line) ?? [];
+    if (key !== undefined && name.test(key)) return value?.trim();
+  }
+  return undefined;
+}

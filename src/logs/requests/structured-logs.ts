@@ -1,0 +1,213 @@
+import type { LogEvent } from '../event.ts';
+import { getField } from '../fast-path.ts';
+import { isObject } from '../formats/json/parse.ts';
+import { parseDurationMs } from '../quantity.ts';
+import {
+  failureFromFlags,
+  failureFromStatus,
+  firstServer,
+  parseTarget,
+  type RequestReader,
+} from './served-request.ts';
+
+/** The keys that lead to a field of a record, outermost first. */
+type FieldPath = readonly string[];
+
+const MAX_DEPTH = 3;
+
+/**
+ * Indexes the fields of a record by key and by full path, both in lower case and without `_`, `-`, `@` and `.`. So
+ * `http.response.status_code` is found whether it is one key or three. If names collide, the shallower field wins.
+ */
+function indexFields(fields: Record<string, unknown>): Map<string, FieldPath> {
+  const paths = new Map<string, FieldPath>();
+  const walk = (members: Record<string, unknown>, above: FieldPath): void => {
+    for (const key in members) {
+      const [value, path] = [members[key], [...above, key]];
+      if (isObject(value)) {
+        if (path.length < MAX_DEPTH) walk(value, path);
+        continue;
+      }
+      for (const name of [normalizeName(key), normalizeName(path.join(''))])
+        if (path.length < (paths.get(name)?.length ?? Number.POSITIVE_INFINITY)) paths.set(name, path);
+    }
+  };
+  walk(fields, []);
+  return paths;
+}
+
+function normalizeName(name: string): string {
+  return name.toLowerCase().replace(/[_.@-]/g, '');
+}
+
+/** The string or number at a path, as a string. */
+function fieldText(event: Pick<LogEvent, 'fields'>, path: FieldPath | undefined): string | undefined {
+  const key = path?.[0];
+  if (path === undefined || key === undefined) return undefined;
+  const value = getField(event, key, path[1], path[2]);
+  return typeof value === 'string' ? value : typeof value === 'number' ? String(value) : undefined;
+}
+
+type FieldPaths = ReadonlyMap<string, FieldPath>;
+
+const names = (list: string): string[] => list.split(' ');
+
+/** Normalized field names that proxies, frameworks and their operators use, in order of preference. */
+const NAMES = {
+  status: names(
+    'responsecode downstreamstatus status statuscode httpstatus httpstatuscode httpresponsestatuscode edgeresponsestatus',
+  ),
+  method: names('method requestmethod httpmethod httprequestmethod clientrequestmethod'),
+  path: names(
+    'path requestpath uri requesturi url requesturl urlpath httpurl httppath httproute route resourcepath clientrequesturi request',
+  ),
+  upstream: names('upstreamaddr upstreamaddress upstreamhost serviceaddr upstream dyno'),
+  service: names('upstreamcluster proxyupstreamname upstreamname routername'),
+  upstreamStatus: ['upstreamstatus'],
+  flags: ['responseflags'],
+  id: names('traceid ddtraceid tr trace correlationid xrequestid requestid reqid'),
+  /** Durations that are used only if they have a unit. `service` is Heroku's. */
+  took: names('latencyhuman duration latency elapsed took responsetime service'),
+};
+/** Fields that no proxy writes. */
+const FRAMEWORK_FIELDS = names('responsetime elapsed elapsedmilliseconds controller latencyhuman');
+/** Milliseconds per unit, for durations that are bare numbers. */
+const UNITS_MS = {
+  requesttime: 1_000,
+  upstreamresponsetime: 1_000,
+  durationms: 1,
+  responsetime: 1,
+  responsetimems: 1,
+  responselatency: 1,
+  latencyms: 1,
+  elapsed: 1,
+  elapsedms: 1,
+  elapsedmilliseconds: 1,
+  grpctimems: 1,
+  grpctimens: 1e-6,
+  eventduration: 1e-6,
+};
+/**
+ * Milliseconds per unit of a bare `duration`, by a field that identifies the writer: Envoy, Traefik, Caddy, lograge.
+ */
+const BARE_MS = { responseflags: 1, downstreamstatus: 1e-6, bytesread: 1_000, controller: 1 };
+
+/** Creates a reader for structured records with these fields; undefined if they do not describe a request. */
+export function createFieldReader(fields: Record<string, unknown>): RequestReader | undefined {
+  const paths = indexFields(fields);
+  const readDurationMs = createDurationReader(paths, fields);
+  return paths.has('grpccode')
+    ? createGrpcReader(paths, readDurationMs)
+    : createHttpReader(paths, readDurationMs);
+}
+
+type DurationReader = ((event: LogEvent) => number | undefined) | undefined;
+
+function createDurationReader(paths: FieldPaths, fields: Record<string, unknown>): DurationReader {
+  const first = (name: string): string => fieldText({ fields }, paths.get(name)) ?? '';
+  const withUnit = NAMES.took.find((name) => parseDurationMs(first(name)) !== undefined);
+  if (withUnit !== undefined) {
+    const path = paths.get(withUnit);
+    return (event) => parseDurationMs(fieldText(event, path) ?? '');
+  }
+  // API Gateway's `requestTime` is a date.
+  const isBare = (name: string): boolean => paths.has(name) && !first(name).includes('/');
+  const writerUnitMs = Object.entries(BARE_MS).find(([name]) => paths.has(name) && isBare('duration'))?.[1];
+  const [name, unitMs] = Object.entries(UNITS_MS).find(([each]) => isBare(each)) ?? [
+    'duration',
+    writerUnitMs,
+  ];
+  const path = paths.get(name);
+  if (unitMs === undefined) return undefined;
+  return (event) => {
+    const number = Number.parseFloat(fieldText(event, path) ?? '');
+    return Number.isNaN(number) ? undefined : number * unitMs;
+  };
+}
+
+function findField(paths: FieldPaths, of: keyof typeof NAMES): FieldPath | undefined {
+  return NAMES[of].map((name) => paths.get(name)).find((path) => path !== undefined);
+}
+
+function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader | undefined {
+  const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
+  const id = readDurationMs && fieldFor('id');
+  const [status, method, path] = (['status', 'method', 'path'] as const).map(fieldFor);
+  // Fastify logs the method and path in an earlier record.
+  if (status === undefined || !(method || path || paths.has('responsetime'))) return undefined;
+  // An error record describes a request that is also logged separately, or a failed outgoing call.
+  if (readDurationMs === undefined && paths.has('stack')) return undefined;
+  const [upstream, service, upstreamStatus, flags] = (
+    ['upstream', 'service', 'upstreamStatus', 'flags'] as const
+  ).map(fieldFor);
+  // An application returns 502 when a service that it called did respond, with an error.
+  const isApplication = !(upstream || service) && FRAMEWORK_FIELDS.some((name) => paths.has(name));
+  return (event) => {
+    const code = Number(fieldText(event, status) ?? Number.NaN);
+    if (!(code < 600 && (code >= 100 || (code === 0 && flags)))) return undefined;
+    const tried = fieldText(event, upstream) ?? '';
+    const server = firstServer(tried);
+    const group = firstServer(fieldText(event, service) ?? '');
+    const durationMs = readDurationMs?.(event);
+    const first = tried.includes(',') ? Number.parseInt(fieldText(event, upstreamStatus) ?? '502', 10) : code;
+    return {
+      status: code,
+      id: fieldText(event, id),
+      target: path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`),
+      service: group,
+      upstream: server,
+      failure: flags
+        ? failureFromFlags(fieldText(event, flags) ?? '-', durationMs ?? Number.NaN)
+        : isApplication
+          ? undefined
+          : failureFromStatus(first, group !== undefined && server === undefined),
+      durationMs,
+      isLoggedAtEnd: flags === undefined,
+    };
+  };
+}
+
+/** The HTTP status that `google/rpc/code.proto` gives to each of gRPC's codes. */
+const GRPC_STATUS = new Map(
+  Object.entries({
+    200: 'ok',
+    400: 'invalidargument failedprecondition outofrange',
+    401: 'unauthenticated',
+    403: 'permissiondenied',
+    404: 'notfound',
+    409: 'alreadyexists aborted',
+    429: 'resourceexhausted',
+    499: 'canceled cancelled',
+    500: 'unknown internal dataloss',
+    501: 'unimplemented',
+    503: 'unavailable',
+    504: 'deadlineexceeded',
+  }).flatMap(([status, codes]) => names(codes).map((code) => [code, Number(status)] as const)),
+);
+
+/**
+ * Reads the server and client interceptors of go-grpc-middleware. Streams get no duration, since theirs is not latency.
+ */
+function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader {
+  const [code, service, method, type] = names('grpccode grpcservice grpcmethod grpcmethodtype').map((name) =>
+    paths.get(name),
+  );
+  const id = findField(paths, 'id');
+  const side = paths.get('grpccomponent') ?? paths.get('spankind');
+  return (event) => {
+    const status = GRPC_STATUS.get((fieldText(event, code) ?? '').toLowerCase().replaceAll('_', ''));
+    if (status === undefined) return undefined;
+    const name = (fieldText(event, service) ?? '').split('.').at(-1);
+    const isStream = fieldText(event, type)?.includes('stream') ?? event.message.includes('streaming');
+    return {
+      status,
+      id: fieldText(event, id),
+      target: `POST /${name}/${fieldText(event, method) ?? ''}`,
+      service: (fieldText(event, side) === 'client' && name) || undefined,
+      upstream: undefined,
+      failure: undefined,
+      durationMs: isStream ? undefined : readDurationMs?.(event),
+      isLoggedAtEnd: true,
+    };
+  };
+}

@@ -1,0 +1,54 @@
+/** The distinct items of some lists, in order. */
+export function distinct<T>(...lists: readonly (readonly T[])[]): T[] {
+  return [...new Set(lists.flat())];
+}
+
+/** The item with the highest value, the first of equals; undefined for an empty list. */
+export function maxBy<T>(items: Iterable<T>, valueOfItem: (item: T) => number): T | undefined {
+  let best: { item: T; value: number } | undefined;
+  for (const item of items) {
+    const value = valueOfItem(item);
+    if (best === undefined || value > best.value) best = { item, value };
+  }
+  return best?.item;
+}
+
+/** Groups items by key, preserving their order. */
+export function groupBy<Item, Key>(
+  items: Iterable<Item>,
+  keyOf: (item: Item, index: number) => Key,
+): Map<Key, Item[]> {
+  const groups = new Map<Key, Item[]>();
+  let index = 0;
+  for (const item of items) {
+    const key = keyOf(item, index++);
+    const group = groups.get(key);
+    if (group === undefined) groups.set(key, [item]);
+    else group.push(item);
+  }
+  return groups;
+}
+
+/** The only distinct item of a list; undefined if there is none or more than one. */
+export function soleItem<T>(items: readonly T[]): T | undefined {
+  const [first] = items;
+  return items.every((item) => item === first) ? first : undefined;
+}
+
+/**
+ * The connected components of a graph, each in the order of `all` (union-find: Galler and Fischer 1964).
+ * @param links groups of connected items; an item that is not in `all` still connects its neighbors
+ */
+export function connectedComponents<T>(all: readonly T[], links: Iterable<readonly T[]>): T[][] {
+  const parents = new Map<T, T>();
+  const rootOf = (one: T): T => {
+    let root = one;
+    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) root = next;
+    if (root !== one) parents.set(one, root);
+    return root;
+  };
+  for (const [first, ...others] of links)
+    for (const other of others)
+      if (first !== undefined && rootOf(other) !== rootOf(first)) parents.set(rootOf(other), rootOf(first));
+  return [...groupBy(all, rootOf).values()];
+}

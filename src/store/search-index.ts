@@ -1,0 +1,165 @@
+import type { Database } from './database.ts';
+import type { SqlValue } from './driver.ts';
+import { filterClause, hasContentFilter, type MemoryFilter } from './filter.ts';
+
+/** The indexed columns of a memory. `parts` holds the parts of compound identifiers. */
+export interface IndexedText {
+  title: string;
+  symptoms: string;
+  content: string;
+  tags: string;
+  parts: string;
+}
+
+/** A full-text match before reranking. */
+export interface Candidate extends IndexedText {
+  seq: number;
+  id: string;
+  /** bm25 with the weights of the columns, higher is better. */
+  bm25: number;
+  importance: number;
+  isRefuted: boolean;
+  createdMs: number;
+  helped: number;
+  misled: number;
+}
+
+/** Weights of the columns title, symptoms, content, tags and parts. */
+const WEIGHTS = '3.0, 2.0, 1.0, 2.0, 1.0';
+/** For each requested candidate, this many of the best BM25 matches are reranked by importance. */
+const POOL_FACTOR = 3;
+/** Ranking reads only this prefix of the content. */
+const RANKED_CHARS = 3000;
+
+export function indexMemory(db: Database, seq: number, text: IndexedText): void {
+  db.run(
+    `INSERT OR REPLACE INTO words (rowid, title, symptoms, content, tags, parts)
+     VALUES (?, ?, ?, ?, ?, ?)`,
+    seq,
+    text.title,
+    text.symptoms,
+    text.content,
+    text.tags,
+    text.parts,
+  );
+}
+
+export function unindexMemory(db: Database, seq: number): void {
+  db.run('DELETE FROM words WHERE rowid = ?', seq);
+}
+
+/** The number of memories that contain a stem in any column. */
+export function documentFrequency(db: Database, stem: string): number {
+  return Number(db.value('SELECT doc FROM vocabulary WHERE term = ?', stem) ?? 0);
+}
+
+/** From this version on, a query that reads a damaged index page fails. Older versions can return no rows instead. */
+const REPORTS_DAMAGE_FROM = '3.53';
+const verified = new WeakSet<Database>();
+
+/** Throws a corruption error if the index is damaged and queries would not report it. Checks once for each connection. */
+export function verifyIndex(db: Database): void {
+  if (verified.has(db)) return;
+  const version = String(db.value('SELECT sqlite_version()'));
+  if (version.localeCompare(REPORTS_DAMAGE_FROM, 'en', { numeric: true }) < 0) {
+    const result = String(db.pragma('integrity_check(words)'));
+    if (result !== 'ok') throw Object.assign(new Error(result), { code: 'SQLITE_CORRUPT_VTAB' });
+  }
+  verified.add(db);
+}
+
+export function countMemories(db: Database): number {
+  return Number(db.value('SELECT count(*) FROM memories'));
+}
+
+/**
+ * Finds the memories that contain any of `words` and pass the filter, and counts them. Importance breaks near ties.
+ * Words are quoted so that none is parsed as an FTS5 operator.
+ */
+export function findCandidates(
+  db: Database,
+  words: readonly string[],
+  filter: MemoryFilter,
+  limit: number,
+): { candidates: Candidate[]; total: number } {
+  const match = words.map((word) => `"${word.replaceAll('"', '""')}"`).join(' OR ');
+  const { from, params } = matchClause(filter);
+  const pool = limit * POOL_FACTOR;
+  const found = db.arrays(
+    `SELECT words.rowid, -bm25(words, ${WEIGHTS}) AS score ${from} ORDER BY score DESC LIMIT ?`,
+    match,
+    ...params,
+    pool,
+  );
+  const total =
+    found.length < pool ? found.length : Number(db.value(`SELECT count(*) ${from}`, match, ...params));
+  return { candidates: loadCandidates(db, found, limit), total };
+}
+
+/**
+ * The FROM and WHERE clauses of a search. If only expired and superseded memories are filtered out, those few rows
+ * are excluded by a subquery: joining every match to `memories` would double the cost of ranking.
+ */
+function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] } {
+  const { sql, params } = filterClause(filter);
+  if (hasContentFilter(filter))
+    return {
+      from: `FROM words JOIN memories m ON m.seq = words.rowid WHERE words MATCH ? AND ${sql}`,
+      params,
+    };
+  const excluded = [
+    ...(filter.includeSuperseded ? [] : ['SELECT seq FROM memories WHERE superseded_by IS NOT NULL']),
+    ...(filter.includeExpired ? [] : ['SELECT seq FROM memories WHERE expires_ms <= ?']),
+  ];
+  const without = excluded.length > 0 ? ` AND words.rowid NOT IN (${excluded.join(' UNION ALL ')})` : '';
+  return { from: `FROM words WHERE words MATCH ?${without}`, params };
+}
+
+/**
+ * Loads the best matches, weighted by importance, with the text and metadata that ranking needs. The text comes from
+ * FTS5's content table, in which `c0` is the title.
+ */
+function loadCandidates(db: Database, found: readonly unknown[], limit: number): Candidate[] {
+  const rows = db.arrays(
+    `WITH best AS MATERIALIZED (
+       SELECT m.seq, wanted.value ->> 1 AS score, m.importance, m.status, m.created_ms, m.helped, m.misled, m.id
+       FROM json_each(?) AS wanted JOIN memories m ON m.seq = wanted.value ->> 0
+       ORDER BY score * (0.7 + 0.6 * m.importance) DESC LIMIT ?)
+     SELECT best.*, w.c0, w.c1, substr(w.c2, 1, ${RANKED_CHARS}), w.c3, w.c4
+     FROM best JOIN words_content w ON w.id = best.seq`,
+    JSON.stringify(found),
+    limit,
+  );
+  return rows.map((row) => ({
+    seq: Number(row[0]),
+    bm25: Number(row[1]),
+    importance: Number(row[2]),
+    isRefuted: row[3] === 'refuted',
+    createdMs: Number(row[4]),
+    helped: Number(row[5]),
+    misled: Number(row[6]),
+    id: String(row[7]),
+    title: String(row[8]),
+    symptoms: String(row[9]),
+    content: String(row[10]),
+    tags: String(row[11]),
+    parts: String(row[12]),
+  }));
+}
+
+/** Lists memories for a search without a query, ordered by recency plus importance, and counts them. */
+export function findNewest(
+  db: Database,
+  filter: MemoryFilter,
+  limit: number,
+): { seqs: number[]; total: number } {
+  const { sql, params } = filterClause(filter);
+  const rows = db.arrays(
+    `SELECT m.seq, count(*) OVER () FROM memories m WHERE ${sql}
+     ORDER BY m.importance + 1.0 / (1.0 + max(0, ? - m.created_ms) / 2592000000.0) DESC, m.seq DESC LIMIT ?`,
+    ...params,
+    filter.nowMs,
+    limit,
+  );
+  return { seqs: rows.map((row) => Number(row[0])), total: Number(rows[0]?.[1] ?? 0) };
+}

@@ -1,0 +1,65 @@
+import { addressInHostName } from './address.ts';
+import type { Node } from './node.ts';
+
+/**
+ * The suffix that Kubernetes gives a pod: five random digits and consonants, after the template hash in a Deployment
+ * (`orders-7f9c8d6b5-x2k4q`).
+ */
+const POD = /(?:-[bcdfghjklmnpqrstvwxz2456789]{8,10})?-[bcdfghjklmnpqrstvwxz2456789]{5}$/;
+
+/** The workload of a pod. Other names are returned unchanged. */
+export function workloadOf(name: string): string {
+  return name.replace(POD, '');
+}
+
+/** Whether a name is that of a pod of a Deployment or DaemonSet. */
+export function isPod(name: string): boolean {
+  return workloadOf(name) !== name;
+}
+
+/** `orders-7f9c8d6b5` for `orders-7f9c8d6b5-x2k4q`. The pods of one release share it. */
+export function replicaSetOf(pod: string): string {
+  return pod.slice(0, pod.lastIndexOf('-'));
+}
+
+/** The numbered first label of a qualified host name. */
+const NUMBERED_HOST = /^([a-z][\w-]{0,60}?)[-_]?\d{1,4}(?=\.[a-z][\w-]{0,62}\.[a-z])/i;
+
+/**
+ * A name without its instance number or pod suffix: `redis` for `redis3`, `db.prod.example` for `db-2.prod.example`.
+ */
+export function baseName(name: string): string {
+  if (addressInHostName(name) !== undefined) return name;
+  if (NUMBERED_HOST.test(name)) return name.toLowerCase().replace(NUMBERED_HOST, '$1');
+  return workloadOf(name.toLowerCase()).replace(/(?:[-_.]?\d{1,20}|[-_.][a-z]\d{0,2})$/, '');
+}
+
+/** Generated member ids: long hexadecimal strings and UUIDs. */
+export const OPAQUE_IDS = /(?<![\w.-])[0-9a-f]{8}[0-9a-f-]{4,56}(?![\w-])/g;
+
+/** Whether the entire name is a generated id. */
+export function isOpaqueId(name: string): boolean {
+  return name.match(OPAQUE_IDS)?.[0] === name;
+}
+
+/**
+ * The service behind a proxy's upstream group: `cart` for Istio's `outbound|80||cart.shop.svc.cluster.local`, Traefik's
+ * `cart@file` and `cart:8080`; `shop-cart` for ingress-nginx's `shop-cart-80`. Undefined for a sidecar's inbound
+ * traffic.
+ */
+export function serviceCalled(group: string | undefined): string | undefined {
+  if (group === undefined || group.startsWith('inbound|')) return undefined;
+  const name = group.slice(group.lastIndexOf('|') + 1).toLowerCase();
+  const host = name.replace(/(?:@[\w-]{1,40}|:\d{1,5}|-(?:80|443|\d{4,5}|https?|grpc))$/, '');
+  return host.includes('.svc') ? host.slice(0, host.indexOf('.')) : host;
+}
+
+/** The instances of the service that a proxy or client refers to as `group`. */
+export function instancesCalled(group: string | undefined, nodes: readonly Node[]): Node[] {
+  const name = serviceCalled(group);
+  if (name === undefined) return [];
+  return nodes.filter((node) => {
+    const workload = node.service ?? workloadOf(node.name);
+    return name === workload || name === baseName(node.name) || name.endsWith(`-${workload}`);
+  });
+}
