@@ -28,6 +28,7 @@ export default defineConfig(({ mode }) => {
   const common = { env, server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } } };
   return {
     test: {
+      globalSetup: './test/temporary-cache.ts',
       reporters: ['default', './test/closing-line-reporter.ts'],
       // By default Vitest leaves one core unused, which is half of a small machine.
       maxWorkers: availableParallelism(),

@@ -1,6 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { checkCache } from '../cache/health-check.ts';
 import { counted } from '../logs/plural.ts';
 import { checkMemory } from '../memory/health-check.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
@@ -23,6 +24,7 @@ export const command = defineCommand({
       catalogueCheck(),
       ...folderChecks(allowed),
       ...(await checkMemory()),
+      ...checkCache(),
     ];
     for (const { ok, isWarning, text } of checks)
       terminal.out(`${isWarning ? 'warn' : ok ? 'ok  ' : 'BAD '} ${text}\n`);

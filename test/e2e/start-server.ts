@@ -39,7 +39,11 @@ export async function openServer(folder: string, env: Record<string, string> = {
   const transport = new StdioClientTransport({
     command: process.execPath,
     args: [CLI, 'serve', folder],
-    env: { DSDEBUG_DB: join(folder, '.memory', 'memory.db'), ...env },
+    env: {
+      DSDEBUG_DB: join(folder, '.memory', 'memory.db'),
+      DSDEBUG_CACHE: process.env.DSDEBUG_CACHE ?? '',
+      ...env,
+    },
     stderr: 'pipe',
   });
   const client = new Client({ name: 'test', version: '1' });

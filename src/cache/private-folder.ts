@@ -1,0 +1,26 @@
+import { chmodSync, lstatSync, mkdirSync, type Stats } from 'node:fs';
+
+/** Whether a file belongs to this user. Windows has no user ids, and its cache folder is private by default. */
+export function isOwn(stats: Stats): boolean {
+  return stats.uid === (process.getuid?.() ?? stats.uid);
+}
+
+/**
+ * The status of a folder of this user. Undefined if it does not exist.
+ * @throws if it is a link, not a folder, or another user's
+ */
+export function ownFolder(path: string): Stats | undefined {
+  const stats = lstatSync(path, { throwIfNoEntry: false });
+  if (stats === undefined) return undefined;
+  if (stats.isSymbolicLink()) throw new Error(`${path} is a link`);
+  if (!stats.isDirectory()) throw new Error(`${path} is not a folder`);
+  if (!isOwn(stats)) throw new Error(`${path} belongs to another user`);
+  return stats;
+}
+
+/** Creates a folder that only this user can enter, or restricts an existing one. @throws like `ownFolder` */
+export function makePrivateFolder(path: string): void {
+  const stats = ownFolder(path);
+  if (stats === undefined) mkdirSync(path, { recursive: true, mode: 0o700 });
+  else if ((stats.mode & 0o077) !== 0) chmodSync(path, 0o700);
+}
