@@ -22,6 +22,7 @@ import {
   structuralExcerpt,
 } from './excerpts.ts';
 import { FastPath } from './fast-path/fast-path.ts';
+import { NameSearch, newShapeNames } from './name-search.ts';
 import type { RolesByStream } from './programs.ts';
 import { ShapeTable, shapeOfRecord } from './record-shape.ts';
 import type { ShapeInfo } from './record-template.ts';
@@ -33,16 +34,12 @@ import {
   mergeStreamScans,
   NEEDS_PREVIOUS,
   previousRecord,
-  readNames,
   rememberRecord,
   type StreamScan,
   StreamTable,
 } from './stream-scan.ts';
 import { countRecord, VariantTable } from './variants.ts';
 
-/** Lines per shape and stream that are searched for node names. A line without a new name counts as several. */
-const NAME_LINES_PER_SHAPE = 20;
-const NO_NEW_NAME_COST = 7;
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
@@ -83,6 +80,7 @@ export class LogScan {
   #last: StreamScan | undefined;
   #records = 0;
   readonly #samplings = new Map<number, Sampling>();
+  readonly #names = new NameSearch();
   readonly #restarts = new RestartTracker();
 
   readonly #roles: RolesByStream;
@@ -116,12 +114,8 @@ export class LogScan {
     this.#records++;
     const info = this.#infoFor(file, stream, event);
     this.#countVariant(stream, event, info);
-    const hintsLeft = nameLinesLeft(info, stream);
-    if (hintsLeft > 0) {
-      const foundNew = readNames(stream.hints, event);
-      info.hintsLeft.set(stream, hintsLeft - (foundNew ? 1 : NO_NEW_NAME_COST));
-      stream.hintsLeft--;
-    }
+    if (this.#names.wants(info.nameSearch, stream.nameSearch))
+      this.#names.read(info.nameSearch, stream.nameSearch, event, stream.hints);
     if (program !== undefined) stream.programs.add(program, event, info.signals);
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
       stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#isLong);
@@ -227,7 +221,7 @@ export class LogScan {
       signals,
       capturing,
       plain,
-      hintsLeft: new Map(),
+      nameSearch: newShapeNames(),
       ends,
       sampling,
       readRequest,
@@ -302,11 +296,6 @@ export class LogScan {
 
 function withOwnFields(event: LogEvent): LogEvent {
   return event.own?.lacksFields ? { ...event, fields: undefined } : event;
-}
-
-/** How many more lines of this shape and stream are searched for node names. */
-function nameLinesLeft(info: ShapeInfo, stream: StreamScan): number {
-  return stream.hintsLeft > 0 ? (info.hintsLeft.get(stream) ?? NAME_LINES_PER_SHAPE) : 0;
 }
 
 function uniqueRules(found: readonly Rule[], wanted: (signal: string) => boolean): readonly Rule[] {

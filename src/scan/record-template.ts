@@ -6,7 +6,7 @@ import type { Rule } from '../signals/phrase-index.ts';
 import type { SignalMatch } from '../signals/signal.ts';
 import type { Template } from '../templates/template-miner.ts';
 import type { Sampling } from './excerpt-log.ts';
-import type { StreamScan } from './stream-scan.ts';
+import type { ShapeNames } from './name-search.ts';
 import type { Variant } from './variants.ts';
 
 /** What the scan computes once for all records of a shape. */
@@ -17,8 +17,7 @@ export interface ShapeInfo {
   capturing: readonly Rule[];
   /** The other matches, taken from the first record. */
   plain: readonly SignalMatch[];
-  /** How many more lines are searched for node names, by stream. A missing stream has its full allowance. */
-  hintsLeft: Map<StreamScan, number>;
+  nameSearch: ShapeNames;
   /** Whether the record reports that its process exits. */
   ends: boolean;
   sampling: Sampling;

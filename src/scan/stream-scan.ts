@@ -1,24 +1,17 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
-import { exceptionLine } from '../facts/stack-traces.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { isProblem } from '../logs/event.ts';
 import { LazyLine } from '../logs/fast-path.ts';
 import { isRequest } from '../logs/requests/served-request.ts';
 import type { Template } from '../templates/template-miner.ts';
-import {
-  type IdentityHints,
-  mergeIdentityHints,
-  newIdentityHints,
-  readIdentityHints,
-} from '../topology/identity-hints.ts';
+import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
-import { ExcerptLog, MAX_SIGNAL_TEXT, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
-import { isSystemProgram, Programs } from './programs.ts';
+import { ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
+import { newStreamNames, type StreamNames } from './name-search.ts';
+import { Programs } from './programs.ts';
 
-const MAX_NAME_LINES = 1_500;
-const MAX_NAME_LINES_LONG = 500;
 const RATE_BIN_MS = 1_000;
 const RATE_BINS = 512;
 /** This many consecutive records confirm a pending new process. */
@@ -37,8 +30,7 @@ export interface StreamScan {
   file: string;
   files: Set<string>;
   hints: IdentityHints;
-  /** How many more lines are searched for node names. */
-  hintsLeft: number;
+  nameSearch: StreamNames;
   facts: FactCollector;
   /** The programs that wrote its records, if the log names them. */
   programs: Programs;
@@ -97,7 +89,7 @@ function newStreamScan(
     file,
     files: new Set(),
     hints: newIdentityHints(),
-    hintsLeft: isLong ? MAX_NAME_LINES_LONG : MAX_NAME_LINES,
+    nameSearch: newStreamNames(isLong),
     facts: new FactCollector(key, file, isLong),
     programs: new Programs(),
     server: undefined,
@@ -243,25 +235,6 @@ export function rememberRecord(stream: StreamScan, event: LogEvent, info: Record
     stream.excerpts.add(stream.pendingNewProcess);
     stream.pendingNewProcess = undefined;
   }
-}
-
-const BANNER_LINES = 20;
-
-/**
- * Searches a record for node names and returns whether its first line has a new one. Continuation lines are
- * searched in informational records, which may be banners with addresses. In a stack trace only the error line is.
- */
-export function readNames(hints: IdentityHints, event: LogEvent): boolean {
-  const { raw, rest } = event.own ?? event;
-  const { level, timeMs } = event;
-  // The port of an exporter or of sshd does not make the host a server.
-  const into = isSystemProgram(event.program) ? { ...hints, ports: new Set<number>() } : hints;
-  const foundNew = readIdentityHints(into, raw.slice(0, MAX_SIGNAL_TEXT), timeMs);
-  const continuation =
-    level === undefined || level === 'info' ? rest?.slice(0, BANNER_LINES) : [exceptionLine({ rest })];
-  for (const line of continuation ?? [])
-    if (line !== undefined && line.length <= MAX_SIGNAL_TEXT) readIdentityHints(hints, line, timeMs);
-  return foundNew;
 }
 
 /** Past this limit, further nodes and aggregated logs of a file are attributed to the file itself. */

@@ -36,6 +36,9 @@ const MAX_UPSTREAMS = 200;
 /** Keys that systems use for their own id, name or address. Group 1: the key, group 2: the value. */
 const SELF =
   /(?<![a-z0-9-])((?:local|my)[-_ .]?(?:member[-_]?id|node[-_]?id|peer[-_]?id|server[-_]?id|address|addr|id|name|host)|laddr|myid|(?:sentinel|node|server|member) id is|pnn is|(?:instance|[a-z]{1,4}node) uuid|(?:initial[-_])?advertise(?:[-_](?:peer|client|rpc|http|sql))?[-_](?:urls?|addr(?:ess)?|host)|listen[-_]peer[-_]urls?|bind[-_ ]?addr(?:ess)?|node[-_. ]?(?:name|id)|broker[-_. ]?id|member[-_]name|raft[-_]?id)"?\s{0,3}[:= ]\s{0,3}\[?"?([^\s",;[\]]{1,80})/gi;
+/** A fast test that every match of `SELF` passes. */
+const SELF_PREFILTER =
+  /local|my|laddr|(?:id|pnn) is|uuid|advertise|listen|bind|(?:node|broker|member|raft)[-_. ]?(?:name|id)/i;
 /** `I'm 2b13d8312ca4`, `this node is db-2`. The name must contain a digit. */
 const SELF_IN_SENTENCE =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
@@ -74,6 +77,8 @@ const BRACED =
 /** Fast tests that most lines fail. The first guards `NAME_ADDRESS`, the second `WORD_ADDRESS` and `ID_ADDRESS`. */
 const NAME_ADDRESS_PREFILTER = /(?:\w"?(?: \(|\/)|[( ]at )\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
 const WORD_ADDRESS_PREFILTER = /[\w.-](?::? \(?|\[(?:\w{1,16}@)?)\d{1,3}\.\d{1,3}\.\d{1,3}\.\d/;
+/** A guarded pattern starts less than this many characters before the match of its prefilter. */
+const MAX_NAME_LEAD = 80;
 /** `remote-peer-id: 8e9e05c52164694d`: the id of another member. */
 const PEER_ID =
   /(?:peer|member|node|remote|server|replica|store)(?:[-_ .](?:peer|member|node|server))?[-_ .]?id"?\s{0,2}[:=]\s{0,2}"?([0-9a-f]{8,40})(?![\w-])/gi;
@@ -95,25 +100,28 @@ export function newIdentityHints(): IdentityHints {
   };
 }
 
-/**
- * Adds the hints in one line. It is cheap enough for the first lines of each template, but not for every line.
- * @returns whether anything was new; if not, more lines of that template are unlikely to add anything
- */
-export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): boolean {
-  const before = hintCount(hints);
-  const plain = maskIpv6(line);
-  if (plain === undefined) readLine(hints, unmapped(line), timeMs);
-  else {
-    const found = newIdentityHints();
-    readLine(found, plain.text, timeMs);
-    mergeIdentityHints(hints, found, plain.restore);
-  }
-  return hintCount(hints) > before;
+/** What a line says: something about its writer, only something about other nodes, or nothing. */
+export type HintKind = 'own' | 'others' | 'none';
+
+/** The result of searching a line. If nothing is new, more lines of its template are unlikely to add anything. */
+export interface HintsFound {
+  kind: HintKind;
+  isNew: boolean;
 }
 
-function readLine(hints: IdentityHints, line: string, timeMs: number): void {
+/** Adds the hints in one line. It is cheap enough for the first lines of each template, but not for every line. */
+export function readIdentityHints(hints: IdentityHints, line: string, timeMs = 0): HintsFound {
+  const before = hintCount(hints);
+  const plain = maskIpv6(line);
+  const into = plain === undefined ? hints : newIdentityHints();
+  const kind = readLine(into, plain?.text ?? unmapped(line), timeMs);
+  if (plain !== undefined) mergeIdentityHints(hints, into, plain.restore);
+  return { kind, isNew: hintCount(hints) > before };
+}
+
+function readLine(hints: IdentityHints, line: string, timeMs: number): HintKind {
   const own = new Set<string>();
-  for (const match of allMatches(line, SELF)) {
+  for (const match of SELF_PREFILTER.test(line) ? allMatches(line, SELF) : []) {
     const key = (match[1] ?? '').toLowerCase().replace(/[-_ .]/g, '');
     const value = normalizeName(match[2] ?? '', key);
     if (value !== undefined) {
@@ -141,8 +149,12 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): void {
     count(hints.addresses, host, MAX_ADDRESSES);
     if (port !== undefined && hints.endpoints.size < MAX_ADDRESSES) hints.endpoints.add(`${host}:${port}`);
   }
-  for (const port of servedPortsIn(line)) hints.ports.add(port);
-  readPairs(hints, line, own, addresses);
+  const ports = servedPortsIn(line);
+  for (const port of ports) hints.ports.add(port);
+  const listsMembers = readMemberList(hints, line);
+  if (addresses.length > 0) readPairs(hints, line, own, addresses);
+  if (own.size > 0 || ports.length > 0 || session !== undefined || upstream !== undefined) return 'own';
+  return listsMembers || addresses.length > 0 ? 'others' : 'none';
 }
 
 function hintCount({ self, pairs, ports, upstreams, addresses }: IdentityHints): number {
@@ -151,22 +163,36 @@ function hintCount({ self, pairs, ports, upstreams, addresses }: IdentityHints):
   return known;
 }
 
+function addPair(hints: IdentityHints, name: string, address: string): void {
+  count(hints.pairs, `${name.toLowerCase()}\0${address.toLowerCase()}`, MAX_PAIRS);
+}
+
+/** Adds the members that a line lists with their hosts, and returns whether it has any. */
+function readMemberList(hints: IdentityHints, line: string): boolean {
+  const named = line.includes('=http') ? allMatches(line, NAME_URL) : [];
+  const numbered = allMatches(line, SERVER_N);
+  for (const [, name = '', host = ''] of named) addPair(hints, name, hostOf(host));
+  for (const [, id, host = ''] of numbered) addPair(hints, `#${id}`, hostOf(host));
+  return named.length + numbered.length > 0;
+}
+
+/** The part of a line in which the patterns that a prefilter guards can match. Empty if it fails. */
+function guardedPart(line: string, prefilter: RegExp): string {
+  const at = line.search(prefilter);
+  return at < 0 ? '' : line.slice(Math.max(0, at - MAX_NAME_LEAD));
+}
+
 function readPairs(
   hints: IdentityHints,
   line: string,
   own: ReadonlySet<string>,
   addresses: readonly AddressMention[],
 ): void {
-  const pair = (a: string, b: string): void =>
-    count(hints.pairs, `${a.toLowerCase()}\0${b.toLowerCase()}`, MAX_PAIRS);
-  if (line.includes('=http'))
-    for (const match of allMatches(line, NAME_URL)) pair(match[1] ?? '', hostOf(match[2] ?? ''));
-  for (const match of allMatches(line, SERVER_N)) pair(`#${match[1]}`, hostOf(match[2] ?? ''));
-  if (addresses.length === 0) return;
+  const pair = (name: string, address: string): void => addPair(hints, name, address);
   const found = pairByPort(line, addresses);
   if (found && !own.has(found.address) && !own.has(found.name.toLowerCase())) pair(found.name, found.address);
   for (const match of allMatches(line, ID_AT_ADDRESS)) pair(`#${match[1]}`, match[2] ?? '');
-  for (const match of NAME_ADDRESS_PREFILTER.test(line) ? allMatches(line, NAME_ADDRESS) : []) {
+  for (const match of allMatches(guardedPart(line, NAME_ADDRESS_PREFILTER), NAME_ADDRESS)) {
     if (isNodeAddress(match[2] ?? '')) pair(match[1] ?? '', match[2] ?? '');
   }
   for (const match of line.includes('}{') ? allMatches(line, BRACED) : []) {
@@ -178,12 +204,11 @@ function readPairs(
   for (const [, address = '', name = ''] of allMatches(line, ADDRESS_BESIDE_NAME)) {
     if (isNodeAddress(address)) pair(name, address);
   }
-  if (WORD_ADDRESS_PREFILTER.test(line)) {
-    for (const [, word = '', address = ''] of allMatches(line, WORD_ADDRESS)) {
-      if (isNodeAddress(address)) count(hints.before, `${word.toLowerCase()}\0${address}`, MAX_PAIRS);
-    }
-    for (const match of allMatches(line, ID_ADDRESS)) pair(match[1] ?? '', match[2] ?? '');
+  const worded = guardedPart(line, WORD_ADDRESS_PREFILTER);
+  for (const [, word = '', address = ''] of allMatches(worded, WORD_ADDRESS)) {
+    if (isNodeAddress(address)) count(hints.before, `${word.toLowerCase()}\0${address}`, MAX_PAIRS);
   }
+  for (const match of allMatches(worded, ID_ADDRESS)) pair(match[1] ?? '', match[2] ?? '');
   const ids = new Set(
     allMatches(line, PEER_ID)
       .map((match) => (match[1] ?? '').toLowerCase())
