@@ -16,13 +16,10 @@ import {
   type Tool,
 } from '@modelcontextprotocol/sdk/types.js';
 import { z } from 'zod';
-import { createAnalysisStore } from './analysis/analysis-store.ts';
-import { nearestName } from './logs/nearest-name.ts';
 import { UserError } from './logs/user-error.ts';
-import type { ResourceContext } from './resources/providers.ts';
-import { type AllowedFolders, allowedPaths, folderStatus, isAllowed } from './safety/allowed-paths.ts';
-import { callTool, withFolderErrors } from './tools/call-tool.ts';
-import type { ToolContext, ToolSpec } from './tools/define-tool.ts';
+import type { AllowedFolders } from './safety/allowed-paths.ts';
+import { type CallControl, createService, type Service } from './service/service.ts';
+import type { ToolSpec } from './tools/define-tool.ts';
 import { INSTRUCTIONS, TOOLS } from './tools/index.ts';
 import { toJsonSchema, toOutputSchema } from './tools/json-schema.ts';
 import { log } from './tools/logger.ts';
@@ -34,6 +31,8 @@ export interface ServerOptions {
   allowed: AllowedFolders;
   /** Time limit of a call, after which it returns a partial answer. */
   budgetMs: number;
+  /** Runs tools and reads resources; by default in the calling thread. */
+  service?: Service;
 }
 
 /** Minimum time between two progress notifications of one call. */
@@ -45,8 +44,7 @@ const PROGRESS_INTERVAL_MS = 250;
  * errors.
  */
 export function buildServer(options: ServerOptions): Server {
-  const analyses = createAnalysisStore();
-  const mayRead = isAllowed(allowedPaths(options.allowed));
+  const service = options.service ?? createService(options.allowed);
   const server = new Server(
     { name: 'dsdebug', title: 'Distributed systems debugging', version: options.version },
     {
@@ -56,33 +54,27 @@ export function buildServer(options: ServerOptions): Server {
   );
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
   server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
-  serveResourcesAndPrompts(server, { analyses });
+  serveResourcesAndPrompts(server, service);
   // A regular SDK handler would reject malformed arguments with a protocol error before they reach this code.
   server.fallbackRequestHandler = async ({ method, params }, extra) => {
     if (method !== 'tools/call') throw new McpError(ErrorCode.MethodNotFound, `Method not found: ${method}`);
     const call = callParams.safeParse(params);
     if (!call.success) return errorResult('tools/call needs a "name": the name of a tool');
     const { name, arguments: args, _meta } = call.data;
-    const tool = TOOLS.find((candidate) => candidate.name === name);
-    if (tool === undefined) return errorResult(unknownTool(name));
-    const folders = folderStatus(options.allowed);
-    const context: ToolContext = {
-      analyses,
-      baseFolder: folders.baseFolder ?? process.cwd(),
-      mayRead,
+    const control: CallControl = {
       signal: extra.signal,
       deadlineMs: performance.now() + options.budgetMs,
       ...progressReporter(_meta?.progressToken, extra),
     };
-    const outcome = await callTool(withFolderErrors(tool, folders), args, context);
-    if (!outcome.ok) {
-      if (outcome.unexpected !== undefined && !extra.signal.aborted) {
-        await log('error', `${name} failed`, { err: outcome.unexpected });
-      }
-      return errorResult(outcome.message);
+    try {
+      const outcome = await service.run('callTool', { name, args }, control);
+      if (!outcome.ok) return errorResult(outcome.message);
+      const { data, text } = outcome.answer;
+      return { content: [{ type: 'text', text }], structuredContent: { ...data } };
+    } catch (error) {
+      if (error instanceof UserError) return errorResult(error.message);
+      throw error;
     }
-    const { data, text } = outcome.answer;
-    return { content: [{ type: 'text', text }], structuredContent: { ...data } };
   };
   return server;
 }
@@ -90,18 +82,16 @@ export function buildServer(options: ServerOptions): Server {
 const NOT_FOUND = -32002;
 
 /** Registers the resource and prompt handlers. Their modules are loaded on first use. */
-function serveResourcesAndPrompts(server: Server, context: ResourceContext): void {
-  server.setRequestHandler(ListResourcesRequestSchema, async () => {
-    const { listResources } = await import('./resources/index.ts');
-    return { resources: await listResources(context) };
-  });
+function serveResourcesAndPrompts(server: Server, service: Service): void {
+  server.setRequestHandler(ListResourcesRequestSchema, async (_request, { signal }) => ({
+    resources: await service.run('listResources', undefined, { signal }),
+  }));
   server.setRequestHandler(ListResourceTemplatesRequestSchema, async () => {
     const { listTemplates } = await import('./resources/index.ts');
     return { resourceTemplates: listTemplates() };
   });
-  server.setRequestHandler(ReadResourceRequestSchema, async ({ params: { uri } }) => {
-    const { readResource } = await import('./resources/index.ts');
-    const text = await translateUserErrors(NOT_FOUND, () => readResource(uri, context));
+  server.setRequestHandler(ReadResourceRequestSchema, async ({ params: { uri } }, { signal }) => {
+    const text = await translateUserErrors(NOT_FOUND, () => service.run('readResource', { uri }, { signal }));
     return { contents: [{ uri, mimeType: 'text/markdown', text }] };
   });
   server.setRequestHandler(ListPromptsRequestSchema, async () => {
@@ -110,9 +100,8 @@ function serveResourcesAndPrompts(server: Server, context: ResourceContext): voi
       prompts: PROMPTS.map(({ build, ...prompt }) => ({ ...prompt, arguments: [...prompt.arguments] })),
     };
   });
-  server.setRequestHandler(GetPromptRequestSchema, async ({ params }) => {
+  server.setRequestHandler(GetPromptRequestSchema, async ({ params }, { signal }) => {
     const { fillPrompt } = await import('./prompts/index.ts');
-    const { readResource } = await import('./resources/index.ts');
     return translateUserErrors(ErrorCode.InvalidParams, async () => {
       const { text, resource: uri } = fillPrompt(params.name, params.arguments ?? {});
       const parts = [
@@ -122,19 +111,23 @@ function serveResourcesAndPrompts(server: Server, context: ResourceContext): voi
           : [
               {
                 type: 'resource' as const,
-                resource: { uri, mimeType: 'text/markdown', text: await readResource(uri, context) },
+                resource: {
+                  uri,
+                  mimeType: 'text/markdown',
+                  text: await service.run('readResource', { uri }, { signal }),
+                },
               },
             ]),
       ];
       return { messages: parts.map((content) => ({ role: 'user' as const, content })) };
     });
   });
-  server.setRequestHandler(CompleteRequestSchema, async ({ params: { ref, argument } }) => {
-    const { completePrompt, completeResource } = await import('./resources/index.ts');
+  server.setRequestHandler(CompleteRequestSchema, async ({ params: { ref, argument } }, { signal }) => {
+    const typed = argument.value;
     const values =
       ref.type === 'ref/resource'
-        ? await completeResource(ref.uri, argument.value, context)
-        : await completePrompt(argument.name, argument.value, context);
+        ? await service.run('completeResource', { template: ref.uri, typed }, { signal })
+        : await service.run('completePrompt', { argument: argument.name, typed }, { signal });
     return { completion: { values, total: values.length, hasMore: false } };
   });
 }
@@ -170,7 +163,7 @@ function listedTool(tool: ToolSpec): Tool {
 function progressReporter(
   progressToken: string | number | undefined,
   extra: Extra,
-): Pick<ToolContext, 'onProgress'> {
+): Pick<CallControl, 'onProgress'> {
   if (progressToken === undefined) return {};
   let sentAtMs = Number.NEGATIVE_INFINITY;
   let sent = -1;
@@ -189,12 +182,6 @@ function progressReporter(
 
 function megabytes(bytes: number): string {
   return (bytes / 1_000_000).toFixed(1);
-}
-
-function unknownTool(name: string): string {
-  const names = TOOLS.map((tool) => tool.name);
-  const near = nearestName(name, names);
-  return `There is no tool "${name.slice(0, 60)}"${near ? `; did you mean ${near}?` : '.'} Tools: ${names.join(', ')}.`;
 }
 
 function errorResult(message: string): CallToolResult {

@@ -6,11 +6,13 @@ import { describe, expect, it } from 'vitest';
 /** The layers that each layer may import, besides itself. A layer is a folder or a top-level file of `src`. */
 const MAY_IMPORT: Record<string, readonly string[]> = {
   'cli.ts': ['commands', 'server.ts', 'tools', 'analysis', 'safety', 'logs'],
-  'server.ts': ['tools', 'resources', 'prompts', 'analysis', 'safety', 'logs'],
+  'server.ts': ['service', 'tools', 'resources', 'prompts', 'safety', 'logs'],
+  service: ['tools', 'resources', 'analysis', 'safety', 'logs'],
   'index.ts': ['library', 'logs'],
   library: ['tools', 'analysis', 'memory', 'store', 'logs'],
   commands: [
     'server.ts',
+    'service',
     'tools',
     'analysis',
     'memory',
@@ -100,8 +102,8 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   cache: ['logs'],
   safety: ['logs'],
 };
-/** The entry points: the command line, the library, and the build step that compiles the catalog. */
-const ENTRY_POINTS = ['cli.ts', 'index.ts', 'patterns/compile-catalogue.ts'];
+/** The entry points: the command line, the library, worker threads, and the build step that compiles the catalog. */
+const ENTRY_POINTS = ['cli.ts', 'index.ts', 'service/worker.ts', 'patterns/compile-catalogue.ts'];
 /** Used only by the catalog's tests, to explain why a phrase does not match. */
 const TEST_ONLY = ['signals/explain-miss.ts'];
 /** Restricted imports: the module, the files that may import it, and the reason. */

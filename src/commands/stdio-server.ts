@@ -1,8 +1,11 @@
 import { Transform } from 'node:stream';
+import { Worker } from 'node:worker_threads';
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { ErrorCode, type JSONRPCMessage } from '@modelcontextprotocol/sdk/types.js';
-import { allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
+import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
 import { buildServer } from '../server.ts';
+import { createService } from '../service/service.ts';
+import { WorkerService } from '../service/worker-service.ts';
 import { log } from '../tools/logger.ts';
 import { packageVersion } from './help.ts';
 
@@ -10,7 +13,10 @@ import { packageVersion } from './help.ts';
 const DEFAULT_BUDGET_MS = 45_000;
 
 /** How long running calls may still answer after stdin has ended, as when a script pipes its requests in. */
-const SHUTDOWN_GRACE_MS = 1000;
+const SHUTDOWN_GRACE_MS = 1500;
+
+/** The bundle of `src/service/worker.ts`. This module is one folder deep in `dist/`, bundled or not. */
+const WORKER_ENTRY = new URL('../chunks/service-worker.js', import.meta.url);
 
 /**
  * Serves MCP on stdin and stdout. Exits the process when stdin ends or a signal arrives, so that the server never
@@ -22,7 +28,9 @@ export async function serve(folders: readonly string[]): Promise<void> {
   for (const problem of problems) await log('warn', problem);
   if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);
+  const service = new WorkerService(() => startWorker(allowed), createService(allowed));
   const server = buildServer({
+    service,
     version: packageVersion(),
     allowed,
     budgetMs: budgetMs > 0 ? budgetMs : DEFAULT_BUDGET_MS,
@@ -41,7 +49,7 @@ export async function serve(folders: readonly string[]): Promise<void> {
   process.stdin.on('error', (error) => transport.onerror?.(error)).pipe(requests);
 
   const end = (code: number): void => {
-    void server.close().finally(() => process.exit(code));
+    void Promise.allSettled([server.close(), service.close()]).then(() => process.exit(code));
   };
   // The SDK's transport does not notice that its peer is gone.
   const onStdinEnd = (): void => {
@@ -54,13 +62,21 @@ export async function serve(folders: readonly string[]): Promise<void> {
   };
   process.stdin.once('end', onStdinEnd);
   process.stdin.once('close', onStdinEnd);
-  process.stdout.on('error', () => process.exit(0));
+  // Replaces the command line's handler, which would exit before the worker's temporary files are removed.
+  process.stdout.removeAllListeners('error').on('error', () => end(0));
   process.stderr.on('error', () => {});
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.once(signal, () => end(0));
   process.on('unhandledRejection', (reason) => void log('error', 'unhandled rejection', { err: reason }));
   process.on('uncaughtException', (error) => {
-    void log('error', 'uncaught exception', { err: error }).finally(() => process.exit(1));
+    void log('error', 'uncaught exception', { err: error }).finally(() => end(1));
   });
+}
+
+/** Starts the thread that runs the tools. What it prints goes to stderr, since stdout carries the protocol. */
+function startWorker(allowed: AllowedFolders): Worker {
+  const worker = new Worker(WORKER_ENTRY, { workerData: allowed, stdout: true });
+  worker.stdout.on('data', (chunk: Buffer) => process.stderr.write(chunk));
+  return worker;
 }
 
 function tooLarge({ id, bytes }: OversizedRequest): JSONRPCMessage {

@@ -118,6 +118,16 @@ export function cleanUpOnSignals(): void {
   cleanupSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'];
 }
 
+let onTemporaryFile: ((path: string, exists: boolean) => void) | undefined;
+
+/**
+ * Makes {@link replaceFile} announce its temporary files. A worker thread gets no signals and may be terminated at any
+ * point, so its parent has to remove them.
+ */
+export function watchTemporaryFiles(listener: (path: string, exists: boolean) => void): void {
+  onTemporaryFile = listener;
+}
+
 /** Writes all of a text to a file descriptor, or throws: a single write may store only a part and report no error. */
 export async function writeAll(fd: number, text: string): Promise<void> {
   const bytes = Buffer.from(text);
@@ -145,6 +155,7 @@ export async function replaceFile<T>(
     rmSync(temporary, { force: true });
     process.kill(process.pid, signal);
   };
+  onTemporaryFile?.(temporary, true);
   const fd = openSync(temporary, 'wx', mode);
   for (const signal of cleanupSignals) process.once(signal, onSignal);
   try {
@@ -159,6 +170,7 @@ export async function replaceFile<T>(
     return result;
   } finally {
     rmSync(temporary, { force: true });
+    onTemporaryFile?.(temporary, false);
     for (const signal of cleanupSignals) process.off(signal, onSignal);
   }
 }

@@ -1,0 +1,28 @@
+import type { InputOf, Operation, OutputOf } from './service.ts';
+
+/** What the server's thread sends to its worker. */
+export type ToWorker = RunMessage | { type: 'cancel'; id: number };
+
+export interface RunMessage {
+  type: 'run';
+  id: number;
+  name: Operation;
+  input: InputOf<Operation>;
+  /** On the {@link processClockMs} scale. */
+  deadlineMs: number | undefined;
+  wantsProgress: boolean;
+  /** Shared memory whose only element becomes 1 on cancellation. Unlike a message, it reaches synchronous code. */
+  canceled: Int32Array;
+}
+
+/** What the worker sends back. Each call ends with one `result` or `error`, even if it was canceled. */
+export type FromWorker =
+  | { type: 'progress'; id: number; done: number; total: number }
+  | { type: 'result'; id: number; output: OutputOf<Operation> }
+  | { type: 'error'; id: number; message: string; isUserError: boolean }
+  | { type: 'temporary-file'; path: string; exists: boolean };
+
+/** A monotonic clock that all threads share. The origin of `performance.now()` may differ between threads. */
+export function processClockMs(): number {
+  return Number(process.hrtime.bigint()) / 1e6;
+}

@@ -1,0 +1,9 @@
+// The entry point of the server's worker thread.
+import { parentPort, workerData } from 'node:worker_threads';
+import { log } from '../tools/logger.ts';
+import { answerCalls } from './answer-calls.ts';
+import { createService } from './service.ts';
+
+if (parentPort === null) throw new Error('this module must run in a worker thread');
+process.on('unhandledRejection', (reason) => void log('error', 'unhandled rejection', { err: reason }));
+answerCalls(parentPort, createService(workerData));

@@ -1,0 +1,41 @@
+// A worker with the real message loop and a service that misbehaves on request: the URI says how.
+import { writeFileSync } from 'node:fs';
+import { parentPort, threadId } from 'node:worker_threads';
+import { UserError } from '../../dist/logs/user-error.js';
+import { replaceFile } from '../../dist/safety/output-file.js';
+import { answerCalls } from '../../dist/service/answer-calls.js';
+
+const BEHAVIORS = {
+  thread: () => String(threadId),
+  remaining: ({ deadlineMs }) => String(deadlineMs - performance.now()),
+  refuse() {
+    throw new UserError('refused');
+  },
+  checkpoints({ signal, onProgress }) {
+    onProgress(1, 2);
+    for (;;) signal.throwIfAborted();
+  },
+  wait({ signal, onProgress }) {
+    onProgress(1, 2);
+    return new Promise((resolve) => signal.addEventListener('abort', resolve));
+  },
+  spin({ onProgress }) {
+    onProgress(1, 2);
+    for (;;);
+  },
+  write: (control, path) =>
+    replaceFile(path, async (fd) => {
+      writeFileSync(fd, 'half');
+      BEHAVIORS.spin(control);
+    }),
+  allocate() {
+    for (const kept = []; ; ) kept.push(new Array(100_000).fill(kept.length));
+  },
+};
+
+answerCalls(parentPort, {
+  async run(_name, { uri }, control) {
+    const [behavior, argument] = uri.split('|');
+    return BEHAVIORS[behavior](control, argument);
+  },
+});
