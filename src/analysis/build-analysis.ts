@@ -6,7 +6,13 @@ import type { Ranking } from '../ranking/rank.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type ChangeList, digestEntry, digestRows } from './digest.ts';
 import { listEvents } from './event-list.ts';
-import { buildFindings, causeOutside, type FindingContext, hasConfidentCause } from './findings.ts';
+import {
+  buildFindings,
+  causeOutside,
+  type FindingContext,
+  hasConfidentCause,
+  selectFindings,
+} from './findings.ts';
 import { stepsWithoutFinding } from './next-steps.ts';
 import { peerReports } from './peers.ts';
 import type { LogInput } from './reading/read-logs.ts';
@@ -48,8 +54,8 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     writerOf: soleWriters(extended),
     exitErrors,
   };
-  const selected = buildFindings(ranking.findings, findingContext);
-  const findings = selected.slice(0, request.maxFindings);
+  const selected = selectFindings(ranking.findings, findingContext.request);
+  const findings = buildFindings(selected, findingContext, request.maxFindings);
   const outside = causeOutside(ranking.findings, findingContext);
   const digest = digestRows(changeList.digest);
   const steps = selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id);

@@ -14,6 +14,7 @@ import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { Episode, Variant } from '../scan/variants.ts';
 import { groupBy } from '../statistics/collections.ts';
+import { once } from '../statistics/once.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { compareRuns, type Run, shareTemplates } from './baseline.ts';
 import { iso } from './iso.ts';
@@ -55,10 +56,11 @@ function digestInput(
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
   const factsByNode = groupBy(built.input.facts, ({ node }) => node);
   const nodes = [...built.collectors].map(([node, { activity, templates }]): NodeLog => {
-    const records = new Map<number, KeptRecord[]>();
-    for (const [id, { kept }] of templates)
-      records.set(finalId(id), [...(records.get(finalId(id)) ?? []), ...kept]);
-    for (const kept of records.values()) kept.sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
+    const records = new Map<number, readonly KeptRecord[]>();
+    for (const [id, { kept }] of templates) {
+      const known = records.get(finalId(id));
+      records.set(finalId(id), inOrder(known ? [...known, ...kept] : kept));
+    }
     return {
       name: node.name,
       cluster: node.cluster,
@@ -78,6 +80,13 @@ function digestInput(
     isFailureSignal: (signal) => built.input.catalogue.signals.get(signal)?.tone === 'bad',
     reference,
   };
+}
+
+/** Records in time order. They are copied only if they are not in order already. */
+function inOrder(records: readonly KeptRecord[]): readonly KeptRecord[] {
+  const timeOf = (record: KeptRecord | undefined): number => record?.event.timeMs ?? 0;
+  const isSorted = records.every((record, i) => i === 0 || timeOf(records[i - 1]) <= timeOf(record));
+  return isSorted ? records : records.toSorted((a, b) => timeOf(a) - timeOf(b));
 }
 
 /** A healthy run as the reference. `scale`: records in this run per record in the baseline. */
@@ -193,12 +202,21 @@ export function digestRows({ changes, unchanged }: Digest): DigestRows {
   };
 }
 
-/** Converts a change to a digest entry. `order` is its position in time order. */
+/**
+ * Converts a change to a digest entry. `order` is its position in time order. Its text is masked and quoted on first
+ * use, since few entries are shown.
+ */
 export function digestEntry(change: Change, order = 0): DigestEntry {
   const { severity, sample, routine } = change;
+  const row = once(() => changeRow(change));
+  const brief = once(() => quoteRecord(sample, MAX_BRIEF_CHARS));
   return {
-    row: changeRow(change),
-    brief: quoteRecord(sample, MAX_BRIEF_CHARS),
+    get row() {
+      return row();
+    },
+    get brief() {
+      return brief();
+    },
     order,
     isError: isAtLeast(severity, 'exception'),
     // Without a level, only keywords can mark a problem.

@@ -26,11 +26,20 @@ const SHOWN_LINES = 5;
 /** This much of a record's first line identifies it. */
 const MAX_RECORD_CHARS = 160;
 
-/** The findings that `check` and `nodes` select, with the ids F1, F2, ... */
-export function buildFindings(ranked: readonly Ranked[], context: FindingContext): Finding[] {
-  const wanted = ranked.filter((one) => isWanted(one, context.request));
+/** The findings that `check` and `nodes` select. */
+export function selectFindings(ranked: readonly Ranked[], request: AnalyzeRequest): Ranked[] {
+  return ranked.filter((one) => isWanted(one, request));
+}
+
+/** The first `limit` of the selected findings in words, with the ids F1, F2, ... */
+export function buildFindings(
+  ranked: readonly Ranked[],
+  context: FindingContext,
+  limit = Infinity,
+): Finding[] {
+  const wanted = selectFindings(ranked, context.request);
   const ids = new Map(wanted.map((one, i) => [one, `F${i + 1}`]));
-  return deduplicateSteps(wanted.map((one) => toFinding(one, ids, context)));
+  return deduplicateSteps(wanted.slice(0, limit).map((one) => toFinding(one, ids, context)));
 }
 
 /** The first root cause, if it is serious and `check` or `nodes` exclude it. */

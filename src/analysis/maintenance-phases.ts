@@ -1,6 +1,6 @@
 import type { Phase } from '../changes/change.ts';
-import { contains, overlap, REACTION_MS } from '../evidence/time.ts';
-import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
+import { overlap, REACTION_MS, unionOf } from '../evidence/time.ts';
+import { EXPECTED_DOWN, isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 
@@ -15,22 +15,30 @@ const MAX_STARTUP_SHARE = 0.3;
 export function createPhaseLookup(
   timelines: readonly ClusterTimeline[],
 ): (node: string, timeMs: number) => Phase {
-  const systems = new Map(
+  const lookups = new Map(
     timelines.flatMap((timeline) => {
-      const windows = plannedWindows(timeline);
-      return timeline.nodes.map((node) => [node.name, { node, timeline, windows }] as const);
+      const phaseOf = phasesOf(timeline);
+      return timeline.nodes.map((node) => [node.name, (timeMs: number) => phaseOf(node, timeMs)] as const);
     }),
   );
-  return (name, timeMs) => {
-    const system = systems.get(name);
-    if (system === undefined) return 'running';
-    const { node, timeline, windows } = system;
-    const isEarly = timeMs - timeline.startMs <= (timeline.endMs - timeline.startMs) * MAX_STARTUP_SHARE;
-    if (isEarly && isInMaintenance(timeline.maintenance, node, timeMs, ['startup'])) return 'start-up';
-    const current = windows.filter((window) => contains(window, timeMs));
-    if (current.some(({ kind }) => kind !== 'shutdown')) return 'maintenance';
-    if (current.some(({ startMs }) => timeMs <= startMs + REACTION_MS)) return 'shutdown';
-    return current.some((window) => window.node === node) ? 'maintenance' : 'running';
+  return (name, timeMs) => lookups.get(name)?.(timeMs) ?? 'running';
+}
+
+function phasesOf(timeline: ClusterTimeline): (node: Node, timeMs: number) => Phase {
+  const { maintenance, startMs, endMs } = timeline;
+  const windows = plannedWindows(timeline);
+  const isTemporaryWork = unionOf(windows.filter(({ kind }) => kind !== 'shutdown'));
+  const followsShutdown = unionOf(
+    windows
+      .filter(({ kind }) => kind === 'shutdown')
+      .map((window) => ({ startMs: window.startMs, endMs: window.startMs + REACTION_MS })),
+  );
+  return (node, timeMs) => {
+    const isEarly = timeMs - startMs <= (endMs - startMs) * MAX_STARTUP_SHARE;
+    if (isEarly && isInMaintenance(maintenance, node, timeMs, ['startup'])) return 'start-up';
+    if (isTemporaryWork(timeMs)) return 'maintenance';
+    if (followsShutdown(timeMs)) return 'shutdown';
+    return isInMaintenance(maintenance, node, timeMs, ['shutdown']) ? 'maintenance' : 'running';
   };
 }
 
@@ -46,11 +54,12 @@ function plannedWindows({ maintenance, downtime }: ClusterTimeline): Maintenance
 export function createMaintenanceTest(
   timelines: readonly ClusterTimeline[],
 ): (node: Node, timeMs: number) => boolean {
-  const timelineOf = new Map(
-    timelines.flatMap((timeline) => timeline.nodes.map(({ name }) => [name, timeline])),
+  const tests = new Map(
+    timelines.flatMap(({ nodes, maintenance }) => {
+      const windows = nodes.flatMap((node) => maintenance.get(node) ?? []);
+      const isPlanned = unionOf(windows.filter(({ kind }) => EXPECTED_DOWN.includes(kind)));
+      return nodes.map(({ name }) => [name, isPlanned] as const);
+    }),
   );
-  return ({ name }, timeMs) => {
-    const timeline = timelineOf.get(name);
-    return timeline?.nodes.some((node) => isInMaintenance(timeline.maintenance, node, timeMs)) ?? false;
-  };
+  return ({ name }, timeMs) => tests.get(name)?.(timeMs) ?? false;
 }

@@ -1,11 +1,13 @@
 import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { type ClusterEvidence, factsOf } from '../evidence/evidence.ts';
+import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts';
 import type { Activity } from '../facts/activity.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
 import type { FileReport } from '../logs/event.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { RecordSample } from '../scan/variants.ts';
 import { groupBy } from '../statistics/collections.ts';
+import { once } from '../statistics/once.ts';
 import { shapeOf } from '../templates/shape.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
@@ -31,6 +33,7 @@ export function summarize(
     }
   }
   const { startMs, endMs } = built.input;
+  const silences = groupBy(isConfident ? [] : factsOf(built.input, 'silence'), ({ node }) => node);
   return {
     files: reports.length,
     lines: total.lines,
@@ -42,7 +45,7 @@ export function summarize(
       .map(([format, counts]) => ({ format, ...counts }))
       .sort((a, b) => b.lines - a.lines),
     nodes: [...built.streamsOf].map(([node, streams]) => {
-      const silence = isConfident ? undefined : longestSilence(built.input, node);
+      const silence = longestSilence(silences.get(node) ?? [], built.input.activity.get(node));
       return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
     }),
   };
@@ -83,12 +86,12 @@ const RESUME_MS = 1_000;
 const SLACK_MS = 50;
 
 /** A node's longest unusual gap, and how many lines followed it. No single log line shows this. */
-function longestSilence(input: ClusterEvidence, node: Node): NodeSummary['silence'] {
-  const [longest, ...others] = factsOf(input, 'silence')
-    .filter(
-      (fact) =>
-        fact.node === node && fact.gapMs >= MIN_SILENCE_MS && fact.surprise >= MIN_SURPRISE && fact.after,
-    )
+function longestSilence(
+  silences: readonly FactOf<'silence'>[],
+  activity: NodeActivity | undefined,
+): NodeSummary['silence'] {
+  const [longest, ...others] = silences
+    .filter(({ gapMs, surprise, after }) => gapMs >= MIN_SILENCE_MS && surprise >= MIN_SURPRISE && after)
     .sort((a, b) => b.gapMs - a.gapMs);
   if (longest === undefined) return undefined;
   const { startMs, endMs, expected } = longest;
@@ -96,7 +99,7 @@ function longestSilence(input: ClusterEvidence, node: Node): NodeSummary['silenc
     start: iso(startMs),
     end: iso(endMs),
     lines_expected: Math.round(expected),
-    lines_in_next_second: input.activity.get(node)?.count(endMs - SLACK_MS, endMs + RESUME_MS) ?? 0,
+    lines_in_next_second: activity?.count(endMs - SLACK_MS, endMs + RESUME_MS) ?? 0,
     ...(others.length > 0 && { others: others.length }),
   };
 }
@@ -122,50 +125,58 @@ export function logEndings(
       [...incarnations].map(([{ name }, own]) => [name, own.at(-1)] as const),
     ),
   );
-  const lastRecords = [...streamsOf].flatMap(([node, streams]) => {
-    const last = lastRecord(streams);
+  const logs = [...streamsOf].flatMap(([node, streams]) => {
+    const excerpt = lastExcerpt(streams);
     const activity = collectors.get(node)?.activity;
-    return last && activity ? [{ node, last, activity, shape: shapeOf(recordBody(last)) }] : [];
+    return excerpt && activity ? [{ node, excerpt, activity, last: once(() => parseSample(excerpt)) }] : [];
   });
-  const alike = groupBy(lastRecords, ({ shape }) => shape);
+  const endingLikeSiblings = once(() => {
+    const alike = [...groupBy(logs, ({ last }) => shapeOf(recordBody(last()))).values()];
+    const endsEarly = ({ activity }: (typeof logs)[number]): boolean =>
+      !endsWithOthers(activity, input.endMs);
+    return new Set(alike.filter((same) => same.length >= MIN_SAME_ENDINGS && same.every(endsEarly)).flat());
+  });
   // If no file ends in a line break, that comes from how they were saved.
   const allEndMidLine = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
-  const classify = ({ node, last, activity, shape }: (typeof lastRecords)[number]): Ending['ending'] => {
+  const classify = (log: (typeof logs)[number]): Ending['ending'] => {
+    const { node, excerpt, last, activity } = log;
     const stated = lastIncarnation.get(node.name)?.ending;
-    const file = files.get(last.file);
+    const file = files.get(excerpt.file);
     if (stated === 'graceful') return 'graceful shutdown';
-    const isTruncated = file?.endsMidLine && file.lines === last.line && !last.quote.text.endsWith('}');
+    const isTruncated = file?.endsMidLine && file.lines === excerpt.line && !last().quote.text.endsWith('}');
     if (isTruncated && !allEndMidLine) return 'mid-line';
     if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
-    if (lastRecords.length === 1 || activity.lastMs === undefined) return undefined;
+    if (logs.length === 1 || activity.lastMs === undefined) return undefined;
     if (endsWithOthers(activity, input.endMs)) return 'with the others';
-    const same = alike.get(shape) ?? [];
-    if (
-      same.length >= MIN_SAME_ENDINGS &&
-      same.every((other) => !endsWithOthers(other.activity, input.endMs))
-    )
-      return 'like its siblings';
+    if (endingLikeSiblings().has(log)) return 'like its siblings';
     return wasBusy(activity) ? 'abruptly' : 'idle';
   };
   return new Map(
-    lastRecords.map((entry) => {
-      const ending = classify(entry);
-      const { file, line } = entry.last;
-      const isUnusual = ending === 'abruptly' || ending === 'mid-line';
-      const last_line = { file, line, text: quoteRecord(entry.last, MAX_LAST_LINE_CHARS) };
-      return [entry.node, { ...(ending && { ending }), ...(isUnusual && { last_line }) }];
+    logs.map((log): [Node, Ending] => {
+      const ending = classify(log);
+      if (ending !== 'abruptly' && ending !== 'mid-line') return [log.node, { ...(ending && { ending }) }];
+      const { file, line } = log.excerpt;
+      return [
+        log.node,
+        { ending, last_line: { file, line, text: quoteRecord(log.last(), MAX_LAST_LINE_CHARS) } },
+      ];
     }),
   );
 }
 
 /** The last record that a node wrote itself. */
 export function lastRecord(streams: readonly StreamScan[]): RecordSample | undefined {
+  const excerpt = lastExcerpt(streams);
+  return excerpt && parseSample(excerpt);
+}
+
+function lastExcerpt(streams: readonly StreamScan[]): Excerpt | undefined {
   const [latest] = streams
     .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
     .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
   if (latest?.previousLine === undefined) return undefined;
   const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
-  return parseSample({ file, line, timeMs, text: previousText.text });
+  return { file, line, timeMs, text: previousText.text };
 }
 
 function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsMs: number): boolean {

@@ -1,6 +1,5 @@
 import { placeOf } from '../evidence/evidence.ts';
 import type { TimeBins } from '../facts/time-bins.ts';
-import { groupBy } from '../statistics/collections.ts';
 import { hasConfidentCause, stripJsonHeader } from './findings.ts';
 import { iso } from './iso.ts';
 import type { TemplateProfile } from './template-stats.ts';
@@ -93,28 +92,28 @@ function bySurge(profiles: readonly TemplateProfile[]): TemplateProfile[] {
  * Adds the first line and the bursts. Frequent ordinary templates with the same nodes and bursts are steps of one
  * operation, so only the first is kept.
  */
-function detailedRows(profiles: readonly TemplateProfile[]): TemplateRow[] {
+function* detailedRows(profiles: readonly TemplateProfile[]): Generator<TemplateRow> {
   const listed = new Set<string>();
-  return profiles
-    .slice(0, MAX_DETAILED)
-    .flatMap(({ row, origin: { text, thrown, rates }, isErrorReport }) => {
-      const spells = row.count > 1 ? findBursts(rates) : [];
-      const signature = [...row.nodes, ...spells.flatMap(({ start, end }) => [start, end])].join();
-      if (!isErrorReport && row.count > RARE_COUNT && listed.has(signature)) return [];
-      listed.add(signature);
-      const first = {
-        ...row.first,
-        text: stripJsonHeader(text).trimStart(),
-        ...(thrown && { error: thrown.trimStart() }),
-      };
-      return { ...row, first, ...(spells.length > 0 && { spells }) };
-    });
+  for (const { row, origin, isErrorReport } of profiles.slice(0, MAX_DETAILED)) {
+    const { text, thrown, rates } = origin;
+    const spells = row.count > 1 ? findBursts(rates) : [];
+    const signature = [...row.nodes, ...spells.flatMap(({ start, end }) => [start, end])].join();
+    if (!isErrorReport && row.count > RARE_COUNT && listed.has(signature)) continue;
+    listed.add(signature);
+    const first = {
+      ...row.first,
+      text: stripJsonHeader(text).trimStart(),
+      ...(thrown && { error: thrown.trimStart() }),
+    };
+    yield { ...row, first, ...(spells.length > 0 && { spells }) };
+  }
 }
 
-function topRows(rows: readonly TemplateRow[]): TemplateRow[] {
+function topRows(rows: Iterable<TemplateRow>): TemplateRow[] {
   const head: TemplateRow[] = [];
   for (const row of rows) {
-    if (head.length < MAX_ROWS && !head.some((other) => isSameReport(row, other))) head.push(row);
+    if (!head.some((other) => isSameReport(row, other))) head.push(row);
+    if (head.length === MAX_ROWS) break;
   }
   return head;
 }
@@ -172,29 +171,26 @@ const MAX_BURSTS = 5;
  * from an intermittent one with the same count. If there are too many, the closest are merged.
  */
 function findBursts(rates: readonly TimeBins[]): TemplateBurst[] {
-  const bins = rates.flatMap((rate) =>
-    Array.from({ length: rate.length }, (_, i) => ({ timeMs: rate.startOf(i), count: rate.count(i) })),
-  );
-  const moments = [
-    ...groupBy(
-      bins.filter(({ count }) => count > 0),
-      ({ timeMs }) => timeMs,
-    ),
-  ].sort(([a], [b]) => a - b);
+  const counts = new Map<number, number>();
+  for (const rate of rates)
+    for (let i = 0; i < rate.length; i++) {
+      const count = rate.count(i);
+      if (count > 0) counts.set(rate.startOf(i), (counts.get(rate.startOf(i)) ?? 0) + count);
+    }
+  const moments = [...counts].sort((a, b) => a[0] - b[0]);
   const gaps = moments
     .slice(1)
     .map(([timeMs], i) => timeMs - (moments[i]?.[0] ?? timeMs))
     .sort((a, b) => b - a);
   const usualMs = gaps.length > 2 ? (gaps[gaps.length >> 1] ?? 0) : 0;
   const splitMs = Math.max(BURST_GAP.minMs, usualMs * BURST_GAP.times, (gaps[MAX_BURSTS - 1] ?? 0) + 1);
-  const spells: TemplateBurst[] = [];
-  for (const [i, [timeMs, own]] of moments.entries()) {
-    const count = own.reduce((sum, bin) => sum + bin.count, 0);
+  const spells: { startMs: number; endMs: number; count: number }[] = [];
+  for (const [timeMs, count] of moments) {
     const last = spells.at(-1);
-    if (last && timeMs - (moments[i - 1]?.[0] ?? timeMs) < splitMs) {
-      last.end = iso(timeMs);
+    if (last && timeMs - last.endMs < splitMs) {
+      last.endMs = timeMs;
       last.count += count;
-    } else spells.push({ start: iso(timeMs), end: iso(timeMs), count });
+    } else spells.push({ startMs: timeMs, endMs: timeMs, count });
   }
-  return spells;
+  return spells.map(({ startMs, endMs, count }) => ({ start: iso(startMs), end: iso(endMs), count }));
 }

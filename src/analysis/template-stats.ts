@@ -7,6 +7,7 @@ import { isProblem } from '../logs/event.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { TemplateOrigin } from '../scan/record-template.ts';
 import { factCollectors } from '../scan/stream-scan.ts';
+import { distinct } from '../statistics/collections.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { iso } from './iso.ts';
 import { createMaintenanceTest } from './maintenance-phases.ts';
@@ -48,14 +49,18 @@ export function profileTemplates(
   const warmUpEndMs = input.startMs + SUSTAINED_MS;
   const outsideMaintenance = new Set<number>();
   for (const [node, { templates }] of collectors)
-    for (const [id, stats] of templates)
-      if (sampleTimes(stats).some((timeMs) => !isPlanned(node, timeMs)))
-        outsideMaintenance.add(scan.miner.resolve(id));
+    for (const [id, stats] of templates) {
+      const finalId = scan.miner.resolve(id);
+      if (!outsideMaintenance.has(finalId) && sampleTimes(stats).some((timeMs) => !isPlanned(node, timeMs)))
+        outsideMaintenance.add(finalId);
+    }
   return scan.miner.templates().flatMap(({ id, text, count }) => {
     const origin = origins.get(id);
     if (origin === undefined) return [];
     const { file, line, timeMs, streams, isProblem } = origin;
-    const nodes = [...new Set([...streams].flatMap((key) => directory.ofStream(key) ?? []))];
+    const nodes = distinct([...streams].map((key) => directory.ofStream(key))).filter(
+      (node) => node !== undefined,
+    );
     const timed = timeMs !== undefined && { start: iso(timeMs) };
     const beganAsPlanned =
       timeMs === undefined
@@ -110,12 +115,13 @@ export function finalOrigins({ origins, miner, streams }: LogScan): Map<number, 
       final.set(key, { streams: new Set(), rates: [], isProblem: false, ...origin });
   }
   for (const [key, stream] of streams)
-    for (const [id, { level, rate }] of factCollectors(stream).flatMap(({ templates }) => [...templates])) {
-      const origin = final.get(miner.resolve(id));
-      if (origin === undefined) continue;
-      origin.streams.add(key);
-      origin.rates.push(rate);
-      origin.isProblem ||= isProblem(level);
-    }
+    for (const { templates } of factCollectors(stream))
+      for (const [id, { level, rate }] of templates) {
+        const origin = final.get(miner.resolve(id));
+        if (origin === undefined) continue;
+        origin.streams.add(key);
+        origin.rates.push(rate);
+        origin.isProblem ||= isProblem(level);
+      }
   return final;
 }

@@ -32,13 +32,15 @@ export function groupVariants(input: DigestInput): Group[] {
     ({ templateId, level }) => `${input.finalId(templateId)} ${level}`,
   );
   return [...templates.values()].flatMap(split).flatMap((variants): Group[] => {
-    const [first, ...later] = variants
-      .flatMap(({ streams }) => [...streams])
-      .flatMap(([key, { episodes }]) => {
+    const episodes: NodeEpisode[] = [];
+    for (const { streams } of variants)
+      for (const [key, own] of streams) {
         const node = nodeOf.get(key);
-        return node ? episodes.map((episode) => ({ ...episode, node })) : [];
-      })
-      .sort(byTime);
+        if (node === undefined) continue;
+        for (const { first, startMs, endMs, count, ordinal } of own.episodes)
+          episodes.push({ first, startMs, endMs, count, ordinal, node });
+      }
+    const [first, ...later] = episodes.sort(byTime);
     if (first === undefined) return [];
     const signals = variants.flatMap((variant) => variant.signals);
     const severity = recordSeverity(firstSample(first), signals.some(input.isFailureSignal));
@@ -70,9 +72,9 @@ function byTime(a: Episode, b: Episode): number {
 export function toChange(
   change: Change['change'],
   { templateId, variants, severity }: Group,
-  [first, ...later]: readonly [NodeEpisode, ...NodeEpisode[]],
+  episodes: readonly [NodeEpisode, ...NodeEpisode[]],
 ): Change {
-  const episodes = [first, ...later];
+  const [first] = episodes;
   return {
     change,
     sample: firstSample(first),

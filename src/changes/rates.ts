@@ -1,6 +1,6 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput } from './change.ts';
-import { type Group, type NodeEpisode, toChange } from './groups.ts';
+import { countRecords, type Group, type NodeEpisode, toChange } from './groups.ts';
 import { isAtLeast, parseKeptSample, parseSample, recordSeverity } from './record-text.ts';
 
 const PER_MINUTE = 'lines/min';
@@ -49,6 +49,7 @@ export function stops(groups: readonly Group[], { phaseOf }: DigestInput): Chang
   const informational = groups.filter(({ severity }) => !isAtLeast(severity, 'warning'));
   return informational.flatMap((group) =>
     [...groupBy(group.episodes, ({ node }) => node)].flatMap(([node, episodes]): Change[] => {
+      if (countRecords(episodes) < STEADY.records) return [];
       const [steady, resumed] = joinByInterval(episodes).filter(({ count }) => count > 1);
       if (steady?.startMs === undefined || steady.endMs === undefined || !isSteady(steady)) return [];
       const { startMs, endMs, count } = steady;

@@ -46,13 +46,14 @@ export function valueChanges(input: DigestInput): Change[] {
   const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_TOTAL_ROWS / series));
   return input.nodes.flatMap((node) => {
     const measured = node.facts.flatMap((fact) => factToChange(fact, node, input));
-    const sampled = [...node.records].flatMap(([templateId, records]) =>
-      records.length < MIN_ROWS
-        ? []
-        : bySubject(sampleEvenly(records, maxRows).map(toRow))
-            .flatMap((rows) => changesIn(rows, templateId, node))
-            .slice(0, MAX_FIELDS_PER_TEMPLATE),
-    );
+    const sampled: Change[] = [];
+    for (const [templateId, records] of node.records) {
+      if (records.length < MIN_ROWS) continue;
+      const subjects = bySubject(sampleEvenly(records, maxRows).map(toRow));
+      sampled.push(
+        ...subjects.flatMap((rows) => changesIn(rows, templateId, node)).slice(0, MAX_FIELDS_PER_TEMPLATE),
+      );
+    }
     return [...sampled, ...measured].map(maskSecretValue);
   });
 }
@@ -131,7 +132,7 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
   return [...(all[0]?.values.keys() ?? [])].flatMap((field): Change[] => {
     if (IDENTIFIER.test(field)) return [];
     const rows = all.filter(({ values }) => values.has(field));
-    const values = rows.flatMap((row) => row.values.get(field) ?? []);
+    const values = rows.map((row) => row.values.get(field) ?? '');
     const shift = rows.length < MIN_ROWS ? undefined : (stateShift(values) ?? numberShift(values));
     const first = shift && rows[shift.from]?.record;
     if (shift === undefined || first === undefined) return [];
@@ -161,27 +162,30 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
 
 /** Finds a value that was constant and then changed for a while. */
 function stateShift(values: readonly Value[]): Shift | undefined {
-  const texts = values.map((value) => (typeof value === 'string' ? value : String(value.value)));
-  const starts = texts.flatMap((text, i) => (text === texts[i - 1] ? [] : [i]));
-  const [, from, to = texts.length] = starts;
+  const stateOf = (value: Value | undefined): string | number | undefined =>
+    typeof value === 'object' ? value.value : value;
+  const starts = [0];
+  for (let i = 1; i < values.length && starts.length <= MAX_STATE_RUNS; i++)
+    if (stateOf(values[i]) !== stateOf(values[i - 1])) starts.push(i);
+  const [, from, to = values.length] = starts;
   if (from === undefined || starts.length > MAX_STATE_RUNS) return undefined;
   if (
     values.some((value) => (typeof value === 'string' ? value.length > MAX_STATE_CHARS : value.unit !== ''))
   )
     return undefined;
-  const isEstablished = from >= Math.max(MIN_BEFORE, texts.length / 10);
+  const isEstablished = from >= Math.max(MIN_BEFORE, values.length / 10);
   return isEstablished && to - from >= MIN_DURING ? { from, to } : undefined;
 }
 
 /** The longest run of numbers far outside the range of the first quarter. Counters have none. */
 function numberShift(values: readonly Value[]): Shift | undefined {
-  const numbers = values.flatMap((value) => (typeof value === 'string' ? [] : Math.abs(value.value)));
-  if (numbers.length < values.length) return undefined;
+  if (!values.every((value) => typeof value !== 'string')) return undefined;
+  const numbers = values.map(({ value }) => Math.abs(value));
   const usual = numbers.slice(0, Math.max(MIN_BEFORE, Math.floor(numbers.length / 4)));
   const rises = usual.filter((value, i) => value > (usual[i - 1] ?? value)).length;
   if (rises >= 0.8 * (usual.length - 1)) return undefined;
   const [low, high] = [quantile(usual, 0.1), quantile(usual, 0.9)];
-  const minRise = values.some((value) => typeof value !== 'string' && value.unit === 'ms') ? MIN_RISE_MS : 2;
+  const minRise = values.some(({ unit }) => unit === 'ms') ? MIN_RISE_MS : 2;
   const isOutside = (value: number): boolean =>
     value > Math.max(high * FACTOR, high + minRise) || (low > minRise && value < low / FACTOR);
   let best: Shift = { from: 0, to: 0 };

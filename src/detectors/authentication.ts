@@ -112,6 +112,7 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
   const onlyChanged = soleItem(changed);
   if (onlyChanged && mayBeEnd(onlyChanged, episode)) return onlyChanged;
 
+  const accepted = new Set(nodes.filter((node) => !partners.has(node)).map(({ cluster }) => cluster));
   return maxBy(partners.keys(), (node) => {
     const own = linesBy.get(node) ?? [];
     const logs = (signal: string): boolean => observations.has([signal], { ...span, observer: node });
@@ -119,7 +120,7 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
       changed: changed.includes(node),
       refused: logs('own-certificate-refused') || own.some(isOwnLogin),
       refuses: logs('certificate-rejected'),
-      peersAccepted: nodes.some((peer) => arePeers(peer, node) && !partners.has(peer)),
+      peersAccepted: accepted.has(node.cluster),
       replica: own.some((line) => line.signal === 'auth-failure' && brokenReplication.has(placeOf(line))),
       logsErrors: own.some((line) => line.match === 'phrase' && isError(line)),
       named: (linesAbout.get(node)?.length ?? 0) / episode.length,

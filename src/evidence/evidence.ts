@@ -2,6 +2,7 @@ import type { Excerpt } from '../facts/excerpt.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { TaskLedger } from '../facts/tasks.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
+import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import type { Observation } from './observation.ts';
 
@@ -79,12 +80,17 @@ export type NodeFact = Fact & { node: Node };
 /** The facts of one kind. */
 export type FactOf<K extends Fact['kind']> = Extract<Fact, { kind: K }> & { node: Node };
 
+/** Detectors select facts once for each candidate, and a large cluster has thousands of both. */
+const factsByKind = new WeakMap<readonly NodeFact[], Map<Fact['kind'], NodeFact[]>>();
+
 /** Selects the facts of one kind. */
 export function factsOf<K extends Fact['kind']>(
   { facts }: Pick<ClusterEvidence, 'facts'>,
   kind: K,
 ): FactOf<K>[] {
-  return facts.filter((fact): fact is FactOf<K> => fact.kind === kind);
+  const byKind = factsByKind.get(facts) ?? groupBy(facts, (fact) => fact.kind);
+  factsByKind.set(facts, byKind);
+  return (byKind.get(kind) ?? []).filter((fact): fact is FactOf<K> => fact.kind === kind);
 }
 
 /** Identifies a line. One line can match several signals. */

@@ -99,25 +99,32 @@ export class ObservationIndex {
 
   /** The observations of some signals, or of `any`, in time order. Both ends of the time range are included. */
   find(signals: readonly string[] | 'any', filter: ObservationFilter = {}): Observation[] {
+    const found = this.#search(signals, filter, Infinity);
+    return signals !== 'any' && signals.length > 1 && found.length > 1 ? found.sort(byTime) : found;
+  }
+
+  /** Whether `find` has any result. */
+  has(signals: readonly string[] | 'any', filter: ObservationFilter = {}): boolean {
+    return this.#search(signals, filter, 1).length > 0;
+  }
+
+  /** Up to `limit` matches, one signal after the other. */
+  #search(signals: readonly string[] | 'any', filter: ObservationFilter, limit: number): Observation[] {
     const { observer, subject, fromMs = -Infinity, toMs = Infinity, keywords, baseline } = filter;
     const scope = observer ? this.#byObserver.get(observer) : { all: this.all, bySignal: this.#bySignal };
     if (scope === undefined) return [];
-    const lists = signals === 'any' ? [scope.all] : signals.map((id) => scope.bySignal.get(id) ?? []);
+    const lists = signals === 'any' ? [scope.all] : signals.map((id) => scope.bySignal.get(id));
     const found: Observation[] = [];
     for (const list of lists) {
-      for (let i = firstFrom(list, fromMs); i < list.length; i++) {
+      if (list === undefined) continue;
+      for (let i = firstFrom(list, fromMs); i < list.length && found.length < limit; i++) {
         const one = list[i];
         if (one === undefined || one.timeMs > toMs) break;
         if ((one.match === 'keyword' && !keywords) || (one.isBaseline && !baseline)) continue;
         if (subject === undefined || one.subjects.includes(subject)) found.push(one);
       }
     }
-    return lists.length > 1 ? found.sort(byTime) : found;
-  }
-
-  /** Whether `find` has any result. */
-  has(signals: readonly string[] | 'any', filter: ObservationFilter = {}): boolean {
-    return this.find(signals, filter).length > 0;
+    return found;
   }
 }
 

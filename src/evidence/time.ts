@@ -14,6 +14,25 @@ export function contains({ startMs, endMs }: Interval, timeMs: number, slackMs =
   return timeMs >= startMs - slackMs && timeMs <= (endMs ?? Infinity) + slackMs;
 }
 
+/** Returns a test for whether a time is in any of some intervals. It takes logarithmic time. */
+export function unionOf(intervals: readonly Interval[]): (timeMs: number) => boolean {
+  const sorted = intervals.toSorted((a, b) => a.startMs - b.startMs);
+  let latestMs = -Infinity;
+  const latestEnds = sorted.map(({ endMs = Infinity }) => {
+    latestMs = Math.max(latestMs, endMs);
+    return latestMs;
+  });
+  return (timeMs) => {
+    let begun = 0;
+    for (let high = sorted.length; begun < high; ) {
+      const middle = (begun + high) >> 1;
+      if ((sorted[middle]?.startMs ?? Infinity) <= timeMs) begun = middle + 1;
+      else high = middle;
+    }
+    return begun > 0 && timeMs <= (latestEnds[begun - 1] ?? -Infinity);
+  };
+}
+
 // The time scales of the diagnosis. Use one of these before adding a constant with a similar meaning.
 
 /** Records this close are simultaneous: many logs have timestamps to the second. */

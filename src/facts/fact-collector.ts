@@ -156,7 +156,7 @@ export class FactCollector {
     for (const [id, template] of this.templates) {
       bursts.push(...findBursts(stream, id, template, activity, startedMs));
       drops.push(...findRateDrops(stream, id, template, activity));
-      if (template.columns === undefined) continue;
+      if (template.columns === undefined || template.columns.columns.length === 0) continue;
       for (const fact of this.#fieldFacts(id, template.columns, startMs, reported)) {
         if (fact.excerpts.length === 0) fact.excerpts = template.linesBetween(fact.startMs, fact.endMs, 4);
         if (fact.excerpts.length > 0) facts.push(fact);

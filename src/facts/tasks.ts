@@ -109,9 +109,9 @@ const MIN_USUAL_MS = 50;
 function workerPools(streams: ReadonlyMap<string, Mentions>): WorkerPool[] {
   const pools: WorkerPool[] = [];
   for (const [slot, trails] of [...trailsBySlot(streams)].sort((a, b) => b[1].length - a[1].length)) {
-    const workers = [...new Set(trails.map(({ worker }) => worker))];
-    if (workers.length < 2 || pools.some((pool) => pool.workers.some((one) => workers.includes(one))))
-      continue;
+    const involved = new Set(trails.map(({ worker }) => worker));
+    if (involved.size < 2 || pools.some((pool) => pool.workers.some((one) => involved.has(one)))) continue;
+    const workers = [...involved];
     const done = trails.filter(({ history }) => history.at(-1)?.slot === slot && history[0]?.slot !== slot);
     const isRegular = done.length >= Math.max(MIN_DONE, trails.length * MIN_REGULAR_SHARE);
     const once = done.filter(({ history }) => history.filter((one) => one.slot === slot).length === 1);

@@ -2,10 +2,17 @@ import type { Change } from '../changes/change.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
 import { type Interval, overlap } from '../evidence/time.ts';
 import type { Severity } from '../patterns/categories.ts';
-import { maxBy } from '../statistics/collections.ts';
+import { groupBy, maxBy } from '../statistics/collections.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { linkCauses, rootOf } from './causes.ts';
-import { type ConfidenceFeatures, confidenceOf, featuresOf, limitOf, severityOf } from './confidence.ts';
+import {
+  type ConfidenceFeatures,
+  confidenceOf,
+  featuresOf,
+  type Limit,
+  limitOf,
+  severityOf,
+} from './confidence.ts';
 import { type Group, groupAlike } from './group.ts';
 import { type Impact, impactOf } from './impact.ts';
 import { LIKELY, type Scored, scoreCandidate } from './score.ts';
@@ -85,42 +92,48 @@ export function rank(
     // If nothing else is wrong, a chronic error may be why the logs were collected.
     return one.isChronic && hasNewFault ? 'chronic' : undefined;
   };
-  const systems = timelines.map((timeline) => select(candidates.filter((one) => one.timeline === timeline)));
-  const judge = (unexplained: readonly Change[]): Ranked[] =>
-    systems.flatMap((selected) => judgeSystem(selected, { changes, unexplained, backgroundOf }));
+  const candidatesOf = groupBy(candidates, ({ timeline }) => timeline);
+  const assessed = timelines.flatMap((timeline) =>
+    assessSystem(select(candidatesOf.get(timeline) ?? []), changes, backgroundOf),
+  );
 
-  const firstPass = judge([]);
+  const firstPass = judge(assessed, []);
   const explanations = firstPass
     .filter(isCredible)
     .flatMap(({ group, impact }) =>
       group.members.map((scored) => ({ scored, isWidespread: !!impact?.isWidespread })),
     );
   const unexplained = unexplainedErrors(changes ?? [], explanations);
-  const all = inOrder(unexplained.length === 0 ? firstPass : judge(unexplained));
+  const all = inOrder(unexplained.length === 0 ? firstPass : judge(assessed, unexplained));
 
-  const touched = all.filter(({ group }) => group.members.some(isRequested));
-  const kept = all.filter((one) => touched.some((effect) => chainOf(effect).includes(one)));
-  const leading = kept.filter((one) => !one.cause && isCredible(one));
+  const touched = new Set(all.filter(({ group }) => group.members.some(isRequested)).flatMap(chainOf));
+  const kept = all.filter((one) => touched.has(one));
+  const isLeading = (one: Ranked): boolean => !one.cause && isCredible(one);
   const errors = programErrors(unexplained, timelines).map(asUnexplained);
   return {
-    findings: [...leading, ...errors, ...kept.filter((one) => !leading.includes(one))],
+    findings: [...kept.filter(isLeading), ...errors, ...kept.filter((one) => !isLeading(one))],
     unexplained,
     outside: all.filter(
-      (one) => !kept.includes(one) && !one.cause && !one.background && one.confidence >= LIKELY,
+      (one) => !touched.has(one) && !one.cause && !one.background && one.confidence >= LIKELY,
     ),
   };
 }
 
-interface Judgment {
-  readonly changes: readonly Change[] | undefined;
-  readonly unexplained: readonly Change[];
-  backgroundOf(one: Scored): Ranked['background'];
+/** What is known about a finding before the unexplained errors are. */
+interface Assessed extends Pick<Ranked, 'lead' | 'group' | 'background'> {
+  /** The member of its group with the highest score. */
+  readonly best: Selected;
+  readonly cause: Assessed | undefined;
+  readonly impact: Impact;
+  readonly features: ConfidenceFeatures;
+  readonly limit: Limit;
 }
 
-function judgeSystem(
+function assessSystem(
   selected: readonly Selected[],
-  { changes, unexplained, backgroundOf }: Judgment,
-): Ranked[] {
+  changes: readonly Change[] | undefined,
+  backgroundOf: (one: Scored) => Ranked['background'],
+): Assessed[] {
   const causes = new Map(
     [false, true].flatMap((isNormal) => [
       ...linkCauses(selected.filter((one) => !!backgroundOf(one) === isNormal)),
@@ -128,41 +141,48 @@ function judgeSystem(
   );
   const groups = groupAlike(selected, causes);
   const groupOf = new Map(groups.flatMap((group) => group.members.map((one) => [one, group])));
-  const judged = new Map<Group<Selected>, Ranked | undefined>();
+  const rootGroupOf = new Map(selected.map((one) => [one, groupOf.get(rootOf(one, causes))]));
+  const assessed = new Map<Group<Selected>, Assessed | undefined>();
 
-  const judge = (group: Group<Selected> | undefined): Ranked | undefined => {
+  const assess = (group: Group<Selected> | undefined): Assessed | undefined => {
     const lead = group?.members[0];
     const best = group && maxBy(group.members, ({ score }) => score);
     if (!group || !lead || !best) return undefined;
-    if (judged.has(group)) return judged.get(group);
+    if (assessed.has(group)) return assessed.get(group);
     // Grouping can close a cycle between consequences; the root cause breaks it.
-    judged.set(group, undefined);
+    assessed.set(group, undefined);
     const direct = causes.get(best);
-    const cause = direct && (judge(groupOf.get(direct)) ?? judge(groupOf.get(rootOf(best, causes))));
-    const root = rootOf(best, causes);
-    const related = selected.filter((one) => groupOf.get(rootOf(one, causes)) === groupOf.get(root));
-    const impact =
-      cause?.impact ??
-      impactOf(
-        best,
-        related.filter((one) => causes.has(one)),
-        changes,
-      );
-    const features = featuresOf(
-      best,
-      selected.filter((one) => !related.includes(one)),
-      cause !== undefined,
-    );
-    const limit = limitOf(root, impact, features);
+    const rootGroup = rootGroupOf.get(best);
+    const cause = direct && (assess(groupOf.get(direct)) ?? assess(rootGroup));
+    const isRelated = (one: Selected): boolean => rootGroupOf.get(one) === rootGroup;
+    const consequences = selected.filter((one) => causes.has(one) && isRelated(one));
+    const unrelated = selected.filter((one) => !isRelated(one));
+    const impact = cause?.impact ?? impactOf(best, consequences, changes);
+    const features = featuresOf(best, unrelated, cause !== undefined);
+    const limit = limitOf(rootOf(best, causes), impact, features);
+    const result = { lead, group, best, cause, background: backgroundOf(best), impact, features, limit };
+    assessed.set(group, result);
+    return result;
+  };
+  return groups.flatMap((group) => assess(group) ?? []);
+}
+
+/** Sets the confidence and the severity of findings, given the errors that none of them explains. */
+function judge(findings: readonly Assessed[], unexplained: readonly Change[]): Ranked[] {
+  const judged = new Map<Assessed, Ranked>();
+  const judgeOne = (one: Assessed): Ranked => {
+    const known = judged.get(one);
+    if (known) return known;
+    const { lead, group, best, background, impact, features, limit } = one;
+    const cause = one.cause && judgeOne(one.cause);
     const doubt = cause ? 1 : doubtFrom(unexplained, lead.candidate);
     const confidence = Math.min(confidenceOf(features, best), limit.confidence) * doubt;
-    const background = backgroundOf(best);
     const severity = background ? 'info' : severityOf(best.pattern, features, confidence, limit);
     const ranked = { lead, group, cause, confidence, severity, background, impact, features };
-    judged.set(group, ranked);
+    judged.set(one, ranked);
     return ranked;
   };
-  return groups.flatMap((group) => judge(group) ?? []);
+  return findings.map(judgeOne);
 }
 
 function doubtFrom(unexplained: readonly Change[], { interval }: Candidate): number {
@@ -206,9 +226,13 @@ function asUnexplained(scored: Scored): Ranked {
 
 function inOrder(findings: readonly Ranked[]): Ranked[] {
   const tierOf = ({ background, cause }: Ranked): number => (background ? 2 : cause ? 1 : 0);
+  const asCause = groupBy(
+    findings.flatMap((one) => chainOf(one).slice(1)),
+    (cause) => cause,
+  );
   const priorities = new Map(
     findings.map((one) => {
-      const consequences = findings.filter((other) => other !== one && chainOf(other).includes(one)).length;
+      const consequences = asCause.get(one)?.length ?? 0;
       const wasFelt = (one.impact?.failedRequests ?? 0) >= PRIORITY.failedRequests;
       const bonus = Math.min(consequences, PRIORITY.maxConsequences) * PRIORITY.perConsequence;
       const penalty = one.lead.pattern.role === 'symptom' ? PRIORITY.symptom : 0;

@@ -30,8 +30,9 @@ export function select(candidates: readonly Scored[]): Selected[] {
   const wholes = candidates.filter(({ spec }) => spec.includes !== undefined);
   const parts = new Set(candidates.filter((one) => wholes.some((whole) => includes(whole, one))));
   const tierOf = (one: Scored): number => 2 * Number(one.isChronic) + Number(parts.has(one));
+  const faults = candidates.filter(({ candidate }) => candidate.pattern !== 'node-crash');
   const ordered = candidates
-    .filter((one) => !candidates.some((fault) => isRepair(one, fault)))
+    .filter((one) => !(isDoubtfulCrash(one) && faults.some((fault) => isRepair(one, fault))))
     .sort((a, b) => tierOf(a) - tierOf(b) || b.score - a.score);
   for (const one of ordered) {
     if (selected.some(({ winner }) => includes(winner, one))) continue;
@@ -57,12 +58,14 @@ function includes(
   );
 }
 
-/** Whether a restart that may have been planned ends an earlier fault of the same node. */
+/** Whether a candidate is a restart that may have been planned. */
+function isDoubtfulCrash({ candidate }: Scored): boolean {
+  return candidate.pattern === 'node-crash' && candidate.caveats?.mayBePlanned === true;
+}
+
+/** Whether a restart ends an earlier fault of the same node. */
 function isRepair({ candidate: restart }: Scored, { candidate: fault, score, isChronic }: Scored): boolean {
   return (
-    restart.pattern === 'node-crash' &&
-    restart.caveats?.mayBePlanned === true &&
-    fault.pattern !== restart.pattern &&
     score >= LIKELY &&
     !isChronic &&
     restart.culprits.some((node) => fault.culprits.includes(node)) &&
@@ -77,13 +80,13 @@ function competes(winner: Scored, explained: ReadonlySet<string>, other: Scored)
   const [a, b] = [winner.candidate, other.candidate];
   if (!overlap(a.interval, b.interval, MIN_OUTAGE_MS)) return false;
   const sharesCulprit = b.culprits.length === 0 || b.culprits.some((node) => a.culprits.includes(node));
-  const isExplained = addsNothing(other, explained);
-  if (a.pattern === b.pattern) return sharesCulprit || isExplained;
+  const isExplained = (): boolean => addsNothing(other, explained);
+  if (a.pattern === b.pattern) return sharesCulprit || isExplained();
   const isSameEvent = sharesCulprit && coincide(a.interval, b.interval);
-  if (winner.detector.exclusive && winner.detector === other.detector) return isSameEvent || isExplained;
+  if (winner.detector.exclusive && winner.detector === other.detector) return isSameEvent || isExplained();
   if (winner.pattern.causes.includes(b.pattern) || other.pattern.causes.includes(a.pattern)) return false;
   const looksAlike = winner.pattern.confusable.some(({ pattern }) => pattern === b.pattern);
-  return isExplained || (isSameEvent && looksAlike);
+  return (isSameEvent && looksAlike) || isExplained();
 }
 
 /** Whether a candidate's stated cause, if it has one, and most of its evidence are explained already. */

@@ -1,6 +1,8 @@
 /** The distinct items of some lists, in order. */
 export function distinct<T>(...lists: readonly (readonly T[])[]): T[] {
-  return [...new Set(lists.flat())];
+  const items = new Set<T>();
+  for (const list of lists) for (const item of list) items.add(item);
+  return [...items];
 }
 
 /** The item with the highest value, the first of equals; undefined for an empty list. */

@@ -71,9 +71,11 @@ export function unavailableDuring(
   const times = failures
     .filter((_, i) => i % step === 0 || i === failures.length - 1)
     .map(({ timeMs }) => timeMs);
-  const matches = [...gaps]
-    .flatMap(([node, own]) => (observers.has(node) ? [] : (matchingGap(own, times) ?? [])))
-    .filter(({ node }) => isCandidate(node));
+  const matches: LogGap[] = [];
+  gaps.forEach((own, node) => {
+    const gap = observers.has(node) ? undefined : matchingGap(own, times);
+    if (gap && isCandidate(node)) matches.push(gap);
+  });
   const exits = matches.filter(({ kind }) => kind === 'exit');
   // A paused process leaves its sockets open.
   const isClosed =
@@ -87,16 +89,18 @@ export function unavailableDuring(
 
 /** The one silence, or the last of the exits, of a node that accounts for failures at some times. */
 function matchingGap(gaps: readonly LogGap[], times: readonly number[]): LogGap | undefined {
-  const around = times
-    .map((timeMs) =>
-      gaps.find(
-        ({ startMs, endMs }) => timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS,
-      ),
-    )
-    .filter((gap) => gap !== undefined);
-  const [first, last] = [around[0], around.at(-1)];
-  if (first === undefined || last === undefined || around.length < times.length * MIN_COVERAGE)
-    return undefined;
+  let first: LogGap | undefined;
+  let last: LogGap | undefined;
+  let covered = times.length;
+  for (const timeMs of times) {
+    const gap = gaps.find(
+      ({ startMs, endMs }) => timeMs >= startMs - CLOCK_TOLERANCE_MS && timeMs <= endMs + REACTION_MS,
+    );
+    if (gap === undefined && --covered < times.length * MIN_COVERAGE) return undefined;
+    first ??= gap;
+    last = gap ?? last;
+  }
+  if (first === undefined || last === undefined) return undefined;
   const [firstMs = 0, lastMs = 0] = [times[0], times.at(-1)];
   // A single burst can fall anywhere into a gap by chance, so it must follow the start of the gap more closely.
   const maxDelayMs = lastMs - firstMs < REACTION_MS ? TIMEOUT_MS : LONG_TIMEOUT_MS;

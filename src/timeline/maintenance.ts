@@ -26,7 +26,8 @@ export interface MaintenanceWindow extends Interval {
 /** The maintenance windows of each node. */
 export type Maintenance = ReadonlyMap<Node, readonly MaintenanceWindow[]>;
 
-const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
+/** The kinds of window in which a node is starting or stopped on purpose. */
+export const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
 
 /** Faults on which some software shuts down in an orderly way. */
 const FORCES_SHUTDOWN = [

@@ -16,6 +16,13 @@ export function withObservations(
   return { ...evidence, observations: new ObservationIndex(observations) };
 }
 
+/** Like `withObservations`, but keeps the index if the observations are the same. */
+export function revised(observed: Observed, observations: readonly Observation[]): Observed {
+  const { all } = observed.observations;
+  const isSame = observations.length === all.length && observations.every((one, i) => one === all[i]);
+  return isSame ? observed : withObservations(observed, observations);
+}
+
 /** Whether a line is an error or fatal. */
 export function isError({ level }: Observation): boolean {
   return level === 'error' || level === 'fatal';

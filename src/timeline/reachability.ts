@@ -113,7 +113,9 @@ function reportedLosses({ observations, activity }: Observed): ContactLoss[] {
   const traces = new Set(lines.filter(({ head }) => head !== undefined).map(recordOf));
   const rankOf = ({ signal, match }: Observation): number =>
     LOSS_SIGNALS.indexOf(signal) + (match === 'keyword' ? LOSS_SIGNALS.length : 0);
-  const records = groupBy(lines, (line) => (traces.has(recordOf(line)) ? recordOf(line) : placeOf(line)));
+  const records = groupBy(lines, (line) =>
+    traces.size > 0 && traces.has(recordOf(line)) ? recordOf(line) : placeOf(line),
+  );
   return [...records.values()]
     .flatMap((matches) => {
       const kind = KINDS.find(([id]) => matches.some(({ signal }) => signal === id))?.[1] ?? 'suspected';
@@ -172,6 +174,7 @@ function pairIndex(
     ({ link }) => link,
   );
   return ({ observer, subject, timeMs }, fromMs, toMs) => {
+    if (byLink.size === 0) return false;
     const list = byLink.get(linkOf(observer, subject)) ?? [];
     return (list[firstFrom(list, timeMs + fromMs)]?.timeMs ?? Infinity) <= timeMs + toMs;
   };

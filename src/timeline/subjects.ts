@@ -55,11 +55,15 @@ export function inferSubjects(observed: Observed, gaps: LogGaps): Observation[] 
 function sameRecord({ observations }: Observed): Inference {
   const signals = [...SOCKET_FAILURES, 'replication-broken', 'replication-lag'];
   const named = observations.all.filter(({ subjects, tone }) => subjects.length > 0 && tone === 'bad');
-  const byRecord = groupBy(named, recordOf);
-  return (observation) =>
-    signals.includes(observation.signal)
-      ? soleItem((byRecord.get(recordOf(observation)) ?? []).flatMap(({ subjects }) => subjects))
-      : undefined;
+  const byTime = groupBy(named, ({ timeMs }) => timeMs);
+  const byRecord = new Map<number, Map<string, Observation[]>>();
+  return (observation) => {
+    const simultaneous = signals.includes(observation.signal) ? byTime.get(observation.timeMs) : undefined;
+    if (simultaneous === undefined) return undefined;
+    const records = byRecord.get(observation.timeMs) ?? groupBy(simultaneous, recordOf);
+    byRecord.set(observation.timeMs, records);
+    return soleItem((records.get(recordOf(observation)) ?? []).flatMap(({ subjects }) => subjects));
+  };
 }
 
 /** `Connecting to kv-2:2181`, then `Connection refused`. */
@@ -80,7 +84,7 @@ function replicationSource({ observations, nodes }: Observed): Inference {
   const lines = new Set(observations.find(REPLICATION).map(placeOf));
   const replicas = new Set(observations.find(['role-replica']).map(({ observer }) => observer));
   return (observation) => {
-    if (!lines.has(placeOf(observation))) return undefined;
+    if (lines.size === 0 || !lines.has(placeOf(observation))) return undefined;
     const { observer, timeMs } = observation;
     const recent = { observer, fromMs: timeMs - LONG_TIMEOUT_MS, toMs: timeMs };
     const named = observations

@@ -7,7 +7,7 @@ import { type Downtime, downtimeOf } from './downtime.ts';
 import { type Incarnations, incarnationsOf } from './incarnations.ts';
 import { type Leadership, leadershipOf } from './leadership.ts';
 import { type Maintenance, maintenanceOf } from './maintenance.ts';
-import { type Observed, withObservations } from './observed.ts';
+import { type Observed, revised, withObservations } from './observed.ts';
 import { type Outage, outagesOf } from './reachability.ts';
 
 /** One system over time. It is built once and never changed. */
@@ -22,8 +22,7 @@ export interface ClusterTimeline extends Observed {
 
 /** Builds the timeline. Each part reads only the parts before it. */
 export function buildTimeline(evidence: ClusterEvidence): ClusterTimeline {
-  const observed = interpret(evidence);
-  const incarnations = incarnationsOf(observed);
+  const { observed, incarnations } = interpret(evidence);
   const leadership = leadershipOf(observed);
   const maintenance = maintenanceOf(observed, incarnations, leadership);
   const downtime = downtimeOf(observed, incarnations, maintenance);
@@ -33,9 +32,10 @@ export function buildTimeline(evidence: ClusterEvidence): ClusterTimeline {
 }
 
 /** Dates banners, infers subjects and marks baseline noise. The last two need a first estimate of the incarnations. */
-function interpret(evidence: ClusterEvidence): Observed {
+function interpret(evidence: ClusterEvidence): { observed: Observed; incarnations: Incarnations } {
   const dated = withObservations(evidence, placeBanners(evidence));
-  const incarnations = incarnationsOf(dated);
-  const attributed = withObservations(evidence, attributeObservations(dated, incarnations));
-  return withObservations(evidence, markBaseline(attributed, incarnations));
+  const estimate = incarnationsOf(dated);
+  const attributed = revised(dated, attributeObservations(dated, estimate));
+  const observed = revised(attributed, markBaseline(attributed, estimate));
+  return { observed, incarnations: observed === dated ? estimate : incarnationsOf(observed) };
 }

@@ -62,7 +62,7 @@ function conclusion(analysis: Analysis, limit: number): string {
 }
 
 /** Whether a finding is severe enough for the verdict to call it a cause. */
-export function isSerious({ severity }: Finding): boolean {
+export function isSerious({ severity }: Pick<Finding, 'severity'>): boolean {
   return severity !== 'low' && severity !== 'info';
 }
 

@@ -5,6 +5,7 @@ import { jsonBytes } from '../../safety/safe-output.ts';
 import type {
   Analysis,
   AnalysisAnswer,
+  ChangeRow,
   DigestEntry,
   DigestRows,
   Finding,
@@ -137,14 +138,28 @@ function wantedEntries(
 ): { wanted: DigestEntry[]; wantedBytes: number } {
   if (digest === undefined) return { wanted: [], wantedBytes: 0 };
   const { changes, otherLines } = digest;
-  const completeBytes = jsonBytes({ changes: changes.map(({ row }) => row), other_lines: otherLines });
-  if (otherLines !== undefined && completeBytes <= maxBytes * MAX_COMPLETE_SHARE)
-    return { wanted: changes, wantedBytes: completeBytes };
+  if (otherLines !== undefined) {
+    const completeBytes = jsonBytes({ changes: leadingRows(changes, maxBytes), other_lines: otherLines });
+    if (completeBytes <= maxBytes * MAX_COMPLETE_SHARE)
+      return { wanted: changes, wantedBytes: completeBytes };
+  }
   let minor = 0;
   const wanted = changes.filter(
     ({ isProblem }) => isProblem || detail === 'full' || minor++ < MAX_MINOR_ROWS,
   );
-  return { wanted, wantedBytes: jsonBytes({ changes: wanted.map(({ row }) => row) }) };
+  return { wanted, wantedBytes: jsonBytes({ changes: leadingRows(wanted, maxBytes) }) };
+}
+
+/** The rows of some entries, up to the first that exceeds `maxBytes`. Later ones cannot be shown. */
+function leadingRows(entries: readonly DigestEntry[], maxBytes: number): ChangeRow[] {
+  const rows: ChangeRow[] = [];
+  let bytes = 0;
+  for (const entry of entries) {
+    if (bytes > maxBytes) break;
+    rows.push(entry.row);
+    bytes += jsonBytes(entry.row);
+  }
+  return rows;
 }
 
 /**
@@ -159,7 +174,7 @@ function addDigest(
   roomBytes: number,
 ): AnalysisAnswer {
   const quotedBy = quotingFindings(answer.findings);
-  const shown: DigestEntry[] = [];
+  const shown: Pick<DigestEntry, 'row' | 'order'>[] = [];
   let leftBytes = roomBytes - jsonBytes({ changes: [] });
   for (const entry of wanted) {
     // A row with a count of 0 refers to the baseline, whose files may have the same names.
@@ -169,7 +184,7 @@ function addDigest(
     const bytes = jsonBytes(row) + 1;
     if (bytes > leftBytes) break;
     leftBytes -= bytes;
-    shown.push({ ...entry, row });
+    shown.push({ row, order: entry.order });
   }
   const changes = shown.sort((a, b) => a.order - b.order).map(({ row }) => row);
   const { otherLines: other_lines = [] } = digest;

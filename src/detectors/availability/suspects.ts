@@ -161,16 +161,16 @@ function coverOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
 type Links = ReadonlyMap<Node, ReadonlyMap<Node, readonly ContactLoss[]>>;
 
 function linksOf(losses: readonly ContactLoss[]): Links {
-  const ends = losses.flatMap((loss) => [
-    { node: loss.subject, other: loss.observer, loss },
-    { node: loss.observer, other: loss.subject, loss },
-  ]);
   const links = new Map<Node, Map<Node, ContactLoss[]>>();
-  for (const { node, other, loss } of ends) {
+  const add = (node: Node, other: Node, loss: ContactLoss): void => {
     const own = links.get(node) ?? new Map<Node, ContactLoss[]>();
-    const list = own.get(other) ?? [];
-    list.push(loss);
-    links.set(node, own.set(other, list));
+    const list = own.get(other);
+    if (list) list.push(loss);
+    else links.set(node, own.set(other, [loss]));
+  };
+  for (const loss of losses) {
+    add(loss.subject, loss.observer, loss);
+    add(loss.observer, loss.subject, loss);
   }
   return links;
 }
@@ -192,14 +192,17 @@ function blameIn(
   const mostSymptoms = Math.max(1, ...[...symptoms.values()].map(({ length }) => length));
   const healthy = new Set(timeline.nodes.filter((node) => !links.has(node)).map(({ cluster }) => cluster));
   return (node) => {
-    const own = [...(links.get(node)?.values() ?? [])];
-    const all = own.flat();
-    const whileDown = all.filter(({ during, subject }) => subject === node && during?.node === node);
+    let [ofLinks, count, whileDown] = [0, 0, 0];
+    for (const link of links.get(node)?.values() ?? []) {
+      ofLinks += linkBlame(node, link);
+      count += link.length;
+      for (const { during, subject } of link) if (subject === node && during?.node === node) whileDown++;
+    }
     return (
-      own.reduce((sum, link) => sum + linkBlame(node, link), 0) +
-      (BLAME.downtime * whileDown.length) / all.length +
+      ofLinks +
+      (BLAME.downtime * whileDown) / count +
       (BLAME.symptoms * (symptoms.get(node)?.length ?? 0)) / mostSymptoms +
-      (BLAME.volume * all.length) / losses.length +
+      (BLAME.volume * count) / losses.length +
       (healthy.has(node.cluster) ? BLAME.healthyPeers : 0)
     );
   };

@@ -2,15 +2,21 @@ import { type Excerpt, excerptOf, toContrasts } from '../excerpt.ts';
 import type { SameBeforeFact } from '../fact.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import { roleOfField } from '../fields/names.ts';
-import { recordValues, type Value } from '../fields/values.ts';
+import { type KeptRecord, recordValues, type Value } from '../fields/values.ts';
 import type { TemplateStats } from '../template-stats.ts';
 
-/** A record with its words and integers by name. */
+/** A record that may be an update. */
 interface Update {
   stream: string;
   timeMs: number;
-  excerpt: Excerpt;
-  values: ReadonlyMap<string, Value>;
+  record: KeptRecord;
+  /** Its words and integers by name, once they were needed. Most templates are rejected after a few records. */
+  values: ReadonlyMap<string, Value> | undefined;
+}
+
+function valuesOf(update: Update): ReadonlyMap<string, Value> {
+  update.values ??= recordValues(update.record.event);
+  return update.values;
 }
 
 const MAX_UPDATES = 10_000;
@@ -22,19 +28,14 @@ const MAX_UPDATES = 10_000;
 function updateTable(templates: ReadonlyMap<string, TemplateStats>): Update[] {
   const truncated = [...templates.values()].filter(({ kept, count }) => kept.length < count);
   const untilMs = Math.min(...truncated.map(({ kept }) => kept.at(-1)?.event.timeMs ?? 0));
-  return [...templates]
-    .flatMap(([stream, { kept }]) =>
-      kept.map(({ event, file }) => ({ stream, event, file, timeMs: event.timeMs ?? Number.NaN })),
-    )
-    .filter(({ timeMs }) => timeMs <= untilMs)
-    .sort((a, b) => a.timeMs - b.timeMs)
-    .slice(0, MAX_UPDATES)
-    .map(({ stream, timeMs, event, file }) => ({
-      stream,
-      timeMs,
-      excerpt: excerptOf(file, event),
-      values: recordValues(event),
-    }));
+  const updates: Update[] = [];
+  for (const [stream, { kept }] of templates)
+    for (const record of kept) {
+      const { timeMs } = record.event;
+      if (timeMs !== undefined && timeMs <= untilMs)
+        updates.push({ stream, timeMs, record, values: undefined });
+    }
+  return updates.sort((a, b) => a.timeMs - b.timeMs).slice(0, MAX_UPDATES);
 }
 
 /** One way to read records as updates: the key, the new value, and how to derive the old value. */
@@ -49,6 +50,8 @@ interface Interpretation {
 const MIN_RECORDS = 40;
 const MAX_NAMES = 8;
 const MAX_TEMPLATES = 24;
+/** This many records show which fields vary and which are amounts. */
+const MAX_PROBED = 200;
 /**
  * Before the first conflict, this many updates must start from the previous result, and this many from another
  * stream's.
@@ -74,7 +77,7 @@ export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeF
   const compared = [...shared].filter(([, templates]) => templates.size > 1).slice(0, MAX_TEMPLATES);
   return compared.flatMap(([templateId, templates]) => {
     const updates = updateTable(templates);
-    for (const interpretation of interpretations(updates)) {
+    for (const interpretation of interpretations(updates.slice(0, MAX_PROBED))) {
       const conflicts = findConflicts(updates, interpretation);
       if (conflicts.length >= MIN_CONFLICTS) return toFacts(templateId, interpretation, conflicts);
     }
@@ -83,9 +86,9 @@ export function racingUpdates(collectors: readonly FactCollector[]): SameBeforeF
 }
 
 function interpretations(updates: readonly Update[]): Interpretation[] {
-  const varying = [...(updates[0]?.values ?? [])]
+  const varying = [...(updates[0] ? valuesOf(updates[0]) : [])]
     .filter(([name]) => ['plain', 'position'].includes(roleOfField(name).kind))
-    .filter(([name, value]) => updates.some(({ values }) => values.get(name) !== value))
+    .filter(([name, value]) => updates.some((update) => valuesOf(update).get(name) !== value))
     .slice(0, MAX_NAMES);
   const numbers = varying.flatMap(([name, value]) =>
     typeof value === 'number' && roleOfField(name).kind === 'plain' ? name : [],
@@ -109,7 +112,7 @@ function interpretations(updates: readonly Update[]): Interpretation[] {
 const MIN_VALUES = 10;
 
 function isAmount(name: string, updates: readonly Update[]): boolean {
-  return new Set(updates.map(({ values }) => values.get(name))).size >= MIN_VALUES;
+  return new Set(updates.map((update) => valuesOf(update).get(name))).size >= MIN_VALUES;
 }
 
 /** Two updates that started from the same value. */
@@ -135,7 +138,7 @@ function findConflicts(updates: readonly Update[], interpretation: Interpretatio
   const found: Conflict[] = [];
   const baseline = { chained: 0, across: 0, stray: 0 };
   for (const update of updates) {
-    const { key, from, to } = readChange(update, interpretation);
+    const { key, from, to } = readChange(valuesOf(update), interpretation);
     if (from === to) continue;
     const last = lasts.get(key);
     const next: Last = { update, from, to, conflicts: [] };
@@ -153,10 +156,14 @@ function findConflicts(updates: readonly Update[], interpretation: Interpretatio
   return found;
 }
 
-function readChange({ values }: Update, { key, after, other, startOf }: Interpretation) {
+function readChange(values: ReadonlyMap<string, Value>, { key, after, other, startOf }: Interpretation) {
   const to = Number(values.get(after));
   const from = startOf(to, other === undefined ? 1 : Number(values.get(other)));
   return { key: key === undefined ? undefined : values.get(key), from, to };
+}
+
+function lineOf({ stream, record }: Update): { stream: string; excerpt: Excerpt } {
+  return { stream, excerpt: excerptOf(record.file, record.event) };
 }
 
 function toFacts(
@@ -175,8 +182,8 @@ function toFacts(
       templateId,
       startMs: first.timeMs,
       endMs: all.at(-1)?.timeMs ?? first.timeMs,
-      excerpts: all.slice(0, 8).map(({ excerpt }) => excerpt),
-      contrasts: toContrasts(conflicts),
+      excerpts: all.slice(0, 8).map((update) => lineOf(update).excerpt),
+      contrasts: toContrasts(conflicts.map(([a, b]) => [lineOf(a), lineOf(b)])),
       writers: all.slice(0, 8).map(({ stream }) => stream),
       keyField: key.split(' ').at(-1) ?? '',
       beforeField: field,

@@ -100,6 +100,9 @@ interface NameInfo {
   isGauge: boolean;
   isProgress: boolean;
   isShardKey: boolean;
+  isId: boolean;
+  isWork: boolean;
+  isRequest: boolean;
 }
 
 /** Cached, because many templates use the same names. */
@@ -116,6 +119,9 @@ function nameInfo(name: string): NameInfo {
       isGauge: words.some((word) => GAUGE_WORDS.has(word)),
       isProgress: words.some((word) => PROGRESS_WORDS.has(word)),
       isShardKey: words.some((word) => SHARD_KEY_WORDS.has(word)),
+      isId: words.some((word) => ID_WORDS.has(word)),
+      isWork: WORK_WORDS.has(words.findLast((word) => word !== 'id') ?? ''),
+      isRequest: REQUEST.test(name),
     };
     if (cache.size < MAX_CACHED) cache.set(name, info);
   }
@@ -172,7 +178,7 @@ export function isShardKeyName(name: string): boolean {
 
 /** Whether a name denotes the id of a message, request or task: `messageId`, `job`, `xid`. */
 export function isIdName(name: string): boolean {
-  return wordsOfName(name).some((word) => ID_WORDS.has(word));
+  return nameInfo(name).isId;
 }
 
 const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
@@ -215,7 +221,7 @@ const WORK_WORDS = new Set('order job task message msg event'.split(' '));
 
 /** Whether a name denotes a work item: `order` or `jobId`, but not `jobCount`. */
 export function isWorkName(name: string): boolean {
-  return WORK_WORDS.has(wordsOfName(name).findLast((word) => word !== 'id') ?? '');
+  return nameInfo(name).isWork;
 }
 
 const REQUEST =
@@ -223,5 +229,5 @@ const REQUEST =
 
 /** Whether a name denotes a request, which its caller retries if no response arrives. */
 export function isRequestName(name: string): boolean {
-  return REQUEST.test(name);
+  return nameInfo(name).isRequest;
 }

@@ -23,19 +23,22 @@ export function findNoProgress(
 ): NoProgressFact[] {
   const counters = columns.filter((column) => column.series !== undefined && column.role !== 'duration');
   let best: NoProgressFact | undefined;
+  if (counters.length < 2) return [];
   for (const growing of counters) {
-    const bins = growing.series?.bins() ?? [];
+    if (isProgressName(growing.name) || growing.series === undefined || growing.series.size < MIN_STEPS)
+      continue;
+    const bins = growing.series.bins();
     if (bins.length < MIN_STEPS) continue;
     for (const stuck of counters) {
-      if (stuck === growing || stuck.series === undefined || isProgressName(growing.name)) continue;
+      if (stuck === growing || stuck.series === undefined) continue;
       // An unnamed number could mean anything.
-      if (stuck.label === '') continue;
+      if (stuck.label === '' || !mayHold(stuck.series.bins())) continue;
       const others = new Map(stuck.series.bins().map((bin) => [bin.startMs, bin]));
       // Task ids also rise, and a code next to them stays constant: `task 17 is done (5)`.
       const mayCountTries = growing.label !== '' && !isIdName(growing.name);
       const fact = longestStall(bins, others, mayCountTries && isProgressName(stuck.name));
       if (fact === undefined || (best !== undefined && best.grownBy >= fact.grownBy)) continue;
-      const excerpts = growing.series?.linesBetween(fact.startMs, fact.endMs, 6) ?? [];
+      const excerpts = growing.series.linesBetween(fact.startMs, fact.endMs, 6);
       const shared = {
         stream,
         templateId,
@@ -48,6 +51,17 @@ export function findNoProgress(
     }
   }
   return best === undefined ? [] : [best];
+}
+
+/** Whether enough bins have one and the same value for a stall. This rules out most pairs of columns cheaply. */
+function mayHold(bins: readonly SeriesBin[]): boolean {
+  const counts = new Map<number, number>();
+  return bins.some(({ min, max }) => {
+    if (min !== max) return false;
+    const count = (counts.get(max) ?? 0) + 1;
+    counts.set(max, count);
+    return count >= MIN_STEPS;
+  });
 }
 
 type Stall = Pick<NoProgressFact, 'startMs' | 'endMs' | 'grownBy'>;

@@ -227,7 +227,8 @@ export class Series {
   }
 
   #makeBins(): SeriesBin[] {
-    const order = Array.from({ length: this.size }, (_, i) => i);
+    const order: number[] = [];
+    for (let i = 0; i < this.size; i++) order.push(i);
     const at = (i: number) => this.#times[i] ?? 0;
     if (!this.#isInOrder()) order.sort((a, b) => at(a) - at(b));
     const range = at(order.at(-1) ?? 0) - at(order[0] ?? 0);

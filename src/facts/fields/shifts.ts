@@ -1,4 +1,4 @@
-import { quantile } from '../../statistics/quantile.ts';
+import { median, quantile } from '../../statistics/quantile.ts';
 import type { Excerpt } from '../excerpt.ts';
 import { firstAndLast } from '../excerpt.ts';
 import type { LatencyShiftFact, ValueShiftFact } from '../fact.ts';
@@ -138,8 +138,9 @@ function isCommonFromStart(bins: readonly SeriesBin[], value: number): boolean {
 
 /** The median of the bins' medians, weighted by their counts. */
 function weightedMedian(bins: readonly SeriesBin[]): number {
-  const sorted = [...bins].sort((a, b) => a.middle - b.middle);
   const all = valuesIn(bins);
+  if (all === bins.length) return median(bins.map(({ middle }) => middle));
+  const sorted = [...bins].sort((a, b) => a.middle - b.middle);
   let below = 0;
   for (const bin of sorted) {
     below += bin.count;

@@ -54,7 +54,7 @@ export function toValue(raw: unknown): number | string | Quantity | undefined {
 
 /** The field name for the resource in a request path: `orders/7` in `/orders/7/items`. */
 export const RESOURCE = 'resource';
-const PATH = /^(?:url|uri|path)$/;
+const PATH_KEYS = ['url', 'uri', 'path'];
 const IN_PATH = /\/([a-z_-]{2,40}\/(?!v\d+\b)[a-z_-]{0,20}\d[\w-]{0,40})/i;
 
 /** A record's words and integers by name, from its fields, their nested fields and its message text. */
@@ -63,16 +63,20 @@ export function recordValues({ fields, message }: RecordData): Map<string, Value
   const number = (name: string, value: number, unit = ''): void => {
     if (unit === '' && Number.isSafeInteger(value)) values.set(name, value);
   };
-  const members = Object.entries(fields ?? {}).flatMap((member) =>
-    isRecord(member[1]) ? Object.entries(member[1]) : [member],
-  );
-  for (const [name, raw] of members) {
+  let path: string | undefined;
+  const member = (name: string, raw: unknown): void => {
+    if (path === undefined && PATH_KEYS.includes(name)) path = String(raw ?? '');
     const value = raw === message ? undefined : toValue(raw);
     if (typeof value === 'string') values.set(name, value);
     else if (typeof value === 'number') number(name, value);
     else if (value !== undefined) number(name, value.value, value.unit);
+  };
+  for (const key in fields) {
+    const raw = fields[key];
+    if (!isRecord(raw)) member(key, raw);
+    else for (const sub in raw) member(sub, raw[sub]);
   }
-  const resource = IN_PATH.exec(String(members.find(([name]) => PATH.test(name))?.[1] ?? ''))?.[1];
+  const resource = path === undefined ? undefined : IN_PATH.exec(path)?.[1];
   if (resource !== undefined) values.set(RESOURCE, resource);
   scanFields(message, { number, word: (name, value) => values.set(name, value) });
   return values;
