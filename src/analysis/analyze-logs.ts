@@ -1,15 +1,17 @@
-import { DETECTORS } from '../detectors/registry.ts';
 import { writerOf } from '../evidence/record-source.ts';
-import { detect, type Ranking, rank } from '../ranking/rank.ts';
-import { buildTimeline, type ClusterTimeline } from '../timeline/timeline.ts';
+import { type Ranking, rank } from '../ranking/rank.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './build-analysis.ts';
+import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
 import { listChanges } from './digest.ts';
+import { findShortfall } from './partial-result.ts';
 import type { RequestedRange, TimeRange } from './query/parse-time.ts';
 import { readExitErrors } from './reading/exit-errors.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
 import { rescanWindows } from './reading/rescan.ts';
 import { nodesNamed } from './select-nodes.ts';
+import { TimeBudget } from './time-budget.ts';
 import type { Analysis, AnalyzeRequest, RunContext } from './types.ts';
 
 /** An analysis, and what later calls need from it. */
@@ -21,6 +23,8 @@ export interface AnalysisRun {
   stored: StoredAnalysis;
   /** `since` and `until` as absolute times. */
   range: TimeRange;
+  /** Whether the time budget cut the analysis short. */
+  isOutOfTime: boolean;
 }
 
 /**
@@ -31,22 +35,25 @@ export async function analyzeLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
 ): Promise<AnalysisRun> {
+  const budget = new TimeBudget(context);
+
   // 1-5: read, parse, scan, identify nodes, collect evidence.
-  const input = await readLogs(given, context);
+  const input = await readLogs(given, budget.contextOf('reading'));
   const { request, extended } = input;
   const pass = input.extendedPass ?? input.pass;
-  const systems = await rescanWindows(extended, pass, request, context);
+  const systems = await rescanWindows(extended, pass, request, budget.contextOf('rereading'));
 
   // 6-7: build the timeline, list changes.
-  const timelines = systems.map(buildTimeline);
+  const timelines = buildTimelines(systems, budget);
+  context.signal?.throwIfAborted();
   const changeList = listChanges(input, timelines);
   const { changes } = changeList.digest;
 
   // 8-9: detect, rank.
-  const ranking = rank(timelines, detectAll(timelines), {
+  const ranking = rank(timelines, detectCandidates(timelines, budget), {
     changes,
     requested: input.interval,
-    baseline: input.baseline && detectAll(input.baseline.built.systems.map(buildTimeline)),
+    baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),
   });
 
   // 10-11: explain, answer.
@@ -55,14 +62,13 @@ export async function analyzeLogs(
     changes,
     pass,
     request,
-    run: context,
+    run: budget.contextOf('diagnosis'),
   });
-  const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors });
-  return { analysis, ranking, timelines, stored: toStored(analysis, input), range: input.range };
-}
-
-function detectAll(timelines: readonly ClusterTimeline[]): ReturnType<typeof detect> {
-  return timelines.flatMap((timeline) => detect(timeline, DETECTORS));
+  context.signal?.throwIfAborted();
+  const shortfall = findShortfall(input, budget.skipped);
+  const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors, shortfall });
+  const { isOutOfTime } = shortfall;
+  return { analysis, ranking, timelines, stored: toStored(analysis, input), range: input.range, isOutOfTime };
 }
 
 function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput): StoredAnalysis {

@@ -14,6 +14,7 @@ import {
   selectFindings,
 } from './findings.ts';
 import { stepsWithoutFinding } from './next-steps.ts';
+import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from './partial-result.ts';
 import { peerReports } from './peers.ts';
 import type { LogInput } from './reading/read-logs.ts';
 import { isSerious } from './render/verdict.ts';
@@ -35,6 +36,7 @@ export interface Diagnosis {
   changeList: ChangeList;
   ranking: Ranking;
   exitErrors: NonNullable<FindingContext['exitErrors']>;
+  shortfall: Shortfall;
 }
 
 /** The upper limit of `max_findings`. */
@@ -45,7 +47,7 @@ const ONLY_ERRORS_WARNING =
 /** Assembles the complete result, before the size limit is applied. */
 export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const { pass, built, extended, request } = input;
-  const { timelines, changeList, ranking, exitErrors } = diagnosis;
+  const { timelines, changeList, ranking, exitErrors, shortfall } = diagnosis;
   const id = `an-${randomBytes(4).toString('hex')}`;
   const selection = request.nodes && selectNodes(request.nodes, extended.directory);
   const findingContext = {
@@ -53,6 +55,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     analysisId: id,
     writerOf: soleWriters(extended),
     exitErrors,
+    ...(shortfall.isOutOfTime && { maxConfidence: PARTIAL_CONFIDENCE }),
   };
   const selected = selectFindings(ranking.findings, findingContext.request);
   const findings = buildFindings(selected, findingContext, request.maxFindings);
@@ -60,12 +63,15 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const digest = digestRows(changeList.digest);
   const steps = selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id);
   const peers = peerReports(built.input, changeList.phaseOf);
-  const alternatives = alternativesOf(ranking.findings);
+  const alternatives = alternativesOf(ranking.findings).map((one) =>
+    shortfall.isOutOfTime ? leftOpen(one) : one,
+  );
   const events = listEvents(timelines, input.interval, findings);
   const endings = logEndings(built, timelines, pass.scan.lengths);
   const warnings = collectWarnings(input, ranking, findings, selection?.unknown ?? []);
   const omissions = [
     ...input.omissions,
+    ...shortfall.omissions,
     ...omittedFindings(ranking.findings.length, selected.length, findings.length),
   ];
   return {
@@ -77,7 +83,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     digest,
     unexplained: ranking.unexplained.map((error) => digestEntry(error)),
     ...(outside && { outside }),
-    ...(input.unread !== undefined && { unread: input.unread }),
+    ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
     ...(peers.length > 0 && { peers }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
     ...(events.length > 0 && { timeline: events }),

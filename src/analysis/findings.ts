@@ -19,6 +19,7 @@ export interface FindingContext {
   /** The name of the only node that wrote a file; undefined if several did. */
   writerOf?: (file: string) => string | undefined;
   exitErrors?: ReadonlyMap<Ranked, ExitErrors>;
+  maxConfidence?: number;
 }
 
 /** The number of evidence lines that an answer usually shows. */
@@ -73,7 +74,7 @@ function toFinding(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: Fi
     pattern: pattern.id,
     category: pattern.category,
     severity,
-    confidence: Math.round(ranked.confidence * 100) / 100,
+    confidence: Math.round(Math.min(ranked.confidence, context.maxConfidence ?? 1) * 100) / 100,
     title: text.title,
     summary: text.summary + describeAliases(text.culprits, evidence) + describeInferences(text.quotes),
     role,

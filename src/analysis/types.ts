@@ -258,7 +258,7 @@ export interface Analysis {
   unexplained?: DigestEntry[];
   /** The first root cause, if `check` or `nodes` exclude it from `findings`. */
   outside?: Finding;
-  /** Why part of the input was not read. The verdict starts with it. */
+  /** Why the result is partial. The verdict starts with it. */
   unread?: string;
   peers?: PeerReport[];
   /** If no finding is serious: the call to make if users still saw a failure. */
@@ -308,6 +308,8 @@ export interface RunContext {
   onProgress?: (doneBytes: number, totalBytes: number) => void;
   /** `performance.now()` value past which the run stops and answers with what it has. */
   deadlineMs?: number;
+  /** Told of each step that the deadline left no time for, as a noun phrase. */
+  onSkipped?: (what: string) => void;
 }
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */

@@ -23,12 +23,15 @@ import { storage } from './storage.ts';
 import { supervisor } from './supervisor.ts';
 import { tasks } from './tasks/tasks.ts';
 
-/** All detectors. Their order does not matter. */
+/** All detectors, those for the most common and gravest faults first: the last are skipped if time runs out. */
 export const DETECTORS: readonly Detector[] = [
+  // Nodes and their resources
   availability,
-  clockSkew,
-  // Processes
   supervisor,
+  storage,
+  memory,
+  limits,
+  clockSkew,
   // Consensus and replication
   quorumLoss,
   splitBrain,
@@ -36,13 +39,10 @@ export const DETECTORS: readonly Detector[] = [
   idleWorker,
   replication,
   identity,
-  // Resources and configuration
+  // Configuration
   authentication,
   dns,
-  limits,
-  memory,
   release,
-  storage,
   // Requests
   upstreams,
   latency,

@@ -1,6 +1,7 @@
 import type { LogFile } from './event.ts';
 import { createContext, END_LINES, firstLines, lastWriteMs, linesAtEnds } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
+import { takeTurns } from './files/take-turns.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { recordTimes } from './formats/probe/tail.ts';
 import { createRecordJoiner } from './formats/records/joiner.ts';
@@ -44,7 +45,12 @@ export async function inferDateOrders(
   const startMs = performance.now();
   const deadlineMs = startMs + ((options.deadlineMs ?? Infinity) - startMs) * BUDGET_SHARE;
   const byFile = new Map<LogFile, Choice[]>();
+  let surveyed = 0;
   for (const file of files) {
+    await takeTurns();
+    options.signal?.throwIfAborted();
+    if (surveyed > 0 && performance.now() > (options.deadlineMs ?? Infinity)) break;
+    surveyed++;
     const found = await collectEvidence(file, { ...options, deadlineMs });
     if (found.length > 0)
       byFile.set(
@@ -58,11 +64,15 @@ export async function inferDateOrders(
   );
   for (const sameLayout of layouts) followDecidedFiles(sameLayout);
   if (choices.some(isAmbiguous)) {
-    const references = files.filter((file) => !byFile.has(file)).slice(0, MAX_REFERENCES);
+    const references = files
+      .filter((file, index) => index < surveyed && !byFile.has(file))
+      .slice(0, MAX_REFERENCES);
     followOtherLogs(choices, await sampleTimes(references, options));
   }
   for (const sameLayout of layouts) rankCandidates(sameLayout);
-  return files.map((file) => {
+  return files.map((file, index) => {
+    // Reading a file without `dates` decides them from that file alone.
+    if (index >= surveyed) return given === undefined ? file : { ...file, dates: { byLayout: {}, given } };
     const own = byFile.get(file) ?? [];
     const byLayout = Object.fromEntries(own.map((choice) => [choice.evidence.layout, bestOrder(choice)]));
     const ambiguous = own.find(isAmbiguous);
@@ -121,7 +131,8 @@ async function collectEvidence(file: LogFile, options: InferOptions): Promise<Da
     date = survey.push(text) ?? date;
     return survey.isConclusive(atEnds.length) ? false : undefined;
   };
-  await readLines(file, onLine, signal && { signal });
+  const { isIncomplete } = await readLines(file, onLine, { deadlineMs, ...(signal && { signal }) });
+  isLate ||= isIncomplete && performance.now() > deadlineMs;
   if (skipped !== undefined) survey.push(skipped);
   const complete = survey.end();
   return isLate || complete.length < atEnds.length ? atEnds : complete;

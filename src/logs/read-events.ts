@@ -46,7 +46,7 @@ export async function readEvents(
   const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
   const context = createContext(fileTail(file), timezone, lastWriteMs(file, options.nowMs), dates);
-  if (await isDocument(file, options.signal)) context.isDocument = true;
+  if (await isDocument(file, options)) context.isDocument = true;
   const corrected = correctClock(onEvent, file.clockAheadMs);
   const joiner = createRecordJoiner(context, skipOverlap(skipDuplicates(corrected, file), file));
   const newestFirst = file.newestFirst === true;
@@ -111,12 +111,12 @@ function correctClock(onEvent: EventReceiver, aheadMs: number | undefined): Even
 }
 
 /** Whether a file is one long line of JSON, as search results of log stores often are. */
-async function isDocument(file: LogFile, signal: AbortSignal | undefined): Promise<boolean> {
+async function isDocument(file: LogFile, { signal, deadlineMs }: ReadLinesOptions): Promise<boolean> {
   const head = fileHead(file);
   if (!/^\s{0,16}[[{]/.test(head) || head.trimEnd().includes('\n')) return false;
   let lines = 0;
   const count = (text: string): false | undefined => (text.trim() !== '' && ++lines > 1 ? false : undefined);
-  const { bytes } = await readLines(file, count, { maxLineBytes: 64, ...(signal && { signal }) });
+  const { bytes } = await readLines(file, count, { maxLineBytes: 64, deadlineMs, ...(signal && { signal }) });
   return lines === 1 && bytes > END_BYTES;
 }
 

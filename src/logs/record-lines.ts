@@ -1,5 +1,6 @@
 import { skipSpaces } from './chars.ts';
 import type { LogFile } from './event.ts';
+import { MAX_PROBED_BYTES } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensList } from './formats/records/json-block.ts';
@@ -139,10 +140,14 @@ export class RecordLines {
 /** The header of a table, or the first header of a W3C log. Undefined if the start of the file has neither. */
 export async function readTableHeader(file: LogFile): Promise<TableHeader | undefined> {
   const head: string[] = [];
-  await readLines(file, (text) => {
-    head.push(text);
-    return isHeadComplete(head) ? false : undefined;
-  });
+  await readLines(
+    file,
+    (text) => {
+      head.push(text);
+      return isHeadComplete(head) ? false : undefined;
+    },
+    { maxBytes: MAX_PROBED_BYTES },
+  );
   return findHeader(head, file.name) ?? head.flatMap((text, i) => parseW3cHeader(text, i + 1) ?? [])[0];
 }
 

@@ -1,6 +1,7 @@
 import type { LogFile } from './event.ts';
 import { createContext, END_LINES, lastWriteMs, linesAtEnds } from './file-context.ts';
 import { readLines } from './files/read-lines.ts';
+import { takeTurns } from './files/take-turns.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { recordTimes } from './formats/probe/tail.ts';
 import { readEvents } from './read-events.ts';
@@ -33,6 +34,9 @@ export async function readTimeSpans(
   const { signal, deadlineMs = Infinity } = options;
   const spans: TimeSpan[] = [];
   for (const file of files) {
+    await takeTurns();
+    signal?.throwIfAborted();
+    if (spans.length > 0 && performance.now() > deadlineMs) break;
     const zone = timezone ?? file.timezone ?? 'UTC';
     const span = { startMs: Infinity, endMs: -Infinity };
     const add = (ms: number): void => {
@@ -52,7 +56,7 @@ export async function readTimeSpans(
           if (timeMs !== undefined) add(timeMs);
           return line % 4096 === 0 && performance.now() > deadlineMs ? false : undefined;
         },
-        { timezone: zone, ...(signal && { signal }) },
+        { timezone: zone, deadlineMs, ...(signal && { signal }) },
       );
     }
     if (span.startMs <= span.endMs) spans.push(span);
@@ -68,6 +72,6 @@ async function decodeEnds(file: LogFile, { signal, deadlineMs = Infinity }: Span
     lines.splice(END_LINES, 2 * END_LINES);
     return performance.now() > deadlineMs ? false : undefined;
   };
-  await readLines(file, keep, signal && { signal });
+  await readLines(file, keep, { deadlineMs, ...(signal && { signal }) });
   return lines;
 }

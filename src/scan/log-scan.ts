@@ -97,6 +97,11 @@ export class LogScan {
     this.streams = this.#streams.byKey;
   }
 
+  /** Whether the limit on streams merged some nodes. */
+  get hasTooManyStreams(): boolean {
+    return this.#streams.isFull;
+  }
+
   /** Adds the next record of a file. `source` is the file name without its rotation suffix. */
   add(file: string, source: string, event: LogEvent): void {
     if (source !== this.#source) {
@@ -175,6 +180,7 @@ export class LogScan {
     const idOf = (id: number): number => ids.get(id) ?? id;
     for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
     this.variants.merge(other.variants, idOf);
+    this.#streams.isFull ||= other.#streams.isFull;
     for (const file of other.reversedFiles) this.reversedFiles.add(file);
     for (const theirs of other.streams.values()) {
       for (const facts of factCollectors(theirs)) facts.remap(idOf);

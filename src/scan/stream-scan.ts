@@ -238,11 +238,13 @@ export function rememberRecord(stream: StreamScan, event: LogEvent, info: Record
 }
 
 /** Past this limit, further nodes and aggregated logs of a file are attributed to the file itself. */
-const MAX_STREAMS = 2_000;
+export const MAX_STREAMS = 2_000;
 
 /** The streams of a scan. Those of the current file are cached, so that most lookups build no key. */
 export class StreamTable {
   readonly byKey = new Map<string, StreamScan>();
+  /** Whether a node got no stream of its own. */
+  isFull = false;
   #last: StreamScan | undefined;
   /** The streams of the current file, by node. */
   readonly #byNode = new Map<string | undefined, StreamScan>();
@@ -290,8 +292,10 @@ export class StreamTable {
   #open(file: string, source: string, node: string | undefined): StreamScan {
     const key = node === undefined ? source : `${source}\0${node}`;
     let stream = this.byKey.get(key);
-    if (stream === undefined && key !== file && this.byKey.size >= MAX_STREAMS)
+    if (stream === undefined && key !== file && this.byKey.size >= MAX_STREAMS) {
+      this.isFull = true;
       return this.#open(file, node === undefined ? file : source, undefined);
+    }
     if (stream === undefined) {
       stream = newStreamScan(key, file, source, node, this.#isLong);
       this.byKey.set(key, stream);

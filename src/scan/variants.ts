@@ -52,7 +52,7 @@ interface Occurrences {
   gapMs: number;
 }
 
-const MAX_VARIANTS = 20_000;
+export const MAX_VARIANTS = 20_000;
 /** Extra capacity for errors, so that a flood of other templates cannot hide them. */
 const MAX_ERROR_VARIANTS = 5_000;
 const MAX_EPISODES = 12;

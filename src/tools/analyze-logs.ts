@@ -59,7 +59,12 @@ export const analyzeLogsTool = defineTool({
       await writeReport(report, fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call }));
     }
     const memories = await recallForFindings(analysis.findings, maxBytes);
-    const fitted = fitSize(analysis, { detail, maxBytes: maxBytes - memories.bytes, call });
+    const output = {
+      ...(detail !== 'concise' && { detail }),
+      ...(maxBytes !== DEFAULT_MAX_BYTES && { max_bytes: maxBytes }),
+      ...(report_path !== undefined && { report_path }),
+    };
+    const fitted = fitSize(analysis, { detail, maxBytes: maxBytes - memories.bytes, call, output });
     context.analyses.put({
       ...stored,
       verdict: fitted.verdict,

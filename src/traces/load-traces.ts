@@ -93,6 +93,7 @@ export async function loadTraces(
       context.onProgress?.(doneBytes, totalBytes);
     },
     shouldStop,
+    deadlineMs,
     ...(options.timezone !== undefined && { timezone: options.timezone }),
   };
   for (const [index, file] of files.entries()) {
@@ -112,6 +113,7 @@ interface Reading {
   signal?: AbortSignal;
   onBytes: (bytes: number) => void;
   shouldStop: () => boolean;
+  deadlineMs: number;
   timezone?: string;
 }
 
@@ -173,6 +175,8 @@ async function readLog(
     },
     reading,
   );
+  // Records that the deadline ended the reading, if it did.
+  if (report.isIncomplete) reading.shouldStop();
   loaded.warnings.push(...report.warnings);
   if (invalid > 0 && !amongSpans)
     loaded.warnings.push(

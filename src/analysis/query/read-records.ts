@@ -60,6 +60,7 @@ export async function scanRecords(
     const timezone = source.timezone ?? (options.warnAboutZone ? undefined : (file.timezone ?? 'UTC'));
     const report = await readEvents(file, onEvent, {
       asLines: options.asLines,
+      deadlineMs,
       ...(timezone !== undefined && { timezone }),
       ...(context.signal && { signal: context.signal }),
       onBytes: (bytes) => {
@@ -68,6 +69,7 @@ export async function scanRecords(
       },
     });
     context.signal?.throwIfAborted();
+    late ||= report.isIncomplete === true && performance.now() > deadlineMs;
     fileWarnings.push({ name: file.name, warnings: [...report.warnings, ...timeOrder.warnings(file.name)] });
     const unread = source.files.slice(late ? fileIndex : fileIndex + 1);
     if (late || (unread.length > 0 && performance.now() > deadlineMs))

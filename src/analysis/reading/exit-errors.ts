@@ -66,7 +66,9 @@ export async function readExitErrors(
   let reread = 0;
   for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id))) {
     const moment = findLastMoment(finding.lead);
-    const canRead = moment !== undefined && reread++ < MAX_REREAD && !isPastDeadline(context.run);
+    const isWanted = moment !== undefined && reread++ < MAX_REREAD;
+    const canRead = isWanted && !isPastDeadline(context.run);
+    if (isWanted && !canRead) context.run.onSkipped?.('the search for the last errors before crashes');
     const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context)) : [];
     const [first = listedError(finding.lead, context), ...more] = errors;
     if (first === undefined) continue;

@@ -2,7 +2,7 @@ import { type BuiltEvidence, buildEvidence } from '../../evidence/build-evidence
 import type { Interval } from '../../evidence/time.ts';
 import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { findFiles } from '../../logs/files/find-files.ts';
+import { DEFAULT_MAX_FILES, type FoundFiles, findFiles } from '../../logs/files/find-files.ts';
 import { counted } from '../../logs/plural.ts';
 import { readTimeSpans } from '../../logs/time-spans.ts';
 import { inferTimeZones } from '../../logs/time-zones.ts';
@@ -40,8 +40,8 @@ export interface LogInput extends Reading {
   /** `range` as an interval. */
   interval: Interval;
   baseline: (Run & { root: string }) | undefined;
-  /** Why part of the input was not read. */
-  unread: string | undefined;
+  /** The files that were left out before reading. */
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate'>;
   warnings: string[];
   omissions: Omission[];
 }
@@ -61,13 +61,15 @@ function vocabulary(): ScanVocabulary {
 
 /**
  * Finds and scans the logs and the baseline of a request, and builds their evidence.
- * @throws UserError if a path cannot be used or no record was read.
+ * @throws UserError if a path cannot be used, there are too many files, or no record was read.
  */
 export async function readLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
 ): Promise<LogInput> {
   const found = await findFiles(given.paths, context);
+  checkFileLimit(found);
+  if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
   const dated = await inferDateOrders(found.files, given.dateOrder, context);
   const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
   const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
@@ -87,7 +89,7 @@ export async function readLogs(
     range,
     interval: { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs },
     baseline: await readBaseline(request, context, notes),
-    unread: describeUnread(pass, found.unread),
+    found,
   };
   if (pass.scan.streams.size === 0) throw new UserError(await explainNoRecords(input, context));
   return input;
@@ -113,7 +115,10 @@ async function readOnOneClock(
   const wrong = findCorrectableClocks(first.extended);
   if (wrong.length === 0 || first.pass.omissions.length > 0) return first;
   const second = await read(applyOffsets(first.pass.files, first.extended, wrong), withoutProgress(context));
-  if (second.pass.omissions.length > 0) return first;
+  if (second.pass.omissions.length > 0) {
+    context.onSkipped?.('the correction of wrong clocks');
+    return first;
+  }
   second.pass.warnings.unshift(...wrong.map(clockWarning));
   return { ...second, extended: recordCorrections(second.extended, wrong) };
 }
@@ -133,7 +138,9 @@ async function readWithContext(
   const hasMore = [...within.indexes.values()].some((index) => index.linesOf(margins) !== undefined);
   if (aroundMs === 0 || !hasMore || within.omissions.length > 0) return undefined;
   const pass = await scanFiles(within.files, wider, withoutProgress(context), vocabulary(), within.indexes);
-  return pass.omissions.length === 0 ? pass : undefined;
+  if (pass.omissions.length === 0) return pass;
+  context.onSkipped?.('the context around the requested time');
+  return undefined;
 }
 
 function withoutProgress(context: RunContext): RunContext {
@@ -152,13 +159,14 @@ async function readBaseline(
 ): Promise<(Run & { root: string }) | undefined> {
   if (request.baselinePaths === undefined) return undefined;
   const found = await findFiles(request.baselinePaths, context);
+  checkFileLimit(found);
   found.files = await inferDateOrders(found.files, request.dateOrder, context);
   const unbounded: AnalyzeRequest = { ...request };
   delete unbounded.sinceMs;
   delete unbounded.untilMs;
   const complete = notes.omissions.length === 0;
   const pass = complete ? await scanFiles(found.files, unbounded, context, vocabulary()) : undefined;
-  if (pass === undefined || pass.omissions.length > 0) {
+  if (pass === undefined || pass.omissions.length > 0 || found.isLate) {
     notes.omissions.push({
       what: 'the baseline comparison: the time budget ended before both runs were read. Pass fewer files for each',
       count: found.files.length,
@@ -194,11 +202,16 @@ async function explainNoRecords(
   );
 }
 
-/** Why part of the input was not read. Undefined if all of it was. */
-function describeUnread({ omissions, scan, reports }: Pass, unreadFiles: number): string | undefined {
-  if (omissions.length > 0) return 'the time budget ended before all logs were read';
-  const files = unreadFiles + reports.filter(({ isIncomplete }) => isIncomplete).length;
-  if (files > 0) return `${counted(files, 'file was', 'files were')} not read in full (see warnings)`;
-  if (scan.variants.isFull) return 'the logs have too many templates to list all changes';
-  return undefined;
+/**
+ * Refuses more logs than the limit, since an arbitrary part of them gives a misleading diagnosis. If most of the files
+ * that were opened are not logs, the analysis goes on and is marked as partial.
+ */
+function checkFileLimit({ files, leftOut, root }: FoundFiles): void {
+  if (leftOut === 0 || files.length <= DEFAULT_MAX_FILES / 2) return;
+  const [found, limit] = [DEFAULT_MAX_FILES + leftOut, DEFAULT_MAX_FILES].map((count) =>
+    count.toLocaleString('en-US'),
+  );
+  throw new UserError(
+    `too many files: at least ${found} under ${root}, and an analysis reads at most ${limit}. Pass a subfolder, or a glob that selects the nodes or days of the incident.`,
+  );
 }

@@ -66,6 +66,8 @@ export async function rescanWindows(
       collectors: new Map(),
     }));
     await readInto(windows, input, built.directory, pass, request, context);
+    if (windows.length > 0 && isPastDeadline(context))
+      context.onSkipped?.('the exact counts in suspicious windows');
     systems.push(windows.length === 0 || isPastDeadline(context) ? input : replaceFacts(input, windows));
   }
   return systems;

@@ -1,4 +1,5 @@
 import type { FileTiming, LogFile } from '../../logs/event.ts';
+import { MAX_PROBED_BYTES } from '../../logs/file-context.ts';
 import { fileTail } from '../../logs/formats/probe/file-ends.ts';
 import { eventsOfText, readEvents } from '../../logs/read-events.ts';
 import { ExcerptLog } from '../../scan/excerpt-log.ts';
@@ -27,10 +28,14 @@ async function oldestFirst(pieces: LogFile[]): Promise<LogFile[]> {
   const dated: { file: LogFile; firstMs: number }[] = [];
   for (const file of pieces) {
     let firstMs = file.bytes === 0 ? 0 : undefined;
-    await readEvents(file, ({ timeMs, line }) => {
-      firstMs ??= timeMs;
-      return firstMs === undefined && line < MAX_PROBED_LINES ? undefined : false;
-    });
+    await readEvents(
+      file,
+      ({ timeMs, line }) => {
+        firstMs ??= timeMs;
+        return firstMs === undefined && line < MAX_PROBED_LINES ? undefined : false;
+      },
+      { maxBytes: MAX_PROBED_BYTES },
+    );
     if (firstMs === undefined) return pieces;
     dated.push({ file, firstMs });
   }

@@ -83,8 +83,10 @@ export async function scanFile(
       ...(context.signal && { signal: context.signal }),
       ...(isWanted && { isWanted }),
       onBytes: context.onBytes,
+      deadlineMs: context.deadlineMs,
     },
   );
+  isPartial ||= report.isIncomplete === true && isPastDeadline(context);
   sorter?.end();
   inRange.end();
   fileTiming.isUnordered =

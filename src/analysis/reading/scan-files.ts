@@ -23,6 +23,8 @@ export interface Pass {
   indexes: Map<LogFile, TimeIndex>;
   warnings: string[];
   omissions: Omission[];
+  /** The share of the files' bytes that was read, from 0 to 1. */
+  readShare: number;
 }
 
 /**
@@ -45,6 +47,7 @@ export async function scanFiles(
     indexes: new Map(),
     warnings: [],
     omissions: [],
+    readShare: 1,
   };
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
   const fileWarnings: FileWarnings[] = [];
@@ -78,6 +81,7 @@ export async function scanFiles(
     if (isPastDeadline(context)) break;
   }
   bridgeFileBorders(pass.scan, timings);
+  pass.readShare = doneBytes / Math.max(1, totalBytes);
   if (index < files.length)
     pass.omissions.push(unreadOmission(pass.files.slice(index), doneBytes, totalBytes));
   pass.warnings = groupWarnings(fileWarnings);

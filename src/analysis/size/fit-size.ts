@@ -21,6 +21,8 @@ export interface FitOptions {
   maxBytes: number;
   /** The original arguments, from which the calls in `omissions` are built. */
   call: Record<string, unknown>;
+  /** The original arguments that only shape the output. A suggestion to repeat the call includes them. */
+  output?: Record<string, unknown>;
 }
 
 /** The upper limit of `max_bytes`. */
@@ -54,6 +56,9 @@ export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer
   }
   const { answer } = applyCaps(analysis, caps);
   const omissions = [{ what: 'most of the answer; raise max_bytes', see: fullCall(options) }];
+  const repeats = (analysis.omissions ?? []).filter(isRepeat).map((one) => completeCall(one, options));
+  const continued = { ...answer, omissions: [...repeats, ...omissions] };
+  if (jsonBytes(continued) <= options.maxBytes) return continued;
   const short = { ...answer, omissions };
   if (jsonBytes(short) <= options.maxBytes) return short;
   // Only very long names get here. Drop the evidence and truncate the names.
@@ -82,10 +87,18 @@ function shortenNames(finding: Finding): Finding {
 }
 
 /** Adds the original arguments to a suggested `analyze_logs` call, except those that it overrides. */
-function completeCall(omission: Omission, { call }: FitOptions): Omission {
+function completeCall(omission: Omission, { call, output }: FitOptions): Omission {
   const { see } = omission;
   if (see?.tool !== 'analyze_logs') return omission;
-  return { ...omission, see: { ...see, arguments: { ...call, ...see.arguments } } };
+  return {
+    ...omission,
+    see: { ...see, arguments: { ...call, ...(isRepeat(omission) && output), ...see.arguments } },
+  };
+}
+
+/** Whether an omission suggests the same call again, which continues the reading. */
+function isRepeat({ see }: Omission): boolean {
+  return see?.tool === 'analyze_logs' && Object.keys(see.arguments).length === 0;
 }
 
 function toOmission({ what, count }: OmittedPart, analysis: Analysis, options: FitOptions): Omission {

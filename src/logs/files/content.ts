@@ -7,6 +7,7 @@ import {
   readlinkSync,
   readSync,
   realpathSync,
+  type Stats,
 } from 'node:fs';
 import { promisify } from 'node:util';
 
@@ -62,11 +63,16 @@ export function fileContent(path: string, mayRead?: (realPath: string) => boolea
       return {
         ...fileRange(fd, 0, stats.size),
         modifiedMs: stats.mtimeMs,
-        version: [stats.dev, stats.ino, stats.size, stats.mtimeMs, stats.ctimeMs].join(':'),
+        version: fileVersion(stats),
         close: () => closeSync(fd),
       };
     },
   };
+}
+
+/** Changes when a file is replaced or modified. */
+export function fileVersion({ dev, ino, size, mtimeMs, ctimeMs }: Stats): string {
+  return `${dev}:${ino}:${size}:${mtimeMs}:${ctimeMs}`;
 }
 
 /** Bytes in memory. */

@@ -2,15 +2,15 @@ import { dirname, join, relative, sep } from 'node:path';
 import type { LogFile } from '../event.ts';
 import { END_BYTES, fileHead, filePart } from '../formats/probe/file-ends.ts';
 import { counted } from '../plural.ts';
-import { isStatusReport } from '../states/status-report.ts';
+import { beginsWithStatus, isStatusReport } from '../states/status-report.ts';
 import { UserError } from '../user-error.ts';
 import { type Collected, collectPaths } from './collect-paths.ts';
 import { InputOpener, streamName, type TextFile } from './open-inputs.ts';
 import { GroupedWarnings } from './problems.ts';
 import { compareRotations, type Rotation, readRotation } from './rotation.ts';
 
-const DEFAULT_MAX_FILES = 20_000;
-/** The share of a time budget that unpacking may take; the rest is for reading. */
+export const DEFAULT_MAX_FILES = 20_000;
+/** The share of a time budget that opening and unpacking may take; the rest is for reading. */
 const UNPACKING_SHARE = 0.6;
 const ARCHIVE_EXTENSION = /\.(?:zip|tar(?:\.(?:gz|bz2|xz|zst))?|t[gx]z|tbz2?|tzst)(?=\/)/gi;
 const REASONS_SHOWN = 5;
@@ -35,6 +35,10 @@ export interface FoundFiles {
   warnings: string[];
   /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
   unread: number;
+  /** How many of those are beyond the limit on files. */
+  leftOut: number;
+  /** Whether the time budget left a file unopened or an archive partly unpacked. */
+  isLate: boolean;
 }
 
 /**
@@ -58,7 +62,8 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const [path, name] of streams) await opener.addStream(path, name);
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
-  const texts = dropCopies(dropNonLogs(opener.texts, problems), (path) =>
+  const logs = dropNonLogs(opener.texts, problems, signal);
+  const texts = dropCopies(logs, signal, (path) =>
     problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
   );
   if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
@@ -70,6 +75,8 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     root,
     files: inReadingOrder(texts, nameOf),
     unread: problems.unread + collected.leftOut,
+    leftOut: collected.leftOut,
+    isLate: opener.isLate,
     warnings: [...collected.empty, ...leftOutWarning(collected, maxFiles), ...problems.lines(nameOf)],
   };
 }
@@ -88,9 +95,14 @@ function streamsIn(paths: readonly string[]): Map<string, string> {
 }
 
 /** Drops text files that are not logs, unless the caller named them. */
-function dropNonLogs(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+function dropNonLogs(
+  texts: readonly TextFile[],
+  problems: GroupedWarnings,
+  signal: AbortSignal | undefined,
+): TextFile[] {
   const { nameOf } = asUnpacked(texts);
   return texts.filter((file) => {
+    signal?.throwIfAborted();
     const isOther = !file.named && isNonLog(file, nameOf(file));
     if (isOther)
       problems.addSkipped(
@@ -153,7 +165,8 @@ function commonFolder(paths: readonly string[]): string {
 }
 
 function nameUnder(root: string, path: string): string {
-  const name = relative(root, path);
+  // Most paths start with the root, and `relative` is slow.
+  const name = path.startsWith(root + sep) ? path.slice(root.length + 1) : relative(root, path);
   return name.startsWith('..') ? path : name.replaceAll(sep, '/');
 }
 
@@ -194,8 +207,9 @@ const TIMED_SHARE = 0.25;
  * @param name its path below the folder that holds all files
  */
 function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
-  if (/\.log$/.test(name) || isStatusReport(file)) return false;
+  if (/\.log$/.test(name)) return false;
   const head = fileHead(file);
+  if (beginsWithStatus(head) && isStatusReport(file)) return false;
   if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
   const lines = head.split('\n').filter((line) => line.trim() !== '');
   return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
@@ -215,10 +229,16 @@ type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
  * equal files the shortest path is kept. Comparing both ends is enough, since timestamps make different logs differ
  * there.
  */
-function dropCopies<File extends Sized>(files: readonly File[], onCopy: (path: string) => void): File[] {
+function dropCopies<File extends Sized>(
+  files: readonly File[],
+  signal: AbortSignal | undefined,
+  onCopy: (path: string) => void,
+): File[] {
   const copies = new Set<File>();
   const byBeginning = new Map<string, File[]>();
   for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {
+    if (file.bytes < MIN_BYTES) break;
+    signal?.throwIfAborted();
     const beginning = filePart(file, 0, MIN_BYTES);
     if (beginning.length < MIN_BYTES) continue;
     const kept = byBeginning.get(beginning) ?? [];

@@ -1,5 +1,4 @@
 import { join } from 'node:path';
-import { setImmediate } from 'node:timers/promises';
 import { UserError } from '../user-error.ts';
 import type { Unpacked } from './archives/unpack.ts';
 import { type ArchivePart, type Candidate, isInPart } from './collect-paths.ts';
@@ -7,8 +6,10 @@ import { type Content, fileContent } from './content.ts';
 import { type Inspection, inspectFile } from './inspect-file.ts';
 import type { GroupedWarnings } from './problems.ts';
 import { errorReason } from './problems.ts';
+import { rememberIfSmall } from './small-file.ts';
 import { Spool } from './spool.ts';
 import { isPasted, PASTED_NAME, pastedContent, pipeName, readPipe } from './streams.ts';
+import { takeTurns } from './take-turns.ts';
 
 /** Text found under a path: a file, an archive member, the data of a pipe or pasted text. */
 export interface TextFile {
@@ -27,15 +28,15 @@ export interface TextFile {
 export interface InputOptions {
   mayRead: ((realPath: string) => boolean) | undefined;
   signal: AbortSignal | undefined;
-  /** `performance.now()` value past which no more is unpacked. */
+  /** `performance.now()` value past which no more is unpacked, and no more files are opened. */
   deadlineMs: number;
   problems: GroupedWarnings;
 }
 
 type Input = Omit<TextFile, 'bytes' | 'modifiedMs'>;
 
-/** The number of files inspected before yielding to the event loop. */
-const INSPECTION_BATCH = 64;
+/** This many files are opened however late it is, so that there is something to read. */
+const MIN_OPENED = 64;
 const MEMBERS_SHOWN = 5;
 
 /** The name in answers of a path that stands for a pipe or pasted text; undefined for a path on disk. */
@@ -46,9 +47,11 @@ export function streamName(path: string): string | undefined {
 /** Finds the texts in files, pipes and pastes, unpacking archives. What cannot be read is noted in `problems`. */
 export class InputOpener {
   readonly texts: TextFile[] = [];
+  /** Whether the deadline left a file unopened or an archive partly unpacked. */
+  isLate = false;
   readonly #options: InputOptions;
   readonly #spool = new Spool();
-  #inspected = 0;
+  #opened = 0;
 
   constructor(options: InputOptions) {
     this.#options = options;
@@ -56,7 +59,14 @@ export class InputOpener {
 
   /** @throws UserError where a path into an archive leads to nothing */
   async addFile({ path, named, parts }: Candidate): Promise<void> {
-    await this.#add({ path, origin: path, named, content: fileContent(path, this.#options.mayRead) }, parts);
+    const { mayRead, deadlineMs, problems } = this.#options;
+    if (this.#opened++ >= MIN_OPENED && performance.now() > deadlineMs) {
+      this.isLate = true;
+      problems.add('not opened within the time budget: pass fewer files', path);
+      return;
+    }
+    const content = rememberIfSmall(path, fileContent(path, mayRead));
+    await this.#add({ path, origin: path, named, content }, parts);
   }
 
   /** Adds a pipe or pasted text. @throws UserError where it cannot be read */
@@ -72,7 +82,7 @@ export class InputOpener {
 
   async #add(input: Input, parts?: readonly ArchivePart[]): Promise<void> {
     const { signal, problems } = this.#options;
-    if (this.#inspected++ % INSPECTION_BATCH === 0) await setImmediate();
+    await takeTurns();
     signal?.throwIfAborted();
     let inspection: Inspection;
     try {
@@ -103,6 +113,7 @@ export class InputOpener {
       problems.add(`not read, ${errorReason(error)}`, archive.path);
       return;
     }
+    this.isLate ||= unpacked.isLate === true;
     const pathOf = (name: string): string => (name === '' ? archive.path : join(archive.path, name));
     const isWanted = (name: string): boolean => parts?.some((part) => isInPart(name, part)) ?? true;
     const holdsWanted = (name: string): boolean =>

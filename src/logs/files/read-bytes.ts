@@ -2,6 +2,7 @@ import { type ChunkSink, type Compression, decompress, detectCompression } from 
 import { type Located, type OpenContent, openContent, readPart } from './content.ts';
 import { Utf8Converter } from './encoding.ts';
 import { errorReason } from './problems.ts';
+import { takeTurns } from './take-turns.ts';
 
 /** Measured: larger chunks are no faster, and chunks a quarter of this size are 20% slower. */
 const CHUNK_BYTES = 1024 * 1024;
@@ -13,11 +14,17 @@ const COMPRESSED_CHUNK_BYTES: Readonly<Record<Compression, number>> = {
   xz: 16 * 1024,
 };
 const MAGIC_BYTES = 16;
+/** The bytes that a sink still gets after the deadline, so that it can stop at a record of its choice. */
+const LATE_BYTES = 4 * 1024 * 1024;
 
 export interface ReadBytesOptions {
   /** Where to begin in an uncompressed file; compressed ones are read from their start. */
   offset?: number;
   signal?: AbortSignal;
+  /** `performance.now()` value soon after which reading ends with a problem, even if the data holds no record. */
+  deadlineMs?: number | undefined;
+  /** Reading ends without a problem after about this many decompressed bytes. */
+  maxBytes?: number;
   /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
   onBytes?: (bytes: number) => void;
 }
@@ -37,12 +44,19 @@ export async function readBytes(
   sink: ByteSink,
   options: ReadBytesOptions = {},
 ): Promise<string | undefined> {
+  await takeTurns();
   options.signal?.throwIfAborted();
+  const { deadlineMs = Infinity, maxBytes = Infinity } = options;
+  let bytes = 0;
+  let lateBytes = 0;
   let thrown: { error: unknown } | undefined;
   let compression: Compression | undefined;
   const guarded: ChunkSink = (chunk) => {
     try {
       options.signal?.throwIfAborted();
+      if (performance.now() > deadlineMs) lateBytes += chunk.length;
+      if (lateBytes > LATE_BYTES || bytes >= maxBytes) return false;
+      bytes += chunk.length;
       return thrown === undefined && sink(chunk, compression !== undefined);
     } catch (error) {
       thrown = { error };
@@ -66,7 +80,7 @@ export async function readBytes(
     content?.close();
   }
   if (thrown !== undefined) throw thrown.error;
-  return problem;
+  return lateBytes > LATE_BYTES ? 'was not read to its end within the time budget' : problem;
 }
 
 /**

@@ -6,13 +6,13 @@ import {
   type LineTally,
   type RawLineHandler,
 } from './line-splitter.ts';
-import { readText } from './read-bytes.ts';
+import { type ReadBytesOptions, readText } from './read-bytes.ts';
 
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
 /** One line of JSON may hold a batch of records, or the entire response of a log store. */
 const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
 
-export interface ReadLinesOptions {
+export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes'> {
   /** Longer lines are truncated with a warning; default 64 KiB, and 64 MiB for lines of JSON. */
   maxLineBytes?: number;
   signal?: AbortSignal;

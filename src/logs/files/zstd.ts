@@ -1,6 +1,7 @@
 import type { Transform } from 'node:stream';
 import zlib from 'node:zlib';
 import { Decompress } from 'fzstd';
+import { takeTurns } from './take-turns.ts';
 
 type Sink = (chunk: Buffer) => boolean;
 
@@ -73,6 +74,7 @@ async function decodeFrame(
   try {
     await decoder.write(header);
     for (let isLast = false; !isLast; ) {
+      await takeTurns();
       if (!isWanted()) return;
       const blockHeader = await input.take(3);
       const bits = blockHeader.readUIntLE(0, 3);

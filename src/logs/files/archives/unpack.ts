@@ -9,6 +9,8 @@ import { unpackZip } from './zip.ts';
 
 /** The files of an archive and of the archives in it. */
 export interface Unpacked {
+  /** Whether the deadline ended the unpacking. */
+  isLate?: boolean;
   members: Member[];
   problems: MemberProblem[];
 }
@@ -59,7 +61,7 @@ export async function unpack(
     if (!(error instanceof SpoolError)) throw error;
     return { members: [], problems: [{ name: '', problem: `not read, ${error.message}` }] };
   }
-  const unpacked: Unpacked = { members: run.members, problems: run.problems };
+  const unpacked: Unpacked = { members: run.members, problems: run.problems, isLate: run.isLate };
   if (version !== undefined && !run.isLate) {
     const kept = keptWithSpool.get(spool) ?? [];
     kept.push(unpacked);
