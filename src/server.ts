@@ -54,7 +54,7 @@ export function buildServer(options: ServerOptions): Server {
   );
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
   server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
-  serveResourcesAndPrompts(server, service);
+  serveResourcesAndPrompts(server, service, options.budgetMs);
   // A regular SDK handler would reject malformed arguments with a protocol error before they reach this code.
   server.fallbackRequestHandler = async ({ method, params }, extra) => {
     if (method !== 'tools/call') throw new McpError(ErrorCode.MethodNotFound, `Method not found: ${method}`);
@@ -82,7 +82,10 @@ export function buildServer(options: ServerOptions): Server {
 const NOT_FOUND = -32002;
 
 /** Registers the resource and prompt handlers. Their modules are loaded on first use. */
-function serveResourcesAndPrompts(server: Server, service: Service): void {
+function serveResourcesAndPrompts(server: Server, service: Service, budgetMs: number): void {
+  // Reading the report of an analysis may rebuild it.
+  const read = (uri: string, signal: AbortSignal): Promise<string> =>
+    service.run('readResource', { uri }, { signal, deadlineMs: performance.now() + budgetMs });
   server.setRequestHandler(ListResourcesRequestSchema, async (_request, { signal }) => ({
     resources: await service.run('listResources', undefined, { signal }),
   }));
@@ -91,7 +94,7 @@ function serveResourcesAndPrompts(server: Server, service: Service): void {
     return { resourceTemplates: listTemplates() };
   });
   server.setRequestHandler(ReadResourceRequestSchema, async ({ params: { uri } }, { signal }) => {
-    const text = await translateUserErrors(NOT_FOUND, () => service.run('readResource', { uri }, { signal }));
+    const text = await translateUserErrors(NOT_FOUND, () => read(uri, signal));
     return { contents: [{ uri, mimeType: 'text/markdown', text }] };
   });
   server.setRequestHandler(ListPromptsRequestSchema, async () => {
@@ -114,7 +117,7 @@ function serveResourcesAndPrompts(server: Server, service: Service): void {
                 resource: {
                   uri,
                   mimeType: 'text/markdown',
-                  text: await service.run('readResource', { uri }, { signal }),
+                  text: await read(uri, signal),
                 },
               },
             ]),

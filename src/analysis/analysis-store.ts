@@ -1,6 +1,5 @@
 import type { LogEvent, LogFile } from '../logs/event.ts';
-import { UserError } from '../logs/user-error.ts';
-import type { Finding } from './types.ts';
+import type { Analysis, Finding } from './types.ts';
 
 /** What later calls need from an analysis: its findings, and enough to read the same records again. */
 export interface StoredAnalysis {
@@ -15,27 +14,32 @@ export interface StoredAnalysis {
   nodesNamed?: (name: string) => string[];
   /** The most likely root cause first. */
   findings?: readonly Finding[];
+  /** For a rebuilt analysis: how it may differ from the original. Every answer that uses it repeats them. */
+  warnings?: readonly string[];
 }
 
-/** A stored analysis and its report, which is rendered on demand. */
-interface AnalysisWithReport extends StoredAnalysis {
-  verdict: string;
-  /** The full answer as Markdown. */
-  report: () => string;
+/** A stored analysis and its result. It must not refer to the scan, which is far larger. */
+export interface KeptAnalysis extends StoredAnalysis {
+  analysis: Analysis;
+  /** The arguments of `analyze_logs`, from which follow-up calls are built. */
+  call: Record<string, unknown>;
+  /** Identifies the request and the versions of its files. Set if the result may answer the same request again. */
+  key?: string;
 }
 
-/** The analyses of this process. */
+/** The latest analyses of this process. Others are rebuilt by `restoreAnalysis`. */
 export interface AnalysisStore {
-  put(analysis: AnalysisWithReport): void;
-  /** @throws UserError that lists the known ids. */
-  get(id: string): AnalysisWithReport;
+  put(analysis: KeptAnalysis): void;
+  get(id: string): KeptAnalysis | undefined;
   /** Newest first. */
-  list(): AnalysisWithReport[];
+  list(): KeptAnalysis[];
+  /** The rebuilds in progress by id, which parallel calls share. */
+  readonly rebuilds: Map<string, Promise<KeptAnalysis>>;
 }
 
-/** Keeps the newest `limit` analyses. They stay in memory because they depend on this process and its files. */
+/** Keeps the newest `limit` analyses. */
 export function createAnalysisStore(limit: number = 16): AnalysisStore {
-  const byId = new Map<string, AnalysisWithReport>();
+  const byId = new Map<string, KeptAnalysis>();
   return {
     put(analysis) {
       byId.delete(analysis.id);
@@ -46,14 +50,7 @@ export function createAnalysisStore(limit: number = 16): AnalysisStore {
       }
     },
     list: () => [...byId.values()].reverse(),
-    get(id) {
-      const found = byId.get(id);
-      if (found !== undefined) return found;
-      const known = [...byId.keys()].reverse().slice(0, 5).join(', ');
-      throw new UserError(
-        `unknown analysis_id "${id.slice(0, 60)}": ${known === '' ? 'no analysis has run since the server started' : `this session has ${known}`}. ` +
-          'Call analyze_logs to create one, or pass "paths" instead.',
-      );
-    },
+    get: (id) => byId.get(id),
+    rebuilds: new Map(),
   };
 }

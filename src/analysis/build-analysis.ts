@@ -48,7 +48,7 @@ const ONLY_ERRORS_WARNING =
 export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const { pass, built, extended, request } = input;
   const { timelines, changeList, ranking, exitErrors, shortfall } = diagnosis;
-  const id = `an-${randomBytes(4).toString('hex')}`;
+  const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
   const selection = request.nodes && selectNodes(request.nodes, extended.directory);
   const findingContext = {
     request: selection ? { ...request, nodes: selection.names } : request,

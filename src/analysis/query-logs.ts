@@ -131,6 +131,8 @@ async function queryAround(
   showRows(answer, rows, layout);
   if (warnings.length > 0) answer.warnings = warnings;
   else if (rows.length === 0) answer.hint = `${file.name} ends before line ${window.first}.`;
+  if (!('paths' in request.from) && source.warnings.length > 0)
+    answer.warnings = [...source.warnings, ...warnings];
   let { first, last } = window;
   let shown = rows;
   while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {

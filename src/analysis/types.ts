@@ -291,6 +291,8 @@ export interface AnalyzeRequest {
   timezone?: string;
   /** How dates such as `03/11/2026` are read; by default each file's evidence decides. */
   dateOrder?: DateOrder;
+  /** The id to use in place of a new one, when an analysis is rebuilt. */
+  analysisId?: string;
   maxFindings: number;
   detail: 'concise' | 'full';
   /** Size limit of the answer as JSON, bytes. */

@@ -16,6 +16,11 @@ export const command = defineCommand({
   options: {
     symptoms: { type: 'string', value: 'TEXT', help: 'The symptoms, in your own words' },
     logs: { type: 'string', value: 'FILE', help: 'A log excerpt, or - for standard input' },
+    'analysis-id': {
+      type: 'string',
+      value: 'ID',
+      help: 'An earlier analysis, whose findings count as evidence',
+    },
     category: { type: 'string', value: 'AREA', help: 'Only patterns in this category, such as consensus' },
     limit: { type: 'string', value: 'N', help: 'Maximum number of patterns (default: 5)' },
     'max-bytes': MAX_BYTES_OPTION,
@@ -25,7 +30,7 @@ export const command = defineCommand({
     const symptoms = [input.text('symptoms') ?? '', ...input.positionals].join(' ').trim();
     const path = input.text('logs');
     const logs = path === undefined ? '' : await readExcerpt(path, terminal);
-    if (symptoms === '' && logs.trim() === '')
+    if (symptoms === '' && logs.trim() === '' && input.text('analysis-id') === undefined)
       throw new UserError('nothing to match. Describe the symptoms, or pass a log excerpt with --logs FILE.');
     const args = {
       symptoms: symptoms === '' ? null : symptoms,

@@ -19,6 +19,11 @@ export const command = defineCommand({
   usage: '--logs GLOB... [filters]',
   options: {
     logs: LOGS_OPTION,
+    'analysis-id': {
+      type: 'string',
+      value: 'ID',
+      help: 'In place of --logs: the files and node names of an earlier analysis',
+    },
     nodes: { type: 'string', multiple: true, value: 'NAME,...', help: 'Only records from these nodes' },
     levels: {
       type: 'string',
@@ -80,7 +85,8 @@ export const command = defineCommand({
   },
   async run(input, terminal) {
     const args = forwardOptions(input, ['logs', 'around', 'before', 'after']);
-    args.paths = logPaths(input);
+    const hasPaths = input.all('logs').length > 0 || input.positionals.length > 0;
+    if (hasPaths || args.analysis_id === undefined) args.paths = logPaths(input);
     const around = input.text('around');
     if (around !== undefined) args.around = parseAround(around, input.text('before'), input.text('after'));
     else if (input.flag('before') || input.flag('after'))

@@ -91,8 +91,8 @@ export const REPEATED_PARAMETERS: ReadonlySet<string> = new Set([
 ]);
 
 /**
- * The style that shows suggested calls as POSIX shell commands. An analysis lives only in the server, so its id is
- * replaced by the `paths` that were read.
+ * The style that shows suggested calls as POSIX shell commands. An analysis id is replaced by the `paths` that were
+ * read, if they are known, because rebuilding the analysis takes longer than most queries.
  */
 export function commandStyle(paths: readonly string[]): MarkdownStyle {
   return { ...PLAIN_STYLE, call: (call) => commandLine(call, paths) };
@@ -102,6 +102,7 @@ function commandLine(call: SuggestedCall, readPaths: readonly string[]): string 
   const command = COMMAND_OF_TOOL.get(call.tool);
   if (command === undefined) return PLAIN_STYLE.call(call);
   const { analysis_id, paths, path, id, ids, ...options } = call.arguments;
+  if ((paths ?? path ?? readPaths[0]) === undefined) options.analysis_id = analysis_id;
   const flags = Object.entries(options).flatMap(([name, value]) => optionWords(name, value));
   const isMemory = command.startsWith('memory');
   const operands = isMemory ? toStrings(ids ?? id) : toStrings(paths ?? path ?? readPaths).map(pathOperand);

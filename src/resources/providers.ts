@@ -1,6 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import type { AnalysisStore } from '../analysis/analysis-store.ts';
+import { findAnalysis } from '../analysis/reuse/restore-analysis.ts';
+import type { RunContext } from '../analysis/types.ts';
 import { UserError } from '../logs/user-error.ts';
 import { answerGet } from '../memory/answers.ts';
 import { getMemories, listTitles } from '../memory/get.ts';
@@ -9,8 +11,8 @@ import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { renderPattern } from '../patterns/render-pattern.ts';
 import { sanitize } from '../safety/safe-output.ts';
 
-/** The server state that resources can read. */
-export interface ResourceContext {
+/** The server state that resources can read, and the limits for rebuilding an analysis. */
+export interface ResourceContext extends RunContext {
   analyses: AnalysisStore;
 }
 
@@ -149,19 +151,26 @@ function pathsByName(): Map<string, string> {
 const analyses: ResourceProvider = {
   uri: 'dsdebug://analysis/{id}',
   title: 'Analysis reports',
-  description: 'The full report of an analyze_logs call in this session.',
+  description: 'The full report of an analyze_logs call.',
   listed: true,
-  names: (context) =>
-    context.analyses.list().map(({ id, root, verdict }) => ({
+  async names(context) {
+    const kept = context.analyses.list();
+    if (kept.length === 0) return [];
+    const { renderVerdict } = await import('../analysis/render/verdict.ts');
+    return kept.map(({ id, root, analysis }) => ({
       name: id,
       title: `Analysis of ${root}`,
-      description: verdict.slice(0, 200),
-    })),
-  read: (id, context) =>
-    context.analyses
-      .list()
-      .find((analysis) => analysis.id === id)
-      ?.report(),
+      description: renderVerdict(analysis).slice(0, 200),
+    }));
+  },
+  async read(id, context) {
+    const kept = await findAnalysis(id, context);
+    if (kept === undefined) return undefined;
+    const { fitSize, MAX_ANSWER_BYTES } = await import('../analysis/size/fit-size.ts');
+    const { renderMarkdown } = await import('../analysis/render/markdown.ts');
+    const { analysis, call } = kept;
+    return renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })));
+  },
 };
 
 /** Size limit of one memory as JSON, about the largest answer of `memory_get`. */

@@ -43,21 +43,28 @@ export function createService(allowed: AllowedFolders): Service {
   const state = { analyses: createAnalysisStore() };
   const mayRead = isAllowed(allowedPaths(allowed));
   const resources = (): Promise<typeof import('../resources/index.ts')> => import('../resources/index.ts');
+  const contextOf = (control: CallControl, { baseFolder } = folderStatus(allowed)): ToolContext => ({
+    ...state,
+    ...control,
+    mayRead,
+    baseFolder: baseFolder ?? process.cwd(),
+  });
   const handlers: Handlers = {
     async callTool({ name, args }, control) {
       const folders = folderStatus(allowed);
-      const context = { ...state, ...control, mayRead, baseFolder: folders.baseFolder ?? process.cwd() };
+      const context = contextOf(control, folders);
       const outcome = await callTool(withFolderErrors(toolNamed(name), folders), args, context);
       if (outcome.ok) return outcome;
       if (outcome.unexpected !== undefined && control.signal?.aborted !== true)
         await log('error', `${name} failed`, { err: outcome.unexpected });
       return { ok: false, message: outcome.message };
     },
-    listResources: async () => (await resources()).listResources(state),
-    readResource: async ({ uri }) => (await resources()).readResource(uri, state),
-    completeResource: async ({ template, typed }) =>
-      (await resources()).completeResource(template, typed, state),
-    completePrompt: async ({ argument, typed }) => (await resources()).completePrompt(argument, typed, state),
+    listResources: async (_, control) => (await resources()).listResources(contextOf(control)),
+    readResource: async ({ uri }, control) => (await resources()).readResource(uri, contextOf(control)),
+    completeResource: async ({ template, typed }, control) =>
+      (await resources()).completeResource(template, typed, contextOf(control)),
+    completePrompt: async ({ argument, typed }, control) =>
+      (await resources()).completePrompt(argument, typed, contextOf(control)),
   };
   return { run: (name, input, control) => handlers[name](input, control) };
 }

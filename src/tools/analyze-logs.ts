@@ -4,9 +4,8 @@ import { UserError } from '../logs/user-error.ts';
 import type { RecalledMemory } from '../memory/search.ts';
 import type { Category } from '../patterns/categories.ts';
 import type { MarkdownStyle } from '../safety/markup.ts';
-import { sanitize } from '../safety/safe-output.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES, MAX_ANSWER_BYTES } from './schema.ts';
+import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES } from './schema.ts';
 import { analyzeLogsInput, analyzeLogsOutput } from './schemas/analyze-logs.ts';
 
 export const analyzeLogsTool = defineTool({
@@ -23,12 +22,11 @@ export const analyzeLogsTool = defineTool({
   // With report_path it writes a file; it overwrites nothing but its own earlier report.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
-    const { analyzeLogs } = await import('../analysis/analyze-logs.ts');
+    const { analyzeOnce } = await import('../analysis/reuse/analyze-once.ts');
     const { fitSize } = await import('../analysis/size/fit-size.ts');
     const { renderMarkdown } = await import('../analysis/render/markdown.ts');
     const { parseRequestedRange } = await import('../analysis/query/parse-time.ts');
     const { checkReportPath, writeReport } = await import('../analysis/render/write-report.ts');
-    const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const paths = await inputPaths(args);
     const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
     const asked = parseRequestedRange(args.since, args.until, timezone);
@@ -36,7 +34,8 @@ export const analyzeLogsTool = defineTool({
     const report =
       args.report_path === undefined ? undefined : await checkReportPath(args.report_path, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
-    const { analysis, stored, range } = await analyzeLogs(
+    const { max_bytes, detail, report_path, max_findings, text, ...given } = args;
+    const { analysis, call } = await analyzeOnce(
       {
         paths,
         ...(check && { check }),
@@ -49,12 +48,9 @@ export const analyzeLogsTool = defineTool({
         detail: args.detail,
         maxBytes,
       },
+      { ...given, paths, ...(max_findings !== 10 && { max_findings }) },
       context,
     );
-    context.signal?.throwIfAborted();
-    const { max_bytes, detail, report_path, max_findings, text, ...given } = args;
-    const same = { ...given, paths, ...(asked.isRelative === true && absoluteArguments(range)) };
-    const call = max_findings === 10 ? same : { ...same, max_findings };
     if (report !== undefined) {
       await writeReport(report, fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call }));
     }
@@ -65,12 +61,6 @@ export const analyzeLogsTool = defineTool({
       ...(report_path !== undefined && { report_path }),
     };
     const fitted = fitSize(analysis, { detail, maxBytes: maxBytes - memories.bytes, call, output });
-    context.analyses.put({
-      ...stored,
-      verdict: fitted.verdict,
-      report: () =>
-        renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call }))),
-    });
     const answer = {
       ...fitted,
       ...(report !== undefined && { report }),

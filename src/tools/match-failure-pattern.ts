@@ -22,6 +22,7 @@ export const matchFailurePatternTool = defineTool({
     const { loadMatcher } = await import('../matching/matcher.ts');
     const { matchPatterns } = await import('../matching/match-patterns.ts');
     const { renderMatches } = await import('../matching/answer.ts');
+    const { restoreAnalysis } = await import('../analysis/reuse/restore-analysis.ts');
     const { symptoms = '', logs = '', analysis_id } = args;
     if (symptoms.trim() === '' && logs.trim() === '' && analysis_id === undefined) {
       throw new UserError(
@@ -29,14 +30,17 @@ export const matchFailurePatternTool = defineTool({
       );
     }
     const maxBytes = clampMaxBytes(args.max_bytes);
+    const analysis = analysis_id === undefined ? undefined : await restoreAnalysis(analysis_id, context);
+    const warnings = [...(analysis?.warnings ?? [])];
     const answer = matchPatterns(loadMatcher(), {
       symptoms,
       logs,
-      ...(analysis_id !== undefined && { findings: context.analyses.get(analysis_id).findings ?? [] }),
+      ...(analysis && { findings: analysis.findings ?? [] }),
       ...(args.category && { category: args.category }),
       limit: args.limit,
-      maxBytes: maxBytes * (1 - MEMORY_SHARE),
+      maxBytes: maxBytes * (1 - MEMORY_SHARE) - Buffer.byteLength(warnings.join('')),
     });
+    if (warnings.length > 0) answer.warnings = warnings;
     if (answer.verdict !== 'none' && answer.matches !== undefined) {
       const { recallForMatches } = await import('../memory/search.ts');
       const phrasings = [symptoms.slice(0, MAX_PHRASING), logs.slice(0, MAX_PHRASING)];

@@ -21,6 +21,9 @@ const NOT_WITH_AROUND = [
   'cursor',
 ] as const;
 
+/** The part of the time budget that rebuilding an analysis may take. The query has the rest. */
+const REBUILD_SHARE = 0.6;
+
 export const queryLogsTool = defineTool({
   name: 'query_logs',
   title: 'Query logs',
@@ -35,6 +38,7 @@ export const queryLogsTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { queryLogs } = await import('../analysis/query-logs.ts');
+    const { restoreAnalysis } = await import('../analysis/reuse/restore-analysis.ts');
     const { renderRecords } = await import('../analysis/render/records.ts');
     const { parseRequestedRange } = await import('../analysis/query/parse-time.ts');
     const { parseGrouping } = await import('../analysis/query/record-groups.ts');
@@ -58,7 +62,9 @@ export const queryLogsTool = defineTool({
     const { limit, max_bytes, ...call } = args;
     const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
     const from =
-      args.paths === undefined ? context.analyses.get(args.analysis_id ?? '') : { paths: args.paths };
+      args.paths === undefined
+        ? await restoreAnalysis(args.analysis_id ?? '', context, REBUILD_SHARE)
+        : { paths: args.paths };
     const answer = await queryLogs(
       {
         from,

@@ -90,6 +90,7 @@ const TABLES: Table[] = [
     bad: {
       ...timeRange,
       logs: missingFile,
+      'analysis-id': ['an-0', 'unknown --analysis-id "an-0"', []],
       levels: ['info,eror', '--levels: unknown value "eror"; did you mean error?'],
       text: ['/(/', '--text is not a valid RE2'],
       exclude: ['', '--exclude must be a non-empty string'],
@@ -153,6 +154,7 @@ const TABLES: Table[] = [
     usual: ['no leader'],
     bad: {
       logs: missingFile,
+      'analysis-id': ['an-0', 'unknown --analysis-id "an-0"'],
       category: ['livness', '--category: unknown value "livness"; did you mean liveness?'],
       limit: ['21', '--limit must be an integer from 1 to 20'],
       'max-bytes': maxBytes,

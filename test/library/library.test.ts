@@ -83,16 +83,19 @@ describe('the library', () => {
     expect(String(error)).toMatch(message);
   });
 
+  /** No earlier call had these arguments, so the logs have to be read. */
+  const unanswered = { paths, until: '2100-01-01' };
+
   it('rejects with the reason of a signal that is aborted during the call', async () => {
     const controller = new AbortController();
     const reason = new Error('enough');
     const onProgress = () => controller.abort(reason);
-    const call = analyzeLogs({ paths }, { baseFolder, signal: controller.signal, onProgress });
+    const call = analyzeLogs(unanswered, { baseFolder, signal: controller.signal, onProgress });
     await expect(call).rejects.toBe(reason);
   });
 
   it('stops reading when the time budget is spent', async () => {
-    await expect(analyzeLogs({ paths }, { baseFolder, timeBudgetMs: 0 })).rejects.toThrow(/time budget/);
+    await expect(analyzeLogs(unanswered, { baseFolder, timeBudgetMs: 0 })).rejects.toThrow(/time budget/);
   });
 });
 

@@ -27,7 +27,7 @@ export function sourceFromAnalysis(analysis: StoredAnalysis): LogSource {
     root: analysis.root,
     files: analysis.files,
     timezone: analysis.timezone,
-    warnings: [],
+    warnings: [...(analysis.warnings ?? [])],
     nodeOf: resolve,
   };
 }

@@ -26,7 +26,7 @@ export interface FitOptions {
 }
 
 /** The upper limit of `max_bytes`. */
-const MAX_ANSWER_BYTES = 40_000;
+export const MAX_ANSWER_BYTES = 40_000;
 /** Reserved for what is added later: the path of a report, or a mask that is longer than its secret. */
 const MARGIN_BYTES = 200;
 

@@ -154,10 +154,20 @@ function absolutePath(given: string, baseFolder: string): string {
   return resolve(baseFolder, home);
 }
 
-function patternsOf(given: string, baseFolder: string): GlobPattern[] {
+/** A path or glob that selects the same files from any base folder. */
+export async function absolutePattern(given: string, baseFolder: string): Promise<string> {
+  const path = absolutePath(given, baseFolder);
+  return !isGlob(given) || (await exists(path)) ? path : absoluteGlob(given, baseFolder);
+}
+
+function absoluteGlob(given: string, baseFolder: string): string {
   const slashed = sep === '\\' ? given.replaceAll('\\', '/') : given;
-  if (slashed.startsWith('~/')) return parseGlob(posix.join(quoted(homedir()), slashed.slice(2)));
-  return parseGlob(isAbsolute(given) ? posix.normalize(slashed) : posix.join(quoted(baseFolder), slashed));
+  if (slashed.startsWith('~/')) return posix.join(quoted(homedir()), slashed.slice(2));
+  return isAbsolute(given) ? posix.normalize(slashed) : posix.join(quoted(baseFolder), slashed);
+}
+
+function patternsOf(given: string, baseFolder: string): GlobPattern[] {
+  return parseGlob(absoluteGlob(given, baseFolder));
 }
 
 function quoted(folder: string): string {

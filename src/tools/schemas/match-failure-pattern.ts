@@ -28,5 +28,6 @@ export const matchFailurePatternOutput = z.object({
     memories: recalledMemories,
   }),
   hint: optionalString,
+  warnings: strings,
   omissions,
 });
