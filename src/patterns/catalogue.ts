@@ -1,5 +1,6 @@
 import type { Calibration } from './calibration-schema.ts';
 import type { PatternEntry } from './pattern-schema.ts';
+import { type PhraseSummary, summarizePhrases } from './phrase-summary.ts';
 import type { ProductsEntry } from './product-schema.ts';
 import type { HintEntry, SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
@@ -7,6 +8,8 @@ import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 /** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */
 export interface Catalogue {
   signals: ReadonlyMap<string, SignalEntry>;
+  /** Derived from `signals`. Only a compiled catalog has it. */
+  phraseSummary?: PhraseSummary;
   /** Keyword heuristics for records that match no phrase. */
   hints: readonly HintEntry[];
   patterns: ReadonlyMap<string, PatternEntry>;
@@ -22,6 +25,7 @@ export interface Catalogue {
 interface CompiledCatalogue {
   format: typeof FORMAT;
   signals: SignalEntry[];
+  phraseSummary: PhraseSummary;
   hints: readonly HintEntry[];
   patterns: PatternEntry[];
   words: WordsEntry;
@@ -30,13 +34,14 @@ interface CompiledCatalogue {
   calibration?: Calibration | undefined;
 }
 
-const FORMAT = 'dsdebug catalogue 3';
+const FORMAT = 'dsdebug catalogue 4';
 
 /** Serializes a catalog for `catalogueFromJson`. */
 export function catalogueToJson(catalogue: Catalogue): string {
   const compiled: CompiledCatalogue = {
     format: FORMAT,
     signals: [...catalogue.signals.values()],
+    phraseSummary: summarizePhrases(catalogue.signals.values()),
     hints: catalogue.hints,
     patterns: [...catalogue.patterns.values()],
     words: catalogue.words,
@@ -44,7 +49,14 @@ export function catalogueToJson(catalogue: Catalogue): string {
     ordinary: catalogue.ordinary,
     calibration: catalogue.calibration,
   };
-  return JSON.stringify(compiled);
+  return JSON.stringify(compiled).replace(NON_ASCII, escapeChar);
+}
+
+/** One character outside ASCII makes decoding and parsing the whole file much slower. */
+const NON_ASCII = /[\u0080-\uffff]/g;
+
+function escapeChar(char: string): string {
+  return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
 /** Parses the output of `catalogueToJson`. @throws Error for any other input */
@@ -57,6 +69,7 @@ export function catalogueFromJson(json: string): Catalogue {
   }
   return {
     signals: new Map(compiled.signals.map((entry) => [entry.signal, entry])),
+    phraseSummary: compiled.phraseSummary,
     hints: compiled.hints,
     patterns: new Map(compiled.patterns.map((entry) => [entry.id, entry])),
     words: compiled.words,

@@ -142,6 +142,28 @@ function fail(source: string, problem: string): never {
   throw new PhraseError(`phrase ${JSON.stringify(source)} ${problem}`);
 }
 
+/** Longer anchors would hardly be more selective. */
+const MAX_ANCHOR_CHARS = 16;
+
+/** A literal that every match of the phrase contains. Lines are searched for it first. */
+export function phraseAnchor(phrase: Phrase): string {
+  return literalParts(phrase).longest.slice(0, MAX_ANCHOR_CHARS);
+}
+
+/** The first literal of a phrase, and the first of its longest. */
+export function literalParts({ segments }: Phrase): { head: string; longest: string } {
+  let head = '';
+  let longest = '';
+  for (const { parts } of segments) {
+    for (const part of parts) {
+      if (part.kind !== 'text') continue;
+      if (head === '') head = part.text;
+      if (part.text.length > longest.length) longest = part.text;
+    }
+  }
+  return { head, longest };
+}
+
 /** Alternatives: `{a|b c|d}`. */
 const CHOICE = /\{([^{}|]+(?:\|[^{}|]+)+)\}/;
 /** A larger expansion is almost certainly a mistake. */

@@ -1,10 +1,5 @@
-import type { Phrase } from '../patterns/phrase.ts';
+import { COUNTED } from '../patterns/phrase-summary.ts';
 
-/**
- * Endings of countable things: `timeouts`, `dropped`, `queue full`. After other words a zero is a value: `lost
- * executor: 0`.
- */
-const COUNTED = '(?:[a-z]{3}s|[a-z]ed|lost|down|full|lag|skew|order)';
 /** The value must end its clause. In `write failed: 0 bytes written` and `failed: no route` it begins the reason. */
 const VALUE_ENDS = String.raw`(?=\\?"|[,;)}\]]|\.? {0,8}$|\. | {1,8}[\w.]{1,40}[=:])`;
 const IS = String.raw`\\?"? ?[=:] ?(?:\\?")?`;
@@ -15,9 +10,6 @@ const NO_AFTER = new RegExp(`${IS}(?:[fF]alse|FALSE|none|NONE|no)${VALUE_ENDS}`,
 const ZERO_BEFORE = new RegExp(`(?<=[,:] 0 )[a-z]{0,30}${COUNTED}(?![a-z])`, 'iy');
 /** Also covers a failure that is only hypothetical or checked for. */
 const NO_BEFORE = /(?<=(?<![\w-])(?:no|not|not an?|if|in case of|(?:monitor|check|checking) for) )/iy;
-
-const LAST_COUNTED = new RegExp(`(?<![a-z])[a-z]{0,30}${COUNTED}$`);
-const FIRST_COUNTED = new RegExp(`^[a-z]{0,30}${COUNTED}(?![a-z])`);
 
 /**
  * Whether a line negates the phrase in `[start, end)`: `events dropped: 0`, `"disk full":false`, `12 active, 0
@@ -30,14 +22,6 @@ export function isNegated(line: string, start: number, end: number): boolean {
     matchesAt(NO_AFTER, line, end) ||
     matchesAt(ZERO_AFTER, line, end)
   );
-}
-
-/** The zeros that would negate a phrase, each with its word (`dropped 0`). The shape hash must keep them. */
-export function negatingZeros({ segments }: Phrase): string[] {
-  const [first, last] = [segments[0]?.parts[0], segments.at(-1)?.parts.at(-1)];
-  const before = first?.kind === 'text' ? FIRST_COUNTED.exec(first.text) : null;
-  const after = last?.kind === 'text' ? LAST_COUNTED.exec(last.text) : null;
-  return [...(before ? [`0 ${before[0]}`] : []), ...(after ? [`${after[0]} 0`] : [])];
 }
 
 function matchesAt(pattern: RegExp, line: string, at: number): boolean {

@@ -1,4 +1,4 @@
-import type { CaptureName, Phrase } from '../patterns/phrase.ts';
+import { type CaptureName, literalParts, type Phrase, phraseAnchor } from '../patterns/phrase.ts';
 import { type CanonicalLine, isAlphanumeric } from './canonical-line.ts';
 import { type CaptureValue, scanCapture } from './captures.ts';
 
@@ -27,9 +27,6 @@ export interface CompiledPhrase {
   anchorEnd: number | undefined;
 }
 
-/** Longer anchors would hardly be more selective. */
-const MAX_ANCHOR_CHARS = 16;
-
 /** Makes a parsed phrase ready for matching. */
 export function compilePhrase(phrase: Phrase): CompiledPhrase {
   const segments = phrase.segments.map((segment): CompiledSegment => {
@@ -52,27 +49,8 @@ export function compilePhrase(phrase: Phrase): CompiledPhrase {
     segments,
     lead: first?.kind === 'capture' ? first.capture : undefined,
     head: toCodes(head),
-    anchorEnd: longest === head ? Math.min(longest.length, MAX_ANCHOR_CHARS) : undefined,
+    anchorEnd: longest === head ? phraseAnchor(phrase).length : undefined,
   };
-}
-
-/** A literal that every match of the phrase contains. Lines are searched for it first. */
-export function phraseAnchor(phrase: Phrase): string {
-  return literalParts(phrase).longest.slice(0, MAX_ANCHOR_CHARS);
-}
-
-/** The first literal of a phrase, and the first of its longest. */
-function literalParts({ segments }: Phrase): { head: string; longest: string } {
-  let head = '';
-  let longest = '';
-  for (const { parts } of segments) {
-    for (const part of parts) {
-      if (part.kind !== 'text') continue;
-      if (head === '') head = part.text;
-      if (part.text.length > longest.length) longest = part.text;
-    }
-  }
-  return { head, longest };
 }
 
 function toCodes(text: string): Uint16Array {

@@ -2,10 +2,10 @@ import type { LogEvent } from '../logs/event.ts';
 import { isProblem } from '../logs/event.ts';
 import { isReplayed } from '../logs/formats/ceph.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
-import { type CaptureName, type Phrase, parsePhrase } from '../patterns/phrase.ts';
+import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts';
 import { CanonicalLine } from './canonical-line.ts';
-import { isInPath, isNegated, isQuotedData, negatingZeros, quotedDataStart } from './exclusions.ts';
-import { PhraseFinder, phraseAnchor } from './phrase-finder.ts';
+import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
+import { PhraseFinder } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
 
@@ -40,25 +40,19 @@ export class SignalMatcher {
   readonly #canceled = new Set<string>();
   readonly #bad = new Set<string>();
 
-  constructor(catalogue: Pick<Catalogue, 'signals'>) {
+  constructor({ signals, phraseSummary }: Pick<Catalogue, 'signals' | 'phraseSummary'>) {
+    const { anchors, significantTokens, capturing } = phraseSummary ?? summarizePhrases(signals.values());
     const uses: PhraseUse[] = [];
-    const tokens = new Set<string>();
-    const capturing = new Set<string>();
-    const addPhrase = (source: string, signal: string, cancels: boolean) => {
-      const phrase = parsePhrase(source);
-      uses.push({ source, signal, cancels, anchor: phraseAnchor(phrase) });
-      addSignificantTokens(phrase, tokens);
-      if (!cancels && this.#bad.has(signal)) for (const zero of negatingZeros(phrase)) tokens.add(zero);
-      if (!cancels && phrase.segments.some(({ parts }) => parts.some(isAttribute))) capturing.add(signal);
-    };
-    for (const { signal, tone, phrases, unless } of catalogue.signals.values()) {
-      if (tone === 'bad') this.#bad.add(signal);
-      for (const source of new Set(Object.values(phrases).flat())) addPhrase(source, signal, false);
-      for (const source of unless) addPhrase(source, signal, true);
+    const addPhrase = (source: string, signal: string, cancels: boolean) =>
+      uses.push({ source, signal, cancels, anchor: anchors[uses.length] ?? '' });
+    for (const entry of signals.values()) {
+      if (entry.tone === 'bad') this.#bad.add(entry.signal);
+      for (const source of matchingPhrases(entry)) addPhrase(source, entry.signal, false);
+      for (const source of entry.unless) addPhrase(source, entry.signal, true);
     }
     this.#index = new PhraseIndex(uses);
-    this.significantTokens = tokens;
-    this.capturing = capturing;
+    this.significantTokens = new Set(significantTokens);
+    this.capturing = new Set(capturing);
   }
 
   /**
@@ -198,10 +192,6 @@ function isSetting({ message, level, rest }: MatchedRecord): boolean {
   return SETTING_ROW.test(message) || (rest === undefined && !isProblem(level) && SETTING_NAME.test(message));
 }
 
-function isAttribute(part: { kind: string; capture?: CaptureName }): boolean {
-  return part.kind === 'capture' && part.capture !== 'any';
-}
-
 function byPosition(a: SignalMatch, b: SignalMatch): number {
   return a.lineOffset - b.lineOffset || a.start - b.start || b.end - a.end;
 }
@@ -249,30 +239,4 @@ export function expandErrorCode({
     (isProblem(level) ? REASON.exec(message) : null) ??
     [];
   return code === undefined ? undefined : raw.replace(code, code.replace(/[_'"`-]/g, ' '));
-}
-
-const WORD = /[a-z0-9]+/g;
-const NUMBER = /^\d+$/;
-/** A shorter word is too ambiguous as the context of a number. */
-const MIN_CONTEXT_CHARS = 2;
-
-/**
- * Adds a phrase's words with digits, in lower case. The shape hash masks numbers and must keep these. A bare
- * number is paired with the word before it, or else the word after it: `e11000`, `status 503`, `0 nodes`.
- */
-function addSignificantTokens(phrase: Phrase, tokens: Set<string>): void {
-  for (const { parts } of phrase.segments) {
-    for (const part of parts) {
-      if (part.kind !== 'text' || !/[0-9]/.test(part.text)) continue;
-      const words = part.text.match(WORD) ?? [];
-      for (const [i, word] of words.entries())
-        if (/[0-9]/.test(word))
-          tokens.add(NUMBER.test(word) ? withContext(word, words[i - 1], words[i + 1]) : word);
-    }
-  }
-}
-
-function withContext(number: string, before = '', after = ''): string {
-  if (before.length >= MIN_CONTEXT_CHARS) return `${before} ${number}`;
-  return after.length >= MIN_CONTEXT_CHARS ? `${number} ${after}` : number;
 }

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { catalogueFromJson } from '../../src/patterns/catalogue.ts';
 import { compileCatalogue } from '../../src/patterns/compile-catalogue.ts';
+import { summarizePhrases } from '../../src/patterns/phrase-summary.ts';
 import { readCatalogue } from '../../src/patterns/read-catalogue.ts';
 import { patternText, SIGNALS, withFolder } from './catalogue-fixture.ts';
 
@@ -15,7 +16,11 @@ it('writes a catalogue that reads back the same', () => {
   withFolder(files, (folder) => {
     const target = join(folder, 'catalogue.json');
     compileCatalogue(folder, target);
-    expect(catalogueFromJson(readFileSync(target, 'utf8'))).toEqual(readCatalogue(folder));
+    const source = readCatalogue(folder);
+    expect(catalogueFromJson(readFileSync(target, 'utf8'))).toEqual({
+      ...source,
+      phraseSummary: summarizePhrases(source.signals.values()),
+    });
   });
 });
 
