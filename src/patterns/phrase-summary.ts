@@ -16,7 +16,9 @@ export interface PhraseSummary {
 
 /** The distinct phrases of a signal, for all systems. */
 export function matchingPhrases({ phrases }: SignalEntry): string[] {
-  return [...new Set(Object.values(phrases).flat())];
+  const distinct = new Set<string>();
+  for (const ofSystem of Object.values(phrases)) for (const source of ofSystem) distinct.add(source);
+  return [...distinct];
 }
 
 export function summarizePhrases(signals: Iterable<SignalEntry>): PhraseSummary {

@@ -70,8 +70,8 @@ function expandAll(sources: readonly string[]): string[] {
 const word = z
   .string()
   .regex(
-    /^[a-z0-9]+(?: [a-z0-9]+)*[*$]?$/,
-    'must be lower-case words; a trailing * matches any suffix, a $ the end of the message',
+    /^(?!.\*)[a-z0-9]+(?: [a-z0-9]+)*[*$]?$/,
+    'must be lower-case words; a * after two or more letters matches any suffix, a $ the end of the message',
   );
 const messages = z.array(z.string().trim().min(1)).min(1);
 

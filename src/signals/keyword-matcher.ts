@@ -1,56 +1,97 @@
 import type { HintEntry } from '../patterns/signal-schema.ts';
+import { WordFinder } from './phrase-index.ts';
 
 const MAX_CHARS = 400;
-/** A word that a zero or false value negates: `failed=0`, `0 errors`, `"lost":false`. */
-const NEGATED = /(?<![a-z])[a-z]{1,30}"?[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![\w.:=-])0 [a-z]{1,30}/gi;
-/** `timeout=5s`: the name of a setting. */
-const SETTING = /(?<!\w)\w{1,40}=(?=\d)/g;
-/** `Down -> Init`: the state that has ended. */
-const PREVIOUS_STATE = /(?<!\w)\w{1,30} ?-{1,2}>/g;
-/** `/wiki/Deadlock`, `//host/docs/timeouts`: the name of a page or a file. */
-const PATH = /(?<![\w/.%~+&?#-])\/[\w/.%~+=&?#-]{1,256}/g;
-const DIGITS = /\d+/g;
 
-/**
- * Creates a function that returns the first hint whose keywords a message matches. It caches its results, so
- * create one per analysis.
- */
+/** Text that holds no keywords. `sign` occurs in every match of `pattern` and is much faster to search for. */
+const IGNORED: readonly { sign: RegExp; pattern: RegExp }[] = [
+  // `/wiki/Deadlock`, `//host/docs/timeouts`: the name of a page or a file.
+  { sign: /\//, pattern: /(?<![\w/.%~+&?#-])\/[\w/.%~+=&?#-]{1,256}/g },
+  // `failed=0`, `0 errors`, `"lost":false`: a word that a zero or false value negates.
+  {
+    sign: /[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![\w.:=-])0 /i,
+    pattern: /(?<![a-z])[a-z]{1,30}"?[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![\w.:=-])0 [a-z]{1,30}/gi,
+  },
+  // `timeout=5s`: the name of a setting.
+  { sign: /=\d/, pattern: /(?<!\w)\w{1,40}=(?=\d)/g },
+  // `Down -> Init`: the state that has ended.
+  { sign: /->/, pattern: /(?<!\w)\w{1,30} ?-{1,2}>/g },
+];
+
+/** One word of a hint's list. */
+interface Keyword {
+  /** With a space on each side that must be a word boundary. */
+  text: string;
+  /** It counts only at the end of the message. */
+  isLast: boolean;
+  list: number;
+}
+
+/** Creates a function that returns the first hint whose keywords a message matches. */
 export function hintMatcher(hints: readonly HintEntry[]): (message: string) => HintEntry | undefined {
-  const compiled = hints.map((hint) => ({ hint, matches: compileHint(hint) }));
-  const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
-  const cache = new Map<string, HintEntry | undefined>();
+  const keywords: Keyword[] = [];
+  let lists = 0;
+  const addList = (words: readonly string[]): number => {
+    for (const word of words) keywords.push(keywordOf(word, lists));
+    return lists++;
+  };
+  const compiled = hints.map((hint) => ({
+    hint,
+    required: hint.words.map(addList),
+    excluded: addList(hint.unless ?? []),
+  }));
+  const finder = new WordFinder(keywords.map(({ text }) => text));
+  // Splitting at capitals adds at most one space per character.
+  const codes = new Uint16Array(2 * MAX_CHARS + 2);
+  const found = new Uint8Array(lists);
+  const isFound = (list: number): boolean => found[list] === 1;
   return (message) => {
-    const words = normalize(message);
-    // Messages of one template differ only in numbers, so mask those in the key unless a keyword contains one.
-    const key = numbered.some((word) => words.includes(word)) ? words : words.replace(DIGITS, '0');
-    if (!cache.has(key)) cache.set(key, compiled.find(({ matches }) => matches(words))?.hint);
-    return cache.get(key);
+    const length = writeWords(withoutIgnored(message), codes);
+    found.fill(0);
+    finder.search(codes, length, (index, end) => {
+      const keyword = keywords[index];
+      if (keyword !== undefined && (!keyword.isLast || end === length)) found[keyword.list] = 1;
+    });
+    if (!found.includes(1)) return undefined;
+    return compiled.find(({ required, excluded }) => required.every(isFound) && !isFound(excluded))?.hint;
   };
 }
 
-function compileHint({ words, unless }: HintEntry): (text: string) => boolean {
-  const lists = words.map(anyOf);
-  const excluded = unless && anyOf(unless);
-  return (text) => lists.every((list) => list.test(text)) && !excluded?.test(text);
+function keywordOf(word: string, list: number): Keyword {
+  const isLast = word.endsWith('$');
+  const text = word.endsWith('*') ? ` ${word.slice(0, -1)}` : ` ${isLast ? word.slice(0, -1) : word} `;
+  return { text, isLast, list };
 }
 
-function anyOf(words: readonly string[]): RegExp {
-  const each = words.map((word) =>
-    word.endsWith('*') ? word.slice(0, -1) : word.endsWith('$') ? `${word.slice(0, -1)} +$` : `${word} `,
-  );
-  return new RegExp(` (?:${each.join('|')})`);
+function withoutIgnored(message: string): string {
+  let text = message.slice(0, MAX_CHARS);
+  for (const { sign, pattern } of IGNORED) if (sign.test(text)) text = text.replace(pattern, ' ');
+  return text;
 }
+
+const SPACE = 32;
+const APOSTROPHE = 39;
+const TO_LOWER_CASE = 32;
 
 /**
- * Lower-case words with a space on both sides. `InactivityTimer` and `max_clients` are two words, `didn't` is one.
+ * Writes a text as lower-case words with one space on each side, and returns the length. `InactivityTimer` and
+ * `max_clients` are two words, `didn't` is one.
  */
-function normalize(message: string): string {
-  const stripped = message
-    .slice(0, MAX_CHARS)
-    .replace(PATH, ' ')
-    .replace(NEGATED, ' ')
-    .replace(SETTING, ' ')
-    .replace(PREVIOUS_STATE, ' ');
-  const separated = stripped.replace(/(?<=[a-z])(?=[A-Z])/g, ' ').replace(/(?<=n)'(?=t)/g, '');
-  return ` ${separated.toLowerCase().replace(/[^a-z0-9]+/g, ' ')} `;
+function writeWords(text: string, codes: Uint16Array): number {
+  let length = 0;
+  let afterLowerCase = false;
+  codes[length++] = SPACE;
+  for (let i = 0; i < text.length; i++) {
+    const code = text.charCodeAt(i);
+    const isLowerCase = code >= 97 && code <= 122;
+    if (isLowerCase || (code >= 48 && code <= 57)) codes[length++] = code;
+    else if (code >= 65 && code <= 90) {
+      if (afterLowerCase) codes[length++] = SPACE;
+      codes[length++] = code + TO_LOWER_CASE;
+    } else if (codes[length - 1] !== SPACE && !(code === APOSTROPHE && text.startsWith("n't", i - 1)))
+      codes[length++] = SPACE;
+    afterLowerCase = isLowerCase;
+  }
+  if (codes[length - 1] !== SPACE) codes[length++] = SPACE;
+  return length;
 }

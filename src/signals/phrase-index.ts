@@ -90,10 +90,10 @@ export class WordFinder {
       short = (short << shortShift) ^ code;
       const longSlot = slotOf(long);
       if ((((longBits[longSlot >>> 5] ?? 0) >>> longSlot) & 1) !== 0)
-        this.#long.report(longSlot, codes, i + 1, onWord);
+        this.#long.report(long, codes, i + 1, onWord);
       const shortSlot = slotOf(short);
       if ((((shortBits[shortSlot >>> 5] ?? 0) >>> shortSlot) & 1) !== 0)
-        this.#short.report(shortSlot, codes, i + 1, onWord);
+        this.#short.report(short, codes, i + 1, onWord);
     }
   }
 }
@@ -114,18 +114,22 @@ class WordEnds {
    * ends a list.
    */
   readonly #next: Int32Array;
+  /** The hash of each word. Most words of a list differ in it, and are not read. */
+  readonly #hashes: Int32Array;
 
   constructor(words: readonly string[], minLength: number, maxLength: number) {
     this.shift = Math.ceil(32 / minLength);
     this.#words = words;
     const next = new Int32Array(words.length + 1 + (1 << LIST_BITS));
     this.#next = next;
+    this.#hashes = new Int32Array(words.length + 1);
     for (let number = words.length; number > 0; number--) {
       const word = words[number - 1] ?? '';
       if (word.length < minLength || word.length > maxLength) continue;
       let hash = 0;
       for (let i = word.length - minLength; i < word.length; i++)
         hash = (hash << this.shift) ^ word.charCodeAt(i);
+      this.#hashes[number] = hash;
       const slot = slotOf(hash);
       this.bits[slot >>> 5] = (this.bits[slot >>> 5] ?? 0) | (1 << slot);
       let before = this.#listOf(slot);
@@ -135,11 +139,12 @@ class WordEnds {
     }
   }
 
-  /** Reports the words of a slot that end at `end`. */
-  report(slot: number, codes: Uint16Array, end: number, onWord: OnWord): void {
+  /** Reports the words that end at `end`, where the text has this hash. */
+  report(hash: number, codes: Uint16Array, end: number, onWord: OnWord): void {
     const next = this.#next;
-    for (let number = next[this.#listOf(slot)] ?? 0; number !== 0; number = next[number] ?? 0) {
-      if (endsWith(codes, end, this.#words[number - 1] ?? '')) onWord(number - 1, end);
+    for (let number = next[this.#listOf(slotOf(hash))] ?? 0; number !== 0; number = next[number] ?? 0) {
+      if (this.#hashes[number] === hash && endsWith(codes, end, this.#words[number - 1] ?? ''))
+        onWord(number - 1, end);
     }
   }
 

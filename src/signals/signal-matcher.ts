@@ -23,6 +23,9 @@ const MESSAGE_MEMBER = /"@?(?:msg|message)" ?:/;
 export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
   Partial<Pick<LogEvent, 'level' | 'own'>>;
 
+/** The phrases to try: many through an index, or a few one by one. */
+type Rules = PhraseIndex | readonly Rule[];
+
 /** Matches records against the signals of the catalog. */
 export class SignalMatcher {
   /** The lower-case words with digits that occur in phrases. The shape hash must keep them. */
@@ -30,6 +33,8 @@ export class SignalMatcher {
   /** Signals with a phrase that captures attributes. For the others, `rematch` would only update the position. */
   readonly capturing: ReadonlySet<string>;
   readonly #index: PhraseIndex;
+  /** Only the `unless` phrases. */
+  readonly #exceptions: PhraseIndex;
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
   readonly #onFound = (rule: Rule) => this.#addMatch(rule);
@@ -51,6 +56,7 @@ export class SignalMatcher {
       for (const source of entry.unless) addPhrase(source, entry.signal, true);
     }
     this.#index = new PhraseIndex(uses);
+    this.#exceptions = new PhraseIndex(uses.filter(({ cancels }) => cancels));
     this.significantTokens = new Set(significantTokens);
     this.capturing = new Set(capturing);
   }
@@ -61,7 +67,7 @@ export class SignalMatcher {
    */
   match(event: MatchedRecord, found?: Rule[]): SignalMatch[] {
     this.#found = found;
-    return this.#matchRecord(event, undefined);
+    return this.#matchRecord(event, this.#index);
   }
 
   /** Like `match`, but tries only the phrases known to match the record's shape. */
@@ -72,11 +78,14 @@ export class SignalMatcher {
 
   /** Whether a text contains one of the signal's `unless` phrases. */
   rulesOut(signal: string, text: string): boolean {
-    this.match({ raw: text, message: text, rest: undefined });
+    this.#found = undefined;
+    // A match within logged settings cancels its signal too, and takes all phrases to find.
+    const index = SETTINGS_MEMBER.test(text) ? this.#index : this.#exceptions;
+    this.#matchRecord({ raw: text, message: text, rest: undefined }, index);
     return this.#canceled.has(signal);
   }
 
-  #matchRecord(record: MatchedRecord, rules: readonly Rule[] | undefined): SignalMatch[] {
+  #matchRecord(record: MatchedRecord, rules: Rules): SignalMatch[] {
     const event = record.own === undefined ? record : { ...record, ...record.own };
     this.#matches = [];
     if (this.#canceled.size > 0) this.#canceled.clear();
@@ -91,7 +100,7 @@ export class SignalMatcher {
     return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
   }
 
-  #matchRest(first: string, rest: readonly string[], rules: readonly Rule[] | undefined): void {
+  #matchRest(first: string, rest: readonly string[], rules: Rules): void {
     let isQuoted = quotedDataStart(first) >= 0;
     for (let k = 0; k < rest.length; k++) {
       const line = rest[k] ?? '';
@@ -113,12 +122,12 @@ export class SignalMatcher {
     }
   }
 
-  #matchLine(text: string, lineOffset: number, rules: readonly Rule[] | undefined): void {
+  #matchLine(text: string, lineOffset: number, rules: Rules): void {
     this.#text = text;
     this.#lineOffset = lineOffset;
     this.#line.fill(text);
-    if (rules === undefined) {
-      this.#index.search(this.#line, this.#finder, this.#onFound);
+    if (rules instanceof PhraseIndex) {
+      rules.search(this.#line, this.#finder, this.#onFound);
       return;
     }
     for (let i = 0; i < rules.length; i++) {
@@ -215,13 +224,13 @@ function isFunctionWord(text: string): boolean {
 }
 
 /** `connection_refused`: a message that is an event name. */
-const EVENT_NAME = /^[a-z][a-z0-9]*(?:_[a-z0-9]+)+$/i;
+const EVENT_NAME = /^([a-z][a-z0-9]*(?:_[a-z0-9]+)+)$/i;
 /** `failed: connection-timeout`, `{error,no_majority}`: the reason at the end of an error message. */
-const REASON = /(?<=[:,=] ?["']?)[a-z]{2,20}(?:[_-][a-z]{2,20}){1,4}(?=[^\w]{0,3}$)/i;
+const REASON = /[:,=] ?["']?([a-z]{2,20}(?:[_-][a-z]{2,20}){1,4})(?=[^\w]{0,3}$)/i;
 /** `marking it as 'down'`: a state in quotes. */
-const STATE = /(?<= (?:as|is|now) )['"`][a-z]{2,20}['"`]/i;
+const STATE = / (?:as|is|now) (['"`][a-z]{2,20}['"`])/i;
 /** `received AUTHENTICATION_FAILED`: a protocol constant. */
-const CONSTANT = /(?<=(?:received|got|returned|error|with) )[A-Z]{2,20}(?:_[A-Z]{2,20}){1,4}(?![\w=]|: ?\d)/;
+const CONSTANT = /(?:received|got|returned|error|with) ([A-Z]{2,20}(?:_[A-Z]{2,20}){1,4})(?![\w=]|: ?\d)/;
 
 /**
  * The record's first line with its error code split into words, so that ordinary phrases match it. Positions are
@@ -232,7 +241,7 @@ export function expandErrorCode({
   message,
   level,
 }: Pick<LogEvent, 'raw' | 'message'> & Partial<Pick<LogEvent, 'level'>>): string | undefined {
-  const [code] =
+  const [, code] =
     EVENT_NAME.exec(message) ??
     STATE.exec(message) ??
     CONSTANT.exec(message) ??

@@ -24,6 +24,7 @@ describe('the words of a message', () => {
     ['db2: 3 failed', 'peer-unreachable'],
     ['db2: timeout after 5s', 'connection-timeout'],
     ['relayd ready.', 'process-started'],
+    ["couldn't resolve db2", 'dns-failure'],
   ])('count in %s', (message, signal) => {
     expect(hintIn(message)).toBe(signal);
   });
@@ -38,4 +39,8 @@ describe('the words of a message', () => {
   ])('do not count in %s', (message) => {
     expect(hintIn(message)).toBeUndefined();
   });
+});
+
+it('reads the longest message, even if every second letter begins a word', () => {
+  expect(hintIn(`${'aB'.repeat(194)} PeerLost`)).toBe('peer-unreachable');
 });

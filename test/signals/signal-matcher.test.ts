@@ -1,9 +1,10 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { canonicalText } from '../../src/patterns/phrase.ts';
 import type { Rule } from '../../src/signals/phrase-index.ts';
 import type { SignalMatch } from '../../src/signals/signal.ts';
-import { expandErrorCode } from '../../src/signals/signal-matcher.ts';
+import { expandErrorCode, SignalMatcher } from '../../src/signals/signal-matcher.ts';
 import { matcherOf, recordOf } from './signals-fixture.ts';
 
 const matcher = matcherOf(
@@ -209,4 +210,13 @@ describe('expandErrorCode', () => {
   ] as const)('leaves a setting alone: %s %s', (level, message) => {
     expect(expandErrorCode({ raw: message, message, level })).toBeUndefined();
   });
+});
+
+it('rules a signal out by its `unless` phrases, and within logged settings', () => {
+  const catalogue = loadCatalogue();
+  const matcher = new SignalMatcher(catalogue);
+  const plain = catalogue.signals.get('no-space')?.unless.find((source) => /^[\w ]+$/.test(source));
+  expect(matcher.rulesOut('no-space', `disk full: ${plain}`)).toBe(true);
+  expect(matcher.rulesOut('no-space', 'no space left on device')).toBe(false);
+  expect(matcher.rulesOut('no-space', 'loaded config={"text": "no space left on device"}')).toBe(true);
 });
