@@ -12,6 +12,12 @@ const CANCEL_GRACE_MS = 800;
 /** How long canceled calls may take to stop before the process ends. */
 const CLOSE_GRACE_MS = 200;
 
+/** How long after its deadline a call is given up. With the default budget, that is just before hosts do. */
+const MAX_OVERRUN_MS = 13_000;
+const MAX_TIMER_MS = 2 ** 31 - 1;
+const OVERRUN =
+  'The call was stopped because it ran far past its time budget. Pass fewer files or nodes, make one call at a time, or raise DSDEBUG_BUDGET_MS. The command line has no time budget.';
+
 /** A call that the worker has not finished. */
 interface Call {
   request: RunMessage;
@@ -70,13 +76,21 @@ export class WorkerService implements Service {
       canceled: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
     };
     const finished = new AbortController();
+    const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
+    let overrun: NodeJS.Timeout | undefined;
     const output = new Promise<OutputOf<Operation>>((resolve, reject) => {
       const call: Call = { request, onProgress, resolve, reject, isCanceled: false };
       signal?.addEventListener('abort', () => this.#cancel(call, signal.reason), { signal: finished.signal });
+      overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
       this.#held.add(call);
       this.#dispatch();
     });
-    return (await output.finally(() => finished.abort())) as OutputOf<Name>;
+    try {
+      return (await output) as OutputOf<Name>;
+    } finally {
+      finished.abort();
+      clearTimeout(overrun);
+    }
   }
 
   /** Cancels all calls, ends the worker and removes its temporary files. */

@@ -66,6 +66,13 @@ describe('a service in a worker', () => {
     expect(workers).toHaveLength(2);
   });
 
+  it('gives up a call that runs far past its deadline', async () => {
+    const { run } = stubService();
+    const control = { deadlineMs: performance.now() - 60_000, onProgress: () => {} };
+    await expect(run('spin', control)).rejects.toThrow(/time budget/);
+    await run('thread');
+  });
+
   it('cancels only one of two calls', async () => {
     const { workers, run, begin } = stubService();
     const [first, second] = [await begin('wait'), await begin('checkpoints')];

@@ -141,8 +141,9 @@ async function readCompressed(
       const chunk = await content.read(Buffer.allocUnsafe(length), position);
       if (chunk.length === 0) return;
       position += chunk.length;
-      options.onBytes?.(chunk.length);
       yield chunk;
+      // Counted once it is decoded, since a chunk can stand for hundreds of megabytes.
+      options.onBytes?.(chunk.length);
     }
   }
   const source = chunks();
