@@ -89,7 +89,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   timeline: ['evidence', 'scan', 'facts', 'topology', 'signals', 'templates', 'statistics', 'logs'],
   evidence: ['scan', 'facts', 'topology', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
   changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
-  scan: ['facts', 'topology', 'signals', 'templates', 'logs'],
+  scan: ['facts', 'topology', 'signals', 'templates', 'statistics', 'logs'],
   facts: ['statistics', 'logs'],
   topology: ['patterns', 'statistics', 'safety', 'logs'],
   signals: ['patterns', 'logs'],

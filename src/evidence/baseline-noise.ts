@@ -2,6 +2,7 @@ import type { TimeBins } from '../facts/time-bins.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
+import { groupBy } from '../statistics/collections.ts';
 
 const BINS = 24;
 /** Fewer records do not establish a rate. */
@@ -38,14 +39,14 @@ export function splitBaseline(
 ): { baseline: SignalExcerpt[]; notable: SignalExcerpt[] } {
   const baseline: SignalExcerpt[] = [];
   const notable: SignalExcerpt[] = [];
-  const binsOf = (signal: string): boolean[] | undefined => {
+  const binsOf = (signal: string, own: readonly SignalExcerpt[]): boolean[] | undefined => {
     const canBeNoise = signals.get(signal)?.tone === 'bad' || LEADERSHIP.has(signal);
-    if (!canBeNoise || beginsLate(excerpts, signal, span)) return undefined;
+    if (!canBeNoise || span.endMs - span.startMs < MIN_SPAN_MS || beginsLate(own, span)) return undefined;
     const histograms = streams.flatMap(({ rates }) => rates.get(signal) ?? []);
     return baselineBins(histograms, span);
   };
   const bins = new Map(
-    [...new Set(excerpts.map(({ signal }) => signal))].map((signal) => [signal, binsOf(signal)]),
+    [...groupBy(excerpts, ({ signal }) => signal)].map(([signal, own]) => [signal, binsOf(signal, own)]),
   );
   for (const excerpt of excerpts)
     (bins.get(excerpt.signal)?.[binOf(excerpt.timeMs, span)] ? baseline : notable).push(excerpt);
@@ -59,9 +60,10 @@ const LATE_FACTOR = 3;
 /**
  * Whether the gap before a signal's first record is far longer than any later one. An incident may fill most of a log.
  */
-function beginsLate(excerpts: readonly SignalExcerpt[], signal: string, { startMs }: Span): boolean {
+function beginsLate(excerpts: readonly SignalExcerpt[], { startMs }: Span): boolean {
   const times = excerpts
-    .flatMap((excerpt) => (excerpt.signal === signal ? (excerpt.timeMs ?? []) : []))
+    .map(({ timeMs }) => timeMs)
+    .filter((timeMs) => timeMs !== undefined)
     .sort((a, b) => a - b);
   const longestMs = times.reduce((max, timeMs, i) => Math.max(max, timeMs - (times[i - 1] ?? timeMs)), 0);
   return (times[0] ?? startMs) - startMs > Math.max(STARTED_MS, longestMs * LATE_FACTOR);
@@ -69,7 +71,6 @@ function beginsLate(excerpts: readonly SignalExcerpt[], signal: string, { startM
 
 /** For each bin, whether its count is normal. Undefined if the rate is not even over the span. */
 function baselineBins(rates: readonly TimeBins[], span: Span): boolean[] | undefined {
-  if (span.endMs - span.startMs < MIN_SPAN_MS) return undefined;
   const counts = new Array<number>(BINS).fill(0);
   let total = 0;
   for (const bins of rates) {

@@ -1,6 +1,7 @@
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { isAuxiliary, isKnownAuxiliary, type ProgramStats } from '../scan/programs.ts';
+import { isAuxiliary, isKnownAuxiliary, type ProgramStats, strongestPrograms } from '../scan/programs.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
+import { memoize } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
 import { serverNamed } from '../topology/products.ts';
 
@@ -49,10 +50,17 @@ export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
   const folder = sharedFolder(logs);
   const programsByLog = new Map(logs.map((log) => [log, writersIn(log, folder)]));
   const all = [...programsByLog.values()].flat();
-  const minor = new Set(all.filter((writer) => (isMachineLog ? isAuxiliary : isKnownAuxiliary)(writer, all)));
+  const rivals = strongestPrograms(all);
+  const minor = new Set(
+    all.filter((writer) => (isMachineLog ? isAuxiliary : isKnownAuxiliary)(writer, rivals)),
+  );
+  const byKey = new Map(logs.map((log) => [log.key, log]));
+  const isInAllPaths = memoize((word: string) =>
+    logs.every(({ source }) => source.toLowerCase().includes(word)),
+  );
   // A service's console and launcher also log little, but share its name. A word in all paths is the machine's name.
   const wordsOf = ({ name }: ProgramStats): string[] =>
-    serviceWords(name).filter((word) => !logs.every(({ source }) => source.toLowerCase().includes(word)));
+    serviceWords(name).filter((word) => !isInAllPaths(word));
   const words = new Set(all.flatMap((writer) => (minor.has(writer) ? [] : wordsOf(writer))));
   const sharesServiceName = (writer: ProgramStats): boolean =>
     wordsOf(writer).some((word) => words.has(word));
@@ -67,7 +75,7 @@ export function findNeighbors(logs: readonly StreamScan[]): Neighbors {
       );
     },
     writerOf: ({ stream, program }) => {
-      const log = logs.find(({ key }) => key === stream);
+      const log = byKey.get(stream);
       const writer = log?.programs.isTagged
         ? log.programs.statsFor(program)
         : log && programsByLog.get(log)?.[0];

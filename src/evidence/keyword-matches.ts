@@ -7,13 +7,13 @@ import { isProblem } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import { PROBLEM, START_KEYWORD } from '../scan/excerpts.ts';
-import type { LogScan } from '../scan/log-scan.ts';
+import type { ScanVocabulary } from '../scan/log-scan.ts';
 import { stripExceptionClass } from '../scan/record-template.ts';
 import { longestDurationMs } from '../signals/captures.ts';
 import { quotedDataStart } from '../signals/exclusions.ts';
 import { hintMatcher } from '../signals/keyword-matcher.ts';
-import type { SignalMatcher } from '../signals/signal-matcher.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy, memoize } from '../statistics/collections.ts';
+import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
 import type { Node } from '../topology/node.ts';
 import { placeOf, placesOf } from './evidence.ts';
 import type { Observation } from './observation.ts';
@@ -32,40 +32,61 @@ const CAUSE_UNSTATED = [
 ];
 const MAX_RECORDS = 2_000;
 
-/**
- * Matches keywords in the records that no phrase explains, rarest templates first and up to a limit. Other warnings and
- * errors become `PROBLEM` and startup words `START_KEYWORD`.
- */
-export function keywordExcerpts(
+/** The keyword matches of some nodes that add to their phrase matches. */
+export type KeywordSearch = (
   collectors: ReadonlyMap<Node, FactCollector>,
   phrases: readonly Observation[],
+) => NodeExcerpts[];
+
+/**
+ * Returns a function that matches keywords in the records that no phrase explains, rarest templates first and up to a
+ * limit. Other warnings and errors become `PROBLEM` and startup words `START_KEYWORD`. It caches its matches, so create
+ * one per scan.
+ */
+export function keywordSearch(
   { hints, signals }: Catalogue,
-  { miner, vocabulary }: Pick<LogScan, 'miner' | 'vocabulary'>,
-): NodeExcerpts[] {
-  const matchesOf = keywordMatcher(hints, vocabulary.matcher);
-  const texts = new Map(miner.templates().map(({ id, text }) => [id, stripExceptionClass(text)]));
-  const isNew = noveltyTest(phrases, signals);
-  return [...collectors].map(([observer, { templates, activity }]) => ({
-    observer,
-    firstMs: activity.firstMs,
-    excerpts: rarestTemplates(templates).flatMap(([templateId, kind]) =>
-      sampleLines(kind, texts.get(templateId) ?? '').flatMap(({ excerpt, words }) => {
-        const matches = matchesOf(words, excerpt.text, kind).filter((match) => isNew(excerpt, match));
-        if (matches.length === 0 || excerpt.timeMs === undefined || quotedDataStart(excerpt.text) >= 0)
-          return [];
-        const stream = observer.streams[0] ?? '';
-        const base = {
-          stream,
-          ...EXCERPT_DEFAULTS,
-          ...excerpt,
-          placedMs: excerpt.timeMs,
-          level: kind.level,
-          templateId,
-        };
-        return matches.map((match) => ({ ...base, ...match, text: trimStack(excerpt.text, match) }));
-      }),
-    ),
-  }));
+  vocabulary: ScanVocabulary,
+  templateText: (id: number) => string,
+): KeywordSearch {
+  const matchesOf = keywordMatcher(hints, vocabulary);
+  const wordsOfTemplate = memoize((id: number) => stripExceptionClass(templateText(id)));
+  return (collectors, phrases) => {
+    const isNew = noveltyTest(phrases, signals);
+    return [...collectors].map(([observer, { templates, activity }]) => {
+      const excerpts: SignalExcerpt[] = [];
+      const stream = observer.streams[0] ?? '';
+      for (const [templateId, kind] of rarestTemplates(templates)) {
+        for (const { excerpt, words } of sampleLines(kind, () => wordsOfTemplate(templateId))) {
+          const { timeMs, text } = excerpt;
+          if (timeMs === undefined) continue;
+          for (const match of matchesOf(words, text, kind)) {
+            if (!isNew(excerpt, match) || quotedDataStart(text) >= 0) continue;
+            excerpts.push({
+              stream,
+              file: excerpt.file,
+              line: excerpt.line,
+              timeMs,
+              placedMs: timeMs,
+              text: trimStack(text, match),
+              note: excerpt.note,
+              errorLine: excerpt.errorLine,
+              head: 'head' in excerpt ? excerpt.head : undefined,
+              signal: match.signal,
+              attrs: match.attrs,
+              step: match.step,
+              level: kind.level,
+              templateId,
+              weight: 1,
+              pid: undefined,
+              previousPid: undefined,
+              previous: undefined,
+            });
+          }
+        }
+      }
+      return { observer, firstMs: activity.firstMs, excerpts };
+    });
+  };
 }
 
 /**
@@ -108,14 +129,6 @@ function trimStack(text: string, { signal }: KeywordMatch): string {
   return end < 0 ? text : text.slice(0, end);
 }
 
-const EXCERPT_DEFAULTS = {
-  head: undefined,
-  weight: 1,
-  pid: undefined,
-  previousPid: undefined,
-  previous: undefined,
-};
-
 function rarestTemplates(kinds: ReadonlyMap<number, TemplateStats>): [number, TemplateStats][] {
   let records = 0;
   return [...kinds]
@@ -142,27 +155,29 @@ const MAX_PER_TEMPLATE = 100;
 /** Exception class names give false keyword matches. */
 const EXCEPTION_CLASS = /^\s{0,8}[\w.:]{1,140}: /;
 
-/** A sample of a template's first lines and continuation lines. `template` is its text. */
-function sampleLines(kind: TemplateStats, template: string): SampledLine[] {
-  return [
-    ...sampleRecords(kind, template),
-    ...kind.continuations.map((excerpt) => ({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') })),
-  ];
+/** A sample of a template's first lines and continuation lines. `template` returns its text. */
+function sampleLines(kind: TemplateStats, template: () => string): SampledLine[] {
+  const lines = sampleRecords(kind, template);
+  for (const excerpt of kind.continuations)
+    lines.push({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') });
+  return lines;
 }
 
 /**
  * Evenly spaced records with their own text, if all were kept. Otherwise the first record after each gap, with the
  * template's text.
  */
-function sampleRecords({ kept, count, afterPauses }: TemplateStats, template: string): SampledLine[] {
-  if (kept.length < count) return afterPauses.map((excerpt) => ({ excerpt, words: template }));
+function sampleRecords({ kept, count, afterPauses }: TemplateStats, template: () => string): SampledLine[] {
+  if (kept.length < count) return afterPauses.map((excerpt) => ({ excerpt, words: template() }));
   const stride = Math.ceil(count / MAX_PER_TEMPLATE);
-  const taken = kept.filter((_, i) => i % stride === 0);
+  const taken = stride === 1 ? kept : kept.filter((_, i) => i % stride === 0);
+  if (taken.length < MIN_REPEATS)
+    return taken.map(({ file, event }) => ({ excerpt: excerptOf(file, event), words: wordsOf(event) }));
   const thrown = taken.map(({ event }) => thrownWords(event));
-  const alike = groupBy(thrown, shapeOf);
+  const alike = groupBy(thrown, withoutDigits);
   return taken.map(({ file, event }, i) => {
     const error = thrown[i] ?? '';
-    const isRepeated = error !== '' && (alike.get(shapeOf(error))?.length ?? 0) >= MIN_REPEATS;
+    const isRepeated = error !== '' && (alike.get(withoutDigits(error))?.length ?? 0) >= MIN_REPEATS;
     return {
       excerpt: excerptOf(file, event),
       words: isRepeated ? `${wordsOf(event)} ${error}` : wordsOf(event),
@@ -172,16 +187,18 @@ function sampleRecords({ kept, count, afterPauses }: TemplateStats, template: st
 
 /** Applications also throw on user errors, in arbitrary words, so an exception counts only if it repeats. */
 const MIN_REPEATS = 3;
-const shapeOf = (words: string): string => words.replace(/\d+/g, '');
+const withoutDigits = (words: string): string => words.replace(/\d+/g, '');
 
 const REASONS = ['err', 'error', 'reason', 'cause'];
 
 /** The message and the reason fields of a record, without logger and thread names. */
 function wordsOf({ message, fields }: RecordData): string {
-  return [
-    message,
-    ...REASONS.map((name) => fields?.[name]).filter((value) => typeof value === 'string'),
-  ].join(' ');
+  let words = message;
+  for (const name of REASONS) {
+    const reason = fields?.[name];
+    if (typeof reason === 'string') words += ` ${reason}`;
+  }
+  return words;
 }
 
 /** The message of the error object in a structured record, or an empty string. */
@@ -206,21 +223,40 @@ const LOCK_SIGNAL = 'lock-wait';
  */
 function keywordMatcher(
   hints: Catalogue['hints'],
-  matcher: SignalMatcher,
+  { matcher, kept }: ScanVocabulary,
 ): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
   const hintIn = hintMatcher(hints.filter(({ signal }) => signal !== START_SIGNAL));
   const startIn = hintMatcher(hints.filter(({ signal }) => signal === START_SIGNAL));
+  // A zero negates the word beside it, and a few keywords have digits.
+  const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
+  const hintsIn = byShape(keepTokens(['0', ...numbered]), (words) => ({
+    hinted: hintIn(words)?.signal,
+    start: startIn(words),
+  }));
+  const rulesOut = memoize((signal: string) => byShape(kept, (text) => matcher.rulesOut(signal, text)));
   return (words, line, { level, count }) => {
-    const hinted = hintIn(words)?.signal;
-    const isValid = hinted !== undefined && ![words, line].some((text) => matcher.rulesOut(hinted, text));
+    const { hinted, start } = hintsIn(words);
+    if (hinted === undefined && start === undefined && !isProblem(level)) return [];
+    const isValid = hinted !== undefined && ![words, line].some(rulesOut(hinted));
     const signal = isValid ? hinted : isProblem(level) ? PROBLEM : undefined;
     // Some programs log their startup as a warning, so that it appears at any log level.
     const mayBeStart = !isProblem(level) || (level === 'warn' && !isValid);
-    const hint = count <= MAX_START_RECORDS && mayBeStart ? startIn(words) : undefined;
+    const hint = count <= MAX_START_RECORDS && mayBeStart ? start : undefined;
     const attrs = signal === LOCK_SIGNAL ? { ms: longestDurationMs(words) ?? 0 } : {};
     return [
       ...(signal === undefined ? [] : [{ signal, attrs }]),
       ...(hint === undefined ? [] : [{ signal: START_KEYWORD, attrs: {}, step: hints.indexOf(hint) }]),
     ];
+  };
+}
+
+/** Caches a function of a text by the shape of the text, so that records which differ only in values are matched once. */
+function byShape<Result>(kept: KeptTokens, compute: (text: string) => Result): (text: string) => Result {
+  const results = new Map<number, Result>();
+  return (text) => {
+    const shape = shapeOf(text, kept);
+    const result = results.get(shape) ?? compute(text);
+    results.set(shape, result);
+    return result;
   };
 }

@@ -4,6 +4,7 @@ import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { START_SIGNALS } from '../signals/signal.ts';
 import { groupBy } from '../statistics/collections.ts';
+import { foldersAbove } from '../topology/display-names.ts';
 import type { Node } from '../topology/node.ts';
 import type { EmptyLog, NodeActivity } from './evidence.ts';
 import { STARTUP_MS } from './time.ts';
@@ -120,7 +121,8 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
   for (const { streams, isFromTop } of longest) {
     const times = streams.flatMap(({ facts }) => facts.activity.firstMs ?? []);
     if (!isFromTop || times.length === 0 || streams.some(opensWithStart)) continue;
-    for (const stream of streams) fromMs.set(stream, Math.min(...times));
+    const firstMs = Math.min(...times);
+    for (const stream of streams) fromMs.set(stream, firstMs);
   }
   return fromMs.size > 0 ? { lines, fromMs } : undefined;
 }
@@ -156,11 +158,11 @@ const MAX_NAMED = 4;
  * `db1.err` next to `db1.log`.
  */
 export function emptyLogs(files: readonly Pick<LogFile, 'name' | 'bytes'>[]): EmptyLog[] {
-  const written = files.filter(({ bytes }) => bytes > 0);
+  const written = new Set(files.flatMap(({ name, bytes }) => (bytes > 0 ? foldersAbove(name) : [])));
   return [...groupBy(files, ({ name }) => ownerPath(name))].flatMap(([place, own]) => {
     const [first] = own;
     if (first === undefined || own.some(({ bytes }) => bytes > 0)) return [];
-    if (place.endsWith('/') && written.some(({ name }) => name.startsWith(place))) return [];
+    if (place.endsWith('/') && written.has(place.slice(0, -1))) return [];
     return { file: first.name, owner: place.split('/').findLast((part) => part !== '') ?? place };
   });
 }

@@ -5,7 +5,7 @@ import type { RequestLog } from '../facts/requests/request-log.ts';
 import type { Span } from '../facts/requests/spans.ts';
 import { nestedCalls } from '../facts/requests/spans.ts';
 import { isProblem } from '../logs/event.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { append, groupBy, memoize } from '../statistics/collections.ts';
 import { baseName, instancesCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeFact } from './evidence.ts';
@@ -45,13 +45,15 @@ export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>):
     .map((service) => [service, spansOf(logsOf(service))] as const)
     .filter(([, spans]) => spans.size > 0);
   const nested = nestedCalls(new Map(sampled));
+  const instancesOf = memoize((name: string) => instancesCalled(name, nodes));
   return new Map(
     services.flatMap((service) => {
       const names = new Set(logsOf(service).flatMap((log) => log.services()));
-      const named = [...names].flatMap((name) => instancesCalled(name, nodes));
+      const named = [...names].flatMap(instancesOf);
       const callees = new Set([...(nested.get(service) ?? []).flat(), ...named]);
       for (const node of service) callees.delete(node);
-      return callees.size === 0 ? [] : service.map((node): [Node, Node[]] => [node, [...callees]]);
+      const shared = [...callees];
+      return shared.length === 0 ? [] : service.map((node): [Node, Node[]] => [node, shared]);
     }),
   );
 }
@@ -59,7 +61,7 @@ export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>):
 function spansOf(logs: readonly RequestLog[]): Map<number, Span[]> {
   const all = new Map<number, Span[]>();
   for (const { spans } of logs)
-    for (const [id, own] of spans.byId) all.set(id, [...(all.get(id) ?? []), ...own]);
+    for (const [id, own] of spans.byId) for (const span of own) append(all, id, span);
   return all;
 }
 

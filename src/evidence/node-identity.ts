@@ -1,6 +1,5 @@
 import type { FactCollector } from '../facts/fact-collector.ts';
 import { WARM_UP } from '../facts/fields/column-set.ts';
-import type { LogFile } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
@@ -15,21 +14,24 @@ import { serverBySignature } from '../topology/products.ts';
 import { resolveNodes } from '../topology/resolve-nodes.ts';
 import type { HintedStream } from '../topology/streams.ts';
 import { addEmptyLogOwners } from '../topology/unlogged-nodes.ts';
-import { factsOf, type NodeFact } from './evidence.ts';
-import { keywordExcerpts } from './keyword-matches.ts';
-import { emptyLogs } from './log-coverage.ts';
+import { type EmptyLog, factsOf, type NodeFact } from './evidence.ts';
+import type { KeywordSearch } from './keyword-matches.ts';
 import { byTime, type Observation } from './observation.ts';
+import { limitKeywords, limitPhrases } from './observation-budget.ts';
 import { type NodeExcerpts, type ObserveContext, observe, upstreamResolver } from './observe.ts';
 
 // Feeds a scan to `src/topology`, which makes the decisions. `identifyNodes` opens a directory and `settleIdentity`
 // freezes it.
 
-/** A finished scan and the files behind it. */
+/** A finished scan, and what is derived from it once for all nodes and systems. */
 export interface ScannedInput {
   scan: LogScan;
   catalogue: Catalogue;
-  /** Includes the empty files, which also show which nodes exist. */
-  files: readonly Pick<LogFile, 'name' | 'bytes'>[];
+  /** Empty files also show which nodes exist. */
+  emptyFiles: readonly string[];
+  emptyLogs: readonly EmptyLog[];
+  templateText: (id: number) => string;
+  findKeywords: KeywordSearch;
 }
 
 /** The logs of some nodes, by node. Their identity is not settled yet. */
@@ -53,7 +55,7 @@ export interface ServiceRecords {
 
 /** Groups streams into nodes and gives these the names and addresses in their identity hints. */
 export function identifyNodes(
-  { scan, catalogue: { signals }, files }: ScannedInput,
+  { scan, catalogue: { signals }, emptyFiles }: ScannedInput,
   streams: readonly HintedStream[],
 ): NodeDirectory {
   const templatesOf = (key: string): number[] => {
@@ -66,39 +68,46 @@ export function identifyNodes(
     (scan.streams.get(key)?.excerpts.all() ?? []).flatMap(({ signal, text }) =>
       signals.get(signal)?.tone === 'bad' ? text : [],
     );
-  const emptyFiles = files.flatMap(({ name, bytes }) => (bytes === 0 ? name : []));
   return resolveNodes(streams, templatesOf, errorsOf, emptyFiles);
 }
 
 /**
  * Completes the identity of the nodes and freezes it. The observations come from the same step, because resolving the
  * names in a record is what discovers the nodes that have no logs, and shows which nodes form a cluster.
+ * @param budget the number of observations; excerpts beyond it are dropped before their names are resolved
  */
 export function settleIdentity(
   logs: NodeLogs,
-  { startMs, notable, baseline, templates }: ServiceRecords,
+  records: ServiceRecords,
   facts: readonly NodeFact[],
+  budget: number,
 ): { directory: FrozenDirectory; observations: Observation[] } {
   const { scan, catalogue, directory, streamsOf } = logs;
-  const nodeOfKind = describeNodes(logs, notable);
+  const { startMs, templates } = records;
+  const { notable, baseline } = limitPhrases(records.notable, records.baseline, budget);
+  const servers = new Map([...streamsOf].map(([node, own]) => [node, detectServer(own)]));
+  const nodeOfKind = describeNodes(logs, notable, servers);
   const context: ObserveContext = {
     directory,
     catalogue,
     nodeOfKind,
     upstreamOf: upstreamResolver(directory, streamsOf),
+    hasProxy: directory.nodes.some(({ kind }) => kind === 'proxy'),
     startMs,
     reversedFiles: scan.reversedFiles,
     finalId: (id) => scan.miner.resolve(id),
   };
-  mergeByServer(directory.nodes, new Map([...streamsOf].map(([node, own]) => [node, detectServer(own)])));
+  mergeByServer(directory.nodes, servers);
   const provisional = observe(context, notable);
   const wasSplit = refineClusters(directory.nodes, streamsOf, provisional);
   const phrases = wasSplit ? observe(context, notable) : provisional;
-  const observations = [
-    ...phrases,
-    ...observe(context, baseline, { isBaseline: true }),
-    ...observe(context, keywordExcerpts(templates, phrases, catalogue, scan), { match: 'keyword' }),
-  ];
+  const noise = observe(context, baseline, { isBaseline: true });
+  const keywords = limitKeywords(
+    logs.findKeywords(templates, phrases),
+    phrases.length + noise.length,
+    budget,
+  );
+  const observations = [...phrases, ...noise, ...observe(context, keywords, { match: 'keyword' })];
   addFailedUpstreams(directory, facts);
   return { directory: directory.freeze(), observations: observations.sort(byTime) };
 }
@@ -106,19 +115,25 @@ export function settleIdentity(
 /** Adds the servers and services that only an access log names, so that a finding can blame them. */
 function addFailedUpstreams(directory: NodeDirectory, facts: readonly NodeFact[]): void {
   const failures = [...factsOf({ facts }, 'bad-requests'), ...factsOf({ facts }, 'bad-route')];
+  const checked = new Set<string>();
   for (const { node: proxy, servers, healthyServers, service } of failures) {
     const named = servers.map((server) => directory.resolve(server, proxy) ?? directory.addHost(server));
     const name = serviceCalled(service);
     const isWholeService = healthyServers.length === 0 && !named.some(hasOwnLog);
-    if (name !== undefined && isWholeService && instancesCalled(service, directory.nodes).length === 0)
-      directory.addHost(name);
+    if (name === undefined || !isWholeService || checked.has(name)) continue;
+    checked.add(name);
+    if (instancesCalled(service, directory.nodes).length === 0) directory.addHost(name);
   }
 }
 
+/** The known server that wrote the logs of each node. */
+type DetectedServers = ReadonlyMap<Node, string | undefined>;
+
 /** Finds the owners of unclaimed addresses and empty logs, and the kind of each node. */
 function describeNodes(
-  { directory, streamsOf, collectors, files }: NodeLogs,
+  { directory, streamsOf, collectors, emptyLogs }: NodeLogs,
   notable: readonly NodeExcerpts[],
+  servers: DetectedServers,
 ): ObserveContext['nodeOfKind'] {
   const lines = notable.flatMap(({ observer, excerpts }) =>
     excerpts.filter(({ isColocated }) => !isColocated).map(({ text }) => ({ observer, text })),
@@ -126,7 +141,7 @@ function describeNodes(
   assignUpstreams(directory, new Map([...collectors].map(([node, facts]) => [node, firstLines(facts)])));
   assignCalledServers(directory.nodes, lines);
   assignAddressesByMention(directory, lines);
-  return assignKinds([...kindSigns(streamsOf), ...addEmptyLogOwners(directory, emptyLogs(files))]);
+  return assignKinds([...kindSigns(streamsOf, servers), ...addEmptyLogOwners(directory, emptyLogs)]);
 }
 
 /** The first lines of each frequent template. */
@@ -137,10 +152,9 @@ function firstLines({ templates }: FactCollector): string[] {
 }
 
 /** The name, log formats, startup banners and detected server of each node. */
-function kindSigns(streamsOf: ReadonlyMap<Node, StreamScan[]>): KindSigns[] {
+function kindSigns(streamsOf: ReadonlyMap<Node, StreamScan[]>, detected: DetectedServers): KindSigns[] {
   const servers = new Map<string, string>();
-  for (const [{ cluster }, streams] of streamsOf)
-    servers.set(cluster, servers.get(cluster) || (detectServer(streams) ?? ''));
+  for (const [{ cluster }, server] of detected) servers.set(cluster, servers.get(cluster) || (server ?? ''));
   // A quiet member's few lines may have no signature. Without this its peer would pass for the only database.
   const peerServer = ({ cluster }: Node, streams: readonly StreamScan[]): string =>
     bannersOf(streams).length === 0 ? (servers.get(cluster) ?? '') : '';
@@ -151,7 +165,7 @@ function kindSigns(streamsOf: ReadonlyMap<Node, StreamScan[]>): KindSigns[] {
       // A shared machine is named after at most one of its servers, and that name is in the banners of all.
       ...(node.colocated && node.server
         ? [node.server.name]
-        : [node.name, ...bannersOf(streams), detectServer(streams) ?? peerServer(node, streams)]),
+        : [node.name, ...bannersOf(streams), detected.get(node) ?? peerServer(node, streams)]),
     ],
   }));
 }

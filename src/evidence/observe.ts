@@ -33,6 +33,8 @@ export interface ObserveContext {
   nodeOfKind: (text: string) => Node | undefined;
   /** The leader that a node follows at a time. */
   upstreamOf: (node: Node, timeMs: number | undefined) => Node | undefined;
+  /** Whether any node is a proxy. */
+  hasProxy: boolean;
   startMs: number;
   /** The files that are sorted newest first. */
   reversedFiles: ReadonlySet<string>;
@@ -54,10 +56,31 @@ export function observe(
       if (excerpt.isColocated && !named.some((node) => node !== observer && namesLoggedNode(excerpt, node)))
         continue;
       const caller = client === undefined ? undefined : context.directory.resolve(client, observer);
-      // An object that begins with a spread and gains members gets its own hidden class, which slows every detector.
+      // Excerpts have many hidden classes, which makes a spread slow and would slow every detector too.
       observations.push({
         observer,
-        ...excerpt,
+        signal: excerpt.signal,
+        step: excerpt.step,
+        stream: excerpt.stream,
+        file: excerpt.file,
+        line: excerpt.line,
+        text: excerpt.text,
+        note: excerpt.note,
+        errorLine: excerpt.errorLine,
+        quoted: excerpt.quoted,
+        head: excerpt.head,
+        attrs: excerpt.attrs,
+        wordsEnd: excerpt.wordsEnd,
+        level: excerpt.level,
+        placedMs: excerpt.placedMs,
+        weight: excerpt.weight,
+        burst: excerpt.burst,
+        program: excerpt.program,
+        isColocated: excerpt.isColocated,
+        pid: excerpt.pid,
+        previousPid: excerpt.previousPid,
+        previous: excerpt.previous,
+        previousEnd: excerpt.previousEnd,
         templateId: context.finalId(excerpt.templateId),
         timeMs: excerpt.placedMs ?? firstMs ?? context.startMs,
         position: context.reversedFiles.has(excerpt.file) ? -excerpt.line : excerpt.line,
@@ -72,7 +95,7 @@ export function observe(
             ? undefined
             : context.directory.resolve(excerpt.attrs.peer, observer),
         caller,
-      });
+      } satisfies Record<keyof SignalExcerpt, unknown> & Observation);
     }
   }
   return observations.sort(byTime);
@@ -129,7 +152,8 @@ function resolveSubjects(
     )
       return [chooseServer(context.directory.addHost(peer), peer.replace(/^[^:]*/, ''), observer)];
     const id = isAboutPeer(context, excerpt) ? numberedName(peer, text) : undefined;
-    if (id !== undefined && hasSingleLog(context.directory)) return [context.directory.addHost(id)];
+    // With a single log, any id that is not its own belongs to a node without logs.
+    if (id !== undefined && context.directory.hasSingleLog) return [context.directory.addHost(id)];
   }
   // If the phrase captured an unknown id, no other id in the line may replace it.
   const isUnknownId = peer !== undefined && isOpaqueId(peer);
@@ -159,12 +183,11 @@ const SOURCE_FILE = /(?<![\w./-])\/[\w./-]{1,300}\.(?:php|py|rb|js|go)\b/g;
 
 /** The host that an error is about, when it mentions no known node. */
 function unloggedHostIn(context: ObserveContext, excerpt: SignalExcerpt, text: string): string | undefined {
-  const { directory } = context;
   const isPeerSignal = isAboutPeer(context, excerpt);
   const host = hostInPrefix(text) ?? (isPeerSignal ? hostInField(text) : undefined);
   if (host !== undefined || !(isPeerSignal || excerpt.signal === 'request-timeout')) return host;
   // The host in an HTTP error may be a virtual host of the proxy.
-  const mayBeProxy = HTTP.test(text) && directory.nodes.some(({ kind }) => kind === 'proxy');
+  const mayBeProxy = context.hasProxy && HTTP.test(text);
   return mayBeProxy ? undefined : hostInMessage(text);
 }
 
@@ -183,11 +206,6 @@ function numberedName(peer: string, text: string): string | undefined {
   return new RegExp(`(?<![a-z])(?:broker|node|server|member|replica|peer|store) ${peer}(?![\\w.:])`, 'i')
     .exec(text)?.[0]
     .toLowerCase();
-}
-
-/** Whether only one node has logs. Any id that is not its own then belongs to a node without logs. */
-function hasSingleLog({ nodes }: NodeDirectory): boolean {
-  return nodes.filter(({ streams }) => streams.length > 0).length === 1;
 }
 
 /**

@@ -4,8 +4,9 @@ import { isStructuralSignal, NEW_PROCESS } from '../scan/excerpts.ts';
 import { isSupervisor, isSystemProgram, SYSTEMD } from '../scan/programs.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { SystemdUnits } from '../scan/systemd-units.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { distinct, groupBy } from '../statistics/collections.ts';
 import { ALONE, type ColocatedServers, findNeighbors, serviceWords } from './colocated.ts';
+import { placeOf, placesOf } from './evidence.ts';
 
 // Separates a service's logs and records from those of the other programs on its machine or in its pod.
 
@@ -36,8 +37,8 @@ export function serviceLogs(streams: readonly StreamScan[], allEndMs: number): r
   const own = streams.filter((log) => !log.programs.isSystemOnly && !neighbors.isNeighborLog(log));
   const written = own.filter(({ isStatusStream }) => !isStatusStream);
   if (written.length === 0) return streams;
-  const hasSignals = ({ source }: StreamScan): boolean =>
-    written.some((log) => log.source === source && log.rates.size > 0);
+  const withSignals = new Set(written.flatMap(({ source, rates }) => (rates.size > 0 ? source : [])));
+  const hasSignals = ({ source }: StreamScan): boolean => withSignals.has(source);
   const endMs = Math.max(
     allEndMs - FETCH_DELAY_MS,
     ...written.map(({ facts }) => facts.activity.lastMs ?? 0),
@@ -59,16 +60,17 @@ function isHeartbeatLog({ facts: { activity }, hints }: StreamScan, endMs: numbe
 /**
  * A node's excerpts, without what other programs on its machine log about themselves. That sshd starts or loses a
  * client is not an event of the service.
+ * @param service the result of `serviceLogs`
  */
 export function serviceExcerpts(
   streams: readonly StreamScan[],
-  allEndMs: number,
+  service: readonly StreamScan[],
   beside = ALONE,
 ): SignalExcerpt[] {
-  const service = serviceLogs(streams, allEndMs);
+  const isServiceLog = new Set(service);
   const neighbors = findNeighbors(streams);
   const own = streams.flatMap((stream) => {
-    const isOwn = serviceRecordTest(stream, service.includes(stream));
+    const isOwn = serviceRecordTest(stream, isServiceLog.has(stream));
     return stream.excerpts.all().flatMap((excerpt) => {
       if (MACHINE_WIDE.has(excerpt.signal) || isSystemReport(excerpt)) return excerpt;
       if (neighbors.writerOf(excerpt) !== undefined)
@@ -82,12 +84,11 @@ export function serviceExcerpts(
   const all = [...streams, ...beside.logs];
   const endMs = Math.max(...all.flatMap(factCollectors).map(({ activity }) => activity.lastMs ?? 0));
   const isService = serviceUnitTest(all, service, kept, endMs, beside);
-  const planned = kept.filter(
-    ({ signal, program }) => signal === 'planned-maintenance' && program === SYSTEMD,
+  const planned = placesOf(
+    kept.filter(({ signal, program }) => signal === 'planned-maintenance' && program === SYSTEMD),
   );
   // A machine shutdown stops every unit.
-  const isShutdown = ({ file, line }: SignalExcerpt): boolean =>
-    planned.some((excerpt) => excerpt.file === file && excerpt.line === line);
+  const isShutdown = (excerpt: SignalExcerpt): boolean => planned.has(placeOf(excerpt));
   return kept.filter((excerpt) => {
     // Logins and timers start new processes all day.
     if (isStructuralSignal(excerpt.signal))
@@ -154,13 +155,15 @@ function serviceUnitTest(
   endMs: number,
   beside: ColocatedServers,
 ): (excerpt: SignalExcerpt) => boolean {
-  const words = logs.flatMap(({ source, programs }) => [source, ...programs.services]).flatMap(serviceWords);
+  const words = distinct(
+    logs.flatMap(({ source, programs }) => [source, ...programs.services]).flatMap(serviceWords),
+  );
   const singleUnitLogs = new Set(logs.flatMap(({ key, programs }) => (programs.isSingleUnit ? key : [])));
   const hasService = logs.some(
     ({ programs, colocatedFacts }) => colocatedFacts !== undefined || !programs.isSystemOnly,
   );
-  const unitsOf = ({ stream }: SignalExcerpt): SystemdUnits | undefined =>
-    all.find(({ key }) => key === stream)?.programs.units;
+  const unitsByStream = new Map(all.map(({ key, programs }) => [key, programs.units]));
+  const unitsOf = ({ stream }: SignalExcerpt): SystemdUnits | undefined => unitsByStream.get(stream);
   const unitOf = (excerpt: SignalExcerpt): string => {
     const unit = readUnitMessage(messageOf(excerpt))?.unit ?? '';
     return unitsOf(excerpt)?.nameOf(unit) ?? unit;

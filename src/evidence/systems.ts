@@ -1,7 +1,8 @@
 import { basename, dirname } from 'node:path/posix';
 import type { StreamScan } from '../scan/stream-scan.ts';
-import { connectedComponents, groupBy } from '../statistics/collections.ts';
+import { append, connectedComponents, groupBy, memoize } from '../statistics/collections.ts';
 import { referToEachOther } from '../topology/clusters.ts';
+import { foldersAbove } from '../topology/display-names.ts';
 import type { Node } from '../topology/node.ts';
 import { protocolCalledIn } from '../topology/products.ts';
 import type { ClusterEvidence } from './evidence.ts';
@@ -18,11 +19,20 @@ const MIN_LATE_RECORDS = 5;
 /** A name that may also be an ordinary word: `queue 'orders'`, `serving peer/client/metrics`. */
 const PLAIN_WORD = /^[a-z]+$/i;
 
-/** Related nodes and the time range of their logs. */
-interface Group {
+/** Some nodes and the time range of their logs. */
+interface Span {
   nodes: readonly Node[];
   startMs: number;
   endMs: number;
+}
+
+/** Related nodes, and when and where they logged. It grows as other groups join it. */
+interface Group extends Span {
+  nodes: Node[];
+  /** The folders of their logs. */
+  folders: Set<string>;
+  /** The same, with the parent in place of a folder that is named after its node. */
+  parentFolders: Set<string>;
 }
 
 type StreamsOf = ReadonlyMap<Node, readonly StreamScan[]>;
@@ -40,18 +50,15 @@ export function splitSystems(input: ClusterEvidence, streamsOf: StreamsOf): (rea
   const apart = new Set(independent.flat());
   const groups = all
     .filter((nodes) => !nodes.some((node) => apart.has(node)))
-    .map((nodes) => groupOf(input, nodes));
-  const active = mergeByStart(streamsOf, mergeByEnd(groups.filter((group) => isActive(input, group))));
+    .map((nodes) => groupOf(input, streamsOf, nodes));
+  const quiet = groups.filter((group) => !isActive(input, group));
+  const active = mergeByStart(mergeByEnd(groups.filter((group) => isActive(input, group))));
   const systems = active.filter(({ nodes }) => nodes.length > 1);
-  const others = [
-    ...active.filter(({ nodes }) => nodes.length === 1),
-    ...groups.filter((group) => !isActive(input, group)),
-  ];
-  for (const other of others) {
+  for (const other of [...active.filter(({ nodes }) => nodes.length === 1), ...quiet]) {
     const possible = systems.filter((system) => overlap(system, other));
-    const beside = possible.filter((system) => shareFolder(streamsOf, system, other));
+    const beside = possible.filter((system) => shareFolder(system, other));
     const home = nearest(beside.length > 0 ? beside : possible, other);
-    if (home) systems[systems.indexOf(home)] = joined(home, other);
+    if (home) absorb(home, other);
     else systems.push(other);
   }
   return [...systems.map(({ nodes }) => nodes), ...independent];
@@ -62,16 +69,19 @@ export function splitSystems(input: ClusterEvidence, streamsOf: StreamsOf): (rea
  */
 function relatedGroups(input: ClusterEvidence, streamsOf: StreamsOf): Node[][] {
   const links: Node[][] = [];
+  const timed = memoize((node: Node) => ({ node, ...spanOf(input, [node]) }));
   for (const sharers of nodesByFeature(input, streamsOf).values()) {
-    let before: Group | undefined;
-    for (const one of [...sharers]
-      .map((node) => groupOf(input, [node]))
-      .sort((a, b) => a.startMs - b.startMs)) {
+    if (sharers.size < 2) continue;
+    let chain: Node[] = [];
+    let chainEndMs = -Infinity;
+    for (const { node, startMs, endMs } of [...sharers].map(timed).sort((a, b) => a.startMs - b.startMs)) {
       // A shared feature is a coincidence if the logs are more than a minute apart.
-      const [node] = one.nodes;
-      const [other] = before && one.startMs <= before.endMs + MAX_GAP_MS ? before.nodes : [];
-      if (node && other) links.push([node, other]);
-      before = before && other ? joined(before, one) : one;
+      if (startMs > chainEndMs + MAX_GAP_MS) {
+        chain = [];
+        links.push(chain);
+      }
+      chain.push(node);
+      chainEndMs = Math.max(chainEndMs, endMs);
     }
   }
   return connectedComponents(input.nodes, links);
@@ -96,8 +106,11 @@ function nodesByFeature(
   for (const { observer, named } of observations)
     for (const other of named)
       if (!PLAIN_WORD.test(other.name)) for (const node of [observer, other]) share(other, node);
-  for (const [client, protocol] of protocolsCalled(observations))
-    for (const node of nodes) if (node === client || node.protocol === protocol) share(client, node);
+  const servers = groupBy(nodes, ({ protocol }) => protocol);
+  for (const [protocol, calls] of groupBy(protocolsCalled(observations), ([, called]) => called)) {
+    const called = servers.get(protocol);
+    if (called) for (const node of [...called, ...calls.map(([client]) => client)]) share(called, node);
+  }
   return sharers;
 }
 
@@ -113,7 +126,17 @@ function protocolsCalled(observations: ClusterEvidence['observations']): Map<Nod
   return called;
 }
 
-function groupOf({ activity, startMs, endMs }: ClusterEvidence, nodes: readonly Node[]): Group {
+function groupOf(input: ClusterEvidence, streamsOf: StreamsOf, nodes: readonly Node[]): Group {
+  const logs = nodes.flatMap((node) => (streamsOf.get(node) ?? []).map(({ source }) => ({ node, source })));
+  return {
+    ...spanOf(input, nodes),
+    nodes: [...nodes],
+    folders: new Set(logs.map(({ source }) => dirname(source))),
+    parentFolders: new Set(logs.map(({ node, source }) => parentFolder(source, node))),
+  };
+}
+
+function spanOf({ activity, startMs, endMs }: ClusterEvidence, nodes: readonly Node[]): Span {
   const times = nodes.flatMap((node) => activity.get(node) ?? []);
   if (times.length === 0) return { nodes, startMs, endMs };
   return {
@@ -123,64 +146,59 @@ function groupOf({ activity, startMs, endMs }: ClusterEvidence, nodes: readonly 
   };
 }
 
-function isActive({ activity }: ClusterEvidence, { nodes, startMs, endMs }: Group): boolean {
+function isActive({ activity }: ClusterEvidence, { nodes, startMs, endMs }: Span): boolean {
   const fromMs = endMs - (endMs - startMs) / 4;
   const records = nodes.reduce((sum, node) => sum + (activity.get(node)?.count(fromMs, endMs) ?? 0), 0);
   return endMs - startMs >= MIN_ACTIVE_MS && records >= MIN_LATE_RECORDS;
 }
 
 function endsEarly(input: ClusterEvidence, nodes: readonly Node[]): boolean {
-  const group = groupOf(input, nodes);
-  return isActive(input, group) && input.endMs - group.endMs > MIN_ACTIVE_MS;
+  const span = spanOf(input, nodes);
+  return isActive(input, span) && input.endMs - span.endMs > MIN_ACTIVE_MS;
 }
 
 function mergeByEnd(groups: readonly Group[]): Group[] {
   const taken: Group[] = [];
   for (const group of [...groups].sort((a, b) => a.endMs - b.endMs)) {
     const before = taken.at(-1);
-    if (before && group.endMs - before.endMs <= SAME_END_MS) taken[taken.length - 1] = joined(before, group);
+    if (before && group.endMs - before.endMs <= SAME_END_MS) absorb(before, group);
     else taken.push(group);
   }
   return taken;
 }
 
 /** Logs in one folder that start together are one system, even if some stop early. That may be the incident. */
-function mergeByStart(streamsOf: StreamsOf, groups: readonly Group[]): Group[] {
+function mergeByStart(groups: readonly Group[]): Group[] {
   const begun: Group[] = [];
   for (const group of groups) {
     const home = begun.find(
-      (other) =>
-        Math.abs(other.startMs - group.startMs) <= SAME_START_MS && shareFolder(streamsOf, other, group),
+      (other) => Math.abs(other.startMs - group.startMs) <= SAME_START_MS && shareFolder(other, group),
     );
-    if (home) begun[begun.indexOf(home)] = joined(home, group);
+    if (home) absorb(home, group);
     else begun.push(group);
   }
   return begun;
 }
 
-function joined(a: Group, b: Group): Group {
-  return {
-    nodes: [...a.nodes, ...b.nodes],
-    startMs: Math.min(a.startMs, b.startMs),
-    endMs: Math.max(a.endMs, b.endMs),
-  };
+/** Moves the nodes of another group into a group. */
+function absorb(group: Group, other: Group): void {
+  for (const node of other.nodes) group.nodes.push(node);
+  for (const folder of other.folders) group.folders.add(folder);
+  for (const folder of other.parentFolders) group.parentFolders.add(folder);
+  group.startMs = Math.min(group.startMs, other.startMs);
+  group.endMs = Math.max(group.endMs, other.endMs);
 }
 
 function overlap(a: Group, b: Group): boolean {
   return a.startMs <= b.endMs + MAX_GAP_MS && b.startMs <= a.endMs + MAX_GAP_MS;
 }
 
-function shareFolder(streamsOf: StreamsOf, a: Group, b: Group): boolean {
+function shareFolder(a: Group, b: Group): boolean {
   // Two lone nodes are not a system just because their folders are siblings.
-  const areSingle = a.nodes.length === 1 && b.nodes.length === 1;
-  const foldersOf = ({ nodes }: Group): string[] =>
-    nodes.flatMap((node) =>
-      (streamsOf.get(node) ?? []).map(({ source }) =>
-        areSingle ? dirname(source) : parentFolder(source, node),
-      ),
-    );
-  const folders = new Set(foldersOf(a));
-  return foldersOf(b).some((folder) => folders.has(folder));
+  const key = a.nodes.length === 1 && b.nodes.length === 1 ? 'folders' : 'parentFolders';
+  const [few, many] = a[key].size < b[key].size ? [a[key], b[key]] : [b[key], a[key]];
+  for (const folder of few) if (many.has(folder)) return true;
+  return false;
 }
 
 /** The folder of a log, or its parent if the folder is named after the node. */
@@ -221,16 +239,32 @@ function independentClusters(
   const statementsOf = groupBy(input.observations, ({ observer }) => observer);
   const clusters = groups.filter((nodes) => referToEachOther(nodes, { statementsOf, streamsOf }));
   if (clusters.length < 2) return [];
-  const loose = groups.filter((nodes) => !clusters.includes(nodes));
+  const isCluster = new Set(clusters);
+  const loose = groups.filter((nodes) => !isCluster.has(nodes));
+  const [clustersIn, looseIn] = [byEnclosingFolder(streamsOf, clusters), byEnclosingFolder(streamsOf, loose)];
   const systems = clusters.map((nodes) => {
     const folder = commonFolder(streamsOf, nodes);
-    const isIn = (other: Nodes): boolean => commonFolder(streamsOf, other).startsWith(folder);
-    return clusters.filter(isIn).length > 1 ? nodes : [...nodes, ...loose.filter(isIn).flat()];
+    return (clustersIn.get(folder)?.length ?? 0) > 1
+      ? nodes
+      : [...nodes, ...(looseIn.get(folder) ?? []).flat()];
   });
-  const others = loose.filter(
-    (other) => !systems.some((nodes) => other.some((node) => nodes.includes(node))),
-  );
-  return systems.filter((nodes) => !others.some((other) => mayUse(input, other, nodes)));
+  const placed = new Set(systems.flat());
+  const errorsIn = (nodes: Nodes): Errors => errorsOf(nodes, statementsOf);
+  const others = loose.filter((nodes) => !nodes.some((node) => placed.has(node))).map(errorsIn);
+  return systems.filter((nodes) => {
+    const cluster = errorsIn(nodes);
+    return !others.some((other) => mayUse(other, cluster));
+  });
+}
+
+/** The groups whose logs are all in a folder, at any depth. The keys are those of `commonFolder`. */
+function byEnclosingFolder(streamsOf: StreamsOf, groups: readonly Nodes[]): Map<string, Nodes[]> {
+  const byFolder = new Map<string, Nodes[]>();
+  for (const nodes of groups) {
+    const above = foldersAbove(commonFolder(streamsOf, nodes)).map((folder) => `${folder}/`);
+    for (const folder of ['', ...above]) append(byFolder, folder, nodes);
+  }
+  return byFolder;
 }
 
 /** The deepest folder that holds all logs of some nodes, with a trailing slash. Empty for the root. */
@@ -242,24 +276,29 @@ function commonFolder(streamsOf: StreamsOf, nodes: Nodes): string {
   return folder;
 }
 
+/** Whom some nodes report errors about, and when they fail. */
+interface Errors {
+  nodes: Nodes;
+  subjects: ReadonlySet<Node>;
+  slots: ReadonlySet<number>;
+}
+
+function errorsOf(nodes: Nodes, statementsOf: ReadonlyMap<Node, readonly Observation[]>): Errors {
+  const own = nodes.flatMap((node) => statementsOf.get(node) ?? []);
+  const subjects = new Set(own.flatMap((line) => (line.tone === 'bad' ? line.subjects : [])));
+  return { nodes, subjects, slots: errorSlots(own) };
+}
+
 /**
  * Whether some nodes and a cluster report errors about each other, even by an ambiguous name, or fail at the same
  * times.
  */
-function mayUse(input: ClusterEvidence, nodes: Nodes, cluster: Nodes): boolean {
-  const own = input.observations.filter(({ observer }) => nodes.includes(observer));
-  const theirs = input.observations.filter(({ observer }) => cluster.includes(observer));
-  if (reportErrorsAbout(own, cluster) || reportErrorsAbout(theirs, nodes)) return true;
-  const clusterSlots = errorSlots(theirs);
-  const slots = [...errorSlots(own)];
-  const shared = slots.filter((slot) => [-1, 0, 1].some((beside) => clusterSlots.has(slot + beside)));
-  return shared.length >= Math.max(MIN_SHARED_SLOTS, MIN_SHARED_SHARE * slots.length);
-}
-
-function reportErrorsAbout(observations: readonly Observation[], nodes: Nodes): boolean {
-  return observations.some(
-    ({ tone, subjects }) => tone === 'bad' && subjects.some((one) => nodes.includes(one)),
-  );
+function mayUse(own: Errors, cluster: Errors): boolean {
+  const blames = (one: Errors, other: Errors): boolean => other.nodes.some((node) => one.subjects.has(node));
+  if (blames(own, cluster) || blames(cluster, own)) return true;
+  let shared = 0;
+  for (const slot of own.slots) if ([-1, 0, 1].some((beside) => cluster.slots.has(slot + beside))) shared++;
+  return shared >= Math.max(MIN_SHARED_SLOTS, MIN_SHARED_SHARE * own.slots.size);
 }
 
 function errorSlots(observations: readonly Observation[]): Set<number> {

@@ -8,9 +8,9 @@ export interface Excerpt {
   timeMs: number | undefined;
   text: string;
   /** Why it is quoted, if the text does not make that obvious. */
-  note?: string;
+  note?: string | undefined;
   /** The line of its stack trace that names the exception, if it was kept. */
-  errorLine?: Excerpt;
+  errorLine?: Excerpt | undefined;
 }
 
 /** An excerpt and the stream that wrote it. */

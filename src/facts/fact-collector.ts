@@ -36,7 +36,8 @@ const MAX_STARTUP_MS = 60_000;
 
 /** Collects the timing, rates, numbers and ids of one log stream in bounded memory, and derives facts from them. */
 export class FactCollector {
-  readonly stream: string;
+  /** The key of the stream, and later the name of its node. */
+  stream: string;
   readonly activity = new Activity();
   templates = new Map<number, TemplateStats>();
   /** Sequences by field name, shared by all templates. */
@@ -46,7 +47,7 @@ export class FactCollector {
   readonly #errors = new RepeatedErrors();
   #current: FileClock;
   readonly #isLong: boolean;
-  #clocks: FileClock[];
+  readonly #clocks: FileClock[];
 
   /**
    * @param stream a key that identifies the stream
@@ -113,7 +114,7 @@ export class FactCollector {
     this.versions.merge(other.versions);
     this.requests.merge(other.requests);
     this.#errors.merge(other.#errors);
-    this.#clocks = this.#clocks.concat(other.#clocks);
+    for (const clock of other.#clocks) this.#clocks.push(clock);
     for (const [id, template] of other.templates) this.#join(id, template);
     for (const [name, sequence] of other.sequences) {
       const own = this.sequences.get(name);

@@ -1,6 +1,7 @@
 import type { Excerpt } from '../facts/excerpt.ts';
 import { type Level, type LogEvent, lineNumberAt } from '../logs/event.ts';
 import type { SignalAttrs } from '../signals/signal.ts';
+import { thinFairly } from './thinning.ts';
 
 /** The maximum number of characters kept of a line. */
 export const MAX_SIGNAL_TEXT = 800;
@@ -19,7 +20,7 @@ export interface SignalExcerpt extends Excerpt {
   stream: string;
   attrs: SignalAttrs;
   /** Roughly where the matched phrase ends in `text`. Records of one shape differ in the length of their values. */
-  wordsEnd?: number;
+  wordsEnd?: number | undefined;
   level: Level | undefined;
   templateId: number;
   /** The record's timestamp, or that of the last timestamped record before it. */
@@ -31,11 +32,11 @@ export interface SignalExcerpt extends Excerpt {
   /** The number of records that it represents after sampling. */
   weight: number;
   /** The index of its burst. Quiet gaps separate bursts, and each is sampled separately. */
-  burst?: number;
+  burst?: number | undefined;
   /** The program that wrote it, if the log names programs. */
   program?: string | undefined;
   /** Written by a co-located process. It counts only if it names another node that has a log. */
-  isColocated?: boolean;
+  isColocated?: boolean | undefined;
   /** The ID of the process that wrote it. `previousPid` is that of the record before. */
   pid: number | undefined;
   previousPid: number | undefined;
@@ -45,10 +46,7 @@ export interface SignalExcerpt extends Excerpt {
   previousEnd?: PreviousEnd | undefined;
 }
 
-/** The limit for one stream. Past it, the limit of each sample is halved from its maximum down to its minimum. */
-const MAX_EXCERPTS = 8_192;
 const MAX_PER_SAMPLE = 512;
-const MIN_PER_SAMPLE = 32;
 const HEAD_EXCERPTS = 16;
 
 /** The excerpts of one signal, template and burst: the first ones, every `stride`-th after them, and the latest. */
@@ -60,14 +58,53 @@ interface Sample {
   latest: SignalExcerpt | undefined;
 }
 
+/** The number of excerpts that the streams of a scan share. Between thinnings they hold up to twice as many. */
+const MAX_EXCERPTS = 20_000;
+
+/** Bounds the excerpts of all streams of a scan together. */
+export class ExcerptBudget {
+  readonly #logs = new Set<ExcerptLog>();
+  readonly #limit: number;
+  /** How many more excerpts may be added before the logs are thinned. */
+  #credit: number;
+
+  constructor(limit = MAX_EXCERPTS) {
+    this.#limit = limit;
+    this.#credit = 2 * limit;
+  }
+
+  /** Makes a log share this budget. */
+  include(log: ExcerptLog): void {
+    if (this.#logs.has(log)) return;
+    this.#logs.add(log);
+    log.onGrowth = (count) => this.#spend(count);
+    this.#spend(log.all().length);
+  }
+
+  #spend(count: number): void {
+    this.#credit -= count;
+    if (this.#credit >= 0) return;
+    const logs = [...this.#logs];
+    const kept = thinFairly(
+      logs.map((log) => log.all()),
+      this.#limit,
+    );
+    for (const [i, log] of logs.entries()) log.replace(kept[i] ?? []);
+    // Very many streams stay above the limit. They must not be thinned again at once.
+    this.#credit = Math.max(this.#limit, kept.flat().length);
+  }
+}
+
 /**
- * Stores excerpts in bounded memory. For each signal and template it keeps the first ones, the latest, and an even
+ * Stores the excerpts of one stream. For each signal and template it keeps the first ones, the latest, and an even
  * sample of the rest. Sampled excerpts are weighted, so that rates over time stay correct.
  */
 export class ExcerptLog {
   readonly #samples = new Map<string, Sample>();
-  #sampleLimit = MAX_PER_SAMPLE;
-  #size = 0;
+  /** What was left by the last thinning. */
+  #thinned: readonly SignalExcerpt[] = [];
+  /** Told of each change in the number of excerpts. Set by an `ExcerptBudget`. */
+  onGrowth: ((count: number) => void) | undefined;
 
   add(excerpt: SignalExcerpt): void {
     const key = `${excerpt.signal} ${excerpt.templateId} ${excerpt.burst ?? 0}`;
@@ -78,13 +115,14 @@ export class ExcerptLog {
     }
     if (sample.first.length < HEAD_EXCERPTS) {
       sample.first.push(excerpt);
-      this.#size++;
+      this.onGrowth?.(1);
     } else this.#sample(sample, excerpt);
-    while (this.#size > MAX_EXCERPTS && this.#sampleLimit > MIN_PER_SAMPLE) {
-      this.#sampleLimit /= 2;
-      for (const each of this.#samples.values())
-        while (each.middle.length > this.#sampleLimit) this.#halve(each);
-    }
+  }
+
+  /** Replaces all excerpts with a thinned version of them. */
+  replace(excerpts: readonly SignalExcerpt[]): void {
+    this.#thinned = excerpts;
+    this.#samples.clear();
   }
 
   merge(other: ExcerptLog, idOf: (templateId: number) => number): void {
@@ -92,7 +130,7 @@ export class ExcerptLog {
   }
 
   all(): SignalExcerpt[] {
-    const all: SignalExcerpt[] = [];
+    const all = [...this.#thinned];
     for (const { first, middle, latest } of this.#samples.values()) {
       for (const excerpt of first) all.push(excerpt);
       for (const excerpt of middle) all.push(excerpt);
@@ -104,11 +142,12 @@ export class ExcerptLog {
   #sample(sample: Sample, excerpt: SignalExcerpt): void {
     sample.latest = excerpt;
     if (++sample.arrivals % sample.stride !== 0) return;
+    const before = sample.middle.length;
     sample.middle.push(
       sample.stride === 1 ? excerpt : { ...excerpt, weight: excerpt.weight * sample.stride },
     );
-    this.#size++;
-    if (sample.middle.length > this.#sampleLimit) this.#halve(sample);
+    if (sample.middle.length > MAX_PER_SAMPLE) this.#halve(sample);
+    this.onGrowth?.(sample.middle.length - before);
   }
 
   #halve(sample: Sample): void {
@@ -117,7 +156,6 @@ export class ExcerptLog {
       const excerpt = sample.middle[i];
       if (excerpt) kept.push({ ...excerpt, weight: excerpt.weight * 2 });
     }
-    this.#size -= sample.middle.length - kept.length;
     sample.middle = kept;
     sample.stride *= 2;
   }

@@ -1,5 +1,6 @@
 import type { LogEvent } from '../logs/event.ts';
 import { START_SIGNALS } from '../signals/signal.ts';
+import { groupBy, maxBy } from '../statistics/collections.ts';
 import { hasMembershipSignals } from '../topology/machines.ts';
 import { type KnownServer, products, serverNamed } from '../topology/products.ts';
 import { SystemdUnits } from './systemd-units.ts';
@@ -279,6 +280,18 @@ export function isKnownAuxiliary({ name, records }: ProgramStats, all: readonly 
       (other) => isKnownServer(other) || (!KNOWN_AUXILIARY.test(other.name) && other.records >= records),
     )
   );
+}
+
+/**
+ * The few programs that decide `isAuxiliary` and `isKnownAuxiliary` as all of them would: of those alike in every other
+ * respect, the one with the most records.
+ */
+export function strongestPrograms(all: readonly ProgramStats[]): ProgramStats[] {
+  const alike = groupBy(
+    all,
+    (one) => `${isKnownServer(one)} ${KNOWN_AUXILIARY.test(one.name)} ${one.signals.size}`,
+  );
+  return [...alike.values()].flatMap((group) => maxBy(group, ({ records }) => records) ?? []);
 }
 
 function isKnownServer({ name }: ProgramStats): boolean {

@@ -8,7 +8,7 @@ import { isRequest } from '../logs/requests/served-request.ts';
 import type { Template } from '../templates/template-miner.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
-import { ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
+import { ExcerptBudget, ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
 import { newStreamNames, type StreamNames } from './name-search.ts';
 import { Programs } from './programs.ts';
 
@@ -248,6 +248,7 @@ export class StreamTable {
   #last: StreamScan | undefined;
   /** The streams of the current file, by node. */
   readonly #byNode = new Map<string | undefined, StreamScan>();
+  readonly #budget = new ExcerptBudget();
   readonly #isLong: boolean;
 
   /** @param isLong whether the numbers in records are sampled. */
@@ -270,7 +271,7 @@ export class StreamTable {
   substream({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
     const key = substreamKey(from, server);
     const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#isLong);
-    if (stream.parentKey === undefined) this.byKey.set(key, stream);
+    if (stream.parentKey === undefined) this.#store(stream);
     stream.parentKey = from;
     return turnTo(stream, file);
   }
@@ -284,9 +285,14 @@ export class StreamTable {
 
   /** Adds a stream, replacing the one with the same key. */
   put(stream: StreamScan): void {
-    this.byKey.set(stream.key, stream);
+    this.#store(stream);
     this.#last = undefined;
     this.#byNode.clear();
+  }
+
+  #store(stream: StreamScan): void {
+    this.byKey.set(stream.key, stream);
+    this.#budget.include(stream.excerpts);
   }
 
   #open(file: string, source: string, node: string | undefined): StreamScan {
@@ -298,7 +304,7 @@ export class StreamTable {
     }
     if (stream === undefined) {
       stream = newStreamScan(key, file, source, node, this.#isLong);
-      this.byKey.set(key, stream);
+      this.#store(stream);
     }
     this.#byNode.set(stream.rawNode, stream);
     return turnTo(stream, file);

@@ -31,6 +31,33 @@ export function groupBy<Item, Key>(
   return groups;
 }
 
+/** Adds an item to the list under a key. */
+export function append<Key, Item>(lists: Map<Key, Item[]>, key: Key, item: Item): void {
+  const list = lists.get(key);
+  if (list === undefined) lists.set(key, [item]);
+  else list.push(item);
+}
+
+/** How often each item occurs. */
+export function tally<T>(items: Iterable<T>): Map<T, number> {
+  const counts = new Map<T, number>();
+  for (const item of items) counts.set(item, (counts.get(item) ?? 0) + 1);
+  return counts;
+}
+
+/** Caches the results of a function for as long as the returned one lives. */
+export function memoize<Key, Result>(compute: (key: Key) => Result): (key: Key) => Result {
+  const results = new Map<Key, { result: Result }>();
+  return (key) => {
+    let known = results.get(key);
+    if (known === undefined) {
+      known = { result: compute(key) };
+      results.set(key, known);
+    }
+    return known.result;
+  };
+}
+
 /** The only distinct item of a list; undefined if there is none or more than one. */
 export function soleItem<T>(items: readonly T[]): T | undefined {
   const [first] = items;
@@ -45,8 +72,11 @@ export function connectedComponents<T>(all: readonly T[], links: Iterable<readon
   const parents = new Map<T, T>();
   const rootOf = (one: T): T => {
     let root = one;
-    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) root = next;
-    if (root !== one) parents.set(one, root);
+    for (let next = parents.get(root); next !== undefined; next = parents.get(root)) {
+      // Path splitting keeps the trees shallow.
+      parents.set(root, parents.get(next) ?? next);
+      root = next;
+    }
     return root;
   };
   for (const [first, ...others] of links)

@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy, tally } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
 import { JOINED_LOG } from './display-names.ts';
 import { baseName, isOpaqueId, workloadOf } from './names.ts';
@@ -18,13 +18,12 @@ export function nameJoinedLogs(
 ): void {
   const joined = [...members].filter(([{ name }]) => JOINED_LOG.test(name));
   const own = joined.map(([node, streams]) => [node, ownNames(streams, node.name)] as const);
+  const claims = tally(own.flatMap(([, names]) => [...names]));
   for (const [node, names] of own) {
     const isFree = (name: string): boolean =>
-      !ANY_ID.test(name) &&
-      directory.resolve(name) === node &&
-      own.every(([other, others]) => other === node || !others.has(name));
+      !ANY_ID.test(name) && directory.resolve(name) === node && claims.get(name) === 1;
     const free = [...names].filter(isFree);
-    node.name = free.find((name) => !isAddress(name)) ?? free[0] ?? node.name;
+    directory.rename(node, free.find((name) => !isAddress(name)) ?? free[0] ?? node.name);
   }
 }
 

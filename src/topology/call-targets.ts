@@ -1,5 +1,5 @@
 import { allMatches } from '../logs/text-search.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { append, groupBy, memoize, tally } from '../statistics/collections.ts';
 import { hostOf, isAddress } from './address.ts';
 import { clientIn, withoutWord } from './mentions.ts';
 import type { Node } from './node.ts';
@@ -34,11 +34,11 @@ export function assignAddressesByMention(directory: NodeDirectory, lines: Iterab
     const [address] = addresses;
     const [node] = known;
     if (addresses.length !== 1 || known.length !== 1 || !address || !node || node.hosts.size > 0) continue;
-    const tally = votes.get(address) ?? new Map<Node, number>();
-    votes.set(address, tally.set(node, (tally.get(node) ?? 0) + 1));
+    const counts = votes.get(address) ?? new Map<Node, number>();
+    votes.set(address, counts.set(node, (counts.get(node) ?? 0) + 1));
   }
-  for (const [address, tally] of votes) {
-    const possible = [...tally].filter(([node]) => !mentionedBy.get(address)?.has(node));
+  for (const [address, counts] of votes) {
+    const possible = [...counts].filter(([node]) => !mentionedBy.get(address)?.has(node));
     const total = possible.reduce((sum, [, n]) => sum + n, 0);
     const [best] = possible.sort((a, b) => b[1] - a[1]);
     if (best && best[1] >= MIN_VOTES && best[1] / total >= MIN_VOTE_SHARE) directory.merge(address, best[0]);
@@ -73,16 +73,16 @@ export function assignUpstreams(
   }
   const upstreams = new Set(sentTo.values());
   if (upstreams.size < 2) return;
-  const served = [...linesByNode].map(([node, lines]) => {
+  const owners = new Map<Node, Node[]>();
+  for (const [node, lines] of linesByNode) {
     const ids = new Set(lines.flatMap((line) => line.match(REQUEST_ID) ?? []));
-    return { node, at: [...ids].flatMap((id) => sentTo.get(id) ?? []) };
-  });
+    const at = [...ids].flatMap((id) => sentTo.get(id) ?? []);
+    for (const [address, requests] of tally(at))
+      if (requests >= Math.max(MIN_REQUESTS, at.length * MIN_REQUEST_SHARE)) append(owners, address, node);
+  }
   for (const address of [...upstreams].filter(({ streams }) => streams.length === 0)) {
-    const [only, ...more] = served.filter(
-      ({ at }) =>
-        at.filter((each) => each === address).length >= Math.max(MIN_REQUESTS, at.length * MIN_REQUEST_SHARE),
-    );
-    if (only?.node.hosts.size === 0 && more.length === 0) directory.merge(address, only.node);
+    const [only, other] = owners.get(address) ?? [];
+    if (only?.hosts.size === 0 && other === undefined) directory.merge(address, only);
   }
 }
 
@@ -95,10 +95,11 @@ export function assignCalledServers(nodes: readonly Node[], lines: Iterable<Obse
   const callers = [...lines].filter(
     ({ observer: { server, colocated } }) => server?.role === 'proxy' || (server ?? colocated) === undefined,
   );
+  const serverOn = memoize((port: number) => colocated.find(({ ports }) => ports.has(port))?.server);
   for (const [caller, own] of groupBy(callers, ({ observer }) => observer)) {
     const called = own
       .flatMap(({ text }) => allMatches(text, PORT))
-      .flatMap(([, port]) => colocated.find(({ ports }) => ports.has(Number(port)))?.server ?? []);
+      .flatMap(([, port]) => serverOn(Number(port)) ?? []);
     const [top] = [...groupBy(called, (server) => server)].sort(([, a], [, b]) => b.length - a.length);
     if (top) [caller.calls] = top;
   }

@@ -1,5 +1,5 @@
 import { dirname } from 'node:path/posix';
-import { connectedComponents, groupBy } from '../statistics/collections.ts';
+import { append, connectedComponents, groupBy } from '../statistics/collections.ts';
 import { baseName } from './names.ts';
 import type { Node } from './node.ts';
 import { products } from './products.ts';
@@ -13,43 +13,63 @@ const MIN_TEMPLATES = 6;
 const STARTUP_TEMPLATES = 3;
 const MAX_COMPARED = 300;
 
+/** The templates of a node. */
+interface Profile {
+  node: Node;
+  /** Its place in the list of profiles. */
+  index: number;
+  /** Its cluster by name. */
+  stem: string;
+  /** Distinct, in order of first appearance. */
+  ids: readonly number[];
+  /** The number of templates that it shares with each profile up to itself. */
+  shared: Int32Array;
+}
+
 /** Puts nodes whose templates are mostly the same into one cluster, because they run the same software. */
 export function clusterByTemplates(nodes: readonly Node[], templatesOf: TemplatesOf): void {
-  const profiles = nodes
-    .slice(0, MAX_COMPARED)
-    .map((node) => ({ node, stem: node.cluster, ids: new Set(node.streams.flatMap(templatesOf)) }));
-  profiles.forEach(({ node, stem, ids }, i) => {
-    const similar = profiles.slice(0, i).find((other) => areSimilar(ids, other.ids));
-    if (similar === undefined) return;
+  const profiles = profilesOf(nodes.slice(0, MAX_COMPARED), templatesOf);
+  const byStem = groupBy(profiles, ({ stem }) => stem);
+  for (const own of profiles) {
+    const similar = profiles.find((other) => other.index < own.index && areSimilar(own, other));
+    if (similar === undefined) continue;
     // Services on one framework log the same startup and shutdown lines. A restarted instance stays with its own
     // service.
-    const isCloserSibling = (other: (typeof profiles)[number]): boolean =>
-      other.stem === stem &&
-      !areSimilar(other.ids, similar.ids) &&
-      similarity(ids, other.ids) > similarity(ids, similar.ids);
-    if (!profiles.some((other) => other.node !== node && isCloserSibling(other)))
-      node.cluster = similar.node.cluster;
-  });
+    const isCloserSibling = (other: Profile): boolean =>
+      other !== own && !areSimilar(other, similar) && similarity(own, other) > similarity(own, similar);
+    if (!byStem.get(own.stem)?.some(isCloserSibling)) own.node.cluster = similar.node.cluster;
+  }
   for (const { node, stem, ids } of profiles) {
-    const others = profiles.filter((other) => other.node !== node);
-    if (others.some((other) => other.node.cluster === node.cluster)) continue;
+    if (profiles.some((other) => other.node !== node && other.node.cluster === node.cluster)) continue;
     // A failing node logs other templates than its siblings, so it follows them by startup or by name.
     const similar =
-      others.find((other) => haveSameStartup([...ids], [...other.ids])) ??
-      others.find((other) => other.stem === stem);
+      profiles.find((other) => other.node !== node && haveSameStartup(ids, other.ids)) ??
+      byStem.get(stem)?.find((other) => other.node !== node);
     node.cluster = similar?.node.cluster ?? node.cluster;
   }
 }
 
-function areSimilar(own: ReadonlySet<number>, others: ReadonlySet<number>): boolean {
-  return Math.min(own.size, others.size) >= MIN_TEMPLATES && similarity(own, others) >= MIN_SIMILARITY;
+function profilesOf(nodes: readonly Node[], templatesOf: TemplatesOf): Profile[] {
+  const writers = new Map<number, number[]>();
+  return nodes.map((node, index) => {
+    const ids = [...new Set(node.streams.flatMap(templatesOf))];
+    const shared = new Int32Array(index + 1);
+    for (const id of ids) {
+      append(writers, id, index);
+      for (const other of writers.get(id) ?? []) shared[other] = (shared[other] ?? 0) + 1;
+    }
+    return { node, index, stem: node.cluster, ids, shared };
+  });
+}
+
+function areSimilar(a: Profile, b: Profile): boolean {
+  return Math.min(a.ids.length, b.ids.length) >= MIN_TEMPLATES && similarity(a, b) >= MIN_SIMILARITY;
 }
 
 /** The overlap coefficient: the share of the smaller set that is also in the other. */
-function similarity(own: ReadonlySet<number>, others: ReadonlySet<number>): number {
-  let shared = 0;
-  for (const id of own) if (others.has(id)) shared++;
-  return shared / Math.max(1, Math.min(own.size, others.size));
+function similarity(a: Profile, b: Profile): number {
+  const shared = a.index > b.index ? a.shared[b.index] : b.shared[a.index];
+  return (shared ?? 0) / Math.max(1, Math.min(a.ids.length, b.ids.length));
 }
 
 /** A primary and its standby share little except their first lines. */
@@ -68,8 +88,9 @@ export function mergeByServer(nodes: readonly Node[], servers: ReadonlyMap<Node,
   const dedicated = [...servers].filter(([{ colocated }]) => colocated === undefined);
   for (const [server, members] of groupBy(dedicated, ([, name]) => name)) {
     if (server === undefined || products().mostlyClients.has(server)) continue;
-    const clusters = members.map(([{ cluster }]) => cluster);
-    for (const node of nodes) if (clusters.includes(node.cluster)) node.cluster = clusters[0] ?? node.cluster;
+    const clusters = new Set(members.map(([{ cluster }]) => cluster));
+    const [first] = clusters;
+    for (const node of nodes) if (clusters.has(node.cluster)) node.cluster = first ?? node.cluster;
   }
 }
 
@@ -119,8 +140,8 @@ export function mergeListedPeers(
   nodes: readonly Node[],
   statements: readonly Pick<Statement, 'signal' | 'observer' | 'named'>[],
 ): void {
-  const isAlone = (node: Node): boolean =>
-    !nodes.some((other) => other !== node && other.cluster === node.cluster);
+  const members = groupBy(nodes, ({ cluster }) => cluster);
+  const isAlone = (node: Node): boolean => !members.get(node.cluster)?.some((other) => other !== node);
   for (const { signal, observer, named } of statements) {
     const isList = signal === 'members-listed' && named.length >= MIN_LISTED && named.includes(observer);
     const isVote =
@@ -128,9 +149,17 @@ export function mergeListedPeers(
       named.every(({ streams }) => streams.length > 0) &&
       [observer, ...named].some(isAlone);
     if (!isList && !isVote) continue;
-    const clusters = new Set([observer, ...named].map(({ cluster }) => cluster));
-    if (clusters.size < 2) continue;
-    for (const node of nodes) if (clusters.has(node.cluster)) node.cluster = observer.cluster;
+    for (const { cluster } of named) {
+      if (cluster === observer.cluster || !members.has(cluster)) continue;
+      // Moving the smaller cluster keeps a long chain of merges linear.
+      const isLarger = (members.get(cluster)?.length ?? 0) > (members.get(observer.cluster)?.length ?? 0);
+      const [from, to] = isLarger ? [observer.cluster, cluster] : [cluster, observer.cluster];
+      for (const node of members.get(from) ?? []) {
+        node.cluster = to;
+        append(members, to, node);
+      }
+      members.delete(from);
+    }
   }
 }
 
@@ -144,19 +173,19 @@ function splitServices(statements: readonly Statement[]): boolean {
   const applications = new Set(
     statements.filter(({ signal }) => signal === 'application-framework').map(({ observer }) => observer),
   );
-  const calls = statements.filter(({ signal }) => signal === 'upstream-failed');
-  const callEachOther = (nodes: readonly Node[]): boolean =>
-    calls.some(
-      ({ observer, subjects: [callee] }) =>
-        callee !== undefined &&
-        nodes.includes(observer) &&
-        nodes.includes(callee) &&
-        baseName(callee.name) !== baseName(observer.name),
-    );
-  const mixed = [...groupBy([...applications], ({ cluster }) => cluster).values()].filter(
-    (nodes) => haveServiceNames(nodes) || callEachOther(nodes),
+  const calls = statements.filter(
+    ({ signal, observer, subjects: [callee] }) =>
+      signal === 'upstream-failed' &&
+      callee?.cluster === observer.cluster &&
+      applications.has(observer) &&
+      applications.has(callee) &&
+      baseName(callee.name) !== baseName(observer.name),
   );
-  for (const node of mixed.flat()) node.cluster = baseName(node.name);
+  const calling = new Set(calls.map(({ observer }) => observer.cluster));
+  const mixed = [...groupBy(applications, ({ cluster }) => cluster)].filter(
+    ([cluster, nodes]) => haveServiceNames(nodes) || calling.has(cluster),
+  );
+  for (const node of mixed.flatMap(([, nodes]) => nodes)) node.cluster = baseName(node.name);
   return mixed.length > 0;
 }
 
@@ -183,9 +212,10 @@ function splitClusters(
   statements: readonly Statement[],
 ): boolean {
   const references = { streamsOf, statementsOf: groupBy(statements, ({ observer }) => observer) };
+  const losses = statements.filter(({ signal }) => signal === 'quorum-lost');
   const split = [...groupBy(nodes, ({ cluster }) => cluster).values()]
     .map((members) => clustersAmong(members, references))
-    .filter((clusters) => clusters.length > 1 && !loseQuorumTogether(clusters, statements));
+    .filter((clusters) => clusters.length > 1 && !loseQuorumTogether(clusters, losses));
   for (const clusters of split)
     clusters.forEach((cluster, i) => {
       for (const node of cluster) {
@@ -201,8 +231,9 @@ function clustersAmong(members: readonly Node[], references: References): Node[]
   const isCluster = (nodes: readonly Node[], minMembers = MIN_MEMBERS): boolean =>
     nodes.filter((node) => streamsOf.has(node)).length >= minMembers;
   if (!isCluster(members, 2 * MIN_MEMBERS) || !referToEachOther(members, references)) return [];
+  const referencedBy = referenceFinder(members, references);
   const links = [
-    ...members.map((node) => [node, ...referencedBy(node, members, references)]),
+    ...members.map((node) => [node, ...referencedBy(node)]),
     ...groupsBySharedId(members, references),
   ];
   const folderOf = (node: Node): unknown => dirname(streamsOf.get(node)?.[0]?.source ?? `${node.name}/`);
@@ -214,30 +245,35 @@ function clustersAmong(members: readonly Node[], references: References): Node[]
 
 /** Whether any of the nodes refers to a peer among them. Instances of a stateless service do not. */
 export function referToEachOther(nodes: readonly Node[], references: References): boolean {
-  return [...groupBy(nodes, ({ cluster }) => cluster).values()].some((peers) =>
-    peers.some(
+  return [...groupBy(nodes, ({ cluster }) => cluster).values()].some((peers) => {
+    const referencedBy = referenceFinder(peers, references);
+    const all = new Set(peers);
+    return peers.some(
       (node) =>
-        referencedBy(node, peers, references).length > 0 ||
-        references.statementsOf
-          .get(node)
-          ?.some(({ subjects }) => subjects.some((one) => peers.includes(one))),
-    ),
-  );
+        referencedBy(node).length > 0 ||
+        references.statementsOf.get(node)?.some(({ subjects }) => subjects.some((one) => all.has(one))),
+    );
+  });
 }
 
 /**
- * The nodes that a node refers to by name or address. A numeric id does not count, because every cluster has the same.
+ * Returns a function for those of the `members` that a node refers to by name or address, possibly with repeats. A
+ * numeric id does not count, because every cluster has the same.
  */
-function referencedBy(node: Node, others: readonly Node[], references: References): Node[] {
-  const streams = references.streamsOf.get(node) ?? [];
-  const addresses = new Set(streams.flatMap(({ hints }) => [...hints.addresses.keys()]));
-  const named = new Set(
-    references.statementsOf
-      .get(node)
-      ?.flatMap(({ subjects, text }) => subjects.filter(({ name }) => text.includes(name))),
-  );
-  const isAddressed = (host: string): boolean => addresses.has(host) && !node.hosts.has(host);
-  return others.filter((other) => named.has(other) || [...other.hosts].some(isAddressed));
+function referenceFinder(members: readonly Node[], references: References): (node: Node) => Node[] {
+  const all = new Set(members);
+  const byHost = new Map<string, Node[]>();
+  for (const member of members) for (const host of member.hosts) append(byHost, host, member);
+  return (node) => {
+    const found: Node[] = [];
+    for (const { subjects, text } of references.statementsOf.get(node) ?? [])
+      for (const subject of subjects)
+        if (all.has(subject) && text.includes(subject.name)) found.push(subject);
+    for (const { hints } of references.streamsOf.get(node) ?? [])
+      for (const host of hints.addresses.keys())
+        if (!node.hosts.has(host)) found.push(...(byHost.get(host) ?? []));
+    return found;
+  };
 }
 
 /** Groups of nodes that mention the same unique id. It may be the only link between the shards of a cluster. */
@@ -251,13 +287,12 @@ function groupsBySharedId(members: readonly Node[], references: References): Nod
 }
 
 /** Shards that mention only their own replicas still share one quorum. */
-function loseQuorumTogether(clusters: readonly Node[][], statements: readonly Statement[]): boolean {
-  const losses = statements
-    .filter(({ signal }) => signal === 'quorum-lost')
-    .flatMap(({ observer, timeMs }) => {
-      const cluster = clusters.find((nodes) => nodes.includes(observer));
-      return cluster ? { cluster, timeMs } : [];
-    });
+function loseQuorumTogether(clusters: readonly Node[][], quorumLosses: readonly Statement[]): boolean {
+  const clusterOf = new Map(clusters.flatMap((nodes) => nodes.map((node) => [node, nodes] as const)));
+  const losses = quorumLosses.flatMap(({ observer, timeMs }) => {
+    const cluster = clusterOf.get(observer);
+    return cluster ? { cluster, timeMs } : [];
+  });
   return losses.some(({ cluster, timeMs }, i) => {
     const next = losses[i + 1];
     return next !== undefined && next.cluster !== cluster && next.timeMs - timeMs <= SIMULTANEOUS_MS;

@@ -1,3 +1,4 @@
+import { groupBy, memoize } from '../statistics/collections.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import { serverNamed } from './products.ts';
 import { type Stream, sharedNames } from './streams.ts';
@@ -23,8 +24,7 @@ export function displayNames(
   streams: readonly Stream[],
   emptyFiles: readonly string[] = [],
 ): Map<string, string> {
-  const perSource = new Map<string, Stream[]>();
-  for (const stream of streams) push(perSource, stream.source, stream);
+  const perSource = groupBy(streams, ({ source }) => source);
   const rawSources = new Map<string, Set<string>>();
   for (const stream of streams) {
     if (stream.rawNode === undefined) continue;
@@ -120,36 +120,40 @@ function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<str
   }
   const isCommon = (stem: string): boolean => (foldersByStem.get(stem)?.size ?? 0) > 1;
   const isCommonLog = (stem: string): boolean => LOG_SUFFIX.test(stem) && isCommon(stem);
+  const stemsIn = (folder: string): string[] => [...(stemsByFolder.get(folder) ?? [])];
+  const hasCommon = memoize((folder: string) => stemsIn(folder).some(isCommon));
+  const hasCommonLog = memoize((folder: string) => stemsIn(folder).some(isCommonLog));
+  const hasMembers = memoize((folder: string) => holdsMembers(folder, stemsByFolder.get(folder)));
+  const layoutOf = memoize((stem: string) => {
+    const folders = [...(foldersByStem.get(stem) ?? [])];
+    return { values: valuesByDepth(folders), isAmongMembers: folders.some(hasMembers) };
+  });
   const names = new Map<string, string>();
   /** The folders that distinguish files of the same name, and how many such files each holds. */
   const machines = new Map<string, number>();
   for (const source of sources) {
     const stem = stems.get(source) ?? source;
-    const folders = [...(foldersByStem.get(stem) ?? [])].map((folder) => folder.split('/'));
     const own = folderOf(source).split('/');
     // `node1_log` may be named after its node. The folder is a machine only if other folders hold one of its logs too.
-    const beside = [...(stemsByFolder.get(folderOf(source)) ?? [])];
     const isMachineLog = LOG_SUFFIX.test(stem)
-      ? beside.some(isCommonLog)
-      : isProgramLog(stem) && beside.some(isCommon);
-    if (folders.length < 2 && !((GENERIC.test(stem) || isMachineLog) && own[0] !== '')) {
+      ? hasCommonLog(folderOf(source))
+      : isProgramLog(stem) && hasCommon(folderOf(source));
+    if (!isCommon(stem) && !((GENERIC.test(stem) || isMachineLog) && own[0] !== '')) {
       names.set(source, stem);
       continue;
     }
-    const depth = namingDepth(own, folders);
+    const { values, isAmongMembers } = layoutOf(stem);
+    const depth = namingDepth(own, values);
     const folder = own[depth] ?? own.at(-1) ?? '';
     // Below a machine, a folder named by an id belongs to one process and its children.
     const isProcessFolder = MACHINE.test(folder) && own.slice(depth + 1).some(isOpaqueId);
-    const hasSeveralNodes =
-      !isProcessFolder &&
-      [...(foldersByStem.get(stem) ?? [])].some((each) => holdsMembers(each, stemsByFolder.get(each)));
+    const hasSeveralNodes = !isProcessFolder && isAmongMembers;
     names.set(source, hasSeveralNodes ? `${folder}/${stem}`.replace(/^\//, '') : folder || stem);
     const path = own.slice(0, depth + 1).join('/');
     if (!hasSeveralNodes && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
   }
   const isSingleNode = (folder: string): boolean =>
-    stemsByFolder.get(folder)?.size === 1 ||
-    (hostPaths.has(folder) && !holdsMembers(folder, stemsByFolder.get(folder)));
+    stemsByFolder.get(folder)?.size === 1 || (hostPaths.has(folder) && !hasMembers(folder));
   return disambiguate(
     joinConsoles(joinMachines(nameAsSiblings(names, machines, isSingleNode), machines), stemsByFolder),
   );
@@ -175,16 +179,29 @@ function joinConsoles(
   );
 }
 
+/** The number of distinct path segments at each depth of some folders. A missing segment counts as a value. */
+function valuesByDepth(folders: readonly string[]): number[] {
+  const paths = folders.map((folder) => folder.split('/'));
+  const length = paths.reduce((max, path) => Math.max(max, path.length), 0);
+  return Array.from({ length }, (_, i) => new Set(paths.map((path) => path[i])).size);
+}
+
+/** The folders above a source, outermost first. */
+export function foldersAbove(source: string): string[] {
+  const parts = source.split('/').slice(0, -1);
+  return parts.map((_, i) => parts.slice(0, i + 1).join('/'));
+}
+
 /**
  * The index of the path segment that distinguishes a folder: the last of those with the most distinct values. Runs
  * (`n1/run-7`, `n2/run-8`) are fewer than nodes. A number or id (`n1/work/3`) is the last resort, and a machine name
  * (`node1/block-0`) wins a tie.
  */
-function namingDepth(own: readonly string[], folders: readonly string[][]): number {
+function namingDepth(own: readonly string[], valuesAt: readonly number[]): number {
   let best = -1;
   let maxValues = 1;
   own.forEach((part, i) => {
-    const values = new Set(folders.map((folder) => folder[i])).size;
+    const values = valuesAt[i] ?? 0;
     const held = own[best] ?? '';
     const isFewer = values < maxValues || (values === maxValues && MACHINE.test(held) && !MACHINE.test(part));
     const isWorse = best >= 0 && (isMeaningless(part) || isFewer) && !isMeaningless(held);
@@ -229,10 +246,10 @@ function joinMachines(
   names: ReadonlyMap<string, string>,
   machines: ReadonlyMap<string, number>,
 ): Map<string, string> {
-  const bundles = [...machines].flatMap(([path, shared]) => (shared >= MIN_BUNDLE_FILES ? path : []));
+  const isBundle = (path: string): boolean => (machines.get(path) ?? 0) >= MIN_BUNDLE_FILES;
   return new Map(
     [...names].map(([source, name]) => {
-      const bundle = bundles.find((path) => source.startsWith(`${path}/`));
+      const bundle = foldersAbove(source).find(isBundle);
       return [source, bundle?.split('/').at(-1) ?? name];
     }),
   );
@@ -269,12 +286,6 @@ function nodePath(source: string, name: string): string {
   return [...(at < 0 ? parts : parts.slice(0, at)), name].join('/');
 }
 
-function push<V>(map: Map<string, V[]>, key: string, value: V): void {
-  const list = map.get(key);
-  if (list) list.push(value);
-  else map.set(key, [value]);
-}
-
 /**
  * Renames the logs below a machine's folder (`lb1/nginx/error.log`, `mq1/rabbit@mq1.log`) to that machine. A folder is
  * a machine if one of its logs has the folder's name as its host (`lb1/syslog`).
@@ -283,20 +294,23 @@ export function underMachines(
   streams: readonly Stream[],
   names: ReadonlyMap<string, string>,
 ): Map<string, string> {
-  const machines = streams.flatMap(({ key, source, rawNode }) => {
+  const machines = new Map<string, string>();
+  for (const { key, source, rawNode } of streams) {
     const folders = source.split('/').slice(0, -1);
-    const isMachineLog = rawNode !== undefined && folders.at(-1) === rawNode && names.get(key) === rawNode;
-    return isMachineLog ? { folder: `${folders.join('/')}/`, name: rawNode } : [];
-  });
+    if (rawNode !== undefined && folders.at(-1) === rawNode && names.get(key) === rawNode)
+      machines.set(folders.join('/'), rawNode);
+  }
   return new Map(
     streams.map(({ key, source, isStatusStream }) => {
       const own = names.get(key) ?? key;
-      const machine = machines.find(
-        ({ folder, name }) =>
-          source.startsWith(`${folder}${own}/`) ||
-          (source.startsWith(folder) && (own.endsWith(`@${name}`) || serverNamed(own) !== undefined)),
+      const folder = foldersAbove(source).find(
+        (path) =>
+          machines.has(path) &&
+          (source.startsWith(`${path}/${own}/`) ||
+            own.endsWith(`@${machines.get(path)}`) ||
+            serverNamed(own) !== undefined),
       );
-      return [key, machine === undefined || isStatusStream ? own : machine.name];
+      return [key, folder === undefined || isStatusStream ? own : (machines.get(folder) ?? own)];
     }),
   );
 }

@@ -294,9 +294,11 @@ export function servedPortsIn(line: string): number[] {
 
 /** `localhost:6379`, `http://127.0.0.1:8080/health`: an endpoint on the writer's own machine. */
 const LOCAL_ENDPOINT = /(?<![\w.-])(?:localhost|127\.0\.0\.1|\[::1\]):(\d{2,5})(?!\d)/gi;
+const LOCAL_ENDPOINT_PREFILTER = /(?:host|\.0\.1|::1\]):\d/i;
 
 /** The ports of the loopback endpoints in a text. */
 export function localPortsIn(text: string): number[] {
+  if (!LOCAL_ENDPOINT_PREFILTER.test(text)) return [];
   return allMatches(text, LOCAL_ENDPOINT).map(([, port]) => Number(port));
 }
 

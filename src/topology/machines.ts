@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/collections.ts';
+import { append, groupBy } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
@@ -71,12 +71,13 @@ function byMachine(all: readonly ProgramLogs[], colocated: readonly ProgramLogs[
     if (program !== '' && !MACHINE_LOG.test(program))
       servers.set(program, serverNamed(program) ?? customServer(program));
   const gathered = new Map<string, HintedStream[]>();
+  const isColocated = new Set(colocated);
   for (const logs of all) {
     const { node, streams, host, program } = logs;
     const server = servers.get(program);
-    const name = server || colocated.includes(logs) ? host : node.name;
+    const name = server || isColocated.has(logs) ? host : node.name;
     const own = server ? streams.map((one) => ({ ...one, server, calledAs: node.name })) : streams;
-    gathered.set(name, [...(gathered.get(name) ?? []), ...own]);
+    for (const stream of own) append(gathered, name, stream);
   }
   return gathered;
 }
@@ -108,21 +109,22 @@ export function splitMachines(
   const shared = [...serversByMachine].filter(([, parts]) => parts.length > 1);
   if (shared.length === 0) return machines;
   const servers = new Set(shared.flatMap(([, parts]) => parts.map(({ server }) => server)));
+  const sharedByCluster = groupBy(shared, ([{ cluster }]) => cluster);
   const isInLayer = ({ machine, server }: HostedServer): boolean =>
-    servers.has(server) &&
-    (server !== undefined || shared.some(([other]) => other.cluster === machine.cluster));
+    servers.has(server) && (server !== undefined || sharedByCluster.has(machine.cluster));
   const layers = new Map(
     [...groupBy([...serversByMachine.values()].flat().filter(isInLayer), ({ server }) => server)].map(
       ([server, parts]) =>
         [server, identify(new Map(parts.map(({ machine, streams }) => [machine.name, streams])))] as const,
     ),
   );
-  for (const cluster of new Set(shared.map(([machine]) => machine.cluster)))
-    mergeUnloggedMachine(machines, cluster);
+  const unlogged = machines.nodes.filter(({ streams }) => streams.length === 0);
+  for (const [cluster, missing] of groupBy(unlogged, (machine) => machine.cluster))
+    if (sharedByCluster.has(cluster)) mergeUnloggedMachine(machines, missing);
   const directory = new NodeDirectory(machines);
   for (const machine of machines.nodes) {
     // A machine without logs is assumed to run the same servers as its peers.
-    const peerParts = shared.find(([other]) => other.cluster === machine.cluster)?.[1];
+    const peerParts = sharedByCluster.get(machine.cluster)?.[0]?.[1];
     const parts =
       serversByMachine.get(machine) ?? peerParts?.map(({ server }) => ({ machine, server, streams: [] }));
     const nodes = (parts ?? [{ machine, server: undefined, streams: [] }]).map((part, _, all) =>
@@ -164,31 +166,33 @@ function addServer(
     ...(layer && server && { server }),
     ...(layer && server?.role === 'proxy' && { kind: 'proxy' }),
     statusStreams: statusStreams.filter((key) => keys.includes(key)),
-    ports: new Set(
-      isShared
-        ? [...inLayer.flatMap((counterpart) => [...counterpart.ports]), ...(server?.ports ?? [])]
-        : ports,
-    ),
     // The slash distinguishes it from a cluster of machines that are named after the software (`kafka1`).
     cluster: layer && server ? `/${server.name}` : machine.cluster,
   };
+  directory.addPorts(
+    node,
+    isShared
+      ? [...inLayer.flatMap((counterpart) => [...counterpart.ports]), ...(server?.ports ?? [])]
+      : ports,
+  );
   return Object.assign(node, rest, overrides);
 }
 
 /** The nodes of a layer that stand for a machine. One without logs may appear twice, by name and by address. */
 function counterparts(layer: NodeDirectory, { name, hosts }: Node, [key]: readonly string[]): Node[] {
   if (key !== undefined) return [layer.ofStream(key) ?? []].flat();
-  return layer.nodes.filter(
-    (node) =>
-      node.streams.length === 0 && (node.name === name || [...hosts].some((host) => node.hosts.has(host))),
-  );
+  const named = isAddress(name) ? undefined : layer.resolve(name);
+  const found = [
+    ...(named?.name === name ? [named] : []),
+    ...[...hosts].flatMap((host) => layer.nodesAt(host)),
+  ];
+  return [...new Set(found)].filter(({ streams }) => streams.length === 0);
 }
 
 /**
  * Merges a cluster's only two nodes without logs if one is a name and one an address. Servers differ in which they use.
  */
-function mergeUnloggedMachine(machines: NodeDirectory, cluster: string): void {
-  const missing = machines.nodes.filter((node) => node.streams.length === 0 && node.cluster === cluster);
+function mergeUnloggedMachine(machines: NodeDirectory, missing: readonly Node[]): void {
   const named = missing.find(({ name, hosts }) => !isAddress(name) && hosts.size === 0);
   const addressed = missing.find(({ name }) => isAddress(name));
   if (missing.length === 2 && named && addressed) machines.merge(addressed, named);

@@ -41,6 +41,9 @@ const HOST_AND_PORT =
  */
 const QUALIFIED_HOST =
   /(?<![\w.-])(?:[a-z][a-z\d-]{0,62}\.){2,8}(?:local|localdomain|lan|internal|corp|svc|cloud|com|net|org|io|example)(?=:\d{2,5}(?!\w))|(?<=(?:on|to|at) ['"])(?:[a-z][a-z\d-]{0,62}\.){2,8}[a-z]{2,12}(?=['"])/g;
+/** Fast tests that every match of the slowest patterns passes. */
+const BROKER_PREFIX_PREFILTER = /:\d{2,5}\/\w{1,9}: /;
+const QUALIFIED_HOST_PREFILTER = /\.[a-z]{2,11}:\d\d|(?:on|to|at) ['"]/;
 const NO_HOST =
   /^(?:localhost|port|pid|id|fd|line|offset|index|timeout|attempt|code)$|\.(?:go|java|py|rs|rb|c|cc|cpp|js|ts|php|erl|ex|scala|kt)$/i;
 
@@ -48,7 +51,7 @@ const isHost = (name: string): boolean => !NO_HOST.test(name);
 
 /** The server in the prefix of a message. */
 export function hostInPrefix(text: string): string | undefined {
-  return BROKER_PREFIX.exec(text)?.slice(1).find(isHost);
+  return BROKER_PREFIX_PREFILTER.test(text) ? BROKER_PREFIX.exec(text)?.slice(1).find(isHost) : undefined;
 }
 
 /** The host in a structured field of a record. */
@@ -58,7 +61,12 @@ export function hostInField(text: string): string | undefined {
 
 /** The host in a client library's error message. Undefined if it has none or several. */
 export function hostInMessage(text: string): string | undefined {
-  const named = [REQUEST_URL, HOST_AND_PORT, QUALIFIED_HOST].flatMap((pattern) =>
+  const patterns = [
+    ...(text.includes('://') ? [REQUEST_URL] : []),
+    HOST_AND_PORT,
+    ...(QUALIFIED_HOST_PREFILTER.test(text) ? [QUALIFIED_HOST] : []),
+  ];
+  const named = patterns.flatMap((pattern) =>
     allMatches(text, pattern).map(([matched, host = matched]) => host.toLowerCase()),
   );
   const [host, ...others] = new Set(named.filter(isHost));

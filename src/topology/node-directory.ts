@@ -1,4 +1,5 @@
 import { allMatches } from '../logs/text-search.ts';
+import { append } from '../statistics/collections.ts';
 import { addressesIn, addressInHostName, hostOf, isAddress } from './address.ts';
 import { localPortsIn } from './identity-hints.ts';
 import { isCommonWord } from './mentions.ts';
@@ -22,11 +23,16 @@ export class NodeDirectory {
   private readonly byAlias = new Map<string, Node>();
   /** The same → all nodes that claim it. Every cluster has a server 1. */
   private readonly claimants = new Map<string, Node[]>();
+  /** The reverse of `claimants`. */
+  private readonly aliases = new Map<Node, Set<string>>();
+  /** Port → the nodes that listen on it, and their base names. Built on first use. */
+  private listeners: Map<number, { nodes: Node[]; baseNames: Set<string> }> | undefined;
   /** Address → the nodes on that machine. A server and its sentinel may share one. */
   private readonly byHost = new Map<string, Node[]>();
   /** Name → the address that lines pair it with. */
   private readonly addresses: Map<string, string>;
 
+  private loggedCount = 0;
   private isFrozen = false;
 
   /** @param before a directory that this one replaces */
@@ -58,6 +64,7 @@ export class NodeDirectory {
       cluster: baseName(name),
     };
     this.nodes.push(node);
+    this.loggedCount += streams.length > 0 ? 1 : 0;
     for (const stream of streams) this.byStream.set(stream, node);
     this.byAlias.set(name.toLowerCase(), node);
     this.claim(name.toLowerCase(), node);
@@ -70,16 +77,66 @@ export class NodeDirectory {
   addAlias(node: Node, alias: string): void {
     this.checkOpen();
     if (isAddress(alias)) {
+      if (!this.nodesAt(alias).includes(node)) append(this.byHost, alias, node);
       node.hosts.add(alias);
-      const nodes = this.byHost.get(alias) ?? [];
-      if (!nodes.includes(node)) this.byHost.set(alias, [...nodes, node]);
     } else this.claim(alias, node);
+  }
+
+  /** Adds ports that a node listens on. */
+  addPorts(node: Node, ports: Iterable<number>): void {
+    for (const port of ports) node.ports.add(port);
+    this.listeners = undefined;
+  }
+
+  /** Changes the name shown in answers. The old one remains an alias. */
+  rename(node: Node, name: string): void {
+    node.name = name;
+    this.listeners = undefined;
+  }
+
+  /** The nodes that have an address. */
+  nodesAt(address: string): readonly Node[] {
+    return this.byHost.get(address) ?? [];
+  }
+
+  /** Whether only one node has logs. */
+  get hasSingleLog(): boolean {
+    return this.loggedCount === 1;
+  }
+
+  private listenersOn(port: number): { nodes: readonly Node[]; baseNames: ReadonlySet<string> } | undefined {
+    if (this.listeners === undefined) {
+      this.listeners = new Map();
+      for (const node of this.nodes) {
+        for (const own of node.ports) {
+          const known = this.listeners.get(own) ?? { nodes: [], baseNames: new Set<string>() };
+          known.nodes.push(node);
+          known.baseNames.add(baseName(node.name));
+          this.listeners.set(own, known);
+        }
+      }
+    }
+    return this.listeners.get(port);
+  }
+
+  /**
+   * Whether a port belongs to a server whose log is missing: none of a machine's `nodes` listens on it, but others do.
+   */
+  private isUnloggedServerPort(nodes: readonly Node[], port: number): boolean {
+    if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
+    // A log that lacks the startup may show only one of a node's ports. Nodes with the same base name show the rest.
+    const serving = this.listenersOn(port)?.baseNames;
+    return (
+      serving !== undefined && !(nodes.length === 1 && nodes.some(({ name }) => serving.has(baseName(name))))
+    );
   }
 
   private claim(alias: string, node: Node): void {
     if (!this.byAlias.has(alias)) this.byAlias.set(alias, node);
     if (isOpaqueId(alias)) node.ids = (node.ids ?? new Set<string>()).add(alias);
-    this.claimants.set(alias, [...(this.claimants.get(alias) ?? []), node]);
+    const own = this.aliases.get(node) ?? new Set<string>();
+    if (!own.has(alias)) append(this.claimants, alias, node);
+    this.aliases.set(node, own.add(alias));
   }
 
   /** The node for an alias. If several clusters use the alias, the one in the cluster of `near`. */
@@ -157,7 +214,7 @@ export class NodeDirectory {
   /** The node at an address and port. Until the directory is frozen, an unknown one is added as a node without logs. */
   atAddress(host: string, port: number | undefined, near?: Node): Node | undefined {
     const nodes = this.byHost.get(host) ?? [];
-    if (port !== undefined && nodes.length > 0 && isUnloggedServerPort(this.nodes, nodes, port)) {
+    if (port !== undefined && nodes.length > 0 && this.isUnloggedServerPort(nodes, port)) {
       const name = host.includes(':') ? `[${host}]` : host;
       // `addHost` drops a port after a colon, but keeps one after `#`.
       return this.isFrozen ? this.byAlias.get(`${name}:${port}`) : this.addHost(`${name}#${port}`);
@@ -175,8 +232,8 @@ export class NodeDirectory {
   private atLocalPort(port: number, near: Node | undefined): Node | undefined {
     const beside = near?.colocated?.servers.find(({ ports }) => ports.has(port));
     if (beside) return beside;
-    const [node, ...others] = this.nodes.filter(({ ports }) => ports.has(port));
-    if (node === undefined || others.length > 0) return undefined;
+    const [node, other] = this.listenersOn(port)?.nodes ?? [];
+    if (node === undefined || other !== undefined) return undefined;
     const isElsewhere =
       near !== undefined &&
       near.hosts.size > 0 &&
@@ -187,7 +244,7 @@ export class NodeDirectory {
 
   /** All names and ids of a node, in lower case. */
   aliasesOf(node: Node): string[] {
-    return [...this.claimants].flatMap(([alias, nodes]) => (nodes.includes(node) ? alias : []));
+    return [...(this.aliases.get(node) ?? [])];
   }
 
   /** Removes a node without logs and gives its addresses to the node that they turned out to belong to. */
@@ -207,7 +264,8 @@ export class NodeDirectory {
   /** `stock.shop.internal` is the node `stock`, if there is one. */
   firstLabel(word: string): Node | undefined {
     const dot = word.indexOf('.');
-    return dot < 2 || /^[\d.]+$/.test(word) ? undefined : this.byAlias.get(word.slice(0, dot));
+    const node = dot < 2 ? undefined : this.byAlias.get(word.slice(0, dot));
+    return node && /^[\d.]+$/.test(word) ? undefined : node;
   }
 
   /** The node in an id that ends with a host and a port: `worker-20261101093000-db2-45423`. */
@@ -225,6 +283,16 @@ export class NodeDirectory {
   /** The node in an id that consists of a name and a UUID, as those of consumer group members do. */
   private beforeUuid(word: string): Node | undefined {
     return UUID.test(word) ? this.byAlias.get(word.replace(UUID, '')) : undefined;
+  }
+
+  /** The node that a lower-case word of a text names, in full or in part. */
+  private inWord(word: string, near: Node | undefined): Node | undefined {
+    if (!COMPOUND.test(word))
+      return this.byAlias.has(word) && !NUMBER.test(word) ? this.named(word, near) : undefined;
+    const named = this.named(word, near);
+    if (named) return named;
+    const host = this.firstLabel(word);
+    return host && HOST_NAME.test(word) ? host : (this.inEndpointId(word) ?? this.beforeUuid(word));
   }
 
   /** The upstream in a proxy's record. */
@@ -246,18 +314,17 @@ export class NodeDirectory {
       push(this.atAddress(address.host, address.port, near));
     }
     for (const port of localPortsIn(text)) push(this.atLocalPort(port, near));
-    for (const match of allMatches(text, WORD)) {
-      const word = match[0].toLowerCase();
-      if (!COMPOUND.test(word) && (!this.byAlias.has(word) || NUMBER.test(word))) continue;
-      if (isCommonWord(text, match.index, word)) continue;
-      const named =
-        this.named(word, near) ??
-        (HOST_NAME.test(word) ? this.firstLabel(word) : undefined) ??
-        this.inEndpointId(word) ??
-        this.beforeUuid(word);
-      if (named && !STORED.test(text.slice(Math.max(0, match.index - 16), match.index)))
-        push(isOpaqueId(word) ? named : chooseServer(named, text.slice(match.index + word.length), near));
+    let end = 0;
+    // Match objects would cost more than all lookups, and few words are names.
+    for (const written of text.match(WORD) ?? []) {
+      const start = text.indexOf(written, end);
+      end = start + written.length;
+      const word = written.toLowerCase();
+      const named = this.inWord(word, near);
       const at = word.indexOf('@');
+      if ((named === undefined && at <= 0) || isCommonWord(text, start, word)) continue;
+      if (named && !STORED.test(text.slice(Math.max(0, start - 16), start)))
+        push(isOpaqueId(word) ? named : chooseServer(named, text.slice(end), near));
       if (at > 0) push(this.named(word.slice(at + 1), near));
     }
     for (const [, id = ''] of allMatches(text, NUMBERED)) push(this.named(`#${id}`, near));
@@ -280,12 +347,15 @@ function freezeNode(node: Node): void {
   if (node.colocated) freezeNode(node.colocated.machine);
 }
 
+const REFUSE = {
+  value: (): never => {
+    throw new TypeError('The node is frozen.');
+  },
+};
+
 /** `Object.freeze` does not protect the contents of a set. */
 function freezeSet(set: Set<unknown>): void {
-  const value = (): never => {
-    throw new TypeError('The node is frozen.');
-  };
-  Object.defineProperties(set, { add: { value }, delete: { value }, clear: { value } });
+  Object.defineProperties(set, { add: REFUSE, delete: REFUSE, clear: REFUSE });
 }
 
 /** `upstream: "http://10.0.0.5:8080/path"`. A proxy logs both ends, and the record is about the upstream. */
@@ -344,18 +414,6 @@ export function chooseServer(named: Node, after: string, near: Node | undefined)
   if (named.colocated === undefined) return named;
   const port = PORT_SUFFIX.exec(after)?.[1];
   return chooseProgram(named.colocated.servers, port === undefined ? undefined : Number(port), near) ?? named;
-}
-
-/**
- * Whether a port belongs to a server whose log is missing: none of a machine's `nodes` listens on it, but others do.
- */
-function isUnloggedServerPort(all: readonly Node[], nodes: readonly Node[], port: number): boolean {
-  if (nodes.some((node) => node.ports.size === 0 || node.ports.has(port))) return false;
-  // A log that lacks the startup may show only one of a node's ports. Nodes with the same base name show the rest.
-  const serving = all.filter((node) => node.ports.has(port)).map(({ name }) => baseName(name));
-  return (
-    serving.length > 0 && !(nodes.length === 1 && nodes.some(({ name }) => serving.includes(baseName(name))))
-  );
 }
 
 /**

@@ -58,10 +58,11 @@ export function listNames(nodes: readonly Node[], max = 4): string {
  * and for several of its servers.
  */
 export function givenNames(nodes: readonly Node[]): string[] {
+  const given = new Set(nodes);
   const givenName = ({ name, colocated }: Node): string => {
     if (colocated === undefined) return name;
     const { machine, servers } = colocated;
-    const isWholeMachine = servers.filter((server) => nodes.includes(server)).length > 1;
+    const isWholeMachine = servers.filter((server) => given.has(server)).length > 1;
     return isWholeMachine || name.endsWith(`@${machine.name}`) ? machine.name : name;
   };
   return [...new Set(nodes.map(givenName))];

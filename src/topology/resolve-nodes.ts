@@ -1,12 +1,7 @@
 import { cleanName } from '../safety/clean-text.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { append, groupBy, tally } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
-import {
-  addAddressesByElimination,
-  addCompanionAddresses,
-  addNumberedAddresses,
-  addServedAddresses,
-} from './address-inference.ts';
+import { addAddressesByElimination, addCompanionAddresses, addServedAddresses } from './address-inference.ts';
 import { addCoreNames, addFolderIds, addServiceNames, nameJoinedLogs } from './aliases.ts';
 import { clusterByTemplates, type TemplatesOf } from './clusters.ts';
 import { displayNames, underMachines } from './display-names.ts';
@@ -14,6 +9,7 @@ import { groupByMachine, type StreamsByName, splitMachines } from './machines.ts
 import { baseName, isPod, workloadOf } from './names.ts';
 import type { Node } from './node.ts';
 import { NodeDirectory } from './node-directory.ts';
+import { addNumberedAddresses } from './numbered-addresses.ts';
 import { siteOf, sitesOf, withinSite } from './sites.ts';
 import { groupStreams, type HintedStream, ownNames } from './streams.ts';
 import { addUnloggedById, addUnloggedByName } from './unlogged-nodes.ts';
@@ -54,26 +50,28 @@ function identify(
 ): Identified {
   const directory = new NodeDirectory();
   const members = addStreams(directory, byName);
-  addOwnNames(directory, members);
+  const pairs = pairsOf(streams, 'pairs');
+  const prefixed = pairsOf(streams, 'before');
+  addOwnNames(directory, members, new Map(prefixed));
   nameJoinedLogs(directory, members);
   addServiceNames(directory);
   addCoreNames(directory);
   addFolderIds(directory, members);
-  addPairs(directory, streams);
-  addPrefixedAddresses(directory, streams);
-  addPairedNodes(directory, streams);
-  addUnloggedById(directory, members, pairsOf(streams));
+  addPairs(directory, pairs);
+  addPrefixedAddresses(directory, prefixed);
+  addPairedNodes(directory, pairs);
+  addUnloggedById(directory, members, pairs);
   const errors = [...members.keys()].flatMap((observer) =>
     [...new Set(observer.streams.flatMap(errorsOf))].map((text) => ({ observer, text })),
   );
   const peers = addUnloggedByName(
     directory,
     errors,
-    pairsOf(streams).map(([name]) => name),
+    pairs.map(([name]) => name),
   );
   // Again, for the addresses of the nodes that were just added.
-  addPairs(directory, streams);
-  addPrefixedAddresses(directory, streams);
+  addPairs(directory, pairs);
+  addPrefixedAddresses(directory, prefixed);
   addServedAddresses(directory, members);
   // Elimination runs among nodes with the same base name, then among all that run the same software.
   addAddressesByElimination(directory, members);
@@ -82,9 +80,8 @@ function identify(
   addAddressesByElimination(directory, members);
   addNumberedAddresses(directory, streams);
   addCompanionAddresses(directory);
-  for (const kind of ['before', 'pairs'] as const)
-    for (const [name, address] of pairsOf(streams, kind))
-      if (isAddress(address)) directory.addPair(name, address);
+  for (const [name, address] of [...prefixed, ...pairs])
+    if (isAddress(address)) directory.addPair(name, address);
   return { directory, members };
 }
 
@@ -114,11 +111,12 @@ function byNames(
   const leads = groups.map((group) => group.lead);
   const names = underMachines(leads, displayNames(leads, emptyFiles));
   const byName = new Map<string, HintedStream[]>();
+  const byParent = groupBy(streams, ({ parentKey }) => parentKey);
   for (const group of groups) {
     // Use the name as answers show it, so that a `nodes` filter accepts it.
     const name = cleanName(names.get(group.lead.key) ?? group.lead.key);
-    const carved = streams.filter(({ parentKey }) => group.members.some(({ key }) => key === parentKey));
-    byName.set(name, [...(byName.get(name) ?? []), ...group.members, ...carved]);
+    const carved = group.members.flatMap(({ key }) => byParent.get(key) ?? []);
+    for (const stream of [...group.members, ...carved]) append(byName, name, stream);
   }
   return byName;
 }
@@ -132,15 +130,19 @@ function byNamesInSite(streams: readonly HintedStream[]): [string, HintedStream[
 /**
  * Adds the names and ports that nodes log for themselves. A name that several claim is dropped; an address may be
  * shared.
+ * @param paired the address that follows each word in the logs
  */
-function addOwnNames(directory: NodeDirectory, members: ReadonlyMap<Node, HintedStream[]>): void {
+function addOwnNames(
+  directory: NodeDirectory,
+  members: ReadonlyMap<Node, HintedStream[]>,
+  paired: ReadonlyMap<string, string>,
+): void {
   const claims = new Map<string, Set<Node>>();
   for (const [node, streams] of members) {
     for (const name of ownNames(streams, node.name))
       claims.set(name, (claims.get(name) ?? new Set<Node>()).add(node));
-    for (const stream of streams) for (const port of stream.hints.ports) node.ports.add(port);
+    for (const { hints } of streams) directory.addPorts(node, hints.ports);
   }
-  const paired = new Map(pairsOf([...members.values()].flat(), 'before'));
   for (const [name, nodes] of claims) {
     if (nodes.size > 1 && !isAddress(name)) continue;
     for (const node of nodes)
@@ -156,7 +158,9 @@ function mayOwn(address: string, paired: string | undefined): boolean {
   return paired === undefined || paired === address || !isAddress(paired);
 }
 
-function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before' = 'pairs'): [string, string][] {
+type Pairs = readonly (readonly [name: string, address: string])[];
+
+function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before'): Pairs {
   const totals = new Map<string, number>();
   for (const stream of streams) {
     for (const [pair, n] of stream.hints[kind]) totals.set(pair, (totals.get(pair) ?? 0) + n);
@@ -169,19 +173,18 @@ function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before' = 'p
  * (10.0.0.7:11211), cache-b (..)`). Skipped if a cluster has as many members without an address, because the names may
  * be theirs.
  */
-function addPairedNodes(directory: NodeDirectory, streams: readonly HintedStream[]): void {
+function addPairedNodes(directory: NodeDirectory, pairs: Pairs): void {
   const clusters = new Map<string, Map<string, string>>();
-  for (const [name, address] of pairsOf(streams)) {
+  for (const [name, address] of pairs) {
     const cluster = baseName(name);
     const isFree = known(directory, name) === undefined && known(directory, address) === undefined;
     if (cluster === name.toLowerCase() || !isAddress(address) || !isFree) continue;
     clusters.set(cluster, (clusters.get(cluster) ?? new Map<string, string>()).set(address, name));
   }
-  const lacking = new Map<string, number>();
-  for (const { hosts, cluster } of directory.nodes)
-    if (hosts.size === 0) lacking.set(cluster, (lacking.get(cluster) ?? 0) + 1);
+  const lacking = directory.nodes.filter(({ hosts }) => hosts.size === 0);
+  const sizes = new Set(tally(lacking.map(({ cluster }) => cluster)).values());
   for (const [cluster, names] of clusters) {
-    if (names.size < 2 || [...lacking.values()].includes(names.size)) continue;
+    if (names.size < 2 || sizes.has(names.size)) continue;
     for (const [address, name] of names) {
       // A bare number is a poor display name.
       const isNumber = name.startsWith('#');
@@ -193,8 +196,7 @@ function addPairedNodes(directory: NodeDirectory, streams: readonly HintedStream
 }
 
 /** If one side of a pair of name (or id) and address is a known node, makes the other side its alias. */
-function addPairs(directory: NodeDirectory, streams: readonly HintedStream[]): void {
-  const pairs = pairsOf(streams);
+function addPairs(directory: NodeDirectory, pairs: Pairs): void {
   for (let round = 0; round < 2; round++) {
     for (const [name, address] of pairs) {
       const byName = known(directory, name);
@@ -206,18 +208,18 @@ function addPairs(directory: NodeDirectory, streams: readonly HintedStream[]): v
 }
 
 /** Gives a node without an address the one that always follows its name, unless another node has it. */
-function addPrefixedAddresses(directory: NodeDirectory, streams: readonly HintedStream[]): void {
+function addPrefixedAddresses(directory: NodeDirectory, prefixed: Pairs): void {
   const addresses = new Map<Node, Set<string>>();
-  for (const [word, address] of pairsOf(streams, 'before')) {
+  for (const [word, address] of prefixed) {
     const node = directory.resolve(word) ?? directory.firstLabel(word);
     if (node === undefined || node.hosts.size > 0) continue;
     if (known(directory, address) !== undefined) continue;
     addresses.set(node, (addresses.get(node) ?? new Set<string>()).add(address));
   }
-  const bearers = [...addresses.values()].flatMap((found) => [...found]);
+  const bearers = tally([...addresses.values()].flatMap((found) => [...found]));
   for (const [node, [address, ...others]] of addresses) {
     if (address === undefined || others.length > 0) continue;
-    if (bearers.filter((one) => one === address).length === 1) directory.addAlias(node, address);
+    if (bearers.get(address) === 1) directory.addAlias(node, address);
   }
 }
 
@@ -238,7 +240,7 @@ function consistentPairs(totals: ReadonlyMap<string, number>): [string, string][
 
 function known(directory: NodeDirectory, name: string): Node | undefined {
   if (isAddress(name)) {
-    const there = directory.nodes.filter((node) => node.hosts.has(name));
+    const there = directory.nodesAt(name);
     return there.length === 1 ? there[0] : undefined;
   }
   return directory.resolve(name);

@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/collections.ts';
+import { append, groupBy, tally } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
 import { baseName } from './names.ts';
 import { serverNamed } from './products.ts';
@@ -29,12 +29,9 @@ export function sitesOf<T extends HintedStream>(streams: readonly T[]): T[][] {
   // `etcd/db1.log` and `kafka/db1.log` are servers on the same machines.
   if (new Set([...byFolder.keys()].flatMap((site) => serverNamed(site) ?? [])).size >= MIN_COUNT) return [];
   const folders = [...byFolder.values()].map(describeFolder);
-  const othersOf = (one: Folder): Folder[] => folders.filter((other) => other !== one);
-  const areSites = folders.every(
-    (one) =>
-      othersOf(one).some(({ paths }) => intersection(one.paths, paths).length >= MIN_COUNT) &&
-      othersOf(one).every((other) => areIndependent(one, other)),
-  );
+  const namedBy = tally(folders.flatMap(({ named }) => [...named]));
+  const claimed = new Set(folders.flatMap(({ own, named }) => [...own].filter((host) => named.has(host))));
+  const areSites = folders.every((one) => isIndependent(one, namedBy, claimed)) && haveCommonLayouts(folders);
   return areSites ? [...byFolder.values()] : [];
 }
 
@@ -56,12 +53,32 @@ function describeFolder(streams: readonly HintedStream[]): Folder {
   };
 }
 
-/** Two sites may use the same private addresses. Then both claim them as their own. */
-function areIndependent(one: Folder, other: Folder): boolean {
-  const shared = intersection(one.named, other.named);
-  if (one.own.size >= MIN_COUNT) return shared.every((host) => one.own.has(host) || !other.own.has(host));
+/**
+ * Whether a folder mentions no host of another. Two sites may use the same private addresses. Then both claim them as
+ * their own.
+ * @param namedBy the number of folders that mention each address
+ * @param claimed the addresses that some folder mentions as its own
+ */
+function isIndependent(
+  one: Folder,
+  namedBy: ReadonlyMap<string, number>,
+  claimed: ReadonlySet<string>,
+): boolean {
+  const shared = [...one.named].filter((host) => (namedBy.get(host) ?? 0) > 1);
+  if (one.own.size >= MIN_COUNT) return shared.every((host) => one.own.has(host) || !claimed.has(host));
   return (
     shared.length === 0 && one.paths.size >= MIN_LOGS && (one.named.size >= MIN_COUNT || hasMembers(one))
+  );
+}
+
+/** Whether every folder shares several log names with another. */
+function haveCommonLayouts(folders: readonly Folder[]): boolean {
+  const byPath = new Map<string, Folder[]>();
+  for (const folder of folders) for (const path of folder.paths) append(byPath, path, folder);
+  const areAlike = (one: Folder, other: Folder): boolean =>
+    other !== one && [...one.paths].filter((path) => other.paths.has(path)).length >= MIN_COUNT;
+  return folders.every((one) =>
+    [...one.paths].some((path) => byPath.get(path)?.some((other) => areAlike(one, other))),
   );
 }
 
@@ -69,8 +86,4 @@ function areIndependent(one: Folder, other: Folder): boolean {
 function hasMembers({ paths }: Folder): boolean {
   const names = new Set([...paths].map((path) => path.split(/[./]/)[0] ?? ''));
   return new Set([...names].map(baseName)).size < names.size;
-}
-
-function intersection(some: ReadonlySet<string>, others: ReadonlySet<string>): string[] {
-  return [...some].filter((each) => others.has(each));
 }

@@ -65,7 +65,8 @@ export function groupStreams(
       continue;
     }
     const nameless = list.find(({ rawNode }) => rawNode === undefined);
-    const rare = list.filter((stream) => stream !== nameless && !named.includes(stream));
+    const frequent = new Set(named);
+    const rare = list.filter((stream) => stream !== nameless && !frequent.has(stream));
     for (const stream of nameless === undefined ? named : [nameless, ...named])
       groups.push({
         lead: stream,

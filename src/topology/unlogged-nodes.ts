@@ -1,5 +1,5 @@
 import { allMatches } from '../logs/text-search.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy, memoize } from '../statistics/collections.ts';
 import { isAddress } from './address.ts';
 import type { ObservedLine } from './call-targets.ts';
 import { baseName } from './names.ts';
@@ -28,7 +28,7 @@ export function addUnloggedById(
   for (const [id, address] of pairs) {
     const cluster = clusterByIdLength.get(id.length);
     if (cluster === undefined || !MEMBER_ID.test(id) || directory.resolve(id) !== undefined) continue;
-    if (!isAddress(address) || directory.nodes.some(({ hosts }) => hosts.has(address))) continue;
+    if (!isAddress(address) || directory.nodesAt(address).length > 0) continue;
     const node = directory.addAddress(address);
     node.cluster = cluster;
     directory.addAlias(node, id);
@@ -92,15 +92,22 @@ function findCandidates(directory: NodeDirectory, texts: readonly string[]): Can
   const logged = directory.nodes.filter(({ streams }) => streams.length > 0);
   const byShape = groupBy(logged, ({ name }) => shapeOf(name.toLowerCase()));
   const hasLog = loggedNameTest(directory);
+  const candidateFor = memoize((word: string): Candidate | undefined => {
+    const name = word.includes('.') && !byShape.has(shapeOf(word)) ? firstLabelOf(word) : word;
+    const peers = byShape.get(shapeOf(name));
+    return peers === undefined || hasLog(name) ? undefined : { name, word, peers };
+  });
+  // Most words are ids that occur once. Their first character rules them out before they reach the cache.
+  const initials = new Set([...byShape.keys()].map((shape) => shape.charAt(0)));
   const found = new Map<string, Candidate>();
   for (const text of texts) {
     for (const match of allMatches(text, MEMBER)) {
       const word = match[0].toLowerCase();
-      const name = byShape.has(shapeOf(word)) ? word : firstLabelOf(word);
-      const peers = byShape.get(shapeOf(name));
-      if (peers === undefined || hasLog(name)) continue;
+      const candidate = initials.has(word.charAt(0)) ? candidateFor(word) : undefined;
+      if (candidate === undefined) continue;
+      const { name, peers } = candidate;
       if (peers.length > 1 || name.includes('.') || isCalled(text, match.index, word.length))
-        found.set(word, { name, word, peers });
+        found.set(word, candidate);
     }
   }
   return [...found.values()];
@@ -163,12 +170,14 @@ export function addEmptyLogOwners(
   directory: NodeDirectory,
   logs: readonly { owner: string; file: string }[],
 ): KindSigns[] {
+  if (logs.length === 0) return [];
+  const byBase = groupBy(directory.nodes, ({ name }) => baseName(name));
   return logs.flatMap(({ owner, file }) => {
     const base = baseName(owner);
     const isServer = serverNamed(file) !== undefined;
     if (base === owner.toLowerCase() && !isServer) return [];
     if (directory.resolve(owner)?.streams.length) return [];
-    const peer = directory.nodes.find(({ name }) => baseName(name) === base);
+    const peer = byBase.get(base)?.[0];
     const node = directory.addHost(owner);
     node.cluster = peer?.cluster ?? base;
     return isServer ? { node, signs: file.split('/') } : [];

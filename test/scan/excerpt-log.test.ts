@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { ExcerptLog, type SignalExcerpt } from '../../src/scan/excerpt-log.ts';
+import { ExcerptBudget, ExcerptLog, type SignalExcerpt } from '../../src/scan/excerpt-log.ts';
 
 function excerpt(line: number, signal = 'retry', templateId = 1): SignalExcerpt {
   return {
@@ -55,16 +55,34 @@ describe('excerpts of one template', () => {
 });
 
 describe('excerpts of many templates', () => {
-  it('are bounded in total', () => {
-    const log = new ExcerptLog();
-    for (let template = 0; template < 60; template++)
-      for (let line = 1; line <= 600; line++) log.add(excerpt(line, 'retry', template));
-    expect(log.all().length).toBeLessThan(9_000);
-  });
   it('keep the first of each template, however frequent the others are', () => {
     const log = logOf(1, 20_000);
     log.add(excerpt(20_001, 'panic', 2));
     expect(log.all().filter((one) => one.signal === 'panic')).toHaveLength(1);
+  });
+});
+
+describe('logs that share a budget', () => {
+  function fill(streams: number): ExcerptLog[] {
+    const budget = new ExcerptBudget(1_000);
+    return Array.from({ length: streams }, () => {
+      const log = new ExcerptLog();
+      budget.include(log);
+      for (let line = 1; line <= 400; line++) log.add(excerpt(line, line === 200 ? 'panic' : 'retry'));
+      return log;
+    });
+  }
+  it('are complete while they fit', () => {
+    expect(fill(4).map((log) => log.all().length)).toEqual([400, 400, 400, 400]);
+  });
+  it('are bounded together', () => {
+    expect(fill(100).flatMap((log) => log.all()).length).toBeLessThanOrEqual(2_000);
+  });
+  it('each keep their ends, their rare signal and their total weight', () => {
+    for (const log of fill(100)) {
+      expect(log.all().map(({ line }) => line)).toEqual(expect.arrayContaining([1, 200, 400]));
+      expect(weightOf(log)).toBe(400);
+    }
   });
 });
 

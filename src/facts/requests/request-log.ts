@@ -116,7 +116,7 @@ export class RequestLog {
 
   /** Merges another chunk of the same stream, in any order. */
   merge(other: RequestLog): void {
-    this.#merged = [...this.#merged, ...other.#all()];
+    for (const part of other.#all()) this.#merged.push(part);
     this.spans.merge(other.spans);
   }
 
