@@ -7,7 +7,7 @@ import { build } from 'rolldown';
 // Bundled, because Node takes a quarter of a second to load the modules of an analysis one by one. Chunks are one
 // folder deep, like the modules that locate the package's files relative to themselves.
 await build({
-  input: { cli: 'src/cli.ts', index: 'src/index.ts', 'chunks/service-worker': 'src/service/worker.ts' },
+  input: { cli: 'src/cli.ts', index: 'src/index.ts', 'chunks/service-worker': 'src/service/worker.ts', 'chunks/index-worker': 'src/indexing/index-worker.ts' },
   platform: 'node',
   external: (id, importer, isResolved) => importer !== undefined && !isResolved && !id.startsWith('.'),
   output: { dir: 'dist', chunkFileNames: 'chunks/[name].js', comments: false },

@@ -28,7 +28,9 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   tools: ['analysis', 'traces', 'histories', 'matching', 'memory', 'store', 'patterns', 'safety', 'logs'],
   traces: ['statistics', 'templates', 'safety', 'logs'],
   histories: ['statistics', 'safety', 'logs'],
+  indexing: ['templates', 'cache', 'statistics', 'logs'],
   analysis: [
+    'indexing',
     'explain',
     'ranking',
     'detectors',

@@ -1,4 +1,4 @@
-import type { Episode, RecordSample, Variant } from '../scan/variants.ts';
+import { type Episode, type RecordSample, sampleAt, type Variant } from '../scan/variants.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput, NodeLog, RecordSeverity } from './change.ts';
 import { parseSample, recordSeverity } from './record-text.ts';
@@ -61,6 +61,7 @@ function split(variants: Variant[]): Variant[][] {
 /** The first record of an episode, parsed once. */
 function firstSample(episode: Episode): RecordSample {
   if ('text' in episode.first) episode.first = parseSample(episode.first);
+  else if ('source' in episode.first) episode.first = sampleAt(episode.first);
   return episode.first;
 }
 

@@ -27,6 +27,9 @@ const DENSE_RECORDS = 20_000;
 /** The number of records per template that are searched for a version field. */
 const PROBED = 32;
 const PROBED_LONG = 4;
+/** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
+const ALL_ERRORS = 64;
+const ERROR_STRIDE = 7;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
 /** Startup continues while this many new templates appear within two seconds. */
@@ -39,24 +42,24 @@ export class FactCollector {
   /** The key of the stream, and later the name of its node. */
   stream: string;
   readonly activity = new Activity();
-  templates = new Map<number, TemplateStats>();
+  readonly templates = new Map<number, TemplateStats>();
   /** Sequences by field name, shared by all templates. */
   readonly sequences = new Map<string, Sequence>();
   readonly versions = new VersionLog();
   readonly requests = new RequestLog();
   readonly #errors = new RepeatedErrors();
   #current: FileClock;
-  readonly #isLong: boolean;
+  readonly #stride: number;
   readonly #clocks: FileClock[];
 
   /**
    * @param stream a key that identifies the stream
    * @param file the file name for excerpts
-   * @param isLong whether the log is so long that its records are sampled
+   * @param stride see `strideFor`
    */
-  constructor(stream: string, file: string, isLong = false) {
+  constructor(stream: string, file: string, stride = 1) {
     this.stream = stream;
-    this.#isLong = isLong;
+    this.#stride = stride;
     this.#current = new FileClock(file);
     this.#clocks = [this.#current];
   }
@@ -73,36 +76,29 @@ export class FactCollector {
   add(event: LogEvent, templateId: number): void {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
-    this.#errors.add(event, this.#current.file);
+    const isLong = this.#stride > 1;
     let template = this.templates.get(templateId);
+    const seen = template?.count ?? 0;
+    const weight = isLong && seen >= ALL_ERRORS ? ERROR_STRIDE : 1;
+    if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
     if (template === undefined) {
       if (this.templates.size >= MAX_TEMPLATES) return;
       const readsFields =
-        this.templates.size < (this.#isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
+        this.templates.size < (isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
       const { file } = this.#current;
       template = new TemplateStats(
         file,
-        readsFields ? new ColumnSet(this.sequences, this.#isLong) : undefined,
+        readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined,
       );
       this.templates.set(templateId, template);
     }
-    const sparse = this.#isLong || this.activity.total > DENSE_RECORDS;
+    const sparse = isLong || this.activity.total > DENSE_RECORDS;
     template.add(event, sparse);
     if (template.count <= (sparse ? PROBED_LONG : PROBED))
       template.versionFields ??= findVersionFields(event);
     const members = template.versionFields;
     if (members && !(sparse && members.inText))
       this.versions.add(event, members, templateId, this.#current.file);
-  }
-
-  /** Whether only the timestamp of the template's next record is needed, so that the caller can skip parsing it. */
-  skipsNext(templateId: number): boolean {
-    const template = this.templates.get(templateId);
-    if (template === undefined) return this.templates.size >= MAX_TEMPLATES;
-    const sparse = this.#isLong || this.activity.total >= DENSE_RECORDS;
-    return (
-      template.columns === undefined || (!template.keepsNext(sparse) && template.columns.skipsNext(sparse))
-    );
   }
 
   /**
@@ -121,14 +117,6 @@ export class FactCollector {
       if (own === undefined) this.sequences.set(name, sequence);
       else if (own !== sequence) own.merge(sequence);
     }
-  }
-
-  /** Maps the template ids. Templates that get the same id are merged. */
-  remap(ids: (templateId: number) => number): void {
-    this.versions.remap(ids);
-    const templates = this.templates;
-    this.templates = new Map();
-    for (const [id, template] of templates) this.#join(ids(id), template);
   }
 
   #join(id: number, template: TemplateStats): void {

@@ -1,6 +1,6 @@
 import type { FileTiming, LogEvent } from '../logs/event.ts';
-import { LazyLine } from '../logs/fast-path.ts';
 import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
+import { LazyLine } from '../logs/lazy-event.ts';
 import { isDstTransition } from '../logs/times/zones.ts';
 import { type Excerpt, excerptOf, firstAndLast, makeExcerpt } from './excerpt.ts';
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';

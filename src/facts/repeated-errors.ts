@@ -1,4 +1,5 @@
 import { type LogEvent, lineNumberAt } from '../logs/event.ts';
+import { hasRest } from '../logs/lazy-event.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Excerpt } from './excerpt.ts';
 import { compareExcerpts, excerptOf, makeExcerpt } from './excerpt.ts';
@@ -37,16 +38,17 @@ const MIN_DURATION_MS = 5_000;
 export class RepeatedErrors {
   readonly #errors = new Map<string, ErrorStats>();
 
-  add(event: LogEvent, file: string): void {
-    const { level, timeMs, rest } = event;
+  /** @param weight the number of records that it stands for if it is a repeat */
+  add(event: LogEvent, file: string, weight = 1): void {
+    const { level, timeMs } = event;
     const isError = level === 'error' || level === 'fatal';
     // Some programs log an error at a lower level but still attach its stack trace.
-    if ((!isError && rest === undefined) || timeMs === undefined) return;
+    if ((!isError && !hasRest(event)) || timeMs === undefined) return;
     const text = errorText(event, isError);
     if (text === undefined) return;
     const known = this.#errors.get(text);
     if (known !== undefined) {
-      known.count++;
+      known.count += weight;
       known.lastMs = Math.max(known.lastMs, timeMs);
     } else if (this.#errors.size < MAX_ERRORS)
       this.#errors.set(text, {

@@ -70,12 +70,12 @@ export class TemplateStats {
       if (timeMs - this.#lastMs > this.#pauseMs) this.#keepAfterPause(event);
       this.#lastMs = timeMs;
     }
-    if (this.keepsNext(sparse)) this.#keep(event);
+    if (this.#keepsNext(sparse)) this.#keep(event);
     this.columns?.add(event, this.file, sparse);
   }
 
   /** Whether the next record will be added to `kept`. */
-  keepsNext(sparse: boolean): boolean {
+  #keepsNext(sparse: boolean): boolean {
     if (this.columns === undefined || this.kept.length >= MAX_KEPT) return false;
     return this.kept.length < WARM_UP || !sparse;
   }

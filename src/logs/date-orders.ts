@@ -154,7 +154,7 @@ function createSurvey(file: LogFile, writtenMs: number): Survey {
     current = text;
     return joiner.push(text, line);
   };
-  const records = new RecordLines(context, parse, false, { name: file.name });
+  const records = new RecordLines(context, parse, false, file.name);
   const byLayout = new Map<string, DateEvidence>();
   let current = '';
   let found: string | undefined;

@@ -1,9 +1,7 @@
 import { inferDateOrders } from './date-orders.ts';
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
-import type { FastPathParser } from './fast-path.ts';
-import { FastPathFilter } from './fast-path.ts';
 import { createContext, lastWriteMs } from './file-context.ts';
-import { isUnterminated, type RawLineHandler } from './files/line-splitter.ts';
+import { isUnterminated } from './files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
@@ -12,17 +10,13 @@ import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.
 import { RecordLines, readTableHeader } from './record-lines.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 
-const DEFAULT_ZONE = 'UTC';
+export const DEFAULT_ZONE = 'UTC';
 
 export interface ReadEventsOptions extends ReadLinesOptions {
   /** IANA zone of times that carry none; default UTC. */
   timezone?: string;
   /** The current time, UTC ms. Timestamps without a year are not placed after it. Default `Date.now()`. */
   nowMs?: number;
-  /** Avoids the full parse of lines whose template is well known. */
-  fastPath?: FastPathParser;
-  /** Other lines are skipped without being parsed. */
-  isWanted?: (line: number) => boolean;
   /** Whether a status report is read line by line instead of being converted to records. */
   asLines?: boolean;
 }
@@ -39,33 +33,18 @@ export async function readEvents(
 ): Promise<FileReport & { offsets: LinesReport['offsets'] }> {
   const { from, ...fromStart } = options;
   // Only the lines above show where a row of a table starts and which header applies to it.
-  if (from !== undefined && (await readTableHeader(file)) !== undefined) {
-    const isWanted = (line: number): boolean => line >= from.line && options.isWanted?.(line) !== false;
-    return readEvents(file, onEvent, { ...fromStart, isWanted });
-  }
+  if (from !== undefined && (await readTableHeader(file)) !== undefined)
+    return readEvents(file, (event) => (event.line >= from.line ? onEvent(event) : undefined), fromStart);
   const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
   const context = createContext(fileTail(file), timezone, lastWriteMs(file, options.nowMs), dates);
   if (await isDocument(file, options)) context.isDocument = true;
-  const corrected = correctClock(onEvent, file.clockAheadMs);
-  const joiner = createRecordJoiner(context, skipOverlap(skipDuplicates(corrected, file), file));
+  const joiner = createRecordJoiner(context, withCorrections(file, onEvent));
   const newestFirst = file.newestFirst === true;
   const status =
     options.asLines !== true && isStatusReport(file) ? new StatusReport(file, context, joiner) : undefined;
-  const texts = new RecordLines(context, (status ?? joiner).push, newestFirst, {
-    name: file.name,
-    isWanted: status ? undefined : options.isWanted,
-  });
-  const filter =
-    options.fastPath && status === undefined && !newestFirst && file.clockAheadMs === undefined
-      ? new FastPathFilter(joiner, options.fastPath, context)
-      : undefined;
-  const rawHandler =
-    options.isWanted && status === undefined ? skipUnwantedLines(options.isWanted, texts, filter) : filter;
-  const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), {
-    ...options,
-    ...(rawHandler && { rawHandler }),
-  });
+  const texts = new RecordLines(context, (status ?? joiner).push, newestFirst, file.name);
+  const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), options);
   texts.end();
   status?.end();
   joiner.end();
@@ -80,11 +59,15 @@ export async function readEvents(
       ...(context.isDocument
         ? [`${file.name}: is a single line of JSON; line numbers refer to the records in it.`]
         : []),
-      ...dateWarnings(file, dates, context),
-      ...timeWarnings(file.name, context, options, file.timezone),
+      ...timestampWarnings(file, dates, context, options),
     ],
     offsets: lines.offsets,
   };
+}
+
+/** Applies what the analysis found out about a file: its overlap with the previous one, its duplicates and its clock. */
+export function withCorrections(file: LogFile, onEvent: EventReceiver): EventReceiver {
+  return skipOverlap(skipDuplicates(correctClock(onEvent, file.clockAheadMs), file), file);
 }
 
 function skipOverlap(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
@@ -159,6 +142,16 @@ function createReport(
   return { lines, bytes, endsMidLine, events, unparsed, formats, warnings: [] };
 }
 
+/** Warns of what had to be assumed to read a file's timestamps. */
+export function timestampWarnings(
+  file: LogFile,
+  dates: LogFile['dates'],
+  context: FormatContext,
+  options: Pick<ReadEventsOptions, 'timezone'>,
+): string[] {
+  return [...dateWarnings(file, dates, context), ...timeWarnings(file.name, context, options, file.timezone)];
+}
+
 function dateWarnings(file: LogFile, dates: LogFile['dates'], { time }: FormatContext): string[] {
   const { guessed } = time.numericDates;
   // Only callers that infer the order beforehand offer the option.
@@ -197,16 +190,4 @@ function timeWarnings(
       `${name}: has ages instead of timestamps; they were counted back from the file's modification time and are wrong if it was copied later. Use kubectl with -o yaml to get timestamps.`,
     );
   return warnings;
-}
-
-function skipUnwantedLines(
-  isWanted: (line: number) => boolean,
-  texts: RecordLines,
-  next: RawLineHandler | undefined,
-): RawLineHandler {
-  return {
-    take: (bytes, start, end, line) =>
-      !texts.needsEveryLine && (!isWanted(line) || next?.take(bytes, start, end, line) === true),
-    releaseBuffer: () => next?.releaseBuffer(),
-  };
 }

@@ -20,15 +20,8 @@ interface Line {
   columns: TableHeader | undefined;
 }
 
-interface RecordLinesOptions {
-  /** The file's name, for warnings and for its extension. */
-  name?: string;
-  /** Selects the records of the lines that `needsEveryLine` kept from being skipped. */
-  isWanted?: ((line: number) => boolean) | undefined;
-}
-
 /** The start or end of a Markdown code block. */
-const FENCE = /^```[\w-]{0,20}\s*$/;
+export const FENCE = /^```[\w-]{0,20}\s*$/;
 const HASH = 35;
 
 /**
@@ -39,7 +32,7 @@ export class RecordLines {
   readonly warnings: string[] = [];
   readonly #context: FormatContext;
   readonly #onText: TextReceiver;
-  readonly #options: RecordLinesOptions;
+  readonly #name: string;
   readonly #kept: Line[] | undefined;
   /** The first lines of the file, held until it is known whether they include a header. */
   #head: string[] | undefined = [];
@@ -48,21 +41,12 @@ export class RecordLines {
   /** Whether the text was pasted with the code block around it. */
   #isFenced = false;
 
-  constructor(
-    context: FormatContext,
-    onText: TextReceiver,
-    newestFirst: boolean,
-    options: RecordLinesOptions = {},
-  ) {
+  /** @param name the file's name, for warnings and for its extension */
+  constructor(context: FormatContext, onText: TextReceiver, newestFirst: boolean, name = 'text') {
     this.#context = context;
     this.#onText = onText;
-    this.#options = options;
+    this.#name = name;
     this.#kept = newestFirst ? [] : undefined;
-  }
-
-  /** Whether no line may be skipped: in a table, and while looking for its header. */
-  get needsEveryLine(): boolean {
-    return this.#head !== undefined || this.#context.columns !== undefined;
   }
 
   /** Takes the next line; false when no more are wanted. */
@@ -88,7 +72,7 @@ export class RecordLines {
     if (head === undefined) return true;
     this.#head = undefined;
     this.#isFenced = FENCE.test(head[0] ?? '');
-    const { name = 'text' } = this.#options;
+    const name = this.#name;
     const header = findHeader(
       head.map((text) => this.#withoutMargin(text)),
       name,
@@ -130,7 +114,6 @@ export class RecordLines {
   #emit(written: string, line: number): boolean {
     const { columns } = this.#context;
     const text = columns === undefined ? this.#pairs.mask(written) : maskSecretCells(written, columns);
-    if (this.#options.isWanted?.(line) === false) return true;
     if (this.#kept === undefined) return this.#onText(text, line);
     this.#kept.push({ text, line, columns });
     return true;

@@ -125,8 +125,8 @@ export class ExcerptLog {
     this.#samples.clear();
   }
 
-  merge(other: ExcerptLog, idOf: (templateId: number) => number): void {
-    for (const excerpt of other.all()) this.add({ ...excerpt, templateId: idOf(excerpt.templateId) });
+  merge(other: ExcerptLog): void {
+    for (const excerpt of other.all()) this.add(excerpt);
   }
 
   all(): SignalExcerpt[] {
@@ -192,6 +192,8 @@ function lineOf({ raw, rest }: Pick<LogEvent, 'raw' | 'rest'>, offset: number): 
 
 /** Decides which matching records of one template become excerpts. Shared by the template's shapes. */
 export interface Sampling {
+  /** The template's records in this log, matching or not. */
+  records: number;
   matched: number;
   /** Up to twice this many records of a burst are all kept. */
   fullRate: number;
@@ -209,6 +211,7 @@ const LATE_RECORDS = 200_000;
 /** The sampling state for a template that first appears after `records` records. */
 export function newSampling(records: number, isLong: boolean): Sampling {
   return {
+    records: 0,
     matched: 0,
     fullRate: isLong || records > LATE_RECORDS ? FULL_RATE_RECORDS_LONG : FULL_RATE_RECORDS,
     burst: 0,

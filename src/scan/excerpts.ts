@@ -114,7 +114,7 @@ export function matchExcerpt(
     attrs: event.format === TRACING_PRETTY ? addFieldAttrs(match, event) : match.attrs,
     wordsEnd: match.end,
     level: event.level,
-    templateId: info.template.id,
+    templateId: info.known.template.id,
     placedMs: clockMs,
     weight: samplingStride(info.sampling),
     burst: info.sampling.burst,

@@ -1,14 +1,12 @@
 import { FactCollector } from '../facts/fact-collector.ts';
-import { LONG_LOG_BYTES } from '../facts/fields/column-set.ts';
+import { strideFor } from '../facts/fields/column-set.ts';
 import type { FileReport, LogEvent } from '../logs/event.ts';
-import type { FastPathParser } from '../logs/fast-path.ts';
-import { createRequestReader } from '../logs/requests/request-reader.ts';
+import { hasRest, LazyEvent, retain, withOwnFields } from '../logs/lazy-event.ts';
 import { parseStackTrace } from '../logs/stack-trace.ts';
 import { isOrchestratorFormat } from '../logs/states/status-report.ts';
-import type { Rule } from '../signals/phrase-index.ts';
-import type { SignalMatcher } from '../signals/signal-matcher.ts';
-import { type KeptTokens, keepTokens, shapeOf } from '../templates/shape.ts';
-import { TemplateMiner } from '../templates/template-miner.ts';
+import { ShapeTable, shapeOfRecord } from '../templates/record-shape.ts';
+import { shapeOf } from '../templates/shape.ts';
+import type { TemplateMiner } from '../templates/template-miner.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
 import { newSampling, type Sampling, shouldSample, trackBursts } from './excerpt-log.ts';
 import {
@@ -18,19 +16,14 @@ import {
   FIRST_LINES_AGAIN,
   matchExcerpt,
   NEW_PROCESS,
-  signalsExit,
   structuralExcerpt,
 } from './excerpts.ts';
-import { FastPath } from './fast-path/fast-path.ts';
-import { NameSearch, newShapeNames } from './name-search.ts';
-import type { RolesByStream } from './programs.ts';
-import { ShapeTable, shapeOfRecord } from './record-shape.ts';
-import type { ShapeInfo } from './record-template.ts';
-import { type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
+import type { ProgramRoles, RolesByStream } from './programs.ts';
+import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
+import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
 import {
   countSignals,
-  factCollectors,
   mergeStreamScans,
   NEEDS_PREVIOUS,
   previousRecord,
@@ -38,41 +31,32 @@ import {
   type StreamScan,
   StreamTable,
 } from './stream-scan.ts';
-import { countRecord, VariantTable } from './variants.ts';
+import { countRecord, VariantTable, variantKind } from './variants.ts';
 
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
 const MAX_VARIANTS_PER_SHAPE = 256;
 
-/** The catalog's phrases, compiled once and shared by all scans. */
-export interface ScanVocabulary {
-  matcher: SignalMatcher;
-  kept: KeptTokens;
-}
-
-export function prepareVocabulary(matcher: SignalMatcher): ScanVocabulary {
-  return { matcher, kept: keepTokens(matcher.significantTokens) };
-}
-
 /**
- * One pass over log records. It mines templates, matches signals once per shape, and collects facts and node names
- * per stream. Memory is bounded for any log length, and scans of parts merge in any order.
+ * One pass over log records. It collects the templates, signals, facts and node names of each stream. Memory is
+ * bounded for any log length, and scans that share their shapes merge in any order. An indexed record is parsed only if
+ * it is the first of its shape or is sampled.
  */
 export class LogScan {
-  readonly miner = new TemplateMiner();
+  readonly miner: TemplateMiner;
   readonly #streams: StreamTable;
   readonly streams: ReadonlyMap<string, StreamScan>;
   readonly variants = new VariantTable();
-  readonly origins = new Map<number, TemplateOrigin>();
+  readonly origins: ReadonlyMap<number, TemplateOrigin>;
   /** Files that are sorted newest first. Their records arrive from the last line to the first. */
   readonly reversedFiles = new Set<string>();
   /** The lines and records of each file, regardless of the requested time range. */
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
   readonly vocabulary: ScanVocabulary;
-  readonly #isLong: boolean;
+  readonly #catalog: ShapeCatalog;
+  readonly #stride: number;
   #shapes = new ShapeTable<ShapeInfo>();
-  #fastPath: FastPath<ShapeInfo> | undefined;
   /** The current source. `#clockMs` is its latest timestamp. */
   #source = '';
   #clockMs: number | undefined;
@@ -80,7 +64,6 @@ export class LogScan {
   #last: StreamScan | undefined;
   #records = 0;
   readonly #samplings = new Map<number, Sampling>();
-  readonly #names = new NameSearch();
   readonly #restarts = new RestartTracker();
 
   readonly #roles: RolesByStream;
@@ -89,11 +72,14 @@ export class LogScan {
    * @param bytes the input size, if known. The numbers of a long log are sampled.
    * @param roles the program roles that an earlier pass found.
    */
-  constructor(vocabulary: ScanVocabulary, bytes = 0, roles: RolesByStream = new Map()) {
+  constructor(catalog: ShapeCatalog, bytes = 0, roles: RolesByStream = new Map()) {
     this.#roles = roles;
-    this.vocabulary = vocabulary;
-    this.#isLong = bytes >= LONG_LOG_BYTES;
-    this.#streams = new StreamTable(this.#isLong);
+    this.#catalog = catalog;
+    this.vocabulary = catalog.vocabulary;
+    this.miner = catalog.miner;
+    this.origins = catalog.origins;
+    this.#stride = strideFor(bytes);
+    this.#streams = new StreamTable(this.#stride);
     this.streams = this.#streams.byKey;
   }
 
@@ -118,26 +104,49 @@ export class LogScan {
       stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
     this.#records++;
     const info = this.#infoFor(file, stream, event);
+    const { template, signals, nameSearch } = info.known;
+    info.sampling.records++;
+    this.miner.count(template);
     this.#countVariant(stream, event, info);
-    if (this.#names.wants(info.nameSearch, stream.nameSearch))
-      this.#names.read(info.nameSearch, stream.nameSearch, event, stream.hints);
-    if (program !== undefined) stream.programs.add(program, event, info.signals);
+    const { names } = this.#catalog;
+    if (names.wants(nameSearch, stream.nameSearch))
+      names.read(nameSearch, stream.nameSearch, event, stream.hints);
+    if (program !== undefined) stream.programs.add(program, event, signals);
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
-      stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#isLong);
+      stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#stride);
       stream.colocatedFacts.switchFile(file);
-      stream.colocatedFacts.add(withOwnFields(event), info.template.id);
+      stream.colocatedFacts.add(withOwnFields(event), template.id);
       this.#addSignals(stream, event, info);
     } else this.#addServiceRecord(file, stream, event, info);
   }
 
-  #countVariant(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    const { variants, template, signals } = info;
-    const key = info.hasTraceField
+  /** Like `add`, but collects only what `programRoles` needs. */
+  addProgram(file: string, source: string, event: LogEvent): void {
+    const { program } = event;
+    if (program === undefined) return;
+    const stream = this.#streams.of(file, source, event.node);
+    stream.programs.add(program, event, this.#infoFor(file, stream, event).known.signals);
+  }
+
+  /** The roles of the programs in the streams that have several. With them, another scan keeps those apart. */
+  programRoles(): RolesByStream {
+    const roles = new Map<string, ProgramRoles>();
+    for (const [key, { programs }] of this.streams) {
+      const own = programs.roles();
+      if (own) roles.set(key, own);
+    }
+    return roles;
+  }
+
+  #countVariant(stream: StreamScan, event: LogEvent, { known, variants }: ShapeInfo): void {
+    const key = known.hasTraceField
       ? `${event.level} ${shapeOf(parseStackTrace(event)?.cause ?? '')}`
       : event.level;
     let variant = variants.get(key);
     if (variant === undefined && !variants.has(key)) {
-      variant = this.variants.of(event, template.id, template.text, signals);
+      const kind = known.variants.get(key) ?? variantKind(event, known.template, known.signals);
+      if (known.variants.size < MAX_VARIANTS_PER_SHAPE) known.variants.set(key, kind);
+      variant = this.variants.of(kind);
       if (variants.size < MAX_VARIANTS_PER_SHAPE) variants.set(key, variant);
     }
     if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs);
@@ -145,11 +154,13 @@ export class LogScan {
 
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    stream.facts.add(withOwnFields(event), info.template.id);
-    const request = info.readRequest?.(event);
+    const { known } = info;
+    stream.facts.add(withOwnFields(event), known.template.id);
+    const request = known.readRequest?.(event);
     if (request !== undefined) stream.facts.requests.add(request, event, file);
     this.#watchForRestart(stream, event, info);
-    if (endsProcess(event)) stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));
+    if (hasRest(event) ? known.isCrashReport : endsProcess(event))
+      stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));
     if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.pidsAreThreads)
       this.#changeProcess(stream, event, info);
     this.#addSignals(stream, event, info);
@@ -158,101 +169,59 @@ export class LogScan {
   }
 
   #addSignals(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    if (info.signals.length === 0) return;
-    countSignals(stream, event.timeMs, info.signals);
+    if (info.known.signals.length === 0) return;
+    countSignals(stream, event.timeMs, info.known.signals);
     if (event.timeMs !== undefined) trackBursts(info.sampling, event.timeMs);
-    if (shouldSample(info.sampling)) this.#addExcerpts(stream, event, info);
+    if (shouldSample(info.sampling)) this.#addExcerpts(stream, retain(event), info);
     info.sampling.matched++;
   }
 
-  /** Creates the fast path for one file. `file` and `source` must be those passed to `add`. */
-  fastPathFor(file: string, source: string): FastPathParser {
-    this.#fastPath = new FastPath(this.vocabulary.kept, (info, node) => {
-      const stream = this.#streams.find(file, source, node);
-      return stream?.facts.skipsNext(info.template.id) === true;
-    });
-    return this.#fastPath;
+  /**
+   * Takes over the results of a scan with the same shapes.
+   * @param isCut whether its log was not read to the end
+   */
+  merge(other: LogScan, isCut = false): void {
+    this.#streams.isFull ||= other.#streams.isFull;
+    this.variants.merge(other.variants);
+    for (const theirs of other.streams.values()) {
+      theirs.isCut = isCut;
+      this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs));
+    }
   }
 
-  /** Merges another scan into this one. */
-  merge(other: LogScan): void {
-    const ids = this.miner.merge(other.miner);
-    const idOf = (id: number): number => ids.get(id) ?? id;
-    for (const [id, origin] of other.origins) this.#addOrigin(idOf(id), origin);
-    this.variants.merge(other.variants, idOf);
-    this.#streams.isFull ||= other.#streams.isFull;
-    for (const file of other.reversedFiles) this.reversedFiles.add(file);
-    for (const theirs of other.streams.values()) {
-      for (const facts of factCollectors(theirs)) facts.remap(idOf);
-      this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs, idOf));
-    }
+  /** Takes its records out of the shared template counts, when another scan replaces it. */
+  discard(): void {
+    for (const [id, { records }] of this.#samplings) this.miner.count({ id }, -records);
   }
 
   #infoFor(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
-    const fastPath = this.#fastPath;
-    let info = fastPath?.infoFor(event);
-    if (info !== undefined) {
-      this.miner.count(info.template);
-      return info;
-    }
-    const shape = fastPath?.shapeOf(event) ?? shapeOfRecord(event, this.vocabulary.kept);
-    info = this.#shapes.get(shape);
-    if (info === undefined) info = this.#learn(shape, file, stream, event);
-    else this.miner.count(info.template);
-    fastPath?.learn(event, info);
-    return info;
+    const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+    return this.#shapes.get(shape) ?? this.#learn(shape, file, stream, retain(event));
   }
 
   #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
-    const template = this.miner.add(templateInput(event));
-    const { matcher } = this.vocabulary;
-    const found: Rule[] = [];
-    const matches = matcher.match(event, found);
-    const signals = matches.map((match) => match.signal);
-    const capturing = uniqueRules(
-      found,
-      (signal) => matcher.capturing.has(signal) && signals.includes(signal),
-    );
-    const plain = matches.filter((match) => !matcher.capturing.has(match.signal));
+    const known = this.#catalog.describe(shape, event);
+    const { template } = known;
+    this.#catalog.addOrigin(template, file, event);
     stream.formats.set(event.format, (stream.formats.get(event.format) ?? 0) + 1);
     let sampling = this.#samplings.get(template.id);
     if (!sampling) {
-      sampling = newSampling(this.#records, this.#isLong);
+      sampling = newSampling(this.#records, this.#stride > 1);
       this.#samplings.set(template.id, sampling);
     }
-    const ends = signalsExit(signals);
-    const readRequest = createRequestReader(event);
-    const info: ShapeInfo = {
-      template,
-      signals,
-      capturing,
-      plain,
-      nameSearch: newShapeNames(),
-      ends,
-      sampling,
-      readRequest,
-      variants: new Map(),
-      hasTraceField: event.rest === undefined && parseStackTrace(event) !== undefined,
-    };
+    const info: ShapeInfo = { known, sampling, variants: new Map() };
     if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
     this.#shapes.add(shape, info);
-    this.#addOrigin(template.id, templateOrigin(file, event));
     return info;
-  }
-
-  #addOrigin(id: number, origin: TemplateOrigin): void {
-    const known = this.origins.get(id);
-    if (!known || (origin.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
-      this.origins.set(id, origin);
   }
 
   /** Records the templates that open a log, and their recurrences. */
   #watchForRestart(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    if (this.#restarts.addFirstLine(stream, event, info.template.id)) {
+    if (this.#restarts.addFirstLine(stream, event, info.known.template.id)) {
       stream.excerpts.add(this.#structuralExcerpt(FIRST_LINES, stream, event, info));
       return;
     }
-    const first = this.#restarts.countRecurrence(stream, info.template.id);
+    const first = this.#restarts.countRecurrence(stream, info.known.template.id);
     if (first === undefined) return;
     const previousEnd = first === 0 ? inferPreviousEnd(stream, event.timeMs) : undefined;
     if (first === 0) stream.lastRecurrenceMs = event.timeMs;
@@ -276,7 +245,10 @@ export class LogScan {
     if (!wasSoleWriter && !stream.loggedExit) stream.pidSwitches++;
     if (stream.pidSwitches > MAX_PID_SWITCHES) return;
     // PostgreSQL has one process per session, and each reports the server's shutdown to its client.
-    if (event.format.startsWith('postgres') && (!stream.loggedExit || info.signals.includes('server-answer')))
+    if (
+      event.format.startsWith('postgres') &&
+      (!stream.loggedExit || info.known.signals.includes('server-answer'))
+    )
       return;
     if (stream.loggedExit) stream.excerpts.add(this.#structuralExcerpt(NEW_PROCESS, stream, event, info));
     else if (wasSoleWriter)
@@ -286,11 +258,11 @@ export class LogScan {
 
   #structuralExcerpt(signal: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): SignalExcerpt {
     const previous = previousRecord(stream, this.#last);
-    return structuralExcerpt(signal, stream, event, info.template.id, this.#clockMs, previous);
+    return structuralExcerpt(signal, stream, retain(event), info.known.template.id, this.#clockMs, previous);
   }
 
   #addExcerpts(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    const { plain, capturing } = info;
+    const { plain, capturing } = info.known;
     const matches =
       capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
     for (const match of matches) {
@@ -298,12 +270,4 @@ export class LogScan {
       stream.excerpts.add(matchExcerpt(match, stream, event, info, this.#clockMs, previous));
     }
   }
-}
-
-function withOwnFields(event: LogEvent): LogEvent {
-  return event.own?.lacksFields ? { ...event, fields: undefined } : event;
-}
-
-function uniqueRules(found: readonly Rule[], wanted: (signal: string) => boolean): readonly Rule[] {
-  return found.length === 0 ? found : [...new Set(found.filter(({ signal }) => wanted(signal)))];
 }

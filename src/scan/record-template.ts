@@ -7,10 +7,10 @@ import type { SignalMatch } from '../signals/signal.ts';
 import type { Template } from '../templates/template-miner.ts';
 import type { Sampling } from './excerpt-log.ts';
 import type { ShapeNames } from './name-search.ts';
-import type { Variant } from './variants.ts';
+import type { Variant, VariantKind } from './variants.ts';
 
-/** What the scan computes once for all records of a shape. */
-export interface ShapeInfo {
+/** What is computed once for all records of a shape, in any log. */
+export interface KnownShape {
   template: Template;
   signals: readonly string[];
   /** The matching phrases with captures. They are matched again on each sampled record. */
@@ -20,14 +20,20 @@ export interface ShapeInfo {
   nameSearch: ShapeNames;
   /** Whether the record reports that its process exits. */
   ends: boolean;
-  sampling: Sampling;
-  /**
-   * Keyed by what the shape of a JSON record omits: the level and, with `hasTraceField`, the stack trace's cause.
-   * A value is undefined if the variant table was full.
-   */
-  variants: Map<string | undefined, Variant | undefined>;
+  /** Whether the record has several lines and is the last of its process. */
+  isCrashReport: boolean;
   hasTraceField: boolean;
   readRequest: RequestReader | undefined;
+  /** Keyed by what the shape of a JSON record omits: the level and, with `hasTraceField`, the stack trace's cause. */
+  variants: Map<string | undefined, VariantKind>;
+}
+
+/** A shape in one log. */
+export interface ShapeInfo {
+  known: KnownShape;
+  sampling: Sampling;
+  /** Keyed like those of `known`. A value is undefined if the variant table was full. */
+  variants: Map<string | undefined, Variant | undefined>;
 }
 
 const EXCEPTION_SEPARATOR = ' <- ';

@@ -3,14 +3,14 @@ import { FactCollector } from '../facts/fact-collector.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import type { LogEvent } from '../logs/event.ts';
 import { isProblem } from '../logs/event.ts';
-import { LazyLine } from '../logs/fast-path.ts';
+import { LazyLine } from '../logs/lazy-event.ts';
 import { isRequest } from '../logs/requests/served-request.ts';
-import type { Template } from '../templates/template-miner.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
 import { ExcerptBudget, ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
 import { newStreamNames, type StreamNames } from './name-search.ts';
 import { Programs } from './programs.ts';
+import type { ShapeInfo } from './record-template.ts';
 
 const RATE_BIN_MS = 1_000;
 const RATE_BINS = 512;
@@ -26,6 +26,8 @@ export interface StreamScan {
   records: number;
   /** Its records are status reports from Kubernetes or Docker about the node. */
   isStatusStream: boolean;
+  /** Its log was not read to the end, so its last record says nothing about the process. */
+  isCut: boolean;
   /** The file of its latest record. */
   file: string;
   files: Set<string>;
@@ -78,7 +80,7 @@ function newStreamScan(
   file: string,
   source: string,
   node: string | undefined,
-  isLong: boolean,
+  stride: number,
 ): StreamScan {
   return {
     key,
@@ -86,11 +88,12 @@ function newStreamScan(
     rawNode: node,
     records: 0,
     isStatusStream: false,
+    isCut: false,
     file,
     files: new Set(),
     hints: newIdentityHints(),
-    nameSearch: newStreamNames(isLong),
-    facts: new FactCollector(key, file, isLong),
+    nameSearch: newStreamNames(stride > 1),
+    facts: new FactCollector(key, file, stride),
     programs: new Programs(),
     server: undefined,
     parentKey: undefined,
@@ -116,18 +119,13 @@ function newStreamScan(
   };
 }
 
-/** Merges two scans of one stream. `idOf` maps their template IDs to those of the merged scan. */
-export function mergeStreamScans(
-  ours: StreamScan | undefined,
-  theirs: StreamScan,
-  idOf: (templateId: number) => number,
-): StreamScan {
+/** Merges two scans of one stream. */
+export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamScan): StreamScan {
   if (!ours) {
-    const excerpts = new ExcerptLog();
-    excerpts.merge(theirs.excerpts, idOf);
-    const [server] = theirs.programs.servers.values();
-    return { ...theirs, server, excerpts, firstTemplates: theirs.firstTemplates.map(idOf) };
+    [theirs.server] = theirs.programs.servers.values();
+    return theirs;
   }
+  ours.isCut ||= theirs.isCut;
   ours.records += theirs.records;
   for (const file of theirs.files) ours.files.add(file);
   for (const [format, n] of theirs.formats) ours.formats.set(format, (ours.formats.get(format) ?? 0) + n);
@@ -135,7 +133,7 @@ export function mergeStreamScans(
   ours.facts.merge(theirs.facts);
   if (ours.colocatedFacts && theirs.colocatedFacts) ours.colocatedFacts.merge(theirs.colocatedFacts);
   ours.colocatedFacts ??= theirs.colocatedFacts;
-  ours.excerpts.merge(theirs.excerpts, idOf);
+  ours.excerpts.merge(theirs.excerpts);
   for (const [signal, bins] of theirs.rates) {
     const known = ours.rates.get(signal);
     if (known) known.merge(bins);
@@ -200,24 +198,18 @@ export function countSignals(
   }
 }
 
-interface RecordInfo {
-  template: Template;
-  signals: readonly string[];
-  ends: boolean;
-}
-
-/** A template that occurs more often across all logs is not a shutdown line. */
+/** A template that occurs more often in its log is not a shutdown line. */
 const MAX_RARE_COUNT = 20;
 
 /** Stores what the stream's next record is compared with. */
-export function rememberRecord(stream: StreamScan, event: LogEvent, info: RecordInfo): void {
-  const { template, signals, ends } = info;
+export function rememberRecord(stream: StreamScan, event: LogEvent, { known, sampling }: ShapeInfo): void {
+  const { template, signals, ends } = known;
   const isPlain = signals.length === 0 && !isProblem(event.level);
   stream.previousInfoTemplate = isPlain ? template.id : undefined;
   // A scanner's requests are rare too, but are not shutdown lines.
   if (
     isPlain &&
-    template.count <= MAX_RARE_COUNT &&
+    sampling.records <= MAX_RARE_COUNT &&
     event.timeMs !== undefined &&
     !isRequest({ text: event.raw })
   )
@@ -249,11 +241,11 @@ export class StreamTable {
   /** The streams of the current file, by node. */
   readonly #byNode = new Map<string | undefined, StreamScan>();
   readonly #budget = new ExcerptBudget();
-  readonly #isLong: boolean;
+  readonly #stride: number;
 
-  /** @param isLong whether the numbers in records are sampled. */
-  constructor(isLong: boolean) {
-    this.#isLong = isLong;
+  /** @param stride see `strideFor` */
+  constructor(stride: number) {
+    this.#stride = stride;
   }
 
   /** Finds or creates the stream of a node in a file. `source` is the file name without its rotation suffix. */
@@ -270,17 +262,10 @@ export class StreamTable {
   /** Finds or creates the stream of an extra server in another stream's log. */
   substream({ key: from, file, source, rawNode }: StreamScan, server: string): StreamScan {
     const key = substreamKey(from, server);
-    const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#isLong);
+    const stream = this.byKey.get(key) ?? newStreamScan(key, file, source, rawNode, this.#stride);
     if (stream.parentKey === undefined) this.#store(stream);
     stream.parentKey = from;
     return turnTo(stream, file);
-  }
-
-  /** The stream, if it has a record in the current file. */
-  find(file: string, source: string, node: string | undefined): StreamScan | undefined {
-    const last = this.#last;
-    if (last === undefined || last.source !== source || last.file !== file) return undefined;
-    return last.rawNode === node ? last : this.#byNode.get(node);
   }
 
   /** Adds a stream, replacing the one with the same key. */
@@ -303,7 +288,7 @@ export class StreamTable {
       return this.#open(file, node === undefined ? file : source, undefined);
     }
     if (stream === undefined) {
-      stream = newStreamScan(key, file, source, node, this.#isLong);
+      stream = newStreamScan(key, file, source, node, this.#stride);
       this.#store(stream);
     }
     this.#byNode.set(stream.rawNode, stream);

@@ -1,8 +1,10 @@
 import { type Excerpt, makeExcerpt } from '../facts/excerpt.ts';
 import { isPlausibleTime } from '../facts/time-bins.ts';
 import type { Level, LogEvent } from '../logs/event.ts';
+import { LazyEvent, parseAt, type RecordLocation } from '../logs/lazy-event.ts';
 import { isFrame, parseStackTrace, type StackTrace } from '../logs/stack-trace.ts';
 import { formOf } from '../templates/message-form.ts';
+import type { Template } from '../templates/template-miner.ts';
 import { quotedLine } from './excerpt-log.ts';
 
 /** A record, reduced to what answers show. */
@@ -17,10 +19,17 @@ export interface RecordSample
   quote: Excerpt;
 }
 
+type LocatedRecord = RecordLocation & { file: string };
+
+/** Reads the record at a location. */
+export function sampleAt(located: LocatedRecord): RecordSample {
+  return sampleOf(located.file, parseAt(located));
+}
+
 /** Records of one variant in one log stream without a long gap between them. */
 export interface Episode {
-  /** Its first record. For JSON only the line is kept, which takes far less memory and can be parsed again. */
-  first: RecordSample | Excerpt;
+  /** Its first record. Few are ever quoted, so of an indexed one only the location is kept, and of JSON only the line. */
+  first: RecordSample | Excerpt | LocatedRecord;
   /** Position of the first record in its stream, from 1. */
   ordinal: number;
   /** An untimed record takes the time of the record before it. Undefined if there is none. */
@@ -33,7 +42,7 @@ export interface Episode {
  * Records with the same level, message form and error. A variant is finer than a template, which would hide a new
  * exception behind a routine message.
  */
-export interface Variant {
+export interface VariantKind {
   /** Equal for the same variant in another scan. */
   key: string;
   templateId: number;
@@ -41,6 +50,10 @@ export interface Variant {
   /** The form of its root cause, error field or continuation lines. Empty if it has none. */
   detail: string;
   signals: readonly string[];
+}
+
+/** A variant and when it was logged. */
+export interface Variant extends VariantKind {
   /** By the key of the log stream. */
   streams: Map<string, Occurrences>;
 }
@@ -71,37 +84,45 @@ export class VariantTable {
   /** Whether records went uncounted because the table was full. */
   isFull = false;
 
-  /** Finds or creates the variant of a record. Undefined if the table is full. */
-  of(event: LogEvent, templateId: number, form: string, signals: readonly string[]): Variant | undefined {
-    const { level } = event;
-    const detail = errorDetail(event);
-    const key = `${level ?? ''}\0${form}\0${detail}`;
-    return this.#intern({ key, templateId, level, detail, signals, streams: new Map() });
-  }
-
-  /** Merges another table into this one. `idOf` maps its template IDs to those of this scan. */
-  merge(other: VariantTable, idOf: (templateId: number) => number): void {
-    this.isFull ||= other.isFull;
-    for (const theirs of other.byKey.values()) {
-      const ours = this.#intern({ ...theirs, templateId: idOf(theirs.templateId), streams: new Map() });
-      for (const [stream, { episodes, gapMs }] of theirs.streams) {
-        const known = ours?.streams.get(stream)?.episodes ?? [];
-        ours?.streams.set(stream, { episodes: [...known, ...episodes], gapMs });
-      }
-    }
-  }
-
-  #intern(variant: Variant): Variant | undefined {
-    const known = this.byKey.get(variant.key);
+  /** Finds or creates a variant. Undefined if the table is full. */
+  of({ key, templateId, level, detail, signals }: VariantKind): Variant | undefined {
+    const known = this.byKey.get(key);
     if (known !== undefined) return known;
-    const isError = variant.level === 'error' || variant.level === 'fatal';
+    const isError = level === 'error' || level === 'fatal';
     if (this.byKey.size >= MAX_VARIANTS + (isError ? MAX_ERROR_VARIANTS : 0)) {
       this.isFull = true;
       return undefined;
     }
-    this.byKey.set(variant.key, variant);
+    const variant = { key, templateId, level, detail, signals, streams: new Map() };
+    this.byKey.set(key, variant);
     return variant;
   }
+
+  /** Takes over the episodes of a table with the same template ids. */
+  merge(other: VariantTable): void {
+    this.isFull ||= other.isFull;
+    for (const theirs of other.byKey.values()) {
+      const ours = this.of(theirs);
+      for (const [stream, occurrences] of theirs.streams) {
+        const earlier = ours?.streams.get(stream);
+        if (earlier !== undefined) occurrences.episodes.unshift(...earlier.episodes);
+        ours?.streams.set(stream, occurrences);
+      }
+    }
+  }
+}
+
+/** The variant of a record with a known template and signals. */
+export function variantKind(event: LogEvent, template: Template, signals: readonly string[]): VariantKind {
+  const { level } = event;
+  const detail = errorDetail(event);
+  return {
+    key: `${level ?? ''}\0${template.text}\0${detail}`,
+    templateId: template.id,
+    level,
+    detail,
+    signals,
+  };
 }
 
 /** Counts the latest record of a stream. `clockMs` is its timestamp, or that of the last timestamped record. */
@@ -123,12 +144,16 @@ export function countRecord(
     if (timeMs !== undefined && timeMs > (last.endMs ?? 0)) last.endMs = timeMs;
     return;
   }
-  const first = firstRecord(stream.file, event, last);
+  const first = firstRecord(stream.file, event);
   own.episodes.push({ first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 });
   while (own.episodes.length > MAX_EPISODES) coarsen(own);
 }
 
-function firstRecord(file: string, event: LogEvent, before: Episode | undefined): Episode['first'] {
+function firstRecord(file: string, event: LogEvent): Episode['first'] {
+  if (event instanceof LazyEvent) {
+    const { source, start, end, line, timeMs } = event;
+    return { file, source, start, end, line, timeMs };
+  }
   const { line, timeMs, raw, rest, own } = event;
   if (
     rest === undefined &&
@@ -138,10 +163,7 @@ function firstRecord(file: string, event: LogEvent, before: Episode | undefined)
     raw.length <= MAX_MESSAGE_CHARS
   )
     return { file, line, timeMs, text: raw };
-  const sample = sampleOf(file, event);
-  // The fast path does not read the logger's name.
-  if (before !== undefined && 'component' in before.first) sample.component ??= before.first.component;
-  return sample;
+  return sampleOf(file, event);
 }
 
 function coarsen(own: Occurrences): void {

@@ -41,8 +41,8 @@ export function keepTokens(words: Iterable<string>): KeptTokens {
       const bytes = Buffer.from(`${first} ${second}`, 'latin1');
       const isNumberLast = IS_NUMBER.test(second);
       const beside = isNumberLast
-        ? endingBefore(bytes, first.length + 1)
-        : beginningAfter(bytes, first.length);
+        ? endingBefore(bytes, 0, first.length + 1)
+        : beginningAfter(bytes, first.length, bytes.length);
       for (const hash of partsWithDigits(isNumberLast ? second : first)) {
         tokens.add(hash);
         places.add(hash ^ beside);
@@ -110,7 +110,12 @@ export function shapeOfBytes(bytes: Uint8Array, from: number, end: number, keep?
       classes |= value;
       value = table[bytes[++at] ?? 0] ?? 0;
     }
-    if ((classes & DIGIT) === DIGIT && (keep === undefined || !isKept(word, keep, bytes, wordStart, at))) {
+    if (
+      (classes & DIGIT) === DIGIT &&
+      (keep === undefined ||
+        !contains(keep.tokens, word) ||
+        !isKeptAt(word, keep, endingBefore(bytes, from, wordStart), beginningAfter(bytes, at, length)))
+    ) {
       const isListComma = wordStart === start + 2 && bytes[start] === COMMA && bytes[start + 1] === SPACE;
       if (afterWildcard && (joining === JOINING || isListComma)) continue;
       word = WILDCARD;
@@ -124,29 +129,27 @@ export function shapeOfBytes(bytes: Uint8Array, from: number, end: number, keep?
   return (laneB >>> 11) * 0x1_0000_0000 + ((laneA ^ (laneA >>> 16)) >>> 0);
 }
 
-/** Whether the token with this hash in `[start, end)` is kept in its context. */
-function isKept(hash: number, keep: KeptTokens, bytes: Uint8Array, start: number, end: number): boolean {
-  if (!contains(keep.tokens, hash)) return false;
-  const { places } = keep;
-  return (
-    contains(places, hash) ||
-    contains(places, hash ^ endingBefore(bytes, start)) ||
-    contains(places, hash ^ beginningAfter(bytes, end))
-  );
+/** Whether a token that may be kept is kept between these neighbors. */
+function isKeptAt(hash: number, { places }: KeptTokens, before: number, after: number): boolean {
+  return contains(places, hash) || contains(places, hash ^ before) || contains(places, hash ^ after);
 }
 
-/** Hashes the last two characters of the word before `start`. */
-function endingBefore(bytes: Uint8Array, start: number): number {
+/** Hashes the last two characters of the word before `start`, in a text that begins at `from`. */
+function endingBefore(bytes: Uint8Array, from: number, start: number): number {
   let at = start - 1;
-  while (at > start - MAX_SEPARATORS && !isAlphanumeric(bytes[at] ?? 0)) at--;
-  return Math.imul(pairOf(bytes[at - 1] ?? 0, bytes[at] ?? 0), 0x9e3779b1);
+  while (at >= from && at > start - MAX_SEPARATORS && !isAlphanumeric(bytes[at] ?? 0)) at--;
+  const pair = pairOf(at > from ? (bytes[at - 1] ?? 0) : 0, at >= from ? (bytes[at] ?? 0) : 0);
+  return Math.imul(pair, 0x9e3779b1);
 }
 
-/** Hashes the first two characters of the word after `end`. */
-function beginningAfter(bytes: Uint8Array, end: number): number {
-  let at = end;
-  while (at < end + MAX_SEPARATORS && !isAlphanumeric(bytes[at] ?? 0)) at++;
-  return Math.imul(pairOf(bytes[at] ?? 0, bytes[at + 1] ?? 0), 0x85ebca6b);
+/** Hashes the first two characters of the word after `stop`, in a text that ends at `end`. */
+function beginningAfter(bytes: Uint8Array, stop: number, end: number): number {
+  let at = stop;
+  while (at < end && at < stop + MAX_SEPARATORS && !isAlphanumeric(bytes[at] ?? 0)) at++;
+  return Math.imul(
+    pairOf(at < end ? (bytes[at] ?? 0) : 0, at + 1 < end ? (bytes[at + 1] ?? 0) : 0),
+    0x85ebca6b,
+  );
 }
 
 /** Packs two characters in lower case into one number. A first one that is not alphanumeric counts as absent. */

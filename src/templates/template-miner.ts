@@ -67,7 +67,7 @@ export class TemplateMiner {
   }
 
   /** Counts `n` further messages known to belong to a template that `add` gave. */
-  count(template: Template, n = 1): void {
+  count(template: Pick<Template, 'id'>, n = 1): void {
     const entry = this.#byId[this.#currentId(template.id)];
     if (entry !== undefined) entry.count += n;
   }

@@ -1,5 +1,5 @@
 import type { LogEvent } from '../../src/logs/event.ts';
-import { FastPathFilter, LazyEvent } from '../../src/logs/fast-path.ts';
+import { FastPathFilter, LazyEvent } from '../../src/logs/lazy-event.ts';
 import { LineSplitter } from '../../src/logs/files/line-splitter.ts';
 import type { FormatContext } from '../../src/logs/formats/format.ts';
 import { createRecordJoiner } from '../../src/logs/formats/records/joiner.ts';

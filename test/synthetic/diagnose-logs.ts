@@ -8,7 +8,8 @@ import { eventsOfText } from '../../src/logs/read-events.ts';
 import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
 import { detect, rank } from '../../src/ranking/rank.ts';
 import type { Scored } from '../../src/ranking/score.ts';
-import { LogScan, prepareVocabulary, type ScanVocabulary } from '../../src/scan/log-scan.ts';
+import { LogScan } from '../../src/scan/log-scan.ts';
+import { prepareVocabulary, type ScanVocabulary, ShapeCatalog } from '../../src/scan/shape-catalog.ts';
 import { SignalMatcher } from '../../src/signals/signal-matcher.ts';
 import { buildTimeline, type ClusterTimeline } from '../../src/timeline/timeline.ts';
 import type { Node } from '../../src/topology/node.ts';
@@ -63,7 +64,7 @@ function frozenTimeline(evidence: ClusterEvidence): ClusterTimeline {
 
 /** Scans all files, skipping the records that `keep` rejects. */
 export function scanLogs(logs: Logs, keep: (event: LogEvent) => boolean = () => true): LogScan {
-  const scan = new LogScan(realVocabulary());
+  const scan = new LogScan(new ShapeCatalog(realVocabulary()));
   for (const [file, text] of Object.entries(logs)) {
     for (const event of eventsOfText(text).events) if (keep(event)) scan.add(file, file, event);
   }

@@ -8,9 +8,10 @@ import { writerOf } from '../../evidence/record-source.ts';
 import { overlap, REACTION_MS, SAME_MOMENT_MS } from '../../evidence/time.ts';
 import { EXIT_ERROR_CHARS, type ExitErrors } from '../../explain/explain.ts';
 import type { Excerpt } from '../../facts/excerpt.ts';
+import { readRecords } from '../../indexing/read-records.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
-import { readEvents } from '../../logs/read-events.ts';
+import { retain } from '../../logs/lazy-event.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import type { Ranked } from '../../ranking/rank.ts';
 import type { Scored } from '../../ranking/score.ts';
@@ -125,9 +126,8 @@ async function readLastRecords(
   moment: LastMoment,
   { built, pass, request, run }: ExitContext,
 ): Promise<LogEvent[]> {
-  const [file, index] = [...pass.indexes].find(([{ name }]) => name === moment.last.file) ?? [];
-  const isWanted = index?.linesOf([moment]);
-  if (!file || !isWanted) return [];
+  const file = [...pass.spans.keys()].find(({ name }) => name === moment.last.file);
+  if (file === undefined) return [];
   const records: LogEvent[] = [];
   let clockMs = Number.NaN;
   const take = (event: LogEvent): undefined | false => {
@@ -139,14 +139,16 @@ async function readLastRecords(
       !isSystemProgram(event.program) &&
       writerOf(built.directory, file, event)?.name === moment.node.name
     )
-      records.push(event);
+      records.push(retain(event));
     return linesAfter > NEAR_LINES ? false : undefined;
   };
-  await readEvents(file, take, {
-    isWanted,
-    ...(request.timezone !== undefined && { timezone: request.timezone }),
-    ...(run.signal && { signal: run.signal }),
-  });
+  const options = {
+    windows: [moment],
+    timezone: request.timezone,
+    signal: run.signal,
+    deadlineMs: run.deadlineMs,
+  };
+  await readRecords(file, pass.indexes.get(file.name), take, options);
   return records;
 }
 

@@ -1,5 +1,6 @@
 import { type BuiltEvidence, buildEvidence } from '../../evidence/build-evidence.ts';
 import type { Interval } from '../../evidence/time.ts';
+import { overlap } from '../../indexing/read-records.ts';
 import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { DEFAULT_MAX_FILES, type FoundFiles, findFiles } from '../../logs/files/find-files.ts';
@@ -8,8 +9,7 @@ import { readTimeSpans } from '../../logs/time-spans.ts';
 import { inferTimeZones } from '../../logs/time-zones.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
-import { prepareVocabulary, type ScanVocabulary } from '../../scan/log-scan.ts';
-import { SignalMatcher } from '../../signals/signal-matcher.ts';
+import { standardVocabulary } from '../../scan/shape-catalog.ts';
 import type { Run } from '../baseline.ts';
 import type { RequestedRange, TimeRange } from '../query/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../query/time-range.ts';
@@ -51,13 +51,6 @@ export interface LogInput extends Reading {
  * before a start, and the end of a gap.
  */
 export const CONTEXT_MS = 300_000;
-
-let cachedVocabulary: ScanVocabulary | undefined;
-
-function vocabulary(): ScanVocabulary {
-  cachedVocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
-  return cachedVocabulary;
-}
 
 /**
  * Finds and scans the logs and the baseline of a request, and builds their evidence.
@@ -104,8 +97,12 @@ async function readOnOneClock(
   request: AnalyzeRequest,
   context: RunContext,
 ): Promise<Reading> {
-  const read = async (logs: readonly LogFile[], run: RunContext): Promise<Reading> => {
-    const pass = await scanFiles(logs, request, run, vocabulary());
+  const read = async (
+    logs: readonly LogFile[],
+    run: RunContext,
+    indexes?: Pass['indexes'],
+  ): Promise<Reading> => {
+    const pass = await scanFiles(logs, request, run, standardVocabulary(), indexes);
     const built = buildEvidence(pass.scan, loadCatalogue(), files);
     const extendedPass = await readWithContext(pass, request, run);
     const extended = extendedPass ? buildEvidence(extendedPass.scan, loadCatalogue(), files) : built;
@@ -114,7 +111,11 @@ async function readOnOneClock(
   const first = await read(files, context);
   const wrong = findCorrectableClocks(first.extended);
   if (wrong.length === 0 || first.pass.omissions.length > 0) return first;
-  const second = await read(applyOffsets(first.pass.files, first.extended, wrong), withoutProgress(context));
+  const second = await read(
+    applyOffsets(first.pass.files, first.extended, wrong),
+    withoutProgress(context),
+    first.pass.indexes,
+  );
   if (second.pass.omissions.length > 0) {
     context.onSkipped?.('the correction of wrong clocks');
     return first;
@@ -135,9 +136,15 @@ async function readWithContext(
     { fromMs: wider.sinceMs, toMs: sinceMs - 1 },
     { fromMs: untilMs + 1, toMs: wider.untilMs },
   ];
-  const hasMore = [...within.indexes.values()].some((index) => index.linesOf(margins) !== undefined);
+  const hasMore = [...within.spans.values()].some((span) => margins.some((margin) => overlap(margin, span)));
   if (aroundMs === 0 || !hasMore || within.omissions.length > 0) return undefined;
-  const pass = await scanFiles(within.files, wider, withoutProgress(context), vocabulary(), within.indexes);
+  const pass = await scanFiles(
+    within.files,
+    wider,
+    withoutProgress(context),
+    standardVocabulary(),
+    within.indexes,
+  );
   if (pass.omissions.length === 0) return pass;
   context.onSkipped?.('the context around the requested time');
   return undefined;
@@ -165,7 +172,7 @@ async function readBaseline(
   delete unbounded.sinceMs;
   delete unbounded.untilMs;
   const complete = notes.omissions.length === 0;
-  const pass = complete ? await scanFiles(found.files, unbounded, context, vocabulary()) : undefined;
+  const pass = complete ? await scanFiles(found.files, unbounded, context, standardVocabulary()) : undefined;
   if (pass === undefined || pass.omissions.length > 0 || found.isLate) {
     notes.omissions.push({
       what: 'the baseline comparison: the time budget ended before both runs were read. Pass fewer files for each',

@@ -8,8 +8,9 @@ import type { Fact } from '../../facts/fact.ts';
 import { FactCollector } from '../../facts/fact-collector.ts';
 import { isGaugeName } from '../../facts/fields/names.ts';
 import type { Excursion } from '../../facts/fields/series.ts';
+import { overlap, readRecords, type Window } from '../../indexing/read-records.ts';
 import type { LogEvent } from '../../logs/event.ts';
-import { readEvents } from '../../logs/read-events.ts';
+import { LazyEvent } from '../../logs/lazy-event.ts';
 import { templateInput } from '../../scan/record-template.ts';
 import { quantile } from '../../statistics/quantile.ts';
 import { shapeOf } from '../../templates/shape.ts';
@@ -20,9 +21,8 @@ import type { AnalyzeRequest, RunContext } from '../types.ts';
 import { isPastDeadline } from './scan-file.ts';
 import type { Pass } from './scan-files.ts';
 import { sortedByTime } from './time-filters.ts';
-import { overlap, type Window } from './time-index.ts';
 
-/** Facts that sampling makes inexact. Gaps, clock steps and sequences are exact after the first pass. */
+/** Facts that sampling makes inexact. Gaps, clock steps and sequences are exact after the scan. */
 const SAMPLED_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'latency-shift',
   'value-shift',
@@ -46,7 +46,7 @@ interface RescannedWindow extends Window {
 }
 
 /**
- * In long logs the first pass samples numbers and ids, so a fault of half a minute barely shows. This reads the
+ * In long logs the scan samples numbers and ids, so a fault of half a minute barely shows. This reads the
  * minutes around suspicious samples again without sampling, and returns the systems with the exact facts. A system
  * is unchanged if the time budget ends.
  */
@@ -83,23 +83,19 @@ async function readInto(
 ): Promise<void> {
   const byName = new Map(nodes.map((node) => [node.name, node]));
   const templateOf = templateFinder(pass.scan.miner);
-  for (const [file, index] of pass.indexes) {
-    const isWanted = index.linesOf(windows);
-    if (isWanted === undefined || isPastDeadline(context)) continue;
+  for (const [file, span] of pass.spans) {
+    if (!windows.some((window) => overlap(window, span)) || isPastDeadline(context)) continue;
     const parts = windows.map((window) => ({ window, own: new Map<Node, FactCollector>() }));
     const take = (event: LogEvent): void => {
       const { timeMs = Number.NaN } = event;
       const own = parts.find(({ window }) => timeMs >= window.fromMs && timeMs <= window.toMs)?.own;
       const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
-      const template = node && templateOf(templateInput(event));
+      const template = node && templateOf(event);
       if (own && node && template !== undefined) ensureCollector(own, node, file.name).add(event, template);
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;
-    await readEvents(file, sorted?.add ?? take, {
-      isWanted,
-      ...(timezone !== undefined && { timezone }),
-      ...(context.signal && { signal: context.signal }),
-    });
+    const options = { windows, timezone, signal: context.signal, deadlineMs: context.deadlineMs };
+    await readRecords(file, pass.indexes.get(file.name), sorted?.add ?? take, options);
     sorted?.end();
     for (const { window, own } of parts)
       for (const [node, collector] of own)
@@ -113,12 +109,12 @@ function ensureCollector(collectors: Map<Node, FactCollector>, node: Node, file:
   return collector;
 }
 
-/** The id that the first pass gave the template of a message. */
-function templateFinder(miner: TemplateMiner): (message: string) => number | undefined {
+/** The id that the scan gave the template of a record. */
+function templateFinder(miner: TemplateMiner): (event: LogEvent) => number | undefined {
   const byShape = new Map<number, number | undefined>();
-  return (message) => {
-    const shape = shapeOf(message);
-    const id = byShape.get(shape) ?? miner.idOf(message);
+  return (event) => {
+    const shape = event instanceof LazyEvent ? event.shape : shapeOf(templateInput(event));
+    const id = byShape.get(shape) ?? miner.idOf(templateInput(event));
     byShape.set(shape, id);
     return id;
   };

@@ -1,21 +1,22 @@
 import { sourceOf } from '../../evidence/record-source.ts';
-import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
+import type { FileIndex } from '../../indexing/file-index.ts';
+import { type ReadRecordsOptions, readRecords, type Window } from '../../indexing/read-records.ts';
+import type { FileReport, FileTiming, LogEvent, LogFile } from '../../logs/event.ts';
 import { counted, plural } from '../../logs/plural.ts';
-import { readEvents } from '../../logs/read-events.ts';
-import type { LogScan } from '../../scan/log-scan.ts';
 import type { AnalyzeRequest, RunContext } from '../types.ts';
 import { ConcatenationDetector, DuplicateDetector } from './file-layout.ts';
 import { canSort, sortedByTime, withinTime } from './time-filters.ts';
-import { TimeIndex } from './time-index.ts';
 import { TimeOrder } from './time-order.ts';
 
-export interface ScanContext extends RunContext {
-  onBytes: (bytes: number) => void;
-  /** The time indexes from an earlier pass. */
-  indexes: ReadonlyMap<LogFile, TimeIndex> | undefined;
-  /** Polled every few thousand records. Reading stops if it returns true. */
-  shouldStop?: () => boolean;
+export interface ScanContext extends RunContext, Pick<ReadRecordsOptions, 'pace' | 'wantsBlock'> {
+  /** By file name. */
+  indexes: ReadonlyMap<string, FileIndex>;
+  /** Called with the share of a file that was just read. */
+  onShare?: ((file: LogFile, share: number) => void) | undefined;
 }
+
+/** Takes the records of a log. `source` is the file name without its rotation suffix. */
+export type RecordSink = (file: string, source: string, event: LogEvent) => void;
 
 /** How a file deviates from one log in time order. */
 type Layout = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSorting'>;
@@ -23,9 +24,9 @@ type Layout = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSortin
 /** The result of reading one file. */
 export interface FilePass {
   file: LogFile;
-  scan: LogScan;
   report: FileReport;
-  index: TimeIndex;
+  /** The times of its records, within the requested time or not. Undefined if it has none. */
+  span: Window | undefined;
   fileTiming: FileTiming;
   warnings: string[];
   /** Set if the file has a layout that requires reading it again. */
@@ -34,23 +35,22 @@ export interface FilePass {
   isPartial: boolean;
 }
 
-/** Reads one file into a scan. */
+/** Passes the records of one file that are in the requested time to a sink, and watches their order. */
 export async function scanFile(
   file: LogFile,
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY, timezone }: AnalyzeRequest,
   context: ScanContext,
-  scan: LogScan,
+  sink: RecordSink,
 ): Promise<FilePass> {
   const isSorted = file.needsSorting === true;
   const hasKnownLayout =
     file.joins !== undefined || file.newestFirst === true || file.isDoubled === true || isSorted;
-  if (file.newestFirst === true) scan.reversedFiles.add(file.name);
+  const index = context.indexes.get(file.name);
+  const isInOrder = index?.isInOrder === true;
   const order = new TimeOrder();
   const fileTiming: FileTiming = { isUnordered: false, uncoveredBeforeMs: 0 };
   const joined = new ConcatenationDetector();
   const doubled = new DuplicateDetector();
-  const index = new TimeIndex();
-  const isWanted = context.indexes?.get(file)?.linesOf([{ fromMs: sinceMs, toMs: untilMs }]);
   let source = sourceOf(file, { line: 1 });
   let origin: string | undefined;
   let events = 0;
@@ -58,35 +58,39 @@ export async function scanFile(
   const inRange = withinTime(sinceMs, untilMs, (event) => {
     if (file.joins !== undefined || event.origin !== origin) source = sourceOf(file, event);
     origin = event.origin;
-    scan.add(file.name, source, event);
+    sink(file.name, source, event);
   });
   const sorter = isSorted ? sortedByTime(inRange.add) : undefined;
-  const report = await readEvents(
+  const report = await readRecords(
     file,
+    index,
     (event) => {
       events += 1;
-      if ((events & 4095) === 0 && (isPastDeadline(context) || context.shouldStop?.() === true)) {
+      if ((events & 4095) === 0 && isPastDeadline(context)) {
         isPartial = true;
         return false;
       }
-      order.add(event);
-      joined.add(event);
+      if (!isInOrder) {
+        order.add(event);
+        joined.add(event);
+      }
       doubled.add(event);
-      index.add(event);
       event.fileTiming = fileTiming;
       (sorter ?? inRange).add(event);
       return undefined;
     },
     {
-      ...(timezone !== undefined && { timezone }),
-      ...(!hasKnownLayout && { fastPath: scan.fastPathFor(file.name, source) }),
-      ...(context.signal && { signal: context.signal }),
-      ...(isWanted && { isWanted }),
-      onBytes: context.onBytes,
+      timezone,
+      signal: context.signal,
       deadlineMs: context.deadlineMs,
+      pace: context.pace,
+      onShare: (share) => context.onShare?.(file, share),
+      // The layout of a file that is out of order shows only in all of its records.
+      ...(isInOrder && { windows: [{ fromMs: sinceMs, toMs: untilMs }], wantsBlock: context.wantsBlock }),
     },
   );
   isPartial ||= report.isIncomplete === true && isPastDeadline(context);
+  isPartial ||= index !== undefined && !index.isComplete && file.newestFirst !== true;
   sorter?.end();
   inRange.end();
   fileTiming.isUnordered =
@@ -97,7 +101,12 @@ export async function scanFile(
       ? order.warnings(file.name, isSorted)
       : [concatenationWarning(file.name, file.joins)];
   const warnings = [...report.warnings, ...orderWarnings, ...duplicateWarnings(file)];
-  return { file, scan, report, index, fileTiming, warnings, detectedLayout, isPartial };
+  const span = isInOrder ? shifted(index.span, -(file.clockAheadMs ?? 0)) : order.span;
+  return { file, report, span, fileTiming, warnings, detectedLayout, isPartial };
+}
+
+function shifted(span: Window | undefined, byMs: number): Window | undefined {
+  return span && { fromMs: span.fromMs + byMs, toMs: span.toMs + byMs };
 }
 
 function detectLayout(

@@ -1,18 +1,27 @@
-import type { FileReport, FileTiming, LogFile } from '../../logs/event.ts';
+import { userCache } from '../../cache/cache.ts';
+import type { FileIndex } from '../../indexing/file-index.ts';
+import { indexFiles } from '../../indexing/index-files.ts';
+import type { Window } from '../../indexing/read-records.ts';
+import { inTurns, type Pace } from '../../indexing/turns.ts';
+import type { FileReport, LogFile } from '../../logs/event.ts';
 import { isStatusReport } from '../../logs/states/status-report.ts';
-import { LogScan, type ScanVocabulary } from '../../scan/log-scan.ts';
-import type { ProgramRoles, RolesByStream } from '../../scan/programs.ts';
+import { LogScan } from '../../scan/log-scan.ts';
+import { type ScanVocabulary, ShapeCatalog } from '../../scan/shape-catalog.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import { iso } from '../iso.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
-import { type FileWarnings, groupWarnings } from './group-warnings.ts';
+import { groupWarnings } from './group-warnings.ts';
 import { bridgeFileBorders, groupRotated } from './rotation.ts';
-import { type FilePass, isPastDeadline, type ScanContext, scanFile } from './scan-file.ts';
-import type { TimeIndex } from './time-index.ts';
+import type { FilePass } from './scan-file.ts';
+import { type LogPass, scanLog } from './scan-log.ts';
 
 /**
  * A log of this size is sampled according to the total size of all logs. Smaller ones are sampled by their own
  * size.
  */
 const LARGE_LOG_BYTES = 2 * 2 ** 20;
+/** The share of the time for reading in which files are indexed. The rest is for scanning what was indexed. */
+const INDEXING_SHARE = 0.55;
 
 /** The result of one pass over some files. */
 export interface Pass {
@@ -20,182 +29,184 @@ export interface Pass {
   /** All files. Those that were read include their detected layout. */
   files: LogFile[];
   reports: FileReport[];
-  indexes: Map<LogFile, TimeIndex>;
-  warnings: string[];
-  omissions: Omission[];
+  /** By file name. Small files have none. */
+  indexes: ReadonlyMap<string, FileIndex>;
+  /** The times in each file that was read and has any, regardless of the requested time. */
+  spans: Map<LogFile, Window>;
   /** The share of the files' bytes that was read, from 0 to 1. */
   readShare: number;
+  warnings: string[];
+  omissions: Omission[];
 }
 
 /**
- * Reads the logs in sequence, each into its own scan, and merges the scans. A file is read twice if it is
- * concatenated, duplicated, reversed or unordered, or holds co-located programs or several servers.
- * @param indexes from an earlier pass. With them, lines far from the requested time are skipped.
+ * Indexes the large files, reads each log into a scan of its own, and merges the scans. The logs advance together, so
+ * that each is read in part if the time budget ends.
+ * @param known the indexes from an earlier pass
  */
 export async function scanFiles(
   files: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext,
   vocabulary: ScanVocabulary,
-  indexes?: Pass['indexes'],
+  known?: Pass['indexes'],
 ): Promise<Pass> {
-  const logs = reportsLast(await groupRotated(files));
-  const pass: Pass = {
-    scan: new LogScan(vocabulary),
-    files: logs.flat(),
-    reports: [],
-    indexes: new Map(),
-    warnings: [],
-    omissions: [],
-    readShare: 1,
+  const logs = await groupRotated(files);
+  const progress = new Progress(files, context);
+  const indexes = known ?? (await buildIndexes(logs.flat(), request, context, vocabulary, progress));
+  const sizeOf = (some: readonly LogFile[]): number =>
+    some.reduce((sum, { name, bytes }) => sum + (indexes.get(name)?.text.bytes ?? bytes), 0);
+  const totalBytes = sizeOf(files);
+  const shapes = new ShapeCatalog(vocabulary);
+  const scan = new LogScan(shapes);
+  const readLog = (pieces: readonly LogFile[], pace: Pace): Promise<LogPass> => {
+    const bytes = sizeOf(pieces);
+    let doneBytes = 0;
+    const onShare = (file: LogFile, share: number): void => {
+      doneBytes += sizeOf([file]) * share;
+      progress.addScanned(file, share);
+    };
+    const run = { ...context, indexes, onShare, pace: () => pace(doneBytes / Math.max(1, bytes)) };
+    return scanLog(pieces, request, run, { shapes, bytes: bytes >= LARGE_LOG_BYTES ? totalBytes : bytes });
   };
-  const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
-  const fileWarnings: FileWarnings[] = [];
-  const timings = new Map<string, FileTiming>();
-  let doneBytes = 0;
-  const onBytes = (bytes: number): void => {
-    doneBytes += bytes;
-    context.onProgress?.(doneBytes, totalBytes);
+  const readAll = async (some: readonly LogFile[][]): Promise<FilePass[]> => {
+    const passes = await inTurns(some, readLog);
+    for (const [i, pass] of passes.entries()) scan.merge(pass.scan, isCut(some[i] ?? [], pass.reads));
+    return passes.flatMap(({ reads }) => reads);
   };
-  let index = 0;
-  for (const pieces of logs) {
-    const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
-    const newScan = (roles?: RolesByStream): LogScan =>
-      new LogScan(vocabulary, bytes >= LARGE_LOG_BYTES ? totalBytes : bytes, roles);
-    const reads = await scanLog(
-      limitStatusReports(pieces, pass.scan),
-      request,
-      { ...context, onBytes, indexes },
-      newScan,
-    );
-    for (const read of reads) {
-      pass.files[index] = read.file;
-      pass.reports.push(read.report);
-      pass.scan.lengths.set(read.file.name, read.report);
-      pass.indexes.set(read.file, read.index);
-      timings.set(read.file.name, read.fileTiming);
-      fileWarnings.push({ name: read.file.name, warnings: read.warnings });
-      if (!read.isPartial) index++;
-    }
-    if (reads[0]) pass.scan.merge(reads[0].scan);
-    if (isPastDeadline(context)) break;
+  // Status reports are read last, once the time range of the logs is known.
+  const byKind = groupBy(logs, (pieces) => pieces.some(isStatusReport));
+  const [written, reported] = [byKind.get(false) ?? [], byKind.get(true) ?? []];
+  const reads = await readAll(written);
+  reads.push(...(await readAll(reported.map((pieces) => limitStatusReports(pieces, scan)))));
+  return assemble(scan, [...written, ...reported].flat(), reads, { indexes, request, progress });
+}
+
+async function buildIndexes(
+  files: readonly LogFile[],
+  { timezone }: AnalyzeRequest,
+  { signal, deadlineMs = Number.POSITIVE_INFINITY }: RunContext,
+  { kept }: ScanVocabulary,
+  progress: Progress,
+): Promise<Pass['indexes']> {
+  const { byName } = await indexFiles(files, {
+    cache: userCache(),
+    kept: () => kept,
+    timezone,
+    signal,
+    deadlineMs: performance.now() + (deadlineMs - performance.now()) * INDEXING_SHARE,
+    onShare: (file, share) => progress.addIndexed(file, share),
+  });
+  return byName;
+}
+
+function isCut(pieces: readonly LogFile[], reads: readonly FilePass[]): boolean {
+  return reads.length < pieces.length || reads.some(({ isPartial }) => isPartial);
+}
+
+/** Reports progress in stored bytes. Indexing counts as half of the work on a file. */
+class Progress {
+  readonly #totalBytes: number;
+  readonly #context: RunContext;
+  readonly #indexed = new Set<string>();
+  #scannedBytes = 0;
+  #doneBytes = 0;
+
+  constructor(files: readonly LogFile[], context: RunContext) {
+    this.#totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
+    this.#context = context;
   }
-  bridgeFileBorders(pass.scan, timings);
-  pass.readShare = doneBytes / Math.max(1, totalBytes);
-  if (index < files.length)
-    pass.omissions.push(unreadOmission(pass.files.slice(index), doneBytes, totalBytes));
-  pass.warnings = groupWarnings(fileWarnings);
-  return pass;
-}
 
-function unreadOmission(files: readonly LogFile[], doneBytes: number, totalBytes: number): Omission {
-  const names = files.slice(0, 20).map((file) => file.path);
-  return {
-    what: `the time budget ended after ${Math.round((100 * doneBytes) / Math.max(1, totalBytes))}% of the bytes; the findings cover only what was read. Continue with fewer files or with "since" and "until"`,
-    count: files.length,
-    see: { tool: 'analyze_logs', arguments: { paths: names } },
-  };
-}
-
-/** This share of a log usually shows its co-located programs. */
-const PREDICTION_SHARE = 0.1;
-/** A smaller log is simply read twice. */
-const MIN_PREDICTED_BYTES = 2 * 2 ** 20;
-
-/**
- * Reads the rotated files of one log into one scan, so that a later file does not look like a process start. The
- * log is read again if it has a special layout, or if its programs have other roles than predicted.
- */
-export async function scanLog(
-  pieces: readonly LogFile[],
-  request: AnalyzeRequest,
-  context: ScanContext,
-  newScan: (roles?: RolesByStream) => LogScan,
-): Promise<FilePass[]> {
-  const { reads, predicted } = await scanWithPrediction(pieces, request, context, newScan);
-  const scan = reads[0]?.scan;
-  if (scan === undefined || isPastDeadline(context)) return reads;
-  const withoutProgress = { ...context, onBytes: () => undefined };
-  if (reads.some(({ detectedLayout }) => detectedLayout !== undefined)) {
-    const arranged = reads.map(({ file, detectedLayout }) => ({ ...file, ...detectedLayout }));
-    return scanLog(arranged, request, withoutProgress, newScan);
+  get scannedShare(): number {
+    return Math.min(1, this.#scannedBytes / Math.max(1, this.#totalBytes));
   }
-  if ([...scan.streams].every(([key, { programs }]) => programs.confirms(predicted?.get(key)))) return reads;
-  const reread = await scanPieces(pieces, request, withoutProgress, newScan(rolesByStream(scan)));
-  // A complete pass with unseparated programs is better than a partial one.
-  return isPastDeadline(context) ? reads : reread;
+
+  addIndexed({ name, bytes }: LogFile, share: number): void {
+    if (share > 0) this.#indexed.add(name);
+    this.#report((bytes * share) / 2);
+  }
+
+  addScanned({ name, bytes }: LogFile, share: number): void {
+    this.#scannedBytes += bytes * share;
+    this.#report((bytes * share) / (this.#indexed.has(name) ? 2 : 1));
+  }
+
+  #report(bytes: number): void {
+    if (!(bytes > 0)) return;
+    this.#doneBytes += bytes;
+    this.#context.onProgress?.(Math.min(this.#totalBytes, Math.round(this.#doneBytes)), this.#totalBytes);
+  }
 }
 
-/**
- * Reads a log. If its beginning shows co-located programs, it starts over with those separated, which avoids most
- * full second passes.
- */
-async function scanWithPrediction(
-  pieces: readonly LogFile[],
-  request: AnalyzeRequest,
-  context: ScanContext,
-  newScan: (roles?: RolesByStream) => LogScan,
-): Promise<{ reads: FilePass[]; predicted?: RolesByStream }> {
-  const bytes = pieces.reduce((sum, file) => sum + file.bytes, 0);
-  const scan = newScan();
-  let [doneBytes, reportedBytes] = [0, 0];
-  const onBytes = (more: number): void => {
-    doneBytes += more;
-    if (doneBytes > reportedBytes) context.onBytes(doneBytes - reportedBytes);
-    reportedBytes = Math.max(reportedBytes, doneBytes);
-  };
-  let predicted: RolesByStream | undefined;
-  const shouldStop = (): boolean => {
-    if (bytes >= MIN_PREDICTED_BYTES && doneBytes >= bytes * PREDICTION_SHARE)
-      predicted ??= predictRoles(scan);
-    return predicted !== undefined && predicted.size > 0;
-  };
-  const reads = await scanPieces(pieces, request, { ...context, onBytes, shouldStop }, scan);
-  if (predicted === undefined || predicted.size === 0 || isPastDeadline(context)) return { reads };
-  doneBytes = 0;
-  return { reads: await scanPieces(pieces, request, { ...context, onBytes }, newScan(predicted)), predicted };
-}
-
-async function scanPieces(
-  pieces: readonly LogFile[],
-  request: AnalyzeRequest,
-  context: ScanContext,
+function assemble(
   scan: LogScan,
-): Promise<FilePass[]> {
-  const reads: FilePass[] = [];
-  for (const file of pieces) {
-    if (isPastDeadline(context) || context.shouldStop?.() === true) break;
-    reads.push(await scanFile(file, request, context, scan));
+  files: readonly LogFile[],
+  reads: readonly FilePass[],
+  { indexes, request, progress }: { indexes: Pass['indexes']; request: AnalyzeRequest; progress: Progress },
+): Pass {
+  const byName = new Map(reads.map((read) => [read.file.name, read]));
+  for (const { file, report } of reads) {
+    scan.lengths.set(file.name, report);
+    if (file.newestFirst === true) scan.reversedFiles.add(file.name);
   }
-  return reads;
+  bridgeFileBorders(scan, new Map(reads.map(({ file, fileTiming }) => [file.name, fileTiming])));
+  const unfinished = files.filter(({ name }) => byName.get(name)?.isPartial !== false);
+  const readShare = unfinished.length > 0 ? progress.scannedShare : 1;
+  const rest = { scan, indexes, request, readShare };
+  return {
+    scan,
+    files: files.map((file) => byName.get(file.name)?.file ?? file),
+    reports: reads.map(({ report }) => report),
+    indexes,
+    spans: new Map(reads.flatMap(({ file, span }) => (span ? [[file, span] as const] : []))),
+    readShare,
+    warnings: groupWarnings(reads.map(({ file, warnings }) => ({ name: file.name, warnings }))),
+    omissions: unfinished.length > 0 ? [continuation(unfinished, rest)] : [],
+  };
 }
 
-/**
- * Predicts nothing if there are further servers. Their records move to other streams, so the prediction could not
- * be checked.
- */
-function predictRoles(scan: LogScan): RolesByStream {
-  const roles = rolesByStream(scan);
-  return [...roles.values()].some(({ extraServers }) => extraServers.size > 0) ? new Map() : roles;
+const MAX_LISTED_FILES = 20;
+
+/** The omission for the files that were not read to their end, with the call that gets further. */
+function continuation(
+  unfinished: readonly LogFile[],
+  {
+    scan,
+    indexes,
+    request,
+    readShare,
+  }: Pick<Pass, 'scan' | 'indexes' | 'readShare'> & { request: AnalyzeRequest },
+): Omission {
+  const omission = (advice: string, args: Record<string, unknown>): Omission => ({
+    what: `the time budget ended after ${Math.min(99, Math.round(100 * readShare))}% of the bytes; the findings cover only what was read. ${advice}`,
+    count: unfinished.length,
+    see: { tool: 'analyze_logs', arguments: args },
+  });
+  if (unfinished.some(({ name }) => indexes.get(name)?.isComplete === false))
+    return omission('The index is kept, so the same call continues where it ended', {});
+  const reachedMs = cutAtMs(scan);
+  if (
+    unfinished.every(({ name }) => indexes.has(name)) &&
+    reachedMs > (request.sinceMs ?? Number.NEGATIVE_INFINITY)
+  )
+    return omission('This call reads the rest through the index', { since: iso(Math.floor(reachedMs)) });
+  const paths = unfinished.slice(0, MAX_LISTED_FILES).map(({ path }) => path);
+  return omission('Continue with fewer files or with "since" and "until"', { paths });
 }
 
-function rolesByStream({ streams }: LogScan): RolesByStream {
-  const roles = new Map<string, ProgramRoles>();
-  for (const [key, { programs }] of streams) {
-    const streamRoles = programs.roles();
-    if (streamRoles) roles.set(key, streamRoles);
-  }
-  return roles;
+/** The earliest time at which a log was cut off. NaN if none with timestamps was. */
+function cutAtMs({ streams }: LogScan): number {
+  const cut = [...streams.values()].filter(
+    ({ isCut, facts }) => isCut && facts.activity.lastMs !== undefined,
+  );
+  const ends = [...groupBy(cut, ({ source }) => source).values()].map((own) =>
+    own.reduce((latest, { facts }) => Math.max(latest, facts.activity.lastMs ?? 0), 0),
+  );
+  return ends.length === 0 ? Number.NaN : ends.reduce((a, b) => Math.min(a, b));
 }
 
 /** A container exit this long before the logs start may be why they start there. */
 const LEAD_MS = 3_600_000;
-
-/** Moves status reports to the end. They are read once the time range of the logs is known. */
-function reportsLast(logs: readonly LogFile[][]): LogFile[][] {
-  const reports = logs.filter((pieces) => pieces.some(isStatusReport));
-  return [...logs.filter((pieces) => !reports.includes(pieces)), ...reports];
-}
 
 /** A status report keeps a container's last exit for months. If there are logs, only events near their time count. */
 function limitStatusReports(pieces: readonly LogFile[], { streams }: LogScan): LogFile[] {

@@ -1,4 +1,5 @@
 import type { LogEvent } from '../../logs/event.ts';
+import { retain } from '../../logs/lazy-event.ts';
 
 /** The longest banner. A log that starts with more untimed lines may have no timestamps at all. */
 const BANNER_LINES = 100;
@@ -21,7 +22,7 @@ export function withinTime(
   const add = (event: LogEvent): void => {
     if (event.timeMs !== undefined) isOutside = event.timeMs < sinceMs || event.timeMs > untilMs;
     if (banner !== undefined && (event.timeMs !== undefined || banner.length >= BANNER_LINES)) end();
-    if (banner !== undefined) banner.push(event);
+    if (banner !== undefined) banner.push(retain(event));
     else if (!isOutside) keep(event);
   };
   return { add, end };
@@ -48,7 +49,7 @@ export function sortedByTime(keep: (event: LogEvent) => void): {
   let timeMs = Number.MIN_SAFE_INTEGER;
   const add = (event: LogEvent): void => {
     timeMs = event.timeMs ?? timeMs;
-    records.push({ event, timeMs });
+    records.push({ event: retain(event), timeMs });
   };
   const end = (): void => {
     for (const { event } of records.splice(0).sort((a, b) => a.timeMs - b.timeMs)) keep(event);

@@ -106,6 +106,8 @@ export class TimeOrder {
   readonly #steps = new StreamSteps();
   #first = Number.NEGATIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
+  #earliest = Number.POSITIVE_INFINITY;
+  #latest = Number.NEGATIVE_INFINITY;
   #timed = 0;
   #untimed = 0;
   #back = 0;
@@ -128,6 +130,8 @@ export class TimeOrder {
       return;
     }
     this.#steps.add(record, timeMs);
+    if (timeMs < this.#earliest) this.#earliest = timeMs;
+    if (timeMs > this.#latest) this.#latest = timeMs;
     if (this.#timed++ === 0) this.#first = timeMs;
     // Each source file within a combined file has its own order.
     if (origin !== this.#origin) this.#last = timeMs;
@@ -138,6 +142,11 @@ export class TimeOrder {
     else if (timeMs < this.#last) this.#down += 1;
     else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
     this.#last = timeMs;
+  }
+
+  /** The earliest and latest time. Undefined if no record has one. */
+  get span(): { fromMs: number; toMs: number } | undefined {
+    return this.#timed === 0 ? undefined : { fromMs: this.#earliest, toMs: this.#latest };
   }
 
   /** Whether the file is ordered newest first. Threads and clock steps cause fewer steps back than forward. */

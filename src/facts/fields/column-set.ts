@@ -1,4 +1,4 @@
-import { getField } from '../../logs/fast-path.ts';
+import { getField } from '../../logs/lazy-event.ts';
 import type { Quantity } from '../../logs/quantity.ts';
 import {
   type Column,
@@ -31,7 +31,10 @@ import {
 } from './values.ts';
 
 /** The records of a log of this size are sampled. */
-export const LONG_LOG_BYTES = 32 * 1024 * 1024;
+const LONG_LOG_BYTES = 32 * 1024 * 1024;
+/** The stride of a long log doubles with its size, so that about this many bytes of records are parsed for numbers. */
+const SAMPLED_BYTES = 16 * 1024 * 1024;
+const MAX_LONG_STRIDE = 256;
 /**
  * Numbers are read from every record up to this count, then from every second, every third, and finally every
  * eighth.
@@ -41,9 +44,15 @@ const MAX_STRIDE = 8;
 /** In a long log, every message up to this count is searched for ids, then blocks of this size at growing distances. */
 const TEXT_BLOCK = 256;
 
+/** Numbers are read from one in this many records of a long log. 1 if the log is not long. */
+export function strideFor(bytes: number): number {
+  if (bytes < LONG_LOG_BYTES) return 1;
+  return Math.min(MAX_LONG_STRIDE, Math.max(MAX_STRIDE, 2 ** Math.ceil(Math.log2(bytes / SAMPLED_BYTES))));
+}
+
 /** Whether numbers are read from the `count`th record of a template. */
-function isSampled(count: number, sparse: boolean): boolean {
-  if (sparse) return count % MAX_STRIDE === 0;
+function isSampled(count: number, sparse: boolean, stride: number): boolean {
+  if (sparse) return count % Math.max(MAX_STRIDE, stride) === 0;
   return count < SAMPLING_STEP || count % Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)) === 0;
 }
 
@@ -66,7 +75,7 @@ export class ColumnSet implements FieldSink {
   /** Set if the template logs successive updates of a value. */
   chain: ValueChain | undefined;
   readonly #sequences: Map<string, Sequence>;
-  readonly #isLong: boolean;
+  readonly #stride: number;
   readonly #byName = new Map<string, number>();
   #pending: KeptRecord[] | undefined = [];
   #discovering = false;
@@ -88,11 +97,11 @@ export class ColumnSet implements FieldSink {
 
   /**
    * @param sequences the stream's sequences by name, shared by its templates
-   * @param isLong whether to skip the message text of structured records that have usable fields
+   * @param stride see `strideFor`. In a long log, the message text of structured records with usable fields is skipped.
    */
-  constructor(sequences: Map<string, Sequence>, isLong = false) {
+  constructor(sequences: Map<string, Sequence>, stride = 1) {
     this.#sequences = sequences;
-    this.#isLong = isLong;
+    this.#stride = stride;
   }
 
   add(event: RecordData, file: string, sparse = false): void {
@@ -103,7 +112,7 @@ export class ColumnSet implements FieldSink {
     }
     if (this.#all.length === 0) return;
     const count = ++this.#count;
-    const sampled = isSampled(count, sparse);
+    const sampled = isSampled(count, sparse, this.#stride);
     const indexes = sampled ? this.#all : this.#always;
     if (indexes.length === 0) return;
     const inText = sampled ? this.#allInText : this.#alwaysInText;
@@ -115,15 +124,6 @@ export class ColumnSet implements FieldSink {
       scanFields(event.message, this);
     }
     this.#collect(this.#values, indexes, event, file, sampled);
-  }
-
-  /** Whether nothing will be collected from the next record. */
-  skipsNext(sparse: boolean): boolean {
-    if (this.#pending !== undefined) return false;
-    if (this.#all.length === 0) return true;
-    const count = this.#count + 1;
-    if (isSampled(count, sparse)) return false;
-    return this.#always.length === 0 || (this.#alwaysInText && isBetweenBlocks(count, sparse));
   }
 
   /** Infers the columns from the records buffered so far. Call it before reading `columns` or `chain`. */
@@ -222,7 +222,7 @@ export class ColumnSet implements FieldSink {
   /** Infers the columns from the buffered records' fields, or else from their text, and collects their values. */
   #inferColumns(pending: readonly KeptRecord[]): void {
     const hasFields = pending.some(({ event }) => event.fields !== undefined);
-    let rows = hasFields ? this.#discoverRows(pending, !this.#isLong && hasVaryingText(pending)) : [];
+    let rows = hasFields ? this.#discoverRows(pending, this.#stride === 1 && hasVaryingText(pending)) : [];
     if (
       !this.columns.some((column, i) => column.role !== 'none' && column.role !== 'key' && varies(rows, i))
     ) {

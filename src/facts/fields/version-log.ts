@@ -1,5 +1,5 @@
 import type { LogEvent } from '../../logs/event.ts';
-import { getField } from '../../logs/fast-path.ts';
+import { getField } from '../../logs/lazy-event.ts';
 import type { Excerpt } from '../excerpt.ts';
 import { excerptOf } from '../excerpt.ts';
 import { hashId } from './id-set.ts';
@@ -66,12 +66,6 @@ export class VersionLog {
   merge(other: VersionLog): void {
     this.#applyMask(this.mask | other.mask);
     for (const [name, records] of other.records) this.#keep(name, records);
-  }
-
-  /** Maps the template ids. */
-  remap(ids: (templateId: number) => number): void {
-    for (const records of this.records.values())
-      for (const record of records) record.templateId = ids(record.templateId);
   }
 
   #keep(name: string, more: readonly VersionRecord[]): void {

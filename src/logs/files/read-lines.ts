@@ -1,18 +1,9 @@
 import type { LogFile } from '../event.ts';
-import {
-  type LineOffset,
-  type LineReceiver,
-  LineSplitter,
-  type LineTally,
-  type RawLineHandler,
-} from './line-splitter.ts';
+import { lineWarnings } from './line-decoder.ts';
+import { type LineOffset, type LineReceiver, LineSplitter } from './line-splitter.ts';
 import { type ReadBytesOptions, readText } from './read-bytes.ts';
 
-const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
-/** One line of JSON may hold a batch of records, or the entire response of a log store. */
-const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
-
-export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes'> {
+export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes' | 'pace'> {
   /** Longer lines are truncated with a warning; default 64 KiB, and 64 MiB for lines of JSON. */
   maxLineBytes?: number;
   signal?: AbortSignal;
@@ -20,8 +11,6 @@ export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 
   onBytes?: (bytes: number) => void;
   /** Begin in the middle, at one of the `offsets` of an earlier report. */
   from?: { offset: number; line: number };
-  /** Sees each line first. Lines that it takes are not decoded. */
-  rawHandler?: RawLineHandler;
 }
 
 export interface LinesReport {
@@ -57,14 +46,8 @@ export async function readLines(
   options: ReadLinesOptions = {},
 ): Promise<LinesReport> {
   const start = options.from ?? { offset: 0, line: 1 };
-  const maxLineBytes = options.maxLineBytes ?? DEFAULT_MAX_LINE_BYTES;
-  const maxJsonLineBytes = options.maxLineBytes ?? MAX_JSON_LINE_BYTES;
-  const splitter = new LineSplitter(onLine, {
-    ...start,
-    maxLineBytes,
-    maxJsonLineBytes,
-    rawHandler: options.rawHandler,
-  });
+  const splitter = new LineSplitter(onLine, { ...start, maxLineBytes: options.maxLineBytes });
+  const { decoder } = splitter;
   let bytes = 0;
   let seekable = true;
   let wanted = true;
@@ -82,43 +65,12 @@ export async function readLines(
   return {
     lines: splitter.lines,
     bytes,
-    isIncomplete: problem !== undefined || splitter.truncatedJsonLines.count > 0,
+    isIncomplete: problem !== undefined || decoder.problems.truncatedJson.count > 0,
     endsMidLine: problem === undefined && splitter.endsMidLine,
-    warnings: lineWarnings(file.name, splitter, problem, maxLineBytes, maxJsonLineBytes),
+    warnings: [
+      ...(problem === undefined ? [] : [`${file.name} ${problem}`]),
+      ...lineWarnings(file.name, decoder.problems, decoder),
+    ],
     offsets: seekable ? splitter.offsets : [],
   };
-}
-
-function lineWarnings(
-  name: string,
-  splitter: LineSplitter,
-  problem: string | undefined,
-  maxLineBytes: number,
-  maxJsonLineBytes: number,
-): string[] {
-  const warnings: string[] = [];
-  if (problem !== undefined) warnings.push(`${name} ${problem}`);
-  const { truncatedLines, truncatedJsonLines, invalidLines, holedLines } = splitter;
-  if (truncatedLines.count > 0)
-    warnings.push(`${name}: ${countLines(truncatedLines)} truncated at ${maxLineBytes} bytes`);
-  if (truncatedJsonLines.count > 0)
-    warnings.push(
-      `${name}: ${countLines(truncatedJsonLines)} truncated at ${maxJsonLineBytes} bytes; the affected JSON records are lost`,
-    );
-  if (invalidLines.count > 0) {
-    warnings.push(
-      `${name}: ${countLines(invalidLines)} not valid UTF-8; the text shown may differ from what was written`,
-    );
-  }
-  if (holedLines.count > 0) {
-    warnings.push(
-      `${name}: ${countLines(holedLines)} next to a run of NUL bytes; records are missing there, typically because the machine crashed before they were flushed to disk`,
-    );
-  }
-  return warnings;
-}
-
-function countLines(lines: LineTally): string {
-  const { count, first } = lines;
-  return count === 1 ? `line ${first} is` : `${count} lines (first: line ${first}) are`;
 }

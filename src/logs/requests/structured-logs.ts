@@ -1,6 +1,6 @@
 import type { LogEvent } from '../event.ts';
-import { getField } from '../fast-path.ts';
 import { isObject } from '../formats/json/parse.ts';
+import { getField } from '../lazy-event.ts';
 import { parseDurationMs } from '../quantity.ts';
 import {
   failureFromFlags,

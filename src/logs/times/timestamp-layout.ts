@@ -62,11 +62,17 @@ export class TimestampLayout {
     return layout;
   }
 
+  /** Makes the next timestamp go to the full parser, which may have another zone or year. */
+  forgetDate(): void {
+    this.#prefix = new Literal('\0');
+  }
+
   /** UTC milliseconds of the timestamp at `at`; NaN if it has another layout. */
   read(bytes: Buffer, at: number, time: TimestampParser): number {
     const weights = this.#weights;
     const fixed = this.#fixed;
-    let ms = this.#baseMs;
+    // Summed apart from the base, so that the fraction is rounded once, as in the parser.
+    let ms = 0;
     if (at + this.#length > bytes.length) return Number.NaN;
     if (!this.#prefix.matchesAt(viewOf(bytes), at)) return this.#reparse(bytes, at, time);
     for (let i = this.#prefix.length; i < weights.length; i++) {
@@ -80,7 +86,7 @@ export class TimestampLayout {
         ms += digit * weight;
       }
     }
-    return ms;
+    return this.#baseMs + ms;
   }
 
   /** Falls back to the full parser for another hour, day or zone. */
@@ -92,13 +98,14 @@ export class TimestampLayout {
   }
 
   #setBase(bytes: Buffer, at: number, ms: number): void {
-    this.#baseMs = ms;
+    let weightedMs = 0;
     const prefix = this.#weights.findIndex((weight, i) => weight > 0 || (bytes[at + i] ?? 0) > 127);
     this.#prefix = new Literal(bytes.toString('latin1', at, at + Math.max(0, prefix)));
     for (let i = 0; i < this.#length; i++) {
       const c = bytes[at + i] ?? 0;
       this.#fixed[i] = c;
-      this.#baseMs -= (this.#weights[i] ?? 0) * (c - ZERO);
+      weightedMs += (this.#weights[i] ?? 0) * (c - ZERO);
     }
+    this.#baseMs = Math.round(ms - weightedMs);
   }
 }

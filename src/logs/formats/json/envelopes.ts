@@ -141,7 +141,7 @@ export interface HeadMembers extends Pick<Members, 'time' | 'message' | 'pid'> {
 }
 
 /**
- * For the fast path. Undefined for an envelope, a time in two members, or a level or node that comes from the
+ * For the index. Undefined for an envelope, a time in two members, or a level or node that comes from the
  * message.
  */
 export function findHeadMembers(object: unknown, context: FormatContext): HeadMembers | undefined {

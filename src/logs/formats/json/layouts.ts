@@ -49,6 +49,10 @@ export class JsonLayouts<T> {
   readonly #first: Step<T>[] = [];
   #size = 0;
 
+  get hasRoom(): boolean {
+    return this.#size < MAX_LAYOUTS;
+  }
+
   /**
    * Returns what is stored for the layout of the line in `[start, end)`, and fills `values`. Undefined for a
    * new layout.
@@ -82,10 +86,11 @@ export class JsonLayouts<T> {
    * value.
    */
   add(line: string, describe: (paths: readonly Path[]) => T): void {
-    if (this.#size >= MAX_LAYOUTS) return;
+    if (!this.hasRoom) return;
+    // A line that does not fit counts too, so that a log of such lines is not analyzed again and again.
+    this.#size++;
     const { literals, paths } = parseLayout(line);
     if (paths.length > MAX_VALUES) return;
-    this.#size++;
     let steps = this.#first;
     for (const [place, text] of literals.entries()) {
       const before = place === paths.length ? 'end' : text.endsWith('"') ? 'text' : 'number';

@@ -46,7 +46,9 @@ export interface RecordJoiner {
   endsHere(): boolean;
   /** Emits a complete record that was parsed elsewhere. */
   add(event: LogEvent): void;
-  /** Emits the last record. */
+  /** Whether lines are held back, so that the next one cannot be parsed without them. */
+  isHolding(): boolean;
+  /** Emits the last record. Lines of another part of the file may follow. */
   end(): void;
   /** Number of records without a known header. */
   unparsed: number;
@@ -80,6 +82,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     push,
     endsHere,
     add,
+    isHolding,
     end,
     unparsed: 0,
     events: 0,
@@ -242,8 +245,12 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     return begin(createEvent('unknown', text.trim(), { level: levelOfMessage(text) }), raw, line);
   }
 
+  function isHolding(): boolean {
+    return block !== undefined || partials.isOpen;
+  }
+
   function endsHere(): boolean {
-    if (block !== undefined || partials.isOpen) return false;
+    if (isHolding()) return false;
     if (current === undefined) return true;
     if (traces.isOpen || hasContinuationRules(current.format)) return false;
     flush();

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
-import { ShapeTable, shapeOfRecord } from '../../src/scan/record-shape.ts';
+import { ShapeTable, shapeOfRecord } from '../../src/templates/record-shape.ts';
 import { keepTokens } from '../../src/templates/shape.ts';
 
 const kept = keepTokens(['refused', 'timeout', 'deadlocks 0']);

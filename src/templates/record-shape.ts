@@ -1,5 +1,5 @@
 import type { LogEvent } from '../logs/event.ts';
-import { type KeptTokens, shapeOf } from '../templates/shape.ts';
+import { type KeptTokens, shapeOf } from './shape.ts';
 
 /** Past this many lines of a stack trace, only the causes count toward the shape. */
 const MAX_FRAME_LINES = 20;

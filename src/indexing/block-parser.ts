@@ -1,0 +1,124 @@
+import type { EventReceiver, LogFile } from '../logs/event.ts';
+import { createContext, lastWriteMs } from '../logs/file-context.ts';
+import { encodingOf, type KnownEncoding, LineDecoder } from '../logs/files/line-decoder.ts';
+import type { FormatContext } from '../logs/formats/format.ts';
+import { fileTail } from '../logs/formats/probe/file-ends.ts';
+import { createRecordJoiner, type RecordJoiner } from '../logs/formats/records/joiner.ts';
+import { readLine } from '../logs/formats/registry.ts';
+import { DEFAULT_ZONE } from '../logs/read-events.ts';
+import { RecordLines } from '../logs/record-lines.ts';
+import { type TimestampOptions, TimestampParser } from '../logs/times/timestamp-parser.ts';
+
+export const LINE_FEED = 10;
+
+/** What a parser must know of a file to start in the middle of it. Plain data, so that it can cross a thread. */
+export interface ParserSettings extends Pick<FormatContext, 'writtenMs' | 'isLabelled' | 'namesService'> {
+  time: TimestampOptions;
+}
+
+/** Parses any run of whole records of a file, as a sequential reading would. */
+export class BlockParser {
+  readonly context: FormatContext;
+  readonly decoder = new LineDecoder();
+  readonly joiner: RecordJoiner;
+  readonly #lines: RecordLines;
+
+  constructor({ time, ...settings }: ParserSettings, onEvent: EventReceiver) {
+    this.context = { ...settings, time: new TimestampParser(time), depth: 0, continues: false, readLine };
+    this.joiner = createRecordJoiner(this.context, onEvent);
+    this.#lines = new RecordLines(this.context, this.joiner.push, false);
+    // Ends the search for a table's header.
+    this.#lines.end();
+  }
+
+  /** Whether it met something that makes a line's meaning depend on lines far above it. */
+  get needsSequence(): boolean {
+    const { heading, columns, time } = this.context;
+    return heading !== undefined || columns !== undefined || time.sawDateless;
+  }
+
+  /** Takes the line in `[start, stop)`. */
+  push(bytes: Buffer, start: number, stop: number, line: number, encoding: KnownEncoding): void {
+    this.#lines.push(this.decoder.decode(bytes, start, stop, line, encoding), line);
+  }
+
+  /** Takes the lines in `[start, end)` and emits their last record too. */
+  parse(bytes: Buffer, start: number, end: number, firstLine: number, encoding: KnownEncoding): void {
+    for (let at = start, line = firstLine; at < end; line++) {
+      const stop = lineEnd(bytes, at, end);
+      this.push(bytes, at, stop, line, encoding);
+      at = stop + 1;
+    }
+    this.joiner.end();
+  }
+
+  /** Checks bytes once, so that each line need not be checked. Returns the `encoding` of their lines. */
+  prepare(bytes: Buffer): KnownEncoding {
+    this.decoder.hasNul = bytes.includes(0);
+    return encodingOf(bytes);
+  }
+}
+
+/** The position of the next line feed, or `end`. */
+export function lineEnd(bytes: Buffer, start: number, end: number): number {
+  const at = bytes.indexOf(LINE_FEED, start);
+  return at < 0 || at > end ? end : at;
+}
+
+/**
+ * Derives a file's settings from its tail and its first lines. Undefined if it must be read in sequence.
+ * @returns the time of the first record too, which changes if a missing year is inferred differently
+ */
+export function parserSettings(
+  file: LogFile,
+  head: Buffer,
+  timezone: string = file.timezone ?? DEFAULT_ZONE,
+): { settings: ParserSettings; firstMs: number | undefined } | undefined {
+  const writtenMs = lastWriteMs(file);
+  const { margin, time } = createContext(fileTail(file), timezone, writtenMs, file.dates);
+  const known = { writtenMs, time: { timezone, latestMs: time.latestMs, dateOrders: file.dates } };
+  let firstMs: number | undefined;
+  const parser = new BlockParser(known, ({ timeMs }) => {
+    firstMs ??= timeMs;
+  });
+  parser.parse(head, 0, head.lastIndexOf(LINE_FEED), 1, parser.prepare(head));
+  if (margin !== undefined || parser.needsSequence) return undefined;
+  const { isLabelled, namesService } = parser.context;
+  const structure =
+    isLabelled === undefined || namesService === undefined ? {} : { isLabelled, namesService };
+  return { settings: { ...known, ...structure }, firstMs };
+}
+
+const FIRST_BORDER_BYTES = 2_048;
+/** The first records in a window may be the remains of one that started before it. */
+const LEAD_RECORDS = 2;
+
+/** The last position in some bytes at which a record certainly starts. Undefined if there is none. */
+export function lastRecordStart(bytes: Buffer, settings: ParserSettings): number | undefined {
+  const end = bytes.lastIndexOf(LINE_FEED) + 1;
+  for (let window = FIRST_BORDER_BYTES; window < 8 * bytes.length; window *= 8) {
+    const from = window >= end ? 0 : bytes.indexOf(LINE_FEED, end - window) + 1;
+    const starts = recordStarts(bytes.subarray(from, end), settings);
+    // The last record may prove to be part of the one before it.
+    const start = starts.length > LEAD_RECORDS + 1 ? starts.at(-2) : undefined;
+    if (start !== undefined) return from + start;
+  }
+  return undefined;
+}
+
+function recordStarts(bytes: Buffer, settings: ParserSettings): number[] {
+  const lineStarts: (number | undefined)[] = [];
+  const starts = new Set<number>();
+  const parser = new BlockParser(settings, ({ line }) => {
+    const start = lineStarts[line];
+    if (start !== undefined) starts.add(start);
+  });
+  const encoding = parser.prepare(bytes);
+  for (let at = 0; at < bytes.length; ) {
+    const stop = lineEnd(bytes, at, bytes.length);
+    const line = lineStarts.push(parser.joiner.isHolding() ? undefined : at) - 1;
+    parser.push(bytes, at, stop, line, encoding);
+    at = stop + 1;
+  }
+  return [...starts];
+}
