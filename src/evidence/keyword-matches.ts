@@ -7,7 +7,7 @@ import { isProblem } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import { PROBLEM, START_KEYWORD } from '../scan/excerpts.ts';
-import type { ScanVocabulary } from '../scan/log-scan.ts';
+import type { ScanVocabulary } from '../scan/shape-catalog.ts';
 import { stripExceptionClass } from '../scan/record-template.ts';
 import { longestDurationMs } from '../signals/captures.ts';
 import { quotedDataStart } from '../signals/exclusions.ts';

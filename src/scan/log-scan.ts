@@ -79,7 +79,7 @@ export class LogScan {
     this.miner = catalog.miner;
     this.origins = catalog.origins;
     this.#stride = strideFor(bytes);
-    this.#streams = new StreamTable(this.#stride);
+    this.#streams = new StreamTable(this.#stride, catalog.excerpts);
     this.streams = this.#streams.byKey;
   }
 
@@ -189,9 +189,10 @@ export class LogScan {
     }
   }
 
-  /** Takes its records out of the shared template counts, when another scan replaces it. */
+  /** Takes its records out of the shared counts and budgets, when another scan replaces it. */
   discard(): void {
     for (const [id, { records }] of this.#samplings) this.miner.count({ id }, -records);
+    for (const { excerpts } of this.streams.values()) excerpts.replace([]);
   }
 
   #infoFor(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {

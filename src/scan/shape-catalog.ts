@@ -7,6 +7,7 @@ import { SignalMatcher } from '../signals/signal-matcher.ts';
 import { mix, ShapeTable } from '../templates/record-shape.ts';
 import { type KeptTokens, keepTokens } from '../templates/shape.ts';
 import { type Template, TemplateMiner } from '../templates/template-miner.ts';
+import { ExcerptBudget } from './excerpt-log.ts';
 import { endsProcess, signalsExit } from './excerpts.ts';
 import { NameSearch, newShapeNames } from './name-search.ts';
 import { type KnownShape, type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
@@ -37,7 +38,9 @@ export class ShapeCatalog {
   readonly miner = new TemplateMiner();
   /** The earliest record of each template. */
   readonly origins = new Map<number, TemplateOrigin>();
+  /** The allowances that all logs share. */
   readonly names = new NameSearch();
+  readonly excerpts = new ExcerptBudget();
   #shapes = new ShapeTable<KnownShape>();
 
   constructor(vocabulary: ScanVocabulary) {

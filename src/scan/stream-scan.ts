@@ -7,7 +7,7 @@ import { LazyLine } from '../logs/lazy-event.ts';
 import { isRequest } from '../logs/requests/served-request.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
-import { ExcerptBudget, ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
+import { type ExcerptBudget, ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
 import { newStreamNames, type StreamNames } from './name-search.ts';
 import { Programs } from './programs.ts';
 import type { ShapeInfo } from './record-template.ts';
@@ -240,11 +240,12 @@ export class StreamTable {
   #last: StreamScan | undefined;
   /** The streams of the current file, by node. */
   readonly #byNode = new Map<string | undefined, StreamScan>();
-  readonly #budget = new ExcerptBudget();
+  readonly #budget: ExcerptBudget;
   readonly #stride: number;
 
   /** @param stride see `strideFor` */
-  constructor(stride: number) {
+  constructor(stride: number, budget: ExcerptBudget) {
+    this.#budget = budget;
     this.#stride = stride;
   }
 
