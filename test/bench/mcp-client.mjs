@@ -5,8 +5,9 @@ import { fileURLToPath } from 'node:url';
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 /** Starts and initializes a server. Rejects if the process exits before it answers. */
-export async function startClient(command, args, env = {}) {
-  const child = spawn(command, args, { env: { ...process.env, ...env }, stdio: ['pipe', 'pipe', 'ignore'] });
+export async function startClient(command, args, env = {}, { ipc = false } = {}) {
+  const stdio = ['pipe', 'pipe', 'ignore', ...(ipc ? ['ipc'] : [])];
+  const child = spawn(command, args, { env: { ...process.env, ...env }, stdio });
   const waiting = new Map();
   let rest = '';
   let id = 0;
@@ -43,6 +44,7 @@ export async function startClient(command, args, env = {}) {
   return {
     child,
     exited,
+    request,
     /** Calls a tool. Returns the result, the latency at the client and the size of the response. */
     call: async (name, args) => {
       const startMs = performance.now();

@@ -1,0 +1,156 @@
+// Compares the analysis of generated logs with a `JSON.parse` loop, ripgrep and DuckDB: npm run bench -- [MIB]
+// Runs on Linux and macOS. Exits with 1 if an analysis skips lines or misses the planted fault.
+import { execFileSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { availableParallelism, cpus, tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { CLI } from './mcp-client.mjs';
+import { canMeasureMemory } from './measure-command.mjs';
+import { withServer } from './measure-server.mjs';
+import { ABSENT_TEXT, duckDbRows, parseLoopRow, ripgrepRows } from './peers.mjs';
+import { medianCost, renderTable } from './table.mjs';
+
+const DEFAULT_MIB = 200;
+const STARTUP_ROUNDS = 7;
+/** Long enough for any size, so that every analysis reads all of its input. */
+const BUDGET_MS = 3_600_000;
+const GENERATOR = ['generate-logs.mjs', 'log-formats.mjs', 'log-messages.mjs', 'random.mjs'];
+
+const beside = (name) => fileURLToPath(new URL(name, import.meta.url));
+const progress = (text) => process.stderr.write(`${text}\n`);
+
+/** The folder with the generated logs. They are kept for the next run, until the generator changes. */
+function logsOf(mib) {
+  const hash = createHash('sha256');
+  for (const name of GENERATOR) hash.update(readFileSync(beside(name)));
+  const folder = join(tmpdir(), `dsdebug-bench-${mib}-${hash.digest('hex').slice(0, 8)}`);
+  if (existsSync(join(folder, 'meta.json'))) return folder;
+  progress(`Generating ${folder}`);
+  const draft = mkdtempSync(`${folder}-draft-`);
+  try {
+    execFileSync(process.execPath, [beside('generate-logs.mjs'), draft, String(mib)], { stdio: 'inherit' });
+    rmSync(folder, { recursive: true, force: true });
+    renameSync(draft, folder);
+  } finally {
+    rmSync(draft, { recursive: true, force: true });
+  }
+  return folder;
+}
+
+/** Runs `use` on a server whose cache and memory store are in `home`. */
+function withDsdebug(logs, home, use) {
+  const env = {
+    DSDEBUG_CACHE: join(home, 'cache'),
+    DSDEBUG_CACHE_MB: undefined,
+    DSDEBUG_DB: join(home, 'memory.db'),
+    DSDEBUG_BUDGET_MS: String(BUDGET_MS),
+  };
+  return withServer([CLI, 'serve', logs], env, use);
+}
+
+/** Names the first finding, and says what is wrong with the analysis. */
+function checkAnalysis({ findings: [first] = [], summary }, lines, culprit) {
+  const finding = first === undefined ? 'no finding' : `${first.pattern} on ${first.culprits ?? 'no node'}`;
+  if (summary.lines !== lines)
+    return { isWrong: true, result: `WRONG: read ${summary.lines} of ${lines} lines` };
+  const isWrong = String(first?.culprits) !== culprit;
+  return { isWrong, result: `${finding}: ${isWrong ? `WRONG, the fault is on ${culprit}` : 'correct'}` };
+}
+
+async function dsdebugRows(logs, work) {
+  const { lines, dealtMib, culprit, middleMs } = JSON.parse(readFileSync(join(logs, 'meta.json'), 'utf8'));
+  const rows = [];
+  const measure = async ({ call }, task, tool, input, describe) => {
+    progress(`dsdebug: ${task}`);
+    const { answer, ...cost } = await call(tool, input);
+    rows.push({ program: 'dsdebug', task, ...cost, ...describe(answer) });
+    return answer;
+  };
+  const analyze = (server, task, name) =>
+    measure(server, task, 'analyze_logs', { paths: [join(logs, name)] }, (answer) =>
+      checkAnalysis(answer, lines[name], culprit),
+    );
+  const query = (server, task, input) =>
+    measure(server, task, 'query_logs', input, ({ total = 0 }) => ({ result: `${total} records` }));
+  // All servers for one input share a cache, which is empty for the first.
+  const serve = (name, use) => withDsdebug(logs, join(work, name), use);
+
+  for (const [name, kind] of Object.entries({ 'app.jsonl': 'JSON', 'mixed.log': 'text' })) {
+    await serve(name, async (server) => {
+      const { analysis_id } = await analyze(server, `first analysis, ${kind}`, name);
+      const [since, until] = [middleMs, middleMs + 60_000].map((ms) => new Date(ms).toISOString());
+      await query(server, `query for absent text, ${kind}`, { analysis_id, text: ABSENT_TEXT });
+      await query(server, `query for one minute, ${kind}`, { analysis_id, since, until });
+      await query(server, `query by template, ${kind}`, { analysis_id, group_by: 'template' });
+      await analyze(server, `same analysis again, ${kind}`, name);
+    });
+    await serve(name, (server) => analyze(server, `again in a new server, ${kind}`, name));
+  }
+  for (const nodes of [5, 500]) {
+    const name = `nodes-${nodes}`;
+    await serve(name, (server) => analyze(server, `${dealtMib} MiB in ${nodes} nodes, JSON`, name));
+  }
+  const { task, pingMs } = rows.reduce((worst, row) => (row.pingMs > worst.pingMs ? row : worst));
+  return [
+    ...rows,
+    { program: 'dsdebug', task: 'longest unanswered ping', wallS: pingMs / 1000, result: task },
+  ];
+}
+
+/** The two servers alternate, so that load affects both equally. */
+async function startupRows(logs, work) {
+  progress('Startup');
+  const [own, bare] = [[], []];
+  for (let round = 0; round < STARTUP_ROUNDS; round++) {
+    own.push(await withDsdebug(logs, join(work, 'startup'), ({ startup }) => startup));
+    bare.push(await withServer([beside('bare-server.mjs')], {}, ({ startup }) => startup));
+  }
+  const [ownCost, bareCost] = [own, bare].map(medianCost);
+  const result = `${(ownCost.cpuS / bareCost.cpuS).toFixed(2)} times the minimal server's CPU time`;
+  return [
+    { program: 'dsdebug', task: 'start and initialize', ...ownCost, result },
+    { program: 'minimal MCP server', task: 'start and initialize', ...bareCost },
+  ];
+}
+
+async function run(mib) {
+  const logs = logsOf(mib);
+  const [jsonFile, textFile] = [join(logs, 'app.jsonl'), join(logs, 'mixed.log')];
+  const work = mkdtempSync(join(tmpdir(), 'dsdebug-bench-work-'));
+  try {
+    progress('JSON.parse, ripgrep and DuckDB');
+    const reference = parseLoopRow(jsonFile);
+    const rows = [
+      reference,
+      ...ripgrepRows(jsonFile),
+      ...duckDbRows(jsonFile, textFile),
+      ...(await dsdebugRows(logs, work)),
+      ...(await startupRows(logs, work)),
+    ];
+    const machine = `${availableParallelism()} cores (${cpus()[0]?.model}), ${process.platform}`;
+    const notes = [
+      `${mib} MiB per file; ${machine}, Node ${process.versions.node}.`,
+      'J is the CPU time of the first row. CPU time covers all threads.',
+      "A tool call is measured once, and its memory is the server's peak so far. Other rows are medians.",
+      ...(canMeasureMemory
+        ? []
+        : ['Peak memory of the other programs needs /usr/bin/time: apt install time.']),
+    ];
+    process.stdout.write(`\n${renderTable(rows, reference.cpuS)}\n\n${notes.join('\n')}\n`);
+    return rows.some((row) => row.isWrong) ? 1 : 0;
+  } finally {
+    rmSync(work, { recursive: true, force: true });
+  }
+}
+
+const [size = String(DEFAULT_MIB), ...extra] = process.argv.slice(2);
+if (process.platform === 'win32') {
+  progress('The benchmark measures other programs through sh. Run it on Linux, macOS or WSL.');
+  process.exitCode = 2;
+} else if (!/^[1-9]\d*$/.test(size) || extra.length > 0) {
+  progress(`Expected one size in MiB, such as ${DEFAULT_MIB}, but got "${[size, ...extra].join(' ')}".`);
+  progress('Usage: npm run bench -- [MIB]');
+  process.exitCode = 2;
+} else process.exitCode = await run(Number(size));

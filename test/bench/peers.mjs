@@ -1,0 +1,73 @@
+// The programs that the benchmark compares with. Each function returns rows of its table.
+import { measureCommand, versionOf } from './measure-command.mjs';
+import { medianCost } from './table.mjs';
+
+export const ABSENT_TEXT = 'a text that is not there';
+const ROUNDS = 3;
+
+const PARSE_LOOP = `
+  import { createReadStream } from 'node:fs';
+  let rest = '';
+  let count = 0;
+  for await (const chunk of createReadStream(process.argv[1], { encoding: 'utf8', highWaterMark: 1 << 20 })) {
+    const lines = (rest + chunk).split('\\n');
+    rest = lines.pop();
+    for (const line of lines) JSON.parse(line);
+    count += lines.length;
+  }
+  console.log(count);`;
+
+function measure(command, expectedStatus) {
+  const runs = Array.from({ length: ROUNDS }, () => measureCommand(command, expectedStatus));
+  return { ...medianCost(runs), output: runs[0].output };
+}
+
+export function parseLoopRow(jsonFile) {
+  const cost = measure([process.execPath, '--input-type=module', '-e', PARSE_LOOP, jsonFile]);
+  return {
+    program: 'JSON.parse loop',
+    task: 'parse each line, JSON',
+    ...cost,
+    result: `${cost.output} lines`,
+  };
+}
+
+/** The rows of a program on the PATH, or one that says how to install it. */
+function peerRows(name, program, install, measureRows) {
+  const version = versionOf(program);
+  if (version === undefined)
+    return [{ program: name, task: `${program} is not on the PATH`, result: install }];
+  return measureRows().map((row) => ({ program: `${name} ${version}`, ...row }));
+}
+
+const NO_MATCH_STATUS = 1;
+
+export function ripgrepRows(jsonFile) {
+  return peerRows('ripgrep', 'rg', 'brew install ripgrep, or apt install ripgrep', () => {
+    const command = ['rg', '--no-config', '--count', '--include-zero', '-F', ABSENT_TEXT, jsonFile];
+    const cost = measure(command, NO_MATCH_STATUS);
+    return [{ task: 'search for absent text, JSON', ...cost, result: `${cost.output} lines` }];
+  });
+}
+
+/** DuckDB gets each message of the JSON file and each line of the text file, and masks the words with digits. */
+export function duckDbRows(jsonFile, textFile) {
+  const quoted = (path) => `'${path.replaceAll("'", "''")}'`;
+  const sources = {
+    JSON: `SELECT coalesce(msg, message) AS line
+      FROM read_ndjson(${quoted(jsonFile)}, columns = {msg: 'VARCHAR', message: 'VARCHAR'})`,
+    text: `FROM read_csv(${quoted(textFile)}, columns = {line: 'VARCHAR'}, auto_detect = false, header = false,
+      delim = '\x01', quote = '', escape = '')`,
+  };
+  return peerRows('DuckDB', 'duckdb', 'brew install duckdb, or conda install -c conda-forge duckdb-cli', () =>
+    Object.entries(sources).map(([kind, source]) => {
+      const sql = `SET autoinstall_known_extensions = false;
+        SELECT count(*), sum(records) FROM (
+          SELECT regexp_replace(line, '\\w*\\d\\w*', '<*>', 'g') AS template, count(*) AS records
+          FROM (${source}) GROUP BY template)`;
+      const cost = measure(['duckdb', '-init', '/dev/null', '-csv', '-noheader', '-c', sql]);
+      const [groups, lines] = cost.output.split(',');
+      return { task: `group by template, ${kind}`, ...cost, result: `${lines} lines in ${groups} groups` };
+    }),
+  );
+}
