@@ -47,7 +47,7 @@ try {
   const dsdebug = {
     command: 'node',
     args: ['--no-addons', join(bundle, 'dist/cli.js'), 'serve', resolve('sessions')],
-    env: { DSDEBUG_DB: join(folder, 'memory.db') },
+    env: { DSDEBUG_DB: join(folder, 'memory.db'), DSDEBUG_CACHE: join(folder, 'cache') },
   };
   writeFileSync(inspectorConfig, JSON.stringify({ mcpServers: { dsdebug } }));
   const call = ['--method', 'tools/call', '--tool-name'];

@@ -35,11 +35,12 @@ interface CachedFile {
 }
 
 /**
- * Entries as files, shared by any number of processes without locks. The folder, which may hold other files, gets:
+ * Entries as files, shared by any number of processes without locks. The folder, which may hold other files, gets a
+ * subfolder that `walkFolder` knows by name and skips:
  *
- * - `entries/`: one file per key, moved there when it is complete.
- * - `entries/partial/`: files that are being written.
- * - `entries/usage`: one byte per block in use. Appending is atomic, so its length is a counter that all processes
+ * - `dsdebug-entries/`: one file per key, moved there when it is complete.
+ * - `dsdebug-entries/partial/`: files that are being written.
+ * - `dsdebug-entries/usage`: one byte per block in use. Appending is atomic, so its length is a counter that all processes
  *   share. It also counts entries that were replaced, until the next eviction corrects it.
  */
 export class DiskCache {
@@ -51,7 +52,7 @@ export class DiskCache {
 
   constructor(folder: string) {
     this.#folder = folder;
-    this.#entries = join(folder, 'entries');
+    this.#entries = join(folder, 'dsdebug-entries');
     this.#partial = join(this.#entries, 'partial');
     this.#usage = join(this.#entries, 'usage');
   }

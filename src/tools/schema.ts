@@ -6,7 +6,7 @@ import { UserError } from '../logs/user-error.ts';
 
 /** Default and maximum size of structuredContent, in bytes. */
 export const DEFAULT_MAX_BYTES = 16_000;
-export const MAX_ANSWER_BYTES = 40_000;
+const MAX_ANSWER_BYTES = 40_000;
 
 /** Parameters that several tools share. */
 export const pathsParam = z

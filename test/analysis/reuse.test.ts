@@ -219,6 +219,11 @@ describe('the same analysis again', () => {
     }
   });
 
+  it('does not take a cache inside the folder for logs', async () => {
+    vi.stubEnv('DSDEBUG_CACHE', join(folder, 'logs', 'cache'));
+    expect(await analysisId()).toBe(await analysisId());
+  });
+
   it('is a new one if a time is relative', async () => {
     expect(await analysisId({ since: '00:00' })).not.toBe(await analysisId({ since: '00:00' }));
   });

@@ -35,8 +35,8 @@ afterEach(() => {
 });
 
 function entryFiles(): string[] {
-  const names = readdirSync(join(folder, 'entries')).filter((name) => name.endsWith('.dsdebug'));
-  return names.map((name) => join(folder, 'entries', name));
+  const names = readdirSync(join(folder, 'dsdebug-entries')).filter((name) => name.endsWith('.dsdebug'));
+  return names.map((name) => join(folder, 'dsdebug-entries', name));
 }
 
 describe('the cache', () => {
@@ -68,7 +68,7 @@ describe('the cache', () => {
     chmodSync(folder, 0o755);
     userCache().write('a', BYTES);
     expect(statSync(folder).mode & 0o777).toBe(0o755);
-    expect(statSync(join(folder, 'entries')).mode & 0o777).toBe(0o700);
+    expect(statSync(join(folder, 'dsdebug-entries')).mode & 0o777).toBe(0o700);
   });
 
   it.each<[string, (path: string) => void]>([
@@ -108,15 +108,18 @@ describe('eviction', () => {
     const disk = new DiskCache(folder);
     for (let i = 0; i < 30; i++) {
       disk.write(`key ${i}`, TENTH, MIB);
-      rmSync(join(folder, 'entries', 'usage'));
+      rmSync(join(folder, 'dsdebug-entries', 'usage'));
     }
     expect(disk.size().bytes).toBeLessThanOrEqual(MIB);
   });
 
   it('removes what a killed process left, and no file of anyone else', () => {
     userCache().write('a', BYTES);
-    const partial = (digit: string) => join(folder, 'entries', 'partial', `${digit.repeat(32)}.dsdebug`);
-    const foreign = ['notes', 'entries/notes', 'entries/partial/notes'].map((name) => join(folder, name));
+    const partial = (digit: string) =>
+      join(folder, 'dsdebug-entries', 'partial', `${digit.repeat(32)}.dsdebug`);
+    const foreign = ['notes', 'dsdebug-entries/notes', 'dsdebug-entries/partial/notes'].map((name) =>
+      join(folder, name),
+    );
     for (const path of [partial('0'), partial('1'), ...foreign]) writeFileSync(path, 'x');
     for (const path of [partial('0'), ...foreign]) utimesSync(path, 1, 1);
     for (let i = 0; i < 15; i++) new DiskCache(folder).write(`key ${i}`, TENTH, MIB);
@@ -130,7 +133,7 @@ describe('the fallback in memory', () => {
   function expectFallback(reason: RegExp): void {
     userCache().write('a', BYTES);
     expect(userCache().read('a')).toEqual(BYTES);
-    expect(existsSync(join(folder, 'entries'))).toBe(false);
+    expect(existsSync(join(folder, 'dsdebug-entries'))).toBe(false);
     expect(checkCache()[0]?.text).toMatch(reason);
   }
 

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { type GlobPattern, isMatched, nextStates, startStates } from './glob-pattern.ts';
 import { errorReason } from './problems.ts';
 
-const IGNORED_FOLDERS = new Set(['.git', '.hg', '.svn', 'node_modules', '__MACOSX']);
+const IGNORED_FOLDERS = new Set(['.git', '.hg', '.svn', 'node_modules', 'dsdebug-entries', '__MACOSX']);
 
 /** Whether a folder of this name holds no logs: version control, packages, Finder's metadata in zip files. */
 export function isIgnoredFolder(name: string): boolean {
