@@ -45,3 +45,16 @@ export class TimeBudget {
     return stage === 'diagnosis' ? Math.max(endMs, (this.#diagnosisStartMs ?? 0) + MIN_DIAGNOSIS_MS) : endMs;
   }
 }
+
+const MANY_FILES = 1_000;
+const SMALL_FILE_BYTES = 64 * 1024;
+/** For small logs, identifying and diagnosing their nodes takes about twice as long as scanning them. */
+const SMALL_FILES_SHARE = 0.4;
+
+/** The context for scanning some files. Its deadline is earlier if they are many and small. */
+export function withTimeForNodes(context: RunContext, files: readonly { bytes: number }[]): RunContext {
+  const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
+  if (files.length <= MANY_FILES || bytes > files.length * SMALL_FILE_BYTES) return context;
+  const nowMs = performance.now();
+  return { ...context, deadlineMs: nowMs + ((context.deadlineMs ?? Infinity) - nowMs) * SMALL_FILES_SHARE };
+}

@@ -1,10 +1,12 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { checkFileLimit } from '../../src/analysis/reading/read-logs.ts';
 import { renderVerdict } from '../../src/analysis/render/verdict.ts';
 import { fitSize } from '../../src/analysis/size/fit-size.ts';
-import { TimeBudget } from '../../src/analysis/time-budget.ts';
+import { TimeBudget, withTimeForNodes } from '../../src/analysis/time-budget.ts';
 import type { Analysis, RunContext } from '../../src/analysis/types.ts';
 import { DETECTORS } from '../../src/detectors/registry.ts';
+import { DEFAULT_MAX_FILES } from '../../src/logs/files/find-files.ts';
 import { MAX_STREAMS } from '../../src/scan/stream-scan.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
@@ -47,6 +49,13 @@ describe('the time budget', () => {
     const budget = new TimeBudget({ baseFolder: '.', deadlineMs: BUDGET_MS });
     expect(budget.contextOf('reading').deadlineMs).toBe(75_000);
     expect(budget.contextOf('diagnosis').deadlineMs).toBe(93_000);
+  });
+
+  it('ends the reading sooner for many small files', () => {
+    stopClock();
+    const deadlineOf = (count: number, bytes: number) =>
+      withTimeForNodes({ baseFolder: '.', deadlineMs: 100 }, new Array(count).fill({ bytes })).deadlineMs;
+    expect([deadlineOf(5, 100), deadlineOf(5_000, 1e6), deadlineOf(5_000, 100)]).toEqual([100, 100, 40]);
   });
 
   it('leaves some time for a diagnosis that starts late', () => {
@@ -93,6 +102,17 @@ describe('a canceled analysis', () => {
     const abort = new AbortController();
     afterFirstDetector(() => abort.abort(new Error('enough')));
     await expect(analyze(CRASH, { signal: abort.signal })).rejects.toThrow('enough');
+  });
+});
+
+describe('more files than the limit', () => {
+  const check = (logs: number, leftOut: number) => () =>
+    checkFileLimit({ root: '/logs', files: new Array(logs), leftOut });
+
+  it('are refused, unless most are not logs', () => {
+    expect(check(DEFAULT_MAX_FILES, 0)).not.toThrow();
+    expect(check(DEFAULT_MAX_FILES, 1)).toThrow(/too many files: at least 20,001 .* at most 20,000/);
+    expect(check(100, 1)).not.toThrow();
   });
 });
 

@@ -13,6 +13,7 @@ import { standardVocabulary } from '../../scan/shape-catalog.ts';
 import type { Run } from '../baseline.ts';
 import type { RequestedRange, TimeRange } from '../query/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../query/time-range.ts';
+import { withTimeForNodes } from '../time-budget.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
 import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
 import { rescanWindows } from './rescan.ts';
@@ -67,7 +68,7 @@ export async function readLogs(
   const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
   const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
   const request: AnalyzeRequest = { ...given, ...range };
-  const reading = await readOnOneClock(files, request, context);
+  const reading = await readOnOneClock(files, request, withTimeForNodes(context, files));
   const { pass } = reading;
   const notes = {
     warnings: [...rangeWarnings, ...found.warnings, ...pass.warnings],
@@ -213,7 +214,11 @@ async function explainNoRecords(
  * Refuses more logs than the limit, since an arbitrary part of them gives a misleading diagnosis. If most of the files
  * that were opened are not logs, the analysis goes on and is marked as partial.
  */
-function checkFileLimit({ files, leftOut, root }: FoundFiles): void {
+export function checkFileLimit({
+  files,
+  leftOut,
+  root,
+}: Pick<FoundFiles, 'files' | 'leftOut' | 'root'>): void {
   if (leftOut === 0 || files.length <= DEFAULT_MAX_FILES / 2) return;
   const [found, limit] = [DEFAULT_MAX_FILES + leftOut, DEFAULT_MAX_FILES].map((count) =>
     count.toLocaleString('en-US'),
