@@ -146,7 +146,7 @@ export function logEndings(
     const isTruncated = file?.endsMidLine && file.lines === excerpt.line && !last().quote.text.endsWith('}');
     if (isTruncated && !allEndMidLine) return 'mid-line';
     if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
-    if (logs.length === 1 || activity.lastMs === undefined) return undefined;
+    if (logs.length === 1 || activity.isCut || activity.lastMs === undefined) return undefined;
     if (endsWithOthers(activity, input.endMs)) return 'with the others';
     if (endingLikeSiblings().has(log)) return 'like its siblings';
     return wasBusy(activity) ? 'abruptly' : 'idle';

@@ -141,6 +141,8 @@ export class Activity {
   /** The earliest and latest timestamps. */
   firstMs: number | undefined;
   lastMs: number | undefined;
+  /** The log was not read to its end, so `lastMs` says nothing about the process. */
+  isCut = false;
   total = 0;
   /** Records with a plausible timestamp. */
   timed = 0;
@@ -174,6 +176,7 @@ export class Activity {
   }
 
   merge(other: Activity): void {
+    this.isCut ||= other.isCut;
     this.total += other.total;
     this.timed += other.timed;
     this.withoutLevel += other.withoutLevel;

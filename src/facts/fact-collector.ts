@@ -26,7 +26,8 @@ const MAX_TEMPLATES_WITH_FIELDS_LONG = 64;
 const DENSE_RECORDS = 20_000;
 /** The number of records per template that are searched for a version field. */
 const PROBED = 32;
-const PROBED_LONG = 4;
+const PROBED_SPARSE = 4;
+const PROBED_LONG = 2;
 /** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
 const ERROR_STRIDE = 7;
@@ -88,13 +89,12 @@ export class FactCollector {
       const { file } = this.#current;
       template = new TemplateStats(
         file,
-        readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined,
-      );
+        readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined, isLong);
       this.templates.set(templateId, template);
     }
     const sparse = isLong || this.activity.total > DENSE_RECORDS;
     template.add(event, sparse);
-    if (template.count <= (sparse ? PROBED_LONG : PROBED))
+    if (template.count <= (isLong ? PROBED_LONG : sparse ? PROBED_SPARSE : PROBED))
       template.versionFields ??= findVersionFields(event);
     const members = template.versionFields;
     if (members && !(sparse && members.inText))
@@ -133,7 +133,7 @@ export class FactCollector {
       ...clock.facts,
       ...this.#errors.facts(stream),
       ...this.requests.facts(stream),
-      ...findSilences(stream, this.#clocks, clock.forward, activity, span.endMs),
+      ...findSilences(stream, this.#clocks, clock.forward, activity, activity.isCut ? (activity.lastMs ?? 0) : span.endMs),
     ];
     for (const template of this.templates.values()) template.columns?.finishWarmUp();
     const startMs = activity.firstMs ?? span.startMs;

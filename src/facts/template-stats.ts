@@ -14,6 +14,8 @@ import { isPlausibleTime, TimeBins } from './time-bins.ts';
 
 /** A record that follows a pause this long is kept as an excerpt. */
 const PAUSE_MS = 4000;
+/** In a long log, a pause must also be this many times the template's mean interval. */
+const UNUSUAL_INTERVALS = 6;
 const MAX_AFTER_PAUSES = 16;
 const MAX_PEAKS = 24;
 const FIRST_PEAK = 8;
@@ -43,7 +45,10 @@ export class TemplateStats {
   #pauseMs = PAUSE_MS;
   #nextPeak = FIRST_PEAK;
 
-  constructor(file: string, columns: ColumnSet | undefined) {
+  readonly #isLong: boolean;
+
+  constructor(file: string, columns: ColumnSet | undefined, isLong = false) {
+    this.#isLong = isLong;
     this.file = file;
     this.columns = columns;
   }
@@ -67,7 +72,7 @@ export class TemplateStats {
         this.#nextPeak *= 2;
         this.peaks.push(excerptWithException(this.file, event));
       }
-      if (timeMs - this.#lastMs > this.#pauseMs) this.#keepAfterPause(event);
+      if (this.#isPause(timeMs - this.#lastMs)) this.#keepAfterPause(event);
       this.#lastMs = timeMs;
     }
     if (this.#keepsNext(sparse)) this.#keep(event);
@@ -89,6 +94,13 @@ export class TemplateStats {
     this.kept.push(copyRecord(event, this.file));
     if (event.rest !== undefined && this.continuations.length < MAX_CONTINUATIONS)
       this.continuations.push(...continuationLines(this.file, event));
+  }
+
+  #isPause(gapMs: number): boolean {
+    if (gapMs <= this.#pauseMs) return false;
+    // Two records give no mean.
+    if (!this.#isLong || this.count <= 3) return true;
+    return gapMs * (this.count - 2) > UNUSUAL_INTERVALS * (this.#lastMs - this.firstMs);
   }
 
   #keepAfterPause(event: LogEvent): void {

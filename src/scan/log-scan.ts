@@ -184,7 +184,7 @@ export class LogScan {
     this.#streams.isFull ||= other.#streams.isFull;
     this.variants.merge(other.variants);
     for (const theirs of other.streams.values()) {
-      theirs.isCut = isCut;
+      theirs.facts.activity.isCut = isCut;
       this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs));
     }
   }

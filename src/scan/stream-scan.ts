@@ -26,8 +26,6 @@ export interface StreamScan {
   records: number;
   /** Its records are status reports from Kubernetes or Docker about the node. */
   isStatusStream: boolean;
-  /** Its log was not read to the end, so its last record says nothing about the process. */
-  isCut: boolean;
   /** The file of its latest record. */
   file: string;
   files: Set<string>;
@@ -88,7 +86,6 @@ function newStreamScan(
     rawNode: node,
     records: 0,
     isStatusStream: false,
-    isCut: false,
     file,
     files: new Set(),
     hints: newIdentityHints(),
@@ -125,7 +122,6 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
     [theirs.server] = theirs.programs.servers.values();
     return theirs;
   }
-  ours.isCut ||= theirs.isCut;
   ours.records += theirs.records;
   for (const file of theirs.files) ours.files.add(file);
   for (const [format, n] of theirs.formats) ours.formats.set(format, (ours.formats.get(format) ?? 0) + n);

@@ -58,13 +58,6 @@ export interface Variant extends VariantKind {
   streams: Map<string, Occurrences>;
 }
 
-/** When one log stream logged a variant. */
-interface Occurrences {
-  episodes: Episode[];
-  /** A longer gap starts a new episode. It doubles whenever there are too many episodes. */
-  gapMs: number;
-}
-
 export const MAX_VARIANTS = 20_000;
 /** Extra capacity for errors, so that a flood of other templates cannot hide them. */
 const MAX_ERROR_VARIANTS = 5_000;
@@ -105,7 +98,7 @@ export class VariantTable {
       const ours = this.of(theirs);
       for (const [stream, occurrences] of theirs.streams) {
         const earlier = ours?.streams.get(stream);
-        if (earlier !== undefined) occurrences.episodes.unshift(...earlier.episodes);
+        if (earlier !== undefined) occurrences.prepend(earlier);
         ours?.streams.set(stream, occurrences);
       }
     }
@@ -125,6 +118,61 @@ export function variantKind(event: LogEvent, template: Template, signals: readon
   };
 }
 
+/** When one log stream logged a variant. */
+class Occurrences {
+  #episodes: Episode[] = [];
+  /** A longer gap starts a new episode. It doubles whenever there are too many episodes. */
+  #gapMs = FIRST_GAP_MS;
+  /** The end of the last episode, or NaN, and its records that it does not count yet. Most records change only these. */
+  #endMs = Number.NaN;
+  #uncounted = 0;
+
+  /** In time order. */
+  get episodes(): readonly Episode[] {
+    const last = this.#episodes.at(-1);
+    if (last !== undefined && this.#uncounted > 0) {
+      last.count += this.#uncounted;
+      if (!Number.isNaN(this.#endMs)) last.endMs = this.#endMs;
+      this.#uncounted = 0;
+    }
+    return this.#episodes;
+  }
+
+  /** Counts a record in the last episode, if it belongs there. `timeMs` is NaN if it has no time. */
+  extend(timeMs: number): boolean {
+    if (timeMs - this.#endMs > this.#gapMs) return false;
+    this.#uncounted++;
+    if (timeMs > this.#endMs || Number.isNaN(this.#endMs)) this.#endMs = timeMs;
+    return true;
+  }
+
+  begin(episode: Episode): void {
+    if (this.episodes.length === 0) this.#episodes = [episode];
+    else this.#episodes.push(episode);
+    this.#endMs = episode.endMs ?? Number.NaN;
+    while (this.#episodes.length > MAX_EPISODES) this.#coarsen();
+  }
+
+  prepend(earlier: Occurrences): void {
+    this.#episodes = [...earlier.episodes, ...this.episodes];
+  }
+
+  #coarsen(): void {
+    this.#gapMs *= 2;
+    const episodes = this.#episodes;
+    let kept = 0;
+    for (const episode of episodes) {
+      const last = kept === 0 ? undefined : episodes[kept - 1];
+      if (last === undefined || (episode.startMs ?? 0) - (last.endMs ?? 0) > this.#gapMs) episodes[kept++] = episode;
+      else {
+        last.count += episode.count;
+        last.endMs = episode.endMs;
+      }
+    }
+    episodes.length = kept;
+  }
+}
+
 /** Counts the latest record of a stream. `clockMs` is its timestamp, or that of the last timestamped record. */
 export function countRecord(
   variant: Variant,
@@ -134,19 +182,13 @@ export function countRecord(
 ): void {
   const timeMs = clockMs !== undefined && isPlausibleTime(clockMs) ? clockMs : undefined;
   let own = variant.streams.get(stream.key);
+  if (own?.extend(timeMs ?? Number.NaN) === true) return;
   if (own === undefined) {
-    own = { episodes: [], gapMs: FIRST_GAP_MS };
+    own = new Occurrences();
     variant.streams.set(stream.key, own);
   }
-  const last = own.episodes[own.episodes.length - 1];
-  if (last !== undefined && (timeMs === undefined || timeMs - (last.endMs ?? timeMs) <= own.gapMs)) {
-    last.count++;
-    if (timeMs !== undefined && timeMs > (last.endMs ?? 0)) last.endMs = timeMs;
-    return;
-  }
   const first = firstRecord(stream.file, event);
-  own.episodes.push({ first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 });
-  while (own.episodes.length > MAX_EPISODES) coarsen(own);
+  own.begin({ first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 });
 }
 
 function firstRecord(file: string, event: LogEvent): Episode['first'] {
@@ -164,20 +206,6 @@ function firstRecord(file: string, event: LogEvent): Episode['first'] {
   )
     return { file, line, timeMs, text: raw };
   return sampleOf(file, event);
-}
-
-function coarsen(own: Occurrences): void {
-  own.gapMs *= 2;
-  const joined: Episode[] = [];
-  for (const episode of own.episodes) {
-    const last = joined.at(-1);
-    if (last === undefined || (episode.startMs ?? 0) - (last.endMs ?? 0) > own.gapMs) joined.push(episode);
-    else {
-      last.count += episode.count;
-      last.endMs = episode.endMs;
-    }
-  }
-  own.episodes = joined;
 }
 
 /** Reduces a record to a sample. */

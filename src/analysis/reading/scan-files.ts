@@ -197,7 +197,7 @@ function continuation(
 /** The earliest time at which a log was cut off. NaN if none with timestamps was. */
 function cutAtMs({ streams }: LogScan): number {
   const cut = [...streams.values()].filter(
-    ({ isCut, facts }) => isCut && facts.activity.lastMs !== undefined,
+    ({ facts: { activity } }) => activity.isCut && activity.lastMs !== undefined,
   );
   const ends = [...groupBy(cut, ({ source }) => source).values()].map((own) =>
     own.reduce((latest, { facts }) => Math.max(latest, facts.activity.lastMs ?? 0), 0),

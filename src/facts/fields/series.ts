@@ -206,7 +206,7 @@ export class Series {
   }
 
   #keepSpread(value: number, record: RecordRef, file: string): void {
-    this.#spread.push({ ...excerptOf(file, record), value });
+    this.#spread.push(toSample(value, record, file));
     if (this.#spread.length < 2 * MAX_SPREAD) return;
     this.#spread = this.#spread.filter((_, i) => i % 2 === 1);
     this.#spreadStride *= 2;
@@ -214,7 +214,7 @@ export class Series {
 
   #keepOutlier(timeMs: number, value: number, record: RecordRef, file: string): void {
     this.#lastOutlierMs = timeMs;
-    this.#outliers.push({ ...excerptOf(file, record), value });
+    this.#outliers.push(toSample(value, record, file));
     if (this.#outliers.length < MAX_OUTLIERS) return;
     this.#outliers = this.#outliers.filter((_, i) => i % 2 === 0);
     this.#outlierPauseMs *= 2;
@@ -273,4 +273,9 @@ function downsample<T>(base: number, list: readonly T[], limit: number): T[] {
   let step = 1;
   while (list.length / step > limit) step *= base;
   return list.filter((_, i) => i % step === 0);
+}
+
+function toSample(value: number, record: RecordRef, file: string): Sample {
+  const { line, timeMs, text } = excerptOf(file, record);
+  return { file, line, timeMs, text, value };
 }

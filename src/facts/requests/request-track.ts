@@ -7,7 +7,7 @@ export interface BadRun {
   startMs: number;
   endMs: number;
   /** The time of the first good request after the last bad one. */
-  backMs?: number;
+  backMs: number | undefined;
   bad: number;
   among: number;
   /** Bad requests whose client still got a response, from another server. */
@@ -71,13 +71,17 @@ class BadRuns {
     this.bad++;
     this.judged++;
     if (this.#open !== undefined && timeMs - this.#open.endMs > MAX_QUIET_MS) this.#close();
-    const run = extendRun(this.#open, request, timeMs, excerptOf(file, event));
-    run.among = ++this.#among;
+    const excerpt = excerptOf(file, event);
+    const among = ++this.#among;
+    const score = this.running + 1 - among * this.#share;
+    const run = this.#open ?? newRun(request, timeMs, excerpt);
+    if (score >= this.#bestScore) {
+      this.#bestScore = score;
+      this.#best = run;
+    } else if (this.#best === run) this.#best = { ...run };
+    extendRun(run, request, timeMs, excerpt);
+    run.among = among;
     this.#open = run;
-    const score = run.bad - run.among * this.#share;
-    if (score < this.#bestScore) return;
-    this.#bestScore = score;
-    this.#best = run;
   }
 
   /** The largest runs, including the open one. */
@@ -95,28 +99,26 @@ class BadRuns {
   }
 }
 
-function extendRun(
-  run: BadRun | undefined,
-  request: ServedRequest,
-  timeMs: number,
-  excerpt: Excerpt,
-): BadRun {
+function newRun({ status }: ServedRequest, timeMs: number, last: Excerpt): BadRun {
+  return { startMs: timeMs, endMs: timeMs, backMs: undefined, failures: {}, status, excerpts: [], last, bad: 0, among: 0, retried: 0, lead: 0, logMs: 0 };
+}
+
+/** Replaces the run's collections instead of changing them, so that a shallow copy of it stays as it is. */
+function extendRun(run: BadRun, request: ServedRequest, timeMs: number, excerpt: Excerpt): void {
   const { status, failure, durationMs = 0, isLoggedAtEnd } = request;
-  const { excerpts = [], failures = {}, lead = 0, status: leading = status } = run ?? {};
-  const isAhead = lead === 0 || status === leading;
-  return {
-    startMs: Math.min(run?.startMs ?? timeMs, isLoggedAtEnd ? timeMs - durationMs : timeMs),
-    endMs: Math.max(run?.endMs ?? timeMs, timeMs),
-    bad: (run?.bad ?? 0) + 1,
-    among: 0,
-    retried: (run?.retried ?? 0) + (failure !== undefined && status > 0 && status < 500 ? 1 : 0),
-    failures: failure === undefined ? failures : { ...failures, [failure]: (failures[failure] ?? 0) + 1 },
-    status: isAhead ? status : leading,
-    lead: isAhead ? lead + 1 : lead - 1,
-    logMs: (run?.logMs ?? 0) + Math.log(Math.max(1, durationMs)),
-    excerpts: excerpts.length < EXCERPTS ? [...excerpts, excerpt] : excerpts,
-    last: excerpt,
-  };
+  run.startMs = Math.min(run.startMs, isLoggedAtEnd ? timeMs - durationMs : timeMs);
+  run.endMs = Math.max(run.endMs, timeMs);
+  run.backMs = undefined;
+  run.bad++;
+  if (failure !== undefined) {
+    if (status > 0 && status < 500) run.retried++;
+    run.failures = { ...run.failures, [failure]: (run.failures[failure] ?? 0) + 1 };
+  }
+  if (run.lead === 0) run.status = status;
+  run.lead += status === run.status ? 1 : -1;
+  run.logMs += Math.log(Math.max(1, durationMs));
+  if (run.excerpts.length < EXCERPTS) run.excerpts = [...run.excerpts, excerpt];
+  run.last = excerpt;
 }
 
 /** The ways a request can be bad: no response, a server error, a slow response, or a client error. */
