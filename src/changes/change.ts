@@ -70,6 +70,8 @@ export interface Change {
   routine?: Routine | undefined;
   /** Only one node logged it at startup, although its peers otherwise log the same. */
   isOutlier?: boolean;
+  /** One of the rare errors that keep appearing in these logs, while another error bursts. */
+  isStray?: boolean;
   /** The same lines were also logged at startup. */
   repeatsStartUp?: boolean;
   /** The value that changed, with units. */

@@ -1,9 +1,10 @@
 import { groupBy } from '../statistics/collections.ts';
 import type { Change, DigestInput, RecordSeverity } from './change.ts';
 import { groupVariants, toChange } from './groups.ts';
+import { findOnset } from './new-errors.ts';
 import { newLines } from './new-lines.ts';
 import { stops, surges } from './rates.ts';
-import { FAILURE_WORDS, isAtLeast } from './record-text.ts';
+import { FAILURE_WORDS } from './record-text.ts';
 import { valueChanges } from './values.ts';
 
 /** What differs from normal in the logs, independent of the diagnosis. */
@@ -28,7 +29,8 @@ export function buildDigest(input: DigestInput, extra: readonly Change[] = []): 
   );
   const surging = surges(input).filter(({ templateId }) => !isNew.has(templateId));
   const others = [...surging, ...stops(groups, input), ...valueChanges(input), ...extra];
-  const changes = byImportance([...fresh, ...mergeAcrossNodes(others)]);
+  const found = findOnset([...fresh, ...mergeAcrossNodes(others)], spanOf(input));
+  const changes = byImportance(found.changes, found.onsetMs);
   const listed = new Set<unknown>(fresh.map(({ sample }) => sample));
   const unchanged = groups.filter(({ episodes }) => !episodes.some(({ first }) => listed.has(first)));
   return {
@@ -37,6 +39,13 @@ export function buildDigest(input: DigestInput, extra: readonly Change[] = []): 
       unchanged.length > MAX_UNCHANGED
         ? undefined
         : unchanged.map((group) => toChange('new', group, group.episodes)),
+  };
+}
+
+function spanOf({ nodes }: DigestInput): { startMs: number; endMs: number } {
+  return {
+    startMs: nodes.reduce((first, { startMs = first }) => Math.min(first, startMs), Infinity),
+    endMs: nodes.reduce((last, { endMs = last }) => Math.max(last, endMs), -Infinity),
   };
 }
 
@@ -76,7 +85,7 @@ const OUTLIER = 20;
 const REPEATS_START_UP = -8;
 const KNOWN_EVENT = 10;
 const VERBOSE = -15;
-/** The bonus for lines near the first new warning or error. It halves at `halfMs`. */
+/** The bonus for lines near the onset. It halves at `halfMs`. */
 const NEAR_ONSET = { gain: 15, halfMs: 5_000 };
 /** The penalty for each higher-ranked change with the same error, template, or second of a log. */
 const REDUNDANT = { error: 25, template: 6, moment: 2 };
@@ -85,12 +94,7 @@ const REDUNDANT = { error: 25, template: 6, moment: 2 };
 const REPORT = { minLines: 6, linesKept: 2, penalty: 70 };
 
 /** Sorts changes by importance. Near-duplicates are demoted, so that one noisy error cannot fill an answer. */
-function byImportance(changes: readonly Change[]): Change[] {
-  const onsetMs = changes.reduce(
-    (first, { routine, severity, startMs = first }) =>
-      routine === undefined && isAtLeast(severity, 'warning') ? Math.min(first, startMs) : first,
-    Number.POSITIVE_INFINITY,
-  );
+function byImportance(changes: readonly Change[], onsetMs: number): Change[] {
   const scored = changes.map((change) => ({ change, score: importance(change, onsetMs) }));
   const descending = (a: (typeof scored)[number], b: (typeof scored)[number]): number =>
     b.score - a.score || inTimeOrder(a.change, b.change);

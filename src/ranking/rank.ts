@@ -1,4 +1,5 @@
 import type { Change } from '../changes/change.ts';
+import { isErrorBurst } from '../changes/new-errors.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
 import { type Interval, overlap } from '../evidence/time.ts';
 import type { Severity } from '../patterns/categories.ts';
@@ -57,6 +58,8 @@ export interface RankingContext {
 const UNEXPLAINED_FACTOR = { before: 0.75, after: 0.9 };
 /** A finding needs this confidence to account for errors and to be listed before unexplained ones. */
 const CREDIBLE = 0.3;
+/** This share of the time of the logs counts as their start, and as their end. */
+const EDGE_SHARE = 0.05;
 /** In the order of root causes, what users felt comes before what is more certain but harmed nobody, and a fault before a symptom. */
 const PRIORITY = {
   perConsequence: 0.03,
@@ -87,10 +90,12 @@ export function rank(
   const isRequested = ({ candidate, isTimed }: Scored): boolean =>
     requested === undefined || !isTimed || overlap(candidate.interval, requested);
   const hasNewFault = candidates.some((one) => !one.isChronic && one.score >= LIKELY && isRequested(one));
+  const hasBurst = changes?.some(isErrorBurst) ?? false;
   const backgroundOf = (one: Scored): Ranked['background'] => {
     if (baseline.some((usual) => isSameFault(usual, one))) return 'baseline';
     // If nothing else is wrong, a chronic error may be why the logs were collected.
-    return one.isChronic && hasNewFault ? 'chronic' : undefined;
+    if (one.isChronic) return hasNewFault || hasBurst ? 'chronic' : undefined;
+    return hasBurst && one.score < LIKELY && spansLogs(one) ? 'chronic' : undefined;
   };
   const candidatesOf = groupBy(candidates, ({ timeline }) => timeline);
   const assessed = timelines.flatMap((timeline) =>
@@ -189,6 +194,12 @@ function doubtFrom(unexplained: readonly Change[], { interval }: Candidate): num
   if (unexplained.length === 0) return 1;
   const isBefore = unexplained.some(({ startMs = 0 }) => startMs < interval.startMs);
   return isBefore ? UNEXPLAINED_FACTOR.before : UNEXPLAINED_FACTOR.after;
+}
+
+/** Whether a candidate is there at the start of the logs and still at their end. */
+function spansLogs({ candidate: { interval }, timeline: { startMs, endMs }, isTimed }: Scored): boolean {
+  const edgeMs = (endMs - startMs) * EDGE_SHARE;
+  return isTimed && interval.startMs <= startMs + edgeMs && (interval.endMs ?? endMs) >= endMs - edgeMs;
 }
 
 function isSameFault(usual: Scored, { candidate }: Scored): boolean {

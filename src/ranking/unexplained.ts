@@ -1,6 +1,7 @@
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder } from '../changes/digest.ts';
-import { isAtLeast, quoteRecord, shorten } from '../changes/record-text.ts';
+import { isNewError } from '../changes/new-errors.ts';
+import { quoteRecord, shorten } from '../changes/record-text.ts';
 import { type Candidate, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, MAX_BACKOFF_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { groupBy } from '../statistics/collections.ts';
@@ -27,15 +28,10 @@ export function unexplainedErrors(
   return changes.filter(
     (change) =>
       isNewError(change) &&
+      !change.isStray &&
       !explanations.some(
         ({ scored, isWidespread }) => isDuring(change, scored) && (isWidespread || isAbout(change, scored)),
       ),
-  );
-}
-
-function isNewError({ change, routine, severity }: Change): boolean {
-  return (
-    routine === undefined && (change === 'new' || change === 'surge') && isAtLeast(severity, 'exception')
   );
 }
 

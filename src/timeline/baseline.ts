@@ -1,5 +1,5 @@
 import { placeOf, placesOf } from '../evidence/evidence.ts';
-import type { Observation } from '../evidence/observation.ts';
+import { byTime, type Observation } from '../evidence/observation.ts';
 import { GENERIC_FAILURE, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, STARTUP_MS } from '../evidence/time.ts';
 import { distinct, groupBy } from '../statistics/collections.ts';
@@ -9,14 +9,12 @@ import { lineCount } from './episodes.ts';
 import type { Incarnations } from './incarnations.ts';
 import type { Observed } from './observed.ts';
 
+const REJECTED = ['auth-failure', 'certificate-rejected', 'tls-failure', 'permission-denied'];
 /** Errors that a healthy system logs all day about scanners, probes, forgotten jobs and optional services. */
 const ROUTINE_ERRORS = [
   ...UNREACHABLE,
   ...GENERIC_FAILURE,
-  'auth-failure',
-  'certificate-rejected',
-  'tls-failure',
-  'permission-denied',
+  ...REJECTED,
   'dns-failure',
   'connect-unanswered',
   'upstream-failed',
@@ -59,15 +57,32 @@ function chronicErrors(observed: Observed): Observation[] {
     .filter(
       (error) => !error.untimed && error.subjects.every(isOutsider) && !aboutMembers.has(placeOf(error)),
     );
-  const series = groupBy(errors, ({ signal, templateId, observer, subjects: [outsider] }) =>
-    outsider ? `${signal} ${outsider.name}` : `${signal} ${templateId} ${observer.cluster}`,
-  );
   const inUseMs = inUseFrom(observed);
-  return [...series.values()].flatMap((own) => {
-    const observers = distinct(own.map(({ observer }) => observer));
-    const keptFromMs = Math.min(...observers.map((node) => activity.get(node)?.keptFromMs ?? inUseMs));
-    return hasSteadyRate(own, Math.max(inUseMs, keptFromMs), endMs) ? own : [];
-  });
+  const isSteady = (own: readonly Observation[]): boolean => {
+    if (own.length < MIN_OCCURRENCES) return false;
+    const keptFromMs = own.reduce(
+      (first, { observer }) => Math.min(first, activity.get(observer)?.keptFromMs ?? inUseMs),
+      Infinity,
+    );
+    return hasSteadyRate(own, Math.max(inUseMs, keptFromMs), endMs);
+  };
+  const byTemplate = ({ signal, templateId, observer }: Observation): string =>
+    `${signal} ${templateId} ${observer.cluster}`;
+  const series = [
+    ...groupBy(errors, (error) =>
+      error.subjects[0] ? `${error.signal} ${error.subjects[0].name}` : byTemplate(error),
+    ).values(),
+  ];
+  // Scanners come and go, so each is rejected too rarely to have a rate of its own.
+  const aboutPassersBy = series
+    .filter(
+      (own) =>
+        own.length < MIN_OCCURRENCES &&
+        own.some(({ subjects, signal }) => subjects.length > 0 && REJECTED.includes(signal)),
+    )
+    .flat()
+    .sort(byTime);
+  return [...series, ...groupBy(aboutPassersBy, byTemplate).values()].filter(isSteady).flat();
 }
 
 /** When the system is in use: at the start of the logs, or shortly after the process starts that they begin with. */
@@ -117,7 +132,7 @@ function probeDisconnects({ observations }: Observed): Observation[] {
 }
 
 function areShortInboundConnections(lines: readonly Observation[]): boolean {
-  if (lines.some(({ signal }) => OUTBOUND.includes(signal))) return false;
+  if (lines.length < MIN_CONNECTIONS || lines.some(({ signal }) => OUTBOUND.includes(signal))) return false;
   const byPort = groupBy(lines, portOfSubject);
   byPort.delete(undefined);
   const lasting = [...byPort.values()].filter(
