@@ -1,5 +1,6 @@
 import { dirname } from 'node:path/posix';
 import { append, connectedComponents, groupBy } from '../statistics/collections.ts';
+import { median } from '../statistics/quantile.ts';
 import { baseName } from './names.ts';
 import type { Node } from './node.ts';
 import { products } from './products.ts';
@@ -215,7 +216,10 @@ function splitClusters(
   const losses = statements.filter(({ signal }) => signal === 'quorum-lost');
   const split = [...groupBy(nodes, ({ cluster }) => cluster).values()]
     .map((members) => clustersAmong(members, references))
-    .filter((clusters) => clusters.length > 1 && !loseQuorumTogether(clusters, losses));
+    .filter(
+      (clusters) =>
+        clusters.length > 1 && !loseQuorumTogether(clusters, losses) && !appearTogether(clusters, statements),
+    );
   for (const clusters of split)
     clusters.forEach((cluster, i) => {
       for (const node of cluster) {
@@ -284,6 +288,32 @@ function groupsBySharedId(members: readonly Node[], references: References): Nod
   return [...groupBy(withId, ({ attrs }) => attrs.peer).values()].map((group) =>
     group.map(({ observer }) => observer),
   );
+}
+
+/** Fewer clusters may first mention their members at the same time by chance. */
+const MIN_COINCIDING = 5;
+/** Members find each other within this time from the start of the logs. */
+const FORMATION_MS = 40_000;
+/** Peers notice one event within this time. */
+const SAME_EVENT_MS = 10_000;
+
+/**
+ * Whether the members of most groups first mention each other at one time, well into the logs. That is one large cluster
+ * that lost many members at once: each was reported only by the few that talked to it.
+ */
+function appearTogether(clusters: readonly Node[][], statements: readonly Statement[]): boolean {
+  if (clusters.length < MIN_COINCIDING) return false;
+  const clusterOf = new Map(clusters.flatMap((nodes) => nodes.map((node) => [node, nodes] as const)));
+  const firstMentions = new Map<Node[], number>();
+  for (const { observer, subjects, timeMs } of statements) {
+    const cluster = clusterOf.get(observer);
+    if (cluster && !firstMentions.has(cluster) && subjects.some((node) => clusterOf.get(node) === cluster))
+      firstMentions.set(cluster, timeMs);
+  }
+  const times = [...firstMentions.values()];
+  const usualMs = median(times);
+  const together = times.filter((timeMs) => Math.abs(timeMs - usualMs) <= SAME_EVENT_MS);
+  return together.length * 2 > clusters.length && usualMs - (statements[0]?.timeMs ?? usualMs) > FORMATION_MS;
 }
 
 /** Shards that mention only their own replicas still share one quorum. */

@@ -157,8 +157,9 @@ function linkSigns({ nodes: [node], symptoms, firstMs, share: outageShare }: Sus
 function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, onlyPartner }: Contacts) {
   const { nodes, losses, symptoms, firstMs } = suspect;
   const [node] = nodes;
+  const side = new Set(nodes);
   const shareDuring = (kind: Downtime['kind']): number =>
-    share(losses, ({ during }) => during?.kind === kind && nodes.includes(during.node));
+    share(losses, ({ during }) => during?.kind === kind && side.has(during.node));
   const toMs = Math.max(coreEndMs(suspect), firstMs + SAME_MOMENT_MS);
   const fromMs = Math.min(firstMs + SAME_MOMENT_MS, toMs - REACTION_MS);
   const records = timeline.activity.get(node)?.count(fromMs, toMs) ?? 0;
@@ -177,7 +178,7 @@ function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, only
       toMs: backMs(suspect) + REACTION_MS,
     }),
     /** It found its connections broken only on its return. */
-    wokeUp: lost.length === 0 && losses.some(({ observer }) => nodes.includes(observer)),
+    wokeUp: lost.length === 0 && losses.some(({ observer }) => side.has(observer)),
     /** It refused connections for long although it ran: it listens on the wrong address, or a firewall rejects them. */
     refusedWhileRunning:
       records > 1 &&

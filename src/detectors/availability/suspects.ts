@@ -17,6 +17,7 @@ import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ContactLoss, LossKind, Outage } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
+import { splitAround } from './split.ts';
 
 /** A node, or the nodes on one side of a split, at the center of some contact losses. */
 export interface Suspect {
@@ -142,7 +143,7 @@ function coverOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
     const blame = blameIn(timeline, rest, links);
     const center = maxBy(links.keys(), blame);
     if (center === undefined) break;
-    const nodes = sideOf(center, links);
+    const nodes = wideSideOf(center, links, blame) ?? sideOf(center, links);
     const side = new Set(nodes);
     const involves = ({ observer, subject }: ContactLoss): boolean => side.has(observer) || side.has(subject);
     const losses = rest.filter(involves);
@@ -216,6 +217,24 @@ function linkBlame(node: Node, link: readonly ContactLoss[]): number {
     else outbound = Math.max(outbound, certainty * OBSERVER_BLAME[kind]);
   }
   return Math.max(inbound, outbound) + BLAME.mutual * Math.min(inbound, outbound);
+}
+
+/**
+ * Of a split with too many nodes on either side to list as suspects, the side whose nodes are blamed more on average. That
+ * is the smaller one, unless the errors point at the other.
+ */
+function wideSideOf(
+  center: Node,
+  links: Links,
+  blame: (node: Node) => number,
+): [Node, ...Node[]] | undefined {
+  const sides = links.size > 2 * MAX_SUSPECTS ? splitAround(center, links) : undefined;
+  if (!sides?.every(({ length }) => length > MAX_SUSPECTS)) return undefined;
+  const blames = new Map(sides.flat().map((node) => [node, blame(node)]));
+  const blameOf = (node: Node): number => blames.get(node) ?? 0;
+  const side = maxBy(sides, (nodes) => nodes.reduce((sum, node) => sum + blameOf(node), 0) / nodes.length);
+  const [first, ...others] = side?.toSorted((a, b) => blameOf(b) - blameOf(a)) ?? [];
+  return first && [first, ...others];
 }
 
 /** A node, the other servers on its machine, and the peers that lost the same partners at about the same time. */
