@@ -238,7 +238,8 @@ findings:
       - <!lost?><during>, <observers> could not reach <node>.
       - <lost?><observers> lost contact with <node> too.
       - <noRoute?>There was no route between them.
-      - <keptLogging?><node> kept logging, so it had not crashed or paused.
+      - <keptLogging?><!several?><node> kept logging, so it had not crashed or paused.
+      - <keptLogging?><several?><node> kept logging, so they had not crashed or paused.
       - '<!keptLogging?><!noRoute?>No log shows whether <node> kept running: a paused process and a failed host look the same.'
     against:
       exited: the log of <node> shows that its process ended

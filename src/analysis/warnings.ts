@@ -28,15 +28,18 @@ export function missingLogWarnings(
   { directory, input: { activity } }: BuiltEvidence,
 ): string[] {
   if (!findings.some(({ role }) => role === 'root-cause')) return lateLogWarnings(activity);
+  const names = directory.nodes.flatMap((node) =>
+    [node.name, ...givenNames([node])].map((name) => ({ name, node })),
+  );
+  const byName = groupBy(names, ({ name }) => name);
   const warnings = new Map<string, string>();
   for (const { id, role, culprits, nodes, start } of findings) {
     if (role !== 'root-cause') continue;
     // If a machine's logs are missing, it gets one warning for all its servers.
+    const affected = new Set(nodes);
     const blamed = culprits.flatMap(
       (name) =>
-        directory.nodes.find(
-          (node) => node.name === name || (nodes.includes(node.name) && givenNames([node]).includes(name)),
-        ) ?? [],
+        byName.get(name)?.find(({ node }) => node.name === name || affected.has(node.name))?.node ?? [],
     );
     for (const node of blamed.filter(({ name }) => !warnings.has(name))) {
       const { firstMs, isTailed } = activity.get(node) ?? {};

@@ -27,8 +27,8 @@ export function linkCauses<T extends Scored>(selected: readonly T[]): Map<T, T> 
   for (const effect of selected.toReversed()) {
     const cause = selected.find(
       (other) =>
-        rootOf(other, causes) !== effect &&
         canCause(other, effect) &&
+        rootOf(other, causes) !== effect &&
         !(precedes(effect, other) && canCause(effect, other)),
     );
     if (cause) causes.set(effect, cause);
@@ -52,7 +52,7 @@ function precedes(a: Scored, b: Scored): boolean {
 function canCause(cause: Scored, effect: Scored): boolean {
   if (cause.isChronic !== effect.isChronic || effect.pattern.role === 'independent') return false;
   if (cause.candidate.caveats?.nonspecific && !effect.candidate.caveats?.nonspecific) return false;
-  if (!isStrongEnough(cause, effect) || !isKnownEffect(cause, effect)) return false;
+  if (!isKnownEffect(cause, effect) || !isStrongEnough(cause, effect)) return false;
   if (effect.isTimed && cause.isTimed && !fitsInTime(cause, effect)) return false;
   return isConnected(cause, effect) || isSideEffect(cause, effect);
 }

@@ -8,12 +8,19 @@ import {
   SETTLE_MS,
   SUSTAINED_MS,
 } from '../evidence/time.ts';
-import { maxBy } from '../statistics/collections.ts';
+import { append, maxBy } from '../statistics/collections.ts';
 import { LIKELY, type Scored } from './score.ts';
 
 /** A candidate that was selected, and those that lost to it, best first. */
 export interface Selected extends Scored {
   readonly alternatives: readonly Scored[];
+}
+
+/** A selected candidate, the lines that it explains, and the candidates that have lost to it so far. */
+interface Winner {
+  readonly winner: Scored;
+  readonly places: ReadonlySet<string>;
+  readonly alternatives: Scored[];
 }
 
 /** The score that a candidate needs, and the lower one that it needs to be the only lead. */
@@ -26,7 +33,8 @@ const EXPLAINED_SHARE = 0.6;
  * alternative to a selected one that explains the same event.
  */
 export function select(candidates: readonly Scored[]): Selected[] {
-  const selected: { winner: Scored; places: Set<string>; alternatives: Scored[] }[] = [];
+  const selected: Winner[] = [];
+  const winnersAt = new Map<string, Winner[]>();
   const wholes = candidates.filter(({ spec }) => spec.includes !== undefined);
   const parts = new Set(candidates.filter((one) => wholes.some((whole) => includes(whole, one))));
   const tierOf = (one: Scored): number => 2 * Number(one.isChronic) + Number(parts.has(one));
@@ -35,11 +43,18 @@ export function select(candidates: readonly Scored[]): Selected[] {
     .filter((one) => !(isDoubtfulCrash(one) && faults.some((fault) => isRepair(one, fault))))
     .sort((a, b) => tierOf(a) - tierOf(b) || b.score - a.score);
   for (const one of ordered) {
-    if (selected.some(({ winner }) => includes(winner, one))) continue;
-    const rival = selected.find(({ winner, places }) => competes(winner, places, one));
+    if (parts.has(one) && selected.some(({ winner }) => includes(winner, one))) continue;
+    const places = placesOf(one.candidate.evidence);
+    const sharing = new Set([...places].flatMap((place) => winnersAt.get(place) ?? []));
+    const rival = selected.find((other) =>
+      competes(other.winner, one, sharing.has(other) && addsNothing(one, other.places)),
+    );
     if (rival) rival.alternatives.push(one);
-    else if (one.score >= (selected.length === 0 ? MIN_SCORE.alone : MIN_SCORE.any))
-      selected.push({ winner: one, places: placesOf(one.candidate.evidence), alternatives: [] });
+    else if (one.score >= (selected.length === 0 ? MIN_SCORE.alone : MIN_SCORE.any)) {
+      const winner = { winner: one, places, alternatives: [] };
+      selected.push(winner);
+      for (const place of places) append(winnersAt, place, winner);
+    }
   }
   return selected.map(({ winner, alternatives }) => ({ ...winner, alternatives }));
 }
@@ -75,18 +90,20 @@ function isRepair({ candidate: restart }: Scored, { candidate: fault, score, isC
   );
 }
 
-/** Whether two candidates are explanations of the same event, not two faults or a cause and its effect. */
-function competes(winner: Scored, explained: ReadonlySet<string>, other: Scored): boolean {
+/**
+ * Whether two candidates are explanations of the same event, not two faults or a cause and its effect.
+ * @param isExplained whether the winner accounts for the evidence of the other
+ */
+function competes(winner: Scored, other: Scored, isExplained: boolean): boolean {
   const [a, b] = [winner.candidate, other.candidate];
   if (!overlap(a.interval, b.interval, MIN_OUTAGE_MS)) return false;
   const sharesCulprit = b.culprits.length === 0 || b.culprits.some((node) => a.culprits.includes(node));
-  const isExplained = (): boolean => addsNothing(other, explained);
-  if (a.pattern === b.pattern) return sharesCulprit || isExplained();
+  if (a.pattern === b.pattern) return sharesCulprit || isExplained;
   const isSameEvent = sharesCulprit && coincide(a.interval, b.interval);
-  if (winner.detector.exclusive && winner.detector === other.detector) return isSameEvent || isExplained();
+  if (winner.detector.exclusive && winner.detector === other.detector) return isSameEvent || isExplained;
   if (winner.pattern.causes.includes(b.pattern) || other.pattern.causes.includes(a.pattern)) return false;
   const looksAlike = winner.pattern.confusable.some(({ pattern }) => pattern === b.pattern);
-  return (isSameEvent && looksAlike) || isExplained();
+  return isExplained || (isSameEvent && looksAlike);
 }
 
 /** Whether a candidate's stated cause, if it has one, and most of its evidence are explained already. */

@@ -163,6 +163,7 @@ function silentNode(observed: Observed, gaps: LogGaps): Inference {
   const episodes = [...groupBy(unnamed, ({ observer }) => observer).values()]
     .flatMap((own) => episodesOf(own))
     .filter(({ length }) => length >= MIN_FAILURES);
+  if (episodes.length === 0) return () => undefined;
   const isPlausible = plausibilityTest(observed);
   const subjects = new Map<Observation, Node | undefined>();
   for (const episode of episodes) {

@@ -7,6 +7,7 @@ import type { Analysis, DigestEntry, Finding } from '../types.ts';
 import { describeTimeSpan } from './fragments.ts';
 
 const MAX_OTHER_CAUSES = 5;
+const MAX_CULPRITS = 4;
 const MAX_CONSEQUENCES = 2;
 const PROBABLE = 0.5;
 const MAX_QUOTED = 3;
@@ -234,7 +235,8 @@ function describeOtherCauses(first: Finding, others: readonly Finding[], limit: 
 
 /** The pattern of a finding and its first few culprits: `node-crash on db2`. */
 function patternAndCulprits({ pattern, culprits }: Finding): string {
-  return culprits.length > 0 ? `${pattern} on ${culprits.slice(0, 4).join(', ')}` : pattern;
+  const more = culprits.length > MAX_CULPRITS ? ` and ${culprits.length - MAX_CULPRITS} more` : '';
+  return culprits.length > 0 ? `${pattern} on ${culprits.slice(0, MAX_CULPRITS).join(', ')}${more}` : pattern;
 }
 
 function areConcurrent(a: Finding, b: Finding): boolean {

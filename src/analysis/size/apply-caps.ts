@@ -57,7 +57,12 @@ export function applyCaps(
   }
   if (analysis.peers) answer.peers = omitted.head('peers', analysis.peers, caps.peers).sort(byTime);
   if (analysis.ruled_out)
-    answer.ruled_out = omitted.head('explanations ruled out', analysis.ruled_out, caps.ruledOut);
+    answer.ruled_out = omitted
+      .head('explanations ruled out', analysis.ruled_out, caps.ruledOut)
+      .map((row) => ({
+        ...row,
+        ...(row.culprits && { culprits: capCulprits(row.culprits, caps, omitted) }),
+      }));
   for (const list of ['rare', 'surging', 'new_since_baseline'] as const) {
     const rows = templates[list];
     if (rows)
@@ -148,7 +153,7 @@ function capFinding(
     ...finding,
     title: quoteLine(finding.title, 200),
     summary: quoteLine(finding.summary, caps.prose),
-    culprits: omitted.head('names of culprits', finding.culprits, Math.max(4, caps.nodes)),
+    culprits: capCulprits(finding.culprits, caps, omitted),
     nodes: omitted.head('names of affected nodes', finding.nodes, Math.max(6, caps.nodes)),
     evidence: evidence.map(({ words, ...line }) => ({
       ...line,
@@ -168,6 +173,10 @@ function capFinding(
     capped.verify = omitted.head('checks of the fix', finding.verify, Math.min(2, caps.recommendations));
   if (finding.next_steps) capped.next_steps = omitted.head('next steps', finding.next_steps, caps.nextSteps);
   return capped;
+}
+
+function capCulprits(culprits: readonly string[], caps: SizeCaps, omitted: OmissionCounter): string[] {
+  return omitted.head('names of culprits', culprits, Math.max(4, caps.nodes));
 }
 
 function evidenceLimit({ role, severity }: Finding, caps: SizeCaps): number {

@@ -116,11 +116,15 @@ function toOmission({ what, count }: OmittedPart, analysis: Analysis, options: F
   }
 }
 
+/** A suggested query covers all nodes rather than list more than this many. */
+const MAX_QUERIED_NODES = 20;
+
 /** If the answer is already the full one, suggests a query for the lines. */
 function evidenceCall(analysis: Analysis, options: FitOptions): NonNullable<Omission['see']> {
   const [first] = analysis.findings;
   if (options.detail === 'concise' || first === undefined) return fullCall(options);
-  const args: Record<string, unknown> = { analysis_id: analysis.analysis_id, nodes: first.nodes };
+  const args: Record<string, unknown> = { analysis_id: analysis.analysis_id };
+  if (first.nodes.length <= MAX_QUERIED_NODES) args.nodes = first.nodes;
   const [since, until] = [first.start, first.end].filter((time) => typeof time === 'string').sort();
   if (since !== undefined) args.since = since;
   if (until !== undefined) args.until = until;

@@ -65,7 +65,7 @@ function overlappingAbsences(absences: readonly Absence[]): AbsentTogether[] {
     current.push(absence);
     const endMs = Math.min(...current.map((one) => one.endMs ?? Infinity));
     // If one more member goes before any comes back, the larger group replaces this one.
-    if (current.length > 1 && groups.at(-1)?.absences.every((one) => current.includes(one))) groups.pop();
+    if (current.length > 1 && groups.at(-1)?.absences.every((one, i) => one === current[i])) groups.pop();
     if (current.length > 1)
       groups.push({ absences: [...current], startMs, endMs: endMs === Infinity ? undefined : endMs });
   }
@@ -75,16 +75,15 @@ function overlappingAbsences(absences: readonly Absence[]): AbsentTogether[] {
 function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentTogether): Candidate[] {
   const { absences, startMs, endMs } = group;
   const absent = absences.map(({ node }) => node);
-  const survivors = cluster.members.filter((node) => !absent.includes(node));
+  const isAbsent = new Set(absent);
+  const survivors = new Set(cluster.members.filter((node) => !isAbsent.has(node)));
   // With no survivor it is an outage or a restart of the whole cluster.
-  if (cluster.members.length < MIN_MEMBERS || survivors.length === 0) return [];
+  if (cluster.members.length < MIN_MEMBERS || survivors.size === 0) return [];
   const latest = absences.filter((one) => one.startMs >= startMs - SETTLE_MS);
   const firstMs = latest[0]?.startMs ?? startMs;
   const untilMs = endMs ?? timeline.endMs;
   const loggedBySurvivors = (signals: readonly string[], fromMs: number, toMs: number): Observation[] =>
-    timeline.observations
-      .find(signals, { fromMs, toMs })
-      .filter(({ observer }) => survivors.includes(observer));
+    timeline.observations.find(signals, { fromMs, toMs }).filter(({ observer }) => survivors.has(observer));
   // The election that chose the current leader is not a sign of this loss.
   const electedMs = termAt(timeline.leadership, cluster.name, startMs + REACTION_MS)?.startMs ?? -Infinity;
   const reports = loggedBySurvivors(
@@ -93,7 +92,7 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
     untilMs,
   );
   const elections = loggedBySurvivors(HAS_LEADER, startMs + REACTION_MS, untilMs - MIN_OUTAGE_MS);
-  const isMajority = absent.length >= survivors.length;
+  const isMajority = absent.length >= survivors.size;
   const isPlanned = absences.every(({ kind }) => kind === 'stopped');
   const failed = absences.filter((one) => isPlanned || one.kind !== 'stopped');
   return [
@@ -101,7 +100,7 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
       pattern: 'quorum-loss',
       message: {
         id: 'members-down',
-        data: { absent, left: survivors.length, total: isMajority ? cluster.members.length : undefined },
+        data: { absent, left: survivors.size, total: isMajority ? cluster.members.length : undefined },
       },
       culprits: failed.map(({ node }) => node),
       affected: cluster.members,

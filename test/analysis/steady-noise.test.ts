@@ -1,0 +1,65 @@
+import { describe, expect, it } from 'vitest';
+import { diagnoseLogs, type Logs, timelineOf } from '../synthetic/diagnose-logs.ts';
+import { every, log4j } from '../synthetic/write-log.ts';
+import { analyzeFiles } from './analyze-files.ts';
+
+const WORK = every(2, 0, 400, 'INFO handled a request');
+const REJECTIONS = every(5, 1, 400, 'ERROR authentication failed for user report');
+const BURST = every(0.2, 250, 260, 'ERROR ledger entry has no currency');
+
+/** Thirty different errors, each logged once, from the start of the logs to their end. */
+function rareErrors(): string {
+  const things = ['thumbnail', 'invoice', 'avatar', 'receipt', 'banner', 'coupon'];
+  const faults = [
+    'is odd',
+    'lacks a title',
+    'has two owners now',
+    'came with no usable size',
+    'looks like it was never drawn',
+  ];
+  return every(12.5, 20, 395, (n) => `ERROR ${things[n % 6]} ${faults[n % 5]}`);
+}
+
+describe('steady noise', () => {
+  it('is the root cause if nothing else is wrong', () => {
+    const [first] = diagnoseLogs({
+      'api-1.log': log4j(WORK, REJECTIONS),
+      'api-2.log': log4j(WORK, REJECTIONS),
+    });
+    expect(first).toMatchObject({ pattern: 'tls-auth-failure', role: 'root-cause' });
+  });
+
+  it('is background to a burst of a new error', async () => {
+    const logs = { 'api-1.log': log4j(WORK, REJECTIONS), 'api-2.log': log4j(WORK, REJECTIONS, BURST) };
+    expect((await analyzeFiles(logs)).findings).toMatchObject([
+      { pattern: 'program-error', culprits: ['api-2'] },
+      { pattern: 'tls-auth-failure', role: 'background' },
+    ]);
+  });
+
+  it('of rare errors does not bury a burst', async () => {
+    const analysis = await analyzeFiles({
+      'api-1.log': log4j(WORK, rareErrors()),
+      'api-2.log': log4j(WORK, BURST),
+    });
+    expect(analysis.digest?.changes[0]?.row.text).toContain('no currency');
+    expect(analysis.unexplained?.map(({ row }) => row.nodes)).toEqual([['api-2']]);
+  });
+
+  it('of rare errors stays unexplained without a burst', async () => {
+    const analysis = await analyzeFiles({ 'api-1.log': log4j(WORK, rareErrors()) });
+    expect(analysis.unexplained?.length).toBeGreaterThanOrEqual(20);
+  });
+
+  it('includes rejections of ever-changing addresses', () => {
+    const logs: Logs = {
+      'api-1.log': log4j(
+        WORK,
+        every(10, 1, 400, (n) => `WARN authentication failed for 10.9.0.${n}:4100`),
+      ),
+    };
+    const rejections = timelineOf(logs).observations.find(['auth-failure'], { baseline: true });
+    expect(rejections.length).toBeGreaterThan(0);
+    expect(rejections.filter(({ isBaseline, subjects }) => !isBaseline && subjects.length > 0)).toEqual([]);
+  });
+});
