@@ -78,20 +78,11 @@ export class FactCollector {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
     const isLong = this.#stride > 1;
-    let template = this.templates.get(templateId);
+    const template = this.#statsOf(templateId);
     const seen = template?.count ?? 0;
     const weight = isLong && seen >= ALL_ERRORS ? ERROR_STRIDE : 1;
     if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
-    if (template === undefined) {
-      if (this.templates.size >= MAX_TEMPLATES) return;
-      const readsFields =
-        this.templates.size < (isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
-      const { file } = this.#current;
-      template = new TemplateStats(
-        file,
-        readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined, isLong);
-      this.templates.set(templateId, template);
-    }
+    if (template === undefined) return;
     const sparse = isLong || this.activity.total > DENSE_RECORDS;
     template.add(event, sparse);
     if (template.count <= (isLong ? PROBED_LONG : sparse ? PROBED_SPARSE : PROBED))
@@ -99,6 +90,26 @@ export class FactCollector {
     const members = template.versionFields;
     if (members && !(sparse && members.inText))
       this.versions.add(event, members, templateId, this.#current.file);
+  }
+
+  /** Like `add`, but collects only rates, numbers and ids. */
+  addValues(event: LogEvent, templateId: number): void {
+    this.activity.add(event.timeMs, event.level);
+    const template = this.#statsOf(templateId);
+    if (template?.columns !== undefined) template.add(event, this.activity.total > DENSE_RECORDS, false);
+  }
+
+  /** Undefined if there are too many templates. */
+  #statsOf(templateId: number): TemplateStats | undefined {
+    const known = this.templates.get(templateId);
+    if (known !== undefined || this.templates.size >= MAX_TEMPLATES) return known;
+    const isLong = this.#stride > 1;
+    const readsFields =
+      this.templates.size < (isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
+    const columns = readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined;
+    const template = new TemplateStats(this.#current.file, columns, isLong);
+    this.templates.set(templateId, template);
+    return template;
   }
 
   /**
@@ -133,7 +144,13 @@ export class FactCollector {
       ...clock.facts,
       ...this.#errors.facts(stream),
       ...this.requests.facts(stream),
-      ...findSilences(stream, this.#clocks, clock.forward, activity, activity.isCut ? (activity.lastMs ?? 0) : span.endMs),
+      ...findSilences(
+        stream,
+        this.#clocks,
+        clock.forward,
+        activity,
+        activity.isCut ? (activity.lastMs ?? 0) : span.endMs,
+      ),
     ];
     for (const template of this.templates.values()) template.columns?.finishWarmUp();
     const startMs = activity.firstMs ?? span.startMs;

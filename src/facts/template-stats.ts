@@ -59,7 +59,7 @@ export class TemplateStats {
   }
 
   /** Adds a record. If `sparse`, numbers are sampled; ids and sequences are still tracked. */
-  add(event: LogEvent, sparse = false): void {
+  add(event: LogEvent, sparse = false, mayKeep = true): void {
     this.count++;
     // Without a level, a stack trace on the first record marks the template as an error. On a later record it may
     // belong to an unrelated crash.
@@ -75,7 +75,7 @@ export class TemplateStats {
       if (this.#isPause(timeMs - this.#lastMs)) this.#keepAfterPause(event);
       this.#lastMs = timeMs;
     }
-    if (this.#keepsNext(sparse)) this.#keep(event);
+    if (mayKeep && this.#keepsNext(sparse)) this.#keep(event);
     this.columns?.add(event, this.file, sparse);
   }
 

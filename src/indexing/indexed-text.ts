@@ -29,6 +29,9 @@ const NOTHING: Loaded = {
   hasNul: false,
 };
 
+/** A block is read as a whole once this many of its records were needed. */
+const MAX_SINGLE_READS = 24;
+
 /** All files share one buffer, which holds the block that was needed last. */
 let memory: Buffer | undefined;
 let loaded = NOTHING;
@@ -54,6 +57,7 @@ export class IndexedText implements RecordSource {
   readonly #parser: BlockParser;
   #events: LogEvent[] = [];
   #block: Block | undefined;
+  #singleReads = 0;
 
   constructor(index: FileIndex) {
     this.#index = index;
@@ -70,6 +74,7 @@ export class IndexedText implements RecordSource {
   enter(block: Block | undefined): void {
     if (block === this.#block) return;
     this.#block = block;
+    this.#singleReads = 0;
     if (loaded.owner === this) loaded = NOTHING;
   }
 
@@ -144,6 +149,8 @@ export class IndexedText implements RecordSource {
     if (block === undefined || start < block.offset || end > block.offset + block.bytes)
       return this.#read(start, Buffer.allocUnsafe(end - start));
     if (loaded.owner === this) return loaded;
+    if (end - start < block.bytes && this.#singleReads++ < MAX_SINGLE_READS)
+      return this.#read(start, Buffer.allocUnsafe(end - start));
     memory ??= Buffer.allocUnsafeSlow(MAX_BLOCK_BYTES);
     const buffer =
       block.bytes <= memory.length ? memory.subarray(0, block.bytes) : Buffer.allocUnsafe(block.bytes);

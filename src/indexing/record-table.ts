@@ -157,7 +157,7 @@ const HEADER_BYTES = COLUMNS * HEADER_ENTRIES * Float64Array.BYTES_PER_ELEMENT;
 
 /**
  * Serializes a table in the machine's byte order. Each column is stored as offsets from its minimum in the narrowest
- * type that holds them, and positions as differences. A row takes about ten bytes.
+ * type that holds them, and positions as differences. A row takes 10 to 20 bytes.
  */
 export function packTable(table: RecordTable): Uint8Array<ArrayBuffer> {
   const { times, pids, shapes, labels, shapeHashes, labelHashes } = table;

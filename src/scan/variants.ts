@@ -163,7 +163,8 @@ class Occurrences {
     let kept = 0;
     for (const episode of episodes) {
       const last = kept === 0 ? undefined : episodes[kept - 1];
-      if (last === undefined || (episode.startMs ?? 0) - (last.endMs ?? 0) > this.#gapMs) episodes[kept++] = episode;
+      if (last === undefined || (episode.startMs ?? 0) - (last.endMs ?? 0) > this.#gapMs)
+        episodes[kept++] = episode;
       else {
         last.count += episode.count;
         last.endMs = episode.endMs;

@@ -91,7 +91,8 @@ async function readInto(
       const own = parts.find(({ window }) => timeMs >= window.fromMs && timeMs <= window.toMs)?.own;
       const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
       const template = node && templateOf(event);
-      if (own && node && template !== undefined) ensureCollector(own, node, file.name).add(event, template);
+      if (own && node && template !== undefined)
+        ensureCollector(own, node, file.name).addValues(event, template);
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;
     const options = { windows, timezone, signal: context.signal, deadlineMs: context.deadlineMs };

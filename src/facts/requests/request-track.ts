@@ -100,7 +100,20 @@ class BadRuns {
 }
 
 function newRun({ status }: ServedRequest, timeMs: number, last: Excerpt): BadRun {
-  return { startMs: timeMs, endMs: timeMs, backMs: undefined, failures: {}, status, excerpts: [], last, bad: 0, among: 0, retried: 0, lead: 0, logMs: 0 };
+  return {
+    startMs: timeMs,
+    endMs: timeMs,
+    backMs: undefined,
+    failures: {},
+    status,
+    excerpts: [],
+    last,
+    bad: 0,
+    among: 0,
+    retried: 0,
+    lead: 0,
+    logMs: 0,
+  };
 }
 
 /** Replaces the run's collections instead of changing them, so that a shallow copy of it stays as it is. */
