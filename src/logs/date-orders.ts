@@ -14,6 +14,8 @@ const MAYBE_DATE =
   /(?<![\d.])\d\d?(\\?\/|[.-])\d\d?\1(?:\d{4}(?!\.?\d)|\d\d[ ,:_Tt\t-]\D{0,10}\d\d?[:.]\d\d)/;
 /** The share of the remaining time budget that the search for evidence may use. */
 const BUDGET_SHARE = 0.25;
+/** The share after which not even the ends of further files are sampled, so that time is left to read them. */
+const SAMPLING_SHARE = 0.5;
 /** The maximum number of files with unambiguous dates that an ambiguous file is compared with. */
 const MAX_REFERENCES = 20;
 
@@ -21,6 +23,8 @@ interface InferOptions {
   signal?: AbortSignal | undefined;
   /** `performance.now()` value at which the whole call has to end. */
   deadlineMs?: number | undefined;
+  /** Told if the deadline left files unsampled. */
+  onSkipped?: ((what: string) => void) | undefined;
   /** The present, ms since the epoch. */
   nowMs?: number | undefined;
 }
@@ -43,13 +47,17 @@ export async function inferDateOrders(
   options: InferOptions = {},
 ): Promise<LogFile[]> {
   const startMs = performance.now();
-  const deadlineMs = startMs + ((options.deadlineMs ?? Infinity) - startMs) * BUDGET_SHARE;
+  const budgetMs = (options.deadlineMs ?? Infinity) - startMs;
+  const deadlineMs = startMs + budgetMs * BUDGET_SHARE;
   const byFile = new Map<LogFile, Choice[]>();
   let surveyed = 0;
   for (const file of files) {
     await takeTurns();
     options.signal?.throwIfAborted();
-    if (surveyed > 0 && performance.now() > (options.deadlineMs ?? Infinity)) break;
+    if (surveyed > 0 && performance.now() > startMs + budgetMs * SAMPLING_SHARE) {
+      options.onSkipped?.('the comparison of date formats between files');
+      break;
+    }
     surveyed++;
     const found = await collectEvidence(file, { ...options, deadlineMs });
     if (found.length > 0)

@@ -107,7 +107,7 @@ describe('a canceled analysis', () => {
 
 describe('more files than the limit', () => {
   const check = (logs: number, leftOut: number) => () =>
-    checkFileLimit({ root: '/logs', files: new Array(logs), leftOut });
+    checkFileLimit({ root: '/logs', files: new Array(logs), leftOut, isLate: false });
 
   it('are refused, unless most are not logs', () => {
     expect(check(DEFAULT_MAX_FILES, 0)).not.toThrow();

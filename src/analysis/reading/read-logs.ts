@@ -218,8 +218,9 @@ export function checkFileLimit({
   files,
   leftOut,
   root,
-}: Pick<FoundFiles, 'files' | 'leftOut' | 'root'>): void {
-  if (leftOut === 0 || files.length <= DEFAULT_MAX_FILES / 2) return;
+  isLate,
+}: Pick<FoundFiles, 'files' | 'leftOut' | 'root' | 'isLate'>): void {
+  if (leftOut === 0 || (files.length <= DEFAULT_MAX_FILES / 2 && !isLate)) return;
   const [found, limit] = [DEFAULT_MAX_FILES + leftOut, DEFAULT_MAX_FILES].map((count) =>
     count.toLocaleString('en-US'),
   );
