@@ -4,6 +4,8 @@ import type { RunContext } from './types.ts';
 const STAGE_ENDS = { reading: 0.75, rereading: 0.82, diagnosis: 0.93 };
 /** The diagnosis gets at least this long, however late it starts: logs that were read should yield findings. */
 const MIN_DIAGNOSIS_MS = 2_000;
+/** A budget up to this long is not divided, since the diagnosis has its minimum anyway. */
+const MIN_READING_MS = 1_000;
 
 /** Divides the time of an analysis among its stages, and records the work that was given up. */
 export class TimeBudget {
@@ -42,7 +44,8 @@ export class TimeBudget {
   #endOf(stage: keyof typeof STAGE_ENDS): number {
     const { deadlineMs = Infinity } = this.#context;
     const endMs = this.#startMs + (deadlineMs - this.#startMs) * STAGE_ENDS[stage];
-    return stage === 'diagnosis' ? Math.max(endMs, (this.#diagnosisStartMs ?? 0) + MIN_DIAGNOSIS_MS) : endMs;
+    if (stage === 'diagnosis') return Math.max(endMs, (this.#diagnosisStartMs ?? 0) + MIN_DIAGNOSIS_MS);
+    return Math.max(endMs, Math.min(deadlineMs, this.#startMs + MIN_READING_MS));
   }
 }
 

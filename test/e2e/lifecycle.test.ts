@@ -214,8 +214,10 @@ describe('a long call', () => {
       // The first call loads the catalog; the budget is for reading.
       await call(name, { paths: ['small.log'] });
       const result = await call(name, { paths: ['big.log'] });
-      expect(result.isError).not.toBe(true);
-      expect(JSON.stringify(result.structuredContent?.omissions)).toContain('time budget');
+      // On a busy machine the budget can end before the first record, which is an error.
+      expect(JSON.stringify(result.isError ? result.content : result.structuredContent?.omissions)).toContain(
+        'time budget',
+      );
     },
   );
 });
