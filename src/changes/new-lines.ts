@@ -170,8 +170,9 @@ function findPeers(groups: readonly Group[], nodes: readonly NodeLog[]): Peers {
  * simultaneously is a cluster event.
  */
 function isPartOfEveryRun({ episodes }: Group, peers: Peers): boolean {
-  const firsts = [...groupBy(episodes, ({ node }) => node).values()].flatMap(([first]) => first ?? []);
   const cluster = peers.of(episodes[0].node);
+  if (episodes.length * 2 <= cluster.length) return false;
+  const firsts = [...groupBy(episodes, ({ node }) => node).values()].flatMap(([first]) => first ?? []);
   if (firsts.length < MIN_PEERS || firsts.length * 2 <= cluster.length) return false;
   const spread = (times: readonly (number | undefined)[]): number => {
     const known = times.filter((timeMs) => timeMs !== undefined).sort((a, b) => a - b);

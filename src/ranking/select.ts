@@ -1,4 +1,4 @@
-import { type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
+import { WEIGHT } from '../detectors/detector.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import {
   contains,
@@ -16,10 +16,9 @@ export interface Selected extends Scored {
   readonly alternatives: readonly Scored[];
 }
 
-/** A selected candidate, the lines that it explains, and the candidates that have lost to it so far. */
+/** A selected candidate, and the candidates that have lost to it so far. */
 interface Winner {
   readonly winner: Scored;
-  readonly places: ReadonlySet<string>;
   readonly alternatives: Scored[];
 }
 
@@ -44,16 +43,13 @@ export function select(candidates: readonly Scored[]): Selected[] {
     .sort((a, b) => tierOf(a) - tierOf(b) || b.score - a.score);
   for (const one of ordered) {
     if (parts.has(one) && selected.some(({ winner }) => includes(winner, one))) continue;
-    const places = placesOf(one.candidate.evidence);
-    const sharing = new Set([...places].flatMap((place) => winnersAt.get(place) ?? []));
-    const rival = selected.find((other) =>
-      competes(other.winner, one, sharing.has(other) && addsNothing(one, other.places)),
-    );
+    const explaining = explainersOf(one, winnersAt);
+    const rival = selected.find((other) => competes(other.winner, one, explaining.has(other)));
     if (rival) rival.alternatives.push(one);
     else if (one.score >= (selected.length === 0 ? MIN_SCORE.alone : MIN_SCORE.any)) {
-      const winner = { winner: one, places, alternatives: [] };
+      const winner = { winner: one, alternatives: [] };
       selected.push(winner);
-      for (const place of places) append(winnersAt, place, winner);
+      for (const place of placesOf(one.candidate.evidence)) append(winnersAt, place, winner);
     }
   }
   return selected.map(({ winner, alternatives }) => ({ ...winner, alternatives }));
@@ -106,15 +102,22 @@ function competes(winner: Scored, other: Scored, isExplained: boolean): boolean 
   return isExplained || (isSameEvent && looksAlike);
 }
 
-/** Whether a candidate's stated cause, if it has one, and most of its evidence are explained already. */
-function addsNothing({ candidate: { evidence } }: Scored, explained: ReadonlySet<string>): boolean {
+/** The selected candidates that each explain a candidate's stated cause, if it has one, and most of its evidence. */
+function explainersOf(
+  { candidate: { evidence } }: Scored,
+  winnersAt: ReadonlyMap<string, readonly Winner[]>,
+): Set<Winner> {
+  const explained = new Map<Winner, number>();
+  let total = 0;
+  for (const line of evidence) {
+    total += line.weight;
+    for (const winner of winnersAt.get(placeOf(line)) ?? [])
+      explained.set(winner, (explained.get(winner) ?? 0) + line.weight);
+  }
   const key = maxBy(evidence, ({ weight }) => weight);
-  if (key === undefined || (key.weight >= WEIGHT.cause && !explained.has(placeOf(key)))) return false;
-  const weightOf = (lines: readonly EvidenceLine[]): number =>
-    lines.reduce((sum, { weight }) => sum + weight, 0);
-  return (
-    weightOf(evidence.filter((line) => explained.has(placeOf(line)))) >= weightOf(evidence) * EXPLAINED_SHARE
-  );
+  const possible =
+    key && key.weight >= WEIGHT.cause ? (winnersAt.get(placeOf(key)) ?? []) : [...explained.keys()];
+  return new Set(possible.filter((winner) => (explained.get(winner) ?? 0) >= total * EXPLAINED_SHARE));
 }
 
 /** Whether two intervals share at least half of the shorter one, or begin together. */

@@ -127,8 +127,9 @@ function ownersOfIds({ nodes }: Observed, failures: readonly Observation[]): Map
   for (const [id, own] of groupBy(unresolved, ({ attrs }) => attrs.peer)) {
     const observers = new Set(own.map(({ observer }) => observer));
     const members = clusters.get(own[0]?.observer.cluster ?? '') ?? [];
+    if (observers.size < Math.max(2, members.length - 1)) continue;
     const owner = soleItem(members.filter((member) => !observers.has(member)));
-    if (owner && observers.size > 1) owners.set(id, owner);
+    if (owner) owners.set(id, owner);
   }
   return owners;
 }

@@ -42,6 +42,7 @@ export function findFieldShifts(
   if (bins.length <= MIN_BASELINE_BINS) return [];
   const isDuration = column.role === 'duration';
   if (!isDuration && drifts(bins)) return [];
+  if (isDuration && bins.every(({ middle }) => middle >= 0 && middle <= MIN_RISE.duration)) return [];
   const baselineBins = isDuration && gaugeKind(column.name) === undefined ? beforeStep(bins) : bins;
   const usual = baselineRange(baselineBins);
   const high = Math.max(
