@@ -11,7 +11,8 @@ import { type NamedTest, passes, type RecordFilters, recordTests } from './query
 import { fitGroups, fitRecords, type QueryAnswer, showRows } from './query/fit-answer.ts';
 import { findFile, type LogSource, sourceFromAnalysis, sourceFromPaths } from './query/log-source.ts';
 import type { RequestedRange } from './query/parse-time.ts';
-import { readAround, type Scan, scanRecords } from './query/read-records.ts';
+import { type QueryContext, type QueryIndexes, queryIndexes } from './query/query-indexes.ts';
+import { readAround, type Stop, scanRecords } from './query/read-records.ts';
 import type { QueryRecord } from './query/record-fields.ts';
 import type { Grouping } from './query/record-groups.ts';
 import { FieldSummary, MAX_GROUPS, RecordGroups } from './query/record-groups.ts';
@@ -27,6 +28,7 @@ import {
 import type { Omission, RunContext } from './types.ts';
 
 const MAX_WARNINGS = 10;
+const UNREAD_HINT = 'The time budget ran out before any matching record was read; see "omissions".';
 
 /** What a caller asks of `query_logs`. */
 export interface QueryRequest extends RecordFilters, RequestedRange {
@@ -69,11 +71,11 @@ interface Collector {
 
 /**
  * Finds records by node, level, time, text, template, trace or field; counts or summarizes them by group; or shows
- * the lines around one. Streams in bounded memory. Records of several files are merged by time, those of one file
+ * the lines around one. Reads large files through their index, in bounded memory. Records of several files are merged by time, those of one file
  * keep their order.
  * @throws UserError for a problem that the caller can fix.
  */
-export async function queryLogs(request: QueryRequest, context: RunContext): Promise<QueryAnswer> {
+export async function queryLogs(request: QueryRequest, context: QueryContext): Promise<QueryAnswer> {
   const source =
     'paths' in request.from
       ? await sourceFromPaths(request.from.paths, context, request.dateOrder)
@@ -114,12 +116,12 @@ async function queryAround(
   source: LogSource,
   around: NonNullable<QueryRequest['around']>,
   request: QueryRequest,
-  context: RunContext,
+  context: QueryContext,
 ): Promise<QueryAnswer> {
   const file = findFile(source, around.file);
   const window = { first: Math.max(1, around.line - around.before), last: around.line + around.after };
   const asLines = request.format === 'lines';
-  const { rows, warnings } = await readAround(
+  const { rows, warnings, stopped } = await readAround(
     source,
     file,
     window,
@@ -130,7 +132,10 @@ async function queryAround(
   const layout = { asLines, withFile: false };
   showRows(answer, rows, layout);
   if (warnings.length > 0) answer.warnings = warnings;
-  else if (rows.length === 0) answer.hint = `${file.name} ends before line ${window.first}.`;
+  else if (rows.length === 0)
+    answer.hint = stopped ? UNREAD_HINT : `${file.name} ends before line ${window.first}.`;
+  const unread = stopped === undefined ? [] : [budgetOmission(stopped, request.call)];
+  if (unread.length > 0) answer.omissions = unread;
   if (!('paths' in request.from) && source.warnings.length > 0)
     answer.warnings = [...source.warnings, ...warnings];
   let { first, last } = window;
@@ -142,6 +147,7 @@ async function queryAround(
     shown = rows.filter((row) => row.line >= first && row.line <= last);
     showRows(answer, shown, layout);
     answer.omissions = [
+      ...unread,
       {
         what: 'outer context lines (lower "around.before" and "around.after", or raise "max_bytes")',
         count: rows.length - shown.length,
@@ -154,7 +160,7 @@ async function queryAround(
 async function queryRecords(
   source: LogSource,
   request: ResolvedRequest,
-  context: RunContext,
+  context: QueryContext,
 ): Promise<QueryAnswer> {
   const catalog = new FieldCatalog();
   const { tests, search } = await recordTests({ ...request, ...resolveNodes(request) }, catalog);
@@ -164,11 +170,16 @@ async function queryRecords(
     groupBy !== undefined || stats !== undefined
       ? groupCollector(request, catalog)
       : recordCollector(request, catalog, search, source.files.length > 1);
+  const indexed = source.files.filter((file) => file.newestFirst !== true);
+  const indexes = await queryIndexes(indexed, source.timezone, context);
+  const hasRange = (sinceMs ?? untilMs) !== undefined;
   const options = {
+    indexes,
+    window: hasRange ? { fromMs: sinceMs ?? -Infinity, toMs: untilMs ?? Infinity } : undefined,
     asLines: isPlainTextSearch(request),
     readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
     // A wrong zone changes which records a time range selects. An analysis has already warned of it.
-    warnAboutZone: 'paths' in request.from && (sinceMs ?? untilMs) !== undefined,
+    warnAboutZone: 'paths' in request.from && hasRange,
   };
   let total = 0;
   const scan = await scanRecords(source, options, context, (record, position) => {
@@ -178,10 +189,15 @@ async function queryRecords(
     collector.add(record, position);
   });
 
+  const { nodes } = resolveNodes(request);
+  if (scan.hasSkipped && !scan.stopped && (total === 0 || unknownNodes(nodes, profile, total).length > 0))
+    await completeProfile(profile, tests, source, indexes, context);
+
   const answer: QueryAnswer = { root: source.root, records: [], total };
   const asked = request.isRelative === true ? ` The requested time range was ${describeRange(request)}.` : '';
-  if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
-  const warnings = [...unknownNodes(resolveNodes(request).nodes, profile, total), ...assumedUnits(tests)];
+  if (scan.stopped !== undefined && profile.records === 0) answer.hint = UNREAD_HINT;
+  else if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
+  const warnings = [...unknownNodes(nodes, profile, total), ...assumedUnits(tests)];
   const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
   collector.finish(answer, warnings, omissions);
   warnings.push(...(request.rangeWarnings ?? []), ...source.warnings, ...scan.warnings);
@@ -194,6 +210,22 @@ async function queryRecords(
   if (omissions.length > 0) answer.omissions = omissions;
   collector.fit(answer);
   return answer;
+}
+
+/** Adds the records outside the time range to a profile. That takes their times and labels, but not their text. */
+async function completeProfile(
+  profile: DataProfile,
+  tests: readonly NamedTest[],
+  source: LogSource,
+  { byName }: QueryIndexes,
+  context: RunContext,
+): Promise<void> {
+  const leading = tests.slice(0, tests.findLastIndex(({ isTime }) => isTime) + 1);
+  profile.restart(leading.length);
+  await scanRecords(source, { indexes: { byName, onRead() {} } }, context, (record) => {
+    profile.add(record.event, record.node);
+    passes(leading, record, profile);
+  });
 }
 
 function recordCollector(
@@ -209,11 +241,15 @@ function recordCollector(
     const row = fields ? fieldsRow(record, fields) : recordRow(record.file, record.event, record.node);
     return { ...row, ...hiddenMatches(record.event, row.text ?? '', search) };
   };
+  const keep = (record: QueryRecord): (() => RecordRow) => {
+    const kept = record.retain();
+    return () => toRow(kept);
+  };
   return {
     add(record, position) {
       for (const name of fields ?? []) if (!catalog.has(name)) catalog.read(record, name);
       if (folder !== undefined) folder.add(record, position);
-      else page.offer(position, () => toRow(record));
+      else page.offer(position, () => keep(record));
     },
     finish(answer, warnings) {
       folder?.flush();
@@ -282,14 +318,18 @@ function isPlainTextSearch({ text, nodes, levels, sinceMs, untilMs }: RecordFilt
 }
 
 /** Where the scan stopped, and the call that reads the rest. */
-function budgetOmission(
-  { file, line, unread }: NonNullable<Scan['stopped']>,
-  call: Record<string, unknown>,
-): Omission {
+function budgetOmission({ file, line, unread, isResumable }: Stop, call: Record<string, unknown>): Omission {
+  const what = `everything after ${file.name} line ${line}: the time budget ran out.`;
+  if (isResumable)
+    return {
+      what: `${what} The index is kept, so the same call gets further. Files not read completely`,
+      count: unread.length,
+      see: { tool: 'query_logs', arguments: call },
+    };
   const { analysis_id, cursor, ...filters } = call;
   const paths = unread.slice(0, 20).map((other) => other.path);
   return {
-    what: `everything after ${file.name} line ${line}: the time budget ran out. Files not read completely`,
+    what: `${what} Files not read completely`,
     count: unread.length,
     see: { tool: 'query_logs', arguments: { ...filters, paths } },
   };

@@ -19,6 +19,13 @@ interface Loaded {
   bytes: Buffer;
   encoding: KnownEncoding;
   hasNul: boolean;
+  asChars?: BlockChars;
+}
+
+/** Bytes from `offset` on as one character each, which regular expressions search fastest. */
+export interface BlockChars {
+  offset: number;
+  chars: string;
 }
 
 const NOTHING: Loaded = {
@@ -84,6 +91,13 @@ export class IndexedText implements RecordSource {
     return this.#load(block.offset, block.offset + block.bytes).bytes;
   }
 
+  /** The block that contains a row. It is the same object for all its rows. */
+  charsAround(start: number, end: number): BlockChars {
+    const text = this.#load(start, end);
+    text.asChars ??= { offset: text.offset, chars: text.bytes.toString('latin1') };
+    return text.asChars;
+  }
+
   textBetween(start: number, end: number): string {
     const { bytes, offset } = this.#load(start, end);
     return bytes.toString('utf8', start - offset, end - offset);
@@ -112,7 +126,8 @@ export class IndexedText implements RecordSource {
 
   member(start: number, end: number, key: string, sub?: string, last?: string): unknown {
     const members = this.#membersAt(start, end);
-    if (members === undefined) return null;
+    // The fields of a log store's export are those of the record inside it.
+    if (members === undefined || members.has('_source') || members.has('content')) return null;
     const candidates = members.get(key);
     for (let i = (candidates?.length ?? 0) - 1; i >= 0; i--) {
       const { path, index } = candidates?.[i] ?? { path: [], index: 0 };

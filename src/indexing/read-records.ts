@@ -27,6 +27,8 @@ export interface ReadRecordsOptions {
   /** IANA zone of times that carry none. It must be the one that the index was built with. */
   timezone?: string | undefined;
   signal?: AbortSignal | undefined;
+  /** See `ReadEventsOptions`. A status report has no index. */
+  asLines?: boolean | undefined;
   /** Ends a sequential reading that finds no records. The receiver ends any other. */
   deadlineMs?: number | undefined;
   /** Called with the share of the file that was just read or skipped. */
@@ -50,11 +52,18 @@ export async function readRecords(
   onEvent: EventReceiver,
   options: ReadRecordsOptions = {},
 ): Promise<FileReport> {
-  const { timezone, signal, onShare, pace, deadlineMs } = options;
+  const { timezone, signal, onShare, pace, deadlineMs, asLines = false } = options;
   const zone = timezone === undefined ? {} : { timezone };
   if (index === undefined || file.newestFirst === true) {
     const onBytes = (bytes: number): void => onShare?.(bytes / Math.max(1, file.bytes));
-    return readEvents(file, onEvent, { ...zone, ...(signal && { signal }), onBytes, pace, deadlineMs });
+    return readEvents(file, onEvent, {
+      ...zone,
+      ...(signal && { signal }),
+      onBytes,
+      pace,
+      deadlineMs,
+      asLines,
+    });
   }
   const reader = new TableReader(index, withCorrections(file, onEvent));
   const { text } = reader;

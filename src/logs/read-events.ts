@@ -7,7 +7,7 @@ import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
-import { RecordLines, readTableHeader } from './record-lines.ts';
+import { RecordLines } from './record-lines.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 
 export const DEFAULT_ZONE = 'UTC';
@@ -30,11 +30,7 @@ export async function readEvents(
   file: LogFile,
   onEvent: EventReceiver,
   options: ReadEventsOptions = {},
-): Promise<FileReport & { offsets: LinesReport['offsets'] }> {
-  const { from, ...fromStart } = options;
-  // Only the lines above show where a row of a table starts and which header applies to it.
-  if (from !== undefined && (await readTableHeader(file)) !== undefined)
-    return readEvents(file, (event) => (event.line >= from.line ? onEvent(event) : undefined), fromStart);
+): Promise<FileReport> {
   const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
   const context = createContext(fileTail(file), timezone, lastWriteMs(file, options.nowMs), dates);
@@ -61,7 +57,6 @@ export async function readEvents(
         : []),
       ...timestampWarnings(file, dates, context, options),
     ],
-    offsets: lines.offsets,
   };
 }
 

@@ -75,18 +75,19 @@ export class RepeatFolder {
     const lastMs = event.timeMs ?? Number.NEGATIVE_INFINITY;
     const fold = this.#pending.get(key);
     if (fold === undefined) {
-      this.#pending.set(key, { position, record, count: 1, lastMs });
+      this.#pending.set(key, { position: { ...position }, record: record.retain(), count: 1, lastMs });
       this.#pendingChars += Math.max(MIN_RECORD_CHARS, event.raw.length + rest.length);
       return;
     }
     fold.count += 1;
     fold.lastMs = Math.max(fold.lastMs, lastMs);
-    if (comparePositions(position, fold.position) < 0) Object.assign(fold, { position, record });
+    if (comparePositions(position, fold.position) < 0)
+      Object.assign(fold, { position: { ...position }, record: record.retain() });
   }
 
   /** Offers the pending lines to the page. Call after the last record. */
   flush(): void {
-    for (const fold of this.#pending.values()) this.#page.offer(fold.position, () => this.#toRow(fold));
+    for (const fold of this.#pending.values()) this.#page.offer(fold.position, () => () => this.#toRow(fold));
     this.#pending.clear();
     this.#pendingChars = 0;
   }

@@ -6,18 +6,24 @@ import { shapeOf } from '../../templates/shape.ts';
 import { formatTime } from '../iso.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
 
+const MAX_NODES = 5_000;
+
+type Counts = Map<string, { count: number }>;
+
 /** Counts the nodes, levels and times of the scanned records, so that an empty result can be explained. */
 export class DataProfile {
   records = 0;
+  readonly #filters: readonly string[];
   /** For each filter in order, how many records passed it and all before it. */
-  readonly #passed = new Map<string, number>();
-  readonly #nodes = new Map<string, number>();
-  readonly #levels = new Map<string, number>();
+  readonly #passed: number[];
+  readonly #nodes: Counts = new Map();
+  readonly #levels: Counts = new Map();
   #startMs = Number.POSITIVE_INFINITY;
   #endMs = Number.NEGATIVE_INFINITY;
 
   constructor(filters: readonly string[]) {
-    for (const filter of filters) this.#passed.set(filter, 0);
+    this.#filters = filters;
+    this.#passed = filters.map(() => 0);
   }
 
   add(event: LogEvent, node: string | undefined): void {
@@ -27,37 +33,43 @@ export class DataProfile {
       if (timeMs < this.#startMs) this.#startMs = timeMs;
       if (timeMs > this.#endMs) this.#endMs = timeMs;
     }
-    const level = event.level ?? 'none';
-    this.#levels.set(level, (this.#levels.get(level) ?? 0) + 1);
-    if (node === undefined) return;
-    const count = this.#nodes.get(node);
-    if (count !== undefined || this.#nodes.size < 500) this.#nodes.set(node, (count ?? 0) + 1);
+    countIn(this.#levels, event.level ?? 'none');
+    if (node !== undefined) countIn(this.#nodes, node);
   }
 
-  pass(filter: string): void {
-    this.#passed.set(filter, (this.#passed.get(filter) ?? 0) + 1);
+  /** Counts a record that passed the filter at a position. */
+  pass(filter: number): void {
+    this.#passed[filter] = (this.#passed[filter] ?? 0) + 1;
+  }
+
+  /** Forgets the records and the counts of the first filters, so that they can be counted again. */
+  restart(filters: number): void {
+    this.records = 0;
+    this.#nodes.clear();
+    this.#levels.clear();
+    this.#passed.fill(0, 0, filters);
   }
 
   /** The names of the nodes, those with the most records first. */
   nodes(): string[] {
-    return [...this.#nodes].sort((a, b) => b[1] - a[1]).map(([node]) => node);
+    return byCount(this.#nodes).map(([node]) => node);
   }
 
   /** The first filter that records reached but none passed. */
   blockingFilter(): string | undefined {
-    return this.records === 0 ? undefined : [...this.#passed].find(([, count]) => count === 0)?.[0];
+    return this.records === 0 ? undefined : this.#filters[this.#passed.indexOf(0)];
   }
 
   /** Why nothing matched, and what to try. */
   explain(): string {
     if (this.records === 0) return 'The input contains no records.';
     const blocking = this.blockingFilter();
-    const steps = [...this.#passed].map(([filter, count]) => `${counted(count, 'passes', 'pass')} ${filter}`);
+    const steps = this.#passed.map((count, i) => `${counted(count, 'passes', 'pass')} ${this.#filters[i]}`);
     const range =
       this.#startMs <= this.#endMs
         ? `runs from ${formatTime(this.#startMs)} to ${formatTime(this.#endMs)}`
         : 'has no timestamps';
-    const levels = [...this.#levels].sort((a, b) => b[1] - a[1]).map(([level, count]) => `${level} ${count}`);
+    const levels = byCount(this.#levels).map(([level, { count }]) => `${level} ${count}`);
     const nodes = this.nodes();
     return [
       `No match in ${counted(this.records, 'record')}${steps.length > 0 ? ` (filters in order: ${steps.join(', then ')})` : ''}.`,
@@ -65,6 +77,16 @@ export class DataProfile {
       blocking === undefined ? 'Relax one of the filters.' : `Change or remove ${blocking}.`,
     ].join(' ');
   }
+}
+
+function countIn(counts: Counts, name: string): void {
+  const known = counts.get(name);
+  if (known !== undefined) known.count += 1;
+  else if (counts.size < MAX_NODES) counts.set(name, { count: 1 });
+}
+
+function byCount(counts: Counts): [string, { count: number }][] {
+  return [...counts].sort((a, b) => b[1].count - a[1].count);
 }
 
 const MAX_SHAPES = 5000;

@@ -1,9 +1,12 @@
+import { WordFilter } from '../../indexing/word-filter.ts';
 import type { Level, LogEvent } from '../../logs/event.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { REDACTED } from '../../safety/secrets/redaction.ts';
 import type { DataProfile, FieldCatalog } from './empty-result.ts';
 import { FieldCondition } from './field-conditions.ts';
 import type { QueryRecord } from './record-fields.ts';
+import { requiredTexts } from './required-text.ts';
+import { matchTemplate } from './template-filter.ts';
 
 /** The filters of a query. A record must pass all that are given. */
 export interface RecordFilters {
@@ -24,6 +27,8 @@ export interface RecordFilters {
 export interface NamedTest {
   name: string;
   test: (record: QueryRecord) => boolean;
+  /** Set for `since` and `until`. */
+  isTime?: true;
   /** Set for a `where` entry. */
   condition?: FieldCondition;
 }
@@ -38,18 +43,21 @@ export async function recordTests(
 ): Promise<{ tests: NamedTest[]; search: TextSearch | undefined }> {
   const tests: NamedTest[] = [];
   const add = (name: string, test: NamedTest['test']): number => tests.push({ name: `"${name}"`, test });
+  const addTime = (name: string, test: (timeMs: number) => boolean): number =>
+    tests.push({
+      name: `"${name}"`,
+      test: ({ event }) => event.timeMs !== undefined && test(event.timeMs),
+      isTime: true,
+    });
   const { nodes, levels, sinceMs, untilMs, text, template, traceId, exclude = [], where = [] } = filters;
   if (levels !== undefined) {
     const wanted = new Set<Level | undefined>(levels);
     add('levels', ({ event }) => wanted.has(event.level));
   }
-  if (sinceMs !== undefined)
-    add('since', ({ event }) => event.timeMs !== undefined && event.timeMs >= sinceMs);
-  if (untilMs !== undefined)
-    add('until', ({ event }) => event.timeMs !== undefined && event.timeMs <= untilMs);
+  if (sinceMs !== undefined) addTime('since', (timeMs) => timeMs >= sinceMs);
+  if (untilMs !== undefined) addTime('until', (timeMs) => timeMs <= untilMs);
   if (nodes !== undefined) {
-    const wanted = new Set(nodes.map((node) => node.toLowerCase()));
-    const is = (name: string | undefined): boolean => name !== undefined && wanted.has(name.toLowerCase());
+    const is = matchName(nodes);
     add('nodes', ({ event, node }) => is(node) || is(event.node));
   }
   if (traceId !== undefined) {
@@ -57,7 +65,10 @@ export async function recordTests(
     add('trace_id', ({ event }) => matches(event));
   }
   const search = text === undefined ? undefined : await textSearch(text, 'text');
-  if (search !== undefined) add('text', ({ event }) => recordHas(event, search.test));
+  if (search !== undefined) {
+    const matches = matchText(search);
+    add('text', ({ event }) => matches(event));
+  }
   if (template !== undefined) {
     const matches = matchTemplate(template);
     add('template', ({ event }) => matches(event));
@@ -79,11 +90,28 @@ export async function recordTests(
 
 /** Whether a record passes all tests. Each test that it passes is counted in the profile. */
 export function passes(tests: readonly NamedTest[], record: QueryRecord, profile: DataProfile): boolean {
-  for (const { name, test } of tests) {
-    if (!test(record)) return false;
-    profile.pass(name);
+  for (let i = 0; i < tests.length; i++) {
+    if (tests[i]?.test(record) === false) return false;
+    profile.pass(i);
   }
   return true;
+}
+
+const MAX_KNOWN_NAMES = 10_000;
+
+/** A test for one of some names, ignoring case. */
+function matchName(names: readonly string[]): (name: string | undefined) => boolean {
+  const wanted = new Set(names.map((name) => name.toLowerCase()));
+  const known = new Map<string, boolean>();
+  return (name) => {
+    if (name === undefined) return false;
+    let isWanted = known.get(name);
+    if (isWanted === undefined) {
+      isWanted = wanted.has(name.toLowerCase());
+      if (known.size < MAX_KNOWN_NAMES) known.set(name, isWanted);
+    }
+    return isWanted;
+  };
 }
 
 /** Whether a record matches a filter. */
@@ -94,6 +122,8 @@ export interface TextSearch {
   test(line: string): boolean;
   /** Where the first match starts, or -1. */
   indexIn(line: string): number;
+  /** A line that matches has all the words of one of these. */
+  required: readonly string[];
 }
 
 const SLASHES = /^\/(.+)\/([a-z]*)$/s;
@@ -112,9 +142,9 @@ async function textSearch(text: string, parameter: string): Promise<TextSearch> 
 async function matchExcluded(entry: string): Promise<RecordTest> {
   // `/api/health` has the form of a regular expression with flags, but is a path.
   const isRegex = /^[imsgu]*$/.test(SLASHES.exec(entry)?.[2] ?? '-');
-  const { test } = isRegex ? await textSearch(entry, 'exclude') : substringSearch(entry);
+  const search = isRegex ? await textSearch(entry, 'exclude') : substringSearch(entry);
   if (isRegex || !(entry.includes('<*>') || entry.includes(REDACTED) || entry.endsWith('…')))
-    return (event) => recordHas(event, test);
+    return matchText(search);
   return matchTemplate(entry);
 }
 
@@ -122,33 +152,27 @@ async function matchExcluded(entry: string): Promise<RecordTest> {
 function matchTraceId(traceId: string): RecordTest {
   const wanted = traceId.trim().toLowerCase();
   const plain = wanted.replaceAll('-', '');
-  return (event) =>
-    recordHas(event, (line) => {
-      const lower = line.toLowerCase();
-      return lower.includes(wanted) || (plain !== wanted && lower.includes(plain));
-    });
+  const test = (line: string): boolean => {
+    const lower = line.toLowerCase();
+    return lower.includes(wanted) || (plain !== wanted && lower.includes(plain));
+  };
+  return matchText({ test, required: [wanted.replaceAll('-', ' ')] });
 }
 
-/**
- * A test for a template as shown in answers. Its fixed parts must occur in order, and `<*>` or a mask matches
- * anything. A truncated template (`…`) matches as a prefix.
- */
-function matchTemplate(template: string): RecordTest {
-  const open = template.trim().replace(/<?\*?…$/, '<*>');
-  const parts = squeeze(open.replaceAll(REDACTED, '<*>')).split('<*>');
-  return (event) => fits(squeeze(event.message), parts) || fits(squeeze(event.raw), parts);
-}
-
-/** Whether any line of a record passes a test. */
-function recordHas(event: LogEvent, has: (line: string) => boolean): boolean {
-  if (has(event.raw) || (event.message !== event.raw && has(event.message))) return true;
-  return event.rest?.some(has) ?? false;
+/** A test of whether the message or any line of a record matches. */
+function matchText({ test, required }: Pick<TextSearch, 'test' | 'required'>): RecordTest {
+  const filter = new WordFilter(required);
+  return (event) => {
+    if (!filter.mayMatch(event)) return false;
+    if (test(event.raw) || (event.message !== event.raw && test(event.message))) return true;
+    return event.rest?.some(test) ?? false;
+  };
 }
 
 function substringSearch(text: string): TextSearch {
   const wanted = text.toLowerCase();
   const indexIn = (line: string): number => line.toLowerCase().indexOf(wanted);
-  return { test: (line) => indexIn(line) >= 0, indexIn };
+  return { test: (line) => indexIn(line) >= 0, indexIn, required: [text] };
 }
 
 async function regexSearch(source: string, flagText: string, parameter: string): Promise<TextSearch> {
@@ -170,6 +194,7 @@ async function regexSearch(source: string, flagText: string, parameter: string):
   try {
     const regex = RE2JS.compile(source, flags);
     return {
+      required: requiredTexts(source),
       test: (line) => regex.test(line),
       indexIn(line) {
         const matcher = regex.matcher(line);
@@ -182,23 +207,4 @@ async function regexSearch(source: string, flagText: string, parameter: string):
         'RE2 does not support lookaround or backreferences. Remove the slashes to search for the literal text.',
     );
   }
-}
-
-/** Removes whitespace and collapses repeated punctuation, in which templates and lines may differ. */
-function squeeze(text: string): string {
-  return text.replace(/\s+/g, '').replace(/\.{2,}|-{2,}|={2,}|\*{2,}/g, (marks) => marks.charAt(0));
-}
-
-function fits(text: string, parts: readonly string[]): boolean {
-  const first = parts[0] ?? '';
-  const last = parts.length > 1 ? (parts.at(-1) ?? '') : '';
-  if (parts.length === 1) return text === first;
-  if (!text.startsWith(first) || !text.endsWith(last)) return false;
-  let at = first.length;
-  for (const part of parts.slice(1, -1)) {
-    const found = text.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return at <= text.length - last.length;
 }

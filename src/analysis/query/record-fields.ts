@@ -5,6 +5,7 @@ import { continueCell, opensCell } from '../../logs/formats/tables/cells.ts';
 import type { TableHeader } from '../../logs/formats/tables/columns.ts';
 import { cellsOfRow } from '../../logs/formats/tables/rows.ts';
 import { unquote } from '../../logs/formats/text/pairs.ts';
+import { getField, LazyEvent, retain } from '../../logs/lazy-event.ts';
 import { findUnit } from '../../logs/quantity.ts';
 import { readTableHeader } from '../../logs/record-lines.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';
@@ -37,12 +38,12 @@ const SOURCES: readonly FieldSource[] = [
 
 const MAX_DEPTH = 8;
 
-/** A log record during a query. Its fields are parsed on first use. */
+/** A log record during a query. Its fields are parsed on first use. A scan reuses one instance: see `retain`. */
 export class QueryRecord {
-  readonly event: LogEvent;
+  event: LogEvent;
   /** Relative to the root of the answer. */
   readonly file: string;
-  readonly node: string | undefined;
+  node: string | undefined;
   readonly header: CsvHeader | undefined;
   #sources: JsonObject[] | undefined;
 
@@ -53,8 +54,23 @@ export class QueryRecord {
     this.header = header;
   }
 
+  /** Reuses the instance for another record of the same file. */
+  moveTo(event: LogEvent, node: string | undefined): void {
+    this.event = event;
+    this.node = node;
+    this.#sources = undefined;
+  }
+
+  /** A copy that stays valid when the scan moves on. */
+  retain(): QueryRecord {
+    return new QueryRecord(retain(this.event), this.file, this.node, this.header);
+  }
+
   /** A field by name, in any case, with dots for nesting (`http.status`). Not masked: use `quote` to show it. */
   field(name: string): FieldValue | undefined {
+    const member = this.header === undefined ? jsonMember(this.event, name) : undefined;
+    if (typeof member === 'string') return member;
+    if (typeof member === 'number') return exactNumber(this.event, name, member);
     for (let i = 0; i < SOURCES.length; i++) {
       const value = lookUp(this.#source(i), name, 0);
       if (typeof value === 'number') return exactNumber(this.event, name, value);
@@ -92,6 +108,16 @@ export class QueryRecord {
     this.#sources[index] ??= SOURCES[index]?.(this) ?? {};
     return this.#sources[index];
   }
+}
+
+/** The member of a JSON record with exactly this name or path. An indexed record is not parsed for it. */
+function jsonMember(event: LogEvent, name: string): unknown {
+  const isJson = (event instanceof LazyEvent && event.label.isPlainJson) || isJsonRecord(event);
+  if (!isJson) return undefined;
+  const value = getField(event, name);
+  if (value !== undefined || !name.includes('.')) return value;
+  const [key = '', sub, last, deeper] = name.split('.');
+  return deeper === undefined ? getField(event, key, sub, last) : undefined;
 }
 
 /** The first line of a record as its program wrote it, without a collector's envelope. */

@@ -12,6 +12,7 @@ import type { FieldCatalog } from './empty-result.ts';
 import { toQuantity, unitFromName } from './field-conditions.ts';
 import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
 import type { QueryRecord } from './record-fields.ts';
+import { ShapeMemo } from './shape-memo.ts';
 
 /** What records are counted by. */
 export type Grouping =
@@ -149,6 +150,7 @@ export class RecordGroups {
   readonly #groups = new Map<Key, Group>();
   readonly #miner = new TemplateMiner();
   readonly #templates = new Map<number, Template>();
+  readonly #messageShapes = new ShapeMemo(({ message }) => shapeOf(message));
   /** Masked keys by field value: masking is too slow to repeat for every record. */
   readonly #fieldKeys = new Map<string, string>();
 
@@ -235,7 +237,7 @@ export class RecordGroups {
   }
 
   #templateId(event: LogEvent): number {
-    const shape = shapeOf(event.message);
+    const shape = this.#messageShapes.of(event) ?? shapeOf(event.message);
     const known = this.#templates.get(shape);
     if (known !== undefined) {
       this.#miner.count(known);

@@ -11,7 +11,7 @@ export interface Position {
 
 interface Entry<Row> {
   position: Position;
-  row: Row;
+  makeRow: () => Row;
 }
 
 /** Keeps the first `limit` records after a cursor, from records in any order. Memory is bounded by the page size. */
@@ -27,19 +27,22 @@ export class RecordPage<Row> {
     this.#after = cursor === undefined ? undefined : parseCursor(cursor);
   }
 
-  /** Offers a record. Its row is built only if it makes the page. */
-  offer(position: Position, makeRow: () => Row): void {
+  /**
+   * Offers a record.
+   * @param keep called if the record is on the page so far. Its result is called if the record stays there.
+   */
+  offer(position: Position, keep: () => () => Row): void {
     if (this.#after !== undefined && comparePositions(position, this.#after) <= 0) return;
     this.#following += 1;
     const last = this.#entries.at(-1);
     const full = this.#entries.length >= this.#limit;
     if (full && (last === undefined || comparePositions(position, last.position) > 0)) return;
     if (full) this.#entries.pop();
-    this.#entries.splice(this.#indexFor(position), 0, { position, row: makeRow() });
+    this.#entries.splice(this.#indexFor(position), 0, { position: { ...position }, makeRow: keep() });
   }
 
   rows(): Row[] {
-    return this.#entries.map((entry) => entry.row);
+    return this.#entries.map((entry) => entry.makeRow());
   }
 
   /** The cursor after the first `count` rows of the page. Undefined if nothing follows them. */

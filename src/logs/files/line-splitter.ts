@@ -8,14 +8,6 @@ import {
 } from './line-decoder.ts';
 
 const LINE_FEED = 10;
-const LINES_BETWEEN_OFFSETS = 4096;
-const MAX_OFFSETS = 4096;
-
-/** Where a line starts, in bytes from the start of the file. */
-export interface LineOffset {
-  line: number;
-  offset: number;
-}
 
 /** Receives a line and its number, from 1; returning `false` stops the reading. */
 // biome-ignore lint/suspicious/noConfusingVoidType: a receiver that wants every line returns nothing.
@@ -31,32 +23,19 @@ export class LineSplitter {
   lines = 0;
   /** Whether `end` found a last line that has text but no line terminator. */
   endsMidLine = false;
-  /** Line starts for seeking, at most one per chunk and sampled down to a bounded number. */
-  offsets: LineOffset[] = [];
   readonly decoder: LineDecoder;
   readonly #onLine: LineReceiver;
-  readonly #firstLine: number;
-  /** Offset of the next chunk. */
-  #position: number;
-  #linesBetweenOffsets = LINES_BETWEEN_OFFSETS;
   #carry: Buffer;
   #carried = 0;
 
-  constructor(
-    onLine: LineReceiver,
-    start: { maxLineBytes?: number | undefined; line: number; offset: number },
-  ) {
+  constructor(onLine: LineReceiver, maxLineBytes?: number) {
     this.#onLine = onLine;
-    this.decoder = new LineDecoder(start.maxLineBytes);
-    this.#firstLine = start.line;
-    this.#position = start.offset;
+    this.decoder = new LineDecoder(maxLineBytes);
     this.#carry = Buffer.allocUnsafe(1024);
   }
 
   /** Takes the next bytes, which may be overwritten after the call; false when the receiver wants no more. */
   push(chunk: Buffer): boolean {
-    const base = this.#position;
-    this.#position += chunk.length;
     const { decoder } = this;
     decoder.hasNul =
       chunk.includes(0) || (decoder.hasNul && this.#carry.subarray(0, this.#carried).includes(0));
@@ -69,7 +48,6 @@ export class LineSplitter {
       start = first + 1;
     }
     const end = chunk.lastIndexOf(LINE_FEED) + 1;
-    this.#recordOffset(base + start);
     if (end > start && !this.#emitLines(chunk, start, end)) return false;
     this.#keep(chunk, Math.max(start, end));
     return true;
@@ -95,7 +73,7 @@ export class LineSplitter {
   }
 
   #emit(bytes: Buffer, first: number, stop: number, encoding: KnownEncoding): boolean {
-    const line = this.#firstLine + this.lines++;
+    const line = ++this.lines;
     const start = line === 1 && startsWithMark(bytes, first) ? first + MARK_BYTES : first;
     return this.#onLine(this.decoder.decode(bytes, start, stop, line, encoding), line) !== false;
   }
@@ -124,17 +102,6 @@ export class LineSplitter {
     }
     bytes.copy(this.#carry, this.#carried, start, start + length);
     this.#carried = needed;
-  }
-
-  /** Records the offset of the next line, if the last recorded one is far enough back. */
-  #recordOffset(offset: number): void {
-    const line = this.#firstLine + this.lines;
-    const last = this.offsets.at(-1);
-    if (last !== undefined && line - last.line < this.#linesBetweenOffsets) return;
-    this.offsets.push({ line, offset });
-    if (this.offsets.length < MAX_OFFSETS) return;
-    this.offsets = this.offsets.filter((_, index) => index % 2 === 0);
-    this.#linesBetweenOffsets *= 2;
   }
 }
 

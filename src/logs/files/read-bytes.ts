@@ -18,8 +18,6 @@ const MAGIC_BYTES = 16;
 const LATE_BYTES = 4 * 1024 * 1024;
 
 export interface ReadBytesOptions {
-  /** Where to begin in an uncompressed file; compressed ones are read from their start. */
-  offset?: number;
   signal?: AbortSignal;
   /** `performance.now()` value soon after which reading ends with a problem, even if the data holds no record. */
   deadlineMs?: number | undefined;
@@ -32,7 +30,7 @@ export interface ReadBytesOptions {
 }
 
 /** Takes decompressed bytes, valid only during the call; `false` stops reading. */
-type ByteSink = (chunk: Buffer, isCompressed: boolean) => boolean;
+type ByteSink = (chunk: Buffer) => boolean;
 
 /**
  * Streams a file in bounded memory, up to the size it had when opened. Data that starts like gzip, zstd, bzip2 or xz is
@@ -59,7 +57,7 @@ export async function readBytes(
       if (performance.now() > deadlineMs) lateBytes += chunk.length;
       if (lateBytes > LATE_BYTES || bytes >= maxBytes) return false;
       bytes += chunk.length;
-      return thrown === undefined && sink(chunk, compression !== undefined);
+      return thrown === undefined && sink(chunk);
     } catch (error) {
       thrown = { error };
       return false;
@@ -85,30 +83,19 @@ export async function readBytes(
   return lateBytes > LATE_BYTES ? 'was not read to its end within the time budget' : problem;
 }
 
-/**
- * Like `readBytes`, but converts any encoding and line ending to UTF-8 with line feeds. The sink's second argument is
- * true while positions in the text equal positions in the file.
- */
+/** Like `readBytes`, but converts any encoding and line ending to UTF-8 with line feeds. */
 export async function readText(
   file: Located,
-  sink: (chunk: Buffer, isVerbatim: boolean) => boolean,
+  sink: ByteSink,
   options: ReadBytesOptions = {},
 ): Promise<string | undefined> {
-  const converter = new Utf8Converter((options.offset ?? 0) > 0);
-  let isPlain = true;
+  const converter = new Utf8Converter();
   let wanted = true;
   const emit = (text: Buffer): boolean => {
-    wanted = text.length === 0 || sink(text, isPlain && converter.isVerbatim);
+    wanted = text.length === 0 || sink(text);
     return wanted;
   };
-  const problem = await readBytes(
-    file,
-    (chunk, isCompressed) => {
-      isPlain = !isCompressed;
-      return emit(converter.push(chunk));
-    },
-    options,
-  );
+  const problem = await readBytes(file, (chunk) => emit(converter.push(chunk)), options);
   if (wanted) emit(converter.end());
   return problem;
 }
@@ -119,7 +106,7 @@ async function readPlain(
   options: ReadBytesOptions,
 ): Promise<string | undefined> {
   const buffer = Buffer.allocUnsafe(Math.min(CHUNK_BYTES, content.size));
-  for (let position = options.offset ?? 0; position < content.size; ) {
+  for (let position = 0; position < content.size; ) {
     const chunk = await content.read(buffer, position);
     if (chunk.length === 0)
       return 'shrank while it was being read (rotated or truncated); the available part was read';

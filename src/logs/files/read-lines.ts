@@ -1,6 +1,6 @@
 import type { LogFile } from '../event.ts';
 import { lineWarnings } from './line-decoder.ts';
-import { type LineOffset, type LineReceiver, LineSplitter } from './line-splitter.ts';
+import { type LineReceiver, LineSplitter } from './line-splitter.ts';
 import { type ReadBytesOptions, readText } from './read-bytes.ts';
 
 export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 'maxBytes' | 'pace'> {
@@ -9,8 +9,6 @@ export interface ReadLinesOptions extends Pick<ReadBytesOptions, 'deadlineMs' | 
   signal?: AbortSignal;
   /** Called with the number of bytes just taken from the disk (compressed bytes of a compressed file). */
   onBytes?: (bytes: number) => void;
-  /** Begin in the middle, at one of the `offsets` of an earlier report. */
-  from?: { offset: number; line: number };
 }
 
 export interface LinesReport {
@@ -24,11 +22,6 @@ export interface LinesReport {
   isIncomplete: boolean;
   /** Each names the file. */
   warnings: string[];
-  /**
-   * Seek points for `from`, in order: about every 4096th line, fewer in large files. Empty for text that is compressed,
-   * is UTF-16 or has CR line endings.
-   */
-  offsets: LineOffset[];
 }
 
 /**
@@ -45,21 +38,18 @@ export async function readLines(
   onLine: LineReceiver,
   options: ReadLinesOptions = {},
 ): Promise<LinesReport> {
-  const start = options.from ?? { offset: 0, line: 1 };
-  const splitter = new LineSplitter(onLine, { ...start, maxLineBytes: options.maxLineBytes });
+  const splitter = new LineSplitter(onLine, options.maxLineBytes);
   const { decoder } = splitter;
   let bytes = 0;
-  let seekable = true;
   let wanted = true;
   const problem = await readText(
     file,
-    (text, isVerbatim) => {
+    (text) => {
       bytes += text.length;
-      seekable &&= isVerbatim;
       wanted = splitter.push(text);
       return wanted;
     },
-    { ...options, offset: start.offset },
+    options,
   );
   if (wanted) splitter.end();
   return {
@@ -71,6 +61,5 @@ export async function readLines(
       ...(problem === undefined ? [] : [`${file.name} ${problem}`]),
       ...lineWarnings(file.name, decoder.problems, decoder),
     ],
-    offsets: seekable ? splitter.offsets : [],
   };
 }

@@ -9,7 +9,7 @@ function split(
   maxLineBytes = 1000,
 ): { texts: string[]; splitter: LineSplitter } {
   const texts: string[] = [];
-  const splitter = new LineSplitter((text) => void texts.push(text), { maxLineBytes, line: 1, offset: 0 });
+  const splitter = new LineSplitter((text) => void texts.push(text), maxLineBytes);
   const memory = Buffer.alloc(64);
   for (let at = 0, turn = 0; at < bytes.length; turn++) {
     const length = bytes.copy(memory, 0, at, at + (sizes[turn % sizes.length] ?? 1));
@@ -46,15 +46,5 @@ describe('LineSplitter', () => {
       }),
       { numRuns: 200 },
     );
-  });
-
-  it('keeps a bounded number of offsets, each the start of its line', () => {
-    const starts: number[] = [];
-    const bytes = Buffer.from(`${'ab\n'.repeat(100_000)}`);
-    const { splitter } = split(bytes, [64]);
-    for (const { line: number, offset } of splitter.offsets) starts.push(offset - (number - 1) * 3);
-    expect(starts.length).toBeGreaterThan(10);
-    expect(starts.length).toBeLessThan(100);
-    expect(new Set(starts)).toEqual(new Set([0]));
   });
 });

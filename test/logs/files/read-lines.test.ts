@@ -109,9 +109,8 @@ describe('readLines', () => {
       markedLittle,
       Buffer.from(markedLittle).swap16(),
     ]) {
-      const { texts, offsets, warnings } = await read(bytes);
+      const { texts, warnings } = await read(bytes);
       expect(texts).toEqual(expected);
-      expect(offsets).toEqual([]);
       expect(warnings).toEqual([]);
     }
     const long = manyLines.slice(0, 20_000).join('\n');
@@ -173,7 +172,6 @@ describe('readLines', () => {
     const frames = await read(Buffer.concat([zstdFrame('one\ntw'), zstdFrame('o\nthree, a longer line\n')]));
     expect(frames.texts).toEqual(['one', 'two', 'three, a longer line']);
     expect(frames.warnings).toEqual([]);
-    expect(frames.offsets).toEqual([]);
     expect(frames.bytes).toBe(29);
   });
 
@@ -201,18 +199,6 @@ describe('readLines', () => {
     const { texts, warnings } = await read(frame);
     expect(texts).toEqual([]);
     expect(warnings).toEqual([expect.stringContaining('needs more than 128 MiB')]);
-  });
-
-  it('begins in the middle at an offset of an earlier report', async () => {
-    const path = join(temporaryFolder({ 'a.log': `\ufeff${manyLines.join('\r\n')}` }), 'a.log');
-    const { offsets } = await readPath(path);
-    expect(offsets[0]).toEqual({ line: 1, offset: 0 });
-    const from = offsets.at(-1);
-    expect(from?.line).toBeGreaterThan(30_000);
-    const { texts, numbers, lines } = await readPath(path, from === undefined ? {} : { from });
-    expect(texts).toEqual(manyLines.slice((from?.line ?? 0) - 1));
-    expect(numbers[0]).toBe(from?.line);
-    expect(lines).toBe(texts.length);
   });
 
   it('reports the bytes read from disk', async () => {

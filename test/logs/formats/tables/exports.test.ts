@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { queryLogs } from '../../../../src/analysis/query-logs.ts';
-import { eventsOfText, type ReadEventsOptions } from '../../../../src/logs/read-events.ts';
+import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { analyzeFiles } from '../../../analysis/analyze-files.ts';
 import { temporaryFolder } from '../../files/temporary-folder.ts';
 import { expectSamples } from '../expect-samples.ts';
@@ -93,15 +93,10 @@ describe('an exported table', () => {
     ]);
   });
 
-  it.each<[string, ReadEventsOptions]>([
-    ['skips lines', { isWanted: (line) => line >= 100 }],
-    ['seeks', { from: { line: 100, offset: 1_000 } }],
-  ])('keeps its rows intact when a reader %s', async (_, options) => {
+  it('keeps rows of several lines intact', async () => {
     const rows = Array.from({ length: 40 }, (_, i) => `${at(i)};"boom\n\tat f\n";db${i};hunter2`);
     const text = ['Title', 'time;message;host;password', ...rows].join('\n');
-    const all = await readFile(text);
-    expect(all.events).toHaveLength(40);
-    expect((await readFile(text, options)).events).toEqual(all.events.filter(({ line }) => line >= 100));
+    expect((await readFile(text)).events).toHaveLength(40);
   });
 });
 

@@ -33,12 +33,8 @@ describe('a W3C extended log', () => {
     expect(JSON.stringify(events)).not.toContain('hunter2');
   });
 
-  it('keeps each line with its directive when lines are skipped or reversed', async () => {
+  it('keeps each line with its directive when lines are reversed', async () => {
     const { events } = await readFile(IIS);
-    expect((await readFile(IIS, { isWanted: (line) => line === 8 })).events).toEqual(events.slice(1));
-    expect((await readFile(IIS, { from: { line: 8, offset: IIS.lastIndexOf('2024') } })).events).toEqual(
-      events.slice(1),
-    );
     expect((await readFile(IIS, {}, { newestFirst: true })).events).toEqual(events.toReversed());
   });
 
