@@ -272,7 +272,7 @@ incidental_names:
     examples:
       - '"headers":{"host":"shop","x-forwarded-for":"10.0.0.9"},"remoteAddress":'
   # The URL of a failed request before a traceback. A failed outgoing call has more words.
-  - regex: '/(?<=\] (?:[A-Z]{3,7} )?)https?:\/\/[\w.:-]{1,260}(?=\/\S{0,300} [\w.]{0,120}[A-Z]\w{1,80}: )/'
+  - regex: '/http(?<=\] (?:[A-Z]{3,7} )?http)s?:\/\/[\w.:-]{1,260}(?=\/\S{0,300} [\w.]{0,120}[A-Z]\w{1,80}: )/'
     examples:
       - '[shop.views] GET http://www/plots/3 builtins.KeyError: 3'
   # A client's list of seed hosts. It talks to only one of them.

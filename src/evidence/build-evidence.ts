@@ -61,7 +61,7 @@ export function buildEvidence(
     emptyFiles: files.flatMap(({ name, bytes }) => (bytes === 0 ? name : [])),
     emptyLogs: emptyLogs(files),
     templateText,
-    findKeywords: keywordSearch(catalogue, scan.vocabulary, templateText),
+    findKeywords: keywordSearch(catalogue, scan, templateText),
   };
   const streams = [...scan.streams.values()];
   const tailed = tailedLogs(scan);

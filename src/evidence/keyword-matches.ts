@@ -7,8 +7,9 @@ import { isProblem } from '../logs/event.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import { PROBLEM, START_KEYWORD } from '../scan/excerpts.ts';
-import type { ScanVocabulary } from '../scan/shape-catalog.ts';
+import type { LogScan } from '../scan/log-scan.ts';
 import { stripExceptionClass } from '../scan/record-template.ts';
+import type { ScanVocabulary } from '../scan/shape-catalog.ts';
 import { longestDurationMs } from '../signals/captures.ts';
 import { quotedDataStart } from '../signals/exclusions.ts';
 import { hintMatcher } from '../signals/keyword-matcher.ts';
@@ -44,14 +45,14 @@ export type KeywordSearch = (
  * one per scan.
  */
 export function keywordSearch(
-  { hints, signals }: Catalogue,
-  vocabulary: ScanVocabulary,
+  catalogue: Catalogue,
+  { vocabulary, miner }: Pick<LogScan, 'vocabulary' | 'miner'>,
   templateText: (id: number) => string,
 ): KeywordSearch {
-  const matchesOf = keywordMatcher(hints, vocabulary);
+  const matchesOf = keywordMatcher(catalogue, vocabulary);
   const wordsOfTemplate = memoize((id: number) => stripExceptionClass(templateText(id)));
   return (collectors, phrases) => {
-    const isNew = noveltyTest(phrases, signals);
+    const isNew = noveltyTest(phrases, catalogue.signals);
     return [...collectors].map(([observer, { templates, activity }]) => {
       const excerpts: SignalExcerpt[] = [];
       const stream = observer.streams[0] ?? '';
@@ -60,7 +61,7 @@ export function keywordSearch(
           const { timeMs, text } = excerpt;
           if (timeMs === undefined) continue;
           for (const match of matchesOf(words, text, kind)) {
-            if (!isNew(excerpt, match) || quotedDataStart(text) >= 0) continue;
+            if (!isNew(excerpt, miner.resolve(templateId), match) || quotedDataStart(text) >= 0) continue;
             excerpts.push({
               stream,
               file: excerpt.file,
@@ -96,25 +97,35 @@ export function keywordSearch(
 function noveltyTest(
   phrases: readonly Observation[],
   signals: Catalogue['signals'],
-): (excerpt: SampledLine['excerpt'], match: KeywordMatch) => boolean {
+): (excerpt: SampledLine['excerpt'], templateId: number, match: KeywordMatch) => boolean {
   const specific = phrases.filter(
     ({ tone, signal }) =>
       (tone !== 'neutral' || HARMLESS.includes(signal)) && !GENERIC_FAILURE.includes(signal),
   );
-  const known = placesOf(specific);
-  const explained = placesOf(specific.filter(({ signal }) => !CAUSE_UNSTATED.includes(signal)));
-  const ends = placesOf(specific.filter(({ signal }) => signal === 'startup-failed' || signal === 'panic'));
+  const known = coverageOf(specific);
+  const explained = coverageOf(specific.filter(({ signal }) => !CAUSE_UNSTATED.includes(signal)));
+  const ends = coverageOf(specific.filter(({ signal }) => signal === 'startup-failed' || signal === 'panic'));
   // A harmless reason on a continuation line applies to the entire record.
   const harmless = new Set(
     phrases.filter(({ head, signal }) => head !== undefined && HARMLESS.includes(signal)).map(momentOf),
   );
-  return (excerpt, { signal }) => {
+  return (excerpt, templateId, { signal }) => {
     const place = placeOf(excerpt);
-    if (explained.has(place) || harmless.has(momentOf(excerpt))) return false;
-    if (signal === 'startup-failed') return !ends.has(place);
+    if (explained(place, templateId) || harmless.has(momentOf(excerpt))) return false;
+    if (signal === 'startup-failed') return !ends(place, templateId);
     const isCause = signals.get(signal)?.tone === 'bad' && !UNREACHABLE.includes(signal);
-    return isCause || !(known.has(place) || 'head' in excerpt);
+    return isCause || !(known(place, templateId) || 'head' in excerpt);
   };
+}
+
+/**
+ * Tests whether a line is one of some phrase matches. Where matches were thinned, their whole template counts.
+ * Otherwise the dropped ones would return as keyword matches.
+ */
+function coverageOf(phrases: readonly Observation[]): (place: string, templateId: number) => boolean {
+  const places = placesOf(phrases);
+  const templates = new Set(phrases.filter(({ isThinned }) => isThinned).map(({ templateId }) => templateId));
+  return (place, templateId) => templates.has(templateId) || places.has(place);
 }
 
 /** A stack frame inside a JSON string. */
@@ -222,7 +233,7 @@ const LOCK_SIGNAL = 'lock-wait';
  * match.
  */
 function keywordMatcher(
-  hints: Catalogue['hints'],
+  { hints, signals }: Catalogue,
   { matcher, kept }: ScanVocabulary,
 ): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
   const hintIn = hintMatcher(hints.filter(({ signal }) => signal !== START_SIGNAL));
@@ -233,7 +244,11 @@ function keywordMatcher(
     hinted: hintIn(words)?.signal,
     start: startIn(words),
   }));
-  const rulesOut = memoize((signal: string) => byShape(kept, (text) => matcher.rulesOut(signal, text)));
+  const rulesOut = memoize((signal: string) =>
+    signals.get(signal)?.unless.length
+      ? byShape(kept, (text) => matcher.rulesOut(signal, text))
+      : () => false,
+  );
   return (words, line, { level, count }) => {
     const { hinted, start } = hintsIn(words);
     if (hinted === undefined && start === undefined && !isProblem(level)) return [];

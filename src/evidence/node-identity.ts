@@ -172,8 +172,7 @@ function kindSigns(streamsOf: ReadonlyMap<Node, StreamScan[]>, detected: Detecte
 
 function bannersOf(streams: readonly StreamScan[]): string[] {
   return streams
-    .flatMap((stream) => stream.excerpts.all())
-    .filter((excerpt) => excerpt.signal === 'process-started')
+    .flatMap((stream) => stream.excerpts.all().filter(({ signal }) => signal === 'process-started'))
     .slice(0, 4)
     .map((excerpt) => excerpt.text);
 }

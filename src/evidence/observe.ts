@@ -74,6 +74,7 @@ export function observe(
         level: excerpt.level,
         placedMs: excerpt.placedMs,
         weight: excerpt.weight,
+        isThinned: excerpt.isThinned,
         burst: excerpt.burst,
         program: excerpt.program,
         isColocated: excerpt.isColocated,

@@ -57,16 +57,19 @@ export function findSilences(
   return facts.sort((a, b) => b.surprise - a.surprise).slice(0, MAX_FACTS);
 }
 
+/** Intersects halves, because one file after the other would be quadratic in the number of files. */
+function intersectAll(lists: readonly Gap[][]): Gap[] {
+  if (lists.length <= 1) return lists[0] ?? [];
+  const middle = lists.length >> 1;
+  return intersect(intersectAll(lists.slice(0, middle)), intersectAll(lists.slice(middle)));
+}
+
 /** The gaps common to all files of a stream, longest first, including the one after the last record. */
 function commonGaps(clocks: readonly FileClock[], explained: ReadonlySet<Gap>, endMs: number): Gap[] {
-  let common: Gap[] | undefined;
-  for (const clock of clocks) {
-    if (clock.records === 0) continue;
-    const own = gapsWithEdges(clock, explained);
-    common = common === undefined ? own : intersect(common, own);
-  }
+  const written = clocks.filter(({ records }) => records > 0);
+  const common = intersectAll(written.map((clock) => gapsWithEdges(clock, explained)));
   const gaps: Gap[] = [];
-  for (const gap of common ?? []) {
+  for (const gap of common) {
     if (gap.before === undefined) continue;
     const toMs = Math.min(gap.toMs, endMs);
     if (toMs > gap.fromMs) gaps.push({ ...gap, toMs });

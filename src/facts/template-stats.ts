@@ -118,11 +118,8 @@ export class TemplateStats {
       .sort(compareExcerpts)
       .slice(0, 2 * MAX_AFTER_PAUSES);
     this.peaks = [...this.peaks, ...other.peaks].sort(compareExcerpts).slice(0, MAX_PEAKS);
-    this.kept = [...new Set([...this.kept, ...other.kept])].slice(0, MAX_KEPT);
-    this.continuations = [...new Set([...this.continuations, ...other.continuations])].slice(
-      0,
-      MAX_CONTINUATIONS,
-    );
+    addMissing(this.kept, other.kept, MAX_KEPT);
+    addMissing(this.continuations, other.continuations, MAX_CONTINUATIONS);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;
     else this.columns.merge(other.columns);
@@ -140,5 +137,13 @@ export class TemplateStats {
       if (lines.length >= limit) break;
     }
     return lines;
+  }
+}
+
+/** Appends the items that a list lacks, up to a limit. A full list costs nothing, so thousands of files merge fast. */
+function addMissing<T>(list: T[], items: readonly T[], limit: number): void {
+  for (const item of items) {
+    if (list.length >= limit) return;
+    if (!list.includes(item)) list.push(item);
   }
 }

@@ -31,6 +31,8 @@ export interface SignalExcerpt extends Excerpt {
   head: string | undefined;
   /** The number of records that it represents after sampling. */
   weight: number;
+  /** It stands for matches that were dropped to fit a budget. */
+  isThinned?: boolean | undefined;
   /** The index of its burst. Quiet gaps separate bursts, and each is sampled separately. */
   burst?: number | undefined;
   /** The program that wrote it, if the log names programs. */

@@ -5,7 +5,7 @@ import { hasMessageOnNextLine } from '../logs/formats/records/open-record.ts';
 import { prettyField, TRACING_PRETTY } from '../logs/formats/records/tracing-pretty.ts';
 import { POD_STATUS } from '../logs/states/pod-records.ts';
 import { type SignalMatch, START_SIGNALS } from '../signals/signal.ts';
-import { quotedLine, type SignalExcerpt, samplingStride, truncateLine } from './excerpt-log.ts';
+import { quotedLine, type SignalExcerpt, samplingStride, shouldSample, truncateLine } from './excerpt-log.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { inferPreviousEnd } from './restarts.ts';
 import type { StreamScan } from './stream-scan.ts';
@@ -116,7 +116,7 @@ export function matchExcerpt(
     level: event.level,
     templateId: info.known.template.id,
     placedMs: clockMs,
-    weight: samplingStride(info.sampling),
+    weight: shouldSample(info.sampling) ? samplingStride(info.sampling) : 1,
     burst: info.sampling.burst,
     program: event.program,
     pid: event.pid,

@@ -170,9 +170,10 @@ export class LogScan {
 
   #addSignals(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     if (info.known.signals.length === 0) return;
-    countSignals(stream, event.timeMs, info.known.signals);
+    // The nodes of a file share a template's sampling, which could skip all records of one of them.
+    const isFirst = countSignals(stream, event.timeMs, info.known.signals);
     if (event.timeMs !== undefined) trackBursts(info.sampling, event.timeMs);
-    if (shouldSample(info.sampling)) this.#addExcerpts(stream, retain(event), info);
+    if (isFirst || shouldSample(info.sampling)) this.#addExcerpts(stream, retain(event), info);
     info.sampling.matched++;
   }
 

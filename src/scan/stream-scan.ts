@@ -177,13 +177,14 @@ export function previousRecord(of: StreamScan, last: StreamScan | undefined): Ex
   };
 }
 
-/** Adds a record to the rates of its signals. */
+/** Adds a record to the rates of its signals, and returns whether it is the stream's first with one of them. */
 export function countSignals(
   stream: StreamScan,
   timeMs: number | undefined,
   signals: readonly string[],
-): void {
-  if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
+): boolean {
+  if (timeMs === undefined || !isPlausibleTime(timeMs)) return false;
+  const known = stream.rates.size;
   for (const signal of signals) {
     let bins = stream.rates.get(signal);
     if (!bins) {
@@ -192,6 +193,7 @@ export function countSignals(
     }
     bins.add(timeMs);
   }
+  return stream.rates.size > known;
 }
 
 /** A template that occurs more often in its log is not a shutdown line. */

@@ -6,6 +6,7 @@ interface Weighted {
   templateId: number;
   placedMs: number | undefined;
   weight: number;
+  isThinned?: boolean | undefined;
 }
 
 /** The first and the last excerpt of a series are always kept. */
@@ -62,7 +63,8 @@ function thinSeries<T extends Weighted>(excerpts: T[], limit: number): T[] {
   const kept: T[] = [];
   let dropped = 0;
   for (const [i, excerpt] of sorted.entries()) {
-    if (chosen.has(i)) kept.push(dropped === 0 ? excerpt : { ...excerpt, weight: excerpt.weight + dropped });
+    if (chosen.has(i))
+      kept.push(dropped === 0 ? excerpt : { ...excerpt, weight: excerpt.weight + dropped, isThinned: true });
     dropped = chosen.has(i) ? 0 : dropped + excerpt.weight;
   }
   return kept;

@@ -3,6 +3,7 @@ import { append } from '../statistics/collections.ts';
 import { addressesIn, addressInHostName, hostOf, isAddress } from './address.ts';
 import { localPortsIn } from './identity-hints.ts';
 import { isCommonWord } from './mentions.ts';
+import { NameWords } from './name-words.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import type { Node } from './node.ts';
 import { products } from './products.ts';
@@ -25,6 +26,8 @@ export class NodeDirectory {
   private readonly claimants = new Map<string, Node[]>();
   /** The reverse of `claimants`. */
   private readonly aliases = new Map<Node, Set<string>>();
+  /** Finds the words of a text that may have a key of `byAlias`. */
+  private readonly words = new NameWords();
   /** Port → the nodes that listen on it, and their base names. Built on first use. */
   private listeners: Map<number, { nodes: Node[]; baseNames: Set<string> }> | undefined;
   /** Address → the nodes on that machine. A server and its sentinel may share one. */
@@ -66,7 +69,7 @@ export class NodeDirectory {
     this.nodes.push(node);
     this.loggedCount += streams.length > 0 ? 1 : 0;
     for (const stream of streams) this.byStream.set(stream, node);
-    this.byAlias.set(name.toLowerCase(), node);
+    this.setAlias(name.toLowerCase(), node);
     this.claim(name.toLowerCase(), node);
     const address = addressInHostName(name);
     if (address !== undefined) this.addAlias(node, address);
@@ -131,8 +134,13 @@ export class NodeDirectory {
     );
   }
 
+  private setAlias(alias: string, node: Node): void {
+    this.byAlias.set(alias, node);
+    this.words.expect(alias);
+  }
+
   private claim(alias: string, node: Node): void {
-    if (!this.byAlias.has(alias)) this.byAlias.set(alias, node);
+    if (!this.byAlias.has(alias)) this.setAlias(alias, node);
     if (isOpaqueId(alias)) node.ids = (node.ids ?? new Set<string>()).add(alias);
     const own = this.aliases.get(node) ?? new Set<string>();
     if (!own.has(alias)) append(this.claimants, alias, node);
@@ -185,7 +193,7 @@ export class NodeDirectory {
     if (known) return known;
     const unlogged: Node = { name: host, streams: [], hosts: new Set(), ports: new Set(), cluster: host };
     this.nodes.push(unlogged);
-    this.byAlias.set(host, unlogged);
+    this.setAlias(host, unlogged);
     return unlogged;
   }
 
@@ -195,7 +203,7 @@ export class NodeDirectory {
     if (address === undefined) return undefined;
     const node = this.addAddress(address);
     if (node.streams.length === 0 && node.hosts.has(node.name)) node.name = name;
-    this.byAlias.set(name, node);
+    this.setAlias(name, node);
     return node;
   }
 
@@ -207,7 +215,7 @@ export class NodeDirectory {
     const node: Node = { name: host, streams: [], hosts: new Set([host]), ports: new Set(), cluster: host };
     this.nodes.push(node);
     this.byHost.set(host, [node]);
-    this.byAlias.set(host, node);
+    this.setAlias(host, node);
     return node;
   }
 
@@ -314,12 +322,7 @@ export class NodeDirectory {
       push(this.atAddress(address.host, address.port, near));
     }
     for (const port of localPortsIn(text)) push(this.atLocalPort(port, near));
-    let end = 0;
-    // Match objects would cost more than all lookups, and few words are names.
-    for (const written of text.match(WORD) ?? []) {
-      const start = text.indexOf(written, end);
-      end = start + written.length;
-      const word = written.toLowerCase();
+    for (const { word, start, end } of this.words.findIn(text)) {
       const named = this.inWord(word, near);
       const at = word.indexOf('@');
       if ((named === undefined && at <= 0) || isCommonWord(text, start, word)) continue;
@@ -379,8 +382,6 @@ const UUID = /[-_](?:[0-9a-f]{8}(?:-[0-9a-f]{4}){3}-[0-9a-f]{12}|[0-9a-f]{32})$/
 const NUMBER = /^\d+$/;
 /** `node 3`, `leaderId=3`, `brokerId: 3`. A number is an id only after such a word. */
 const NUMBERED = /(?<![a-z])(?:(?:broker|node) |(?:broker|leader|node)Id[=:] ?)(\d{1,4})(?![\w.-])/gi;
-/** Words that can be names: host names, ids, `rabbit@host`. */
-const WORD = /[A-Za-z0-9][\w@-]*(?:\.[\w@-]+)*/g;
 
 /** Linux takes the source ports of outgoing connections from here up. */
 const MIN_EPHEMERAL_PORT = 32_768;

@@ -127,7 +127,11 @@ const MAX_CHARS = 600;
 export function serverBySignature(records: readonly string[]): string | undefined {
   const heads = records.map((text) => text.slice(0, MAX_CHARS));
   const minMatches = heads.length * MIN_SIGNATURE_SHARE;
-  return products().signatures.find(({ isIn }) => heads.filter(isIn).length > minMatches)?.server;
+  const isFrequent = (isIn: TextTest): boolean => {
+    let possible = heads.length;
+    return heads.length > 0 && heads.every((head) => isIn(head) || --possible > minMatches);
+  };
+  return products().signatures.find(({ isIn }) => isFrequent(isIn))?.server;
 }
 
 /** A line, and the first line of its record if it is a continuation. */

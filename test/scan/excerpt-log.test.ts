@@ -87,9 +87,9 @@ describe('logs that share a budget', () => {
 });
 
 describe('a merged log', () => {
-  it('holds the excerpts of both, under the merged template IDs', () => {
+  it('holds the excerpts of both', () => {
     const log = logOf(1, 10);
-    log.merge(logOf(11, 20), () => 7);
+    log.merge(logOf(11, 20, 'retry', 7));
     expect(log.all().map((one) => [one.line, one.templateId])).toEqual([
       ...Array.from({ length: 10 }, (_, i) => [i + 1, 1]),
       ...Array.from({ length: 10 }, (_, i) => [i + 11, 7]),
@@ -97,7 +97,7 @@ describe('a merged log', () => {
   });
   it('has the total weight of both', () => {
     const log = logOf(1, 20_000);
-    log.merge(logOf(20_001, 40_000), (id) => id);
+    log.merge(logOf(20_001, 40_000));
     expect(weightOf(log) / 40_000).toBeCloseTo(1, 0);
   });
 });
