@@ -312,6 +312,8 @@ export interface RunContext {
   deadlineMs?: number;
   /** Told of each step that the deadline left no time for, as a noun phrase. */
   onSkipped?: (what: string) => void;
+  /** For tests: the size from which a file is indexed. */
+  minIndexedBytes?: number;
 }
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */

@@ -251,7 +251,10 @@ class BlockPass {
 
   /** Marks the last row as irregular, and counts a further record in it. */
   #makeIrregular(event: LogEvent | undefined): void {
-    const { builder, formats } = this.#learned;
+    const { builder, formats, shapes, labels } = this.#learned;
+    // A pretty-printed record is placed at the line of its message, so a file may start without a row.
+    if (builder.rows === 0)
+      builder.add(0, 0, { timeMs: Number.NaN, pid: undefined, shape: shapes.of(0), label: labels.of(0) });
     const { label } = this.#lastRow;
     if (label !== undefined) this.#countLines(formats.get(label.hash) ?? '', 1);
     this.#lastRow.label = undefined;

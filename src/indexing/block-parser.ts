@@ -1,3 +1,4 @@
+import { SPACE } from '../logs/chars.ts';
 import type { EventReceiver, LogFile } from '../logs/event.ts';
 import { createContext, lastWriteMs } from '../logs/file-context.ts';
 import { encodingOf, type KnownEncoding, LineDecoder } from '../logs/files/line-decoder.ts';
@@ -9,7 +10,7 @@ import { DEFAULT_ZONE } from '../logs/read-events.ts';
 import { RecordLines } from '../logs/record-lines.ts';
 import { type TimestampOptions, TimestampParser } from '../logs/times/timestamp-parser.ts';
 
-export const LINE_FEED = 10;
+const LINE_FEED = 10;
 
 /** What a parser must know of a file to start in the middle of it. Plain data, so that it can cross a thread. */
 export interface ParserSettings extends Pick<FormatContext, 'writtenMs' | 'isLabelled' | 'namesService'> {
@@ -89,35 +90,50 @@ export function parserSettings(
   return { settings: { ...known, ...structure }, firstMs };
 }
 
-const FIRST_BORDER_BYTES = 2_048;
+/** The sizes of the ends of a block that are searched for a border, in turn. */
+const WINDOW_BYTES = [2_048, 16_384, 131_072];
 /** The first records in a window may be the remains of one that started before it. */
 const LEAD_RECORDS = 2;
 
-/** The last position in some bytes at which a record certainly starts. Undefined if there is none. */
+/** The last position near the end of some bytes at which a block can start. Undefined if there is none. */
 export function lastRecordStart(bytes: Buffer, settings: ParserSettings): number | undefined {
   const end = bytes.lastIndexOf(LINE_FEED) + 1;
-  for (let window = FIRST_BORDER_BYTES; window < 8 * bytes.length; window *= 8) {
+  for (const window of WINDOW_BYTES) {
     const from = window >= end ? 0 : bytes.indexOf(LINE_FEED, end - window) + 1;
-    const starts = recordStarts(bytes.subarray(from, end), settings);
+    const starts = recordStarts(
+      bytes.subarray(from, end),
+      settings,
+      from === 0 || window === WINDOW_BYTES.at(-1),
+    );
     // The last record may prove to be part of the one before it.
     const start = starts.length > LEAD_RECORDS + 1 ? starts.at(-2) : undefined;
     if (start !== undefined) return from + start;
+    if (from === 0) break;
   }
   return undefined;
 }
 
-function recordStarts(bytes: Buffer, settings: ParserSettings): number[] {
+/**
+ * The starts of the records that are read alike without the lines above them. An indented line or one without a header
+ * may be inside a longer record, a time in the repeated hour depends on the time before it, and a hole is not counted on
+ * a first line.
+ * @param takesBare whether the bytes are long enough to show that a line with only an envelope continues no record
+ */
+function recordStarts(bytes: Buffer, settings: ParserSettings, takesBare: boolean): number[] {
   const lineStarts: (number | undefined)[] = [];
   const starts = new Set<number>();
-  const parser = new BlockParser(settings, ({ line }) => {
+  const parser = new BlockParser(settings, ({ line, format }) => {
     const start = lineStarts[line];
-    if (start !== undefined) starts.add(start);
+    if (start !== undefined && format !== 'unknown' && format !== 'crash') starts.add(start);
   });
   const encoding = parser.prepare(bytes);
   for (let at = 0; at < bytes.length; ) {
     const stop = lineEnd(bytes, at, bytes.length);
-    const line = lineStarts.push(parser.joiner.isHolding() ? undefined : at) - 1;
+    const mayStart = !parser.joiner.isHolding() && (bytes[at] ?? 0) > SPACE;
+    const line = lineStarts.push(mayStart && !bytes.subarray(at, stop).includes(0) ? at : undefined) - 1;
     parser.push(bytes, at, stop, line, encoding);
+    const { time, isBare } = parser.context;
+    if (time.local.isInRepeatedHour() || (isBare === true && !takesBare)) lineStarts[line] = undefined;
     at = stop + 1;
   }
   return [...starts];

@@ -37,6 +37,7 @@ export interface IndexEnvironment {
 }
 
 const FINGERPRINT_BYTES = 4_096;
+const CHANGED = 'it changed while it was being read';
 
 /** Identifies the end of some bytes without revealing them. */
 export function fingerprint(bytes: Uint8Array): string {
@@ -146,16 +147,17 @@ export class FileIndex {
 
   /**
    * The records of a block. An evicted table is built again.
-   * @throws if that is needed and the file has changed
+   * @throws if the file has changed, as when it was rotated
    */
   table(block: Block): RecordTable {
     const { cache, kept } = this.#environment;
+    if (!isUnchanged(block, this.text)) throw new Error(CHANGED);
     const cached = cache.read(this.#tableKey(block));
     if (cached !== undefined) return unpackTable(cached);
     this.#indexer ??= new BlockIndexer(kept());
     const bytes = readAt(this.text, block.offset, Buffer.allocUnsafe(block.bytes));
     const rebuilt = fingerprint(bytes) === block.tail ? this.#indexer.index(bytes, this.settings) : undefined;
-    if (rebuilt === undefined) throw new Error('it changed while it was being read');
+    if (rebuilt === undefined) throw new Error(CHANGED);
     cache.write(this.#tableKey(block), rebuilt.table);
     return unpackTable(rebuilt.table);
   }
@@ -174,10 +176,12 @@ function stillValid(known: Manifest, text: LogText): Manifest | undefined {
   const all = !isSame && known.isComplete ? known.blocks.slice(0, -1) : known.blocks;
   const blocks = all.filter((block) => block.offset + block.bytes <= text.bytes);
   const last = blocks.at(-1);
-  if (last !== undefined) {
-    const length = Math.min(last.bytes, FINGERPRINT_BYTES);
-    if (fingerprint(readAt(text, last.offset + last.bytes - length, Buffer.alloc(length))) !== last.tail)
-      return undefined;
-  }
+  if (last !== undefined && !isUnchanged(last, text)) return undefined;
   return { ...known, blocks, isComplete: known.isComplete && blocks.length === known.blocks.length };
+}
+
+/** Whether a text still has the last bytes of a block. */
+function isUnchanged({ offset, bytes, tail }: Block, text: LogText): boolean {
+  const length = Math.min(bytes, FINGERPRINT_BYTES);
+  return fingerprint(readAt(text, offset + bytes - length, Buffer.alloc(length))) === tail;
 }

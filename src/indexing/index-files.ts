@@ -40,7 +40,7 @@ export interface IndexOptions extends IndexEnvironment {
   /** Called with the share of a file that was just indexed or found in the cache. */
   onShare?: (file: LogFile, share: number) => void;
   /** For tests: the size from which a file is indexed, and the number of threads. */
-  minBytes?: number;
+  minBytes?: number | undefined;
   threads?: number;
 }
 
@@ -75,6 +75,7 @@ export async function indexFiles(files: readonly LogFile[], options: IndexOption
       await pool.close();
     }
     work.delegatedBlocks = pool.delegated;
+    for (const [file, index] of unfinished) if (builder.unreadable.has(index)) indexes.delete(file);
   }
   const usable = [...indexes].filter(([, index]) => !index.needsSequence);
   return { byName: new Map(usable.map(([file, index]) => [file.name, index])), ...work };
@@ -156,6 +157,8 @@ function hasTableHeader(lines: readonly string[], name: string): boolean {
 
 /** Cuts files into blocks, has the pool index them, and appends the results in order. */
 class IndexBuilder {
+  /** The indexes whose file could not be read to its end. */
+  readonly unreadable = new Set<FileIndex>();
   readonly #pool: IndexPool;
   readonly #options: IndexOptions;
   readonly #work: Pick<Indexes, 'indexedBytes' | 'parsedLines'>;
@@ -181,9 +184,16 @@ class IndexBuilder {
       signal?.throwIfAborted();
       if (performance.now() > deadlineMs) return;
       if (performance.now() - this.#savedAtMs > SAVE_INTERVAL_MS) this.save();
-      const bytes = this.#readBlock(index, offset);
+      let bytes: Buffer | undefined;
+      try {
+        bytes = this.#readBlock(index, offset);
+      } catch {
+        // The problem may pass, so the cache does not record it. A sequential reading reports it.
+        this.unreadable.add(index);
+        return;
+      }
       if (bytes === undefined) {
-        if (text.isComplete) index.giveUp();
+        if (text.isComplete) this.#giveUp(index);
         return;
       }
       const [at, tail] = [offset, fingerprint(bytes)];
@@ -205,39 +215,42 @@ class IndexBuilder {
   }
 
   #append(file: LogFile, index: FileIndex, block: IndexedBlock | undefined, tail: string): void {
-    this.#unsaved.add(index);
     const { bytes = 0, irregularBytes = 0 } = block?.summary ?? {};
     if (block === undefined || (index.blocks.length === 0 && irregularBytes > bytes * MAX_IRREGULAR_SHARE)) {
-      index.giveUp();
+      this.#giveUp(index);
       return;
     }
     index.append(block, tail);
+    this.#unsaved.add(index);
     this.#work.indexedBytes += bytes;
     this.#work.parsedLines += block.parsedLines;
     this.#options.onShare?.(file, bytes / index.text.bytes);
   }
 
-  /** The whole records from an offset on, valid until the next call. Undefined if there are none, or they cannot be read. */
+  #giveUp(index: FileIndex): void {
+    index.giveUp();
+    this.#unsaved.add(index);
+  }
+
+  /**
+   * The whole records from an offset on, valid until the next call. Undefined if there are none.
+   * @throws if they cannot be read
+   */
   #readBlock({ text, settings }: FileIndex, offset: number): Buffer | undefined {
     const left = text.bytes - offset;
     let size = Math.min(MAX_BLOCK_BYTES, FIRST_BLOCK_BYTES + offset);
-    for (; size <= MAX_RECORD_BYTES; size *= 2) {
+    // A file that starts without borders, such as one without any header, is unlikely to have them later.
+    const limit = offset <= MARK_BYTES ? MAX_BLOCK_BYTES : MAX_RECORD_BYTES;
+    for (; size <= limit; size *= 2) {
       const length = Math.min(size, left);
       const buffer =
         length <= MAX_BLOCK_BYTES ? this.#buffer.subarray(0, length) : Buffer.allocUnsafe(length);
-      const bytes = tryRead(text, offset, buffer);
-      if (bytes === undefined || (length === left && text.isComplete)) return bytes;
+      const bytes = readAt(text, offset, buffer);
+      if (bytes.length < length) throw new Error('it shrank');
+      if (length === left && text.isComplete) return bytes;
       const end = lastRecordStart(bytes, settings);
       if (end !== undefined || length === left) return end === undefined ? undefined : bytes.subarray(0, end);
     }
-    return undefined;
-  }
-}
-
-function tryRead(text: LogText, offset: number, buffer: Buffer): Buffer | undefined {
-  try {
-    return readAt(text, offset, buffer).length === buffer.length ? buffer : undefined;
-  } catch {
     return undefined;
   }
 }

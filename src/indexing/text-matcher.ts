@@ -141,10 +141,18 @@ function hasDigit(name: string | undefined): name is string {
   return name !== undefined && /\d/.test(name);
 }
 
+/** The formats that write their level as a number, and the mnemonic of a router that does so: `%LINK-3-UPDOWN`. */
+const NUMERIC_LEVEL_FORMATS = new Set(['ceph', 'cef', 'librdkafka', 'windows-event', 'xml']);
+const MNEMONIC = /%[A-Z][\w-]{0,40}-[0-7]-[A-Z]/;
+
 /** Whether no number that a line's shape masks can change the record's label or shape, other than in its names. */
-function isPredictable({ fields = {}, origin, program, own }: LogEvent, kept: KeptTokens): boolean {
+function isPredictable(
+  { fields = {}, origin, program, own, format, raw }: LogEvent,
+  kept: KeptTokens,
+): boolean {
   // The name of systemd depends on its process id.
   if (origin !== undefined || program?.startsWith('systemd') === true) return false;
+  if (NUMERIC_LEVEL_FORMATS.has(format) || MNEMONIC.test(raw)) return false;
   const isJson = own?.raw.startsWith('{') === true;
   return !Object.entries(fields).some(
     ([key, value]) =>
@@ -282,7 +290,7 @@ function startOfWord(text: string, value: string, taken: readonly Place[]): numb
   return -1;
 }
 
-/** The start of a line's timestamp; `time.end` is its end. Other candidates leave the parser's flags unchanged. */
+/** The start of a line's timestamp; `time.end` is its end. The parser's flags stay unchanged. */
 function startOfTime(text: string, timeMs: number | undefined, time: TimestampParser): number | undefined {
   const { ms, sawZoneless, sawYearless, sawDateless } = time;
   const { guessed } = time.numericDates;
@@ -290,9 +298,10 @@ function startOfTime(text: string, timeMs: number | undefined, time: TimestampPa
   for (let at = 0; at < Math.min(text.length, MAX_TIME_OFFSET); at++) {
     const isWord = isAlphanumeric(codeAt(text, at));
     if (isWord && !inWord && time.readAt(text, at)) {
-      if (time.ms === timeMs && time.sawDateless === sawDateless) return at;
+      const isFound = time.ms === timeMs && time.sawDateless === sawDateless;
       Object.assign(time, { ms, sawZoneless, sawYearless, sawDateless });
       time.numericDates.guessed = guessed;
+      if (isFound) return at;
     }
     inWord = isWord;
   }

@@ -85,7 +85,7 @@ export async function scanFiles(
 async function buildIndexes(
   files: readonly LogFile[],
   { timezone }: AnalyzeRequest,
-  { signal, deadlineMs = Number.POSITIVE_INFINITY }: RunContext,
+  { signal, deadlineMs = Number.POSITIVE_INFINITY, minIndexedBytes }: RunContext,
   { kept }: ScanVocabulary,
   progress: Progress,
 ): Promise<Pass['indexes']> {
@@ -94,6 +94,7 @@ async function buildIndexes(
     kept: () => kept,
     timezone,
     signal,
+    minBytes: minIndexedBytes,
     deadlineMs: performance.now() + (deadlineMs - performance.now()) * INDEXING_SHARE,
     onShare: (file, share) => progress.addIndexed(file, share),
   });

@@ -89,10 +89,14 @@ export class TimestampLayout {
     return this.#baseMs + ms;
   }
 
-  /** Falls back to the full parser for another hour, day or zone. */
+  /** Falls back to the full parser for another hour, day or zone. Its flags stay, since an envelope may supply what is missing. */
   #reparse(bytes: Buffer, at: number, time: TimestampParser): number {
     const text = bytes.toString('latin1', at, at + this.#length + LOOKAHEAD_CHARS);
-    if (!time.readAt(text, 0) || time.end !== this.#length) return Number.NaN;
+    const { sawZoneless, sawYearless } = time;
+    const isRead = time.readAt(text, 0);
+    time.sawZoneless = sawZoneless;
+    time.sawYearless = sawYearless;
+    if (!isRead || time.end !== this.#length) return Number.NaN;
     if (!time.local.isInRepeatedHour()) this.#setBase(bytes, at, time.ms);
     return time.ms;
   }
