@@ -91,7 +91,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   timeline: ['evidence', 'scan', 'facts', 'topology', 'signals', 'templates', 'statistics', 'logs'],
   evidence: ['scan', 'facts', 'topology', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
   changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
-  scan: ['facts', 'topology', 'signals', 'templates', 'statistics', 'logs'],
+  scan: ['facts', 'topology', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
   facts: ['statistics', 'logs'],
   topology: ['patterns', 'statistics', 'safety', 'logs'],
   signals: ['patterns', 'logs'],
@@ -105,7 +105,13 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
   safety: ['logs'],
 };
 /** The entry points: the command line, the library, worker threads, and the build step that compiles the catalog. */
-const ENTRY_POINTS = ['cli.ts', 'index.ts', 'service/worker.ts', 'patterns/compile-catalogue.ts'];
+const ENTRY_POINTS = [
+  'indexing/index-worker.ts',
+  'cli.ts',
+  'index.ts',
+  'service/worker.ts',
+  'patterns/compile-catalogue.ts',
+];
 /** Used only by the catalog's tests, to explain why a phrase does not match. */
 const TEST_ONLY = ['signals/explain-miss.ts'];
 /** Restricted imports: the module, the files that may import it, and the reason. */

@@ -3,8 +3,7 @@ import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
 import { finalOrigins } from '../../src/analysis/template-stats.ts';
 import type { Analysis } from '../../src/analysis/types.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
-import { scanLines } from '../scan/scan-lines.ts';
-import { REQUEST } from '../synthetic/diagnose-logs.ts';
+import { REQUEST, scanLogs } from '../synthetic/diagnose-logs.ts';
 import { every, service } from '../synthetic/write-log.ts';
 
 const START = `
@@ -148,10 +147,7 @@ describe('without a confident cause', () => {
 
 it('names all streams of a file that wrote a template, and no other', () => {
   const lines = ['db1 db: session opened', 'db2 db: session opened', 'db3 db: checkpoint is complete'];
-  const { scan } = scanLines(
-    lines.map((line) => `Mar  1 10:00:00 ${line}`),
-    false,
-  );
+  const scan = scanLogs({ 'a.log': lines.map((line) => `Mar  1 10:00:00 ${line}\n`).join('') });
   const nodes = [...finalOrigins(scan).values()].map(({ streams }) =>
     [...streams].map((key) => key.slice(-3)),
   );

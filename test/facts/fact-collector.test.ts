@@ -68,16 +68,6 @@ describe('merging collectors', () => {
     );
   });
 
-  it('merges templates that are mapped to the same id', () => {
-    const collector = new FactCollector('a', 'a.log');
-    const events = every(0.02, 50, 60, (s, i) => record(s, `attempt ${i} rejected`));
-    for (const event of every(0.5, 0, 50, (s) => record(s, 'tick'))) collector.add(event, 1);
-    for (const [i, event] of events.entries()) collector.add(event, 7 + (i % 2));
-    collector.remap((id) => (id === 8 ? 7 : id));
-    const bursts = ofKind('burst', collector.facts(span));
-    expect(bursts.map((fact) => [fact.templateId, fact.count])).toEqual([[7, 500]]);
-  });
-
   it('bounds its memory and still counts records by time', () => {
     const collector = new FactCollector('a', 'a.log');
     for (let i = 0; i < 20_000; i++) {

@@ -1,8 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import type { Finding } from '../../src/analysis/types.ts';
+import type { LogEvent } from '../../src/logs/event.ts';
 import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../src/scan/excerpts.ts';
-import type { LogScan } from '../../src/scan/log-scan.ts';
-import { findingsOf, type Logs, scanLogs } from '../synthetic/diagnose-logs.ts';
+import { LogScan } from '../../src/scan/log-scan.ts';
+import { ShapeCatalog } from '../../src/scan/shape-catalog.ts';
+import { findingsOf, type Logs, realVocabulary, scanLogs } from '../synthetic/diagnose-logs.ts';
 import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';
 import { atSecond, every, redis, service } from '../synthetic/write-log.ts';
 
@@ -16,10 +18,11 @@ const claims = (findings: readonly Finding[]): unknown[] =>
     confidence,
   }));
 
-function merged(...parts: LogScan[]): LogScan {
-  const [whole, ...others] = parts;
-  if (!whole) throw new Error('nothing to merge');
-  for (const other of others) whole.merge(other);
+/** Scans parts of some logs with the same shapes, and merges the scans in order. */
+function merged(...parts: [logs: Logs, keep?: (event: LogEvent) => boolean][]): LogScan {
+  const shapes = new ShapeCatalog(realVocabulary());
+  const whole = new LogScan(shapes);
+  for (const scan of parts.map(([logs, keep]) => scanLogs(logs, keep, shapes))) whole.merge(scan);
   return whole;
 }
 const one = (logs: Logs, file: string): Logs => ({ [file]: logs[file] ?? '' });
@@ -33,19 +36,18 @@ describe('a scan merged from parts', () => {
   it.each(CASES)('gives the findings of one scan, whatever the order of its files: $name', ({ logs }) => {
     const files = Object.keys(logs);
     const whole = claims(findingsOf(scanLogs(logs)));
-    const forth = merged(...files.map((file) => scanLogs(one(logs, file))));
+    const forth = merged(...files.map((file): [Logs] => [one(logs, file)]));
     expect(claims(findingsOf(forth))).toEqual(whole);
-    const back = merged(...files.toReversed().map((file) => scanLogs(one(logs, file))));
+    const back = merged(...files.toReversed().map((file): [Logs] => [one(logs, file)]));
     expect(claims(findingsOf(back))).toEqual(whole);
   });
 
   it.each(CASES)('gives the findings of one scan where each log is read in two parts: $name', ({ logs }) => {
     const isEarly = (event: { timeMs: number | undefined }): boolean => (event.timeMs ?? 0) < atSecond(40);
-    const early = (): LogScan => scanLogs(logs, isEarly);
-    const late = (): LogScan => scanLogs(logs, (event) => !isEarly(event));
+    const isLate = (event: LogEvent): boolean => !isEarly(event);
     const whole = claims(findingsOf(scanLogs(logs)));
-    expect(claims(findingsOf(merged(early(), late())))).toEqual(whole);
-    expect(claims(findingsOf(merged(late(), early())))).toEqual(whole);
+    expect(claims(findingsOf(merged([logs, isEarly], [logs, isLate])))).toEqual(whole);
+    expect(claims(findingsOf(merged([logs, isLate], [logs, isEarly])))).toEqual(whole);
   });
 });
 

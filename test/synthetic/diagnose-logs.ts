@@ -63,8 +63,12 @@ function frozenTimeline(evidence: ClusterEvidence): ClusterTimeline {
 }
 
 /** Scans all files, skipping the records that `keep` rejects. */
-export function scanLogs(logs: Logs, keep: (event: LogEvent) => boolean = () => true): LogScan {
-  const scan = new LogScan(new ShapeCatalog(realVocabulary()));
+export function scanLogs(
+  logs: Logs,
+  keep: (event: LogEvent) => boolean = () => true,
+  shapes = new ShapeCatalog(realVocabulary()),
+): LogScan {
+  const scan = new LogScan(shapes);
   for (const [file, text] of Object.entries(logs)) {
     for (const event of eventsOfText(text).events) if (keep(event)) scan.add(file, file, event);
   }

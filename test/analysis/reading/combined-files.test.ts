@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { LogScan } from '../../../src/scan/log-scan.ts';
+import { ShapeCatalog } from '../../../src/scan/shape-catalog.ts';
 import { type Logs, realVocabulary } from '../../synthetic/diagnose-logs.ts';
 import { every, redis, service } from '../../synthetic/write-log.ts';
 import { analyzeFiles } from '../analyze-files.ts';
@@ -55,7 +56,7 @@ it('limits the number of streams from file name prefixes', () => {
   const text = Array.from({ length: 2_100 }, (_, i) => `job${i}.log:2026-11-20T10:00:00Z INFO done\n`).join(
     '',
   );
-  const scan = new LogScan(realVocabulary());
+  const scan = new LogScan(new ShapeCatalog(realVocabulary()));
   for (const event of eventsOfText(text).events) scan.add('all.txt', `all/${event.origin}`, event);
   expect(scan.streams.size).toBe(2_001);
 });

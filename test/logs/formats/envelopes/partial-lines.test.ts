@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { at, scanLines } from '../../../scan/scan-lines.ts';
+import { at, compareReadings, logOf } from '../../../indexing/compare-readings.ts';
 import { readFile } from '../read-file.ts';
 
 const cri = (rest: string, second = 0): string => `${at(second)} ${rest}`;
@@ -45,15 +45,13 @@ describe('CRI partial lines', () => {
     expect(report.warnings).toEqual([expect.stringMatching(/^a\.log: .* line 1 .* 4 MiB/)]);
   });
 
-  it('are joined in a large log, whose other lines take the fast path', () => {
-    const lines = Array.from({ length: 14_000 }, (_, i) =>
-      cri(`stdout ${i % 10 < 2 ? 'P' : 'F'} ${at(i)} INFO order handled`, i),
+  it('are joined in an indexed log, whose other lines skip the parsers', async () => {
+    const { records, matchedShare } = await compareReadings(
+      logOf(3_000, (i) => cri(`stdout ${i % 20 < 2 ? 'P' : 'F'} ${at(i)} INFO order handled`, i)),
     );
-    const [fast, slow] = [scanLines(lines, true).events, scanLines(lines, false).events];
-    expect(fast.some(({ isFast }) => isFast)).toBe(true);
-    expect(slow).toHaveLength(11_200);
-    expect(fast.map(({ raw }) => raw)).toEqual(slow.map(({ raw }) => raw));
-  }, 30_000);
+    expect(matchedShare).toBeGreaterThan(0.5);
+    expect(records).toHaveLength(2_700);
+  });
 });
 
 describe("Docker's json-file entries", () => {

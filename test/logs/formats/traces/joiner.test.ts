@@ -3,7 +3,7 @@ import { exceptionLine } from '../../../../src/facts/stack-traces.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';
-import { at, scanLines } from '../../../scan/scan-lines.ts';
+import { at, compareReadings, logOf } from '../../../indexing/compare-readings.ts';
 
 const TITLE = 'Traceback (most recent call last):';
 const FRAME = '  File "/srv/mill/grind.py", line 12, in grind';
@@ -133,19 +133,16 @@ describe('a trace with a header on every line', () => {
   it.each<[string, (time: string, level: string, text: string) => string]>([
     ['text', (time, level, text) => `${time} ${level} mill.rpc.server: ${text}`],
     ['JSON', (time, level, msg) => JSON.stringify({ time, level, msg })],
-  ])('is joined in a large %s log, whose other lines take the fast path', (_format, write) => {
-    // Each line of a trace also occurs alone, so the fast path has the chance to learn it.
-    const lines = Array.from({ length: 14_000 }, (_, i) => {
+  ])('is joined in an indexed %s log, whose other lines skip the parsers', async (_format, write) => {
+    // Each line of a trace also occurs alone, so the index has the chance to learn it.
+    const log = logOf(3_000, (i) => {
       const traces = ['Grinding failed', ...PYTHON, 'Grinding failed', ...JAVA];
       if (i % 100 === 0) return traces.map((text) => write(at(i * 2), 'ERROR', text));
       const alone = i % 2 === 0 ? traces[(i % 100) / 2] : undefined;
       return write(at(i * 2), alone ? 'ERROR' : 'INFO', alone ?? 'Sack filled');
-    }).flat();
-    const outline = (useFastPath: boolean) =>
-      scanLines(lines, useFastPath).events.map(({ line, rest, isFast }) => ({ line, rest, isFast }));
-    const [fast, slow] = [outline(true), outline(false)];
-    expect(fast.filter(({ isFast }) => isFast).length).toBeGreaterThan(3_000);
-    expect(fast.filter(({ rest }) => rest !== undefined)).toHaveLength(280);
-    expect(fast.map((record) => ({ ...record, isFast: false }))).toEqual(slow);
+    });
+    const { records, matchedShare } = await compareReadings(log);
+    expect(matchedShare).toBeGreaterThan(0.5);
+    expect(records.filter(({ rest }) => rest !== undefined)).toHaveLength(60);
   });
 });
