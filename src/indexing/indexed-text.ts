@@ -1,6 +1,6 @@
 import { SPACE } from '../logs/chars.ts';
 import type { LogEvent } from '../logs/event.ts';
-import { encodingOf, type KnownEncoding, textEnd } from '../logs/files/line-decoder.ts';
+import { encodingOf, textEnd } from '../logs/files/line-decoder.ts';
 import { errorReason } from '../logs/files/problems.ts';
 import { createEvent, type FormatContext } from '../logs/formats/format.ts';
 import { JsonLayouts, JsonValues, type Path } from '../logs/formats/json/layouts.ts';
@@ -8,24 +8,14 @@ import { isObject, parseJson } from '../logs/formats/json/parse.ts';
 import type { RecordSource } from '../logs/lazy-event.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { BlockParser, lineEnd } from './block-parser.ts';
+import type { BlockBytes } from './byte-search.ts';
 import type { Block, FileIndex } from './file-index.ts';
 import { MAX_BLOCK_BYTES } from './index-pool.ts';
 import { readAt } from './log-text.ts';
 
-/** Some bytes of a file's text, from `offset` on. */
-interface Loaded {
+interface Loaded extends BlockBytes {
   owner: IndexedText | undefined;
-  offset: number;
-  bytes: Buffer;
-  encoding: KnownEncoding;
   hasNul: boolean;
-  asChars?: BlockChars;
-}
-
-/** Bytes from `offset` on as one character each, which regular expressions search fastest. */
-export interface BlockChars {
-  offset: number;
-  chars: string;
 }
 
 const NOTHING: Loaded = {
@@ -92,10 +82,8 @@ export class IndexedText implements RecordSource {
   }
 
   /** The block that contains a row. It is the same object for all its rows. */
-  charsAround(start: number, end: number): BlockChars {
-    const text = this.#load(start, end);
-    text.asChars ??= { offset: text.offset, chars: text.bytes.toString('latin1') };
-    return text.asChars;
+  blockAround(start: number, end: number): BlockBytes {
+    return this.#load(start, end);
   }
 
   textBetween(start: number, end: number): string {
