@@ -102,6 +102,10 @@ export function rank(
     assessSystem(select(candidatesOf.get(timeline) ?? []), changes, backgroundOf),
   );
 
+  // Among steady stray errors, some always fit a pattern weakly. They must not outrank or account for a burst.
+  const minScore = changes?.some(({ isStray }) => isStray) ? LIKELY : 0;
+  const isCredible = (one: Ranked): boolean => hasCredibleRoot(one, minScore);
+
   const firstPass = judge(assessed, []);
   const explanations = firstPass
     .filter(isCredible)
@@ -215,9 +219,9 @@ function chainOf(one: Ranked): Ranked[] {
   return one.cause ? [one, ...chainOf(one.cause)] : [one];
 }
 
-function isCredible(one: Ranked): boolean {
-  const { background, confidence } = chainOf(one).at(-1) ?? one;
-  return !background && confidence >= CREDIBLE;
+function hasCredibleRoot(one: Ranked, minScore: number): boolean {
+  const { background, confidence, group } = chainOf(one).at(-1) ?? one;
+  return !background && confidence >= CREDIBLE && group.members.some(({ score }) => score >= minScore);
 }
 
 /** An unexplained error says where to look and may well be a symptom, so its score is its confidence. */

@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Change } from '../../src/changes/change.ts';
+import { parseSample } from '../../src/changes/record-text.ts';
 import { type Candidate, cite } from '../../src/detectors/detector.ts';
 import { alternativesOf } from '../../src/explain/alternatives.ts';
 import { candidate, findingsFor, ranking } from '../synthetic/candidates.ts';
@@ -184,5 +186,36 @@ describe('a requested time', () => {
     );
     expect(findings.map(({ lead }) => lead.pattern.id)).toEqual(['disk-full', 'node-crash']);
     expect(outside.map(({ lead }) => lead.pattern.id)).toEqual(['clock-skew']);
+  });
+});
+
+describe('a burst of a new error', () => {
+  const error = (count: number, isStray = false): Change => ({
+    change: 'new',
+    sample: parseSample({
+      file: 'db1.log',
+      line: 900,
+      timeMs: atSecond(50),
+      text: 'ERROR entry has no currency',
+    }),
+    startMs: atSecond(50),
+    endMs: atSecond(60),
+    nodes: ['db1'],
+    count,
+    severity: 'error',
+    templateId: 1,
+    detail: '',
+    isStray,
+  });
+  const fault = (score: number): Candidate[] => [candidate('disk-full', db1, [50, 70], score)];
+
+  it('is explained by a weak finding in a quiet log', () => {
+    expect(outline(fault(0.48), { changes: [error(50)] })).toEqual(['disk-full']);
+  });
+
+  it('needs a likely finding among stray errors', () => {
+    const changes = [error(50), error(1, true)];
+    expect(outline(fault(0.48), { changes })).toEqual(['program-error', 'disk-full']);
+    expect(outline(fault(0.9), { changes })).toEqual(['disk-full']);
   });
 });
