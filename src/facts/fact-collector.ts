@@ -31,6 +31,8 @@ const PROBED_LONG = 2;
 /** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
 const ERROR_STRIDE = 7;
+/** Requests are sampled this many times more densely than numbers. */
+const REQUEST_DENSITY = 8;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
 /** Startup continues while this many new templates appear within two seconds. */
@@ -47,7 +49,7 @@ export class FactCollector {
   /** Sequences by field name, shared by all templates. */
   readonly sequences = new Map<string, Sequence>();
   readonly versions = new VersionLog();
-  readonly requests = new RequestLog();
+  readonly requests: RequestLog;
   readonly #errors = new RepeatedErrors();
   #current: FileClock;
   readonly #stride: number;
@@ -61,6 +63,7 @@ export class FactCollector {
   constructor(stream: string, file: string, stride = 1) {
     this.stream = stream;
     this.#stride = stride;
+    this.requests = new RequestLog(Math.max(1, stride / REQUEST_DENSITY));
     this.#current = new FileClock(file);
     this.#clocks = [this.#current];
   }

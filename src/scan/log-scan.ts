@@ -149,15 +149,14 @@ export class LogScan {
       variant = this.variants.of(kind);
       if (variants.size < MAX_VARIANTS_PER_SHAPE) variants.set(key, variant);
     }
-    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs);
+    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs, this.#stride > 1);
   }
 
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
     stream.facts.add(withOwnFields(event), known.template.id);
-    const request = known.readRequest?.(event);
-    if (request !== undefined) stream.facts.requests.add(request, event, file);
+    if (known.readRequest !== undefined) stream.facts.requests.offer(known.readRequest, event, file);
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))
       stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));

@@ -1,6 +1,6 @@
 import { type Excerpt, makeExcerpt } from '../facts/excerpt.ts';
 import { isPlausibleTime } from '../facts/time-bins.ts';
-import type { Level, LogEvent } from '../logs/event.ts';
+import { isProblem, type Level, type LogEvent } from '../logs/event.ts';
 import { LazyEvent, parseAt, type RecordLocation } from '../logs/lazy-event.ts';
 import { isFrame, parseStackTrace, type StackTrace } from '../logs/stack-trace.ts';
 import { formOf } from '../templates/message-form.ts';
@@ -62,6 +62,8 @@ export const MAX_VARIANTS = 20_000;
 /** Extra capacity for errors, so that a flood of other templates cannot hide them. */
 const MAX_ERROR_VARIANTS = 5_000;
 const MAX_EPISODES = 12;
+/** For records below warning level in a long log. */
+const MAX_ROUTINE_EPISODES = 5;
 const FIRST_GAP_MS = 3_000;
 const MAX_MESSAGE_CHARS = 2_000;
 const CONTINUATION_LINES = 12;
@@ -146,11 +148,11 @@ class Occurrences {
     return true;
   }
 
-  begin(episode: Episode): void {
+  begin(episode: Episode, limit: number): void {
     if (this.episodes.length === 0) this.#episodes = [episode];
     else this.#episodes.push(episode);
     this.#endMs = episode.endMs ?? Number.NaN;
-    while (this.#episodes.length > MAX_EPISODES) this.#coarsen();
+    while (this.#episodes.length > limit) this.#coarsen();
   }
 
   prepend(earlier: Occurrences): void {
@@ -180,6 +182,7 @@ export function countRecord(
   stream: { key: string; file: string; records: number },
   event: LogEvent,
   clockMs: number | undefined,
+  isLong = false,
 ): void {
   const timeMs = clockMs !== undefined && isPlausibleTime(clockMs) ? clockMs : undefined;
   let own = variant.streams.get(stream.key);
@@ -189,7 +192,11 @@ export function countRecord(
     variant.streams.set(stream.key, own);
   }
   const first = firstRecord(stream.file, event);
-  own.begin({ first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 });
+  const isRoutine = isLong && !isProblem(variant.level);
+  own.begin(
+    { first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 },
+    isRoutine ? MAX_ROUTINE_EPISODES : MAX_EPISODES,
+  );
 }
 
 function firstRecord(file: string, event: LogEvent): Episode['first'] {

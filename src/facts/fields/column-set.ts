@@ -35,6 +35,8 @@ const LONG_LOG_BYTES = 32 * 1024 * 1024;
 /** The stride of a long log doubles with its size, so that about this many bytes of records are parsed for numbers. */
 const SAMPLED_BYTES = 16 * 1024 * 1024;
 const MAX_LONG_STRIDE = 256;
+/** From this stride on, ids in fields are read in blocks too. Sequences and updates are always read in full. */
+const BLOCK_IDS_STRIDE = 32;
 /**
  * Numbers are read from every record up to this count, then from every second, every third, and finally every
  * eighth.
@@ -89,6 +91,7 @@ export class ColumnSet implements FieldSink {
   /** Whether each of these lists has a column in the message text. */
   #allInText = false;
   #alwaysInText = false;
+  #readsIdsInBlocks = false;
   #chainColumns: ChainColumns | undefined;
   /** The id sets that already contained the current record's id. */
   readonly #repeatedIn: IdSet[] = [];
@@ -116,7 +119,7 @@ export class ColumnSet implements FieldSink {
     const indexes = sampled ? this.#all : this.#always;
     if (indexes.length === 0) return;
     const inText = sampled ? this.#allInText : this.#alwaysInText;
-    if (inText && !sampled && this.#skips(count, sparse)) return;
+    if ((inText || this.#readsIdsInBlocks) && !sampled && this.#skips(count, sparse)) return;
     for (let i = 0; i < indexes.length; i++) this.#values[indexes[i] ?? 0] = undefined;
     this.#readFields(event, indexes);
     if (inText) {
@@ -283,6 +286,10 @@ export class ColumnSet implements FieldSink {
     const isText = (index: number) => this.columns[index]?.key === undefined;
     this.#allInText = this.#all.some(isText);
     this.#alwaysInText = this.#always.some(isText);
+    this.#readsIdsInBlocks =
+      this.#stride >= BLOCK_IDS_STRIDE &&
+      chain === undefined &&
+      this.columns.every(({ sequence }) => sequence === undefined);
     this.#values = new Array<Value>(this.columns.length).fill(undefined);
   }
 
@@ -292,7 +299,8 @@ export class ColumnSet implements FieldSink {
    */
   #skips(count: number, sparse: boolean): boolean {
     if (!isBetweenBlocks(count, sparse)) return false;
-    if (!this.#hasSkipped) for (const index of this.#always) markSampled(this.columns[index]);
+    if (!this.#hasSkipped)
+      for (const index of this.#always) markSampled(this.columns[index], this.#readsIdsInBlocks);
     this.#hasSkipped = true;
     return true;
   }

@@ -189,9 +189,9 @@ function isNumericId(name: string, values: readonly Value[]): boolean {
   return distinct.size >= present * 0.9;
 }
 
-/** Marks a column in the message text as incomplete because records were skipped. */
-export function markSampled(column: Column | undefined): void {
-  if (column === undefined || column.key !== undefined) return;
+/** Marks a column in the message text, or with `anywhere` any column, as incomplete because records were skipped. */
+export function markSampled(column: Column | undefined, anywhere: boolean): void {
+  if (column === undefined || (column.key !== undefined && !anywhere)) return;
   if (column.ids !== undefined) column.ids.sampled = true;
   if (column.sequence !== undefined) column.sequence.isUnusable = true;
 }

@@ -1,5 +1,6 @@
 import { isDigit } from '../../logs/chars.ts';
-import type { ServedRequest } from '../../logs/requests/served-request.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import type { RequestReader, ServedRequest } from '../../logs/requests/served-request.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import type { RecordRef } from '../excerpt.ts';
 import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
@@ -80,6 +81,8 @@ type Tracks = ServiceTracks & { routes: RouteTracks };
 
 /** The limit on the services and servers tracked for one stream, and separately on its routes. */
 const MAX_TRACKS = 2_000;
+/** In a sampled log, this many first requests are all read, so that the spans of different services have ids in common. */
+const SPAN_REQUESTS = 5_000;
 
 /** The requests that one stream served or proxied, by service, server and route, in bounded memory. */
 export class RequestLog {
@@ -89,12 +92,28 @@ export class RequestLog {
   #merged: Tracks[] = [];
   #tracks = 0;
   readonly #roomForRoutes = { branches: MAX_TRACKS };
+  #stride: number;
+  #offered = 0;
 
-  add(request: ServedRequest, event: RecordRef, file: string): void {
+  /** @param stride one in this many requests is read, a power of two. The counts in facts are then estimates. */
+  constructor(stride = 1) {
+    this.#stride = stride;
+  }
+
+  /** Adds the request that a record logs, if it is in the sample. */
+  offer(read: RequestReader, event: LogEvent, file: string): void {
+    // Not every nth: a proxy takes its servers in turn.
+    const isSampled = ((Math.imul(event.line, 0x9e3779b1) >>> 16) & (this.#stride - 1)) === 0;
+    const isSpan = this.#stride === 1 || this.#offered++ < SPAN_REQUESTS;
+    const request = isSampled || isSpan ? read(event) : undefined;
     const { timeMs } = event;
-    if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
+    if (request === undefined || timeMs === undefined || !isPlausibleTime(timeMs)) return;
+    if (isSpan && request.service === undefined) this.spans.add(request, timeMs);
+    if (isSampled) this.#track(request, timeMs, event, file);
+  }
+
+  #track(request: ServedRequest, timeMs: number, event: RecordRef, file: string): void {
     const { service, upstream } = request;
-    if (service === undefined) this.spans.add(request, timeMs);
     let tracks = this.#services.get(service);
     if (tracks === undefined) {
       if (++this.#tracks > MAX_TRACKS) return;
@@ -117,13 +136,14 @@ export class RequestLog {
   /** Merges another chunk of the same stream, in any order. */
   merge(other: RequestLog): void {
     for (const part of other.#all()) this.#merged.push(part);
+    this.#stride = Math.max(this.#stride, other.#stride);
     this.spans.merge(other.spans);
   }
 
   /** The intervals with far more bad requests than at baseline. */
   facts(stream: string): (BadRequestsFact | BadRouteFact)[] {
     const services = groupBy(this.#all(), ({ service }) => service);
-    return [...services].flatMap(([service, parts]) => [
+    const facts = [...services].flatMap(([service, parts]) => [
       ...findBadRequests(stream, parts),
       ...findBadRoutes(
         stream,
@@ -131,6 +151,7 @@ export class RequestLog {
         parts.map(({ routes }) => routes.tracks),
       ),
     ]);
+    return this.#stride === 1 ? facts : facts.map((fact) => scaled(fact, this.#stride));
   }
 
   /** Whether the stream served any requests itself. */
@@ -146,4 +167,11 @@ export class RequestLog {
   #all(): Tracks[] {
     return [...this.#services.values(), ...this.#merged];
   }
+}
+
+function scaled(fact: BadRequestsFact | BadRouteFact, by: number): BadRequestsFact | BadRouteFact {
+  const counts = { count: fact.count * by, among: fact.among * by, retried: fact.retried * by };
+  return fact.kind === 'bad-route'
+    ? { ...fact, ...counts, expected: fact.expected * by }
+    : { ...fact, ...counts };
 }

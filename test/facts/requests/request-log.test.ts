@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { RequestLog, RouteTracks } from '../../../src/facts/requests/request-log.ts';
+import { record } from '../record.ts';
 
 const SERVED = {
   service: undefined,
@@ -50,8 +51,6 @@ describe('the route of a request', () => {
   });
 });
 
-const BEGIN_MS = Date.parse('2026-11-20T10:00:00Z');
-
 /** The problems in 900 requests, one a second. */
 function problemsIn(statusOf: (n: number) => number): string[] {
   const log = new RequestLog();
@@ -63,11 +62,7 @@ function problemsIn(statusOf: (n: number) => number): string[] {
     isLoggedAtEnd: true,
   };
   for (let n = 0; n < 900; n++)
-    log.add(
-      { ...rest, status: statusOf(n) },
-      { line: n + 1, timeMs: BEGIN_MS + n * 1_000, raw: 'GET /' },
-      'shop.log',
-    );
+    log.offer(() => ({ ...rest, status: statusOf(n) }), record(n, 'GET /'), 'shop.log');
   return log.facts('shop').map(({ problem }) => problem);
 }
 
@@ -79,5 +74,27 @@ describe('rejected requests beside server errors', () => {
   });
   it('are reported if they start partway through', () => {
     expect(problemsIn((n) => (n < 600 && mixed(n) === 400 ? 200 : mixed(n)))).toEqual(['rejected']);
+  });
+});
+
+describe('a sample of the requests', () => {
+  it('estimates the failures of one of the servers that a proxy takes in turn', () => {
+    const log = new RequestLog(8);
+    let read = 0;
+    for (let n = 0; n < 80_000; n++) {
+      const fails = n % 4 === 1 && n >= 40_000 && n < 48_000;
+      const request = { ...SERVED, service: 'shop', upstream: `web-${n % 4}`, status: fails ? 500 : 200 };
+      const reader = () => {
+        read++;
+        return request;
+      };
+      log.offer(reader, record(n / 100, 'GET /'), 'proxy.log');
+    }
+    const [fact, ...others] = log.facts('proxy');
+    expect(others).toEqual([]);
+    expect(fact).toMatchObject({ problem: 'error', servers: ['web-1'] });
+    expect(fact?.count).toBeGreaterThan(1_700);
+    expect(fact?.count).toBeLessThan(2_300);
+    expect(read).toBeLessThan(16_000);
   });
 });
