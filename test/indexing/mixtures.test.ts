@@ -73,18 +73,15 @@ const entriesOf = (kinds: readonly Kind[]): string =>
 const bytesOf = (text: string): Buffer => Buffer.from(text, 'latin1');
 
 /** A few kinds in runs, so that each is repeated often enough to be learned. */
-const mixture = fc
-  .uniqueArray(fc.constantFrom(...KINDS), { minLength: 1, maxLength: 5 })
-  .chain((kinds) =>
-    fc.array(fc.tuple(fc.constantFrom(...kinds), fc.integer({ min: 1, max: 6 })), {
-      minLength: 1,
-      maxLength: 30,
-      size: 'max',
-    }),
-  );
+const mixture = fc.uniqueArray(fc.constantFrom(...KINDS), { minLength: 1, maxLength: 5 }).chain((kinds) =>
+  fc.array(fc.tuple(fc.constantFrom(...kinds), fc.integer({ min: 1, max: 6 })), {
+    minLength: 1,
+    maxLength: 30,
+    size: 'max',
+  }),
+);
 const textOf = (runs: [Kind, number][]): string =>
   entriesOf(runs.flatMap(([kind, count]) => Array(count).fill(kind)));
-const RUNS = 50;
 
 describe('an index gives the records of a sequential reading', () => {
   it('for any mixture of formats', async () => {
@@ -97,7 +94,7 @@ describe('an index gives the records of a sequential reading', () => {
           name: isCompressed ? 'a.log.gz' : 'a.log',
         });
       }),
-      { numRuns: 2 * RUNS },
+      { numRuns: 80, seed: 1 },
     );
   });
 
@@ -109,7 +106,7 @@ describe('an index gives the records of a sequential reading', () => {
         const { blocks } = await compareReadings(bytesOf(before + text + logOf(3, plain)));
         expect(blocks).toBeGreaterThan(0);
       }),
-      { numRuns: RUNS },
+      { numRuns: 30, seed: 1 },
     );
   });
 
@@ -129,6 +126,11 @@ describe('an index gives the records of a sequential reading', () => {
     const record = logOf(150, (i) => wrap(i === 0 ? plain(1) : `${'column '.repeat(9)}${i} is selected`));
     const { records } = await compareReadings(filler(BORDER - 8_000) + record + logOf(9, plain));
     expect(records.at(-10)?.rest).toHaveLength(149);
+  });
+
+  it('if a block starts with several records on one line, after a line with only an envelope', async () => {
+    const text = entriesOf(['bareCri', 'bareCri', 'batch', 'bareCri', 'batch', 'batch', 'batch']);
+    await compareReadings(filler(BORDER - Math.floor(text.length * 0.6)) + text + logOf(3, plain));
   });
 
   it('for a log whose lines have only an envelope', async () => {

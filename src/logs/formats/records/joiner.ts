@@ -151,8 +151,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     }
     headersKnown = true;
     flush(Array.isArray(found) ? undefined : found);
+    isBare = context.isBare === true;
     if (!Array.isArray(found)) {
-      isBare = context.isBare === true;
       if (isBare && readTrace(found.own?.raw ?? '')) [found.format, found.level] = ['crash', 'error'];
       return begin(found, raw, line);
     }
