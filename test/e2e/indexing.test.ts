@@ -34,7 +34,7 @@ let cachedFiles: number;
 
 beforeAll(async () => {
   // Together just over the size from which logs are indexed.
-  const work = every(0.1, 0, 600, `info "item read" "n":#,"note":"${'stock '.repeat(50)}"`);
+  const work = every(0.4, 0, 600, `info "item read" "n":#,"note":"${'stock'.repeat(290)}"`);
   const full = every(2, 400, 500, 'error "write failed: no space left on device"');
   writeFileSync(join(logs, 'shop.log'), service('shop')(work));
   writeFileSync(join(logs, 'store.log'), service('store')(work, full));

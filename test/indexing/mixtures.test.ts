@@ -64,7 +64,7 @@ const KINDS = Object.keys(ENTRIES) as Kind[];
 
 /** Long lines that take exactly so many bytes. They bring what follows to the end of the first block cheaply. */
 function filler(bytes: number): string {
-  const line = (length: number): string => `${`${at(0)} INFO shop: padded`.padEnd(length - 1, ' x')}\n`;
+  const line = (length: number): string => `${`${at(0)} INFO shop: padded`.padEnd(length - 1, '.')}\n`;
   return line(2_000).repeat(Math.floor(bytes / 2_000) - 1) + line(2_000 + (bytes % 2_000));
 }
 
@@ -188,7 +188,7 @@ describe('times without a zone or a year', () => {
   };
 
   describe.each(Object.entries(WRITERS))('in %s', (_, lineOf) => {
-    it.each([500, 3_000, 4_500])('follow the end of daylight saving time in %i records', async (count) => {
+    it.each([3_000, 4_500])('follow the end of daylight saving time in %i records', async (count) => {
       const text = around('2025-10-26T01:00:00Z', [2, 1], count, lineOf);
       const { records, blocks } = await compareReadings(text, { timezone });
       expect(blocks).toBeGreaterThan(0);

@@ -1,8 +1,8 @@
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/analysis/analyze-logs.ts';
-import { readLogs } from '../../../src/analysis/reading/read-logs.ts';
 import type { AnalyzeRequest } from '../../../src/analysis/types.ts';
+import { indexFolder } from '../../indexing/compare-readings.ts';
 import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { CRASH, FULL_DISK, PAUSE } from '../../synthetic/incidents.ts';
@@ -10,7 +10,13 @@ import { atSecond, etcd, every, log4j, service, skewed, syslog } from '../../syn
 
 const start = (s: number): string => `${s} info "service starting"\n${s + 0.1} info "listening"`;
 const work = (from: number, to: number): string =>
-  every(0.25, from, to, (n) => `info "item read" "itemId":"i-${n}","durationMs":${20 + (n % 9)}`);
+  every(
+    0.5,
+    from,
+    to,
+    (n) =>
+      `info "item read from the catalog of the central warehouse" "itemId":"i-${n}","durationMs":${20 + (n % 9)}`,
+  );
 const refused = every(1, 301, 340, 'error "call failed" "err":"connect ECONNREFUSED store-1:8080"');
 
 /** A shop calls a store, which is down from second 300 to 340. Each log has two blocks. */
@@ -57,8 +63,8 @@ const CASES: Record<string, Case> = {
   },
   'rotated files that overlap': {
     logs: {
-      ...withShop((lines) => lines.slice(1_200)),
-      'shop.log.1': linesOf(SHOP).slice(0, 1_230).join(''),
+      ...withShop((lines) => lines.slice(600)),
+      'shop.log.1': linesOf(SHOP).slice(0, 630).join(''),
     },
     shows: 'overlaps the previous file',
   },
@@ -91,7 +97,7 @@ const CASES: Record<string, Case> = {
   'a time range after the fault': {
     logs: OUTAGE,
     request: { sinceMs: atSecond(400) },
-    shows: '"events": 800',
+    shows: '"events": 400',
   },
   'errors before an exit': {
     logs: {
@@ -132,7 +138,6 @@ describe('an analysis is the same with and without an index', () => {
     const expected = await analyze(Number.POSITIVE_INFINITY);
     expect(expected).toContain(shows);
     expect(await analyze(1)).toBe(expected);
-    const { pass } = await readLogs(given, { baseFolder, minIndexedBytes: 1 });
-    expect([...pass.indexes.keys()].sort()).toEqual(Object.keys(logs).sort());
+    expect([...(await indexFolder(baseFolder)).byName.keys()].sort()).toEqual(Object.keys(logs).sort());
   });
 });
