@@ -5,7 +5,7 @@ import type { NodeExcerpts } from './observe.ts';
  * The number of observations in an analysis. Resolving names and every later step take time in proportion to it. Only
  * the first and last record of each signal on each node can exceed it.
  */
-export const MAX_OBSERVATIONS = 20_000;
+export const MAX_OBSERVATIONS = 10_000;
 /** Baseline noise is even by definition, so this much describes it in a log of any length. */
 const MAX_BASELINE = 2_000;
 /** The shares that remain for these two, however many notable phrase matches there are. */

@@ -1,7 +1,7 @@
 import type { LogEvent } from '../logs/event.ts';
 import { Activity } from './activity.ts';
 import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
-import { ColumnSet } from './fields/column-set.ts';
+import { ColumnSet, VERY_LONG_STRIDE } from './fields/column-set.ts';
 import { findDuplicates } from './fields/duplicates.ts';
 import { findGrowth } from './fields/growth.ts';
 import { findNoProgress } from './fields/no-progress.ts';
@@ -32,7 +32,7 @@ const PROBED_LONG = 2;
 const ALL_ERRORS = 64;
 const ERROR_STRIDE = 7;
 /** Requests are sampled this many times more densely than numbers. */
-const REQUEST_DENSITY = 8;
+const REQUEST_DENSITY = 4;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
 /** Startup continues while this many new templates appear within two seconds. */
@@ -63,7 +63,7 @@ export class FactCollector {
   constructor(stream: string, file: string, stride = 1) {
     this.stream = stream;
     this.#stride = stride;
-    this.requests = new RequestLog(Math.max(1, stride / REQUEST_DENSITY));
+    this.requests = new RequestLog(stride < VERY_LONG_STRIDE ? 1 : stride / REQUEST_DENSITY);
     this.#current = new FileClock(file);
     this.#clocks = [this.#current];
   }

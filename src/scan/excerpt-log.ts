@@ -61,7 +61,7 @@ interface Sample {
 }
 
 /** The number of excerpts that the streams of a scan share. Between thinnings they hold up to twice as many. */
-const MAX_EXCERPTS = 20_000;
+const MAX_EXCERPTS = 10_000;
 
 /** Bounds the excerpts of all streams of a scan together. */
 export class ExcerptBudget {

@@ -35,8 +35,8 @@ const LONG_LOG_BYTES = 32 * 1024 * 1024;
 /** The stride of a long log doubles with its size, so that about this many bytes of records are parsed for numbers. */
 const SAMPLED_BYTES = 16 * 1024 * 1024;
 const MAX_LONG_STRIDE = 256;
-/** From this stride on, ids in fields are read in blocks too. Sequences and updates are always read in full. */
-const BLOCK_IDS_STRIDE = 32;
+/** From this stride on, requests and ids in fields are sampled too. Sequences and updates are always read in full. */
+export const VERY_LONG_STRIDE = 16;
 /**
  * Numbers are read from every record up to this count, then from every second, every third, and finally every
  * eighth.
@@ -287,7 +287,7 @@ export class ColumnSet implements FieldSink {
     this.#allInText = this.#all.some(isText);
     this.#alwaysInText = this.#always.some(isText);
     this.#readsIdsInBlocks =
-      this.#stride >= BLOCK_IDS_STRIDE &&
+      this.#stride >= VERY_LONG_STRIDE &&
       chain === undefined &&
       this.columns.every(({ sequence }) => sequence === undefined);
     this.#values = new Array<Value>(this.columns.length).fill(undefined);

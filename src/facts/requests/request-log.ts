@@ -82,7 +82,7 @@ type Tracks = ServiceTracks & { routes: RouteTracks };
 /** The limit on the services and servers tracked for one stream, and separately on its routes. */
 const MAX_TRACKS = 2_000;
 /** In a sampled log, this many first requests are all read, so that the spans of different services have ids in common. */
-const SPAN_REQUESTS = 5_000;
+const SPAN_REQUESTS = 2_000;
 
 /** The requests that one stream served or proxied, by service, server and route, in bounded memory. */
 export class RequestLog {
