@@ -6,6 +6,7 @@ import { inTurns, type Pace } from '../../indexing/turns.ts';
 import type { FileReport, LogFile } from '../../logs/event.ts';
 import { isStatusReport } from '../../logs/states/status-report.ts';
 import { LogScan } from '../../scan/log-scan.ts';
+import { dropRoutineRecurrences } from '../../scan/routine-openings.ts';
 import { type ScanVocabulary, ShapeCatalog } from '../../scan/shape-catalog.ts';
 import { groupBy } from '../../statistics/collections.ts';
 import { iso } from '../iso.ts';
@@ -151,6 +152,7 @@ function assemble(
     if (file.newestFirst === true) scan.reversedFiles.add(file.name);
   }
   bridgeFileBorders(scan, new Map(reads.map(({ file, fileTiming }) => [file.name, fileTiming])));
+  dropRoutineRecurrences([...scan.streams.values()], scan.miner);
   const unfinished = files.filter(({ name }) => byName.get(name)?.isPartial !== false);
   const readShare = unfinished.length > 0 ? progress.scannedShare : 1;
   const rest = { scan, indexes, request, readShare };
