@@ -1,6 +1,6 @@
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder } from '../changes/digest.ts';
-import { isNewError } from '../changes/new-errors.ts';
+import { isErrorBurst, isNewError } from '../changes/new-errors.ts';
 import { quoteRecord, shorten } from '../changes/record-text.ts';
 import { type Candidate, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, MAX_BACKOFF_MS, TIMEOUT_MS } from '../evidence/time.ts';
@@ -30,7 +30,9 @@ export function unexplainedErrors(
       isNewError(change) &&
       !change.isStray &&
       !explanations.some(
-        ({ scored, isWidespread }) => isDuring(change, scored) && (isWidespread || isAbout(change, scored)),
+        ({ scored, isWidespread }) =>
+          isDuring(change, scored) &&
+          ((isWidespread && !isLaterBurst(change, scored)) || isAbout(change, scored)),
       ),
   );
 }
@@ -40,6 +42,16 @@ function isDuring({ startMs }: Change, { candidate: { interval, onset }, isTimed
   if (startMs === undefined || !isTimed) return true;
   const fromMs = Math.min(interval.startMs, onset?.earliestMs ?? Infinity) - TIMEOUT_MS;
   return startMs >= fromMs && startMs <= (interval.endMs ?? Infinity) + AFTERMATH_MS;
+}
+
+/** Whether a burst begins long after a fault did, and not at its end. Its time alone then does not tie it to the fault. */
+function isLaterBurst(change: Change, { candidate: { interval } }: Scored): boolean {
+  const { startMs = interval.startMs } = change;
+  return (
+    isErrorBurst(change) &&
+    startMs > interval.startMs + MAX_BACKOFF_MS &&
+    startMs < (interval.endMs ?? Infinity) - AFTERMATH_MS
+  );
 }
 
 /** Whether a finding quotes an error, lists one of its signals, or begins with it. */

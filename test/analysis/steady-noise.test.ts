@@ -37,6 +37,20 @@ describe('steady noise', () => {
     ]);
   });
 
+  it.each([
+    ['accounts for a burst soon after its start', 1_250, []],
+    ['does not account for a burst half an hour later', 3_000, [['api-2']]],
+  ])('of a long fault %s', async (_, second, unexplained) => {
+    const work = every(2, 0, 4_000, 'INFO handled a request');
+    const fault = every(5, 1_200, 4_000, 'ERROR authentication failed for user report');
+    const burst = every(0.2, second, second + 10, 'ERROR ledger entry has no currency');
+    const analysis = await analyzeFiles({
+      'api-1.log': log4j(work, fault),
+      'api-2.log': log4j(work, fault, burst),
+    });
+    expect(analysis.unexplained?.map(({ row }) => row.nodes) ?? []).toEqual(unexplained);
+  });
+
   it('of rare errors does not bury a burst', async () => {
     const analysis = await analyzeFiles({
       'api-1.log': log4j(WORK, rareErrors()),
