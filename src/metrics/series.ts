@@ -1,0 +1,38 @@
+/** One measured quantity of one owner. */
+export interface Series {
+  /** Unique among the series of a call, and shown in answers: `cart:latency_ms`, `up{job="api"}`. */
+  readonly id: string;
+  /** The quantity without its owner or labels. Equal for the same quantity on different nodes. */
+  readonly metric: string;
+  /** The instance that it belongs to: a pod, host or node, or else the service. */
+  readonly node: string | undefined;
+  /** The service or job of the node. */
+  readonly group: string | undefined;
+  /** All labels, including those that name the node and the group. */
+  readonly labels: Readonly<Record<string, string>>;
+  /** As the file declares it. A table declares nothing. A `delta` counts events since the previous point. */
+  readonly kind: 'gauge' | 'counter' | 'delta' | 'unknown';
+  /** The unit of `values`, if the file gives one. */
+  readonly unit: string | undefined;
+  /** Relative to the root. */
+  readonly file: string;
+  /**
+   * Ascending and distinct. Epoch milliseconds, or milliseconds since the start if `clock` is `elapsed`, or row numbers
+   * if it is `rows`. Series of one table may share the array.
+   */
+  readonly times: Float64Array;
+  readonly clock: 'epoch' | 'elapsed' | 'rows';
+  /** As long as `times`. NaN marks a missing value. */
+  readonly values: Float64Array;
+  /** The number of values in the input. It exceeds the number kept if the series was thinned. */
+  readonly points: number;
+  /** Set if points were dropped to bound memory. The kept ones are then a uniform sample. */
+  readonly thinned?: Thinned | undefined;
+}
+
+/** What thinning would otherwise lose. */
+export interface Thinned {
+  /** For each kept point, the extremes from it up to the next kept one. */
+  readonly min: Float64Array;
+  readonly max: Float64Array;
+}
