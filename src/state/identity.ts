@@ -1,0 +1,117 @@
+/** Which node a snapshot is from, and which of its fields say only that or when it was taken. */
+import { isCalendarTime, type KnownField, knownFields, roleOf } from './fields.ts';
+import { COMPRESSED } from './read/formats.ts';
+import { isFields, isMapping, isScalar, memberOf, type Scalar, type Value } from './value.ts';
+import { findVersion } from './version.ts';
+
+export interface Snapshot {
+  /** The name of its file, relative to the root. */
+  file: string;
+  tree: Value;
+  /** The columns that were removed because they describe the snapshot, with their values. */
+  columns: ReadonlyMap<string, Scalar>;
+}
+
+export interface Identity {
+  /** A distinct name for each snapshot. */
+  nodes: string[];
+  /** The paths of the fields that are not data. */
+  ignored: string[][];
+}
+
+const MAX_NAME_CHARS = 80;
+
+/** Only the top level and objects such as `meta` describe a snapshot. A `node` inside an entry is data. */
+export function identify(snapshots: readonly Snapshot[]): Identity {
+  const fields = new Map<string, KnownField & { path: string[] }>();
+  for (const { tree } of snapshots) {
+    for (const field of isMapping(tree) ? knownFields(tree) : []) {
+      fields.set(field.name, { ...field, path: [field.name] });
+      const isWrapper = field.role === 'wrapper' || field.role === 'node';
+      for (const inner of isWrapper && isFields(field.value) ? knownFields(field.value) : [])
+        fields.set(`${field.name}.${inner.name}`, { ...inner, path: [field.name, inner.name] });
+    }
+  }
+  const ignored: string[][] = [];
+  const names: (Value | undefined)[][] = [];
+  for (const { path, role } of [...fields.values()].sort(
+    (a, b) => Number(b.role === 'node') - Number(a.role === 'node'),
+  )) {
+    const values = snapshots.map(({ tree }) => path.reduce<Value | undefined>(memberOf, tree));
+    const present = values.filter((value) => value !== undefined);
+    if (!present.every(isScalar)) continue;
+    const isDistinct = new Set(present).size === present.length && present.length > 1;
+    const isOwn = (): boolean =>
+      snapshots.every((one, i) => values[i] === undefined || isOwnName(one, String(values[i])));
+    const isCertain = role === 'node' || (role === 'name' && roleOf(path[0] ?? '') === 'node');
+    const namesNode =
+      isCertain ||
+      (isDistinct &&
+        ((role === 'host' && present.every((value) => typeof value === 'string')) ||
+          ((role === 'host' || role === 'name') && isOwn())));
+    if (namesNode) names.push(values);
+    if (namesNode || role === 'taken' || (role === 'time' && present.every(isCalendarTime)))
+      ignored.push(path);
+  }
+  for (const column of new Set(snapshots.flatMap(({ columns }) => [...columns.keys()])))
+    if (roleOf(column) !== 'taken') names.push(snapshots.map(({ columns }) => columns.get(column)));
+  return { nodes: chooseNames(snapshots, names), ignored };
+}
+
+/** Whether a name is in the path of the snapshot's file, or has a component in its vector clock. */
+function isOwnName({ file, tree }: Snapshot, name: string): boolean {
+  const reading = isMapping(tree) ? findVersion(tree)?.reading : undefined;
+  return isInPath(name, file) || (reading?.kind === 'vector' && reading.counts.has(name));
+}
+
+function isInPath(name: string, file: string): boolean {
+  const words = (text: string): string =>
+    ` ${text
+      .toLowerCase()
+      .match(/\p{L}+|\d+/gu)
+      ?.join(' ')} `;
+  return name.length <= MAX_NAME_CHARS && words(withoutExtension(file)).includes(words(name));
+}
+
+function withoutExtension(file: string): string {
+  return file.replace(COMPRESSED, '').replace(/(?<=[^/])\.[a-z]{1,10}$/i, '');
+}
+
+/** The first naming that tells all snapshots apart: a field, the file's name, one of its folders, or its entire path. */
+function chooseNames(
+  snapshots: readonly Snapshot[],
+  fields: readonly (readonly (Value | undefined)[])[],
+): string[] {
+  const files = snapshots.map(({ file }) => file);
+  const parts = files.map((file) => withoutExtension(file).split('/'));
+  const depth = Math.min(...parts.map((names) => names.length));
+  const byLevel = Array.from({ length: depth }, (_, up) => parts.map((names) => names.at(-1 - up) ?? ''));
+  const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length;
+  const byPath = [...byLevel, files.map(withoutExtension)].find(areDistinct) ?? files;
+  const isName = (value: Value | undefined): boolean =>
+    value !== undefined &&
+    value !== null &&
+    /^\S/.test(String(value)) &&
+    String(value).length <= MAX_NAME_CHARS;
+  const byField = fields.map((values) =>
+    values.map((value, i) => (isName(value) ? String(value) : (byPath[i] ?? ''))),
+  );
+  // A bare number says less than a file's name.
+  return byField.find((names) => areDistinct(names) && !names.every((name) => /^\d+$/.test(name))) ?? byPath;
+}
+
+/**
+ * The columns of a list of rows that have one value throughout, and whose names say that it is the node or the time of
+ * the snapshot. A column that may also be data, such as `host`, must have a value that is in the file's path.
+ */
+export function findSnapshotColumns(rows: Value, file: string): Map<string, Scalar> {
+  const columns = new Map<string, Scalar>();
+  if (!Array.isArray(rows) || !isFields(rows[0])) return columns;
+  for (const { name, role, value } of knownFields(rows[0])) {
+    if (!isScalar(value) || (role !== 'taken' && role !== 'node' && role !== 'host')) continue;
+    const describes =
+      role === 'taken' || isInPath(String(value), file) || (role === 'node' && rows.length > 1);
+    if (describes && rows.every((row) => memberOf(row, name) === value)) columns.set(name, value);
+  }
+  return columns;
+}

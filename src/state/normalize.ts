@@ -1,0 +1,128 @@
+/** Brings a parsed snapshot into the form in which it is compared. */
+import type { IgnorePatterns, IgnoreState } from './path.ts';
+import { MalformedSnapshot } from './read/malformed.ts';
+import { nestDottedNames } from './read/pairs.ts';
+import { indexRows, type RowKeys } from './rows.ts';
+import {
+  type Fields,
+  isFields,
+  MAX_DEPTH,
+  MAX_FIELDS,
+  setField,
+  Table,
+  typedScalar,
+  type Value,
+} from './value.ts';
+
+export interface Rules {
+  keys: RowKeys;
+  ignore: IgnorePatterns;
+  /** Set if CSV or key=value text, which have no types, are compared with another format: `"1"` is then `1`. */
+  isUntyped: boolean;
+  /** Set if CSV is compared with another format: an empty cell may stand for null, for "" or for no field. */
+  dropsEmpty: boolean;
+  /** Set if key=value text is compared with another format: `{"a.b": 1}` is then `{"a": {"b": 1}}`. */
+  nestsNames: boolean;
+}
+
+/** Removes ignored paths, turns large objects and lists of rows into tables, and unifies numbers. */
+export class Normalizer {
+  /** The first id that several rows of a list have. */
+  repeated: { key: string; id: string } | undefined;
+  readonly #rules: Rules;
+  readonly #isCsv: boolean;
+
+  constructor(rules: Rules, isCsv: boolean) {
+    this.#rules = rules;
+    this.#isCsv = isCsv;
+  }
+
+  /**
+   * @param root is consumed
+   * @throws MalformedSnapshot if it is nested too deeply
+   */
+  normalize(root: Value): Value {
+    return this.#visit(root, '', this.#rules.ignore.start, 0);
+  }
+
+  #visit(value: Value, name: string, state: IgnoreState, depth: number): Value {
+    if (typeof value === 'string') return this.#rules.isUntyped ? typedScalar(value) : value;
+    if (typeof value === 'number') {
+      if (Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
+      return Number.isFinite(value) ? BigInt(value) : String(value);
+    }
+    if (typeof value !== 'object' || value === null) return value;
+    if (depth > MAX_DEPTH) throw new MalformedSnapshot(`it is nested more than ${MAX_DEPTH} levels deep`);
+    if (Array.isArray(value)) return this.#visitList(value, name, state, depth);
+    const mapping = this.#rules.nestsNames ? nestDottedNames(value) : value;
+    if (mapping instanceof Table) return this.#visitMembers(mapping.base, undefined, state, depth);
+    const names = Object.keys(mapping);
+    if (names.length <= MAX_FIELDS) return this.#visitFields(mapping, names, state, depth);
+    const members = names.map((name): [string, Value] => [name, mapping[name] ?? null]);
+    return this.#visitMembers(members, undefined, state, depth);
+  }
+
+  /** Undefined if the member is left out. */
+  #visitMember(
+    value: Value,
+    name: string,
+    key: string | undefined,
+    state: IgnoreState,
+    depth: number,
+  ): Value | undefined {
+    const below = this.#rules.ignore.enter(state, name, key);
+    if (below === undefined) return undefined;
+    const result = this.#visit(value, name, below, depth + 1);
+    return this.#rules.dropsEmpty && (result === '' || result === null) ? undefined : result;
+  }
+
+  #visitFields(fields: Fields, names: readonly string[], state: IgnoreState, depth: number): Fields {
+    let dropped: string[] | undefined;
+    for (const name of names) {
+      const value = fields[name] ?? null;
+      const result = this.#visitMember(value, name, undefined, state, depth);
+      if (result === undefined) dropped = [...(dropped ?? []), name];
+      else if (result !== value) setField(fields, name, result);
+    }
+    if (dropped === undefined) return fields;
+    // A copy, because `delete` makes an object several times larger.
+    const kept: Fields = {};
+    for (const name of names) if (!dropped.includes(name)) setField(kept, name, fields[name] ?? null);
+    return kept;
+  }
+
+  #visitMembers(
+    members: Iterable<[string, Value]>,
+    key: string | undefined,
+    state: IgnoreState,
+    depth: number,
+  ): Table {
+    const kept: Map<string, Value> = members instanceof Map ? members : new Map();
+    for (const [name, value] of members) {
+      const result = this.#visitMember(value, name, key, state, depth);
+      if (result === undefined) kept.delete(name);
+      else if (result !== value || kept !== members) kept.set(name, result);
+    }
+    return new Table(kept, key);
+  }
+
+  #visitList(list: Value[], name: string, state: IgnoreState, depth: number): Value {
+    if (list.length > 0 && list.every(isFields)) {
+      const fields = this.#rules.keys.choose(list, name, this.#isCsv && depth === 0);
+      if (fields !== undefined) {
+        const key = fields.join(',');
+        const rows = indexRows(list, fields, (id) => {
+          this.repeated ??= { key, id };
+        });
+        return this.#visitMembers(rows, key, state, depth);
+      }
+    }
+    let length = 0;
+    for (const [i, item] of list.entries()) {
+      const below = state.length === 0 ? state : this.#rules.ignore.enter(state, String(i));
+      if (below !== undefined) list[length++] = this.#visit(item, name, below, depth + 1);
+    }
+    list.length = length;
+    return list;
+  }
+}

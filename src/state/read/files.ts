@@ -1,0 +1,138 @@
+/** Finds snapshot files and reads their text. Unlike logs, files with equal content are separate nodes. */
+import { isUtf8 } from 'node:buffer';
+import { dirname, relative, sep } from 'node:path';
+import { collectPaths } from '../../logs/files/collect-paths.ts';
+import type { Located } from '../../logs/files/content.ts';
+import { InputOpener, streamName } from '../../logs/files/open-inputs.ts';
+import { GroupedWarnings } from '../../logs/files/problems.ts';
+import { readText } from '../../logs/files/read-bytes.ts';
+import { UserError } from '../../logs/user-error.ts';
+import { COMPRESSED, detectFormat, type Format } from './formats.ts';
+import { MalformedSnapshot } from './malformed.ts';
+
+export interface StateContext {
+  baseFolder: string;
+  mayRead?: (realPath: string) => boolean;
+  signal?: AbortSignal;
+  onProgress?: (doneBytes: number, totalBytes: number) => void;
+  /** The `performance.now()` value at which the comparison stops and returns a partial result. */
+  deadlineMs?: number;
+}
+
+export interface SnapshotFile extends Located {
+  /** Relative to the root, with forward slashes. */
+  name: string;
+  bytes: number;
+  format: Format;
+}
+
+export interface SnapshotFiles {
+  root: string;
+  /** In natural order: `node-2` before `node-10`. */
+  files: SnapshotFile[];
+  warnings: string[];
+  /** The number of files that may be snapshots but cannot be read. */
+  unusable: number;
+  /** Whether the deadline left files unopened. */
+  isLate: boolean;
+}
+
+const MAX_FILES = 500;
+/** A parsed snapshot takes several times the size of its text. */
+const MAX_SNAPSHOT_MIB = 256;
+const HEAD_BYTES = 16 * 1024;
+/** Files that lie beside snapshots in a folder. */
+const OTHER_FILE = /\.(?:log|md|rst|html?|sh|py|[cm]?js|ts)$|(?:^|\/)(?:\.(?!env)|README|LICENSE)[^/]*$/i;
+
+/** @throws UserError if a path is missing or not allowed, or if there are too many files */
+export async function findSnapshots(paths: readonly string[], context: StateContext): Promise<SnapshotFiles> {
+  const { baseFolder, mayRead, signal, deadlineMs = Infinity } = context;
+  const problems = new GroupedWarnings();
+  const onDisk = paths.filter((path) => streamName(path) === undefined);
+  const collected = await collectPaths(onDisk, {
+    baseFolder,
+    mayRead,
+    signal,
+    maxFiles: MAX_FILES,
+    problems,
+  });
+  const opener = new InputOpener({ mayRead, signal, deadlineMs, problems });
+  if (collected.leftOut === 0)
+    for (const candidate of collected.candidates.values()) await opener.addFile(candidate);
+  for (const path of new Set(paths)) {
+    const stream = streamName(path);
+    if (stream === undefined) continue;
+    if (mayRead)
+      throw new UserError('Standard input and pipes can be read only on the command line. Pass files.');
+    await opener.addStream(path, stream);
+  }
+  if (collected.leftOut > 0 || opener.texts.length > MAX_FILES)
+    throw new UserError(`"paths" selects more than ${MAX_FILES} files. Pass one snapshot for each node.`);
+
+  const root = commonFolder([...collected.candidates.values()].map(({ path }) => path)) ?? baseFolder;
+  const nameOf = (path: string): string => streamName(path) ?? relative(root, path).replaceAll(sep, '/');
+  const files: SnapshotFile[] = [];
+  for (const { path, content, bytes, named } of opener.texts) {
+    const name = nameOf(path);
+    if (!named && OTHER_FILE.test(name.replace(COMPRESSED, ''))) {
+      problems.addSkipped('not a snapshot by its name, skipped unless passed explicitly', path);
+      continue;
+    }
+    const head = (await readUpTo({ path, content }, HEAD_BYTES, context)).text.slice(0, HEAD_BYTES);
+    const format = detectFormat(name, head);
+    if (bytes === 0) problems.add('not compared: it is empty', path);
+    else if (format === undefined)
+      problems.add('not compared: expected JSON, JSON lines, YAML, CSV or key=value text', path);
+    else files.push({ path, content, bytes, name, format });
+  }
+  files.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
+  const warnings = [...collected.empty, ...problems.lines(nameOf)];
+  return { root, files, warnings, unusable: problems.unread, isLate: opener.isLate };
+}
+
+function commonFolder(paths: readonly string[]): string | undefined {
+  let folder = paths[0] && dirname(paths[0]);
+  const holdsAll = (prefix: string): boolean => paths.every((path) => path.startsWith(prefix));
+  while (folder && folder !== dirname(folder) && !holdsAll(folder + sep)) folder = dirname(folder);
+  return folder;
+}
+
+/**
+ * The entire text of a snapshot.
+ * @throws MalformedSnapshot if it cannot be read to its end
+ */
+export async function readSnapshot(file: SnapshotFile, context: StateContext): Promise<string> {
+  const maxBytes = MAX_SNAPSHOT_MIB * 2 ** 20;
+  const { text, problem } = await readUpTo(file, maxBytes, context, false);
+  if (problem !== undefined) throw new MalformedSnapshot(`it ${problem.split(';')[0]}`);
+  if (text.trim() === '') throw new MalformedSnapshot('it is empty');
+  return text;
+}
+
+async function readUpTo(
+  file: Located,
+  maxBytes: number,
+  { signal, deadlineMs }: StateContext,
+  takesPart = true,
+): Promise<{ text: string; problem: string | undefined }> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  const take = (chunk: Buffer): boolean => {
+    chunks.push(Buffer.from(chunk));
+    bytes += chunk.length;
+    return bytes <= maxBytes;
+  };
+  const problem = await readText(file, take, { ...(signal && { signal }), deadlineMs });
+  if (bytes > maxBytes && !takesPart)
+    return {
+      text: '',
+      problem: `is larger than ${MAX_SNAPSHOT_MIB} MiB: export and compare one part of the state at a time`,
+    };
+  return { text: decode(Buffer.concat(chunks), takesPart), problem };
+}
+
+/** UTF-8 without its byte order mark, else Latin-1, in which different bytes at least stay different. */
+function decode(bytes: Buffer, isPart: boolean): string {
+  const start = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0;
+  return bytes.toString(isPart || isUtf8(bytes) ? 'utf8' : 'latin1', start);
+}

@@ -1,0 +1,148 @@
+/** JSON and JSON lines, with exact integers and the position of a syntax error. */
+import { randomUUID } from 'node:crypto';
+import { isFields, MAX_DEPTH, setField, typedScalar, type Value } from '../value.ts';
+import { describePosition, forEachLine, MalformedSnapshot } from './malformed.ts';
+
+/** `JSON.parse` would round long integers, so they pass through it as strings that start with this. */
+const INTEGER_MARK = `${randomUUID().slice(0, 13)}:`;
+const LONG_INTEGER = /(?<![\w."+-])-?[1-9]\d{15,99}(?:\.0{1,20})?(?![\w."])/g;
+
+/** The value of a JSON text; undefined if it is malformed. */
+export function tryJson(text: string): Value | undefined {
+  const marked = markLongIntegers(text);
+  let value: Value;
+  try {
+    value = JSON.parse(marked);
+  } catch {
+    return undefined;
+  }
+  return marked === text ? value : restoreIntegers(value, 0);
+}
+
+function markLongIntegers(text: string): string {
+  let stringEnd = 0;
+  let nextQuote = text.indexOf('"');
+  return text.replace(LONG_INTEGER, (digits: string, at: number) => {
+    while (nextQuote >= 0 && nextQuote < at) {
+      stringEnd = endOfString(text, nextQuote);
+      nextQuote = text.indexOf('"', stringEnd);
+    }
+    return at < stringEnd || Number.isSafeInteger(Number(digits)) ? digits : `"${INTEGER_MARK}${digits}"`;
+  });
+}
+
+/** The offset after the string that opens at `start`, or the end of the text. */
+function endOfString(text: string, start: number): number {
+  for (let at = start + 1; at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    if (code === 34) return at + 1;
+    if (code === 92) at++;
+  }
+  return text.length;
+}
+
+function restoreIntegers(value: Value, depth: number): Value {
+  if (typeof value === 'string')
+    return value.startsWith(INTEGER_MARK) ? typedScalar(value.slice(INTEGER_MARK.length)) : value;
+  if (depth > MAX_DEPTH) return value;
+  if (Array.isArray(value)) return value.map((item) => restoreIntegers(item, depth + 1));
+  if (!isFields(value)) return value;
+  for (const name of Object.keys(value)) {
+    const member = value[name] ?? null;
+    const restored = restoreIntegers(member, depth + 1);
+    if (restored !== member) setField(value, name, restored);
+  }
+  return value;
+}
+
+/**
+ * The values of a text that holds one or several JSON documents, as `jq` prints them.
+ * @throws MalformedSnapshot
+ */
+export function parseJsonDocuments(text: string): Value[] {
+  const value = tryJson(text);
+  if (value !== undefined) return [value];
+  return parseLines(text) ?? splitDocuments(text).map((document) => tryJson(document) ?? null);
+}
+
+/** Undefined unless each line that is not blank is a document. */
+function parseLines(text: string): Value[] | undefined {
+  const values: Value[] = [];
+  let isValid = true;
+  forEachLine(text, (line) => {
+    if (!isValid || line.trim() === '') return;
+    const value = tryJson(line);
+    if (value === undefined) isValid = false;
+    else values.push(value);
+  });
+  return isValid ? values : undefined;
+}
+
+const SPACE = /[ \t\r\n]*/y;
+const LITERAL = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
+
+/** Checks the syntax, because the errors of `JSON.parse` may have no position and may quote a secret. */
+function splitDocuments(text: string): string[] {
+  let at = 0;
+  const fail = (expected: string): never => {
+    const problem =
+      at < text.length ? `expected ${expected}` : 'the text ends early; the file may be truncated';
+    throw new MalformedSnapshot(`invalid JSON at ${describePosition(text, at)}: ${problem}`);
+  };
+  const take = (pattern: RegExp): boolean => {
+    pattern.lastIndex = at;
+    if (!pattern.test(text)) return false;
+    at = pattern.lastIndex;
+    return true;
+  };
+  const takeChar = (char: string): boolean => {
+    take(SPACE);
+    if (text[at] !== char) return false;
+    at++;
+    return true;
+  };
+  const takeString = (): boolean => {
+    if (!takeChar('"')) return false;
+    const string = text.slice(at - 1, endOfString(text, at - 1));
+    if (tryJson(string) === undefined) {
+      const hasEnd = at - 1 + string.length < text.length || string.trimEnd().includes('\n');
+      at = hasEnd ? at - 1 : text.length;
+      fail('a closed string with valid escapes');
+    }
+    at += string.length - 1;
+    return true;
+  };
+  const takeValue = (depth: number): void => {
+    if (depth > MAX_DEPTH) fail(`at most ${MAX_DEPTH} levels of nesting`);
+    const close = (takeChar('{') && '}') || (takeChar('[') && ']');
+    if (close === false) {
+      if (!takeString() && !take(LITERAL)) fail('a value');
+      return;
+    }
+    if (takeChar(close)) return;
+    do {
+      if (close === '}' && !takeString()) fail('a name in double quotes');
+      if (close === '}' && !takeChar(':')) fail('a colon');
+      takeValue(depth + 1);
+    } while (takeChar(','));
+    if (!takeChar(close)) fail(`a comma or ${close}`);
+  };
+  const documents: string[] = [];
+  while (take(SPACE) && at < text.length) {
+    const start = at;
+    takeValue(0);
+    documents.push(text.slice(start, at));
+  }
+  return documents;
+}
+
+/** The value of a CSV cell or of the text after `=`: a number, a boolean, embedded JSON or the text itself. */
+export function parseCell(text: string): Value {
+  const first = text[0];
+  const last = text.at(-1);
+  const isJson =
+    first === '{'
+      ? /^\{\s*["}]/.test(text) && last === '}'
+      : first === '[' && last === ']' && /^\[\s*[-\d"[\]{tfn]/.test(text);
+  return (isJson ? tryJson(text) : undefined) ?? typedScalar(text);
+}

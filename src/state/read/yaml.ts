@@ -1,0 +1,72 @@
+/** YAML 1.2 through js-yaml, with exact integers, tolerance of unknown tags and a limit on aliases. */
+import {
+  CORE_SCHEMA,
+  defineMappingTag,
+  defineScalarTag,
+  defineSequenceTag,
+  intCoreTag,
+  loadAll,
+  mapTag,
+  mergeTag,
+  seqTag,
+  YAMLException,
+} from 'js-yaml';
+import { MAX_DEPTH, MappingBuilder, typedScalar, type Value } from '../value.ts';
+import { MalformedSnapshot } from './malformed.ts';
+
+const exactInteger = defineScalarTag(intCoreTag.tagName, {
+  ...intCoreTag,
+  resolve: (source, isExplicit, tag) =>
+    /^-?[1-9]\d{15,99}$/.test(source) ? typedScalar(source) : intCoreTag.resolve(source, isExplicit, tag),
+});
+
+/** A tag such as `!ruby/object` or `!!binary` names a type in the writer's language; the data is compared without it. */
+const ANY_TAG = ['!', 'tag:'].flatMap((prefix) => [
+  defineScalarTag(prefix, { matchByTagPrefix: true, resolve: (source) => source, identify: () => false }),
+  defineSequenceTag(prefix, { ...seqTag, matchByTagPrefix: true }),
+  defineMappingTag(prefix, { ...mapTag, matchByTagPrefix: true }),
+]);
+
+const SCHEMA = CORE_SCHEMA.withTags(exactInteger, mergeTag, ANY_TAG);
+/** Aliases may expand a text to this many values, plus one for each of its characters. */
+const MAX_EXPANSION = 1_000_000;
+
+/**
+ * The documents of a YAML text.
+ * @throws MalformedSnapshot
+ */
+export function parseYamlDocuments(text: string): Value[] {
+  let documents: unknown[];
+  try {
+    documents = loadAll(text, {
+      schema: SCHEMA,
+      maxDepth: MAX_DEPTH,
+      maxTotalMergeKeys: MAX_EXPANSION + text.length,
+    });
+  } catch (error) {
+    if (!(error instanceof YAMLException)) throw error;
+    const where = error.mark ? ` at line ${error.mark.line + 1}, column ${error.mark.column + 1}` : '';
+    throw new MalformedSnapshot(`invalid YAML${where}: ${error.reason.slice(0, 100)}`);
+  }
+  let budget = MAX_EXPANSION + text.length;
+  // Copies, because later steps change the tree in place and an alias is a second reference.
+  const copy = (value: unknown, depth: number): Value => {
+    if (--budget < 0 || depth > MAX_DEPTH)
+      throw new MalformedSnapshot('its YAML aliases refer to themselves or expand to too much data');
+    if (Array.isArray(value)) return value.map((item) => copy(item, depth + 1));
+    if (typeof value === 'string' || typeof value === 'number') return value;
+    if (typeof value === 'boolean' || typeof value === 'bigint') return value;
+    if (typeof value !== 'object' || value === null) return null;
+    const builder = new MappingBuilder();
+    for (const [name, member] of Object.entries(value)) builder.set(name, copy(member, depth + 1));
+    return builder.build();
+  };
+  return documents.map((document) => copy(document, 0));
+}
+
+/** The value of a scalar without quotes. */
+export function plainScalar(text: string): Value {
+  const { value } = SCHEMA.resolveImplicitScalarTag(text);
+  if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return value;
+  return value === null ? null : text;
+}

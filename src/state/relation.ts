@@ -1,0 +1,159 @@
+/** Judges whether different values are lag, concurrent updates or a broken merge. */
+import { knownFields, timeOf } from './fields.ts';
+import type { Step } from './path.ts';
+import { isFields, type Value } from './value.ts';
+import { compareVersions, type Order, type Version } from './version.ts';
+
+/** From the most to the least telling. */
+export const RELATIONS = ['same-version', 'concurrent', 'unknown', 'behind'] as const;
+export type Relation = (typeof RELATIONS)[number];
+
+/** What one node has at a path. Nodes are numbered in the order of their snapshots. */
+export interface Side {
+  node: number;
+  value: Value | undefined;
+}
+
+/** The versions of one object on each node, within those of the objects around it. */
+export class Scope {
+  readonly path: readonly Step[];
+  readonly versions: readonly (Version | undefined)[];
+  readonly outer: Scope | undefined;
+  /** Whether a difference was judged by these versions, and therefore shows them. */
+  isUsed = false;
+  /** The versions of a snapshot judge many differences, so their orders are kept. */
+  readonly #orders: (Order | undefined)[] = [];
+
+  constructor(path: readonly Step[], versions: readonly (Version | undefined)[], outer: Scope | undefined) {
+    this.path = path;
+    this.versions = versions;
+    this.outer = outer;
+  }
+
+  order(a: number, b: number): Order | undefined {
+    const first = this.versions[a];
+    const second = this.versions[b];
+    if (first === undefined || second === undefined) return undefined;
+    if (first === second) return 'equal';
+    if (this.outer !== undefined) return compareVersions(first, second);
+    const pair = a * this.versions.length + b;
+    this.#orders[pair] ??= compareVersions(first, second);
+    return this.#orders[pair];
+  }
+}
+
+/** What qualifies a relation. `answer.ts` has the words. */
+export type Caveat = 'never-seen' | 'tombstone' | 'equal-snapshots' | 'version-only' | 'reordered' | 'prefix';
+
+export interface Judgment {
+  relation: Relation;
+  /** The nodes whose value is older than that of another node. */
+  behind: number[];
+  /** The versions that decided the relation. */
+  scope?: Scope | undefined;
+  caveat?: Caveat | undefined;
+}
+
+interface Evidence {
+  order: Order | undefined;
+  scope?: Scope | undefined;
+  caveat?: Caveat;
+}
+
+const RELATION_OF_ORDER: Readonly<Record<Order, Relation>> = {
+  equal: 'same-version',
+  concurrent: 'concurrent',
+  before: 'behind',
+  after: 'behind',
+};
+
+/** Judges each pair of nodes that differ, and returns the most telling relation. */
+export function judge(
+  sides: readonly Side[],
+  scope: Scope | undefined,
+  differ: (a: Side, b: Side) => boolean = (a, b) => a.value !== b.value,
+): Judgment {
+  const behind = new Set<number>();
+  let worst: Evidence = { order: undefined };
+  let worstRank: number = RELATIONS.length;
+  for (const [i, a] of sides.entries()) {
+    for (let j = i + 1; j < sides.length; j++) {
+      const b = sides[j];
+      if (b === undefined || !differ(a, b)) continue;
+      const evidence = weigh(a, b, scope);
+      const { order, caveat } = evidence;
+      if (caveat !== 'tombstone' && (order === 'before' || order === 'after'))
+        behind.add(order === 'before' ? a.node : b.node);
+      const rank = RELATIONS.indexOf(order === undefined ? 'unknown' : RELATION_OF_ORDER[order]);
+      if (rank < worstRank || (rank === worstRank && worst.caveat !== undefined && caveat === undefined)) {
+        worst = evidence;
+        worstRank = rank;
+      }
+    }
+  }
+  if (worst.scope) worst.scope.isUsed = true;
+  return {
+    relation: RELATIONS[worstRank] ?? 'unknown',
+    behind: [...behind].sort((a, b) => a - b),
+    scope: worst.scope,
+    caveat: worst.caveat,
+  };
+}
+
+function weigh(a: Side, b: Side, scope: Scope | undefined): Evidence {
+  if (a.value === undefined) return weighMissing(a, b, scope, 'before');
+  if (b.value === undefined) return weighMissing(b, a, scope, 'after');
+  const nearest = nearestOrder(a.node, b.node, scope);
+  if (nearest.order !== 'before' && nearest.order !== 'after') return nearest;
+  const outer = nearestOrder(a.node, b.node, nearest.scope?.outer);
+  const hasSeenAll = outer.order === 'equal' && outer.scope?.versions[a.node]?.reading.kind === 'vector';
+  return hasSeenAll ? { ...nearest, caveat: 'equal-snapshots' } : nearest;
+}
+
+function nearestOrder(a: number, b: number, innermost: Scope | undefined): Evidence {
+  for (let scope = innermost; scope !== undefined; scope = scope.outer) {
+    const order = scope.order(a, b);
+    if (order !== undefined) return { order, scope };
+  }
+  return { order: undefined };
+}
+
+/** @param lag the order that says that the node without the entry is behind */
+function weighMissing(
+  lacking: Side,
+  holder: Side,
+  scope: Scope | undefined,
+  lag: 'before' | 'after',
+): Evidence {
+  const around =
+    lag === 'before'
+      ? nearestOrder(lacking.node, holder.node, scope)
+      : nearestOrder(holder.node, lacking.node, scope);
+  if (around.order === 'before' || around.order === 'after') return around;
+  if (isTombstone(holder.value)) return { order: lag, caveat: 'tombstone' };
+  const own = scope?.versions[lacking.node] === undefined ? scope?.versions[holder.node] : undefined;
+  if (own === undefined) return around;
+  if (around.order === undefined) return { order: lag, scope, caveat: 'never-seen' };
+  // Of two concurrent snapshots, one whose clock does not cover the entry has yet to receive it.
+  const seen = around.order === 'concurrent' ? around.scope?.versions[lacking.node] : undefined;
+  const order = seen?.reading.kind === 'vector' ? compareVersions(seen, own) : undefined;
+  return order === 'before' || order === 'concurrent' ? { order: lag, scope } : around;
+}
+
+function isTombstone(value: Value | undefined): boolean {
+  if (!isFields(value)) return false;
+  return knownFields(value).some(
+    (field) =>
+      field.role === 'deleted' &&
+      (field.value === true || field.value === 'true' || (timeOf(field.value) ?? 0) > 0),
+  );
+}
+
+/** The wall-clock time at which an entry was written, if it says so. */
+export function writeTimeOf(value: Value | undefined): { name: string; time: number } | undefined {
+  if (!isFields(value)) return undefined;
+  const fields = knownFields(value);
+  const field = fields.find(({ role }) => role === 'written') ?? fields.find(({ role }) => role === 'time');
+  const time = timeOf(field?.value);
+  return field === undefined || time === undefined ? undefined : { name: field.name, time };
+}

@@ -1,0 +1,65 @@
+import type { MarkdownStyle } from '../safety/markup.ts';
+import type { StateAnswer } from './answer.ts';
+import type { DifferenceRow, ValueRow } from './describe.ts';
+
+/** Renders the answer of `compare_state` as compact Markdown with the same content as the JSON. */
+export function renderStateMarkdown(answer: StateAnswer, style: MarkdownStyle): string {
+  const { verdict, summary, root, nodes, files, groups, totals = {} } = answer;
+  const facts: [string, string | undefined][] = [
+    [
+      `Snapshots in ${root}`,
+      nodes.map((node, i) => (files?.[i] ? `${node} (${files[i]})` : node)).join(', '),
+    ],
+    ['Groups that agree', groups.length > 1 ? groups.map((group) => group.join(', ')).join(' | ') : ''],
+    [
+      'Differences',
+      Object.entries(totals)
+        .map(([relation, count]) => `${count} ${relation}`)
+        .join(', '),
+    ],
+    ['Rows matched by', answer.inferred_keys?.join(', ')],
+    ['Ignored', answer.ignored?.map(style.code).join(', ')],
+  ];
+  const omissions = answer.omissions?.map(({ what, count, see }) => {
+    const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
+    return `- ${what}${count === undefined ? '' : `: ${count}`}${call}`;
+  });
+  return [
+    `**${verdict}: ${summary}**`,
+    facts.flatMap(([label, text]) => (text ? `${label}: ${text}` : [])).join('\n'),
+    section(
+      'Differences',
+      answer.differences?.flatMap((row) => differenceLines(row, style)),
+    ),
+    section(
+      'Warnings',
+      answer.warnings?.map((warning) => `- ${warning}`),
+    ),
+    section('Left out', omissions),
+  ]
+    .filter((part) => part !== '')
+    .join('\n\n');
+}
+
+function section(title: string, lines: readonly string[] = []): string {
+  return lines.length === 0 ? '' : [`## ${title}`, ...lines].join('\n');
+}
+
+function differenceLines(row: DifferenceRow, style: MarkdownStyle): string[] {
+  const { path, relation, behind, judged_by: source, version, note } = row;
+  const who = behind === undefined ? '' : ` (${relation === 'behind' ? '' : 'behind: '}${behind.join(', ')})`;
+  const basis =
+    source === undefined ? '' : `, by ${style.code(source)}${version === undefined ? '' : ` ${version}`}`;
+  return [
+    `- **${relation}**${who} at ${style.code(path)}${basis}${note === undefined ? '' : `. ${note}`}`,
+    ...row.values.map((value) => `  - ${value.nodes.join(', ')}: ${valueText(value, style)}`),
+  ];
+}
+
+function valueText(
+  { value, missing, as_json: isJson, shortened, version }: ValueRow,
+  style: MarkdownStyle,
+): string {
+  const text = missing ? 'missing' : style.code(isJson ? String(value) : JSON.stringify(value));
+  return `${text}${shortened === undefined ? '' : ` (${shortened} in all)`}${version === undefined ? '' : ` at ${version}`}`;
+}

@@ -1,0 +1,86 @@
+import {
+  isEqual,
+  isMapping,
+  type Mapping,
+  memberOf,
+  namesToCompare,
+  rowKeyOf,
+  setField,
+  sizeOf,
+  Table,
+  type Value,
+} from './value.ts';
+
+/**
+ * Replaces each part of a new tree with the equal part at the same path of an earlier tree. Many snapshots then take the
+ * memory of one plus their differences, and values at one path are equal exactly if they are identical (`===`).
+ * @param value is consumed
+ * @param earlier the results of earlier calls
+ */
+export function share(value: Value, earlier: readonly (Value | undefined)[]): Value {
+  if (typeof value === 'string') return earlier.find((other) => other === value) ?? detach(value);
+  if (typeof value !== 'object' || value === null) return value;
+  if (Array.isArray(value)) return shareList(value, [...new Set(earlier)].filter(Array.isArray));
+  const others = [...new Set(earlier)]
+    .filter(isMapping)
+    .filter((other) => rowKeyOf(other) === rowKeyOf(value));
+  let shared: Mapping = value;
+  if (value instanceof Table) shared = shareTable(value, others);
+  else
+    for (const [name, member] of Object.entries(value))
+      setField(value, name, shareMember(member, name, others));
+  return others.find((other) => hasSameMembers(shared, other)) ?? shared;
+}
+
+function shareMember(member: Value, name: string, others: readonly Mapping[]): Value {
+  return share(
+    member,
+    others.map((other) => memberOf(other, name)),
+  );
+}
+
+function shareList(list: Value[], others: readonly Value[][]): Value[] {
+  for (const [i, item] of list.entries()) {
+    const first = others[0]?.[i];
+    if (first !== undefined && isEqual(item, first)) list[i] = first;
+    else
+      list[i] = share(
+        item,
+        others.map((other) => other[i]),
+      );
+  }
+  return (
+    others.find((other) => other.length === list.length && other.every((item, i) => item === list[i])) ?? list
+  );
+}
+
+/** Expresses a table as changes to an earlier one, unless that is much smaller. */
+function shareTable(table: Table, others: readonly Mapping[]): Table {
+  const tables = others.filter((other) => other instanceof Table);
+  const base = tables.find((other) => other.base.size * 2 >= table.size)?.base;
+  const members = new Map<string, Value>();
+  let inBase = 0;
+  for (const [name, member] of table.base) {
+    const known = base?.get(name);
+    if (known !== undefined) inBase++;
+    if (!isEqual(member, known)) members.set(detach(name), shareMember(member, name, others));
+  }
+  if (base === undefined) return new Table(members, table.key);
+  const changes: Map<string, Value | undefined> = members;
+  if (inBase < base.size)
+    for (const name of base.keys()) if (!table.base.has(name)) changes.set(name, undefined);
+  return new Table(base, table.key, changes, table.size);
+}
+
+function hasSameMembers(a: Mapping, b: Mapping): boolean {
+  if (sizeOf(a) !== sizeOf(b)) return false;
+  for (const name of namesToCompare([a, b])) if (memberOf(a, name) !== memberOf(b, name)) return false;
+  return true;
+}
+
+/** V8 stores a substring of this length or more as a view, which keeps the text of the entire file alive. */
+const MIN_VIEW_CHARS = 13;
+
+function detach(text: string): string {
+  return text.length < MIN_VIEW_CHARS ? text : ` ${text}`.slice(1);
+}

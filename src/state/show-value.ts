@@ -1,0 +1,121 @@
+/** Values as an answer shows them: masked, short, and without losing null, empty values or long integers. */
+import { counted } from '../logs/plural.ts';
+import { isSecretField, isSecretName, maskFields } from '../safety/mask-secrets.ts';
+import { MAX_QUOTE_CHARS, truncateText } from '../safety/quote-line.ts';
+import { sanitizeLine } from '../safety/safe-output.ts';
+import { REDACTED } from '../safety/secrets/redaction.ts';
+import type { Step } from './path.ts';
+import { isMapping, memberOf, namesOf, rowKeyOf, sizeOf, type Value } from './value.ts';
+
+export interface ShownValue {
+  value?: string | number | boolean | object;
+  /** The node has nothing at this path. */
+  missing?: boolean;
+  /** `value` is JSON text, because answers hold no null, no empty value and no integer beyond 2^53. */
+  as_json?: boolean;
+  /** The size of the entire value, if `value` is a part of it. */
+  shortened?: string;
+}
+
+/** Longer strings are masked, and therefore shown, only up to here. */
+const MAX_MASKED_CHARS = 100_000;
+/** The characters shown before the first one that differs. */
+const CONTEXT_CHARS = 40;
+const MAX_PARTS = 40;
+
+/** Shows the distinct values at a path. Long strings are shown from where they begin to differ. */
+export function showValues(
+  values: readonly (Value | undefined)[],
+  path: readonly Step[],
+  maxChars: number = MAX_QUOTE_CHARS,
+): ShownValue[] {
+  const names = path.flatMap((step) =>
+    typeof step === 'object' && 'id' in step ? step.id : typeof step === 'string' ? step : [],
+  );
+  const secrets = names.reduce(withSecretName, []);
+  const texts = values.map((value) =>
+    typeof value === 'string' && value !== '' ? maskString(value, secrets) : undefined,
+  );
+  const same = commonPrefixLength(texts.filter((text) => text !== undefined));
+  return values.map((value, i) => {
+    const text = texts[i];
+    if (value === undefined) return { missing: true };
+    if (typeof value !== 'string' || !text) return showStructure(value, secrets, maxChars);
+    if (text.length <= maxChars) return { value: text };
+    const start = same < maxChars - CONTEXT_CHARS ? 0 : same - Math.min(CONTEXT_CHARS, maxChars >> 1);
+    const part = start === 0 ? text : `…${text.slice(start).replace(/^[\udc00-\udfff]/, '')}`;
+    return { value: truncateText(part, maxChars), shortened: counted(value.length, 'character') };
+  });
+}
+
+/** Adds a name if it says that everything below it is secret: `password`, `api_keys`. */
+function withSecretName(secrets: readonly string[], name: string): string[] {
+  const secret = [name, name.replace(/s$/i, '')].find(isSecretName);
+  return secret === undefined ? [...secrets] : [...secrets, secret];
+}
+
+function maskString(text: string, secrets: readonly string[]): string {
+  const head = text.slice(0, MAX_MASKED_CHARS);
+  return secrets.some((name) => isSecretField(name, head)) ? REDACTED : sanitizeLine(head);
+}
+
+function commonPrefixLength([first = '', ...others]: readonly string[]): number {
+  let length = 0;
+  while (others.length > 0 && length < first.length && others.every((text) => text[length] === first[length]))
+    length++;
+  return length;
+}
+
+function showStructure(root: Value, rootSecrets: readonly string[], maxChars: number): ShownValue {
+  let parts = 0;
+  let isCut = false;
+  let isPlain = true;
+  const write = (value: Value, secrets: readonly string[]): string => {
+    if (value === null || value === '' || typeof value === 'bigint') isPlain = false;
+    if (typeof value === 'string') {
+      const text = maskString(value.slice(0, maxChars * 4), secrets);
+      isCut ||= text.length > maxChars;
+      return JSON.stringify(truncateText(text, maxChars));
+    }
+    if (typeof value === 'boolean' || value === null) return String(value);
+    if (typeof value !== 'object')
+      return secrets.some((name) => isSecretField(name, String(value)))
+        ? JSON.stringify(REDACTED)
+        : String(value);
+    const isList = Array.isArray(value) || rowKeyOf(value) !== undefined;
+    const items: string[] = [];
+    for (const [name, member] of membersOf(value)) {
+      isCut ||= ++parts > MAX_PARTS;
+      if (parts > MAX_PARTS) break;
+      const label = /^value$/i.test(name) ? (memberOf(value, 'name') ?? memberOf(value, 'key')) : undefined;
+      const text = write(member, withSecretName(secrets, typeof label === 'string' ? label : name));
+      items.push(isList ? text : `${JSON.stringify(sanitizeLine(name.slice(0, maxChars * 4)))}:${text}`);
+    }
+    if (items.length === 0) isPlain = false;
+    return isList ? `[${items.join(',')}]` : `{${items.join(',')}}`;
+  };
+  const json = write(root, rootSecrets);
+  if (isCut || json.length > maxChars) {
+    const text = truncateText(sanitizeLine(isCut ? `${json.slice(0, -1)}…` : json), maxChars);
+    return { value: text, as_json: true, shortened: describeSize(root) };
+  }
+  if (!isPlain) return { value: json, as_json: true };
+  const { value } = maskFields({ value: JSON.parse(json) });
+  return {
+    value:
+      typeof value === 'object' || typeof value === 'number' || typeof value === 'boolean'
+        ? (value ?? json)
+        : String(value),
+  };
+}
+
+function* membersOf(value: Value): Generator<[string, Value]> {
+  if (Array.isArray(value)) for (const item of value) yield ['', item];
+  else if (isMapping(value)) for (const name of namesOf(value)) yield [name, memberOf(value, name) ?? null];
+}
+
+function describeSize(value: Value): string {
+  if (Array.isArray(value)) return counted(value.length, 'item');
+  if (!isMapping(value)) return counted(String(value).length, 'character');
+  return counted(sizeOf(value), rowKeyOf(value) === undefined ? 'field' : 'row');
+}

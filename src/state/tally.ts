@@ -1,0 +1,80 @@
+import type { Difference } from './differences.ts';
+import { RELATIONS, type Relation } from './relation.ts';
+
+/** Distinct field names that are counted. */
+const MAX_FIELDS_COUNTED = 1000;
+
+/** Counts all differences, groups the nodes by them, and keeps the most telling ones. */
+export class Tally {
+  readonly totals = new Map<Relation, number>();
+  /** The number of differences in which each node is behind. */
+  readonly behind = new Map<number, number>();
+  /** The number of differences by the last name in their paths. */
+  readonly fields = new Map<string, number>();
+  total = 0;
+  /** How many of the differences are in versions alone. */
+  versionsOnly = 0;
+  /** How many are in lists of objects that were compared by position. */
+  positional = 0;
+  /** The group of each node, named after its first member. */
+  #groups: number[];
+  readonly #byRank: Difference[][] = [...RELATIONS, 'version-only'].map(() => []);
+  readonly #kept: number;
+
+  /** @param kept how many differences to keep */
+  constructor(nodes: number, kept: number) {
+    this.#groups = new Array<number>(nodes).fill(0);
+    this.#kept = kept;
+  }
+
+  add(difference: Difference): void {
+    const { relation, caveat, scope, path } = difference;
+    this.#split(difference);
+    const isVersion = caveat === 'version-only';
+    // Another difference already shows these versions.
+    if (isVersion && scope?.isUsed) return;
+    this.total++;
+    if (isVersion) this.versionsOnly++;
+    if (
+      path.some(
+        (step, i) =>
+          typeof step === 'number' && (i < path.length - 1 || typeof difference.sides[0]?.value === 'object'),
+      )
+    )
+      this.positional++;
+    increment(this.totals, relation);
+    for (const node of difference.behind) increment(this.behind, node);
+    const name = path.at(-1);
+    if (typeof name === 'string' && (this.fields.size < MAX_FIELDS_COUNTED || this.fields.has(name)))
+      increment(this.fields, name);
+    const ranked = this.#byRank[isVersion ? RELATIONS.length : RELATIONS.indexOf(relation)];
+    if (ranked !== undefined && ranked.length < this.#kept) ranked.push(difference);
+  }
+
+  /** The kept differences, most telling first. */
+  ranked(): Difference[] {
+    return this.#byRank.flat().slice(0, this.#kept);
+  }
+
+  /** The nodes that agree in everything, largest group first. */
+  groups(): number[][] {
+    const groups = [...new Set(this.#groups)].map((group) =>
+      this.#groups.flatMap((own, node) => (own === group ? node : [])),
+    );
+    return groups.sort((a, b) => b.length - a.length);
+  }
+
+  #split({ sides }: Difference): void {
+    const before = this.#groups;
+    const values: unknown[] = [];
+    for (const { node, value } of sides) values[node] = value;
+    if (before.every((group, node) => values[group] === values[node])) return;
+    this.#groups = before.map((group, node) =>
+      before.findIndex((other, first) => other === group && values[first] === values[node]),
+    );
+  }
+}
+
+function increment<Key>(counts: Map<Key, number>, key: Key): void {
+  counts.set(key, (counts.get(key) ?? 0) + 1);
+}

@@ -1,0 +1,158 @@
+/** The tree of a snapshot, whatever its format. */
+
+/** An integer beyond 2^53 is a bigint, and no other number is. */
+export type Scalar = null | boolean | number | bigint | string;
+export type Value = Scalar | Value[] | Fields | Table;
+
+/** A small object. Its keys are untrusted: use {@link memberOf} and {@link setField}. */
+export interface Fields {
+  [name: string]: Value;
+}
+
+/** Anything whose members have names and no order. */
+export type Mapping = Fields | Table;
+
+const NO_CHANGES: ReadonlyMap<string, Value | undefined> = new Map();
+
+/** A large object, or a list of rows by id. Tables of several snapshots can share a base and hold only their changes. */
+export class Table {
+  readonly base: ReadonlyMap<string, Value>;
+  /** `undefined` removes a member of the base. */
+  readonly changes: ReadonlyMap<string, Value | undefined>;
+  /** For a list, the fields that identify a row, joined by commas. */
+  readonly key: string | undefined;
+  readonly size: number;
+
+  constructor(base: ReadonlyMap<string, Value>, key?: string, changes = NO_CHANGES, size = base.size) {
+    this.base = base;
+    this.key = key;
+    this.changes = changes;
+    this.size = size;
+  }
+
+  get(name: string): Value | undefined {
+    return this.changes.size > 0 && this.changes.has(name) ? this.changes.get(name) : this.base.get(name);
+  }
+
+  *names(): Generator<string> {
+    for (const name of this.base.keys()) if (!this.changes.has(name)) yield name;
+    for (const [name, value] of this.changes) if (value !== undefined) yield name;
+  }
+}
+
+/** Objects with more members than this are tables. */
+export const MAX_FIELDS = 64;
+/** Deeper snapshots are refused, so that no walk overflows the stack. */
+export const MAX_DEPTH = 200;
+
+export function isMapping(value: Value | undefined): value is Mapping {
+  return typeof value === 'object' && value !== null && !Array.isArray(value);
+}
+
+export function isFields(value: Value | undefined): value is Fields {
+  return isMapping(value) && !(value instanceof Table);
+}
+
+export function isScalar(value: Value | undefined): value is Scalar {
+  return value === null || (value !== undefined && typeof value !== 'object');
+}
+
+/** The fields that identify the rows of a list; undefined for any other value. */
+export function rowKeyOf(value: Value | undefined): string | undefined {
+  return value instanceof Table ? value.key : undefined;
+}
+
+/** A member of a mapping; undefined if there is none, or if the value is no mapping. */
+export function memberOf(value: Value | undefined, name: string): Value | undefined {
+  if (!isMapping(value)) return undefined;
+  if (value instanceof Table) return value.get(name);
+  return Object.hasOwn(value, name) ? value[name] : undefined;
+}
+
+export function namesOf(mapping: Mapping): Iterable<string> {
+  return mapping instanceof Table ? mapping.names() : Object.keys(mapping);
+}
+
+export function sizeOf(mapping: Mapping): number {
+  return mapping instanceof Table ? mapping.size : Object.keys(mapping).length;
+}
+
+/** Sets an own property, even one named `__proto__`. */
+export function setField(fields: Fields, name: string, value: Value): void {
+  if (name !== '__proto__') fields[name] = value;
+  else Object.defineProperty(fields, name, { value, enumerable: true, writable: true, configurable: true });
+}
+
+/** Collects members into an object or, once they are many, into a table. */
+export class MappingBuilder {
+  #fields: Fields = {};
+  #size = 0;
+  #large: Map<string, Value> | undefined;
+
+  /** @returns whether the name is new */
+  set(name: string, value: Value): boolean {
+    if (this.#large !== undefined) return this.#large.size < this.#large.set(name, value).size;
+    const isNew = !Object.hasOwn(this.#fields, name);
+    setField(this.#fields, name, value);
+    if (isNew && ++this.#size > MAX_FIELDS) this.#large = new Map(Object.entries(this.#fields));
+    return isNew;
+  }
+
+  build(): Mapping {
+    return this.#large === undefined ? this.#fields : new Table(this.#large);
+  }
+}
+
+/** The names whose members may differ between mappings. For tables with one base, these are just their changes. */
+export function* namesToCompare(mappings: readonly Mapping[]): Generator<string> {
+  const seen = new Set<string>();
+  const bases = new Set(mappings.map((mapping) => (mapping instanceof Table ? mapping.base : mapping)));
+  for (const mapping of new Set(mappings)) {
+    const names = bases.size === 1 && mapping instanceof Table ? mapping.changes.keys() : namesOf(mapping);
+    for (const name of names) if (seen.size < seen.add(name).size) yield name;
+  }
+}
+
+/** Deep equality. The order of members and of rows with ids does not count. */
+export function isEqual(a: Value | undefined, b: Value | undefined): boolean {
+  if (a === b) return true;
+  if (typeof a !== 'object' || typeof b !== 'object' || a === null || b === null) return false;
+  if (Array.isArray(a) || Array.isArray(b)) {
+    if (!Array.isArray(a) || !Array.isArray(b) || a.length !== b.length) return false;
+    return a.every((item, i) => isEqual(item, b[i]));
+  }
+  if (rowKeyOf(a) !== rowKeyOf(b)) return false;
+  let size = 0;
+  for (const name of namesOf(a)) {
+    if (!isEqual(memberOf(a, name), memberOf(b, name))) return false;
+    size++;
+  }
+  return size === sizeOf(b);
+}
+
+/** A text that is the same for equal values, and only for those. */
+export function canonicalText(value: Value | undefined): string {
+  if (Array.isArray(value)) return `[${value.map(canonicalText).join(',')}]`;
+  if (!isMapping(value)) return typeof value === 'string' ? JSON.stringify(value) : String(value);
+  const names = [...namesOf(value)].sort();
+  return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalText(memberOf(value, name))}`).join(',')}}`;
+}
+
+const NUMBER = /^-?(?:0|[1-9]\d{0,99})(?:\.\d{1,100})?(?:[eE][+-]\d{1,3})?$/;
+const INTEGER = /^(-?\d+)(?:\.0+)?$/;
+
+/** Reads untyped text as a number or a boolean where it is one. `007` and `12e3` may be ids, and stay text. */
+export function typedScalar(text: string): Scalar {
+  const first = text.charCodeAt(0);
+  if (first > 57) {
+    if (text === 'true' || text === 'TRUE' || text === 'True') return true;
+    if (text === 'false' || text === 'FALSE' || text === 'False') return false;
+    return text === 'null' || text === 'NULL' ? null : text;
+  }
+  if (!NUMBER.test(text)) return text;
+  const number = Number(text);
+  if (Math.abs(number) <= Number.MAX_SAFE_INTEGER) return number;
+  const digits = INTEGER.exec(text)?.[1];
+  if (digits !== undefined) return BigInt(digits);
+  return Number.isFinite(number) ? BigInt(number) : text;
+}
