@@ -5,6 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { type FencedBlock, fencedBlocks } from '../fenced-blocks.ts';
+import { expectShown } from './expect-shown.ts';
 import { CLI, temporaryFolder } from './start-server.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
@@ -73,23 +74,4 @@ function runnable(line: string): string {
   return parts
     .map((part) => part.replace(/(?<=^|\| )(?:dsdebug|node dist\/cli\.js)(?= )/, program))
     .join(' && ');
-}
-
-/** Expects the shown lines in the output, in order, with gaps only at `...`. */
-function expectShown(shown: readonly string[], printed: readonly string[]): void {
-  let at = 0;
-  let maySkip = false;
-  for (const line of shown) {
-    if (line === '...') {
-      maySkip = true;
-      continue;
-    }
-    const matches = (candidate: string): boolean =>
-      line.endsWith('…') ? candidate.startsWith(line.slice(0, -1)) : candidate === line;
-    const found = maySkip ? printed.findIndex((candidate, i) => i >= at && matches(candidate)) : at;
-    const next = printed[found] ?? `(no such line after line ${at})\n${printed.slice(at).join('\n')}`;
-    expect(line.endsWith('…') ? `${next.slice(0, line.length - 1)}…` : next).toBe(line);
-    at = found + 1;
-    maySkip = false;
-  }
 }
