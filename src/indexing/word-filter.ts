@@ -13,7 +13,7 @@ const WORD = /[\w.-]+|[^\P{Lo}\0-\xff]+/gu;
 const MAX_WORDS = 3;
 /** The parser writes this in place of some secrets. */
 const MASK = 'redacted';
-const NUMBER_PART = /^[\de-]*\.?[\de-]*$/;
+const NUMBER_PART = /^[\de-]*(?:\.[\de-]*)?$/;
 /** JSON escapes that can hide an ASCII word: those of ASCII, except common punctuation, and of `ASCII_CASED`. */
 const HIDING_ESCAPE = /^\\u(?:00(?!2[267]|3[c-e])[0-7]|0130|017f|212a)/i;
 const ESCAPE_BYTES = 6;

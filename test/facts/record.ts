@@ -34,7 +34,7 @@ export function collect(
   file = 'a.log',
   isLong = false,
 ): FactCollector {
-  const collector = new FactCollector(stream, file, isLong);
+  const collector = new FactCollector(stream, file, isLong ? 8 : 1);
   for (const event of events) {
     const shape = event.message.replace(/\S*\d\S*/g, '*');
     const id = templateIds.get(shape) ?? templateIds.size;
