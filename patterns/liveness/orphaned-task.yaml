@@ -142,10 +142,13 @@ advice:
     - give each claim a lease that the worker renews, and a reaper that requeues expired tasks
 findings:
   abandoned:
-    score: { base: 0.2, othersCompleted: 0.48 }
-    title: <node> left <tasks> unfinished
+    score: { base: 0.2, othersCompleted: 0.48, many: 0.15 }
+    title:
+      - <workers> left <tasks> unfinished
+      - claimed work was left unfinished
     summary:
-      - Its process exited at <time> without logging that it had finished this work.
+      - <count> of <total:count:claimed task> ended with neither a result nor a release.
+      - The process that held the work exited at <exit:time>.
       - No log shows the work being resumed for <idle:duration>, while a task normally takes <usual:duration>.
     against:
       no-othersCompleted: few other tasks were completed either

@@ -136,13 +136,17 @@ advice:
     - put a unique constraint on the running claim of a task
 findings:
   overlapping-claims:
-    score: { base: 0.25, many: 0.18, exclusiveBefore: 0.47 }
-    title: tasks of <node> were held by two workers at once
+    score: { base: 0.25, many: 0.18, exclusive: 0.47, bothFinished: 0.1, single: -0.1 }
+    title: <count:count:task> had two workers at once
     summary:
-      - A second worker claimed <tasks> while the first was still working, typically <after:duration> later.
+      - A second worker claimed <count> of <total:count:task> while the first still held it, typically <after:duration> after the first claim.
+      - 'Tasks: <tasks>.'
+      - 'Workers: <workers>.'
+      - Both workers completed <twice> of them.
       - A task normally takes <usual:duration>, so these may have outlasted their lease.
     against:
-      no-exclusiveBefore: few tasks were completed before the overlaps began, so the system may run them twice on purpose
+      no-exclusive: nothing shows that a task should have only one worker, so the system may run them twice on purpose
+    includes: [message-duplication]
   shared-ids:
     score: { base: 0.58, many: 0.17, replicas: -0.6, memberJoining: -0.6 }
     title: <node> processed the same tasks

@@ -34,6 +34,8 @@ export interface Candidate {
   readonly support?: number | undefined;
   /** What was observed for and against it: booleans, or numbers from 0 to 1. */
   readonly features: Readonly<Record<string, number | boolean>>;
+  /** The evidence itself shows work that was not done, so no error has to confirm an effect. */
+  readonly showsHarm?: boolean;
   readonly caveats?: Caveats | undefined;
 }
 

@@ -22,7 +22,7 @@ export function fromFact(
 
 /** The pairs of a fact. The later line refers to the earlier one, which a short answer may leave out. */
 export function labeledPairs(
-  { contrasts = [] }: NodeFact,
+  { contrasts = [] }: Pick<NodeFact, 'contrasts'>,
   notes: PairNotes,
 ): NonNullable<Candidate['pairs']> {
   return contrasts.map(([earlier, later]) => {
@@ -38,4 +38,16 @@ export function labeledPairs(
 export function nodesNamed({ nodes }: ClusterTimeline, names: readonly (string | undefined)[]): Node[] {
   const wanted = new Set(names);
   return nodes.filter(({ name }) => wanted.has(name));
+}
+
+const MAX_LISTED_IDS = 3;
+/** Titles and summaries must not contain free text from a log. */
+const PLAIN_ID = /^[\w:./@-]{1,64}$/;
+
+/** `job-1, job-2, job-3 and 4 more`. Empty if none of the ids is a single token. */
+export function listIds(ids: readonly string[]): string {
+  const all = [...new Set(ids)];
+  const listed = all.filter((id) => PLAIN_ID.test(id)).slice(0, MAX_LISTED_IDS);
+  const more = all.length - listed.length;
+  return listed.join(', ') + (more > 0 && listed.length > 0 ? ` and ${more} more` : '');
 }

@@ -19,6 +19,7 @@ import { cascade } from './requests/cascade.ts';
 import { latency } from './requests/latency.ts';
 import { load } from './requests/load.ts';
 import { upstreams } from './requests/upstreams.ts';
+import { sharedState } from './shared-state.ts';
 import { storage } from './storage.ts';
 import { supervisor } from './supervisor.ts';
 import { tasks } from './tasks/tasks.ts';
@@ -38,6 +39,7 @@ export const DETECTORS: readonly Detector[] = [
   leadership,
   idleWorker,
   replication,
+  sharedState,
   identity,
   // Configuration
   authentication,

@@ -11,6 +11,7 @@ import type { FrozenDirectory, NodeDirectory } from '../topology/node-directory.
 import { sitesOf, withinSite } from '../topology/sites.ts';
 import { splitBaseline } from './baseline-noise.ts';
 import { colocatedServers } from './colocated.ts';
+import { coordinationOf } from './coordination/coordination.ts';
 import type { ClusterEvidence } from './evidence.ts';
 import { keywordSearch } from './keyword-matches.ts';
 import { activityOf, emptyLogs, logCoverage, type TailedLogs, tailedLogs } from './log-coverage.ts';
@@ -164,6 +165,7 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
     serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
     callGraph: callGraph(written),
     tasks: taskLedger([...collectors.values()]),
+    coordination: coordinationOf([...written.values()], catalogue.coordination),
     activity,
     templateText: logs.templateText,
   };

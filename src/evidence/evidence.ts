@@ -4,6 +4,7 @@ import type { TaskLedger } from '../facts/tasks.ts';
 import type { Catalogue } from '../patterns/catalogue.ts';
 import { groupBy } from '../statistics/collections.ts';
 import type { Node } from '../topology/node.ts';
+import type { Coordination } from './coordination/coordination.ts';
 import type { Observation } from './observation.ts';
 
 /** Everything that the logs of one system show, with names resolved to nodes and all times on one clock. */
@@ -27,6 +28,8 @@ export interface ClusterEvidence {
   readonly callGraph: ReadonlyMap<Node, readonly Node[]>;
   /** Which worker held which task when. Its streams are node names. */
   readonly tasks: TaskLedger;
+  /** What the wording of the records says about claims, replicas and progress. Computed on first use. */
+  coordination(): Coordination;
   /** Only nodes whose records have timestamps. */
   readonly activity: ReadonlyMap<Node, NodeActivity>;
   /** Clocks with a constant offset. The times of their nodes are already corrected. */

@@ -26,7 +26,8 @@ export function taskLedger(collectors: readonly FactCollector[]): TaskLedger {
 }
 
 /** A record that contains an id. */
-interface Mention {
+export interface Mention {
+  stream: string;
   /** Where the id appears: the template id and the field name. */
   slot: string;
   timeMs: number;
@@ -38,7 +39,7 @@ interface Mention {
 type Mentions = ReadonlyMap<string, readonly Mention[]>;
 
 /** The possible task ids in a stream. Undefined unless all its records were kept. */
-function collectMentions({ templates }: FactCollector): Mentions | undefined {
+function collectMentions({ stream, templates }: FactCollector): Mentions | undefined {
   if ([...templates.values()].some(({ kept, count }) => kept.length < count)) return undefined;
   const mentions = new Map<string, Mention[]>();
   for (const [templateId, { kept, level }] of templates)
@@ -46,7 +47,13 @@ function collectMentions({ templates }: FactCollector): Mentions | undefined {
       const { timeMs } = record.event;
       if (timeMs === undefined) continue;
       for (const [id, name] of idsIn(record)) {
-        const mention = { slot: `${templateId} ${name}`, timeMs, isProblem: isProblem(level), record };
+        const mention = {
+          stream,
+          slot: `${templateId} ${name}`,
+          timeMs,
+          isProblem: isProblem(level),
+          record,
+        };
         const known = mentions.get(id);
         if (known) known.push(mention);
         else mentions.set(id, [mention]);
@@ -72,13 +79,16 @@ function idsIn({ event }: KeptRecord): Map<string, string> {
 
 /** One attempt of a worker at a task. */
 export interface Attempt {
+  /** The name of a stream, or the name that the records give the worker. */
   worker: string;
   id: string;
   taken: Mention;
   /** The worker's last mention of the task before it takes the task again. */
   last: Mention;
   /** `open`: the last mention is a step that normally has a successor. */
-  outcome: 'done' | 'failed' | 'open' | 'other';
+  outcome: 'done' | 'failed' | 'expired' | 'open' | 'other';
+  /** The records say that it replaces an earlier attempt, or runs beside one on purpose. */
+  isIntended?: boolean;
 }
 
 /** Streams that share tasks, and all their attempts in time order. */
@@ -87,6 +97,13 @@ export interface WorkerPool {
   attempts: readonly Attempt[];
   /** The median task duration. */
   usualMs: number;
+  /** Set if the attempts were read from the wording of the records, and not inferred from their order. */
+  stated?: {
+    /** How firmly the wording of a claim excludes other workers, from `claim` down to `start`. */
+    verb: 'claim' | 'take' | 'start';
+    /** Up to when all records were read. Undefined if some are missing throughout. */
+    untilMs: number | undefined;
+  };
 }
 
 const MIN_DONE = 15;

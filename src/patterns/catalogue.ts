@@ -1,4 +1,5 @@
 import type { Calibration } from './calibration-schema.ts';
+import type { CoordinationEntry } from './coordination-schema.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import { type PhraseSummary, summarizePhrases } from './phrase-summary.ts';
 import type { ProductsEntry } from './product-schema.ts';
@@ -15,6 +16,7 @@ export interface Catalogue {
   patterns: ReadonlyMap<string, PatternEntry>;
   words: WordsEntry;
   products: ProductsEntry;
+  coordination: CoordinationEntry;
   /** Descriptions that are not failures. */
   ordinary: readonly OrdinaryEntry[];
   /** Maps a finding's features to its confidence. Without it, the score is used. */
@@ -30,11 +32,12 @@ interface CompiledCatalogue {
   patterns: PatternEntry[];
   words: WordsEntry;
   products: ProductsEntry;
+  coordination: CoordinationEntry;
   ordinary: readonly OrdinaryEntry[];
   calibration?: Calibration | undefined;
 }
 
-const FORMAT = 'dsdebug catalogue 4';
+const FORMAT = 'dsdebug catalogue 5';
 
 /** Serializes a catalog for `catalogueFromJson`. */
 export function catalogueToJson(catalogue: Catalogue): string {
@@ -46,6 +49,7 @@ export function catalogueToJson(catalogue: Catalogue): string {
     patterns: [...catalogue.patterns.values()],
     words: catalogue.words,
     products: catalogue.products,
+    coordination: catalogue.coordination,
     ordinary: catalogue.ordinary,
     calibration: catalogue.calibration,
   };
@@ -74,6 +78,7 @@ export function catalogueFromJson(json: string): Catalogue {
     patterns: new Map(compiled.patterns.map((entry) => [entry.id, entry])),
     words: compiled.words,
     products: compiled.products,
+    coordination: compiled.coordination,
     ordinary: compiled.ordinary,
     calibration: compiled.calibration,
   };
@@ -91,6 +96,7 @@ function isCompiledCatalogue(value: unknown): value is CompiledCatalogue {
     Array.isArray(value.patterns) &&
     'words' in value &&
     'products' in value &&
+    'coordination' in value &&
     'ordinary' in value &&
     Array.isArray(value.ordinary)
   );

@@ -6,6 +6,7 @@ import { counted } from '../logs/plural.ts';
 import { calibrationFile } from './calibration-schema.ts';
 import type { Catalogue } from './catalogue.ts';
 import { CATEGORIES } from './categories.ts';
+import { coordinationFile } from './coordination-schema.ts';
 import { type FindingSpec, type PatternEntry, patternFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
@@ -24,7 +25,8 @@ export class CatalogueError extends Error {
 
 /**
  * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
- * `words.yaml`, `products.yaml`, `ordinary.yaml` and `calibration.yaml`; the last five may be missing.
+ * `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and `calibration.yaml`; the last six may be
+ * missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogueError that names file, line, entry and key of each problem
  */
@@ -39,6 +41,7 @@ export function readCatalogue(folder: string): Catalogue {
   const hints = readOne(folder, 'hints.yaml', hintsFile, problems);
   const words = readOne(folder, 'words.yaml', wordsFile, problems);
   const products = readOne(folder, 'products.yaml', productsFile, problems);
+  const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
   const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
   if (problems.length > 0) throw new CatalogueError(problems);
@@ -48,6 +51,7 @@ export function readCatalogue(folder: string): Catalogue {
     patterns,
     words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
     products: products ?? productsFile.parse({}),
+    coordination: coordination ?? { events: {}, names: {}, qualifiers: {} },
     ordinary: ordinary ?? [],
     calibration,
   };

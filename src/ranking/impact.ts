@@ -123,8 +123,10 @@ function failedRequestsDuring({ candidate, timeline }: Scored): number {
     .reduce((sum, { count, retried }) => sum + count - retried, 0);
 }
 
-function isHarmful({ pattern }: Scored): boolean {
-  return MEASURED_PATTERNS.has(pattern.id) || DATA_CATEGORIES.has(pattern.category);
+function isHarmful({ pattern, candidate }: Scored): boolean {
+  return (
+    candidate.showsHarm === true || MEASURED_PATTERNS.has(pattern.id) || DATA_CATEGORIES.has(pattern.category)
+  );
 }
 
 function isFailure({ change, severity }: Change): boolean {

@@ -2,6 +2,7 @@ import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
 import * as z from 'zod';
 import { calibrationFile } from '../../src/patterns/calibration-schema.ts';
+import { coordinationFile } from '../../src/patterns/coordination-schema.ts';
 import { patternFile } from '../../src/patterns/pattern-schema.ts';
 import { productsFile } from '../../src/patterns/product-schema.ts';
 import { hintsFile, signalFile } from '../../src/patterns/signal-schema.ts';
@@ -14,6 +15,7 @@ it.each([
   ['pattern.schema.json', patternFile],
   ['words.schema.json', wordsFile],
   ['products.schema.json', productsFile],
+  ['coordination.schema.json', coordinationFile],
   ['ordinary.schema.json', ordinaryFile],
   ['calibration.schema.json', calibrationFile],
 ])('%s matches the schema of the loader', async (file, schema) => {

@@ -4,15 +4,15 @@ import { distinct, groupBy } from '../../statistics/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 import { citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
-import { nodesNamed } from '../fact-candidate.ts';
+import { listIds, nodesNamed } from '../fact-candidate.ts';
 
 // Queries on the task ledger. An attempt is one time that a worker held a task.
 
 const MAX_QUOTED_ATTEMPTS = 4;
-const MAX_LISTED_TASKS = 3;
 const LAST_LINE_NOTES: Readonly<Record<Attempt['outcome'], string>> = {
   done: 'completes the task',
   failed: 'fails the task',
+  expired: 'the claim expires',
   open: 'last mention of the task',
   other: 'last mention of the task',
 };
@@ -29,11 +29,12 @@ export function completedBetween({ attempts }: WorkerPool, fromMs: number, toMs:
   ).length;
 }
 
-/** The nodes that made some attempts. */
+/** The nodes that made some attempts. For a worker that is not a node, the node that logged its claim. */
 export function workersOf(timeline: ClusterTimeline, attempts: readonly Attempt[]): Node[] {
+  const names = new Set(timeline.nodes.map(({ name }) => name));
   return nodesNamed(
     timeline,
-    attempts.map(({ worker }) => worker),
+    attempts.map(({ worker, taken }) => (names.has(worker) ? worker : taken.stream)),
   );
 }
 
@@ -45,25 +46,18 @@ export function nodesMentioning({ nodes, tasks }: ClusterTimeline, attempts: rea
 
 /** The first and the last line of each attempt. */
 export function citeAttempts(timeline: ClusterTimeline, attempts: readonly Attempt[]): EvidenceLine[] {
-  const workers = new Map(workersOf(timeline, attempts).map((node) => [node.name, node]));
-  return attempts.flatMap(({ worker, taken, last, outcome }, i) => {
-    const node = workers.get(worker);
-    if (node === undefined) return [];
+  const nodes = new Map(timeline.nodes.map((node) => [node.name, node]));
+  return attempts.flatMap(({ taken, last, outcome }, i) => {
     const weight = i < MAX_QUOTED_ATTEMPTS ? WEIGHT.key : WEIGHT.context;
-    return distinct([taken, last]).flatMap(({ record }, step) =>
-      citeLine(
-        excerptOf(record.file, record.event),
-        node,
-        weight,
-        step === 0 ? 'takes the task' : LAST_LINE_NOTES[outcome],
-      ),
-    );
+    return distinct([taken, last]).flatMap(({ stream, record }, step) => {
+      const node = nodes.get(stream);
+      const note = step === 0 ? 'takes the task' : LAST_LINE_NOTES[outcome];
+      return node ? citeLine(excerptOf(record.file, record.event), node, weight, note) : [];
+    });
   });
 }
 
 /** `job-1, job-2, job-3 and 4 more`. */
 export function listTasks(attempts: readonly Attempt[]): string {
-  const ids = distinct(attempts.map(({ id }) => id));
-  const more = ids.length - MAX_LISTED_TASKS;
-  return ids.slice(0, MAX_LISTED_TASKS).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  return listIds(attempts.map(({ id }) => id));
 }

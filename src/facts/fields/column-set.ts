@@ -10,6 +10,7 @@ import {
   varies,
 } from './column.ts';
 import { hashId, type IdSet } from './id-set.ts';
+import { isClockName } from './names.ts';
 import type { Sequence } from './sequence.ts';
 import { type FieldSink, scanFields } from './text-fields.ts';
 import {
@@ -203,13 +204,14 @@ export class ColumnSet implements FieldSink {
     return this.columns.length >= MAX_COLUMNS ? -1 : this.#append(createColumn(name, key, sub));
   }
 
-  /** Reads every field of a record except its message, one level deep. */
+  /** Reads every field of a record except its message and vector clocks, one level deep. */
   #discoverFields(fields: Record<string, unknown>, message: string): void {
     for (const key in fields) {
       const value = fields[key];
       if (value === message) continue;
       if (!isRecord(value)) this.#discoverField(key, key, undefined, value);
-      else for (const sub in value) this.#discoverField(`${key}.${sub}`, key, sub, value[sub]);
+      else if (!isClockName(key))
+        for (const sub in value) this.#discoverField(`${key}.${sub}`, key, sub, value[sub]);
     }
   }
 

@@ -181,6 +181,13 @@ export function isIdName(name: string): boolean {
   return nameInfo(name).isId;
 }
 
+const CLOCK_NAME = /(?:clocks?|vector|vector[_. -]?time(?:stamp)?|(?:^|[^a-z])(?:vc|vv|dvv|vclk|frontier))$/i;
+
+/** Whether a name denotes a vector clock, if its value is a list of counters: `vectorClock`, `vv`, `state_vector`. */
+export function isClockName(name: string): boolean {
+  return CLOCK_NAME.test(name);
+}
+
 const FAILURE_WORDS = new Set('failed failures fails errors err errs timeouts'.split(' '));
 
 /** Whether a name denotes failed work. */

@@ -1,5 +1,6 @@
 import { codeAt } from '../../logs/chars.ts';
 import { findUnit, parseQuantity, type Quantity } from '../../logs/quantity.ts';
+import { isClockName } from './names.ts';
 
 /** Receives the values in a text: numbers with their units, and words that may be ids or keys. */
 export interface FieldSink {
@@ -66,7 +67,8 @@ const name = { earlier: -1, start: -1, stop: -1 };
 /**
  * Extracts numbers and id-like words from free text in one pass: `lag=12`, `took 3024ms`, `used 80%`, `order o-17
  * shipped`. A value is named by its key, or else by the one or two preceding words, which are constant within a
- * template. Addresses, paths, times and dates are skipped.
+ * template. Addresses, paths, times, dates and vector clocks are
+ * skipped.
  */
 export function scanFields(text: string, sink: FieldSink): void {
   const end = Math.min(text.length, MAX_TEXT);
@@ -87,8 +89,10 @@ export function scanFields(text: string, sink: FieldSink): void {
     readToken(text, at, end);
     at = token.next;
     const isKey = token.letters > 0 && codeAt(text, at) === EQUALS;
-    if (isKey || (token.digits === 0 && keyed !== 'equals')) takeName();
-    else {
+    if (isKey || (token.digits === 0 && keyed !== 'equals')) {
+      takeName();
+      at = skipClock(text, at);
+    } else {
       if (emit(text, keyed !== 'no', fields, sink)) fields++;
       name.start = -1;
       at = token.next;
@@ -138,6 +142,22 @@ function takeName(): void {
   name.earlier = name.start;
   name.start = token.start;
   name.stop = token.stop;
+}
+
+/** The last letters of the names of vector clocks. They spare most words the regular expression. */
+const ENDS_CLOCK_NAME = new Uint8Array(128);
+for (const letter of 'kcvrKCVR') ENDS_CLOCK_NAME[letter.charCodeAt(0)] = 1;
+/** `={a:1, b:2}`, ` [1,2,3]` or `=a=1,b=2`. */
+const COUNTERS =
+  /["']?[=:]? ?["']?(?:(?:map)?[{[(<][\w\s"'.@:=,;-]{1,300}\d ?[}\])>]|[\w.@-]{1,40}[=:]\d{1,15}(?:[,;] ?[\w.@-]{1,40}[=:]\d{1,15}){1,63})/y;
+
+/** If the word that ends at `at` names a vector clock, the end of that clock. Its counters are not amounts. */
+function skipClock(text: string, at: number): number {
+  if (ENDS_CLOCK_NAME[text.charCodeAt(name.stop - 1) & 127] === 0) return at;
+  COUNTERS.lastIndex = at;
+  if (!COUNTERS.test(text) || !isClockName(text.slice(name.start, name.stop))) return at;
+  name.start = -1;
+  return COUNTERS.lastIndex;
 }
 
 /** Names for values without a preceding word, by position: `A7: 40 -> 39`. */

@@ -42,7 +42,7 @@ export function findChain(
   let bestLinks = MIN_LINKS - 1;
   for (const before of numbers) {
     for (const after of numbers) {
-      if (before === after) continue;
+      if (before === after || areSiblingCounters(columns[before], columns[after])) continue;
       for (const key of keys) {
         const links = countLinks(rows, { key, before, after });
         if (links > bestLinks) {
@@ -53,6 +53,12 @@ export function findChain(
     }
   }
   return best;
+}
+
+/** Whether two names differ only in a number, as the entries of a vector clock do: `seen.node1`, `seen.node2`. */
+function areSiblingCounters(a: Column | undefined, b: Column | undefined): boolean {
+  const [one = '', other] = [a, b].map((column) => column?.name.replace(/\d/g, ''));
+  return one === other && /[a-z]/i.test(one);
 }
 
 /**

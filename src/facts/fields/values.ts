@@ -2,6 +2,7 @@ import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
 import { parseQuantity, type Quantity } from '../../logs/quantity.ts';
 import type { RecordRef } from '../excerpt.ts';
+import { isClockName } from './names.ts';
 import { scanFields } from './text-fields.ts';
 
 /** A field value: a number (durations in ms) or a word. */
@@ -74,7 +75,7 @@ export function recordValues({ fields, message }: RecordData): Map<string, Value
   for (const key in fields) {
     const raw = fields[key];
     if (!isRecord(raw)) member(key, raw);
-    else for (const sub in raw) member(sub, raw[sub]);
+    else if (!isClockName(key)) for (const sub in raw) member(sub, raw[sub]);
   }
   const resource = path === undefined ? undefined : IN_PATH.exec(path)?.[1];
   if (resource !== undefined) values.set(RESOURCE, resource);

@@ -1,0 +1,52 @@
+import * as z from 'zod';
+
+const phrases = z.array(z.string().regex(/^[a-z0-9]+(?: [a-z0-9]+)?$/, 'must be one or two lowercase words'));
+const words = z.array(z.string().regex(/^[a-z0-9]+$/, 'must be one lowercase word'));
+
+const EVENTS = [
+  'claim',
+  'take',
+  'start',
+  'finish',
+  'fail',
+  'release',
+  'expire',
+  'reject',
+  'retry',
+  'reset',
+  'share',
+  'negate',
+  'advance',
+  'write',
+  'read',
+  'merge',
+] as const;
+const NAMES = [
+  'event',
+  'task',
+  'worker',
+  'unrelated',
+  'part',
+  'attempt',
+  'object',
+  'version',
+  'position',
+  'hash',
+  'value',
+  'progress',
+  'percent',
+] as const;
+const QUALIFIERS = ['state', 'other', 'gauge'] as const;
+
+/** Content of `patterns/coordination.yaml`. */
+export const coordinationFile = z
+  .strictObject({
+    events: z.partialRecord(z.enum(EVENTS), phrases).describe('What happened → the words that say so'),
+    names: z.partialRecord(z.enum(NAMES), words).describe('What a value is → the words that name it'),
+    qualifiers: z
+      .partialRecord(z.enum(QUALIFIERS), words)
+      .describe('Words that change the meaning of a name'),
+  })
+  .describe('The vocabulary of tasks, replicas and progress in log records');
+
+export type CoordinationEntry = z.infer<typeof coordinationFile>;
