@@ -1,0 +1,296 @@
+/** The analysis behind `analyze_metrics`: reads the series, runs each step and assembles the answer. */
+
+import { takeTurns } from '../logs/files/take-turns.ts';
+import { counted, countedOf } from '../logs/plural.ts';
+import { UserError } from '../logs/user-error.ts';
+import { groupBy, maxBy, soleItem } from '../statistics/collections.ts';
+import { type FullAnswer, MAX_LIMIT, type MetricsAnswer, type ScalingRow } from './answer.ts';
+import { findCorrelations } from './correlations.ts';
+import { formatTime, shortName, toAnomalyRow } from './describe.ts';
+import {
+  type Anomaly,
+  findInterruptions,
+  findLevelChange,
+  mergeInterruptions,
+  type Subject,
+  toSubject,
+} from './detect/anomalies.ts';
+import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
+import { isNamed } from './find-series.ts';
+import { findOutliers, groupRows, percentilesOf } from './groups.ts';
+import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
+import { COMPLEXITIES, findCurves, fitComplexity } from './scaling.ts';
+import type { Series } from './series.ts';
+import { type Signal, type TimeWindow, toSignal } from './signal.ts';
+import { rankSuspects, weighAnomalies } from './suspects.ts';
+import { checkRule, parseRule, type Rule } from './thresholds.ts';
+import { writeVerdict } from './verdict.ts';
+
+export interface MetricsRequest extends TimeWindow {
+  readonly paths: readonly string[];
+  readonly baselinePaths?: readonly string[] | undefined;
+  /** Names or globs of the series to analyze. */
+  readonly select?: readonly string[] | undefined;
+  readonly thresholds?: readonly string[] | undefined;
+  readonly scaleBy?: string | undefined;
+  readonly timezone?: string | undefined;
+  /** The most rows of percentiles to compute for each list. */
+  readonly limit?: number | undefined;
+}
+
+/** The accepted chance that healthy noise raises an anomaly in any series of a call. */
+const FALSE_ALARM_RATE = 0.01;
+/** The share of the time budget by which reading must end. */
+const READING_SHARE = 0.8;
+/** However late reading ends, the analysis gets this long. */
+const MIN_ANALYSIS_MS = 500;
+
+/** @throws UserError for unusable arguments or input. */
+export async function analyzeMetrics(request: MetricsRequest, context: MetricsContext): Promise<FullAnswer> {
+  const rules = (request.thresholds ?? []).map(parseRule);
+  const options = { select: request.select, keep: neededNames(request, rules), timezone: request.timezone };
+  const { deadlineMs } = context;
+  const until = (share: number): MetricsContext =>
+    deadlineMs === undefined
+      ? context
+      : { ...context, deadlineMs: performance.now() + share * (deadlineMs - performance.now()) };
+  const baseline = request.baselinePaths?.length
+    ? await readMetrics(request.baselinePaths, options, until(READING_SHARE / 2))
+    : undefined;
+  const metrics = await readMetrics(request.paths, options, until(READING_SHARE));
+  return analyzeSeries(metrics, baseline, request, context);
+}
+
+function neededNames({ scaleBy }: Pick<MetricsRequest, 'scaleBy'>, rules: readonly Rule[]): string[] {
+  return [...rules.map(({ name }) => name), ...(scaleBy === undefined ? [] : [scaleBy])];
+}
+
+/** Analyzes series that have been read. */
+export async function analyzeSeries(
+  metrics: Metrics,
+  baseline: Metrics | undefined,
+  request: Omit<MetricsRequest, 'paths'>,
+  context: Pick<MetricsContext, 'signal' | 'deadlineMs'>,
+): Promise<FullAnswer> {
+  const { scaleBy, select, sinceMs, limit = MAX_LIMIT } = request;
+  const endMs = Math.max(context.deadlineMs ?? Infinity, performance.now() + MIN_ANALYSIS_MS);
+  const hasTime = async (): Promise<boolean> => {
+    await takeTurns();
+    context.signal?.throwIfAborted();
+    return performance.now() < endMs;
+  };
+  const warnings = [
+    ...metrics.warnings,
+    ...(baseline?.warnings ?? []).map((warning) => `Baseline: ${warning}`),
+  ];
+  warnings.push(...checkWindow(metrics.series, request));
+
+  const rules = (request.thresholds ?? []).map(parseRule);
+  const all = metrics.series.map((series) =>
+    toSignal(series, scaleBy === undefined || series.clock !== 'rows'),
+  );
+  const thresholds = rules.map((rule) => checkRule(rule, all, request, metrics.isPartial));
+  const needed = neededNames(request, rules);
+  const isNamedIn = (names: readonly string[], { series }: Signal): boolean =>
+    names.some((name) => isNamed(series, name));
+  const signals = all.filter(
+    (signal) => !select?.length || isNamedIn(select, signal) || !isNamedIn(needed, signal),
+  );
+  const selected = new Set(signals);
+
+  const curves =
+    scaleBy === undefined
+      ? []
+      : findCurves(all, scaleBy, request).filter((curve) =>
+          curve.signals.some((signal) => selected.has(signal)),
+        );
+  const scaling: ScalingRow[] = [];
+  for (const curve of curves) if (await hasTime()) scaling.push(fitComplexity(curve.name, curve.measure()));
+  scaling.sort((a, b) => steepness(b) - steepness(a));
+
+  // In a scaling test, costs are meant to change with the size.
+  const looksForChanges = scaleBy === undefined || sinceMs !== undefined || baseline !== undefined;
+  const references = matchBaseline(signals, baseline?.series ?? []);
+  const dataEnds = lastTimes(metrics);
+  const alpha = FALSE_ALARM_RATE / signals.length;
+  const subjects: Subject[] = [];
+  const changes: Anomaly[] = [];
+  const interruptions: Anomaly[] = [];
+  for (const signal of signals) {
+    if (!(await hasTime())) break;
+    const time = signal.series.clock === 'epoch' ? request : {};
+    const subject = toSubject(signal, time, references.get(signal));
+    subjects.push(subject);
+    if (!looksForChanges) continue;
+    const change = findLevelChange(subject, alpha);
+    // A search of the whole series always finds something that is nearly significant.
+    if (change && (change.isSignificant || subject.baseline)) changes.push(change);
+    interruptions.push(...findInterruptions(signal, time, dataEnds.get(signal.series.file) ?? 0, alpha));
+  }
+  if (baseline !== undefined || sinceMs !== undefined)
+    warnings.push(...checkBaseline(subjects, baseline && references));
+
+  const weighted = weighAnomalies([...changes, ...mergeInterruptions(interruptions, signals)], sinceMs);
+  const anomalies = weighted.map(({ anomaly }) => anomaly).filter(({ isSignificant }) => isSignificant);
+  const outliers = looksForChanges ? findOutliers(subjects) : [];
+  const suspects = rankSuspects(weighted, outliers, signals);
+  const notable = [...anomalies, ...outliers].map(({ signal }) => signal);
+  const ordered = inOrderOf(notable, subjects);
+  const groups = groupRows(ordered, outliers);
+
+  const unanalyzed = Math.max(signals.length - subjects.length, curves.length - scaling.length);
+  const isUnread = metrics.isPartial || baseline?.isPartial === true;
+  const partial = [
+    ...(isUnread ? ['some input was not read (see warnings)'] : []),
+    ...(unanalyzed > 0
+      ? [`time ran out before ${countedOf(unanalyzed, signals.length, 'series was', 'series were')} analyzed`]
+      : []),
+  ].join(', and ');
+  const tooShort = looksForChanges ? subjects.filter(isTooShort).length : 0;
+  const searched = looksForChanges ? subjects.length - tooShort : 0;
+  const answer: MetricsAnswer = {
+    verdict: writeVerdict({
+      thresholds,
+      scaling,
+      suspects,
+      anomalies,
+      outliers,
+      searched,
+      tooShort,
+      partial: partial || undefined,
+    }),
+    root: metrics.root,
+    summary: summarize(signals, looksForChanges ? subjects : []),
+    thresholds: thresholds.toSorted((a, b) => Number(a.holds) - Number(b.holds)),
+    scaling,
+    suspects,
+    anomalies: anomalies.slice(0, MAX_LIMIT).map(toAnomalyRow),
+    correlations: findCorrelations(anomalies),
+    groups: groups.slice(0, limit).map((build) => build()),
+    series: ordered.slice(0, limit).map((subject) => {
+      const { id, node } = subject.signal.series;
+      return { series: shortName(id), node: node && shortName(node), ...percentilesOf([subject]) };
+    }),
+    warnings,
+    omissions:
+      unanalyzed > 0
+        ? [{ what: 'Series that were not analyzed in time. Select fewer with "series".', count: unanalyzed }]
+        : [],
+  };
+  return { answer, totals: { anomalies: anomalies.length, groups: groups.length, series: subjects.length } };
+}
+
+function steepness({ best_fit, candidates = [] }: ScalingRow): number {
+  const classes = best_fit === 'undecided' ? candidates : [best_fit];
+  return classes.length === 0
+    ? 0
+    : Math.min(...classes.map((name) => COMPLEXITIES.indexOf(name))) + (best_fit === 'undecided' ? 0.1 : 0);
+}
+
+function isTooShort({ window, baseline }: Subject): boolean {
+  return window.values.length <= (baseline ? 0 : MIN_BASELINE_POINTS);
+}
+
+/** The subjects of some signals first, in their order, and then the others. */
+function inOrderOf(first: readonly Signal[], subjects: readonly Subject[]): Subject[] {
+  const subjectOf = new Map(subjects.map((subject) => [subject.signal, subject]));
+  return [...new Set([...first.flatMap((signal) => subjectOf.get(signal) ?? []), ...subjects])];
+}
+
+function spanOf(series: readonly Series[]): { start: string; end: string } | undefined {
+  const first = maxBy(series, ({ times }) => -(times[0] ?? Infinity));
+  const last = maxBy(series, ({ times }) => times.at(-1) ?? -Infinity);
+  return (
+    first &&
+    last && { start: formatTime(first.times[0] ?? 0, first), end: formatTime(last.times.at(-1) ?? 0, last) }
+  );
+}
+
+/**
+ * @returns a warning if the window does not apply to some series
+ * @throws UserError if it selects nothing.
+ */
+function checkWindow(
+  series: readonly Series[],
+  { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow,
+): string[] {
+  if ((sinceMs === -Infinity && untilMs === Infinity) || series.length === 0) return [];
+  const dated = series.filter(({ clock }) => clock === 'epoch');
+  const span = spanOf(dated);
+  if (span === undefined)
+    throw new UserError(
+      '"since" and "until" need series with dates, but these have only row numbers or elapsed times; omit both, and the change is looked for',
+    );
+  if (!dated.some(({ times }) => times.some((time) => time >= sinceMs && time <= untilMs)))
+    throw new UserError(
+      `No point lies between "since" and "until": the data runs from ${span.start} to ${span.end}. Check the times and "timezone", or omit them.`,
+    );
+  const undated = series.length - dated.length;
+  return undated > 0
+    ? [`"since" and "until" were not applied to ${counted(undated, 'series', 'series')} without dates.`]
+    : [];
+}
+
+/** Finds each series in the baseline files: by id, else by metric and node, else as the only one of its service. */
+function matchBaseline(signals: readonly Signal[], baseline: readonly Series[]): Map<Signal, Signal> {
+  const keys: ((series: Series) => string)[] = [
+    ({ id }) => id,
+    ({ metric, node }) => JSON.stringify([metric, node]),
+    ({ metric, group }) => JSON.stringify([metric, group]),
+  ];
+  const lookups = keys.map((keyOf) => ({ keyOf, index: groupBy(baseline, keyOf) }));
+  const matches = new Map<Signal, Signal>();
+  for (const signal of signals) {
+    const match = lookups
+      .map(({ keyOf, index }) => soleItem(index.get(keyOf(signal.series)) ?? []))
+      .find(Boolean);
+    if (match === undefined) continue;
+    // Both must be rates, or neither, whatever the shape of the baseline suggests.
+    const kind = signal.isRate ? (signal.series.kind === 'delta' ? 'delta' : 'counter') : 'gauge';
+    matches.set(signal, toSignal({ ...match, kind }));
+  }
+  return matches;
+}
+
+function checkBaseline(
+  subjects: readonly Subject[],
+  references: ReadonlyMap<Signal, Signal> | undefined,
+): string[] {
+  const lacking = subjects.filter(
+    ({ baseline, isContinuous }) => baseline === undefined || (references && isContinuous),
+  );
+  const [first] = lacking;
+  if (first === undefined) return [];
+  const where = references ? 'in "baseline_paths"' : 'before "since"';
+  return [
+    `Fewer than ${MIN_BASELINE_POINTS} points ${where} for ${countedOf(lacking.length, subjects.length, 'series', 'series')}, such as '${shortName(first.signal.series.id)}'. Changes were looked for within those series instead.`,
+  ];
+}
+
+/** The last time with a value in each file. Unknown for input that was not read to its end. */
+function lastTimes({ series, isPartial }: Metrics): Map<string, number> {
+  const ends = new Map<string, number>();
+  for (const { file, times, values } of isPartial ? [] : series)
+    ends.set(
+      file,
+      Math.max(ends.get(file) ?? -Infinity, times[values.findLastIndex(Number.isFinite)] ?? -Infinity),
+    );
+  return ends;
+}
+
+function summarize(signals: readonly Signal[], searched: readonly Subject[]): MetricsAnswer['summary'] {
+  const series = signals.map((signal) => signal.series);
+  const dated = series.filter(({ clock }) => clock === 'epoch');
+  const compared = searched.find(({ baseline }) => baseline !== undefined);
+  const own = searched.length > 0 ? 'the rest of each series' : undefined;
+  return {
+    series: series.length,
+    points: series.reduce((sum, { points }) => sum + points, 0),
+    ...spanOf(dated.length > 0 ? dated : series),
+    baseline: compared
+      ? compared.isContinuous
+        ? 'the points before the time in question'
+        : 'the baseline files'
+      : own,
+  };
+}

@@ -1,0 +1,255 @@
+/** Runs the detectors on one series and names what they find. */
+
+import { groupBy } from '../../statistics/collections.ts';
+import { concatenate, countBelow, sortedCopy } from '../../statistics/robust.ts';
+import { fullScaleOf } from '../metric-names.ts';
+import { extremesOf, type Points, pointsWithin, type Signal, type TimeWindow } from '../signal.ts';
+import { type Episode, findEpisode, MIN_BASELINE_POINTS } from './episodes.ts';
+import { findGap } from './gaps.ts';
+import { findSaturation } from './saturation.ts';
+import type { Deviation, Sample, Sensitivity } from './significance.ts';
+import { findTrend, isGradual } from './trend.ts';
+
+export type Change = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
+
+export interface Anomaly {
+  readonly signal: Signal;
+  readonly change: Change;
+  /** On the clock of the series. */
+  readonly start: number;
+  /** Undefined if it lasts to the end of the window. */
+  readonly end: number | undefined;
+  readonly before: number;
+  /** Undefined for a gap. */
+  readonly during: number | undefined;
+  /** From 0 to 1: how large and how unusual the change is. */
+  readonly score: number;
+  /** False for a change that noise could explain. It is not listed, but may add to the case against a suspect. */
+  readonly isSignificant: boolean;
+  /** How often the series does something similar at other times. */
+  readonly precedents?: number;
+  /** Whether it was already under way when the data or the time in question began. */
+  readonly isOld?: boolean;
+  /** The number of resets, or of missing points. */
+  readonly count?: number;
+  /** The other series with the same gap or reset. */
+  readonly sharedWith?: readonly Signal[];
+}
+
+/** One series with what it is compared to. */
+export interface Subject {
+  readonly signal: Signal;
+  /** The points in the time in question. */
+  readonly window: Points & Sample;
+  /** The points before it, or those of the baseline files. Undefined if there are too few. */
+  readonly baseline: Points | undefined;
+  /** Whether the baseline directly precedes the window. */
+  readonly isContinuous: boolean;
+}
+
+/** @param reference the same series in the baseline files */
+export function toSubject(signal: Signal, time: TimeWindow, reference: Signal | undefined): Subject {
+  const window = pointsWithin(signal, time);
+  const earlier = pointsWithin(signal, { untilMs: (time.sinceMs ?? -Infinity) - 0.5 });
+  const baseline = [reference, earlier].find((points) => (points?.values.length ?? 0) >= MIN_BASELINE_POINTS);
+  return {
+    signal,
+    window: { ...window, sorted: sortedCopy(window.values) },
+    baseline,
+    isContinuous: baseline === earlier,
+  };
+}
+
+const toSample = (values: Float64Array): Sample => ({ values, sorted: sortedCopy(values) });
+
+/**
+ * The main change of level in a series, if any.
+ * @param alpha the accepted chance of a false alarm
+ */
+export function findLevelChange(subject: Subject, alpha: number): Anomaly | undefined {
+  const { signal, window, isContinuous } = subject;
+  if (window.values.length === 0) return undefined;
+  const sensitivity = sensitivityOf(signal, alpha);
+  const baseline = subject.baseline && toSample(subject.baseline.values);
+  const episode = findEpisode(window, baseline, sensitivity);
+  const found = episode && fromEpisode(subject, episode, window.values, sensitivity);
+
+  const saturation = findSaturation(signal, window, baseline);
+  if (saturation !== undefined) {
+    const { before, during, isNew } = saturation;
+    const score = isNew ? Math.max(0.7, found?.score ?? 0) : 0.3;
+    const span = spanOf(window, saturation.from, saturation.to);
+    return {
+      signal,
+      change: 'saturation',
+      ...span,
+      before,
+      during,
+      score,
+      isSignificant: true,
+      isOld: !isNew,
+    };
+  }
+  const isOldTrend =
+    found?.change === 'trend' && isContinuous && baseline && findTrend(baseline.values, sensitivity);
+  if (found?.isSignificant && !isOldTrend) return found;
+  return wholeTrend(subject, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found;
+}
+
+function sensitivityOf(signal: Signal, alpha: number): Sensitivity {
+  const full = signal.role === 'success' ? fullScaleOf(signal.series, extremesOf(signal).max) : undefined;
+  // A success rate that falls from 99.9% to 98% has changed twentyfold.
+  const magnitude = (level: number): number =>
+    full !== undefined && level > 0.9 * full && level <= full
+      ? Math.max(full - level, 0.02 * full)
+      : Math.abs(level);
+  return { alpha, quantum: signal.quantum, magnitude };
+}
+
+function spanOf({ times }: Points, from: number, to: number): Pick<Anomaly, 'start' | 'end'> {
+  return { start: times[from] ?? 0, end: to < times.length ? times[to - 1] : undefined };
+}
+
+/** An episode that ends is a spike up to this many points or this share of the series, and a step if it is longer. */
+const SPIKE = { points: 5, share: 0.1 };
+
+function fromEpisode(
+  subject: Subject,
+  episode: Episode,
+  values: Float64Array,
+  sensitivity: Sensitivity,
+): Anomaly {
+  const { signal, window } = subject;
+  const { from, to, before, precedents } = episode;
+  const length = to - from;
+  // One or two ordinary points at the very end do not show that a long episode is over.
+  const lasts = values.length - to <= Math.min(2, length / 10);
+  const isShort = length <= Math.max(SPIKE.points, SPIKE.share * signal.values.length);
+  const isTrend = isGradual(values.subarray(from, to), before) && (lasts || !isShort);
+  const change = isTrend ? 'trend' : length === 1 || (isShort && !lasts) ? 'spike' : 'step';
+  const { min, max } = extremesOf({ times: window.times, values: values.subarray(from, to) });
+  const during = change === 'step' ? episode.during : episode.during > before ? max : min;
+  return {
+    signal,
+    change,
+    ...spanOf(window, from, lasts ? values.length : to),
+    before,
+    during,
+    score: (scoreOf(episode, sensitivity) * (length === 1 ? 0.8 : 1)) / Math.sqrt(1 + precedents),
+    isSignificant: episode.strength >= 1,
+    precedents,
+  };
+}
+
+/** Grows with the distance in standard deviations and with the relative change, each with diminishing returns. */
+function scoreOf({ before, during, sigmas }: Deviation, { magnitude }: Sensitivity): number {
+  const relative = Math.abs(during - before) / Math.min(magnitude(before), magnitude(during));
+  const unusual = Math.log1p(sigmas) / (Math.log1p(sigmas) + 1);
+  return unusual * (1 - 1 / (1 + 2 * Math.sqrt(Math.min(relative, 100))));
+}
+
+/** A trend over the window and the time before it, or one that the baseline files do not have. */
+function wholeTrend(
+  { signal, window, baseline, isContinuous }: Subject,
+  sensitivity: Sensitivity,
+): Anomaly | undefined {
+  const earlier = isContinuous ? baseline : undefined;
+  const whole = earlier && findTrend(concatenate([earlier.values, window.values]), sensitivity);
+  const trend =
+    whole ??
+    (earlier && window.values.length < earlier.values.length
+      ? undefined
+      : findTrend(window.values, sensitivity));
+  if (trend === undefined) return undefined;
+  const { before, during } = trend;
+  const usual = baseline && !isContinuous ? findTrend(baseline.values, sensitivity) : undefined;
+  if (usual && (usual.during - usual.before) / (during - before) > 0.5) return undefined;
+  return {
+    signal,
+    change: 'trend',
+    start: (whole ? earlier : window)?.times[0] ?? 0,
+    end: undefined,
+    before,
+    during,
+    score: scoreOf(trend, sensitivity),
+    isSignificant: true,
+    isOld: whole !== undefined,
+  };
+}
+
+/** A spike among the points that thinning dropped. */
+function thinnedSpike(subject: Subject, sensitivity: Sensitivity): Anomaly | undefined {
+  for (const side of ['max', 'min'] as const) {
+    const [values, usual] = [subject.window.thinned?.[side], subject.baseline?.thinned?.[side]];
+    if (values === undefined || (subject.baseline && !usual)) return undefined;
+    const episode = findEpisode(toSample(values), usual && toSample(usual), sensitivity);
+    if (episode && episode.strength >= 1) return fromEpisode(subject, episode, values, sensitivity);
+  }
+  return undefined;
+}
+
+/**
+ * The longest gap and the first counter reset in the window.
+ * @param dataEnd the last time at which any series of the same file has a point
+ */
+export function findInterruptions(
+  signal: Signal,
+  time: TimeWindow,
+  dataEnd: number,
+  alpha: number,
+): Anomaly[] {
+  const { recorded, series } = signal;
+  const common = { signal, isSignificant: true };
+  const found: Anomaly[] = [];
+  const gap = series.clock === 'rows' ? undefined : findGap(recorded.times, dataEnd, time, alpha);
+  if (gap !== undefined) {
+    const { start, end, missing } = gap;
+    const before = signal.values[Math.max(0, countBelow(signal.times, start) - 1)] ?? Number.NaN;
+    const score = 0.75 - 1 / (2 + missing / 2);
+    const isOld =
+      (recorded.times[gap.last + 1] ?? Infinity) > start &&
+      start < (time.sinceMs ?? -Infinity) - 5 * (start - (recorded.times[gap.last] ?? 0));
+    found.push({
+      ...common,
+      change: 'gap',
+      start,
+      end,
+      before,
+      during: undefined,
+      score,
+      count: missing,
+      isOld,
+    });
+  }
+  const { sinceMs = -Infinity, untilMs = Infinity } = time;
+  const resets = signal.resets.filter((reset) => reset.time >= sinceMs && reset.time <= untilMs);
+  const [first] = resets;
+  if (first !== undefined) {
+    const span = { start: first.time, end: resets.at(-1)?.time };
+    found.push({
+      ...common,
+      change: 'reset',
+      ...span,
+      before: first.before,
+      during: first.after,
+      score: 0.65,
+      count: resets.length,
+    });
+  }
+  return found;
+}
+
+/** Reports a gap or reset once for all series of a node that share it, and once in all if every node has the gap. */
+export function mergeInterruptions(anomalies: readonly Anomaly[], signals: readonly Signal[]): Anomaly[] {
+  const seriesOfFile = groupBy(signals, ({ series }) => series.file);
+  const moment = ({ change, start, end, signal }: Anomaly): string =>
+    `${change} ${start} ${end} ${signal.series.file}`;
+  return [...groupBy(anomalies, moment).values()].flatMap((same) => {
+    const isEverywhere =
+      same[0]?.change === 'gap' && same.length === seriesOfFile.get(same[0].signal.series.file)?.length;
+    const parts = isEverywhere ? [same] : [...groupBy(same, ({ signal }) => signal.series.node).values()];
+    return parts.flatMap(([first, ...others]) =>
+      first === undefined ? [] : { ...first, sharedWith: others.map(({ signal }) => signal) },
+    );
+  });
+}

@@ -1,0 +1,47 @@
+/** Finds where a series that reports regularly has no points. */
+
+import { maxBy } from '../../statistics/collections.ts';
+import { type TimeWindow, usualInterval } from '../signal.ts';
+
+export interface Gap {
+  /** When the first missing point was due. */
+  readonly start: number;
+  /** The next point. Undefined if the series does not return. */
+  readonly end: number | undefined;
+  /** The index of the last point before it. */
+  readonly last: number;
+  readonly missing: number;
+}
+
+const MIN_MISSING = 3;
+const MIN_POINTS = 4;
+
+/**
+ * The longest gap in the window, unless the series skips points so often that chance or a schedule explains it.
+ * @param dataEnd the last time at which other series of the same source have a point
+ */
+export function findGap(
+  times: Float64Array,
+  dataEnd: number,
+  { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow,
+  alpha: number,
+): Gap | undefined {
+  if (times.length < MIN_POINTS) return undefined;
+  const interval = usualInterval(times);
+  const gaps: Gap[] = [];
+  for (let last = 0; last < times.length; last++) {
+    const [time, end] = [times[last] ?? 0, times[last + 1]];
+    const missing = Math.round(((end ?? dataEnd + interval) - time) / interval) - 1;
+    if (missing > 0) gaps.push({ start: time + interval, end, last, missing });
+  }
+  const longest = maxBy(
+    gaps.filter(({ start, end = Infinity }) => start <= untilMs && end > sinceMs),
+    ({ missing }) => missing,
+  );
+  if (longest === undefined || longest.missing < MIN_MISSING) return undefined;
+  const others = gaps.filter((gap) => gap !== longest);
+  if (others.filter(({ missing }) => missing > longest.missing / 2).length >= 3) return undefined;
+  const skipped = others.reduce((sum, { missing }) => sum + Math.min(missing, longest.missing / 2), 0);
+  const chance = (skipped / (skipped + times.length)) ** (0.7 * longest.missing);
+  return chance * times.length < alpha ? longest : undefined;
+}

@@ -1,0 +1,80 @@
+/** What the name and unit of a metric say about it. Only generic words of monitoring count, no product's names. */
+
+import type { Series } from './series.ts';
+
+/** The signals of the RED and USE methods. `success` is better when higher. */
+export type Role = 'resource' | 'errors' | 'success' | 'latency' | 'traffic' | 'other';
+
+const anyWord = (words: string): RegExp => new RegExp(` (?:${words.replaceAll(' ', '|')})s? `);
+
+/** The first match decides, so that `disk_write_latency` is a latency and `request_errors` are errors. */
+const ROLES: readonly (readonly [Role, RegExp])[] = [
+  [
+    'errors',
+    anyWord('err error fail failed failure timeout dropped drop rejected retry retries restart oom 5xx loss'),
+  ],
+  ['success', anyWord('success availability available up healthy health ready hit idle free avail')],
+  ['latency', anyWord('latency latencies lat duration delay rtt rt elapsed')],
+  [
+    'resource',
+    anyWord(
+      'cpu mem memory heap rss swap disk diskio fs filesystem iowait gc throttled thread goroutine fd socket connection conn pool queue backlog listener util utilization',
+    ),
+  ],
+  ['latency', anyWord('lag ms p50 p90 p95 p99 time wait')],
+  [
+    'traffic',
+    anyWord(
+      'request req rps qps tps op throughput workload load traffic network net rx tx sent received receive transmit packet message call syscall',
+    ),
+  ],
+];
+
+const LEVEL = anyWord(
+  'heap mem memory rss size length depth open active current pending inflight queue backlog pool thread goroutine listener used usage free capacity limit rate ratio percent pct per rps avg mean max lag history',
+);
+const EVENTS = anyWord(
+  'request error failure timeout retries restart sent received processed completed served handled packet hit misses',
+);
+const POSITION = anyWord('counter cumulative uptime timestamp index offset revision sequence seq lsn');
+const ACCUMULATED_UNIT =
+  / (?:seconds|ms|milliseconds|duration|latency) (?:total|sum|count|bucket) $| bytes (?:sum|count|bucket) $/;
+
+/** The words of a name in lower case, each between spaces: `heapUsed_MB` gives ` heap used mb `. */
+function wordsOf(name: string): string {
+  return ` ${name
+    .replace(/([a-z])([A-Z])/g, '$1 $2')
+    .toLowerCase()
+    .replace(/[^a-z0-9%]+/g, ' ')
+    .trim()} `;
+}
+
+export function roleOf(metric: string): Role {
+  const words = wordsOf(metric);
+  return ROLES.find(([, pattern]) => pattern.test(words))?.[0] ?? 'other';
+}
+
+/** Whether the name suits a running total. The values must confirm it. */
+export function isCounterName(metric: string): boolean {
+  const words = wordsOf(metric);
+  if (ACCUMULATED_UNIT.test(words)) return true;
+  if (LEVEL.test(words) || roleOf(metric) === 'latency') return false;
+  return words.includes(' total ') || EVENTS.test(words) || POSITION.test(words);
+}
+
+const PERCENT = /%| (?:percent|percentage|pct) /;
+const SHARE = anyWord('ratio fraction util utilization cpu success availability');
+const ABSOLUTE_UNIT = anyWord('core millicore second ms byte mb mib total count');
+
+/** The value that means "all of it": 100 for a percentage, 1 for a ratio. Undefined for other quantities. */
+export function fullScaleOf({ metric, unit }: Series, max: number): number | undefined {
+  const words = wordsOf(`${metric} ${unit ?? ''}`);
+  if (PERCENT.test(words)) return 100;
+  if (!SHARE.test(words) || ABSOLUTE_UNIT.test(words) || max > 100) return undefined;
+  return max <= 1 ? 1 : 100;
+}
+
+/** The unit that the file gives, or else the last word of the name, which may be one. */
+export function unitWordOf({ metric, unit }: Series): string {
+  return unit ?? wordsOf(metric).trim().split(' ').at(-1) ?? '';
+}

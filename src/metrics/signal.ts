@@ -1,0 +1,132 @@
+import { countBelow, medianOf } from '../statistics/robust.ts';
+import { isCounterName, type Role, roleOf } from './metric-names.ts';
+import type { Series, Thinned } from './series.ts';
+
+/** Values without missing ones, and their times. */
+export interface Points {
+  readonly times: Float64Array;
+  readonly values: Float64Array;
+  readonly thinned?: Thinned | undefined;
+}
+
+/** A counter that fell back. */
+export interface Reset {
+  readonly time: number;
+  readonly before: number;
+  readonly after: number;
+}
+
+/** A series as it is analyzed: a counter has become its rate per second, or per row if it has no times. */
+export interface Signal extends Points {
+  readonly series: Series;
+  readonly role: Role;
+  readonly isRate: boolean;
+  /** The values as recorded. */
+  readonly recorded: Points;
+  readonly resets: readonly Reset[];
+  /** The change that one event makes, if the series counts events; else 0. */
+  readonly quantum: number;
+}
+
+/** The time in question in epoch milliseconds. Both ends are inclusive. */
+export interface TimeWindow {
+  readonly sinceMs?: number | undefined;
+  readonly untilMs?: number | undefined;
+}
+
+/** @param infersCounters whether a series of no declared kind may be taken for a counter */
+export function toSignal(series: Series, infersCounters = true): Signal {
+  const recorded = finitePoints(series);
+  const isCounter =
+    series.kind === 'counter' ||
+    (infersCounters &&
+      series.kind === 'unknown' &&
+      isCounterName(series.metric) &&
+      accumulates(recorded.values));
+  const common = { series, role: roleOf(series.metric), recorded };
+  const quantum = recorded.values.every(Number.isInteger) ? 1 : 0;
+  if ((!isCounter && series.kind !== 'delta') || recorded.values.length < 2)
+    return { ...common, ...recorded, isRate: false, resets: [], quantum };
+  const perInterval = quantum / (usualInterval(recorded.times) / timeUnit(series));
+  return { ...common, ...ratesOf(recorded, series), isRate: true, quantum: perInterval };
+}
+
+function finitePoints({ times, values, thinned }: Series): Points {
+  if (values.every(Number.isFinite)) return { times, values, thinned };
+  const keep = (column: Float64Array): Float64Array => column.filter((_, i) => Number.isFinite(values[i]));
+  return {
+    times: keep(times),
+    values: keep(values),
+    thinned: thinned && { min: keep(thinned.min), max: keep(thinned.max) },
+  };
+}
+
+/** Whether values only rise, except for rare falls to less than half, from which they rise again. */
+function accumulates(values: Float64Array): boolean {
+  let [rises, falls] = [0, 0];
+  for (let i = 1; i < values.length; i++) {
+    const [previous, value] = [values[i - 1] ?? 0, values[i] ?? 0];
+    if (value < 0 || (value < previous && value > previous / 2)) return false;
+    if (value > previous) rises++;
+    else if (value < previous) falls++;
+  }
+  return rises >= 3 && rises >= 4 * falls;
+}
+
+const timeUnit = (series: Series): number => (series.clock === 'rows' ? 1 : 1000);
+
+/** The rate over each interval, at its end. The interval of a reset has no known rate and is left out. */
+export function ratesOf({ times, values }: Points, series: Series): Points & { resets: Reset[] } {
+  const rates = { times: new Float64Array(values.length), values: new Float64Array(values.length) };
+  const resets: Reset[] = [];
+  const isDelta = series.kind === 'delta';
+  // A delta that was thinned still covers only one of the original intervals.
+  const unit = timeUnit(series) * (isDelta && series.thinned ? series.points / values.length : 1);
+  let count = 0;
+  for (let i = 1; i < values.length; i++) {
+    const [time, before, after] = [times[i] ?? 0, isDelta ? 0 : (values[i - 1] ?? 0), values[i] ?? 0];
+    if (after < before && !isDelta) resets.push({ time, before, after });
+    else {
+      rates.times[count] = time;
+      rates.values[count++] = ((after - before) * unit) / (time - (times[i - 1] ?? 0));
+    }
+  }
+  return { times: rates.times.subarray(0, count), values: rates.values.subarray(0, count), resets };
+}
+
+/** The median time between points. NaN for fewer than two. */
+export function usualInterval(times: Float64Array): number {
+  const count = Math.max(0, Math.min(times.length - 1, 200));
+  return medianOf(
+    Float64Array.from({ length: count }, (_, sample) => {
+      const i = Math.floor((sample * (times.length - 1)) / count);
+      return (times[i + 1] ?? 0) - (times[i] ?? 0);
+    }),
+  );
+}
+
+/** The points within a window, as views. */
+export function pointsWithin(
+  points: Points,
+  { sinceMs = -Infinity, untilMs = Infinity }: TimeWindow,
+): Points {
+  const { times, values, thinned } = points;
+  const [from, next] = [countBelow(times, sinceMs), countBelow(times, untilMs)];
+  const to = times[next] === untilMs ? next + 1 : next;
+  return {
+    times: times.subarray(from, to),
+    values: values.subarray(from, to),
+    thinned: thinned && { min: thinned.min.subarray(from, to), max: thinned.max.subarray(from, to) },
+  };
+}
+
+/** The lowest and highest value, including those that thinning dropped. Infinite if there are no points. */
+export function extremesOf({ values, thinned }: Points): { min: number; max: number } {
+  const [lows, highs] = [thinned?.min ?? values, thinned?.max ?? values];
+  let [min, max] = [Infinity, -Infinity];
+  for (let i = 0; i < values.length; i++) {
+    if ((lows[i] ?? min) < min) min = lows[i] ?? min;
+    if ((highs[i] ?? max) > max) max = highs[i] ?? max;
+  }
+  return { min, max };
+}

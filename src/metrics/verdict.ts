@@ -1,0 +1,74 @@
+/** The opening sentences of an answer. */
+
+import { counted, countedOf } from '../logs/plural.ts';
+import type { MetricsAnswer, ScalingRow, ThresholdRow } from './answer.ts';
+import { describeAnomaly, formatTime, shortName } from './describe.ts';
+import type { Anomaly } from './detect/anomalies.ts';
+import { describeOutlier, type Outlier } from './groups.ts';
+
+export interface Findings extends Pick<MetricsAnswer, 'thresholds' | 'scaling' | 'suspects'> {
+  /** The most important first. */
+  readonly anomalies: readonly Anomaly[];
+  readonly outliers: readonly Outlier[];
+  /** The number of series that were searched for changes, and of those that are too short for that. */
+  readonly searched: number;
+  readonly tooShort: number;
+  /** Why the result is partial, if it is. */
+  readonly partial: string | undefined;
+}
+
+export function writeVerdict(findings: Findings): string {
+  const { partial, thresholds, scaling } = findings;
+  const sentences = [
+    partial && `Partial result: ${partial}.`,
+    thresholds.length > 0 && describeThresholds(thresholds),
+    scaling.length > 0 && describeScaling(scaling),
+    describeChanges(findings),
+  ];
+  return sentences.filter(Boolean).join(' ');
+}
+
+function describeThresholds(rows: readonly ThresholdRow[]): string {
+  const breached = rows.filter(({ first_breach }) => first_breach !== undefined);
+  const unchecked = rows.filter(({ holds }) => !holds).length - breached.length;
+  const open = unchecked > 0 ? `${countedOf(unchecked, rows.length, 'threshold')} could not be checked.` : '';
+  const [first] = breached;
+  if (first === undefined)
+    return open || (rows.length === 1 ? 'The threshold holds.' : `All ${rows.length} thresholds hold.`);
+  return `${countedOf(breached.length, rows.length, 'threshold')} breached: ${shortName(first.rule)} (value ${first.value}, first at ${first.first_breach}). ${open}`.trim();
+}
+
+function describeScaling(rows: readonly ScalingRow[]): string {
+  const shown = rows.slice(0, 2).map(({ series, best_fit, exponent, candidates = [], reason = '' }) => {
+    if (best_fit === 'O(1)') return `${series} does not grow with size, O(1)`;
+    if (best_fit !== 'undecided') return `${series} grows as ${best_fit} (exponent ${exponent})`;
+    const among =
+      candidates.length > 1 && candidates.length < 4 ? ` between ${candidates.join(' and ')}` : '';
+    return `${series} is undecided${among}: ${reason.split(';')[0]}`;
+  });
+  return `Scaling: ${shown.join('; ')}${rows.length > 2 ? `; ${rows.length - 2} more in scaling` : ''}.`;
+}
+
+function describeChanges({ anomalies, outliers, suspects, searched, tooShort, partial }: Findings): string {
+  const [[first], [outlier], [suspect]] = [anomalies, outliers, suspects];
+  const weak = (when: string): string =>
+    `Metrics alone are weak evidence of a cause: confirm it with analyze_logs or reconstruct_trace${when}.`;
+  if (first !== undefined) {
+    const changed = new Set(anomalies.flatMap(({ signal, sharedWith = [] }) => [signal, ...sharedWith])).size;
+    const owned = anomalies.find(
+      ({ signal: { series } }) =>
+        suspect !== undefined && [series.node, series.group].includes(suspect.service),
+    );
+    const { start, signal } = owned ?? first;
+    const lead = suspect ? `First suspect: ${suspect.service}, where ${suspect.why}` : describeAnomaly(first);
+    const when = signal.series.clock === 'rows' ? '' : ` around ${formatTime(start, signal.series)}`;
+    return `${countedOf(changed, searched + tooShort, 'series', 'series')} changed. ${lead}. ${weak(when)}`;
+  }
+  if (outlier !== undefined)
+    return `No series changed, but ${shortName(outlier.signal.series.id)} stands out: ${describeOutlier(outlier)}. ${weak(' for that node')}`;
+  const short =
+    tooShort > 0 ? `${counted(tooShort, 'series has', 'series have')} too few points to show a change.` : '';
+  if (searched === 0) return short;
+  const scope = partial ? ' so far' : '';
+  return `No anomaly in ${counted(searched, 'series', 'series')}${scope}. ${short && `${short} `}Metrics alone are weak evidence: if something failed, run analyze_logs on that time.`;
+}

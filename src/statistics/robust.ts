@@ -1,0 +1,120 @@
+/** Order statistics of long typed arrays, and the scores that are built on them. */
+
+/** The standard deviation of normal data as a multiple of its median absolute deviation. */
+const SIGMA_PER_MAD = 1.4826;
+/** Estimates of spread use an evenly spaced sample of at most this many values. */
+const MAX_SAMPLE = 600;
+
+/** A sorted copy. The values must not be NaN. */
+export function sortedCopy(values: Float64Array): Float64Array {
+  return values.slice().sort();
+}
+
+/** The quantile of sorted values by nearest rank, for a `share` from 0 to 1. NaN if there are none. */
+export function quantileOfSorted(sorted: Float64Array, share: number): number {
+  return sorted[Math.max(0, Math.ceil(sorted.length * share - 1e-9) - 1)] ?? Number.NaN;
+}
+
+/** The median, or the lower of the two middle values. NaN if there are none. */
+export function medianOf(values: Float64Array): number {
+  return quantileOfSorted(sortedCopy(values), 0.5);
+}
+
+/** Sorted values without those of a sorted subset, in linear time. */
+export function withoutSorted(sorted: Float64Array, subset: Float64Array): Float64Array {
+  const rest = new Float64Array(sorted.length - subset.length);
+  for (let i = 0, skipped = 0; i < sorted.length; i++) {
+    if (sorted[i] === subset[skipped]) skipped++;
+    else rest[i - skipped] = sorted[i] ?? 0;
+  }
+  return rest;
+}
+
+/** The median absolute deviation from `center`, scaled to estimate a standard deviation. */
+export function robustSpread(values: Float64Array, center: number): number {
+  return SIGMA_PER_MAD * sampledMedian(values.length, (i) => Math.abs((values[i] ?? 0) - center));
+}
+
+/** The robust standard deviation of the change from one value to the next. A few steps or spikes do not raise it. */
+export function stepSpread(values: Float64Array): number {
+  return (
+    SIGMA_PER_MAD * sampledMedian(values.length - 1, (i) => Math.abs((values[i + 1] ?? 0) - (values[i] ?? 0)))
+  );
+}
+
+function sampledMedian(count: number, valueAt: (index: number) => number): number {
+  if (count <= 0) return 0;
+  const sample = new Float64Array(Math.min(count, MAX_SAMPLE));
+  for (let i = 0; i < sample.length; i++) sample[i] = valueAt(Math.floor((i * count) / sample.length));
+  sample.sort();
+  return ((sample[(sample.length - 1) >> 1] ?? 0) + (sample[sample.length >> 1] ?? 0)) / 2;
+}
+
+/** The median of each of `count` consecutive blocks of about equal length. Long blocks are sampled. */
+export function blockMedians(values: Float64Array, count: number): Float64Array {
+  return Float64Array.from(blocksOf(values, count), (block) =>
+    sampledMedian(block.length, (i) => block[i] ?? 0),
+  );
+}
+
+/** `count` consecutive views of about equal length. */
+export function blocksOf(values: Float64Array, count: number): Float64Array[] {
+  const edge = (block: number): number => Math.floor((block * values.length) / count);
+  return Array.from({ length: count }, (_, block) => values.subarray(edge(block), edge(block + 1)));
+}
+
+/**
+ * The normal score that is about as improbable as Student's `t` with the given degrees of freedom. After Wallace,
+ * "Bounds on normal approximations to Student's and the chi-square distributions" (1959).
+ */
+export function normalScore(t: number, degrees: number): number {
+  return Math.sqrt(Math.max(0, degrees - 0.5) * Math.log1p((t * t) / degrees));
+}
+
+/** The indexes from `from` up to, but not including, `to`. */
+export interface Interval {
+  readonly from: number;
+  readonly to: number;
+}
+
+/**
+ * The interval in which values above `limit` most outnumber the others, each of which counts `penalty` against it
+ * (Kadane's maximum subarray, the offline form of a CUSUM test). Empty if no value is above the limit.
+ */
+export function densestInterval(values: Float64Array, limit: number, penalty: number): Interval {
+  let [from, to, best, start, sum] = [0, 0, 0, 0, 0];
+  for (let i = 0; i < values.length; i++) {
+    sum += (values[i] ?? 0) > limit ? 1 : -penalty;
+    if (sum <= 0) {
+      sum = 0;
+      start = i + 1;
+    } else if (sum > best) {
+      best = sum;
+      from = start;
+      to = i + 1;
+    }
+  }
+  return { from, to };
+}
+
+/** The values of several arrays in one. */
+export function concatenate(parts: readonly Float64Array[]): Float64Array {
+  const all = new Float64Array(parts.reduce((length, part) => length + part.length, 0));
+  let at = 0;
+  for (const part of parts) {
+    all.set(part, at);
+    at += part.length;
+  }
+  return all;
+}
+
+/** The number of sorted values that are less than `value`. */
+export function countBelow(sorted: Float64Array, value: number): number {
+  let [low, high] = [0, sorted.length];
+  while (low < high) {
+    const middle = (low + high) >> 1;
+    if ((sorted[middle] ?? 0) < value) low = middle + 1;
+    else high = middle;
+  }
+  return low;
+}
