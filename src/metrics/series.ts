@@ -26,8 +26,13 @@ export interface Series {
   readonly values: Float64Array;
   /** The number of values in the input. It exceeds the number kept if the series was thinned. */
   readonly points: number;
-  /** Set if points were dropped to bound memory. The kept ones are then a uniform sample. */
+  /**
+   * Set if points were dropped to bound memory. The kept ones are then a uniform sample; those of a `delta` still count
+   * the events of one original interval.
+   */
   readonly thinned?: Thinned | undefined;
+  /** Set for a statistic per interval (`p50`, `p95`, `p99` or `mean`) of the histogram or summary named `from`. */
+  readonly derived?: { readonly from: string; readonly statistic: string } | undefined;
 }
 
 /** What thinning would otherwise lose. */

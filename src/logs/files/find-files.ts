@@ -1,6 +1,7 @@
 import { dirname, join, relative, sep } from 'node:path';
 import type { LogFile } from '../event.ts';
 import { END_BYTES, fileHead, filePart } from '../formats/probe/file-ends.ts';
+import { isMetricsFile } from '../formats/probe/metrics.ts';
 import { counted } from '../plural.ts';
 import { beginsWithStatus, isStatusReport } from '../states/status-report.ts';
 import { UserError } from '../user-error.ts';
@@ -25,6 +26,18 @@ export interface FindOptions {
   deadlineMs?: number;
   /** Files beyond this number are left out, and a warning says how many; default 20,000. */
   maxFiles?: number;
+  /**
+   * `diagnosis` sets files of metrics apart, even if the caller names them; there may then be no log. `metrics` returns
+   * every text file, since scrapes look like copies of each other.
+   */
+  purpose?: 'diagnosis' | 'metrics';
+}
+
+/** A file of metrics that was set apart. */
+export interface MetricsPath {
+  name: string;
+  /** What another call can pass to read it. */
+  path: string;
 }
 
 export interface FoundFiles {
@@ -32,6 +45,8 @@ export interface FoundFiles {
   root: string;
   /** Sorted by path, rotated files oldest first. Includes empty files. */
   files: LogFile[];
+  /** Empty unless the purpose is `diagnosis`. */
+  metrics: MetricsPath[];
   warnings: string[];
   /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
   unread: number;
@@ -49,7 +64,7 @@ export interface FoundFiles {
  */
 export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
   if (paths.length === 0) throw new UserError('No paths given. Pass at least one file, folder or glob.');
-  const { baseFolder, mayRead, signal, maxFiles = DEFAULT_MAX_FILES } = options;
+  const { baseFolder, mayRead, signal, purpose, maxFiles = DEFAULT_MAX_FILES } = options;
   const streams = streamsIn(paths);
   const problems = new GroupedWarnings();
   const onDisk = paths.filter((path) => !streams.has(path));
@@ -62,18 +77,25 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const [path, name] of streams) await opener.addStream(path, name);
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
-  const logs = dropNonLogs(opener.texts, problems, signal);
-  const texts = dropCopies(logs, signal, (path) =>
-    problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
-  );
-  if (!texts.some((file) => file.bytes > 0)) throw nothingToRead(paths, texts, collected, problems);
+  const metrics = new Set(purpose === 'diagnosis' ? findMetrics(opener.texts, signal) : []);
+  const others = opener.texts.filter((file) => !metrics.has(file));
+  const texts =
+    purpose === 'metrics'
+      ? others
+      : dropCopies(dropNonLogs(others, problems, signal), signal, (path) =>
+          problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
+        );
+  if (metrics.size === 0 && !texts.some((file) => file.bytes > 0))
+    throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
 
-  const origins = texts.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
+  const rooted = texts.length > 0 ? texts : [...metrics];
+  const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
   return {
     root,
     files: inReadingOrder(texts, nameOf),
+    metrics: Array.from(metrics, ({ path }) => ({ name: nameOf(path), path })),
     unread: problems.unread + collected.leftOut,
     leftOut: collected.leftOut,
     isLate: opener.isLate,
@@ -92,6 +114,14 @@ function streamsIn(paths: readonly string[]): Map<string, string> {
     streams.set(path, name);
   }
   return streams;
+}
+
+/** A file named `.log` is not examined unless the caller named it, since there may be thousands. */
+function findMetrics(texts: readonly TextFile[], signal: AbortSignal | undefined): TextFile[] {
+  return texts.filter((file) => {
+    signal?.throwIfAborted();
+    return (file.named || !file.path.endsWith('.log')) && isMetricsFile(file, fileHead(file));
+  });
 }
 
 /** Drops text files that are not logs, unless the caller named them. */
@@ -182,13 +212,18 @@ function nothingToRead(
   texts: readonly TextFile[],
   collected: Collected,
   problems: GroupedWarnings,
+  wanted: string,
 ): UserError {
   const reasons = [...collected.empty.slice(0, REASONS_SHOWN), ...problems.lines((path) => path)];
   if (texts.length > 0 && texts.every(({ stream }) => stream !== undefined))
-    reasons.push('The pipe is empty: check that the command before it prints the logs to standard output.');
+    reasons.push(
+      `The pipe is empty: check that the command before it prints the ${wanted} to standard output.`,
+    );
   else if (texts.length > 0) reasons.push(`Found ${counted(texts.length, 'empty text file')}.`);
   else if (reasons.length === 0)
     reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
+  if (wanted === 'metrics')
+    reasons.push('Pass CSV or TSV, Prometheus text or JSON, or OTLP metrics JSON with data in it.');
   const shown = paths.slice(0, REASONS_SHOWN).join(', ') + (paths.length > REASONS_SHOWN ? ', ...' : '');
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }

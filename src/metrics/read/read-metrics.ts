@@ -1,9 +1,25 @@
-import Papa from 'papaparse';
 import { type FindOptions, findFiles } from '../../logs/files/find-files.ts';
-import { readLines } from '../../logs/files/read-lines.ts';
-import { TimestampParser } from '../../logs/times/timestamp-parser.ts';
+import { GroupedWarnings } from '../../logs/files/problems.ts';
+import { readText } from '../../logs/files/read-bytes.ts';
+import { metricsFormat } from '../../logs/formats/probe/metrics.ts';
+import { counted } from '../../logs/plural.ts';
+import { localClock } from '../../logs/times/zones.ts';
 import { UserError } from '../../logs/user-error.ts';
 import type { Series } from '../series.ts';
+import { assembleSeries } from './assemble.ts';
+import { readJson } from './json.ts';
+import { MetricsFile, type Run } from './metrics-file.ts';
+import { findOrigins } from './origins.ts';
+import { OtlpExport } from './otlp.ts';
+import { PrometheusAnswer } from './prometheus-json.ts';
+import { readPrometheusText } from './prometheus-text.ts';
+import { Selection } from './selection.ts';
+import { DEFAULT_LIMITS, type Limits, SeriesStore } from './series-store.ts';
+import { findLayout, type TableLayout } from './tables/layout.ts';
+import { readTable } from './tables/table.ts';
+
+const HEAD_BYTES = 64 * 1024;
+const REASONS_SHOWN = 3;
 
 export interface ReadMetricsOptions {
   /** Names or globs, matched against the id and the metric of each series. */
@@ -12,6 +28,7 @@ export interface ReadMetricsOptions {
   keep?: readonly string[] | undefined;
   /** IANA zone of times that carry none; default UTC. */
   timezone?: string | undefined;
+  limits?: Limits | undefined;
 }
 
 export interface MetricsContext extends FindOptions {
@@ -22,49 +39,149 @@ export interface Metrics {
   root: string;
   series: Series[];
   warnings: string[];
-  /** Whether the deadline or a limit left input unread. */
+  /** Whether the deadline, a limit or a damaged file left input unread. */
   isPartial: boolean;
 }
 
-/** Reads the series of metrics files. */
+/**
+ * Reads the series of tables, Prometheus text, Prometheus query answers and OTLP exports in bounded memory. A file that
+ * cannot be used is a warning.
+ * @throws UserError if no file has a series, or `select` matches none
+ */
 export async function readMetrics(
   paths: readonly string[],
-  options: ReadMetricsOptions,
+  { select, keep, timezone = 'UTC', limits = DEFAULT_LIMITS }: ReadMetricsOptions,
   context: MetricsContext,
 ): Promise<Metrics> {
-  const { root, files, warnings } = await findFiles(paths, context);
-  const parser = new TimestampParser({ timezone: options.timezone ?? 'UTC', latestMs: Date.now() });
-  const series: Series[] = [];
-  for (const file of files) {
-    const lines: string[] = [];
-    await readLines(file, (line) => void lines.push(line), { maxLineBytes: 2 ** 24 });
-    const [header = [], ...rows] = Papa.parse<string[]>(lines.join('\n'), { skipEmptyLines: true }).data;
-    const hasTime = parser.readAt(rows[0]?.[0] ?? '', 0);
-    const times = Float64Array.from(rows, ([cell = ''], row) =>
-      hasTime && parser.readAt(cell, 0) ? parser.ms : row,
-    );
-    for (const [column, id] of header.entries()) {
-      const values = Float64Array.from(rows, (row) => Number.parseFloat(row[column] ?? ''));
-      const points = values.filter((value) => !Number.isNaN(value)).length;
-      if ((hasTime && column === 0) || points === 0) continue;
-      const colon = id.indexOf(':');
-      const node = colon > 0 ? id.slice(0, colon) : undefined;
-      series.push({
-        id,
-        metric: id.slice(colon + 1),
-        node,
-        group: node,
-        labels: node === undefined ? {} : { service: node },
-        kind: 'unknown',
-        unit: undefined,
-        file: file.name,
-        times,
-        clock: hasTime ? 'epoch' : 'rows',
-        values,
-        points,
-      });
-    }
+  localClock(timezone);
+  const found = await findFiles(paths, { ...context, purpose: 'metrics' });
+  const problems = new GroupedWarnings();
+  const totalBytes = found.files.reduce((sum, { bytes }) => sum + bytes, 0);
+  let doneBytes = 0;
+  const store = new SeriesStore(new Selection(select, keep), limits);
+  const run: Run = {
+    store,
+    timezone,
+    signal: context.signal,
+    deadlineMs: context.deadlineMs ?? Infinity,
+    onBytes: (bytes) => {
+      doneBytes += bytes;
+      context.onProgress?.(doneBytes, totalBytes);
+    },
+    warn: oncePerFile((problem, file) => problems.addSkipped(problem, file)),
+    isPartial: found.isLate || found.unread > 0,
+  };
+  await readFiles(
+    findOrigins(found.files).flatMap((origin) =>
+      origin.files.map((file) => new MetricsFile(file, origin, run)),
+    ),
+    run,
+  );
+
+  const misses = store.selection.describeMisses();
+  if (misses?.isTotal && !run.isPartial) throw new UserError(misses.message);
+  const series = assembleSeries(store.finish(), run.warn);
+  const warnings = [
+    ...(store.isFull ? [describeLimit(limits)] : []),
+    ...(misses ? [misses.message] : []),
+    ...problems.lines((name) => name),
+    ...found.warnings,
+  ];
+  if (series.length === 0) throw noSeries(warnings, store.added);
+  return { root: found.root, series, warnings, isPartial: run.isPartial || store.isFull };
+}
+
+function oncePerFile(warn: Run['warn']): Run['warn'] {
+  const reported = new Set<string>();
+  return (problem, file) => {
+    if (reported.size < reported.add(`${file}\n${problem}`).size) warn(problem, file);
+  };
+}
+
+/** A table with ambiguous dates waits for the others, since one of them may show the order of day and month. */
+async function readFiles(inputs: readonly MetricsFile[], run: Run): Promise<void> {
+  const waiting: MetricsFile[] = [];
+  const orders = new Set<TableLayout['timeOptions']['dateOrder']>();
+  for (const input of inputs) {
+    await attempt(input, run, async () => {
+      const layout = await readUnlessTable(input);
+      if (layout === undefined) return;
+      if (layout.ambiguousDate !== undefined && inputs.length > 1) waiting.push(input);
+      else await readTable(input, layout);
+      if (layout.ambiguousDate === undefined && layout.timeOptions.dateOrder)
+        orders.add(layout.timeOptions.dateOrder);
+    });
   }
-  if (series.length === 0) throw new UserError('No series found. Pass a table with columns of numbers.');
-  return { root, series, warnings, isPartial: false };
+  const [dateOrder] = orders.size === 1 ? orders : [];
+  for (const input of waiting) {
+    await attempt(input, run, async () => {
+      const layout = await findLayout(input);
+      const settled = {
+        ...layout,
+        timeOptions: { ...layout.timeOptions, dateOrder },
+        ambiguousDate: undefined,
+      };
+      await readTable(input, dateOrder === undefined ? layout : settled);
+    });
+  }
+}
+
+/** Runs a reader if there is time, and turns what is wrong with the file into warnings. */
+async function attempt(input: MetricsFile, run: Run, read: () => Promise<void>): Promise<void> {
+  if (performance.now() > run.deadlineMs && run.store.added > 0) {
+    input.warn('not read within the time budget. Pass fewer files');
+    run.isPartial = true;
+    return;
+  }
+  try {
+    await read();
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    input.warn(error.message);
+  }
+  for (const problem of input.describeTallies()) input.warn(problem);
+}
+
+/** Reads a file in one of the Prometheus or OTLP formats. For any other file, returns its layout as a table. */
+async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefined> {
+  let head = '';
+  const problem = await readText(input.file, (chunk) => {
+    head += chunk.toString('utf8', 0, HEAD_BYTES);
+    return head.length < HEAD_BYTES / 4;
+  });
+  if (head === '' && problem !== undefined) {
+    input.run.isPartial = true;
+    throw new UserError(problem);
+  }
+  const format = metricsFormat(head.replace(/^\ufeff/, ''));
+  if (format === 'prometheus-text') await readPrometheusText(input);
+  else if (format === 'prometheus-json') await readJson(input, new PrometheusAnswer(input));
+  else if (format === 'otlp') await readJson(input, new OtlpExport(input));
+  else if (/^\s*(?:\[\s*)?\{\s*"/.test(head)) throw new UserError(describeOtherJson(head));
+  else return findLayout(input);
+  return undefined;
+}
+
+function describeOtherJson(head: string): string {
+  if (/"(?:resourceSpans|spans|traceI[dD])"/.test(head) && !/"(?:msg|message|resourceLogs)"/.test(head))
+    return 'holds traces. Use reconstruct_trace for it';
+  return 'is JSON, but neither a Prometheus answer nor OTLP metrics. If it is a log, use analyze_logs, or query_logs for the percentiles of a field';
+}
+
+function describeLimit({ series }: Limits): string {
+  return `Only the first ${series.toLocaleString('en-US')} series were read; each bucket of a histogram counts as one. Choose others with "series".`;
+}
+
+function noSeries(warnings: readonly string[], points: number): UserError {
+  const reasons = warnings
+    .slice(0, REASONS_SHOWN)
+    .map((warning) => `${warning.slice(0, 450).replace(/\.$/, '')}.`);
+  if (points > 0) reasons.unshift(`${counted(points, 'value is', 'values are')} missing or not finite.`);
+  return new UserError(
+    [
+      'No metrics found.',
+      ...reasons,
+      'Expected CSV or TSV with numbers, Prometheus or OpenMetrics text, a Prometheus query answer or OTLP metrics JSON.',
+    ].join(' '),
+  );
 }

@@ -1,0 +1,129 @@
+/** Tells files of metrics from logs by their first lines. */
+
+import { type Located, openContent } from '../../files/content.ts';
+import { toUtf8 } from '../../files/encoding.ts';
+import { readHead } from '../../files/inspect-file.ts';
+import { splitCells } from '../tables/cells.ts';
+import { END_BYTES } from './file-ends.ts';
+
+const LINES = 40;
+const METADATA =
+  /^# ?(?:HELP [a-zA-Z_:"]|TYPE \S+ (?:counter|gauge|histogram|summary|untyped|unknown|info|stateset)\b)/;
+const SAMPLE =
+  /^(?:[a-zA-Z_:][\w:.]* ?)?(?:\{.*\} ?)?(?<=[ \t}])[ \t]{0,8}(?:[+-]?(?:\d[\d.]*(?:e[+-]?\d+)?|\.\d+|inf)|nan)(?:[ \t]{1,8}-?\d[\d.e+]*)?(?: # .*)?$/i;
+const MAX_SAMPLE_CHARS = 2000;
+const OTLP = /^\s*(?:\[\s*)?\{\s*"resource(?:Metrics|_metrics)"\s*:/;
+const QUERY_ANSWER =
+  /^\s*(?:\[\s*)?\{\s*"(?:status|data|resultType|result|metric|error|errorType|warnings)"\s*:/;
+/** Loki answers in the same envelope, with the result type `streams`. */
+const QUERY_RESULT =
+  /"resultType"\s*:\s*"(?:matrix|vector|scalar)"|"metric"\s*:\s*\{[^{}]*\}\s*,\s*"values?"\s*:\s*\[|"errorType"\s*:\s*"(?:bad_data|timeout|canceled|execution|unavailable|internal|not_found|422)"/;
+
+/** The format of a text that starts like Prometheus text, a Prometheus query answer or OTLP metrics. */
+export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-json' | 'otlp' | undefined {
+  if (OTLP.test(head)) return 'otlp';
+  if (QUERY_ANSWER.test(head)) return QUERY_RESULT.test(head) ? 'prometheus-json' : undefined;
+  const lines = firstLines(head);
+  const body = lines.filter((line) => !line.startsWith('#'));
+  const samples = body.filter((line) => line.length < MAX_SAMPLE_CHARS && SAMPLE.test(line));
+  if (lines.some((line) => METADATA.test(line)))
+    return samples.length * 2 >= body.length ? 'prometheus-text' : undefined;
+  // `retry 3` has the syntax of a sample, but not the name of one.
+  const isTypical = samples.some((line) =>
+    /^[\w:]+(?:\{\w+="|_[a-z\d]+ )|^\w+ \S+ \d{10}/i.test(line.slice(0, 200)),
+  );
+  const isDated = (line: string): boolean => /^\d{4}-\d\d-\d\d[T ][\d:.,+Z-]+$|^\d{10,13}$/.test(line);
+  return isTypical && samples.length + body.filter(isDated).length >= body.length * 0.9
+    ? 'prometheus-text'
+    : undefined;
+}
+
+/** The first lines that are complete and not empty. */
+function firstLines(head: string): string[] {
+  const lines = head.split('\n', LINES * 2);
+  if (lines.length > 1 && lines.length < LINES * 2 && head.length >= END_BYTES / 2) lines.pop();
+  return lines
+    .map((line) => line.trim())
+    .filter((line) => line !== '')
+    .slice(0, LINES);
+}
+
+/** Enough for the header and a few rows of a table with thousands of columns. */
+const WIDE_HEAD_BYTES = 1024 * 1024;
+const MIN_ROWS = 2;
+const MAX_TITLE_LINES = 8;
+const NUMBER = /^[+-]?[\d.][\d.,' \u00a0]{0,30}(?:e[+-]?\d+)? ?(?:%|[a-zµÂ/]{1,6})?$/i;
+const TIME =
+  /^(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}|\d\d? \w{3,9} \d{4}|\w{3,9} \d\d?, \d{4}|\d\d?:\d\d)[\d\s:.,TZ+-]{0,30}(?:[A-Z]{2,4})?$/;
+const MISSING = /^(?:|-|n\/?a|nan|null|[+-]?inf|#\S{1,10})$/i;
+/** Columns of logs, requests and spans. Their values may well be numbers. */
+const LOG_COLUMN =
+  /^(?:@?message|msg|log|line|content|level|severity|priority|event(?:_?(?:id|code))?|(?:http_|response_?)?(?:status|code)(?:_?code)?|exit_?code|errno|error_?code|(?:trace|span|request)_?id|(?:src|dst)_?port)$/;
+/** The only columns of text that a table may have and still be taken for metrics. */
+const LABEL_COLUMN =
+  /^(?:(?:service|job|instance|pod|node|host|server|app|container|agent|worker|metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|device)$/;
+
+/**
+ * Whether a file certainly holds metrics. A table must have nothing but numbers, times and well-known labels, so that
+ * tables of log records or requests stay logs.
+ * @param head the start of the file, as `fileHead` returns it
+ */
+export function isMetricsFile(file: Located, head: string): boolean {
+  if (metricsFormat(head) !== undefined) return true;
+  const lines = firstLines(head);
+  const isWide = head.length >= END_BYTES / 2 && lines.length <= MIN_ROWS && /^[^{[]{1,200}[,;\t]/.test(head);
+  const rows = isWide ? firstLines(wideHead(file)) : lines;
+  return [',', ';', '\t'].some((separator) => isNumberTable(rows, separator));
+}
+
+function wideHead(file: Located): string {
+  try {
+    const content = openContent(file);
+    try {
+      return toUtf8(readHead(content, WIDE_HEAD_BYTES).head).toString();
+    } finally {
+      content.close();
+    }
+  } catch {
+    return '';
+  }
+}
+
+function isNumberTable(lines: readonly string[], separator: string): boolean {
+  const cellsOf = (line: string): string[] => splitCells(line, separator, 100).map(({ value }) => value);
+  const isValue = (cell: string): boolean => NUMBER.test(cell) || TIME.test(cell);
+  const isName = (cell: string): boolean => !isValue(cell) && !/\d:\d\d:\d/.test(cell);
+  const top = lines
+    .slice(0, MAX_TITLE_LINES + 2)
+    .map((line) => (line.includes(separator) ? cellsOf(line) : []));
+  const at = top.findIndex(
+    (cells, i) =>
+      cells.length > 1 &&
+      cells.every(isName) &&
+      top[i + 1]?.length === cells.length &&
+      top[i + 1]?.some(isValue),
+  );
+  // Lines with a time of day above the header are log records, unless there is just one: the time of the export.
+  if (at < 0 || lines.slice(0, at).filter((line) => /\d:\d\d:\d/.test(line)).length > 1) return false;
+  const keys = (top[at] ?? []).map((name) => name.toLowerCase().replace(/[\s.-]+/g, '_'));
+  if (keys.some((key) => LOG_COLUMN.test(key))) return false;
+  const rows = lines.slice(at + 1).map(cellsOf);
+  const isMeasurement = (cells: readonly string[]): boolean =>
+    cells.length === keys.length &&
+    cells.every((cell, i) => isValue(cell) || MISSING.test(cell) || LABEL_COLUMN.test(keys[i] ?? ''));
+  const hasNumbers = rows.some((cells) =>
+    cells.some(
+      (cell, i) =>
+        NUMBER.test(cell) &&
+        !TIME.test(cell) &&
+        !/^(?:time|timestamp|ts)$/.test(keys[i] ?? '') &&
+        !LABEL_COLUMN.test(keys[i] ?? ''),
+    ),
+  );
+  // The last row may be a total, or cut off.
+  return (
+    hasNumbers &&
+    rows.length >= MIN_ROWS &&
+    rows.slice(0, Math.max(MIN_ROWS, rows.length - 1)).every(isMeasurement)
+  );
+}

@@ -1,0 +1,170 @@
+import { counted } from '../../logs/plural.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import type { Series } from '../series.ts';
+import { summarizeHistograms } from './histograms.ts';
+import type { Draft } from './identity.ts';
+import { formatLabels, isNodeName } from './labels.ts';
+import type { Origin } from './origins.ts';
+import { type Column, countConflicts, dropRepeats, joinColumns, spreadRepeats } from './points.ts';
+import type { Track } from './series-store.ts';
+import { convert } from './units.ts';
+
+/** If more of a table's points than this share repeat a time, its times are coarser than its rows. */
+const COARSE_SHARE = 0.2;
+/** Two exports of one series agree at nearly all common times; the last point of the earlier one may be incomplete. */
+const AGREEMENT = 0.9;
+
+interface Part extends Track {
+  readonly column: Column;
+}
+
+/** Reports a problem of a file. */
+type Warn = (problem: string, file: string) => void;
+
+/** Turns tracks into series: joins them across files, makes times distinct, summarizes histograms and assigns ids. */
+export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
+  const parts = withDistinctTimes(
+    tracks
+      .filter(({ points }) => points.present > 0)
+      .map((track) => ({ ...track, column: track.points.finish() })),
+    warn,
+  );
+  const nodes = findNodeOrigins(parts);
+  const fileNode = ({ origin, owner, identity }: Part): string | undefined =>
+    nodes.has(origin) && (owner.instance === undefined || identity.clock !== 'epoch')
+      ? origin.name
+      : undefined;
+  const drafts = [...groupBy(parts, (part) => `${fileNode(part)}\n${part.key}`).values()].flatMap((same) =>
+    same[0] === undefined ? [] : join(same[0], same, fileNode(same[0])),
+  );
+  return toSeries(summarizeHistograms(drafts).filter(({ points }) => points > 0));
+}
+
+function withDistinctTimes(parts: readonly Part[], warn: Warn): Part[] {
+  const coarse = new Set<string>();
+  const conflicts = new Map<string, number>();
+  for (const { column, file, identity } of parts) {
+    const count = countConflicts(column);
+    if (count > 0) conflicts.set(file, (conflicts.get(file) ?? 0) + count);
+    if (identity.header !== undefined && count > column.times.length * COARSE_SHARE) coarse.add(file);
+  }
+  for (const [file, count] of conflicts) {
+    const problem = coarse.has(file)
+      ? 'many rows have the same time; all were kept and spaced evenly. If they belong to different nodes, add a column such as node'
+      : `${counted(count, 'point repeats', 'points repeat')} a time with another value; the last value was kept`;
+    warn(problem, file);
+  }
+  return parts.map((part) => ({
+    ...part,
+    column: (coarse.has(part.file) ? spreadRepeats : dropRepeats)(part.column),
+  }));
+}
+
+/** The origins that stand for a node each: those that report the same series as another, for the same time. */
+function findNodeOrigins(parts: readonly Part[]): Set<Origin> {
+  const nodes = new Set<Origin>();
+  const start = ({ column }: Part): number => column.times[0] ?? 0;
+  const end = ({ column }: Part): number => column.times.at(-1) ?? 0;
+  for (const same of groupBy(parts, ({ key }) => key).values()) {
+    if (same.length < 2) continue;
+    const [first, ...later] = same.toSorted((a, b) => start(a) - start(b));
+    let longest = first;
+    for (const part of later) {
+      if (longest === undefined) break;
+      const areNamed = isNodeName(part.origin.name) && isNodeName(longest.origin.name);
+      if (areNamed || part.identity.clock === 'rows' || disagree(longest.column, part.column))
+        nodes.add(part.origin).add(longest.origin);
+      if (end(part) > end(longest)) longest = part;
+    }
+  }
+  return nodes;
+}
+
+/** Whether two columns cover much of the same time with different points. `b` does not start before `a`. */
+function disagree(a: Column, b: Column): boolean {
+  const endOfA = a.times.at(-1) ?? 0;
+  let [at, overlapping, equal] = [0, 0, 0];
+  for (; (b.times[overlapping] ?? Infinity) <= endOfA; overlapping++) {
+    const time = b.times[overlapping] ?? 0;
+    while ((a.times[at] ?? Infinity) < time) at++;
+    if (a.times[at] === time && Object.is(a.values[at], b.values[overlapping])) equal++;
+  }
+  return overlapping * 2 >= Math.min(a.times.length, b.times.length) && equal < overlapping * AGREEMENT;
+}
+
+function join(first: Part, parts: readonly Part[], fileNode: string | undefined): Draft {
+  const { identity, owner, unit, file } = first;
+  const columns = parts.map(({ column, unit: own }) => {
+    if (unit === undefined || own?.base !== unit.base || own.factor === unit.factor) return column;
+    const converted = (values: Float64Array): Float64Array =>
+      values.map((value) => convert(value, own, unit));
+    const { times, values, thinned } = column;
+    return {
+      times,
+      values: converted(values),
+      thinned: thinned && { min: converted(thinned.min), max: converted(thinned.max) },
+    };
+  });
+  const column = dropRepeats(joinColumns(columns));
+  const points = column.thinned
+    ? parts.reduce((sum, part) => sum + part.points.present, 0)
+    : column.values.reduce((present, value) => present + Number(!Number.isNaN(value)), 0);
+  return {
+    ...identity,
+    ...column,
+    prefix: fileNode === undefined ? identity.prefix : `${fileNode}:${identity.prefix}`,
+    node: fileNode !== undefined && owner.instance === undefined ? fileNode : (owner.instance ?? owner.group),
+    group: owner.group,
+    unit,
+    file,
+    points,
+  };
+}
+
+function toSeries(drafts: readonly Draft[]): Series[] {
+  const ids = uniqueIds(drafts);
+  let shared: Float64Array = new Float64Array(0);
+  return drafts.map((draft) => {
+    const { metric, node, group, kind, file, times, clock, values, points, thinned, derived } = draft;
+    if (times.length !== shared.length || times.some((time, i) => time !== shared[i])) shared = times;
+    return {
+      id: ids.get(draft) ?? metric,
+      metric,
+      node,
+      group,
+      labels: Object.fromEntries(draft.labels),
+      kind,
+      unit: draft.unit?.name || undefined,
+      file,
+      times: shared,
+      clock,
+      values,
+      points,
+      ...(thinned && { thinned }),
+      ...(derived && { derived }),
+    };
+  });
+}
+
+/** Series with the same short id also show the labels in which they differ, and failing that a number. */
+function uniqueIds(drafts: readonly Draft[]): Map<Draft, string> {
+  const ids = new Map<Draft, string>();
+  const uses = new Map<string, number>();
+  for (const same of groupBy(
+    drafts,
+    ({ prefix, metric, shown }) => prefix + metric + formatLabels(shown),
+  ).values()) {
+    const common = new Map(same[0]?.labels);
+    for (const { labels } of same) {
+      for (const [name, value] of common) if (labels.get(name) !== value) common.delete(name);
+    }
+    for (const draft of same) {
+      const telling = [...draft.labels].filter(([name]) => !common.has(name));
+      const id = draft.prefix + draft.metric + formatLabels(new Map([...draft.shown, ...telling]));
+      const use = (uses.get(id) ?? 0) + 1;
+      uses.set(id, use);
+      ids.set(draft, use === 1 ? id : `${id} #${use}`);
+    }
+  }
+  return ids;
+}

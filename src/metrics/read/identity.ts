@@ -1,0 +1,28 @@
+import type { Series } from '../series.ts';
+import type { Labels } from './labels.ts';
+import type { Column } from './points.ts';
+import type { Unit } from './units.ts';
+
+/** What a reader knows about a series besides its points. Its id is `prefix`, `metric` and `shown`. */
+export interface Identity {
+  readonly metric: string;
+  readonly labels: Labels;
+  /** The owner and a colon, or empty. */
+  readonly prefix: string;
+  /** The labels that the id shows. */
+  readonly shown: Labels;
+  readonly kind: Series['kind'];
+  readonly unit: Unit | undefined;
+  readonly clock: Series['clock'];
+  /** For a series from a table: its name as written there. */
+  readonly header?: string | undefined;
+}
+
+/** A complete series that has no id yet. */
+export interface Draft extends Identity, Column {
+  readonly node: string | undefined;
+  readonly group: string | undefined;
+  readonly file: string;
+  readonly points: number;
+  readonly derived?: Series['derived'];
+}

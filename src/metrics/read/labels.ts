@@ -1,0 +1,112 @@
+/** Labels, and how names and labels say whose a series is. */
+
+export type Labels = ReadonlyMap<string, string>;
+
+/** Labels that name an instance, the most specific first. */
+const NODE_KEYS = [
+  /^(?:k8s_|kubernetes_)?pod(?:_?name)?$/,
+  /^(?:agent|worker|replica|member|broker)(?:_?(?:name|id))?$/,
+  /^node(?:_?(?:name|id))?$/,
+  /^(?:service_)?instance(?:_?(?:name|id))?$/,
+  /^(?:host|server|machine|k8s_node)(?:_?(?:name|id))?$/,
+];
+const GROUP_KEYS = [
+  /^(?:service|svc)(?:_?name)?$/,
+  /^(?:app|application)(?:_?name)?$/,
+  /^job$/,
+  /^(?:component|deployment|container)(?:_?name)?$/,
+];
+/** A number or a UUID names an instance only if nothing else does. */
+const OPAQUE = /^(?:\d+|[\da-f]{8}-[\da-f-]{27})$/;
+
+/** A name in lower case, with underscores between its words. */
+export function normalKey(name: string): string {
+  return name.toLowerCase().replace(/[\s.-]+/g, '_');
+}
+
+/** Whether a label or column of this name says whose a series is. */
+export function isOwnerKey(name: string): boolean {
+  const key = normalKey(name);
+  return NODE_KEYS.some((pattern) => pattern.test(key)) || GROUP_KEYS.some((pattern) => pattern.test(key));
+}
+
+export interface Owner {
+  instance: string | undefined;
+  group: string | undefined;
+}
+
+export function ownerOf(labels: Labels): Owner {
+  const entries = [...labels].map(([name, value]) => ({ key: normalKey(name), value }));
+  const valuesOf = (patterns: readonly RegExp[]): string[] =>
+    patterns.flatMap((pattern) => entries.filter(({ key }) => pattern.test(key)).map(({ value }) => value));
+  const instances = valuesOf(NODE_KEYS);
+  return {
+    instance: instances.find((value) => !OPAQUE.test(value)) ?? instances[0],
+    group: valuesOf(GROUP_KEYS)[0],
+  };
+}
+
+/** `{a="1",b="2"}` in the order of the names; empty without labels. */
+export function formatLabels(labels: Labels): string {
+  if (labels.size === 0) return '';
+  const names = [...labels.keys()].sort();
+  return `{${names.map((name) => `${name}=${JSON.stringify(labels.get(name))}`).join(',')}}`;
+}
+
+/** One `name="value"`, `name=value` or `"name"`, with the separator after it. */
+const PAIR = /\s*("(?:[^"\\]|\\.)*"|[^\s"=,;:]+)\s*(?:[=:]\s*("(?:[^"\\]|\\.)*"|[^",;]*)\s*)?(?:[,;]|$)/y;
+const MAX_LABEL_CHARS = 16_384;
+
+/** Parses the text between braces. A quoted name without a value is `__name__`. Undefined if it is malformed. */
+export function parseLabels(text: string): Map<string, string> | undefined {
+  if (text.length > MAX_LABEL_CHARS || /\s{64}/.test(text)) return undefined;
+  const labels = new Map<string, string>();
+  const end = text.trimEnd().length;
+  for (let at = 0; at < end; at = PAIR.lastIndex) {
+    PAIR.lastIndex = at;
+    const [, name, value] = PAIR.exec(text) ?? [];
+    if (name === undefined || (value === undefined && !name.startsWith('"'))) return undefined;
+    if (value === undefined) labels.set('__name__', unquote(name));
+    else if (unquote(value) !== '') labels.set(unquote(name), unquote(value));
+  }
+  return labels;
+}
+
+function unquote(text: string): string {
+  if (!text.startsWith('"')) return text.trim();
+  return text.slice(1, -1).replace(/\\([n"\\])/g, (_, char: string) => (char === 'n' ? '\n' : char));
+}
+
+/** Splits `name{labels}`. Text without valid labels is all name. */
+export function parseSelector(text: string): { name: string; labels: Map<string, string> } {
+  const brace = text.indexOf('{');
+  const labels = brace >= 0 && text.endsWith('}') ? parseLabels(text.slice(brace + 1, -1)) : undefined;
+  if (labels === undefined) return { name: text, labels: new Map() };
+  const name = labels.get('__name__') ?? text.slice(0, brace).trim();
+  labels.delete('__name__');
+  return { name, labels };
+}
+
+/** The first part of a recording rule, `level:metric:operations`, lists the labels that it aggregates by. */
+const RULE_LEVEL =
+  /^(?:job|instance|cluster|namespace|node|pod|service)(?:_(?:job|instance|namespace|node|pod|container|path|mode|device|code|le))*$/;
+const RULE_OPERATION = /^(?:\w{1,40}_)?i?(?:rate|increase)\d+[smhd]$|^(?:sum|ratio)$/;
+const ADDRESS = /^[\w.-]+:\d{2,5}$/;
+
+/** Splits `service:metric` or `host:port:metric`. Undefined for recording rules, addresses and other names. */
+export function splitOwner(name: string): { owner: string; metric: string } | undefined {
+  const colon = name.lastIndexOf(':');
+  const [owner, metric] = [name.slice(0, colon).trim(), name.slice(colon + 1).trim()];
+  if (colon < 0 || owner === '' || /^\d*$/.test(metric) || /[([{]/.test(owner)) return undefined;
+  if (ADDRESS.test(owner)) return { owner, metric };
+  const isRule = owner.includes(':') || RULE_LEVEL.test(owner) || RULE_OPERATION.test(metric);
+  return isRule ? undefined : { owner, metric };
+}
+
+const NUMBERED_NODE =
+  /(?:^|[-_.])(?:node|host|server|worker|agent|pod|replica|broker|instance|member|web|db)(?:[-_ ]?\d+|[-_][a-z])$/i;
+
+/** Whether a column or a file is named like a machine: `node-1`, `10.0.0.7:9100`. */
+export function isNodeName(name: string): boolean {
+  return ADDRESS.test(name) || NUMBERED_NODE.test(name);
+}

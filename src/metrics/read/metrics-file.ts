@@ -1,0 +1,128 @@
+import type { LogFile } from '../../logs/event.ts';
+import type { LineReceiver } from '../../logs/files/line-splitter.ts';
+import { LineSplitter } from '../../logs/files/line-splitter.ts';
+import { type ReadBytesOptions, readText } from '../../logs/files/read-bytes.ts';
+import { counted } from '../../logs/plural.ts';
+import type { Identity } from './identity.ts';
+import type { Origin } from './origins.ts';
+import type { SeriesStore, Track } from './series-store.ts';
+
+/** The header of a wide table can be long. */
+const MAX_LINE_BYTES = 16 * 1024 * 1024;
+const MAX_EXAMPLE_CHARS = 40;
+
+/** What the files of one call share. */
+export interface Run {
+  readonly store: SeriesStore;
+  readonly timezone: string;
+  readonly signal: AbortSignal | undefined;
+  readonly deadlineMs: number;
+  readonly onBytes: (bytes: number) => void;
+  /** Reports a problem of a file. Equal problems are grouped. */
+  readonly warn: (problem: string, file: string) => void;
+  /** Whether some input was not read. */
+  isPartial: boolean;
+}
+
+/** One file as a reader sees it: its text, the place for its series, and its warnings. */
+export class MetricsFile {
+  readonly file: LogFile;
+  readonly origin: Origin;
+  readonly run: Run;
+  /** Whether a reader found a series, selected or not. */
+  hasSeries = false;
+  readonly #tallies = new Map<string, { count: number; noun: string; line: number; example: string }>();
+
+  constructor(file: LogFile, origin: Origin, run: Run) {
+    this.file = file;
+    this.origin = origin;
+    this.run = run;
+  }
+
+  /** See `SeriesStore.open`. */
+  open(identity: Identity): Track | undefined {
+    this.hasSeries = true;
+    return this.run.store.open(identity, this.origin, this.file.name);
+  }
+
+  warn(problem: string): void {
+    this.run.warn(problem, this.file.name);
+  }
+
+  /** Counts a recurring problem, for one warning with its first example. */
+  tally(noun: string, problem: string, line: number, example: string): void {
+    const known = this.#tallies.get(problem);
+    if (known === undefined) this.#tallies.set(problem, { count: 1, noun, line, example: quote(example) });
+    else known.count++;
+  }
+
+  /** The counted problems, worded as warnings. */
+  describeTallies(): string[] {
+    return Array.from(
+      this.#tallies,
+      ([problem, { count, noun, line, example }]) =>
+        `${counted(count, noun)} ${problem} (${count > 1 ? 'first on ' : ''}line ${line}: ${example})`,
+    );
+  }
+
+  /** Reads the text with progress, until the deadline. Returns whether it reached the end. */
+  async readChunks(onChunk: (chunk: Buffer) => void): Promise<boolean> {
+    const { signal, deadlineMs, onBytes } = this.run;
+    const sink = (chunk: Buffer): boolean => {
+      onChunk(chunk);
+      return true;
+    };
+    const problem = await readText(this.file, sink, { ...(signal && { signal }), deadlineMs, onBytes });
+    if (problem === undefined) return true;
+    this.warn(problem);
+    this.run.isPartial = true;
+    return false;
+  }
+
+  /** Like `readChunks`, by lines. `isUnterminated` marks a last line without a line ending, which may be cut off. */
+  async readLines(onLine: (text: string, line: number, isUnterminated: boolean) => void): Promise<void> {
+    const splitter: LineSplitter = new LineSplitter(
+      (text, line) => onLine(text, line, splitter.endsMidLine),
+      MAX_LINE_BYTES,
+    );
+    if (await this.readChunks((chunk) => splitter.push(chunk))) splitter.end();
+  }
+
+  /** Reads lines ahead of the real pass, without progress or warnings. Returns whether it saw all of them. */
+  async previewLines(
+    onLine: LineReceiver,
+    limits: Pick<ReadBytesOptions, 'deadlineMs'> = {},
+  ): Promise<boolean> {
+    const { signal, deadlineMs } = this.run;
+    const splitter = new LineSplitter(onLine, MAX_LINE_BYTES);
+    let isWanted = true;
+    const sink = (chunk: Buffer): boolean => {
+      isWanted = splitter.push(chunk);
+      return isWanted;
+    };
+    const problem = await readText(this.file, sink, { ...(signal && { signal }), deadlineMs, ...limits });
+    return isWanted && problem === undefined && splitter.end();
+  }
+}
+
+/** Input text for a message. */
+export function quote(text: string): string {
+  return `'${text.length > MAX_EXAMPLE_CHARS ? `${text.slice(0, MAX_EXAMPLE_CHARS)}…` : text}'`;
+}
+
+const MAX_CACHE_ENTRIES = 100_000;
+
+/** Remembers what the text of a series name stands for. It stops growing, since refused series have no limit. */
+export class NameCache<Value> {
+  readonly #entries = new Map<string, Value>();
+
+  get(name: string): Value | undefined {
+    return this.#entries.get(name);
+  }
+
+  set(name: string, value: Value): Value {
+    // A copy, since a slice of the input would keep its whole chunk in memory.
+    if (this.#entries.size < MAX_CACHE_ENTRIES) this.#entries.set(Buffer.from(name).toString(), value);
+    return value;
+  }
+}

@@ -1,0 +1,82 @@
+import { parseDurationMs } from '../../logs/quantity.ts';
+import { knownUnit, parseUnit, type Unit } from './units.ts';
+
+export type DecimalMark = '.' | ',';
+
+const MISSING =
+  /^(?:|[-–—?.:]+|n\/?a|n\.a\.|[+-]?nan|null|nil|none|undefined|no data|no value|missing|#[\p{L}\d/!?_ ]{1,14}|#+)$/iu;
+const INFINITE = /^[+-]?(?:inf(?:inity)?|∞)$/i;
+/** A sign, digits with marks between them, an exponent, and whatever follows. */
+const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?(?: ?([^\d.,].*))?$/i;
+/** With one mark and three digits after it, the mark may be either. */
+const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
+const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])(?:\d{2}\1){0,6}\d{3}(?:\1\d{3})*)$/;
+const MAX_CELL_CHARS = 64;
+const MAX_CACHED_UNITS = 256;
+
+/** Whether a trimmed cell says that there is no value. */
+export function isMissing(cell: string): boolean {
+  return MISSING.test(cell);
+}
+
+/** Parses cells as people and spreadsheets write numbers. After `read`, the fields describe that cell. */
+export class NumberReader {
+  unit: Unit | undefined;
+  /** The decimal mark that the cell proves; `either` for `1,234` and `1.234`. */
+  mark: DecimalMark | 'either' | undefined;
+  readonly #units = new Map<string, Unit | undefined>();
+
+  /**
+   * @param decimal decides cells that can be read in two ways
+   * @returns undefined if the trimmed cell is not a number
+   */
+  read(cell: string, decimal: DecimalMark): number | undefined {
+    this.unit = this.mark = undefined;
+    if (cell.length > MAX_CELL_CHARS) return undefined;
+    const text = /[^ -~]/.test(cell) ? cell.normalize('NFKC').replace('−', '-').replaceAll('’', "'") : cell;
+    const [, sign, digits, exponent = '', suffix] = NUMBER.exec(text) ?? [];
+    if (digits === undefined) return INFINITE.test(text) ? Infinity : undefined;
+    if (suffix !== undefined) {
+      this.unit = this.#unitOf(suffix);
+      if (this.unit === undefined) return this.#readDuration(text);
+    }
+    const plain = this.#withoutGroups(digits, exponent === '' ? decimal : undefined);
+    return plain === undefined ? undefined : Number(sign + plain + exponent);
+  }
+
+  /** `1m30s` */
+  #readDuration(text: string): number | undefined {
+    const ms = parseDurationMs(text);
+    if (ms !== undefined) this.unit = knownUnit('ms');
+    return ms;
+  }
+
+  #unitOf(suffix: string): Unit | undefined {
+    if (!this.#units.has(suffix)) {
+      if (this.#units.size >= MAX_CACHED_UNITS) this.#units.clear();
+      this.#units.set(suffix, parseUnit(suffix));
+    }
+    return this.#units.get(suffix);
+  }
+
+  /** The digits with a decimal point and no grouping. Without `decimal`, a single mark is the decimal one. */
+  #withoutGroups(digits: string, decimal: DecimalMark | undefined): string | undefined {
+    if (decimal !== undefined && AMBIGUOUS.test(digits)) {
+      this.mark = 'either';
+      return digits.replace(/[.,]/, (mark) => (mark === decimal ? '.' : ''));
+    }
+    const group = decimal === undefined ? undefined : GROUPED.exec(digits)?.[1];
+    if (group !== undefined) {
+      if (group === '.' || group === ',') this.mark = group === '.' ? ',' : '.';
+      return digits.replaceAll(group, '');
+    }
+    const at = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
+    if (at < 0) return /^\d+$/.test(digits) ? digits : undefined;
+    const [whole, fraction] = [digits.slice(0, at), digits.slice(at + 1)];
+    const mark = digits[at] === ',' ? ',' : '.';
+    if (!/^\d*$/.test(fraction) || whole.includes(mark)) return undefined;
+    if (!/^\d*$/.test(whole) && !GROUPED.test(whole)) return undefined;
+    this.mark = mark;
+    return `${whole.replace(/\D/g, '')}.${fraction}`;
+  }
+}

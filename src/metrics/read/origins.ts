@@ -1,0 +1,72 @@
+import type { LogFile } from '../../logs/event.ts';
+import { epochTextToMs } from '../../logs/times/epoch.ts';
+import { localClock } from '../../logs/times/zones.ts';
+import { groupBy } from '../../statistics/collections.ts';
+
+/** Files whose names differ only by a time or a sequence number. They continue each other. */
+export interface Origin {
+  /** The node, if the files turn out to describe one of several. */
+  readonly name: string;
+  /** The name of a metric that has no other. */
+  readonly title: string;
+  readonly files: readonly LogFile[];
+}
+
+const EXTENSIONS = /(?:\.(?:csv|tsv|txt|prom|om|metrics|json|jsonl|ndjson|out|log|gz|zst|bz2|xz)){1,3}$/i;
+const DATE_TIME =
+  /(?<!\d)(20\d\d)[-_.]?(0[1-9]|1[0-2])[-_.]?([0-3]\d)(?:[T_ -]?([0-2]\d)[-_:.h]?([0-5]\d)(?:[-_:.m]?([0-5]\d))?(Z)?)?(?!\d)/;
+const EPOCH = /(?<!\d)1\d{9}(?:\d{3}){0,3}(?!\d)/;
+const SEQUENCE = /(?<![a-z])(?:scrape|snapshot|snap|sample|dump|part|chunk|page|day|hour|t)[-_ ]?\d+/gi;
+/** Scrapes have no times to tell by, so a bare number is taken for their order. */
+const SCRAPE_SEQUENCE = /(?:^|(?<=\/)|(?<![a-z])(?:metrics?|prom|m|s)[-_.]?|[-_.](?=0\d\d))\d+$/i;
+const SCRAPE_FILE = /\.(?:prom|om|metrics|txt)(?:\.|$)|^[^.]*$/i;
+/** Words that say nothing about the node or the metric. Grafana appends `data` and the name of a transformation. */
+const FILLER = /(?<![a-z\d])(?:metrics?|stats|export|scrapes?|data(?:-as-[a-z]{1,24})?)(?![a-z\d])/gi;
+
+/** Groups files by origin, each group in the natural order of its names. */
+export function findOrigins(files: readonly LogFile[]): Origin[] {
+  const { compare } = new Intl.Collator('en', { numeric: true });
+  const sorted = files.toSorted((a, b) => compare(a.name, b.name));
+  const groups = [...groupBy(sorted, ({ name }) => withoutSequence(name))].map(([path, members]) => {
+    const parts = path.split('/').map((part) => tidy(part.replace(FILLER, '')));
+    const telling = parts.filter((part) => part !== '');
+    return { path, members, title: parts.at(-1) || 'value', short: telling.at(-1) ?? tidy(path), telling };
+  });
+  const byShort = groupBy(groups, ({ short }) => short);
+  const byFolder = groupBy(groups, ({ short, telling }) => `${telling.at(-2)}/${short}`);
+  return groups.map(({ path, members, title, short, telling }) => {
+    const folder = telling.at(-2);
+    const isShortUnique = short !== '' && byShort.get(short)?.length === 1;
+    const isFolderUnique = byFolder.get(`${folder}/${short}`)?.length === 1;
+    const name = isShortUnique ? short : (isFolderUnique && folder) || tidy(path) || (members[0]?.name ?? '');
+    return { name, title, files: members };
+  });
+}
+
+function withoutSequence(name: string): string {
+  const stem = name
+    .replace(EXTENSIONS, '')
+    .split('/')
+    .map((part) => part.replace(DATE_TIME, '').replace(EPOCH, '').replace(SEQUENCE, ''))
+    .join('/');
+  return SCRAPE_FILE.test(name) ? stem.replace(SCRAPE_SEQUENCE, '') : stem;
+}
+
+function tidy(part: string): string {
+  return part.replace(/([-_. ])[-_. ]+/g, '$1').replace(/^[-_. /]|[-_. /]$/g, '');
+}
+
+/** The time in a file name or a comment: a date with a time of day, or an epoch number. */
+export function timeInName(name: string, timezone: string): number | undefined {
+  const [, year, month, day, hour, minute, second = '0', utc] = DATE_TIME.exec(name) ?? [];
+  if (hour === undefined) return epochTextToMs(EPOCH.exec(name)?.[0] ?? '');
+  const ms = Date.UTC(
+    Number(year),
+    Number(month) - 1,
+    Number(day),
+    Number(hour),
+    Number(minute),
+    Number(second),
+  );
+  return utc === undefined ? localClock(timezone).toUtc(ms, 0) : ms;
+}

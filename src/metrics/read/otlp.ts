@@ -1,0 +1,159 @@
+import { UserError } from '../../logs/user-error.ts';
+import type { Series } from '../series.ts';
+import { elementsOf, type JsonVisitor, membersOf, numberOf } from './json-walker.ts';
+import { formatLabels, isOwnerKey, type Labels, ownerOf } from './labels.ts';
+import { type MetricsFile, NameCache } from './metrics-file.ts';
+import type { Track } from './series-store.ts';
+import { parseUnit } from './units.ts';
+
+type Members = Readonly<Record<string, unknown>>;
+
+const TYPES = ['gauge', 'sum', 'histogram', 'exponentialHistogram', 'summary'] as const;
+/** Resource attributes that describe the runtime. They neither tell series apart nor help to group them. */
+const BOILERPLATE =
+  /^(?:telemetry\.|os\.|host\.(?:arch|cpu|ip|mac)|process\.(?:runtime|command|executable\.path|owner))/;
+const NO_RECORDED_VALUE = 1;
+/** After this many metrics without a resource, none is expected. */
+const MAX_WAITING = 10_000;
+const LISTS = new Map([
+  ['resourceMetrics', 'resources'],
+  ['scopeMetrics', 'scopes'],
+  ['instrumentationLibraryMetrics', 'scopes'],
+  ['metrics', 'metrics'],
+]);
+
+/** The series of one metric with one set of attributes, by suffix and extra label. */
+type Tracks = Map<string, Track | undefined>;
+
+/** Reads OTLP metrics in their JSON encoding. Keys may be in camel case or snake case. */
+export class OtlpExport implements JsonVisitor {
+  readonly #input: MetricsFile;
+  readonly #tracks = new NameCache<Tracks>();
+  #resource: Labels | undefined;
+  #resourceKey = '';
+  /** Metrics that precede their resource, or have none. */
+  #waiting: unknown[] = [];
+
+  constructor(input: MetricsFile) {
+    this.#input = input;
+  }
+
+  enter(place: string, key: string, isArray: boolean): string | undefined {
+    if (place === 'metrics') return undefined;
+    if (place === '' && isArray) return 'documents';
+    if (isArray) return LISTS.get(key.replace(/_(\w)/g, (_, letter: string) => letter.toUpperCase()));
+    if (place === '' || place === 'documents') return 'document';
+    return place === 'resources' ? 'resource' : place === 'scopes' ? 'scope' : undefined;
+  }
+
+  value(place: string, key: string, value: unknown): void {
+    if (place === 'resource' && key === 'resource') this.#setResource(value);
+    else if (place !== 'metrics') return;
+    else if (this.#resource !== undefined) this.#readMetric(membersOf(value));
+    else if (this.#waiting.push(value) > MAX_WAITING) this.#setResource({});
+  }
+
+  leave(place: string): void {
+    if (place !== 'resource') return;
+    if (this.#resource === undefined) this.#setResource({});
+    this.#resource = undefined;
+  }
+
+  /** @throws UserError if the file held no data point. */
+  end(): void {
+    if (!this.#input.hasSeries) throw new UserError('the OTLP export has no data points');
+  }
+
+  #setResource(resource: unknown): void {
+    const attributes = [...attributesOf(membersOf(resource))];
+    this.#resource = new Map(attributes.filter(([name]) => !BOILERPLATE.test(name)));
+    this.#resourceKey = formatLabels(this.#resource);
+    for (const metric of this.#waiting.splice(0)) this.#readMetric(membersOf(metric));
+  }
+
+  #readMetric(metric: Members): void {
+    const { name } = metric;
+    const type = TYPES.find((one) => field(metric, one) !== undefined);
+    if (typeof name !== 'string' || type === undefined) return;
+    const data = membersOf(field(metric, type));
+    const temporality = field(data, 'aggregationTemporality');
+    const isDelta = temporality === 1 || (typeof temporality === 'string' && /DELTA$|^1$/.test(temporality));
+    const isLevel = type === 'gauge' || (type === 'sum' && field(data, 'isMonotonic') !== true);
+    const kind = isDelta ? 'delta' : isLevel ? 'gauge' : 'counter';
+    if (type === 'exponentialHistogram')
+      this.#input.warn('exponential histograms give a mean and a count, but no quantiles');
+    for (const point of elementsOf(field(data, 'dataPoints')).map(membersOf)) {
+      const timeMs = Math.round(numberOf(field(point, 'timeUnixNano')) / 1000) / 1000;
+      if (!(timeMs > 0) || (numberOf(point.flags) & NO_RECORDED_VALUE) !== 0) continue;
+      const add = this.#adder(name, metric.unit, attributesOf(point), timeMs);
+      if (type === 'gauge' || type === 'sum')
+        add('', kind, numberOf(field(point, 'asDouble') ?? field(point, 'asInt')));
+      else readDistribution(point, kind, add);
+      this.#input.run.store.enforceBudget();
+    }
+  }
+
+  #adder(name: string, unitText: unknown, attributes: Labels, timeMs: number): Add {
+    const key = name + this.#resourceKey + JSON.stringify([...attributes]);
+    const tracks = this.#tracks.get(key) ?? this.#tracks.set(key, new Map());
+    return (suffix, kind, value, label) => {
+      const part = suffix + (label?.[1] ?? '');
+      if (!tracks.has(part)) {
+        const own = label === undefined ? [...attributes] : [...attributes, label];
+        const labels = new Map([...(this.#resource ?? []), ...own]);
+        const { instance, group } = ownerOf(labels);
+        const owner = instance ?? group;
+        const unit = typeof unitText === 'string' && suffix !== '_count' ? parseUnit(unitText) : undefined;
+        const shown = new Map(own.filter(([attribute]) => !isOwnerKey(attribute)));
+        const prefix = owner === undefined ? '' : `${owner}:`;
+        tracks.set(
+          part,
+          this.#input.open({ metric: name + suffix, labels, prefix, shown, kind, unit, clock: 'epoch' }),
+        );
+      }
+      const track = tracks.get(part);
+      if (track !== undefined) this.#input.run.store.add(track, timeMs, value);
+    };
+  }
+}
+
+type Add = (suffix: string, kind: Series['kind'], value: number, label?: readonly [string, string]) => void;
+
+/** Adds a histogram or summary in the shape that Prometheus gives it. */
+function readDistribution(point: Members, kind: Series['kind'], add: Add): void {
+  // The encoding omits fields that are zero.
+  const count = numberOf(point.count ?? 0);
+  add('_count', kind, count);
+  add('_sum', kind, numberOf(point.sum ?? (count === 0 ? 0 : undefined)));
+  const bounds = elementsOf(field(point, 'explicitBounds'));
+  let below = 0;
+  for (const [i, inBucket] of elementsOf(bounds.length > 0 ? field(point, 'bucketCounts') : []).entries()) {
+    below += numberOf(inBucket);
+    add('_bucket', kind, below, ['le', i < bounds.length ? String(numberOf(bounds[i])) : '+Inf']);
+  }
+  for (const { quantile = 0, value = 0 } of elementsOf(field(point, 'quantileValues')).map(membersOf))
+    add('', 'gauge', numberOf(value), ['quantile', String(numberOf(quantile))]);
+}
+
+const snakeCase = new Map<string, string>();
+
+function field(members: Members, name: string): unknown {
+  if (members[name] !== undefined) return members[name];
+  if (!snakeCase.has(name))
+    snakeCase.set(
+      name,
+      name.replace(/[A-Z]/g, (letter) => `_${letter.toLowerCase()}`),
+    );
+  return members[snakeCase.get(name) ?? name];
+}
+
+/** The attributes that have a string, number or boolean. */
+function attributesOf({ attributes }: Members): Labels {
+  const labels = new Map<string, string>();
+  for (const { key, value } of elementsOf(attributes).map(membersOf)) {
+    const [content] = Object.values(membersOf(value));
+    if (typeof key === 'string' && content !== undefined && content !== '' && typeof content !== 'object')
+      labels.set(key, String(content));
+  }
+  return labels;
+}

@@ -1,0 +1,132 @@
+import { maxBy, tally } from '../../../statistics/collections.ts';
+import { isMissing, NumberReader } from '../numbers.ts';
+import { knownUnit, parseUnit } from '../units.ts';
+import { type Row, splitRows } from './rows.ts';
+import { isTimeText } from './time-column.ts';
+
+const DELIMITERS = ['\t', ';', ',', '|'];
+/** Excel's way to declare the delimiter. Saving the file again may quote or pad the line. */
+const DECLARED_DELIMITER = /^"?sep=([^\w"])"?[\s,;|]*$/i;
+/** The header is looked for in this many lines. */
+const HEAD_LINES = 100;
+/** A table of thousands of columns is recognized by its first ones. */
+const HEAD_COLUMNS = 200;
+const SUMMARY =
+  /^(?:(?:grand |sub)?totals?|sum|average|avg|mean|median|min(?:imum)?|max(?:imum)?|count|std ?dev):?$/i;
+
+/** The shape of a table. */
+export interface Header {
+  readonly delimiter: string;
+  /** Undefined if the table starts with its data. */
+  readonly names: readonly string[] | undefined;
+  /** From a row of units below the names. */
+  readonly units: readonly string[];
+  readonly width: number;
+  /** The first line below the header. */
+  readonly dataLine: number;
+}
+
+type CellKind = 'missing' | 'value' | 'text';
+
+const numbers = new NumberReader();
+
+function kindOf(cell: string): CellKind {
+  if (isMissing(cell)) return 'missing';
+  return numbers.read(cell, '.') !== undefined || isTimeText(cell) ? 'value' : 'text';
+}
+
+/** Whether the first filled cell of a row announces a total or an average. */
+export function isSummaryRow(cells: readonly string[]): boolean {
+  return SUMMARY.test(cells.find((cell) => cell.trim() !== '')?.trim() ?? '');
+}
+
+/** Finds the delimiter and the header below any title rows. Undefined if no column holds numbers or times. */
+export function findHeader(lines: readonly string[]): Header | undefined {
+  const head = lines.slice(0, HEAD_LINES);
+  const declared = DECLARED_DELIMITER.exec(head[0] ?? '')?.[1];
+  if (declared !== undefined) head[0] = '';
+  const readings = (declared === undefined ? DELIMITERS : [declared]).flatMap(
+    (delimiter) => readHeader(splitRows(head, delimiter), delimiter) ?? [],
+  );
+  return maxBy(readings, ({ score }) => score)?.header;
+}
+
+function readHeader(rows: readonly Row[], delimiter: string): { header: Header; score: number } | undefined {
+  const kinds = rows.map(({ cells }) => cells.slice(0, HEAD_COLUMNS).map(kindOf));
+  const withValues = rows.filter((_, i) => kinds[i]?.includes('value'));
+  const width = maxBy(
+    tally(withValues.map(({ cells }) => cells.length)),
+    ([size, count]) => count + size / 1e6,
+  )?.[0];
+  if (width === undefined) return undefined;
+  const body = kinds.filter((row, i) => rows[i]?.cells.length === width && row.includes('value'));
+  const valueColumns = [...(body[0] ?? []).keys()].filter((column) => {
+    const count = (kind: CellKind): number => body.filter((row) => row[column] === kind).length;
+    return count('value') > 0 && count('value') >= count('text');
+  });
+  const countIn = (i: number, kind: CellKind): number =>
+    valueColumns.filter((column) => kinds[i]?.[column] === kind).length;
+
+  // The header is the row above the data that has the most names over columns of values.
+  let [best, dataRows] = [-1, 0];
+  for (let i = 0; i < rows.length && dataRows < 2; i++) {
+    const names = countIn(i, 'text');
+    const isData = names === 0 && countIn(i, 'value') * 2 > valueColumns.length;
+    dataRows = isData ? dataRows + 1 : 0;
+    const cells = rows[i]?.cells ?? [];
+    const isUnits = best >= 0 && best === i - 1 && isUnitRow(cells);
+    const isLast = !kinds.slice(i + 1).some((row) => row.includes('value'));
+    if (names > 0 && names >= countIn(best, 'text') && !isUnits && !isLast && !cells.some(isTimeText))
+      best = i;
+  }
+  const row = rows[best];
+  // Title rows and dirty cells are no header: that has a name for most columns, or is the first of a heat map.
+  const filled = row?.cells.filter((cell) => cell !== '').length ?? 0;
+  if (row === undefined || filled * 2 < width) {
+    const header = { delimiter, names: undefined, units: [], width, dataLine: withValues[0]?.line ?? 1 };
+    return { header, score: (valueColumns.length * body.length) / rows.length / 1000 };
+  }
+  const below = rows[best + 1];
+  const units = below !== undefined && isUnitRow(below.cells) ? below.cells.map(withoutBrackets) : [];
+  const header = {
+    delimiter,
+    names: withGroups(row.cells, rows[best - 1]?.cells ?? []),
+    units,
+    width: row.cells.length,
+    dataLine:
+      (units.length > 0 ? (below?.line ?? 0) : row.line + row.cells.join('').split('\n').length - 1) + 1,
+  };
+  const fit = Math.min(width, header.width) / Math.max(width, header.width);
+  return { header, score: (countIn(best, 'text') * fit * body.length) / rows.length };
+}
+
+function withoutBrackets(cell: string): string {
+  return cell.replace(/^[([](.*)[)\]]$/, '$1');
+}
+
+function isUnitRow(cells: readonly string[]): boolean {
+  const filled = cells.filter((cell) => !isMissing(cell));
+  const isUnit = (cell: string): boolean =>
+    knownUnit(withoutBrackets(cell)) !== undefined ||
+    (/^[([]|\//.test(cell) && parseUnit(withoutBrackets(cell)) !== undefined);
+  return (
+    filled.length > 0 &&
+    filled.filter(isUnit).length * 2 >= filled.length &&
+    filled.every((cell) => kindOf(cell) === 'text')
+  );
+}
+
+/** Where names repeat under a row of merged cells, those say whose they are: `cart:latency`. */
+function withGroups(cells: readonly string[], above: readonly string[]): string[] {
+  const names = cells.map((cell, i) =>
+    (i === 0 ? cell.replace(/^#\s*(?=\S)/, '') : cell).replace(/\s+/g, ' '),
+  );
+  const uses = tally(names);
+  if (above.filter((cell) => cell !== '').length < 2 || uses.size === names.length) return names;
+  let group = '';
+  return names.map((name, i) => {
+    group = above[i] || group;
+    if (name === '') return above[i] ?? '';
+    return group !== '' && (uses.get(name) ?? 0) > 1 ? `${group}:${name}` : name;
+  });
+}

@@ -1,0 +1,103 @@
+import { tally } from '../../../statistics/collections.ts';
+import type { Series } from '../../series.ts';
+import type { Identity } from '../identity.ts';
+import {
+  isNodeName,
+  isOwnerKey,
+  normalKey,
+  ownerOf,
+  parseLabels,
+  parseSelector,
+  splitOwner,
+} from '../labels.ts';
+import { isMissing } from '../numbers.ts';
+import { parseUnit, splitUnit, unitOfName } from '../units.ts';
+import { type Columns, isValueName } from './columns.ts';
+import type { Header } from './header.ts';
+
+const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
+
+/** Derives the series of a cell from the name of its column and the text cells of its row. */
+export class SeriesNames {
+  readonly #header: Header;
+  readonly #columns: Columns;
+  readonly #clock: Series['clock'];
+  readonly #title: string;
+  /** The name of each column of values, made unique. */
+  readonly #names = new Map<number, string>();
+  /** How many columns have each name, apart from a unit. `memory (MB)` and `memory (%)` keep theirs. */
+  readonly #bareUses: ReadonlyMap<string, number>;
+  /** Whether each column is a node, as when a dashboard panel shows one metric for all of them. */
+  readonly #areNodes: boolean;
+
+  /** @param title the name of a metric that has no other */
+  constructor(header: Header, columns: Columns, clock: Series['clock'], title: string) {
+    this.#header = header;
+    this.#columns = columns;
+    this.#clock = clock;
+    this.#title = title;
+    const uses = new Map<string, number>();
+    for (const column of columns.values) {
+      const name = columns.names[column] || `column_${column + 1}`;
+      const use = (uses.get(name) ?? 0) + 1;
+      uses.set(name, use);
+      this.#names.set(column, use === 1 ? name : `${name} #${use}`);
+    }
+    this.#bareUses = tally([...this.#names.values()].map((name) => splitUnit(name).name));
+    this.#areNodes = uses.size > 1 && [...uses.keys()].every((name) => isNodeName(splitUnit(name).name));
+  }
+
+  /** The name of a cell's series as the table writes it. */
+  nameOf(cells: readonly string[], column: number): string {
+    const name = this.#names.get(column) ?? '';
+    const metric = cells[this.#columns.metric ?? -1]?.trim() ?? '';
+    if (metric === '') return name;
+    if (isValueName(splitUnit(name).name) || this.#columns.values.length === 1) return metric;
+    const brace = metric.includes('{') ? metric.indexOf('{') : metric.length;
+    return `${metric.slice(0, brace)}_${name}${metric.slice(brace)}`;
+  }
+
+  identityOf(cells: readonly string[], column: number): Identity {
+    const header = this.nameOf(cells, column);
+    const { name: bare, unit: ownUnit } = splitUnit(header);
+    const { name, labels: written } = parseSelector((this.#bareUses.get(bare) ?? 0) > 1 ? header : bare);
+    const owned = this.#areNodes ? { owner: name, metric: this.#title } : splitOwner(name);
+    const metric = owned?.metric ?? (name || this.#title);
+    const ofRow = this.#labelsOf(cells);
+    if (owned !== undefined) {
+      const key = this.#areNodes || isNodeName(owned.owner) ? 'instance' : 'service';
+      ofRow.set(ofRow.has(key) || written.has(key) ? 'component' : key, owned.owner);
+    }
+    const { instance, group } = ownerOf(ofRow);
+    const owner = instance ?? group;
+    const unit =
+      ownUnit ??
+      splitUnit(this.#names.get(column) ?? '').unit ??
+      parseUnit(cells[this.#columns.unit ?? -1]?.trim() || (this.#header.units[column] ?? '')) ??
+      unitOfName(metric);
+    return {
+      metric,
+      labels: new Map([...ofRow, ...written]),
+      prefix: owner === undefined ? '' : `${owner}:`,
+      shown: new Map([...[...ofRow].filter(([key]) => !isOwnerKey(key)), ...written]),
+      kind: 'unknown',
+      unit,
+      clock: this.#clock,
+      header,
+    };
+  }
+
+  #labelsOf(cells: readonly string[]): Map<string, string> {
+    const labels = new Map<string, string>();
+    for (const column of this.#columns.labels) {
+      const name = this.#columns.names[column] || `column_${column + 1}`;
+      const cell = cells[column]?.trim() ?? '';
+      const listed = LABEL_LIST_NAME.test(normalKey(name))
+        ? parseLabels(cell.replace(/^\{|\}$/g, ''))
+        : undefined;
+      if (listed !== undefined) for (const [key, value] of listed) labels.set(key, value);
+      else if (!isMissing(cell) || /^none$/i.test(cell)) labels.set(name, cell);
+    }
+    return labels;
+  }
+}

@@ -1,0 +1,199 @@
+import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
+import { isMissing, NumberReader } from '../numbers.ts';
+import type { Origin } from '../origins.ts';
+import type { Track } from '../series-store.ts';
+import { baseUnit, convert, type Unit } from '../units.ts';
+import { isSummaryRow } from './header.ts';
+import { hasExtraCells, repeatsHeader, type TableLayout } from './layout.ts';
+import { RowSplitter, rejoinLabels } from './rows.ts';
+import { SeriesNames } from './series-names.ts';
+import { TimeReader } from './time-column.ts';
+
+const ZERO = 48;
+const NINE = 57;
+
+/** The rows read so far. The files of one origin continue each other. */
+const rowsByOrigin = new WeakMap<Origin, number>();
+
+/** Reads the rows of a CSV or TSV file, wide or long. */
+export async function readTable(input: MetricsFile, layout: TableLayout): Promise<void> {
+  const { header } = layout;
+  const reader = new TableReader(input, layout);
+  const splitter = new RowSplitter(header.delimiter, (cells, line) => reader.read(cells, line));
+  await input.readLines((text, line, isUnterminated) => {
+    if (isUnterminated) reader.unterminatedLine = line;
+    if (line >= header.dataLine) splitter.push(text, line);
+  });
+  splitter.flush();
+  for (const note of reader.finish()) input.warn(note);
+}
+
+/** Where the cells of one column go, for one combination of labels. */
+interface Target {
+  readonly column: number;
+  readonly track: Track;
+  /** The unit of cells that state none. */
+  readonly unit: Unit | undefined;
+  /** Whether `Number` reads such cells correctly. */
+  readonly isPlain: boolean;
+}
+
+class TableReader {
+  /** The last line, if it has no line ending. */
+  unterminatedLine = 0;
+  readonly #input: MetricsFile;
+  readonly #layout: TableLayout;
+  readonly #names: SeriesNames;
+  readonly #times: TimeReader | undefined;
+  readonly #numbers = new NumberReader();
+  readonly #keyColumns: readonly number[];
+  readonly #targets = new NameCache<readonly Target[]>();
+  readonly #cellUnits: ReadonlyMap<string, Unit>;
+  #rows = 0;
+
+  constructor(input: MetricsFile, layout: TableLayout) {
+    const { header, columns, timeOptions } = layout;
+    const { time, labels, metric, unit } = columns;
+    const clock =
+      time === undefined
+        ? 'rows'
+        : time.form === 'elapsed' || time.form === 'stopwatch'
+          ? 'elapsed'
+          : 'epoch';
+    this.#input = input;
+    this.#layout = layout;
+    this.#names = new SeriesNames(header, columns, clock, input.origin.title);
+    this.#times = time && new TimeReader(time, timeOptions);
+    this.#keyColumns = [...labels, metric ?? [], unit ?? []].flat();
+    this.#cellUnits = this.#findCellUnits();
+    this.#rows = rowsByOrigin.get(input.origin) ?? 0;
+  }
+
+  read(parts: readonly string[], line: number): void {
+    const { header } = this.#layout;
+    const cells = parts.length > header.width ? rejoinLabels(parts, header.delimiter) : parts;
+    const time = this.#times === undefined ? this.#rowNumber(cells) : this.#times.read(cells);
+    if (Number.isNaN(time)) this.#skip(cells, line);
+    else if (hasExtraCells(cells, header))
+      this.#input.tally(
+        'row',
+        'skipped for having more cells than the header',
+        line,
+        cells.join(header.delimiter),
+      );
+    else if (line === this.unterminatedLine && cells.length < header.width)
+      this.#input.tally('row', 'skipped because the file ends in it', line, cells.join(header.delimiter));
+    else {
+      const { store } = this.#input.run;
+      for (const target of this.#targetsOf(cells))
+        store.add(target.track, time, this.#valueOf(cells, target, line));
+      store.enforceBudget();
+    }
+  }
+
+  /** Ends the table, and returns what was assumed about it. */
+  finish(): string[] {
+    rowsByOrigin.set(this.#input.origin, this.#rows);
+    const { header, columns, timeOptions, ambiguousDate } = this.#layout;
+    const { time, names } = columns;
+    const name = quote(names[time?.column ?? -1] ?? '');
+    const notes = [...columns.notes];
+    if (header.names === undefined)
+      notes.push('no header row was found, so the columns are named by position');
+    if (ambiguousDate !== undefined)
+      notes.push(
+        `the date ${quote(ambiguousDate)} is ambiguous and was read ${timeOptions.dateOrder?.replace('-', ' ')}. If that is wrong, save the dates as YYYY-MM-DD`,
+      );
+    if (time?.form === 'serial') notes.push(`the numbers in column ${name} were read as spreadsheet dates`);
+    if (time?.form === 'elapsed' && time.unit === undefined)
+      notes.push(`column ${name} was read as elapsed seconds. For another unit, name it like elapsed_ms`);
+    if (this.#times?.parser.sawDateless || this.#times?.parser.sawYearless)
+      notes.push(`column ${name} has no full date; the rest was taken from the file's modification time`);
+    return notes;
+  }
+
+  /** NaN for a row without numbers, and for a total. */
+  #rowNumber(cells: readonly string[]): number {
+    const { columns, header } = this.#layout;
+    const hasDigits = columns.values.some((column) => /\d/.test(cells[column] ?? ''));
+    return hasDigits && !isSummaryRow(cells) && !repeatsHeader(cells, header) ? ++this.#rows : Number.NaN;
+  }
+
+  #skip(cells: readonly string[], line: number): void {
+    const { header } = this.#layout;
+    if (cells.every((cell) => isMissing(cell.trim())) || repeatsHeader(cells, header)) return;
+    if (cells[0]?.startsWith('```') || cells[0]?.startsWith('#')) return;
+    const reason = isSummaryRow(cells)
+      ? 'as a summary'
+      : this.#times
+        ? 'for lack of a valid time'
+        : 'for lack of numbers';
+    this.#input.tally('row', `skipped ${reason}`, line, cells.join(header.delimiter));
+  }
+
+  #targetsOf(cells: readonly string[]): readonly Target[] {
+    let key = '';
+    for (const column of this.#keyColumns) key += `${cells[column]}\n`;
+    return this.#targets.get(key) ?? this.#targets.set(key, this.#openTargets(cells));
+  }
+
+  #openTargets(cells: readonly string[]): Target[] {
+    const { values, decimals } = this.#layout.columns;
+    return values.flatMap((column) => {
+      const identity = this.#names.identityOf(cells, column);
+      const inCells = this.#cellUnits.get(identity.header ?? '');
+      const unit =
+        inCells && inCells.base !== '' && inCells.base !== identity.unit?.base ? inCells : identity.unit;
+      const track = this.#input.open({ ...identity, unit });
+      if (track === undefined) return [];
+      return { column, track, unit, isPlain: decimals[column] === '.' && unit?.name === track.unit?.name };
+    });
+  }
+
+  /** For each name whose sampled cells have units: that unit, or the base unit if they have several. */
+  #findCellUnits(): Map<string, Unit> {
+    const units = new Map<string, Unit>();
+    for (const cells of this.#layout.sample) {
+      for (const column of this.#layout.columns.values) {
+        const cell = cells[column] ?? '';
+        if (endsInDigit(cell) || this.#numbers.read(cell, '.') === undefined) continue;
+        const { unit } = this.#numbers;
+        if (unit === undefined) continue;
+        const name = this.#names.nameOf(cells, column);
+        const known = units.get(name) ?? unit;
+        const isMixed = known.base === unit.base && known.factor !== unit.factor;
+        units.set(name, isMixed || /^[kKMG] /.test(known.name) ? baseUnit(known) : known);
+      }
+    }
+    return units;
+  }
+
+  #valueOf(cells: readonly string[], target: Target, line: number): number {
+    const raw = cells[target.column] ?? '';
+    if (target.isPlain && endsInDigit(raw)) {
+      const plain = Number(raw);
+      if (!Number.isNaN(plain)) return plain;
+    }
+    const cell = raw.trim();
+    if (cell === '') return Number.NaN;
+    const value = this.#numbers.read(cell, this.#layout.columns.decimals[target.column] ?? '.');
+    if (value === undefined || !Number.isFinite(value)) {
+      if (!isMissing(cell))
+        this.#input.tally('cell', 'without a finite number treated as missing', line, cell);
+      return Number.NaN;
+    }
+    const { track } = target;
+    const unit = this.#numbers.unit ?? target.unit;
+    if (unit === undefined) return value;
+    if (unit.base === '') return convert(value, unit, baseUnit(unit));
+    track.unit ??= baseUnit(unit);
+    if (unit.base === track.unit.base) return convert(value, unit, track.unit);
+    this.#input.tally('cell', 'with a unit that does not fit the series treated as missing', line, cell);
+    return Number.NaN;
+  }
+}
+
+function endsInDigit(cell: string): boolean {
+  const code = cell.charCodeAt(cell.length - 1);
+  return code >= ZERO && code <= NINE;
+}
