@@ -13,6 +13,7 @@ import {
   hasConfidentCause,
   selectFindings,
 } from './findings.ts';
+import { metricsSteps, metricsWarnings } from './metrics-files.ts';
 import { stepsWithoutFinding } from './next-steps.ts';
 import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from './partial-result.ts';
 import { peerReports } from './peers.ts';
@@ -61,7 +62,10 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const findings = buildFindings(selected, findingContext, request.maxFindings);
   const outside = causeOutside(ranking.findings, findingContext);
   const digest = digestRows(changeList.digest);
-  const steps = selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id);
+  const steps = [
+    ...(selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id)),
+    ...metricsSteps(input.found.metrics, request.paths),
+  ];
   const peers = peerReports(built.input, changeList.phaseOf);
   const alternatives = alternativesOf(ranking.findings).map((one) =>
     shortfall.isOutOfTime ? leftOpen(one) : one,
@@ -100,13 +104,14 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
 /** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
-  { extended, interval, files, warnings }: LogInput,
+  { extended, interval, files, found, warnings }: LogInput,
   ranking: Ranking,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
 ): string[] {
   return [
     ...(extended.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
+    ...metricsWarnings(found.metrics),
     ...truncatedLogWarnings(extended),
     ...missingLogWarnings(findings, extended),
     ...emptyLogWarnings(emptyLogs(files)),

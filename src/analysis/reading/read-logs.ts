@@ -11,6 +11,7 @@ import { UserError } from '../../logs/user-error.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
 import { standardVocabulary } from '../../scan/shape-catalog.ts';
 import type { Run } from '../baseline.ts';
+import { onlyMetrics } from '../metrics-files.ts';
 import type { RequestedRange, TimeRange } from '../query/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../query/time-range.ts';
 import { withTimeForNodes } from '../time-budget.ts';
@@ -42,7 +43,7 @@ export interface LogInput extends Reading {
   interval: Interval;
   baseline: (Run & { root: string }) | undefined;
   /** The files that were left out before reading. */
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'metrics'>;
   warnings: string[];
   omissions: Omission[];
 }
@@ -61,7 +62,8 @@ export async function readLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
 ): Promise<LogInput> {
-  const found = await findFiles(given.paths, context);
+  const found = await findFiles(given.paths, { ...context, purpose: 'diagnosis' });
+  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, given.paths);
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
   const dated = await inferDateOrders(found.files, given.dateOrder, context);
@@ -166,7 +168,8 @@ async function readBaseline(
   notes: { warnings: string[]; omissions: Omission[] },
 ): Promise<(Run & { root: string }) | undefined> {
   if (request.baselinePaths === undefined) return undefined;
-  const found = await findFiles(request.baselinePaths, context);
+  const found = await findFiles(request.baselinePaths, { ...context, purpose: 'diagnosis' });
+  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, request.baselinePaths);
   checkFileLimit(found);
   found.files = await inferDateOrders(found.files, request.dateOrder, context);
   const unbounded: AnalyzeRequest = { ...request };
