@@ -5,6 +5,7 @@ import { type Caveat, type Judgment, judge, Scope, type Side, writeTimeOf } from
 import {
   canonicalText,
   type Fields,
+  isCommandLine,
   isEqual,
   isFields,
   isMapping,
@@ -258,7 +259,8 @@ function* visitLists(sides: readonly Side[], place: Place): Differences {
     tail++;
   const rangeOf = (list: Value | undefined): Value[] =>
     Array.isArray(list) ? list.slice(from, list.length - tail) : [];
-  const isShort = longest <= MAX_WHOLE_LIST && lists.every((list) => list.every(isScalar));
+  const isShort =
+    lists.some(isCommandLine) || (longest <= MAX_WHOLE_LIST && lists.every((list) => list.every(isScalar)));
   let caveat: Caveat | undefined;
   if (shortest < longest) caveat = arePrefixes(lists) ? 'prefix' : undefined;
   else if (longest - tail - from <= MAX_REORDERED && haveSameItems(lists.map(rangeOf))) caveat = 'reordered';

@@ -84,7 +84,7 @@ function chooseNames(
 ): string[] {
   const files = snapshots.map(({ file }) => file);
   const parts = files.map((file) => withoutExtension(file).split('/'));
-  const depth = Math.min(...parts.map((names) => names.length));
+  const depth = Math.min(parts[0]?.length ?? 0, ...parts.map((names) => names.length));
   const byLevel = Array.from({ length: depth }, (_, up) => parts.map((names) => names.at(-1 - up) ?? ''));
   const areDistinct = (names: readonly string[]): boolean => new Set(names).size === names.length;
   const byPath = [...byLevel, files.map(withoutExtension)].find(areDistinct) ?? files;
@@ -101,17 +101,44 @@ function chooseNames(
 }
 
 /**
- * The columns of a list of rows that have one value throughout, and whose names say that it is the node or the time of
- * the snapshot. A column that may also be data, such as `host`, must have a value that is in the file's path.
+ * Finds the columns of a list of rows that only name the node or the time of the snapshot. Such a column has a usual
+ * name and one value throughout, in every file. One that may also be data, such as `host`, must have a value that is in
+ * the file's path.
  */
-export function findSnapshotColumns(rows: Value, file: string): Map<string, Scalar> {
-  const columns = new Map<string, Scalar>();
-  if (!Array.isArray(rows) || !isFields(rows[0])) return columns;
-  for (const { name, role, value } of knownFields(rows[0])) {
-    if (!isScalar(value) || (role !== 'taken' && role !== 'node' && role !== 'host')) continue;
-    const describes =
-      role === 'taken' || isInPath(String(value), file) || (role === 'node' && rows.length > 1);
-    if (describes && rows.every((row) => memberOf(row, name) === value)) columns.set(name, value);
+export class SnapshotColumns {
+  /** Columns with such a name that proved to be data. */
+  readonly #data = new Set<string>();
+  /** For each column that was taken to name the node on no other evidence, the file that has each value. */
+  readonly #files = new Map<string, Map<Scalar, string>>();
+
+  /** The columns of one file, with their values. */
+  find(rows: Value, file: string): Map<string, Scalar> {
+    const columns = new Map<string, Scalar>();
+    if (!Array.isArray(rows) || !isFields(rows[0])) return columns;
+    for (const { name, role, value } of knownFields(rows[0])) {
+      if (this.#data.has(name)) continue;
+      const isConstant = isScalar(value) && rows.every((row) => memberOf(row, name) === value);
+      const describes =
+        isConstant &&
+        (role === 'taken' ||
+          ((role === 'node' || role === 'host') && isInPath(String(value), file)) ||
+          (role === 'node' && rows.length > 1 && this.#claim(name, value, file)));
+      if (describes) columns.set(name, value);
+      else this.#data.add(name);
+    }
+    return columns;
   }
-  return columns;
+
+  /** Whether a column that was removed from a snapshot is data after all. The files must then be read again. */
+  tookData(snapshots: readonly Snapshot[]): boolean {
+    return snapshots.some(({ columns }) => [...columns.keys()].some((name) => this.#data.has(name)));
+  }
+
+  /** Whether no other file has this value in the column. */
+  #claim(column: string, value: Scalar, file: string): boolean {
+    const files = this.#files.get(column) ?? new Map<Scalar, string>();
+    this.#files.set(column, files);
+    if (!files.has(value)) files.set(value, file);
+    return files.get(value) === file;
+  }
 }

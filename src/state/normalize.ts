@@ -3,6 +3,7 @@ import type { IgnorePatterns, IgnoreState } from './path.ts';
 import { MalformedSnapshot } from './read/malformed.ts';
 import { nestDottedNames } from './read/pairs.ts';
 import { indexRows, type RowKeys } from './rows.ts';
+import { omitFields } from './shape.ts';
 import {
   type Fields,
   isFields,
@@ -84,11 +85,7 @@ export class Normalizer {
       if (result === undefined) dropped = [...(dropped ?? []), name];
       else if (result !== value) setField(fields, name, result);
     }
-    if (dropped === undefined) return fields;
-    // A copy, because `delete` makes an object several times larger.
-    const kept: Fields = {};
-    for (const name of names) if (!dropped.includes(name)) setField(kept, name, fields[name] ?? null);
-    return kept;
+    return dropped === undefined ? fields : omitFields(fields, (name) => dropped.includes(name));
   }
 
   #visitMembers(

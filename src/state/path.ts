@@ -4,6 +4,9 @@ import { UserError } from '../logs/user-error.ts';
 /** A member's name, a position in a list, a range of positions, or the id of a row and the fields it is made of. */
 export type Step = string | number | { from: number; to: number } | { key: string; id: string };
 
+/** The member that holds the value of `a` if key=value text also sets `a.b`. Paths leave it out. */
+export const OWN_VALUE = '(value)';
+
 const PLAIN_NAME = /^[^\s.[\]"*]+$/;
 const PLAIN_ID = /^[^[\]"*]*$/;
 
@@ -12,8 +15,7 @@ export function formatPath(path: readonly Step[]): string {
   const parts = path.map((step, i) => {
     if (typeof step === 'number') return `[${step}]`;
     if (typeof step === 'string') {
-      // The value of `a` in a text that also sets `a.b`.
-      if (step === '' && i > 0) return '';
+      if (step === OWN_VALUE && i > 0) return '';
       return PLAIN_NAME.test(step) ? `${i === 0 ? '' : '.'}${step}` : `[${JSON.stringify(step)}]`;
     }
     if ('from' in step) return `[${step.from}:${step.to}]`;

@@ -5,7 +5,7 @@ import { MAX_QUOTE_CHARS, truncateText } from '../safety/quote-line.ts';
 import { sanitizeLine } from '../safety/safe-output.ts';
 import { REDACTED } from '../safety/secrets/redaction.ts';
 import type { Step } from './path.ts';
-import { isMapping, memberOf, namesOf, rowKeyOf, sizeOf, type Value } from './value.ts';
+import { isCommandLine, isMapping, memberOf, namesOf, rowKeyOf, sizeOf, type Value } from './value.ts';
 
 export interface ShownValue {
   value?: string | number | boolean | object;
@@ -36,7 +36,7 @@ export function showValues(
   const texts = values.map((value) =>
     typeof value === 'string' && value !== '' ? maskString(value, secrets) : undefined,
   );
-  const same = commonPrefixLength(texts.filter((text) => text !== undefined));
+  const same = firstDifference(texts.filter((text) => text !== undefined));
   return values.map((value, i) => {
     const text = texts[i];
     if (value === undefined) return { missing: true };
@@ -59,10 +59,12 @@ function maskString(text: string, secrets: readonly string[]): string {
   return secrets.some((name) => isSecretField(name, head)) ? REDACTED : sanitizeLine(head);
 }
 
-function commonPrefixLength([first = '', ...others]: readonly string[]): number {
+/** Where texts begin to differ. If masking made them equal, that is at a mask. */
+function firstDifference([first = '', ...others]: readonly string[]): number {
+  if (others.every((text) => text === first))
+    return others.length === 0 ? 0 : Math.max(0, first.indexOf(REDACTED));
   let length = 0;
-  while (others.length > 0 && length < first.length && others.every((text) => text[length] === first[length]))
-    length++;
+  while (length < first.length && others.every((text) => text[length] === first[length])) length++;
   return length;
 }
 
@@ -100,17 +102,12 @@ function showStructure(root: Value, rootSecrets: readonly string[], maxChars: nu
     return { value: text, as_json: true, shortened: describeSize(root) };
   }
   if (!isPlain) return { value: json, as_json: true };
-  const { value } = maskFields({ value: JSON.parse(json) });
-  return {
-    value:
-      typeof value === 'object' || typeof value === 'number' || typeof value === 'boolean'
-        ? (value ?? json)
-        : String(value),
-  };
+  return { value: JSON.parse(json) };
 }
 
 function* membersOf(value: Value): Generator<[string, Value]> {
-  if (Array.isArray(value)) for (const item of value) yield ['', item];
+  if (isCommandLine(value)) for (const word of [maskFields({ value }).value].flat()) yield ['', String(word)];
+  else if (Array.isArray(value)) for (const item of value) yield ['', item];
   else if (isMapping(value)) for (const name of namesOf(value)) yield [name, memberOf(value, name) ?? null];
 }
 

@@ -57,6 +57,14 @@ export function isScalar(value: Value | undefined): value is Scalar {
   return value === null || (value !== undefined && typeof value !== 'object');
 }
 
+const MAX_ARGUMENTS = 500;
+
+/** Whether a list looks like a command's arguments, where an option says that the next item is a secret. */
+export function isCommandLine(value: Value | undefined): boolean {
+  if (!Array.isArray(value) || value.length > MAX_ARGUMENTS) return false;
+  return value.every((item) => typeof item === 'string') && value.some((item) => /^--?[a-z]/i.test(item));
+}
+
 /** The fields that identify the rows of a list; undefined for any other value. */
 export function rowKeyOf(value: Value | undefined): string | undefined {
   return value instanceof Table ? value.key : undefined;

@@ -1,10 +1,12 @@
 /** Detects the format of a snapshot and parses it. */
+import { liftHeader } from '../shape.ts';
 import type { Value } from '../value.ts';
 import { findLayout, parseCsv } from './csv.ts';
 import { parseJsonDocuments } from './json.ts';
 import { MalformedSnapshot } from './malformed.ts';
 import { COMMENT, parsePairs, SECTION } from './pairs.ts';
 import { parseYamlDocuments } from './yaml.ts';
+import { parseYamlBlocks } from './yaml-blocks.ts';
 
 export type Format = 'json' | 'json-lines' | 'yaml' | 'csv' | 'pairs';
 
@@ -46,12 +48,13 @@ export function detectFormat(name: string, head: string): Format | undefined {
 export function parseSnapshot(text: string, format: Format): Value {
   if (format === 'csv') return parseCsv(text);
   if (format === 'pairs') return parsePairs(text);
-  const documents = (format === 'yaml' ? parseYamlDocuments(text) : parseJsonDocuments(text)).filter(
-    (document) => document !== null,
-  );
+  const documents = (
+    format === 'yaml' ? (parseYamlBlocks(text) ?? parseYamlDocuments(text)) : parseJsonDocuments(text)
+  ).filter((document) => document !== null);
   const [first] = documents;
   if (first === undefined) throw new MalformedSnapshot('it holds no data');
-  if (documents.length > 1 || (format === 'json-lines' && !Array.isArray(first))) return documents;
+  if (documents.length > 1 || (format === 'json-lines' && !Array.isArray(first)))
+    return liftHeader(documents);
   if (typeof first !== 'object')
     throw new MalformedSnapshot('it holds a single value; expected an object or a list');
   return first;

@@ -1,4 +1,5 @@
 /** `key=value` text: properties, env and INI files, and the output of commands such as Redis's INFO. */
+import { OWN_VALUE } from '../path.ts';
 import { MAX_DEPTH, type Mapping, MappingBuilder, memberOf, namesOf, type Value } from '../value.ts';
 import { parseCell, tryJson } from './json.ts';
 import { forEachLine, MalformedSnapshot } from './malformed.ts';
@@ -81,7 +82,7 @@ export function nestDottedNames(mapping: Mapping): Mapping {
   return root.build();
 }
 
-/** An object under construction. If both `a` and `a.b` are set, the value of `a` is its member with the empty name. */
+/** An object under construction. */
 class Branch {
   readonly #members = new Map<string, Value | Branch>();
 
@@ -94,11 +95,11 @@ class Branch {
       const known = members.get(name);
       const branch = known instanceof Branch ? known : new Branch();
       if (branch !== known) members.set(name, branch);
-      if (branch !== known && known !== undefined) branch.#members.set('', known);
+      if (branch !== known && known !== undefined) branch.#members.set(OWN_VALUE, known);
       members = branch.#members;
     }
     const known = members.get(last);
-    if (known instanceof Branch) known.#members.set('', value);
+    if (known instanceof Branch) known.#members.set(OWN_VALUE, value);
     else members.set(last, value);
   }
 

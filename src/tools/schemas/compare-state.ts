@@ -16,12 +16,7 @@ export const compareStateInput = z.strictObject({
     .array(z.string().min(1))
     .min(1)
     .describe('One snapshot per node: files, folders, archives or globs'),
-  key: z
-    .string()
-    .min(1)
-    .max(500)
-    .describe('Fields that identify list rows, comma-separated; default inferred')
-    .optional(),
+  key: z.string().min(1).describe('Id fields of list rows, comma-separated; default inferred').optional(),
   ignore: z
     .array(z.string().min(1).max(500))
     .max(100)
