@@ -60,7 +60,7 @@ function correlate(one: Anomaly, other: Anomaly): CorrelationRow | undefined {
   const fits = lags
     .map((lag) => ({ lag, r: laggedCorrelation(x, y, lag) }))
     .filter(({ r }) => Number.isFinite(r));
-  const best = maxBy(fits, ({ r }) => Math.abs(r) + 0);
+  const best = maxBy(fits, ({ r }) => Math.abs(r));
   if (best === undefined || Math.abs(best.r) < MIN_R) return undefined;
   // Fisher's z, against the best of this many lags arising by chance.
   const score = Math.atanh(Math.min(1, Math.abs(best.r))) * Math.sqrt(x.length - Math.abs(best.lag) - 3);

@@ -164,13 +164,16 @@ interface Point {
 /** Fits `cost = a + b * f(size)` for each class by least squares on relative errors, and says if one stands out. */
 export function fitComplexity(name: string, measurements: Measurements): ScalingRow {
   const points = toPoints(measurements);
-  const row = { series: shortName(name), sizes: [...measurements.keys()].filter((size) => size > 0).length };
+  const row = {
+    series: shortName(name),
+    best_fit: 'undecided' as const,
+    sizes: [...measurements.keys()].filter((size) => size > 0).length,
+  };
   const [first, last] = [points[0], points.at(-1)];
   if (first === undefined || last === undefined || points.length < 3) {
     const reason = `only ${counted(points.length, 'size')}; measure at four or more, each about four times the previous one`;
     return {
       ...row,
-      best_fit: 'undecided',
       exponent: logLogSlope(points),
       candidates: [...COMPLEXITIES],
       reason,
@@ -188,7 +191,10 @@ export function fitComplexity(name: string, measurements: Measurements): Scaling
   const costs = points.map(({ cost }) => cost);
   const level = Math.abs(median(costs));
   const isSmall = Math.max(...costs) - Math.min(...costs) <= FLAT * level;
-  const ranked = isSmall || isPlausible(constant) ? [constant, ...growing] : [...growing, constant];
+  // Relative errors cannot exceed 100% below a value, so a constant may seem to fit growth that is too steep for any class.
+  const isSteep = last.cost > 4 * first.cost && costs.every((cost, i) => cost >= (costs[i - 1] ?? cost));
+  const ranked =
+    isSmall || (isPlausible(constant) && !isSteep) ? [constant, ...growing] : [...growing, constant];
   const [winner = constant, next] = ranked;
   const fitted = {
     ...row,
@@ -198,7 +204,6 @@ export function fitComplexity(name: string, measurements: Measurements): Scaling
   const plausible = ranked.filter((fit) => fit === winner || isPlausible(fit)).map((fit) => fit.name);
   const undecided = (reason: string, candidates = plausible): ScalingRow => ({
     ...fitted,
-    best_fit: 'undecided',
     candidates,
     reason,
   });
@@ -224,10 +229,10 @@ export function fitComplexity(name: string, measurements: Measurements): Scaling
     );
   if (winner === constant) {
     if (isSmall || sampleStandardDeviation(costs) <= (MAX_ERROR * level) / 2)
-      return { ...fitted, best_fit: 'O(1)', next_best: next?.name };
+      return { ...fitted, best_fit: 'O(1)', next_best: 'O(log n)' };
     return undecided('noise hides any growth; repeat the runs or add sizes', leading);
   }
-  if (plausible.length > 1)
+  if (plausible.length > 1 && variance <= (2 * MAX_ERROR) ** 2)
     return undecided(
       `these fit about equally well, with errors of ${Math.max(1, Math.round(100 * Math.sqrt(variance)))}%; repeat the runs or add larger sizes`,
     );

@@ -3,7 +3,7 @@
 /** The standard deviation of normal data as a multiple of its median absolute deviation. */
 const SIGMA_PER_MAD = 1.4826;
 /** Estimates of spread use an evenly spaced sample of at most this many values. */
-const MAX_SAMPLE = 600;
+const MAX_SAMPLE = 400;
 
 /** A sorted copy. The values must not be NaN. */
 export function sortedCopy(values: Float64Array): Float64Array {

@@ -3,7 +3,14 @@
 import { groupBy } from '../../statistics/collections.ts';
 import { concatenate, countBelow, sortedCopy } from '../../statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
-import { extremesOf, type Points, pointsWithin, type Signal, type TimeWindow } from '../signal.ts';
+import {
+  extremesOf,
+  type Points,
+  pointsWithin,
+  type Signal,
+  type TimeWindow,
+  usualInterval,
+} from '../signal.ts';
 import { type Episode, findEpisode, MIN_BASELINE_POINTS } from './episodes.ts';
 import { findGap } from './gaps.ts';
 import { findSaturation } from './saturation.ts';
@@ -206,9 +213,7 @@ export function findInterruptions(
     const { start, end, missing } = gap;
     const before = signal.values[Math.max(0, countBelow(signal.times, start) - 1)] ?? Number.NaN;
     const score = 0.75 - 1 / (2 + missing / 2);
-    const isOld =
-      (recorded.times[gap.last + 1] ?? Infinity) > start &&
-      start < (time.sinceMs ?? -Infinity) - 5 * (start - (recorded.times[gap.last] ?? 0));
+    const isOld = start < (time.sinceMs ?? -Infinity) - 5 * usualInterval(recorded.times);
     found.push({
       ...common,
       change: 'gap',

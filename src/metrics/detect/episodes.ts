@@ -2,6 +2,7 @@
 
 import { maxBy } from '../../statistics/collections.ts';
 import {
+  blockMedians,
   concatenate,
   densestInterval,
   type Interval,
@@ -31,6 +32,8 @@ export interface Episode extends Interval, Deviation {
 export const MIN_BASELINE_POINTS = 3;
 /** Excursions that occur this often are how the series normally behaves. */
 const HABITUAL = 5;
+/** Excursions that fill more of the baseline than this are part of it, not earlier incidents. */
+const MAX_INCIDENT_SHARE = 0.25;
 /** The share of an episode's height that an excursion must reach to count as similar. */
 const SIMILAR_HEIGHT = 0.6;
 /** Each proposal looks for values above a third of the previous one's limit. */
@@ -72,7 +75,8 @@ function negate({ values, sorted }: Sample): Sample {
 function findRises(window: Sample, baseline: Sample | undefined, sensitivity: Sensitivity): Episode[] {
   const { values, sorted } = baseline ?? window;
   const center = quantileOfSorted(sorted, 0.5);
-  const spread = robustSpread(sorted, center);
+  const above = quantileOfSorted(sorted, 0.84) - center;
+  const spread = Math.min(robustSpread(sorted, center), above || Infinity);
   const noise = baseline ? spread : Math.min(spread, stepSpread(values) / Math.SQRT2);
   const proposals = propose(window, center, noise, sensitivity);
   if (baseline === undefined) {
@@ -113,10 +117,9 @@ function propose(
     if (isLast) break;
   }
   if (spread === 0) proposals.push(densestInterval(values, center + least, 0.1));
-  return proposals.filter(
-    ({ from, to }) =>
-      to > from && medianOf(values.subarray(from, to)) + (spread === 0 ? Infinity : 0) > center + 1.5 * noise,
-  );
+  const isHigh = ({ from, to }: Interval): boolean =>
+    spread === 0 || (blockMedians(values.subarray(from, to), 1)[0] ?? center) > center + noise;
+  return proposals.filter((interval) => interval.to > interval.from && isHigh(interval));
 }
 
 function judge(
@@ -127,22 +130,30 @@ function judge(
 ): Episode | undefined {
   const length = interval.to - interval.from;
   const episode = sortedCopy(window.values.subarray(interval.from, interval.to));
+  const during = quantileOfSorted(episode, 0.5);
+  const similarTo = (values: Float64Array, level: number): Interval[] =>
+    findExcursions(values, level + SIMILAR_HEIGHT * (during - level), length);
+  // Most candidates are ordinary noise. This spares cutting them out.
+  const isSmall = given === undefined && length < window.values.length / 10;
+  if (isSmall && similarTo(window.values, quantileOfSorted(window.sorted, 0.5)).length > HABITUAL)
+    return undefined;
+
   const baseline = given ?? without(window, [interval]);
   if (baseline.values.length < MIN_BASELINE_POINTS) return undefined;
-  const before = quantileOfSorted(baseline.sorted, 0.5);
+  if (given === undefined && length > 5 * baseline.values.length && revisits(window, interval, baseline))
+    return undefined;
   const isFlat = quantileOfSorted(baseline.sorted, 0.1) === quantileOfSorted(baseline.sorted, 0.9);
-  const limit = before + SIMILAR_HEIGHT * (quantileOfSorted(episode, 0.5) - before);
-  const similar = findExcursions(baseline.values, limit, length);
-  if (similar.length >= HABITUAL) return undefined;
+  const similar = similarTo(baseline.values, quantileOfSorted(baseline.sorted, 0.5));
+  const covered = similar.reduce((sum, { from, to }) => sum + to - from, 0) / baseline.values.length;
+  if (similar.length >= HABITUAL || (similar.length >= 2 && covered > MAX_INCIDENT_SHARE)) return undefined;
   // Where the episode was cut out, later points of the baseline have moved up by its length.
   const starts = similar.map(({ from }) => (given || from < interval.from ? from : from + length));
-  if (isPeriodic([...starts, interval.from + (given?.values.length ?? 0)])) return undefined;
+  if (isPeriodic([...starts, interval.from + (given?.values.length ?? 0)], length)) return undefined;
 
   // An earlier incident must not hide this one. Single outliers stay: they are the tail of the noise.
   const incidents = similar.filter(({ from, to }) => length > 1 && to - from > 1);
-  const rest = without(baseline, incidents);
-  const normal = rest.values.length >= 0.7 * baseline.values.length ? rest : baseline;
-  const trials = window.values.length;
+  const normal = covered > MAX_INCIDENT_SHARE ? baseline : without(baseline, incidents);
+  const trials = window.values.length / Math.max(1, length / 3);
   const horizon = given ? interval.from + Math.ceil(length / 2) : Math.ceil(length / 2);
   const measured = [
     measureDeviation(normal, episode, trials, horizon, sensitivity),
@@ -152,11 +163,23 @@ function judge(
   return best && { ...interval, ...best, precedents: similar.length };
 }
 
-/** Whether three or more positions are evenly spaced, as those of a scheduled job are. */
-function isPeriodic(positions: readonly number[]): boolean {
-  const sorted = positions.toSorted((a, b) => a - b);
+/** Whether the series keeps returning to the level of the baseline, which is then only a few of its troughs. */
+function revisits({ values }: Sample, { from, to }: Interval, baseline: Sample): boolean {
+  const level = quantileOfSorted(baseline.sorted, 0.75);
+  const later = values.subarray((from + to) >> 1, to);
+  return later.reduce((count, value) => count + Number(value <= level), 0) > later.length / 30;
+}
+
+/** Whether three or more excursions keep to a schedule. From four on, some of its runs may be missing. */
+function isPeriodic(starts: readonly number[], length: number): boolean {
+  const sorted = starts.toSorted((a, b) => a - b);
   const gaps = sorted.slice(1).map((position, i) => position - (sorted[i] ?? 0));
-  return gaps.length >= 2 && Math.max(...gaps) <= 1.1 * Math.min(...gaps) + 1;
+  if (gaps.length < 2) return false;
+  return gaps.some((period) => {
+    const tolerance = 1 + period / 25 + Math.min(length, period / 10);
+    const runsIn = (gap: number): number => (gaps.length > 2 ? Math.max(1, Math.round(gap / period)) : 1);
+    return period > 4 * tolerance && gaps.every((gap) => Math.abs(gap - runsIn(gap) * period) <= tolerance);
+  });
 }
 
 /** A sample without some intervals, which must be ascending and disjoint. */

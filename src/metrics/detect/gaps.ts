@@ -8,8 +8,7 @@ export interface Gap {
   readonly start: number;
   /** The next point. Undefined if the series does not return. */
   readonly end: number | undefined;
-  /** The index of the last point before it. */
-  readonly last: number;
+
   readonly missing: number;
 }
 
@@ -32,7 +31,7 @@ export function findGap(
   for (let last = 0; last < times.length; last++) {
     const [time, end] = [times[last] ?? 0, times[last + 1]];
     const missing = Math.round(((end ?? dataEnd + interval) - time) / interval) - 1;
-    if (missing > 0) gaps.push({ start: time + interval, end, last, missing });
+    if (missing > 0) gaps.push({ start: time + interval, end, missing });
   }
   const longest = maxBy(
     gaps.filter(({ start, end = Infinity }) => start <= untilMs && end > sinceMs),

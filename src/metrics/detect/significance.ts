@@ -1,13 +1,15 @@
 /** Decides whether a stretch of high values differs from a baseline by more than the baseline's own noise. */
 
-import { sampleStandardDeviation } from 'simple-statistics';
+import { mean, sampleStandardDeviation } from 'simple-statistics';
 import {
   blockMedians,
+  blocksOf,
   countBelow,
   type Interval,
   normalScore,
   quantileOfSorted,
   robustSpread,
+  sortedCopy,
   stepSpread,
 } from '../../statistics/robust.ts';
 import { logLikelihoodRatio } from '../../statistics/significance.ts';
@@ -44,10 +46,16 @@ const MIN_RELATIVE_NOISE = 0.005;
 /** The noise that is assumed for a fractional series that is always zero, such as an error ratio. */
 const NOISE_AT_ZERO = 0.001;
 const BLOCKS = 16;
+const MAX_EXCURSIONS = 8;
 
 /** The normal score that one of `trials` tests exceeds with a chance of at most `alpha`. */
 export function requiredScore(trials: number, alpha: number): number {
-  return Math.sqrt(2 * Math.log(Math.max(1, trials) / alpha));
+  return scoreOfSurprise(Math.log(Math.max(1, trials) / alpha));
+}
+
+/** About the normal score that is exceeded with the chance `exp(-surprise)`. */
+function scoreOfSurprise(surprise: number): number {
+  return Math.sqrt(2 * surprise - Math.log(Math.max(1, 2 * surprise)));
 }
 
 /** The least noise that is assumed around a level. */
@@ -84,12 +92,14 @@ export function measureDeviation(
   // The median absolute deviation is about half as efficient as the standard deviation.
   const degrees = Math.max(2, Math.min(values.length - 1, 3 + values.length / 2));
   let score = normalScore(rise / withDrift(sigma, step, values.length, horizon), degrees);
-  if (score < required) score = Math.max(score, blockScore(values, episode.length, rise, sigma, horizon));
+  if (score < required)
+    score = Math.max(score, blockScore(values, episode.length, rise, { sigma, step }, horizon));
 
   const independent = step > 0 ? Math.min(1, (step / sigma) ** 2 / 2) : 1;
   const length = Math.ceil(episode.length * independent);
-  const tail = majorityScore(tailProbability(sorted, before, sigma, during), length);
-  return { before, during, sigmas: rise / sigma, strength: Math.min(score, tail) / required };
+  score = Math.min(score, majorityScore(tailProbability(sorted, before, sigma, during), length));
+  if (score < required && sigma > floor) score = Math.max(score, envelopeScore(baseline, episode));
+  return { before, during, sigmas: rise / sigma, strength: score / required };
 }
 
 /** The spread above the center. A series that mostly stands at one value has the size of its departures from it. */
@@ -118,21 +128,49 @@ function blockScore(
   values: Float64Array,
   length: number,
   rise: number,
-  sigma: number,
+  { sigma, step }: { sigma: number; step: number },
   horizon: number,
 ): number {
   const width = Math.min(length, Math.floor(values.length / BLOCKS));
   if (width < 3) return 0;
   const count = Math.min(4 * BLOCKS, Math.floor(values.length / width));
   const medians = blockMedians(values.subarray(values.length - count * width), count);
-  const spread = Math.max(sampleStandardDeviation([...medians]), (1.25 * sigma) / Math.sqrt(width));
-  const isWandering = spread > (2 * sigma) / Math.sqrt(width);
-  const expected = isWandering ? withDrift(spread, stepSpread(medians), count, horizon / width) : spread;
-  return normalScore(rise / expected, count - 1);
+  const errorOfMedian = (deviation: number): number => (1.25 * deviation) / Math.sqrt(width);
+  const observed = sampleStandardDeviation([...medians]);
+  const spread = Math.max(observed, errorOfMedian(sigma));
+  if (observed > 1.4 * errorOfMedian(step / Math.SQRT2))
+    return normalScore(rise / withDrift(spread, stepSpread(medians), count, horizon / width), count - 1);
+  // Independent noise averages out further over a longer episode.
+  const gain = Math.min(1, Math.max(0.5, Math.sqrt(2 * width * (1 / values.length + 1 / length))));
+  return normalScore(rise / (gain * spread), count - 1);
+}
+
+const MIN_CYCLE_POINTS = 6;
+
+/**
+ * The spread of a periodic or sawtooth series is its amplitude, but its peaks are much more alike than that. If every
+ * block of the baseline sweeps most of its range, the top of the episode is compared with the blocks' maxima.
+ */
+function envelopeScore({ values, sorted }: Sample, episode: Float64Array): number {
+  const [low = 0, high = 0] = [sorted[0], sorted.at(-1)];
+  const top = quantileOfSorted(episode, episode.length < 10 ? 0.5 : 0.9);
+  const middle = quantileOfSorted(sorted, 0.75) - quantileOfSorted(sorted, 0.25);
+  if (top <= high || middle < 0.4 * (high - low) || stepSpread(values) > 0.55 * middle) return 0;
+  if (new Set(values.subarray(0, 200)).size <= MIN_CYCLE_POINTS) return 0;
+  const scores = [3, 8].map((count) => {
+    if (values.length < 2 * count * MIN_CYCLE_POINTS) return 0;
+    const blocks = blocksOf(values, count).map(sortedCopy);
+    if (blocks.some((block) => (block.at(-1) ?? 0) - (block[0] ?? 0) < 0.85 * (high - low))) return 0;
+    const maxima = blocks.map((block) => block.at(-1) ?? 0);
+    const spread = Math.max(sampleStandardDeviation(maxima), (high - low) / 40);
+    // The floor on the spread is worth some degrees of freedom.
+    return normalScore((top - mean(maxima)) / spread, count + 5);
+  });
+  return Math.max(...scores);
 }
 
 /** What is assumed of a tail before its values are seen: the weight in values, and a shape between normal and heavy. */
-const TAIL_PRIOR = { weight: 5, shape: 0.17 };
+const TAIL_PRIOR = { weight: 8, shape: 0.15 };
 
 /**
  * The chance that one value of the baseline's distribution reaches `value`. The tail is extrapolated as a power law
@@ -141,7 +179,10 @@ const TAIL_PRIOR = { weight: 5, shape: 0.17 };
 function tailProbability(sorted: Float64Array, center: number, sigma: number, value: number): number {
   const count = sorted.length;
   const top = Math.max(1, Math.min(100, Math.floor(count / 5)));
-  const scaled = (of: number): number => Math.log1p(Math.max(0, of - center) / (2 * sigma));
+  // Outliers on either side show that the power law begins close to the center.
+  const hasOutliers = Math.max(center - (sorted[0] ?? 0), (sorted.at(-1) ?? 0) - center) > 6 * sigma;
+  const scale = (hasOutliers ? 1.5 : 3) * sigma;
+  const scaled = (of: number): number => Math.log1p(Math.max(0, of - center) / scale);
   const start = scaled(sorted[count - top - 1] ?? center);
   const observed = (count - countBelow(sorted, value)) / count;
   if (scaled(value) <= start) return observed;
@@ -156,7 +197,7 @@ function majorityScore(chance: number, length: number): number {
   const share = hits / length;
   if (chance >= share) return 0;
   const misses = share < 1 ? (length - hits) * Math.log((1 - share) / (1 - chance)) : 0;
-  return Math.sqrt(2 * (hits * Math.log(share / chance) + misses));
+  return scoreOfSurprise(Math.max(0, hits * Math.log(share / chance) + misses));
 }
 
 /** For a series that mostly stands at one value, such as an error count: does it leave that value more often? */
@@ -172,7 +213,9 @@ export function measureFrequency(
   const hits = episode.subarray(countBelow(episode, limit));
   const [usualShare, share] = [usual / baseline.sorted.length, hits.length / episode.length];
   if (hits.length < 3 || usualShare > 0.1 || share < 4 * usualShare) return undefined;
-  const score = Math.sqrt(2 * logLikelihoodRatio(usual, baseline.sorted.length, hits.length, episode.length));
+  const score = scoreOfSurprise(
+    logLikelihoodRatio(usual, baseline.sorted.length, hits.length, episode.length),
+  );
   const during = quantileOfSorted(hits, 0.5);
   return {
     before,
@@ -182,11 +225,11 @@ export function measureFrequency(
   };
 }
 
-/** The stretches in which at least half of any `length` consecutive values exceed `limit`. */
+/** The first few stretches in which at least half of any `length` consecutive values exceed `limit`. */
 export function findExcursions(values: Float64Array, limit: number, length: number): Interval[] {
   const found: { from: number; to: number }[] = [];
   let above = 0;
-  for (let i = 0; i < values.length; i++) {
+  for (let i = 0; i < values.length && found.length < MAX_EXCURSIONS; i++) {
     if ((values[i] ?? 0) > limit) above++;
     if (i >= length && (values[i - length] ?? 0) > limit) above--;
     if (2 * above < length) continue;

@@ -1,6 +1,6 @@
 /** Finds steady growth or decline over a whole series, such as a leak. */
 
-import { linearRegression, mean, sampleStandardDeviation } from 'simple-statistics';
+import { linearRegression, mean, sampleCorrelation, sampleStandardDeviation } from 'simple-statistics';
 import { blockMedians, blocksOf, medianOf, normalScore, stepSpread } from '../../statistics/robust.ts';
 import {
   type Deviation,
@@ -51,10 +51,16 @@ function lineScore(levels: readonly number[], expectedScatter: number): number {
   const count = levels.length;
   if (count < FINE_BLOCKS) return 0;
   const { m, b } = linearRegression(levels.map((level, i) => [i, level]));
-  const scatter = sampleStandardDeviation(levels.map((level, i) => level - b - m * i));
+  const residuals = levels.map((level, i) => level - b - m * i);
+  const scatter = sampleStandardDeviation(residuals);
   if (scatter > 2 * expectedScatter) return 0;
-  const error = Math.max(scatter, 1.25 * expectedScatter) / Math.sqrt((count * (count * count - 1)) / 12);
-  return normalScore(Math.abs(m) / error, count - 2);
+  // So few levels understate their autocorrelation.
+  const memory = Math.max(0, (sampleCorrelation(residuals.slice(1), residuals.slice(0, -1)) || 0) + 0.4);
+  if (memory >= 1) return 0;
+  const inflation = Math.sqrt((1 + memory) / (1 - memory));
+  const error =
+    (inflation * Math.max(scatter, expectedScatter)) / Math.sqrt((count * (count * count - 1)) / 12);
+  return normalScore(Math.abs(m) / error, (count - 2) / inflation);
 }
 
 /** For positive levels that triple or more without turning back: the chance that they are in this order. */
