@@ -1,6 +1,8 @@
 export {
   analyzeLogs,
+  analyzeMetrics,
   checkHistory,
+  compareState,
   matchFailurePattern,
   openMemory,
   queryLogs,

@@ -9,7 +9,9 @@ const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
   ['query_logs', 'query'],
   ['match_failure_pattern', 'match'],
   ['reconstruct_trace', 'trace'],
+  ['analyze_metrics', 'metrics'],
   ['check_history', 'check-history'],
+  ['compare_state', 'compare-state'],
   ...['search', 'get', 'create', 'update', 'delete', 'stats'].map(
     (verb) => [`memory_${verb}`, `memory ${verb}`] as const,
   ),
@@ -24,6 +26,7 @@ const RENAMED: ReadonlyMap<string, string> = new Map([
   ['alternatives', 'alternative'],
   ['symptoms', 'symptom'],
   ['links', 'link'],
+  ['thresholds', 'threshold'],
 ]);
 
 /** The usual option of a parameter, without the leading dashes. */
@@ -88,6 +91,8 @@ export const REPEATED_PARAMETERS: ReadonlySet<string> = new Set([
   'where',
   'baseline_paths',
   'alternatives',
+  'thresholds',
+  'series',
 ]);
 
 /**

@@ -4,8 +4,10 @@ import { createAnalysisStore } from '../analysis/analysis-store.ts';
 import { UserError } from '../logs/user-error.ts';
 import { storeLocation } from '../store/location.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
+import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { callTool } from '../tools/call-tool.ts';
 import { checkHistoryTool } from '../tools/check-history.ts';
+import { compareStateTool } from '../tools/compare-state.ts';
 import type { ToolSpec } from '../tools/define-tool.ts';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
 import {
@@ -21,9 +23,13 @@ import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
 import type {
   AnalyzeLogsAnswer,
   AnalyzeLogsArguments,
+  AnalyzeMetricsAnswer,
+  AnalyzeMetricsArguments,
   CallOptions,
   CheckHistoryAnswer,
   CheckHistoryArguments,
+  CompareStateAnswer,
+  CompareStateArguments,
   MatchFailurePatternAnswer,
   MatchFailurePatternArguments,
   Memory,
@@ -52,6 +58,14 @@ export function reconstructTrace(
   return invoke(reconstructTraceTool, args, options);
 }
 
+/** Finds what changed in metrics, checks thresholds, and fits how cost grows with size. */
+export function analyzeMetrics(
+  args: AnalyzeMetricsArguments,
+  options?: CallOptions,
+): Promise<AnalyzeMetricsAnswer> {
+  return invoke(analyzeMetricsTool, args, options);
+}
+
 /** Ranks the known failure patterns that match symptoms, log lines or an analysis. */
 export function matchFailurePattern(
   args: MatchFailurePatternArguments,
@@ -66,6 +80,14 @@ export function checkHistory(
   options?: CallOptions,
 ): Promise<CheckHistoryAnswer> {
   return invoke(checkHistoryTool, args, options);
+}
+
+/** Compares state snapshots of several nodes: who agrees, what differs, and whether it is lag or divergence. */
+export function compareState(
+  args: CompareStateArguments,
+  options?: CallOptions,
+): Promise<CompareStateAnswer> {
+  return invoke(compareStateTool, args, options);
 }
 
 const openOptions = z.strictObject({ path: z.string().min(1).optional() });

@@ -1,7 +1,9 @@
 /** The public types. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few. */
 import type { z } from 'zod';
 import type { analyzeLogsInput, analyzeLogsOutput } from '../tools/schemas/analyze-logs.ts';
+import type { analyzeMetricsInput, analyzeMetricsOutput } from '../tools/schemas/analyze-metrics.ts';
 import type { checkHistoryInput, checkHistoryOutput } from '../tools/schemas/check-history.ts';
+import type { compareStateInput, compareStateOutput } from '../tools/schemas/compare-state.ts';
 import type {
   matchFailurePatternInput,
   matchFailurePatternOutput,
@@ -33,11 +35,17 @@ export type QueryLogsAnswer = z.output<typeof queryLogsOutput>;
 export type ReconstructTraceArguments = z.input<typeof reconstructTraceInput>;
 export type ReconstructTraceAnswer = z.output<typeof reconstructTraceOutput>;
 
+export type AnalyzeMetricsArguments = z.input<typeof analyzeMetricsInput>;
+export type AnalyzeMetricsAnswer = z.output<typeof analyzeMetricsOutput>;
+
 export type MatchFailurePatternArguments = z.input<typeof matchFailurePatternInput>;
 export type MatchFailurePatternAnswer = z.output<typeof matchFailurePatternOutput>;
 
 export type CheckHistoryArguments = z.input<typeof checkHistoryInput>;
 export type CheckHistoryAnswer = z.output<typeof checkHistoryOutput>;
+
+export type CompareStateArguments = z.input<typeof compareStateInput>;
+export type CompareStateAnswer = z.output<typeof compareStateOutput>;
 
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
 export type MemoryCreateAnswer = z.output<typeof answers.memoryCreateOutput>;

@@ -1,5 +1,7 @@
 import { analyzeLogsTool } from './analyze-logs.ts';
+import { analyzeMetricsTool } from './analyze-metrics.ts';
 import { checkHistoryTool } from './check-history.ts';
+import { compareStateTool } from './compare-state.ts';
 import type { ToolSpec } from './define-tool.ts';
 import { matchFailurePatternTool } from './match-failure-pattern.ts';
 import {
@@ -17,7 +19,9 @@ import { reconstructTraceTool } from './reconstruct-trace.ts';
 export const TOOLS: readonly ToolSpec[] = [
   analyzeLogsTool,
   queryLogsTool,
+  analyzeMetricsTool,
   reconstructTraceTool,
+  compareStateTool,
   checkHistoryTool,
   matchFailurePatternTool,
   memorySearchTool,
