@@ -32,7 +32,9 @@ events:
 names:
   # Fields whose value says what happened.
   event: [event, evt, ev, action, act, op, operation, type, kind, status, state, outcome, transition, verb, what, msg, message, reason]
-  task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg, lease, claim]
+  task: [task, job, jid, subtask, item, workitem, work, unit, ticket, issue, order, assignment, activity, todo, chunk, batch, build, message, msg]
+  # What each claim has of its own, whatever the task.
+  lease: [lease, claim, token, receipt, handle, fence, ttl]
   worker: [worker, wid, agent, subagent, consumer, executor, runner, owner, holder, assignee, claimant, claimer, actor, bot, processor, replica, node, host, hostname, pod, instance, server, member, site, by, who]
   # The other end of an exchange, and other values that identify neither the writer nor the object.
   unrelated: [from, peer, sender, source, src, origin, remote, leader, with, trace, span, correlation, request, req, level, lvl, severity, time, timestamp, ts, date, logger, caller, line, ms, duration, elapsed, latency, took, eta, speed, rate]
@@ -47,6 +49,8 @@ names:
   value: [value, val, state, content, contents, balance, total, count, text, data, elements, members]
   progress: [progress, completion, complete, completed, done, processed, downloaded, uploaded, transferred, copied, checkpoint]
   percent: [percent, percentage, pct, perc]
+  # Parts of a task that follow one another, as in `step 3/10`.
+  step: [step, steps, stage, phase, milestone, iteration]
 
 # Words anywhere in a name, or in a record with a percentage, that change what it means.
 qualifiers:

@@ -153,9 +153,11 @@ findings:
     against:
       no-othersCompleted: few other tasks were completed either
   lease-expired:
-    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
     title: <observers> reported tasks abandoned by their workers
     summary: <lines>.
+    against:
+      takenOver: other workers took over the tasks and completed them
 verify:
   - every task in progress has a live owner; when a worker is killed in a test, its task is taken over
   - 'duplicate side effects from requeued tasks whose old owner was still alive'

@@ -1313,8 +1313,8 @@
   about: either
   phrases:
     any:
-      - 'lease expired for task'
-      - 'task lease expired'
+      - '{lease|claim|lock} expired for {task|job}'
+      - '{task|job} lease expired'
       - 'run lease expired'
     airflow:
       - 'Detected zombie job'

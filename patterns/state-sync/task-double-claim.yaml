@@ -157,9 +157,11 @@ findings:
       replicas: the nodes are replicas, which are meant to apply the same work
       memberJoining: a member was joining at the time and had to catch up
   claim-lost:
-    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
     title: tasks are taken from <node> before they finish
     summary: <lines>.
+    against:
+      takenOver: the leases expired, and other workers then completed the tasks
 verify:
   - each task has one owner under the concurrency that caused the double claim
   - side effects of the second run of each task; claims that wait for a lock

@@ -15,7 +15,7 @@ import { findBursts, findRateDrops } from './rates.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { RequestLog } from './requests/request-log.ts';
 import { findSilences } from './silence.ts';
-import { TemplateStats } from './template-stats.ts';
+import { type RecordFollower, TemplateStats } from './template-stats.ts';
 
 /** Records of further templates only count toward the stream's totals. */
 const MAX_TEMPLATES = 20_000;
@@ -77,7 +77,7 @@ export class FactCollector {
   }
 
   /** Adds the next record of the current file. */
-  add(event: LogEvent, templateId: number): void {
+  add(event: LogEvent, templateId: number, follower?: RecordFollower): void {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
     const isLong = this.#stride > 1;
@@ -87,7 +87,7 @@ export class FactCollector {
     if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
     if (template === undefined) return;
     const sparse = isLong || this.activity.total > DENSE_RECORDS;
-    template.add(event, sparse);
+    template.add(event, sparse, true, follower);
     if (template.count <= (isLong ? PROBED_LONG : sparse ? PROBED_SPARSE : PROBED))
       template.versionFields ??= findVersionFields(event);
     const members = template.versionFields;

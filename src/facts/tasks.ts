@@ -117,7 +117,7 @@ const MAX_OPEN_SHARE = 0.1;
 /** Workers each handle a share of the ids, whereas replicas each handle all of them. */
 const MIN_EXCLUSIVE_SHARE = 0.6;
 /** Anything faster is a request, not a task. */
-const MIN_USUAL_MS = 50;
+export const MIN_USUAL_MS = 50;
 
 /**
  * Finds worker pools by structure alone. Each worker first logs an id in one template and last in another, and

@@ -2,7 +2,7 @@ import type { Level, LogEvent } from '../logs/event.ts';
 import type { Excerpt } from './excerpt.ts';
 import { compareExcerpts } from './excerpt.ts';
 import { type ColumnSet, WARM_UP } from './fields/column-set.ts';
-import { copyRecord, type KeptRecord } from './fields/values.ts';
+import { copyRecord, type KeptRecord, type RecordData } from './fields/values.ts';
 import type { VersionFields } from './fields/version-log.ts';
 import {
   type ContinuationLine,
@@ -20,7 +20,16 @@ const MAX_AFTER_PAUSES = 16;
 const MAX_PEAKS = 24;
 const FIRST_PEAK = 8;
 const MAX_KEPT = 2000;
+/** The number of records that are kept beyond those, in one scan and in one merged template. */
+export const MAX_FOLLOWED = 40_000;
 const MAX_CONTINUATIONS = 64;
+
+/** Chooses the templates of which more than the first records are kept. */
+export interface RecordFollower {
+  /** How many more records may be kept. */
+  left: number;
+  follows(sample: RecordData): boolean;
+}
 
 /** The statistics of one template in one stream: its rate over time, sample lines and fields. */
 export class TemplateStats {
@@ -37,10 +46,15 @@ export class TemplateStats {
   versionFields: VersionFields | undefined;
   /** Its first records, for comparing counters and tasks across streams. Only a few are kept of a long log. */
   kept: KeptRecord[] = [];
+  /** The records after those, if the template is followed. */
+  followed: KeptRecord[] = [];
+  /** The time of the first record that is in neither list. */
+  missingFromMs = Number.POSITIVE_INFINITY;
   /** The continuation lines of the first kept records. */
   continuations: ContinuationLine[] = [];
   /** The file that is being read. */
   file: string;
+  #isFollowed: boolean | undefined;
   #lastMs = 0;
   #pauseMs = PAUSE_MS;
   #nextPeak = FIRST_PEAK;
@@ -59,7 +73,7 @@ export class TemplateStats {
   }
 
   /** Adds a record. If `sparse`, numbers are sampled; ids and sequences are still tracked. */
-  add(event: LogEvent, sparse = false, mayKeep = true): void {
+  add(event: LogEvent, sparse = false, mayKeep = true, follower?: RecordFollower): void {
     this.count++;
     // Without a level, a stack trace on the first record marks the template as an error. On a later record it may
     // belong to an unrelated crash.
@@ -76,6 +90,7 @@ export class TemplateStats {
       this.#lastMs = timeMs;
     }
     if (mayKeep && this.#keepsNext(sparse)) this.#keep(event);
+    else if (this.missingFromMs === Number.POSITIVE_INFINITY) this.#follow(event, follower);
     this.columns?.add(event, this.file, sparse);
   }
 
@@ -94,6 +109,14 @@ export class TemplateStats {
     this.kept.push(copyRecord(event, this.file));
     if (event.rest !== undefined && this.continuations.length < MAX_CONTINUATIONS)
       this.continuations.push(...continuationLines(this.file, event));
+  }
+
+  #follow(event: LogEvent, follower: RecordFollower | undefined): void {
+    const [sample] = this.kept;
+    this.#isFollowed ??= sample !== undefined && follower?.follows(sample.event) === true;
+    if (this.#isFollowed && follower !== undefined && follower.left-- > 0)
+      this.followed.push(copyRecord(event, this.file));
+    else this.missingFromMs = event.timeMs ?? 0;
   }
 
   #isPause(gapMs: number): boolean {
@@ -118,7 +141,13 @@ export class TemplateStats {
       .sort(compareExcerpts)
       .slice(0, 2 * MAX_AFTER_PAUSES);
     this.peaks = [...this.peaks, ...other.peaks].sort(compareExcerpts).slice(0, MAX_PEAKS);
+    const room = Math.max(0, MAX_KEPT - this.kept.length);
     addMissing(this.kept, other.kept, MAX_KEPT);
+    this.missingFromMs = Math.min(this.missingFromMs, other.missingFromMs);
+    for (const record of [...other.kept.slice(room), ...other.followed]) {
+      if (this.followed.length < MAX_FOLLOWED) this.followed.push(record);
+      else this.missingFromMs = Math.min(this.missingFromMs, record.event.timeMs ?? 0);
+    }
     addMissing(this.continuations, other.continuations, MAX_CONTINUATIONS);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;

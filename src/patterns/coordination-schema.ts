@@ -24,6 +24,7 @@ const EVENTS = [
 const NAMES = [
   'event',
   'task',
+  'lease',
   'worker',
   'unrelated',
   'part',
@@ -35,6 +36,7 @@ const NAMES = [
   'value',
   'progress',
   'percent',
+  'step',
 ] as const;
 const QUALIFIERS = ['state', 'other', 'gauge'] as const;
 

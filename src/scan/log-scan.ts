@@ -22,6 +22,7 @@ import type { ProgramRoles, RolesByStream } from './programs.ts';
 import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
+import { CoordinationFollower } from './statements/followed-records.ts';
 import {
   countSignals,
   mergeStreamScans,
@@ -56,6 +57,8 @@ export class LogScan {
   readonly vocabulary: ScanVocabulary;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
+  /** Undefined for a long log, most of whose records are never parsed. */
+  readonly #follower: CoordinationFollower | undefined;
   #shapes = new ShapeTable<ShapeInfo>();
   /** The current source. `#clockMs` is its latest timestamp. */
   #source = '';
@@ -79,6 +82,7 @@ export class LogScan {
     this.miner = catalog.miner;
     this.origins = catalog.origins;
     this.#stride = strideFor(bytes);
+    this.#follower = this.#stride === 1 ? new CoordinationFollower() : undefined;
     this.#streams = new StreamTable(this.#stride, catalog.excerpts);
     this.streams = this.#streams.byKey;
   }
@@ -155,7 +159,7 @@ export class LogScan {
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
-    stream.facts.add(withOwnFields(event), known.template.id);
+    stream.facts.add(withOwnFields(event), known.template.id, this.#follower);
     if (known.readRequest !== undefined) stream.facts.requests.offer(known.readRequest, event, file);
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))

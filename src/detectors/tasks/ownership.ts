@@ -1,9 +1,10 @@
 import { quote } from '../../evidence/coordination/records.ts';
-import { type FactOf, factsOf } from '../../evidence/evidence.ts';
+import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import { contains, MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import { distinct, groupBy } from '../../statistics/collections.ts';
 import { median } from '../../statistics/quantile.ts';
+import type { Episode } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
@@ -42,6 +43,9 @@ const LEASES: readonly StatedFault[] = [
     signals: ['claim-lost'],
     culprit: 'observer',
     minLines: 3,
+    features: ({ episode }, timeline) => ({
+      takenOver: isExpiry(timeline, episode) && wasTakenOver(timeline, episode),
+    }),
   },
   {
     pattern: 'orphaned-task',
@@ -49,8 +53,29 @@ const LEASES: readonly StatedFault[] = [
     signals: ['task-lease-expired'],
     culprit: 'subject',
     minLines: 3,
+    features: ({ episode }, timeline) => ({
+      takenOver: wasTakenOver(timeline, episode),
+    }),
   },
 ];
+
+/** Whether the lines only say that leases expired, and not that their holders went on working. */
+function isExpiry({ observations }: ClusterTimeline, episode: Episode): boolean {
+  const expiries = placesOf(observations.find(['task-lease-expired'], { baseline: true }));
+  return episode.every((line) => expiries.has(placeOf(line)));
+}
+
+/** Whether other workers completed the tasks of most lines, as leases are meant to let them. */
+function wasTakenOver(timeline: ClusterTimeline, episode: Episode): boolean {
+  const isTakeover = ({ outcome, taken }: Attempt): boolean =>
+    outcome === 'done' && taken.timeMs >= episode[0].timeMs;
+  return timeline
+    .coordination()
+    .pools.some(
+      (pool) =>
+        2 * attemptsByTask(pool).filter(([, ...later]) => later.some(isTakeover)).length >= episode.length,
+    );
+}
 
 const MIN_OVERLAPS = 3;
 /** This many completed tasks show how a pool normally works, and that it has capacity. */
@@ -119,19 +144,14 @@ function isOverlap({ first, second }: Overlap, { stated, usualMs }: WorkerPool):
   const takenMs = second.taken.timeMs;
   if (stated === undefined) return first.last.timeMs > takenMs + RELEASE_MS;
   if (second.isIntended) return false;
-  if (first.outcome === 'done') return first.last.timeMs > takenMs || first.taken.timeMs === takenMs;
   if (first.outcome === 'expired') return false;
+  const afterMs = takenMs - first.taken.timeMs;
+  const heldMs = first.last.timeMs - takenMs;
+  if (first.outcome === 'done') return heldMs > Math.min(RELEASE_MS, afterMs) || afterMs === 0;
   // The first worker logged no result. It may have died, but nobody would notice that so soon.
-  const isEnded = first.last !== first.taken && first.outcome !== 'open';
-  if (isEnded)
-    return (
-      second.outcome === 'done' &&
-      first.last.timeMs > second.last.timeMs &&
-      takenMs - first.taken.timeMs <= usualMs / 2
-    );
-  return (
-    takenMs - first.taken.timeMs <= (usualMs > 0 ? Math.min(usualMs / 2, SAME_MOMENT_MS) : SAME_MOMENT_MS)
-  );
+  const isSoon = afterMs <= Math.min(usualMs / 2 || Infinity, SAME_MOMENT_MS);
+  const hasEnded = first.outcome !== 'open' && first.last !== first.taken;
+  return isSoon && (!hasEnded || heldMs > RELEASE_MS);
 }
 
 function isDoneTwice({ first, second }: Overlap): boolean {
@@ -153,11 +173,10 @@ function overlappingClaims(
   const tasks = attemptsByTask(pool);
   const sharedShare =
     tasks.filter((own) => own.some(({ worker }) => worker !== own[0]?.worker)).length / tasks.length;
+  const verb = pool.stated?.verb ?? 'start';
   // Some systems give every task to several workers, or run every slow task twice.
   const exclusive =
-    (pool.stated !== undefined &&
-      sharedShare <= MAX_SHARED_SHARE[pool.stated.verb] &&
-      (!isLate || pool.stated.verb === 'claim')) ||
+    (sharedShare <= MAX_SHARED_SHARE[verb] && (!isLate || verb === 'claim')) ||
     completedBetween(pool, -Infinity, startMs) >= MIN_COMPLETED;
   if (!exclusive && sharedShare > MAX_SHARED_SHARE.take) return [];
   const twice = overlaps.filter(isDoneTwice).length;
@@ -264,6 +283,8 @@ function orphans(timeline: ClusterTimeline, pool: WorkerPool, held: readonly Aba
         many: ramp(held.length, 1, MIN_COMPLETED),
       },
       showsHarm: pool.stated !== undefined,
+      // Work also stays unfinished when something that it needs is unavailable.
+      caveats: { nonspecific: first.exitMs === undefined },
     },
   ];
 }

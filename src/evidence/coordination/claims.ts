@@ -1,4 +1,5 @@
-import type { Attempt, Mention, WorkerPool } from '../../facts/tasks.ts';
+import { type Attempt, type Mention, MIN_USUAL_MS, type WorkerPool } from '../../facts/tasks.ts';
+import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { append, groupBy, maxBy, tally } from '../../statistics/collections.ts';
 import { median } from '../../statistics/quantile.ts';
 import {
@@ -10,7 +11,6 @@ import {
   type Slot,
   slotsOf,
 } from './records.ts';
-import type { Vocabulary } from './vocabulary.ts';
 
 type Verb = NonNullable<WorkerPool['stated']>['verb'];
 /** What a record does to the claims on its task. */
@@ -20,6 +20,9 @@ const VERBS: readonly Verb[] = ['claim', 'take', 'start'];
 const MAX_POOLS = 8;
 /** A value that repeats more often than this in the claims is a kind of task, not a task. */
 const MAX_CLAIMS_PER_ID = 6;
+const MIN_FINISHED_SHARE = 0.7;
+/** If the records do not call them tasks, this many must show the life of one. */
+const MIN_UNNAMED_TASKS = 10;
 const RANDOM_ID = /^(?=.{0,40}\d)[\da-f-]{12,40}$/i;
 
 /** The records with which workers take tasks, all in one wording. */
@@ -28,6 +31,8 @@ interface Claims {
   readonly entries: readonly Entry[];
   /** The name of the task's id. */
   readonly idName: string;
+  /** The records call it a task, a job or the like. */
+  readonly isTask: boolean;
   /** The name of the worker, unless each worker has its own log. */
   readonly workerName: string | undefined;
   /** The names that tell apart tasks with the same id, such as a queue or a shard. */
@@ -47,7 +52,7 @@ export function statedPools(records: Records): WorkerPool[] {
     .flatMap((entries) => describeClaims(entries, vocabulary) ?? [])
     .sort((a, b) => VERBS.indexOf(a.verb) - VERBS.indexOf(b.verb) || b.entries.length - a.entries.length)
     .slice(0, MAX_POOLS)
-    .map((claims) => followTasks(claims, records));
+    .flatMap((claims) => followTasks(claims, records) ?? []);
 }
 
 /** Tells kinds of records apart. Templates do not: they may differ by a worker's name, or join two verbs. */
@@ -87,18 +92,24 @@ function describeClaims(entries: readonly Entry[], vocabulary: Vocabulary): Clai
   const best = maxBy(scores, ({ score }) => score);
   if (best === undefined || best.score === 0) return undefined;
   const others = slots.filter((slot) => slot !== best.slot && slot.distinct.size > 1);
-  const partNames = others.flatMap(({ name }) => (vocabulary.means(name, 'part', 'task') ? name : []));
+  // An id that is new with every claim, such as that of a run, names the attempt.
+  const isPart = ({ name, distinct }: Slot): boolean =>
+    vocabulary.means(name, 'id')
+      ? vocabulary.means(name, 'part') && distinct.size < entries.length
+      : vocabulary.means(name, 'part', 'task');
   const isOneLog = entries.every(({ stream }) => stream === entries[0]?.stream);
   const placed = others.filter(({ name, distinct }) => isWriterPlace(name) && distinct.size < entries.length);
   const workerName = named ?? (isOneLog ? maxBy(placed, ({ distinct }) => distinct.size)?.name : undefined);
-  // Records of one log that name no worker are the steps of one program, unless they speak of tasks.
-  if (isOneLog && workerName === undefined && !vocabulary.means(best.slot.name, 'task')) return undefined;
+  const isTask = [best.slot.name, ...(entries[0]?.words ?? [])].some((word) =>
+    vocabulary.means(word, 'task'),
+  );
   return {
     verb,
     entries,
     idName: best.slot.name,
+    isTask,
     workerName,
-    partNames: partNames.filter((name) => !vocabulary.means(name, 'id') || vocabulary.means(name, 'part')),
+    partNames: others.filter(isPart).map(({ name }) => name),
   };
 }
 
@@ -116,8 +127,9 @@ function idScore(slot: Slot, claims: number, verb: Verb, vocabulary: Vocabulary)
   // Anything can be started or received, and locks on shards and keys are taken again and again.
   if (!looksLikeId || (!isTask && (verb === 'start' || distinct.size * 2 < claims))) return 0;
   const isRandom = values.every((value) => RANDOM_ID.test(value));
-  const isLease = vocabulary.wordsOf(name).some((word) => vocabulary.isEventWord(word));
-  return distinct.size / claims + (isTask && !isLease ? 1 : 0) + (isRandom && isTask ? 0.2 : 0);
+  // Each claim may have its own lease or token, so any other id is preferred.
+  if (vocabulary.means(name, 'lease')) return 0.1;
+  return distinct.size / claims + Number(isTask) + (isRandom && isTask ? 0.2 : 0);
 }
 
 /** A record about a task. */
@@ -129,7 +141,7 @@ interface Step extends Mention {
   readonly isClaim: boolean;
 }
 
-function followTasks(claims: Claims, records: Records): WorkerPool {
+function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
   const { vocabulary } = records;
   const { verb, idName, workerName, partNames } = claims;
   const workerOf = ({ stream, values }: Entry): string => values.get(workerName ?? '\0') ?? stream;
@@ -178,13 +190,24 @@ function followTasks(claims: Claims, records: Records): WorkerPool {
   const attempts = tasks
     .flatMap(({ id, steps }) => attemptsOf(id, steps, lifecycle, vocabulary))
     .sort((a, b) => a.taken.timeMs - b.taken.timeMs);
-  const durations = attempts.flatMap(({ outcome, taken, last }) =>
-    outcome === 'done' ? last.timeMs - taken.timeMs : [],
+  const done = attempts.filter(({ outcome }) => outcome === 'done');
+  const usualMs = done.length > 0 ? median(done.map(({ taken, last }) => last.timeMs - taken.timeMs)) : 0;
+  const byHolder = new Set<Mention>(
+    tasks.flatMap(({ steps }) => steps.filter(({ worker }) => worker !== undefined)),
   );
+  const ownResults = done.filter(
+    ({ taken, last }) => byHolder.has(last) || last.stream === taken.stream,
+  ).length;
+  const hasOwnResults = ownResults >= tasks.length * MIN_FINISHED_SHARE;
+  // Connections are accepted, votes granted and goods reserved, too. Tasks pass through workers and take time.
+  const isWork = claims.isTask
+    ? workers.size > 1 || hasOwnResults
+    : workers.size > 1 && hasOwnResults && ownResults >= MIN_UNNAMED_TASKS && usualMs >= MIN_USUAL_MS;
+  if (!isWork) return undefined;
   return {
     workers: [...workers],
     attempts,
-    usualMs: durations.length > 0 ? median(durations) : 0,
+    usualMs,
     stated: { verb, untilMs: records.hasUnknownTemplates ? undefined : untilMs },
   };
 }
@@ -267,7 +290,8 @@ function attemptsOf(
   for (const step of steps) {
     const { worker, slot, entry } = step;
     const isStep = step.action === 'finish' && (middle.has(slot) || isPartial(entry));
-    const action = isStep ? 'mention' : step.action === 'mention' && ends.has(slot) ? 'finish' : step.action;
+    const isEnd = ends.has(slot) && (step.action === 'mention' || step.action === 'release');
+    const action = isStep ? 'mention' : isEnd ? 'finish' : step.action;
     const own = held.filter((attempt) => attempt.worker === worker);
     const expired = attempts.filter(({ outcome }) => outcome === 'expired');
     if (action !== 'mention' && action !== 'expire') close(expired, step, 'other');

@@ -1,12 +1,12 @@
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { WorkerPool } from '../../facts/tasks.ts';
 import type { CoordinationEntry } from '../../patterns/coordination-schema.ts';
+import { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { once } from '../../statistics/once.ts';
 import { statedPools } from './claims.ts';
 import { type Regression, regressions } from './progress.ts';
 import { Records } from './records.ts';
 import { type Divergence, divergences } from './replica-states.ts';
-import { Vocabulary } from './vocabulary.ts';
 
 /** What the records say about shared work and shared state. Its streams are node names. */
 export interface Coordination {

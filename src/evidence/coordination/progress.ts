@@ -1,8 +1,8 @@
 import type { StreamExcerpt } from '../../facts/excerpt.ts';
+import type { EventWord, Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { append, groupBy, maxBy } from '../../statistics/collections.ts';
 import { SAME_MOMENT_MS } from '../time.ts';
 import { compareEntries, type Entry, quote, type Records, slotsOf } from './records.ts';
-import type { EventWord, Vocabulary } from './vocabulary.ts';
 
 /** The times that a value which should only rise went down, in one kind of record. */
 export interface Regression {
@@ -31,6 +31,8 @@ interface Reading {
   readonly value: number;
   /** The 10 of `3/10`. */
   readonly total: string;
+  /** The record says that the value is progress, or that it is the version now stored. */
+  readonly isStated: boolean;
 }
 
 /** Two consecutive readings of a series, with its first one and the one that follows. */
@@ -49,7 +51,9 @@ const MIN_RISES = 2;
 const MIN_RISES_PER_FALL = 2;
 /** A name separates two series if the value fails to rise at this share of the records where that name changes. */
 const SEPARATING_SHARE = 0.25;
+const MIN_RISING_SHARE = 0.8;
 const MAX_KEY_NAMES = 3;
+const LOGGING_RACE_MS = 1;
 /** After these, the work on an object begins again. */
 const RESETS: readonly EventWord[] = ['reset', 'retry', 'fail', 'release', 'expire'];
 
@@ -70,7 +74,7 @@ function readingOf(entry: Entry, vocabulary: Vocabulary): Reading | undefined {
   const isGauge = (): boolean => words.some((word) => vocabulary.means(word, 'gauge'));
   const isOfWork = (): boolean =>
     events.has('advance') || [...values.keys()].some((name) => vocabulary.means(name, 'task'));
-  let version: Reading | undefined;
+  let other: Reading | undefined;
   for (const [name, text] of values) {
     const [, number, percent, total = ''] = AMOUNT.exec(text) ?? [];
     if (number === undefined || vocabulary.means(name, 'other', 'gauge', 'unrelated', 'attempt', 'id'))
@@ -81,16 +85,28 @@ function readingOf(entry: Entry, vocabulary: Vocabulary): Reading | undefined {
     const isProgress =
       vocabulary.wordsOf(name).includes('progress') ||
       (vocabulary.means(name, 'progress') &&
-        (isShare || total !== '' || saysProgress || values.has('total') || values.has('of'))) ||
+        (isShare || total !== '' || saysProgress || hasTotal(entry, vocabulary))) ||
       (isShare && isOfWork() && !isGauge()) ||
-      (total !== '' && events.has('advance') && !isGauge()) ||
+      (total !== '' && isCount(name, entry, vocabulary) && !isGauge()) ||
       (saysProgress && LINKS.has(name));
-    if (isProgress) return { ...reading, measure: 'progress' };
-    const isStored = events.has('write') && !events.has('read');
-    if (isStored && vocabulary.means(name, 'version') && Number.isInteger(reading.value))
-      version ??= { ...reading, measure: 'version' };
+    if (isProgress) return { ...reading, measure: 'progress', isStated: true };
+    if (isShare && !isGauge()) other ??= { ...reading, measure: 'progress', isStated: false };
+    if (!events.has('read') && vocabulary.means(name, 'version') && Number.isInteger(reading.value))
+      other ??= { ...reading, measure: 'version', isStated: events.has('write') };
   }
-  return version;
+  return other;
+}
+
+function hasTotal({ values }: Entry, vocabulary: Vocabulary): boolean {
+  return [...values.keys()].some((name) => vocabulary.wordsOf(name).includes('total'));
+}
+
+/** Whether `3/10` counts finished work. Parts that run in parallel, as in `chunk 3/10 done`, end in any order. */
+function isCount(name: string, { events }: Entry, vocabulary: Vocabulary): boolean {
+  return (
+    vocabulary.means(name, 'step') ||
+    (events.has('advance') && !vocabulary.means(name, 'part', 'task', 'object'))
+  );
 }
 
 function regressionIn(readings: readonly Reading[], records: Records): Regression | undefined {
@@ -99,9 +115,10 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
   const { objects, names } = seriesNames(readings, records.vocabulary);
   const updates = updatesOf(readings, names);
   const rises = updates.filter(({ before, after }) => after.value > before.value).length;
+  if (!first.isStated && !behavesAs(first.measure, updates, objects)) return undefined;
   const all = updates.filter(isFall);
   const isCyclic = all.some(climbsAgain);
-  const unplanned = all.filter((fall) => !startsOver(fall, isCyclic));
+  const unplanned = all.filter((fall) => !startsOver(fall, isCyclic) && !isLoggedOutOfTurn(fall));
   if (unplanned.length === 0 || rises < Math.max(MIN_RISES, MIN_RISES_PER_FALL * unplanned.length))
     return undefined;
   const isExplained = explanations(records, objects);
@@ -119,6 +136,17 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
   return falls.length > 0
     ? { measure: first.measure, templateId: first.entry.templateId, falls, rises }
     : undefined;
+}
+
+/** Whether an unexplained percentage runs up to 100, or an unexplained version hardly ever repeats, as a read does. */
+function behavesAs(
+  measure: Regression['measure'],
+  updates: readonly Update[],
+  objects: readonly string[],
+): boolean {
+  const rises = updates.filter(({ before, after }) => after.value > before.value);
+  if (objects.length === 0 || rises.length < updates.length * MIN_RISING_SHARE) return false;
+  return measure === 'version' || rises.filter(({ after }) => after.value === 100).length >= MIN_RISES;
 }
 
 function isFall({ before, after }: Update): boolean {
@@ -186,6 +214,11 @@ function seriesNames(
 function climbsAgain({ first, before, after, next }: Update): boolean {
   const isNearStart = after.value <= first.value || (before.value >= 100 && after.value <= before.value / 4);
   return isNearStart && next !== undefined && next.value >= after.value && next.value <= before.value;
+}
+
+/** Threads that count together may write their lines in another order. Whole seconds are too coarse to tell. */
+function isLoggedOutOfTurn({ before: { entry: before }, after: { entry: after } }: Update): boolean {
+  return after.timeMs % 1000 !== 0 && after.timeMs - before.timeMs <= LOGGING_RACE_MS;
 }
 
 /** @param isCyclic whether other series of this kind start over */

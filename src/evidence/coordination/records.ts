@@ -2,9 +2,9 @@ import { excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
 import type { KeptRecord } from '../../facts/fields/values.ts';
 import type { TemplateStats } from '../../facts/template-stats.ts';
 import type { Level } from '../../logs/event.ts';
+import { readStatement, type Statement } from '../../scan/statements/statement.ts';
+import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { groupBy, maxBy } from '../../statistics/collections.ts';
-import { readStatement, type Statement } from './statement.ts';
-import type { Vocabulary } from './vocabulary.ts';
 
 /** A record with what it says. */
 export interface Entry extends Statement {
@@ -20,19 +20,26 @@ export interface Entry extends Statement {
 export interface Source {
   readonly stream: string;
   readonly templateId: number;
-  readonly stats: Pick<TemplateStats, 'kept' | 'count' | 'level'>;
+  readonly stats: Pick<TemplateStats, 'kept' | 'followed' | 'missingFromMs' | 'level'>;
+}
+
+/** Some records in time order. */
+interface Selection {
+  readonly entries: readonly Entry[];
+  /** Up to this time, no record of their templates is missing. */
+  readonly untilMs: number;
 }
 
 /** This many records of a template, evenly spaced, decide whether the others are read. */
 const PROBES = 5;
 /** The number of records that are read in full. */
-const MAX_ENTRIES = 120_000;
+const MAX_ENTRIES = 100_000;
 
 /** The records that the scan kept. Each is read at most once, and only if its template is of interest. */
 export class Records {
   readonly vocabulary: Vocabulary;
   readonly #templates: readonly { sources: readonly Source[]; probes: readonly Entry[] }[];
-  readonly #read = new Map<Source, Entry[]>();
+  readonly #read = new Map<Source, Selection>();
   #left = MAX_ENTRIES;
 
   constructor(sources: readonly Source[], vocabulary: Vocabulary) {
@@ -48,32 +55,29 @@ export class Records {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
-  /**
-   * The records of the templates in which a probe passes a test, in time order.
-   * @returns also the time up to which none of their records is missing
-   */
-  select(test: (probe: Entry) => boolean): { entries: Entry[]; untilMs: number } {
+  /** The records of the templates in which a probe passes a test. */
+  select(test: (probe: Entry) => boolean): Selection {
     const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
-    const share = Math.ceil(this.#left / Math.max(1, sources.filter((one) => !this.#read.has(one)).length));
-    const wanted = sources.reduce((sum, one) => sum + (this.#read.has(one) ? 0 : one.stats.kept.length), 0);
-    const limit = wanted <= this.#left ? Infinity : share;
-    let untilMs = Infinity;
-    const entries = sources.flatMap((source) => {
-      const own = this.#entriesOf(source, limit);
-      if (own.length < source.stats.count) untilMs = Math.min(untilMs, own.at(-1)?.timeMs ?? -Infinity);
-      return own;
-    });
-    return { entries: entries.sort(compareEntries), untilMs };
+    const unread = sources.filter((source) => !this.#read.has(source));
+    const wanted = unread.reduce((sum, { stats }) => sum + stats.kept.length + stats.followed.length, 0);
+    // The same share of each template covers about the same time.
+    const share = Math.min(1, this.#left / Math.max(1, wanted));
+    const parts = sources.map((source) => this.#read.get(source) ?? this.#readShare(source, share));
+    return {
+      entries: parts.flatMap(({ entries }) => entries).sort(compareEntries),
+      untilMs: parts.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity),
+    };
   }
 
-  #entriesOf(source: Source, limit: number): Entry[] {
-    let entries = this.#read.get(source);
-    if (entries === undefined) {
-      entries = source.stats.kept.slice(0, limit).map((record) => this.#entry(source, record));
-      this.#left = Math.max(0, this.#left - entries.length);
-      this.#read.set(source, entries);
-    }
-    return entries;
+  #readShare(source: Source, share: number): Selection {
+    const { kept, followed, missingFromMs } = source.stats;
+    const all = [...kept, ...followed].sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
+    const count = Math.ceil(all.length * share);
+    const entries = all.slice(0, count).map((record) => this.#entry(source, record));
+    const part = { entries, untilMs: Math.min(missingFromMs, all[count]?.event.timeMs ?? Infinity) - 1 };
+    this.#left = Math.max(0, this.#left - count);
+    this.#read.set(source, part);
+    return part;
   }
 
   #probe(sources: readonly Source[]): Entry[] {

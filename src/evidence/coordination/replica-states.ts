@@ -1,8 +1,8 @@
 import type { StreamExcerpt } from '../../facts/excerpt.ts';
 import { isClockName } from '../../facts/fields/names.ts';
+import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
 import { distinct, groupBy, maxBy } from '../../statistics/collections.ts';
 import { type Entry, isWriterPlace, namedActor, quote, type Records, type Slot, slotsOf } from './records.ts';
-import type { Vocabulary } from './vocabulary.ts';
 
 /** Replicas that logged different data for the same version or vector clock. */
 export interface Divergence {
@@ -43,6 +43,8 @@ interface Report {
 }
 
 const HASH = /^[\w+/=:-]{4,130}$/;
+/** A hash under any name. */
+const HEX = /^(?:0x)?(?=\d{0,63}[a-f])[\da-f]{8,64}$/;
 const MAX_KEY_NAMES = 3;
 /** If a replica contradicts itself at more of its versions, the version does not determine the value. */
 const MAX_AMBIGUOUS_SHARE = 0.2;
@@ -68,7 +70,7 @@ export function divergences(records: Records): Divergence[] {
 
 function reportOf(entry: Entry, vocabulary: Vocabulary): Report | undefined {
   const { values, vectors, events } = entry;
-  if (values.size === 0 || (events.has('reject') && !events.has('merge'))) return undefined;
+
   const isOwn = (name: string): boolean => !vocabulary.means(name, 'other', 'unrelated');
   const own = [...values].filter(([name]) => isOwn(name));
   const [field, data] =
@@ -76,8 +78,13 @@ function reportOf(entry: Entry, vocabulary: Vocabulary): Report | undefined {
     own.find(
       ([name, value]) => vocabulary.means(name, 'value') && (name !== 'state' || /[\d{]/.test(value)),
     ) ??
+    own.find(
+      ([name, value]) => HEX.test(value) && !vocabulary.means(name, 'id', 'task', 'worker', 'object'),
+    ) ??
     [];
   if (field === undefined || data === undefined) return undefined;
+  // The value of a rejected write is not the replica's.
+  if (events.has('reject') && !events.has('merge') && !vocabulary.means(field, 'hash')) return undefined;
   const numbers = own.filter(
     ([name, value]) =>
       name !== field && vocabulary.means(name, 'version', 'position') && /^v?\d+$/.test(value),

@@ -26,10 +26,13 @@ const TOKEN = /"[^"]{0,200}"|(?<!\w)'[^']{0,200}'|->|=>|→|[\w\u00c0-\u1fff/][\
 const ARROW = /^(?:->|=>|→)$/;
 const TIME = /^\d{4}[-/]\d\d[-/]\d\d|^\d\d?:\d\d:\d\d/;
 /** `job:17`, `version:3`. */
-const JOINED_PAIR = /^([a-z_]{1,40}):([^/].*)$/i;
+const JOINED_PAIR = /^([a-z_]\w{0,40}):([^/].*)$/i;
 /** `worker-2`, `agent_b`, `job17`, `celery@host`. */
 const PREFIXED_ID = /^([a-z]{2,40})(?:[-_.]?\d|[-_][a-z]$)/i;
 const SHORT_VERSION = /^v\d{1,15}$/;
+/** `notes@7`. */
+const AT_VERSION = /^([^@]{1,100})@v?(\d{1,15})$/;
+const COUNT_OF_TOTAL = /( \d{1,15}) (?:out )?of (?=\d)/g;
 const BRACKETED = /[{[(<]([^{}[\]()<>]{3,400})[}\])>]/g;
 const BARE_COUNTERS =
   /(?<![\w.@-])[a-z][\w.@-]{0,40}[=:]\d{1,15}(?:[,;|] ?[\w.@-]{1,40}[=:]\d{1,15}){1,63}(?![\w.])/gi;
@@ -83,7 +86,7 @@ class StatementReader {
 
   /** Reads prose and `key=value` pairs. The bare words of a header are values, since any of them may name the writer. */
   readText(whole: string, isHeader: boolean): void {
-    const text = this.#takeClocks(whole.slice(0, MAX_TEXT));
+    const text = this.#takeClocks(whole.slice(0, MAX_TEXT)).replace(COUNT_OF_TOTAL, '$1/');
     let key: string | undefined;
     let word = '';
     let last = { name: '', end: -1 };
@@ -108,7 +111,11 @@ class StatementReader {
         if (word === '' && /^\d/.test(this.values.get(last.name) ?? '')) {
           this.values.delete(last.name);
           word = last.name;
-        } else word = 'to';
+        } else {
+          // So is the second state in `running -> done`.
+          if (this.words.at(-1) === word) this.words.pop();
+          word = 'to';
+        }
       } else if (TIME.test(bare)) word = '';
       else if (isHeader) this.#addHeader(bare);
       else {
@@ -127,9 +134,16 @@ class StatementReader {
   #addProse(word: string, token: string, isQuoted: boolean): string | undefined {
     const vocabulary = this.#vocabulary;
     const [, key, value] = (!isQuoted && JOINED_PAIR.exec(token)) || [];
-    if (key !== undefined && value !== undefined && /\d/.test(value)) return this.#add(key, value);
+    // In `node1:2379` the first part is no key.
+    const isKey = key !== undefined && (!/\d/.test(key) || vocabulary.means(key, 'hash'));
+    if (isKey && value !== undefined && /\d/.test(value)) return this.#add(key, value);
     if (SHORT_VERSION.test(token) && !vocabulary.means(word, 'worker', 'task', 'object'))
       return this.#add(word === 'from' ? 'previous version' : 'version', token.slice(1));
+    const [, object, version] = AT_VERSION.exec(token) ?? [];
+    if (object !== undefined && version !== undefined && vocabulary.means(word, 'object')) {
+      this.#add(word, object);
+      return this.#add('version', version);
+    }
     const noun = PREFIXED_ID.exec(token)?.[1];
     if (noun !== undefined && vocabulary.means(noun, 'worker', 'task', 'object'))
       return this.#add(vocabulary.means(word, 'unrelated') ? word : noun, token);
@@ -142,7 +156,7 @@ class StatementReader {
       return this.#add(word, token);
     if ((isNamed && !isNoun && !vocabulary.isEventWord(words[0] ?? '')) || /[./]/.test(token))
       this.#add(word, token);
-    if (!token.includes('/')) this.words.push(...words);
+    if (!token.includes('/') && !(word === 'from' && words.length === 1)) this.words.push(...words);
     return undefined;
   }
 
@@ -157,7 +171,10 @@ class StatementReader {
 
   #addField(name: string, value: string): void {
     const vocabulary = this.#vocabulary;
-    const isEvent = vocabulary.means(name, 'event') && !vocabulary.means(name, 'id') && !/\d/.test(value);
+    const isState =
+      name === 'to' ? vocabulary.isEventWord(value.toLowerCase()) : vocabulary.means(name, 'event');
+    const isPast = /^(?:from|old|prev)/i.test(name);
+    const isEvent = isState && !isPast && !vocabulary.means(name, 'id') && !/\d/.test(value);
     if (isEvent || (value === 'true' && name.length > 1))
       this.words.push(...vocabulary.wordsOf(isEvent ? value : name));
     else if (value === 'false' && vocabulary.isEventWord(name) && !vocabulary.eventsIn([name]).has('retry'))

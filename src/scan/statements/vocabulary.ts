@@ -66,7 +66,7 @@ export class Vocabulary {
 }
 
 function isContagious(role: NameRole): boolean {
-  return role === 'unrelated' || role === 'progress' || role === 'attempt';
+  return role === 'unrelated' || role === 'progress' || role === 'percent' || role === 'attempt';
 }
 
 function byWord<Key extends string>(lists: Partial<Record<Key, string[]>>): Map<string, Key[]> {

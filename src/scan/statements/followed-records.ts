@@ -1,0 +1,27 @@
+import type { RecordData } from '../../facts/fields/values.ts';
+import { MAX_FOLLOWED, type RecordFollower } from '../../facts/template-stats.ts';
+import { loadCatalogue } from '../../patterns/load-catalogue.ts';
+import { readStatement } from './statement.ts';
+import { type Meaning, Vocabulary } from './vocabulary.ts';
+
+/** Follows the templates that speak of tasks, progress or versions. Only one record of each template is examined. */
+export class CoordinationFollower implements RecordFollower {
+  left = MAX_FOLLOWED;
+  #vocabulary: Vocabulary | undefined;
+
+  follows(record: RecordData): boolean {
+    this.#vocabulary ??= new Vocabulary(loadCatalogue().coordination);
+    const vocabulary = this.#vocabulary;
+    const { values, vectors, events } = readStatement(record, vocabulary);
+    const names = [...values.keys()];
+    const has = (...meanings: Meaning[]): boolean =>
+      names.some((name) => vocabulary.means(name, ...meanings));
+    const isVersioned = vectors.size > 0 || has('version', 'position');
+    return (
+      has('task', 'progress', 'percent') ||
+      events.has('claim') ||
+      (events.has('advance') && [...values.values()].some((value) => value.endsWith('%'))) ||
+      (isVersioned && (has('hash', 'value') || events.has('write')))
+    );
+  }
+}
