@@ -4,7 +4,13 @@ import { takeTurns } from '../logs/files/take-turns.ts';
 import { counted, countedOf } from '../logs/plural.ts';
 import { UserError } from '../logs/user-error.ts';
 import { groupBy, maxBy, soleItem } from '../statistics/collections.ts';
-import { type FullAnswer, MAX_LIMIT, type MetricsAnswer, type ScalingRow } from './answer.ts';
+import {
+  type FullAnswer,
+  MAX_LIMIT,
+  type MetricsAnswer,
+  type ScalingRow,
+  type ThresholdRow,
+} from './answer.ts';
 import { findCorrelations } from './correlations.ts';
 import { formatTime, shortName, toAnomalyRow } from './describe.ts';
 import {
@@ -16,7 +22,7 @@ import {
   toSubject,
 } from './detect/anomalies.ts';
 import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
-import { isNamed } from './find-series.ts';
+import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
 import { COMPLEXITIES, findCurves, fitComplexity } from './scaling.ts';
@@ -72,7 +78,7 @@ export async function analyzeSeries(
   request: Omit<MetricsRequest, 'paths'>,
   context: Pick<MetricsContext, 'signal' | 'deadlineMs'>,
 ): Promise<FullAnswer> {
-  const { scaleBy, select, sinceMs, limit = MAX_LIMIT } = request;
+  const { scaleBy, select = [], sinceMs, limit = MAX_LIMIT } = request;
   const endMs = Math.max(context.deadlineMs ?? Infinity, performance.now() + MIN_ANALYSIS_MS);
   const hasTime = async (): Promise<boolean> => {
     await takeTurns();
@@ -89,13 +95,26 @@ export async function analyzeSeries(
   const all = metrics.series.map((series) =>
     toSignal(series, scaleBy === undefined || series.clock !== 'rows'),
   );
-  const thresholds = rules.map((rule) => checkRule(rule, all, request, metrics.isPartial));
-  const needed = neededNames(request, rules);
-  const isNamedIn = (names: readonly string[], { series }: Signal): boolean =>
-    names.some((name) => isNamed(series, name));
-  const signals = all.filter(
-    (signal) => !select?.length || isNamedIn(select, signal) || !isNamedIn(needed, signal),
-  );
+  const thresholds: ThresholdRow[] = [];
+  for (const rule of rules) {
+    const isLate = !(await hasTime());
+    thresholds.push(
+      isLate
+        ? { rule: rule.text, holds: false, note: 'not checked: time ran out' }
+        : checkRule(rule, all, request, metrics.isPartial),
+    );
+  }
+  const namesOf = (series: Series): string[] => [
+    series.metric,
+    series.id,
+    series.derived?.from ?? series.metric,
+  ];
+  const [isSelected, isNeeded] = [
+    matcherOf(select, namesOf),
+    matcherOf(neededNames(request, rules), namesOf),
+  ];
+  const signals =
+    select.length === 0 ? all : all.filter(({ series }) => isSelected(series) || !isNeeded(series));
   const selected = new Set(signals);
 
   const curves =
@@ -154,6 +173,7 @@ export async function analyzeSeries(
       scaling,
       suspects,
       anomalies,
+      nearest: weighted[0]?.anomaly,
       outliers,
       searched,
       tooShort,

@@ -2,26 +2,32 @@
 
 import { nearestName } from '../logs/nearest-name.ts';
 import { truncateText } from '../safety/quote-line.ts';
+import { Selection } from './read/selection.ts';
 import type { Series } from './series.ts';
 
-/** Whether a name or glob matches the id or the metric of a series, in any case. */
-export function isNamed({ id, metric }: Series, pattern: string): boolean {
-  const wanted = pattern.toLowerCase();
-  return matchesGlob(id.toLowerCase(), wanted) || matchesGlob(metric.toLowerCase(), wanted);
+/**
+ * A test for series by names, globs or selectors such as `up{job="api"}`, with the rules by which they are read.
+ * @param namesOf what a series may be called
+ */
+export function matcherOf(
+  patterns: readonly string[],
+  namesOf: (series: Series) => string[] = ownNames,
+): (series: Series) => boolean {
+  const selection = new Selection(patterns);
+  return (series) =>
+    patterns.length > 0 && selection.accepts(namesOf(series), '', new Map(Object.entries(series.labels)));
 }
 
-function matchesGlob(text: string, pattern: string): boolean {
-  const [first = '', ...middle] = pattern.split('*');
-  const last = middle.pop();
-  if (last === undefined) return text === first;
-  if (!text.startsWith(first)) return false;
-  let at = first.length;
-  for (const part of middle) {
-    const found = text.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return text.length - last.length >= at && text.endsWith(last);
+/** A reader takes the unit out of a column's name, but a caller may copy the name as it is written. */
+function ownNames({ id, metric, unit }: Series): string[] {
+  const withUnit = (name: string): string[] => [
+    name,
+    `${name} (${unit})`,
+    `${name}(${unit})`,
+    `${name} [${unit}]`,
+  ];
+  const names = unit === undefined ? [metric, id] : [metric, id].flatMap(withUnit);
+  return metric.endsWith('%') ? [...names, metric.slice(0, -1).trim()] : names;
 }
 
 const MAX_LISTED = 12;

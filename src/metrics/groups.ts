@@ -104,10 +104,12 @@ export function groupRows(subjects: readonly Subject[], outliers: readonly Outli
       ([name, part]) => name !== undefined && part.some(({ signal }) => signal.series.node !== name),
     );
     for (const [i, [name, part]] of groups.entries()) add('group', name, part, 1 + i);
+    // A node with one series repeats the row of that series, so it comes last.
     const nodes = [...groupBy(members, ({ signal }) => signal.series.node)].filter(
       ([name]) => name !== undefined,
     );
-    for (const [i, [name, part]] of nodes.entries()) add('node', name, part, 5 + 3 * i);
+    for (const [i, [name, part]] of nodes.entries())
+      add('node', name, part, 5 + 3 * i + (part.length === 1 ? metrics.size : 0));
   }
   return rows.sort((a, b) => a.rank - b.rank).map(({ build }) => build);
 }
@@ -119,11 +121,15 @@ const MIN_RATIO = 1.5;
 /** Compares each series with the same series on the other nodes of its group. */
 export function findOutliers(subjects: readonly Subject[]): Outlier[] {
   const owned = subjects.filter(
-    ({ signal, window }) => signal.series.node !== undefined && window.values.length > 0,
+    ({ signal, window }) =>
+      signal.series.node !== undefined && window.values.length > 0 && isComparable(signal),
   );
   const families = groupBy(owned, ({ signal }) => `${peerKey(signal.series)} ${unitOf(signal)}`);
   return [...families.values()].flatMap(outliersAmong);
 }
+
+/** One reading of a counter shows only how long its process has run. */
+const isComparable = ({ series, isRate }: Signal): boolean => isRate || series.kind !== 'counter';
 
 const INSTANCE_LABEL =
   /^(?:node|host|hostname|instance|pod|server|replica|agent|worker|member)(?:[._]?(?:id|name))?$/i;

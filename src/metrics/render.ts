@@ -6,6 +6,7 @@ import { escapeLineStart, escapeMarkup, type MarkdownStyle, renderEscaped } from
 import { writeOutput } from '../safety/output-file.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import type { MetricsAnswer } from './answer.ts';
+import { WEAK_EVIDENCE } from './verdict.ts';
 
 interface Table {
   readonly title: string;
@@ -47,6 +48,8 @@ function describeInput({ summary: { series, points, start, end, baseline }, root
 }
 
 export function renderMetricsMarkdown(answer: MetricsAnswer, style: MarkdownStyle): string {
+  const { verdict } = answer;
+  const adviceStart = verdict.includes(WEAK_EVIDENCE) ? verdict.lastIndexOf(WEAK_EVIDENCE) : verdict.length;
   const line = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`;
   const list = (title: string, items: readonly string[]): string[] =>
@@ -54,7 +57,7 @@ export function renderMetricsMarkdown(answer: MetricsAnswer, style: MarkdownStyl
       ? [[`## ${title}`, ...items.map((item) => `- ${escapeLineStart(item)}`)].join('\n')]
       : [];
   return [
-    `**${answer.verdict.replace(/\b(?:analyze_logs|reconstruct_trace)\b/g, (tool) => style.advice(`with ${tool}`).slice('with '.length))}**`,
+    `**${verdict.slice(0, adviceStart)}${style.advice(verdict.slice(adviceStart))}**`,
     describeInput(answer),
     ...(answer.report_path === undefined ? [] : [`Report: ${answer.report_path}`]),
     ...tablesOf(answer).map(({ title, columns, rows }) =>

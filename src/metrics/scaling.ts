@@ -13,7 +13,7 @@ import { median } from '../statistics/quantile.ts';
 import { countBelow, medianOf, normalScore } from '../statistics/robust.ts';
 import type { Complexity, ScalingRow } from './answer.ts';
 import { rounded, shortName, twoDecimals } from './describe.ts';
-import { isNamed, suggestNames } from './find-series.ts';
+import { matcherOf, suggestNames } from './find-series.ts';
 import { type Points, pointsWithin, type Signal, type TimeWindow, usualInterval } from './signal.ts';
 
 /** The costs that were measured at each size. */
@@ -30,7 +30,8 @@ export interface Curve {
  * @throws UserError if nothing has that name, or no other series can be paired with it.
  */
 export function findCurves(signals: readonly Signal[], scaleBy: string, time: TimeWindow): Curve[] {
-  const sizes = signals.filter(({ series }) => isNamed(series, scaleBy));
+  const isSize = matcherOf([scaleBy]);
+  const sizes = signals.filter(({ series }) => isSize(series));
   const curves =
     sizes.length > 0 ? curvesBySeries(signals, sizes, time) : curvesByLabel(signals, scaleBy, time);
   if (curves.length > 0) return curves;

@@ -1,7 +1,9 @@
 /** Ranks anomalies by how near they are to a cause, and the services that they belong to. */
 
 import { groupBy } from '../statistics/collections.ts';
+import { countBelow } from '../statistics/robust.ts';
 import type { SuspectRow } from './answer.ts';
+import { MAX_LAG_STEPS } from './correlations.ts';
 import { describeAnomaly, shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';
@@ -21,6 +23,7 @@ const ROLE_WEIGHTS: Readonly<Record<Role, number>> = {
 const IMPROVEMENT = 0.4;
 /** For a change that began well before the time in question, or long after its start. */
 const UNTIMELY = 0.5;
+const FOLLOWER = 0.7;
 const INSIGNIFICANT = 0.6;
 const OUTLIER = 0.5;
 /** The weight of each further kind of evidence against a service, relative to the previous one. */
@@ -34,7 +37,7 @@ export interface Weighted {
 
 /**
  * Orders anomalies by their weight as evidence of a cause.
- * @param sinceMs the start of the time in question; by default, that of the strongest anomalies
+ * @param sinceMs the start of the time in question; without it, the earlier of two nearby changes counts more
  */
 export function weighAnomalies(anomalies: readonly Anomaly[], sinceMs: number | undefined): Weighted[] {
   // The same values under several services belong to something that they share, such as a host.
@@ -56,11 +59,12 @@ export function weighAnomalies(anomalies: readonly Anomaly[], sinceMs: number | 
   const leading = plain.filter(
     ({ anomaly, weight }) => weight >= 0.6 * strongest && anomaly.isSignificant && !anomaly.isOld,
   );
-  const onset = sinceMs ?? leading.reduce((first, { anomaly }) => Math.min(first, anomaly.start), Infinity);
+  const onsets = Float64Array.from(leading, ({ anomaly }) => anomaly.start).sort();
   return plain
     .map(({ anomaly, weight }) => ({
       anomaly,
-      weight: weight * timelinessOf(anomaly, onset, sinceMs !== undefined),
+      weight:
+        weight * (sinceMs === undefined ? precedenceOf(anomaly, onsets) : timelinessOf(anomaly, sinceMs)),
     }))
     .sort((a, b) => b.weight - a.weight);
 }
@@ -72,12 +76,20 @@ function relevanceOf({ signal: { role }, change, before, during = before }: Anom
   return ROLE_WEIGHTS[role] * (isBetter ? IMPROVEMENT : 1);
 }
 
-/** 1 for a change at the onset, give or take the time that a measurement needs to show it, and less for later ones. */
-function timelinessOf({ signal, start, isOld }: Anomaly, onset: number, isGiven: boolean): number {
-  if (isOld) return isGiven ? UNTIMELY : 1;
-  const late = (start - onset) / usualInterval(signal.times) - (isGiven ? 2 : 0);
-  if (!(late > 0)) return 1;
-  return UNTIMELY + (1 - UNTIMELY) / (1 + Math.sqrt(late) / 2);
+/** 1 for a change at the given time, give or take the two points that it may need to show, and less for later ones. */
+function timelinessOf({ signal, start, isOld }: Anomaly, sinceMs: number): number {
+  return isOld ? UNTIMELY : decay((start - sinceMs) / usualInterval(signal.times) - 2, UNTIMELY);
+}
+
+/** Less than 1 for a change that follows a strong one closely enough to be its effect. */
+function precedenceOf({ signal, start }: Anomaly, onsets: Float64Array): number {
+  const interval = usualInterval(signal.times);
+  const onset = onsets[countBelow(onsets, start - MAX_LAG_STEPS * interval)] ?? start;
+  return decay((start - onset) / interval, FOLLOWER);
+}
+
+function decay(steps: number, floor: number): number {
+  return steps > 0 ? floor + (1 - floor) / (1 + Math.sqrt(steps) / 2) : 1;
 }
 
 interface Evidence {

@@ -6,7 +6,7 @@ import { UserError } from '../logs/user-error.ts';
 import { quantileOfSorted, sortedCopy } from '../statistics/robust.ts';
 import type { ThresholdRow } from './answer.ts';
 import { formatTime, rounded, shortName } from './describe.ts';
-import { isNamed, suggestNames } from './find-series.ts';
+import { matcherOf, suggestNames } from './find-series.ts';
 import { fullScaleOf, unitWordOf } from './metric-names.ts';
 import { extremesOf, type Points, pointsWithin, ratesOf, type Signal, type TimeWindow } from './signal.ts';
 
@@ -19,6 +19,8 @@ export interface Rule {
   readonly name: string;
   /** Undefined if every point must comply. */
   readonly statistic: Statistic | undefined;
+  /** The name of the statistic, in lower case. */
+  readonly functionName: string;
   readonly isRate: boolean;
   readonly complies: Comparison;
   readonly limit: number;
@@ -88,7 +90,16 @@ export function parseRule(given: string): Rule {
   if (name.split('(').length !== name.split(')').length) throw invalid('has an unmatched parenthesis');
   if (/[<>=!]$/.test(name) || /[<>]/.test(name.replace(/\{.*/, '')))
     throw invalid('has more than one comparison');
-  return { text, name, statistic, isRate, complies, limit: Number(limit), unit };
+  return {
+    text,
+    name,
+    statistic,
+    functionName: outer.toLowerCase(),
+    isRate,
+    complies,
+    limit: Number(limit),
+    unit,
+  };
 }
 
 function statisticNamed(given: string): Statistic | undefined {
@@ -110,12 +121,15 @@ export function checkRule(
   time: TimeWindow,
   isPartial: boolean,
 ): ThresholdRow {
-  const named = signals.filter(({ series }) => isNamed(series, rule.name));
+  const isNamed = matcherOf([rule.name]);
+  const direct = signals.filter(({ series }) => isNamed(series));
+  const named = direct.length > 0 ? direct : histogramStatistics(rule, signals);
+  const perSeries = direct.length > 0 ? rule : { ...rule, statistic: undefined };
   if (named.length === 0 && !isPartial) {
     const names = signals.map(({ series }) => series.metric);
     throw new UserError(`"thresholds": no series is named '${rule.name}'${suggestNames(rule.name, names)}`);
   }
-  const results = named.flatMap((signal) => checkSeries(rule, signal, time) ?? []);
+  const results = named.flatMap((signal) => checkSeries(perSeries, signal, time) ?? []);
   const breaches = results.filter(({ holds }) => !holds).sort((a, b) => a.breach - b.breach);
   const [shown] = breaches.length > 0 ? breaches : results.sort((a, b) => a.margin - b.margin);
   if (shown === undefined)
@@ -127,7 +141,11 @@ export function checkRule(
       `breached by ${countedOf(breaches.length, named.length, 'series', 'series')}`,
     results.length < named.length && `${named.length - results.length} of the series had no data`,
     breaches.length === 0 && isPartial && 'not confirmed: no breach in the part that was read',
-    isRate && !rule.isRate && 'a counter, checked as recorded; rate(NAME) checks its rate',
+    direct.length === 0 && 'a histogram, checked in each interval',
+    (isRate || series.kind === 'counter') &&
+      series.kind !== 'delta' &&
+      !rule.isRate &&
+      'a counter, checked as recorded; rate(NAME) checks its rate',
   ];
   return {
     rule: rule.text,
@@ -137,6 +155,13 @@ export function checkRule(
     value: rounded(shown.value),
     note: notes.filter((note) => note !== false).join('; '),
   };
+}
+
+/** A histogram is read as one series for each statistic, so `p99(NAME)` refers to the series of its p99. */
+function histogramStatistics({ name, functionName }: Rule, signals: readonly Signal[]): Signal[] {
+  const wanted = functionName === 'avg' ? 'mean' : functionName === 'median' ? 'p50' : functionName;
+  const isNamed = matcherOf([name], ({ derived }) => [derived?.from ?? '']);
+  return signals.filter(({ series }) => series.derived?.statistic === wanted && isNamed(series));
 }
 
 interface Result {

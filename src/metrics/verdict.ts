@@ -9,6 +9,8 @@ import { describeOutlier, type Outlier } from './groups.ts';
 export interface Findings extends Pick<MetricsAnswer, 'thresholds' | 'scaling' | 'suspects'> {
   /** The most important first. */
   readonly anomalies: readonly Anomaly[];
+  /** The change with the most weight, even if noise could explain it. */
+  readonly nearest: Anomaly | undefined;
   readonly outliers: readonly Outlier[];
   /** The number of series that were searched for changes, and of those that are too short for that. */
   readonly searched: number;
@@ -16,6 +18,11 @@ export interface Findings extends Pick<MetricsAnswer, 'thresholds' | 'scaling' |
   /** Why the result is partial, if it is. */
   readonly partial: string | undefined;
 }
+
+/** Opens the last sentence, which names the tools to use next. */
+export const WEAK_EVIDENCE = 'Metrics alone are weak evidence';
+/** A change that noise could explain is mentioned from this score on, which takes a severalfold move. */
+const WORTH_MENTIONING = 0.55;
 
 export function writeVerdict(findings: Findings): string {
   const { partial, thresholds, scaling } = findings;
@@ -49,10 +56,18 @@ function describeScaling(rows: readonly ScalingRow[]): string {
   return `Scaling: ${shown.join('; ')}${rows.length > 2 ? `; ${rows.length - 2} more in scaling` : ''}.`;
 }
 
-function describeChanges({ anomalies, outliers, suspects, searched, tooShort, partial }: Findings): string {
+function describeChanges({
+  anomalies,
+  nearest,
+  outliers,
+  suspects,
+  searched,
+  tooShort,
+  partial,
+}: Findings): string {
   const [[first], [outlier], [suspect]] = [anomalies, outliers, suspects];
   const weak = (when: string): string =>
-    `Metrics alone are weak evidence of a cause: confirm it with analyze_logs or reconstruct_trace${when}.`;
+    `${WEAK_EVIDENCE} of a cause: confirm it with analyze_logs or reconstruct_trace${when}.`;
   if (first !== undefined) {
     const changed = new Set(anomalies.flatMap(({ signal, sharedWith = [] }) => [signal, ...sharedWith])).size;
     const owned = anomalies.find(
@@ -70,5 +85,14 @@ function describeChanges({ anomalies, outliers, suspects, searched, tooShort, pa
     tooShort > 0 ? `${counted(tooShort, 'series has', 'series have')} too few points to show a change.` : '';
   if (searched === 0) return short;
   const scope = partial ? ' so far' : '';
-  return `No anomaly in ${counted(searched, 'series', 'series')}${scope}. ${short && `${short} `}Metrics alone are weak evidence: if something failed, run analyze_logs on that time.`;
+  return [
+    `No anomaly in ${counted(searched, 'series', 'series')}${scope}.`,
+    nearest !== undefined && nearest.score >= WORTH_MENTIONING
+      ? `The nearest to one: ${describeAnomaly(nearest)}.`
+      : '',
+    short,
+    `${WEAK_EVIDENCE}: if something failed, run analyze_logs on that time.`,
+  ]
+    .filter(Boolean)
+    .join(' ');
 }

@@ -237,7 +237,7 @@ export function findInterruptions(
       ...span,
       before: first.before,
       during: first.after,
-      score: 0.65,
+      score: 0.55,
       count: resets.length,
     });
   }

@@ -33,7 +33,7 @@ export const MIN_BASELINE_POINTS = 3;
 /** Excursions that occur this often are how the series normally behaves. */
 const HABITUAL = 5;
 /** Excursions that fill more of the baseline than this are part of it, not earlier incidents. */
-const MAX_INCIDENT_SHARE = 0.25;
+const MAX_INCIDENT_SHARE = { one: 0.4, several: 0.25 };
 /** The share of an episode's height that an excursion must reach to count as similar. */
 const SIMILAR_HEIGHT = 0.6;
 /** Each proposal looks for values above a third of the previous one's limit. */
@@ -145,14 +145,15 @@ function judge(
   const isFlat = quantileOfSorted(baseline.sorted, 0.1) === quantileOfSorted(baseline.sorted, 0.9);
   const similar = similarTo(baseline.values, quantileOfSorted(baseline.sorted, 0.5));
   const covered = similar.reduce((sum, { from, to }) => sum + to - from, 0) / baseline.values.length;
-  if (similar.length >= HABITUAL || (similar.length >= 2 && covered > MAX_INCIDENT_SHARE)) return undefined;
+  if (similar.length >= HABITUAL || (similar.length >= 2 && covered > MAX_INCIDENT_SHARE.several))
+    return undefined;
   // Where the episode was cut out, later points of the baseline have moved up by its length.
   const starts = similar.map(({ from }) => (given || from < interval.from ? from : from + length));
   if (isPeriodic([...starts, interval.from + (given?.values.length ?? 0)], length)) return undefined;
 
   // An earlier incident must not hide this one. Single outliers stay: they are the tail of the noise.
   const incidents = similar.filter(({ from, to }) => length > 1 && to - from > 1);
-  const normal = covered > MAX_INCIDENT_SHARE ? baseline : without(baseline, incidents);
+  const normal = covered > MAX_INCIDENT_SHARE.one ? baseline : without(baseline, incidents);
   const trials = window.values.length / Math.max(1, length / 3);
   const horizon = given ? interval.from + Math.ceil(length / 2) : Math.ceil(length / 2);
   const measured = [
