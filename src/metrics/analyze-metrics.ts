@@ -89,7 +89,7 @@ export async function analyzeSeries(
     ...metrics.warnings,
     ...(baseline?.warnings ?? []).map((warning) => `Baseline: ${warning}`),
   ];
-  warnings.push(...checkWindow(metrics.series, request));
+  warnings.push(...checkWindow(metrics.series, request), ...describeThinning(metrics.series));
 
   const rules = (request.thresholds ?? []).map(parseRule);
   const all = metrics.series.map((series) =>
@@ -249,6 +249,14 @@ function checkWindow(
   return undated > 0
     ? [`"since" and "until" were not applied to ${counted(undated, 'series', 'series')} without dates.`]
     : [];
+}
+
+function describeThinning(series: readonly Series[]): string[] {
+  const thinned = series.filter((one) => one.thinned !== undefined).length;
+  if (thinned === 0) return [];
+  return [
+    `${counted(thinned, 'long series was', 'long series were')} sampled to bound memory. Percentiles, means and times are estimates; the highest and lowest values were kept. Select fewer with "series" to keep more points.`,
+  ];
 }
 
 /** Finds each series in the baseline files: by id, else by metric and node, else as the only one of its service. */

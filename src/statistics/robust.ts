@@ -1,5 +1,7 @@
 /** Order statistics of long typed arrays, and the scores that are built on them. */
 
+import { quickselect } from 'simple-statistics';
+
 /** The standard deviation of normal data as a multiple of its median absolute deviation. */
 const SIGMA_PER_MAD = 1.4826;
 /** Estimates of spread use an evenly spaced sample of at most this many values. */
@@ -44,10 +46,15 @@ export function stepSpread(values: Float64Array): number {
 
 function sampledMedian(count: number, valueAt: (index: number) => number): number {
   if (count <= 0) return 0;
-  const sample = new Float64Array(Math.min(count, MAX_SAMPLE));
-  for (let i = 0; i < sample.length; i++) sample[i] = valueAt(Math.floor((i * count) / sample.length));
-  sample.sort();
-  return ((sample[(sample.length - 1) >> 1] ?? 0) + (sample[sample.length >> 1] ?? 0)) / 2;
+  const size = Math.min(count, MAX_SAMPLE);
+  const sample: number[] = [];
+  for (let i = 0; i < size; i++) sample.push(valueAt(Math.floor((i * count) / size)));
+  const middle = size >> 1;
+  quickselect(sample, middle);
+  const upper = sample[middle] ?? 0;
+  let lower = size % 2 === 0 ? -Infinity : upper;
+  for (let i = 0; i < middle; i++) lower = Math.max(lower, sample[i] ?? lower);
+  return lower / 2 + upper / 2;
 }
 
 /** The median of each of `count` consecutive blocks of about equal length. Long blocks are sampled. */

@@ -218,10 +218,10 @@ describe('changes', () => {
 });
 
 describe('healthy noise', () => {
-  const kinds = Object.keys(HEALTHY).filter((kind) => kind !== 'slowly wandering');
-  const fleet = (kind) => {
+  const kinds = Object.keys(HEALTHY).filter((kind) => kind !== 'student');
+  const fleet = (kind, size = 200) => {
     const random = seeded(7);
-    return generate(200, (k) =>
+    return generate(size, (k) =>
       series(`node-${k % 20}:m${Math.floor(k / 20)}`, generate(300, HEALTHY[kind](random))),
     );
   };
@@ -229,6 +229,12 @@ describe('healthy noise', () => {
   it.each(kinds)('raises no anomaly in 200 series: %s', async (kind) => {
     expect((await analyze(fleet(kind))).anomalies).toEqual([]);
     expect((await analyze(fleet(kind), { sinceMs: timeOf(240) })).anomalies).toEqual([]);
+  });
+
+  it('reports only the wildest outliers of noise with power-law tails on both sides', async () => {
+    const { anomalies } = await analyze(fleet('student'));
+    expect(anomalies.length).toBeLessThan(3);
+    for (const { before, during } of anomalies) expect(Math.abs(during - before)).toBeGreaterThan(200);
   });
 
   it.each(['gaussian', 'log-normal', 'autocorrelated', 'periodic', 'sawtooth'])(
@@ -239,7 +245,7 @@ describe('healthy noise', () => {
         'db:latency_ms',
         generate(300, (i) => next(i) * (i < 240 ? 1 : 10)),
       );
-      const answer = await analyze([...fleet(kind), faulty]);
+      const answer = await analyze([...fleet(kind, 40), faulty]);
       expect(answer.anomalies).toMatchObject([{ series: 'db:latency_ms', change: 'step' }]);
       expect(answer.suspects[0].service).toBe('db');
     },

@@ -81,10 +81,6 @@ export const HEALTHY = {
     const next = autoregressive(random, 0.9);
     return () => 100 + 15 * next();
   },
-  'slowly wandering'(random) {
-    const next = autoregressive(random, 0.98);
-    return () => 100 + 10 * next() + random.normal();
-  },
   periodic({ uniform, normal }) {
     const [period, phase] = [10 + 50 * uniform(), 7 * uniform()];
     return (i) => 100 + 50 * Math.sin(phase + (2 * Math.PI * i) / period) + 2 * normal();

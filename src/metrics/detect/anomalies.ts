@@ -1,7 +1,7 @@
 /** Runs the detectors on one series and names what they find. */
 
 import { groupBy } from '../../statistics/collections.ts';
-import { concatenate, countBelow, sortedCopy } from '../../statistics/robust.ts';
+import { concatenate, countBelow, quantileOfSorted, sortedCopy } from '../../statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
   extremesOf,
@@ -186,11 +186,18 @@ function wholeTrend(
 
 /** A spike among the points that thinning dropped. */
 function thinnedSpike(subject: Subject, sensitivity: Sensitivity): Anomaly | undefined {
+  const { window, baseline } = subject;
+  if (window.thinned === undefined || (baseline && !baseline.thinned)) return undefined;
+  const before = quantileOfSorted(window.sorted, 0.5);
+  const extremes = extremesOf(window);
   for (const side of ['max', 'min'] as const) {
-    const [values, usual] = [subject.window.thinned?.[side], subject.baseline?.thinned?.[side]];
-    if (values === undefined || (subject.baseline && !usual)) return undefined;
+    const [values, usual] = [window.thinned[side], baseline?.thinned?.[side]];
+    // If the kept points come halfway to the extreme, they have already been judged.
+    const kept = window.sorted.at(side === 'max' ? -1 : 0) ?? before;
+    if (Math.abs(extremes[side] - before) <= 2 * Math.abs(kept - before)) continue;
     const episode = findEpisode(toSample(values), usual && toSample(usual), sensitivity);
-    if (episode && episode.strength >= 1) return fromEpisode(subject, episode, values, sensitivity);
+    if (episode && episode.strength >= 1)
+      return { ...fromEpisode(subject, episode, values, sensitivity), before };
   }
   return undefined;
 }
