@@ -26,6 +26,19 @@ export interface Rules {
   nestsNames: boolean;
 }
 
+/** Whether an entry is a safe scalar or a small, flat object of those, which normalizing leaves as they are. */
+function isFinal(value: Value): boolean {
+  if (!isFields(value)) return isFinalScalar(value);
+  let size = 0;
+  for (const name in value) if (++size > MAX_FIELDS || !isFinalScalar(value[name])) return false;
+  return true;
+}
+
+function isFinalScalar(value: Value | undefined): boolean {
+  if (typeof value === 'number') return Math.abs(value) <= Number.MAX_SAFE_INTEGER;
+  return typeof value !== 'object' || value === null;
+}
+
 /** Removes ignored paths, turns large objects and lists of rows into tables, and unifies numbers. */
 export class Normalizer {
   /** The first id that several rows of a list have. */
@@ -59,7 +72,8 @@ export class Normalizer {
     if (mapping instanceof Table) return this.#visitMembers(mapping.base, undefined, state, depth);
     const names = Object.keys(mapping);
     if (names.length <= MAX_FIELDS) return this.#visitFields(mapping, names, state, depth);
-    const members = names.map((name): [string, Value] => [name, mapping[name] ?? null]);
+    const members = new Map<string, Value>();
+    for (const name of names) members.set(name, mapping[name] ?? null);
     return this.#visitMembers(members, undefined, state, depth);
   }
 
@@ -89,13 +103,15 @@ export class Normalizer {
   }
 
   #visitMembers(
-    members: Iterable<[string, Value]>,
+    members: ReadonlyMap<string, Value>,
     key: string | undefined,
     state: IgnoreState,
     depth: number,
   ): Table {
     const kept: Map<string, Value> = members instanceof Map ? members : new Map();
+    const mayChange = state.length > 0 || this.#rules.isUntyped;
     for (const [name, value] of members) {
+      if (!mayChange && kept === members && isFinal(value)) continue;
       const result = this.#visitMember(value, name, key, state, depth);
       if (result === undefined) kept.delete(name);
       else if (result !== value || kept !== members) kept.set(name, result);

@@ -38,10 +38,11 @@ export class RowKeys {
     if (given.length > 0) return given;
     const names = [...Object.keys(rows[0] ?? {}), 'metadata.name'];
     const kinds = ID_NAMES.map((kind) => names.filter((name) => kind.test(name) && inAll(name)).sort());
-    const candidates = [...kinds.flat(), ...(isTable ? names.slice(0, 1).filter(inAll) : [])];
-    if (candidates.length === 0) return undefined;
-    const signature = `${list}\n${kinds.flat().join('\n')}`;
+    const ids = kinds.flat();
+    if (ids.length === 0 && !isTable) return undefined;
+    const signature = `${list}\n${ids.join('\n')}`;
     if (!this.#chosen.has(signature)) {
+      const candidates = [...ids, ...(isTable ? names.slice(0, 1).filter(inAll) : [])];
       const certain = kinds.slice(0, CERTAIN_KINDS).flat();
       const best = candidates.find((name) => {
         const distinct = new Set(rows.map((row) => idPart(row, name))).size;
@@ -55,6 +56,8 @@ export class RowKeys {
 }
 
 function idPart(row: Fields, name: string): string | undefined {
+  const own = row[name];
+  if (typeof own === 'string') return own || undefined;
   let value = memberOf(row, name);
   if (value === undefined && name.includes('.'))
     value = name.split('.').reduce<Value | undefined>(memberOf, row);
@@ -72,16 +75,18 @@ export function indexRows(
   onRepeat: (id: string) => void,
 ): Map<string, Value> {
   const byId = new Map<string, Value>();
-  const repeated = new Map<string, Value[]>();
   const [only = ''] = key;
+  const idOf = (row: Fields): string =>
+    key.length === 1
+      ? (idPart(row, only) ?? '')
+      : key.map((name) => (idPart(row, name) ?? '').replaceAll(',', '\\,')).join(',');
+  for (const row of rows) byId.set(idOf(row), row);
+  if (byId.size === rows.length) return byId;
+  const repeated = new Map<string, Value[]>();
   for (const row of rows) {
-    const id =
-      key.length === 1
-        ? (idPart(row, only) ?? '')
-        : key.map((name) => (idPart(row, name) ?? '').replaceAll(',', '\\,')).join(',');
-    const known = byId.get(id);
-    if (known === undefined) byId.set(id, row);
-    else if (repeated.get(id)?.push(row) === undefined) repeated.set(id, [known, row]);
+    const id = idOf(row);
+    const last = byId.get(id) ?? row;
+    if (last !== row && repeated.get(id)?.push(row) === undefined) repeated.set(id, [last, row]);
   }
   for (const [id, same] of repeated) {
     onRepeat(id);

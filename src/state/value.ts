@@ -106,6 +106,10 @@ export class MappingBuilder {
     return isNew;
   }
 
+  get(name: string): Value | undefined {
+    return this.#large === undefined ? memberOf(this.#fields, name) : this.#large.get(name);
+  }
+
   build(): Mapping {
     return this.#large === undefined ? this.#fields : new Table(this.#large);
   }
@@ -130,12 +134,22 @@ export function isEqual(a: Value | undefined, b: Value | undefined): boolean {
     return a.every((item, i) => isEqual(item, b[i]));
   }
   if (rowKeyOf(a) !== rowKeyOf(b)) return false;
-  let size = 0;
-  for (const name of namesOf(a)) {
-    if (!isEqual(memberOf(a, name), memberOf(b, name))) return false;
-    size++;
+  if (!(a instanceof Table) && !(b instanceof Table)) return areEqualFields(a, b);
+  if (sizeOf(a) !== sizeOf(b)) return false;
+  for (const name of namesOf(a)) if (!isEqual(memberOf(a, name), memberOf(b, name))) return false;
+  return true;
+}
+
+function areEqualFields(a: Fields, b: Fields): boolean {
+  let surplus = 0;
+  for (const name in a) {
+    const member = a[name];
+    // An inherited property is a function or the prototype, so it is identical to no member.
+    if (member !== b[name] && !isEqual(member, memberOf(b, name))) return false;
+    surplus++;
   }
-  return size === sizeOf(b);
+  for (const _ in b) surplus--;
+  return surplus === 0;
 }
 
 /** A text that is the same for equal values, and only for those. */
@@ -149,6 +163,19 @@ export function canonicalText(value: Value | undefined): string {
 const NUMBER = /^-?(?:0|[1-9]\d{0,99})(?:\.\d{1,100})?(?:[eE][+-]\d{1,3})?$/;
 const INTEGER = /^(-?\d+)(?:\.0+)?$/;
 
+/** The number that up to 15 digits without a leading zero spell. Most numbers do, and this is faster than `Number`. */
+export function smallCount(text: string): number | undefined {
+  if (text.length === 0 || text.length > 15 || (text.length > 1 && text.charCodeAt(0) === 48))
+    return undefined;
+  let count = 0;
+  for (let i = 0; i < text.length; i++) {
+    const digit = text.charCodeAt(i) - 48;
+    if (digit < 0 || digit > 9) return undefined;
+    count = count * 10 + digit;
+  }
+  return count;
+}
+
 /** Reads untyped text as a number or a boolean where it is one. `007` and `12e3` may be ids, and stay text. */
 export function typedScalar(text: string): Scalar {
   const first = text.charCodeAt(0);
@@ -157,6 +184,8 @@ export function typedScalar(text: string): Scalar {
     if (text === 'false' || text === 'FALSE' || text === 'False') return false;
     return text === 'null' || text === 'NULL' ? null : text;
   }
+  const count = smallCount(text);
+  if (count !== undefined) return count;
   if (!NUMBER.test(text)) return text;
   const number = Number(text);
   if (Math.abs(number) <= Number.MAX_SAFE_INTEGER) return number;

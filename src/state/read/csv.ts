@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import { counted } from '../../logs/plural.ts';
 import { type Fields, setField, typedScalar, type Value } from '../value.ts';
 import { parseCell } from './json.ts';
-import { describePosition, MalformedSnapshot } from './malformed.ts';
+import { describePosition, forEachLine, MalformedSnapshot } from './malformed.ts';
 
 const DELIMITERS = [',', ';', '\t', '|'];
 const PREVIEW_CHARS = 64 * 1024;
@@ -60,25 +60,48 @@ export function parseCsv(text: string): Value {
       return;
     }
     if (cells.length === 1 && width > 1 && cells[0]?.startsWith('#')) return;
-    if (cells.length < header.length || cells.slice(header.length).some((cell) => cell.trim() !== ''))
+    if (
+      cells.length < header.length ||
+      (cells.length > header.length && !isFiller(cells.slice(header.length)))
+    )
       fail(`${counted(cells.length, 'cell')} where the header has ${header.length}`);
     const row: Fields = {};
-    for (const [i, name] of header.entries()) setField(row, name, readCell(cells[i] ?? '', delimiter));
+    for (let i = 0; i < header.length; i++)
+      setField(row, header[i] ?? '', readCell(cells[i] ?? '', delimiter));
     rows.push(row);
   };
-  Papa.parse<string[]>(text, {
+  const options: Papa.ParseConfig<string[]> = {
     delimiter,
-    // The fast mode splits the entire text into lines first.
-    fastMode: false,
     step({ data, errors, meta }) {
       if (errors.length > 0) fail('a quoted cell is not closed properly');
       if (!isFiller(data)) addRow(data);
       start = meta.cursor;
     },
-  });
+  };
+  if (text.includes('"')) Papa.parse(text, options);
+  else {
+    // Without quotes there is nothing to parse, and Papa Parse would hold all lines at once.
+    forEachLine(text, (line, _, offset) => {
+      start = offset;
+      const cells = splitLine(line, delimiter);
+      if (!isFiller(cells)) addRow(cells);
+    });
+  }
   if (header === undefined)
     throw new MalformedSnapshot('invalid CSV: expected a header row that names the columns');
   return rows;
+}
+
+/** Faster than `split`, which calls into the runtime. */
+function splitLine(line: string, delimiter: string): string[] {
+  const cells: string[] = [];
+  let start = 0;
+  for (let end = line.indexOf(delimiter); end >= 0; end = line.indexOf(delimiter, start)) {
+    cells.push(line.slice(start, end));
+    start = end + 1;
+  }
+  cells.push(line.slice(start));
+  return cells;
 }
 
 /** Unnamed columns at the end are dropped; other unnamed or repeated ones get their position. */

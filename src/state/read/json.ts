@@ -5,6 +5,8 @@ import { describePosition, forEachLine, MalformedSnapshot } from './malformed.ts
 
 /** `JSON.parse` would round long integers, so they pass through it as strings that start with this. */
 const INTEGER_MARK = `${randomUUID().slice(0, 13)}:`;
+/** Spelled out, because V8 skips ahead in the text only for patterns without a counted repetition. */
+const MANY_DIGITS = new RegExp('\\d'.repeat(16));
 const LONG_INTEGER = /(?<![\w."+-])-?[1-9]\d{15,99}(?:\.0{1,20})?(?![\w."])/g;
 
 /** The value of a JSON text; undefined if it is malformed. */
@@ -20,6 +22,7 @@ export function tryJson(text: string): Value | undefined {
 }
 
 function markLongIntegers(text: string): string {
+  if (!MANY_DIGITS.test(text)) return text;
   let stringEnd = 0;
   let nextQuote = text.indexOf('"');
   return text.replace(LONG_INTEGER, (digits: string, at: number) => {
@@ -70,10 +73,11 @@ function parseLines(text: string): Value[] | undefined {
   const values: Value[] = [];
   let isValid = true;
   forEachLine(text, (line) => {
-    if (!isValid || line.trim() === '') return;
+    if (line.trim() === '') return true;
     const value = tryJson(line);
     if (value === undefined) isValid = false;
     else values.push(value);
+    return isValid;
   });
   return isValid ? values : undefined;
 }
@@ -139,10 +143,11 @@ function splitDocuments(text: string): string[] {
 /** The value of a CSV cell or of the text after `=`: a number, a boolean, embedded JSON or the text itself. */
 export function parseCell(text: string): Value {
   const first = text[0];
+  if (first !== '{' && first !== '[') return typedScalar(text);
   const last = text.at(-1);
   const isJson =
     first === '{'
       ? /^\{\s*["}]/.test(text) && last === '}'
-      : first === '[' && last === ']' && /^\[\s*[-\d"[\]{tfn]/.test(text);
+      : last === ']' && /^\[\s*[-\d"[\]{tfn]/.test(text);
   return (isJson ? tryJson(text) : undefined) ?? typedScalar(text);
 }

@@ -12,15 +12,16 @@ export function describePosition(text: string, offset: number): string {
   return `line ${line}, column ${offset - start + 1}`;
 }
 
-/** Calls back with each line, without its terminator, and the offset at which it starts. */
+/** Calls back with each line, without its terminator, and the offset at which it starts. `false` stops. */
 export function forEachLine(
   text: string,
-  onLine: (line: string, number: number, offset: number) => void,
+  onLine: (line: string, number: number, offset: number) => unknown,
 ): void {
   for (let start = 0, number = 1; start < text.length; number++) {
     const found = text.indexOf('\n', start);
     const end = found < 0 ? text.length : found;
-    onLine(text.slice(start, text.charCodeAt(end - 1) === 13 ? end - 1 : end), number, start);
+    if (onLine(text.slice(start, text.charCodeAt(end - 1) === 13 ? end - 1 : end), number, start) === false)
+      return;
     start = end + 1;
   }
 }

@@ -1,4 +1,5 @@
 /** `key=value` text: properties, env and INI files, and the output of commands such as Redis's INFO. */
+import { isDigit } from '../../logs/chars.ts';
 import { OWN_VALUE } from '../path.ts';
 import { MAX_DEPTH, type Mapping, MappingBuilder, memberOf, namesOf, type Value } from '../value.ts';
 import { parseCell, tryJson } from './json.ts';
@@ -8,8 +9,6 @@ import { forEachLine, MalformedSnapshot } from './malformed.ts';
 export const COMMENT = /^\s*(?:[#;!]|\/\/|$)/;
 /** The heading of an INI section. */
 export const SECTION = /^\[([A-Za-z][\w .:/-]*)\]$/;
-/** A dot that separates names. One between digits is part of an address or a number. */
-const NAME_DOT = /(?<!\d)\.|\.(?!\d)/;
 const PAIR = /([^\s=]+)=("[^"]*"|[^\s"]*)(?:\s+|$)/y;
 
 /**
@@ -20,22 +19,21 @@ const PAIR = /([^\s=]+)=("[^"]*"|[^\s"]*)(?:\s+|$)/y;
 export function parsePairs(text: string): Value {
   const records = parseRecords(text);
   if (records !== undefined) return records.length === 1 ? (records[0] ?? null) : records;
-  const separator = text
+  const usesEquals = text
     .split('\n', 50)
-    .every((line) => COMMENT.test(line) || SECTION.test(line.trim()) || line.includes('='))
-    ? /=/
-    : /[=:\t]/;
+    .every((line) => COMMENT.test(line) || SECTION.test(line.trim()) || line.includes('='));
   const root = new Branch();
   let section = '';
   forEachLine(text, (raw, number) => {
-    if (COMMENT.test(raw)) return;
     const line = raw.trim();
-    const heading = SECTION.exec(line)?.[1];
+    // Comments start with punctuation, which sorts before letters.
+    if (!(line.charCodeAt(0) > 64) && COMMENT.test(line)) return;
+    const heading = line.startsWith('[') ? SECTION.exec(line)?.[1] : undefined;
     if (heading !== undefined) {
       section = `${heading}.`;
       return;
     }
-    const at = line.search(separator);
+    const at = usesEquals ? line.indexOf('=') : line.search(/[=:\t]/);
     if (at <= 0)
       throw new MalformedSnapshot(`invalid key=value text at line ${number}: expected a key, = and a value`);
     const key = line.slice(line.startsWith('export ') ? 7 : 0, at).trim();
@@ -49,7 +47,7 @@ function parseRecords(text: string): Mapping[] | undefined {
   const records: Mapping[] = [];
   let isValid = true;
   forEachLine(text, (raw) => {
-    if (!isValid || COMMENT.test(raw)) return;
+    if (COMMENT.test(raw)) return true;
     const line = raw.trim();
     const record = new Branch();
     let pairs = 0;
@@ -62,6 +60,7 @@ function parseRecords(text: string): Mapping[] | undefined {
     }
     isValid &&= pairs > 1;
     records.push(record.build());
+    return isValid;
   });
   return isValid && records.length > 0 ? records : undefined;
 }
@@ -76,7 +75,7 @@ function parseValue(text: string): Value {
 /** Turns `{"a.b": 1}` into `{"a": {"b": 1}}`, at the top level of a mapping. */
 export function nestDottedNames(mapping: Mapping): Mapping {
   const names = [...namesOf(mapping)];
-  if (!names.some((name) => name.includes('.') && NAME_DOT.test(name))) return mapping;
+  if (!names.some((name) => lastNameDot(name) > 0)) return mapping;
   const root = new Branch();
   for (const name of names) root.add(name, memberOf(mapping, name) ?? null);
   return root.build();
@@ -84,29 +83,53 @@ export function nestDottedNames(mapping: Mapping): Mapping {
 
 /** An object under construction. */
 class Branch {
-  readonly #members = new Map<string, Value | Branch>();
+  readonly #builder = new MappingBuilder();
+  #children: Map<string, Branch> | undefined;
+  /** Neighboring keys mostly share all but their last name. */
+  #last: { prefix: string; branch: Branch } | undefined;
 
   add(key: string, value: Value): void {
-    const parts = key.includes('.') ? key.split(NAME_DOT) : [key];
-    const names = parts.length > MAX_DEPTH / 2 || parts.includes('') ? [key] : parts;
-    const last = names.pop() ?? key;
-    let members = this.#members;
-    for (const name of names) {
-      const known = members.get(name);
-      const branch = known instanceof Branch ? known : new Branch();
-      if (branch !== known) members.set(name, branch);
-      if (branch !== known && known !== undefined) branch.#members.set(OWN_VALUE, known);
-      members = branch.#members;
+    const dot = lastNameDot(key);
+    let branch: Branch = this;
+    if (dot > 0) {
+      const prefix = key.slice(0, dot);
+      if (this.#last?.prefix !== prefix) this.#last = { prefix, branch: this.#descend(prefix, 0) };
+      branch = this.#last.branch;
     }
-    const known = members.get(last);
-    if (known instanceof Branch) known.#members.set(OWN_VALUE, value);
-    else members.set(last, value);
+    const name = dot > 0 ? key.slice(dot + 1) : key;
+    const child = branch.#children?.get(name);
+    if (child === undefined) branch.#builder.set(name, value);
+    else child.#builder.set(OWN_VALUE, value);
+  }
+
+  #descend(path: string, depth: number): Branch {
+    const dot = depth < MAX_DEPTH / 2 ? lastNameDot(path) : -1;
+    const parent = dot > 0 ? this.#descend(path.slice(0, dot), depth + 1) : this;
+    const name = dot > 0 ? path.slice(dot + 1) : path;
+    parent.#children ??= new Map();
+    let child = parent.#children.get(name);
+    if (child === undefined) {
+      child = new Branch();
+      parent.#children.set(name, child);
+    }
+    return child;
   }
 
   build(): Mapping {
-    const builder = new MappingBuilder();
-    for (const [name, member] of this.#members)
-      builder.set(name, member instanceof Branch ? member.build() : member);
-    return builder.build();
+    for (const [name, child] of this.#children ?? []) {
+      const own = this.#builder.get(name);
+      if (own !== undefined && child.#builder.get(OWN_VALUE) === undefined)
+        child.#builder.set(OWN_VALUE, own);
+      this.#builder.set(name, child.build());
+    }
+    return this.#builder.build();
   }
+}
+
+/** The last dot that separates two names, or -1. One between digits is part of an address or a number. */
+function lastNameDot(key: string): number {
+  for (let at = key.length - 2; at > 0; at--)
+    if (key.charCodeAt(at) === 46 && !(isDigit(key.charCodeAt(at - 1)) && isDigit(key.charCodeAt(at + 1))))
+      return at;
+  return -1;
 }

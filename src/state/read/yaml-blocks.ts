@@ -3,17 +3,18 @@
  * of a file, which for large snapshots takes several times the time and memory. An entry in any other style is passed
  * to js-yaml on its own. The tests compare both readers.
  */
+import { isLetter } from '../../logs/chars.ts';
 import { MAX_DEPTH, MappingBuilder, memberOf, type Value } from '../value.ts';
 import { MalformedSnapshot } from './malformed.ts';
 import { parseYamlDocuments, plainScalar } from './yaml.ts';
 
-/** Characters with special rules, and anything that may be an anchor or a directive. */
-const NEEDS_FULL_PARSER = /[\0-\x08\t\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]|\r(?!\n)|^%/;
+/** Characters with special rules. */
+const NEEDS_FULL_PARSER = /[\0-\t\x0b\x0c\x0e-\x1f\x7f-\x9f\u2028\u2029\ufeff\ufffe\uffff]/;
 const KEY =
   /(?:([\w/$][^\n\r:#]*(?::[^\s:#][^\n\r:#]*){0,20})|"([^\n\r"\\]*)"|'([^\n\r']*)'):(?: +|(?=\r?\n)|$)/y;
 const PLAIN = /^(?:[^-?:,[\]{}#&*!|>'"%@`]|-\S)/;
 const QUOTED = /^(?:"[^"\\]*"|'[^']*')$/;
-const FLOW_WORD = /^[\w.][\w.-]*$/;
+const WORD = /^[\w.][\w.-]*$/;
 const MAX_FLOW_CHARS = 2000;
 /** Stands for an indentation at the end of a document. */
 const END = -1;
@@ -23,7 +24,7 @@ class Unsupported extends Error {}
 
 /** The documents of a text; undefined if it needs the full parser, which also words the errors. */
 export function parseYamlBlocks(text: string): Value[] | undefined {
-  if (NEEDS_FULL_PARSER.test(text)) return undefined;
+  if (NEEDS_FULL_PARSER.test(text) || (text.includes('\r') && /\r(?!\n)/.test(text))) return undefined;
   try {
     return new BlockReader(text).readDocuments();
   } catch (error) {
@@ -40,8 +41,6 @@ class BlockReader {
   #end = -1;
   /** The column of the unread part. */
   #indent = END;
-  /** Keys repeat, and their type need be checked only once. */
-  readonly #names = new Map<string, string>();
 
   constructor(text: string) {
     this.#text = text;
@@ -90,9 +89,37 @@ class BlockReader {
     return this.#text.charCodeAt(this.#at) === 45 && !(this.#text.charCodeAt(this.#at + 1) > 32);
   }
 
-  #matchKey(): RegExpExecArray | null {
+  /** The offset of the colon after a key of word characters, which needs no regular expression; else -1. */
+  #findSimpleKey(): number {
+    const text = this.#text;
+    let at = this.#at;
+    if (!isLetter(text.charCodeAt(at))) return -1;
+    for (
+      let code = text.charCodeAt(at);
+      code > 58 ? code < 127 : code >= 45 && code < 58;
+      code = text.charCodeAt(at)
+    )
+      at++;
+    return text.charCodeAt(at) === 58 && text.charCodeAt(at + 1) <= 32 ? at : -1;
+  }
+
+  #isKey(): boolean {
     KEY.lastIndex = this.#at;
-    return KEY.exec(this.#text);
+    return this.#findSimpleKey() >= 0 || KEY.test(this.#text);
+  }
+
+  #readKey(): string {
+    const colon = this.#findSimpleKey();
+    if (colon >= 0) {
+      const key = this.#text.slice(this.#at, colon);
+      for (this.#at = colon + 1; this.#text.charCodeAt(this.#at) === 32; ) this.#at++;
+      return String(plainScalar(key));
+    }
+    KEY.lastIndex = this.#at;
+    const match = KEY.exec(this.#text);
+    if (match === null) throw new Unsupported();
+    this.#at = KEY.lastIndex;
+    return match[2] ?? match[3] ?? String(plainScalar((match[1] ?? '').replace(/(?<! ) +$/, '')));
   }
 
   #readBlock(depth: number): Value {
@@ -106,9 +133,7 @@ class BlockReader {
     while (this.#indent === indent && this.#isItem()) {
       this.#skipSpaces(this.#at + 1);
       items.push(
-        this.#isItem() || this.#matchKey()
-          ? this.#readBlock(depth + 1)
-          : this.#readValue(indent, false, depth),
+        this.#isItem() || this.#isKey() ? this.#readBlock(depth + 1) : this.#readValue(indent, false, depth),
       );
     }
     return items;
@@ -118,22 +143,11 @@ class BlockReader {
     const indent = this.#indent;
     const builder = new MappingBuilder();
     while (this.#indent === indent) {
-      const match = this.#matchKey();
-      if (match === null) throw new Unsupported();
-      this.#at += match[0].length;
-      const name = match[1] === undefined ? (match[2] ?? match[3] ?? '') : this.#nameOf(match[1]);
+      const name = this.#readKey();
       if (!builder.set(name, this.#readValue(indent, true, depth))) throw new Unsupported();
     }
     if (this.#indent > indent) throw new Unsupported();
     return builder.build();
-  }
-
-  #nameOf(key: string): string {
-    const known = this.#names.get(key);
-    if (known !== undefined) return known;
-    const name = String(plainScalar(key.endsWith(' ') ? key.replace(/(?<! ) +$/, '') : key));
-    if (this.#names.size < 1000) this.#names.set(key, name);
-    return name;
   }
 
   /** Reads what follows the key or the dash of an entry at `indent`. */
@@ -143,7 +157,7 @@ class BlockReader {
     this.#nextLine();
     if (rest === '' || rest.startsWith('#')) {
       if (this.#indent < indent || (this.#indent === indent && !(hasKey && this.#isItem()))) return null;
-      if (this.#isItem() || this.#matchKey()) return this.#readBlock(depth + 1);
+      if (this.#isItem() || this.#isKey()) return this.#readBlock(depth + 1);
     } else if (this.#indent <= indent) {
       const value = readInline(rest);
       if (value !== undefined) return value;
@@ -160,20 +174,19 @@ class BlockReader {
 
 /** A value on one line: a scalar without escapes, or a flat list or object of words. Undefined for anything else. */
 function readInline(text: string): Value | undefined {
-  if (PLAIN.test(text))
-    return text.includes(': ') || text.includes(' #') || text.endsWith(':') ? undefined : plainScalar(text);
+  if (WORD.test(text)) return plainScalar(text);
+  if (PLAIN.test(text)) return /: | #|:$/.test(text) ? undefined : plainScalar(text);
   if (QUOTED.test(text)) return text.slice(1, -1);
   const brackets = `${text[0]}${text.at(-1)}`;
   if ((brackets !== '[]' && brackets !== '{}') || text.length > MAX_FLOW_CHARS) return undefined;
   const items = text.length === 2 ? [] : text.slice(1, -1).split(',').map(trimSpaces);
-  if (brackets === '[]')
-    return items.every((item) => FLOW_WORD.test(item)) ? items.map(plainScalar) : undefined;
+  if (brackets === '[]') return items.every((item) => WORD.test(item)) ? items.map(plainScalar) : undefined;
   const builder = new MappingBuilder();
   for (const item of items) {
     const colon = item.indexOf(': ');
     const name = item.slice(0, colon);
     const value = item.slice(colon + 2);
-    if (colon < 0 || !FLOW_WORD.test(name) || !FLOW_WORD.test(value)) return undefined;
+    if (colon < 0 || !WORD.test(name) || !WORD.test(value)) return undefined;
     if (!builder.set(String(plainScalar(name)), plainScalar(value))) return undefined;
   }
   return builder.build();

@@ -11,7 +11,7 @@ import {
   seqTag,
   YAMLException,
 } from 'js-yaml';
-import { MAX_DEPTH, MappingBuilder, typedScalar, type Value } from '../value.ts';
+import { MAX_DEPTH, MappingBuilder, smallCount, typedScalar, type Value } from '../value.ts';
 import { MalformedSnapshot } from './malformed.ts';
 
 const exactInteger = defineScalarTag(intCoreTag.tagName, {
@@ -66,6 +66,10 @@ export function parseYamlDocuments(text: string): Value[] {
 
 /** The value of a scalar without quotes. */
 export function plainScalar(text: string): Value {
+  // Only `null`, `true` and `false` start with a letter and are not strings.
+  if (text.length > 5 && text.charCodeAt(0) > 64) return text;
+  const count = smallCount(text);
+  if (count !== undefined) return count;
   const { value } = SCHEMA.resolveImplicitScalarTag(text);
   if (typeof value === 'number' || typeof value === 'bigint' || typeof value === 'boolean') return value;
   return value === null ? null : text;
