@@ -7,7 +7,7 @@ import { Normalizer, type Rules } from './normalize.ts';
 import type { IgnorePatterns } from './path.ts';
 import { readSnapshot, type SnapshotFile, type StateContext } from './read/files.ts';
 import { type Format, parseSnapshot } from './read/formats.ts';
-import { MalformedSnapshot } from './read/malformed.ts';
+import { MalformedSnapshot } from './read/text.ts';
 import type { RowKeys } from './rows.ts';
 import { arrangeLike, omitFields } from './shape.ts';
 import { share } from './share.ts';

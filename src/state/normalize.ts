@@ -1,7 +1,8 @@
 /** Brings a parsed snapshot into the form in which it is compared. */
+import { Members } from './members.ts';
 import type { IgnorePatterns, IgnoreState } from './path.ts';
-import { MalformedSnapshot } from './read/malformed.ts';
 import { nestDottedNames } from './read/pairs.ts';
+import { MalformedSnapshot } from './read/text.ts';
 import { indexRows, type RowKeys } from './rows.ts';
 import { omitFields } from './shape.ts';
 import {
@@ -72,7 +73,7 @@ export class Normalizer {
     if (mapping instanceof Table) return this.#visitMembers(mapping.base, undefined, state, depth);
     const names = Object.keys(mapping);
     if (names.length <= MAX_FIELDS) return this.#visitFields(mapping, names, state, depth);
-    const members = new Map<string, Value>();
+    const members = new Members<Value>();
     for (const name of names) members.set(name, mapping[name] ?? null);
     return this.#visitMembers(members, undefined, state, depth);
   }
@@ -102,21 +103,15 @@ export class Normalizer {
     return dropped === undefined ? fields : omitFields(fields, (name) => dropped.includes(name));
   }
 
-  #visitMembers(
-    members: ReadonlyMap<string, Value>,
-    key: string | undefined,
-    state: IgnoreState,
-    depth: number,
-  ): Table {
-    const kept: Map<string, Value> = members instanceof Map ? members : new Map();
+  #visitMembers(members: Members<Value>, key: string | undefined, state: IgnoreState, depth: number): Table {
     const mayChange = state.length > 0 || this.#rules.isUntyped;
-    for (const [name, value] of members) {
-      if (!mayChange && kept === members && isFinal(value)) continue;
+    members.forEach((value, name, position) => {
+      if (!mayChange && isFinal(value)) return;
       const result = this.#visitMember(value, name, key, state, depth);
-      if (result === undefined) kept.delete(name);
-      else if (result !== value || kept !== members) kept.set(name, result);
-    }
-    return new Table(kept, key);
+      if (result === undefined) members.deleteAt(position);
+      else members.values[position] = result;
+    });
+    return new Table(members, key);
   }
 
   #visitList(list: Value[], name: string, state: IgnoreState, depth: number): Value {

@@ -1,4 +1,5 @@
 /** Finds what identifies the rows of a list, so that their order does not count. */
+import { Members } from './members.ts';
 import { canonicalText, type Fields, isScalar, memberOf, type Value } from './value.ts';
 
 /** Names of ids, best first. A list is keyed by the first two kinds even if some ids repeat. */
@@ -45,8 +46,9 @@ export class RowKeys {
       const candidates = [...ids, ...(isTable ? names.slice(0, 1).filter(inAll) : [])];
       const certain = kinds.slice(0, CERTAIN_KINDS).flat();
       const best = candidates.find((name) => {
-        const distinct = new Set(rows.map((row) => idPart(row, name))).size;
-        return distinct >= rows.length * (certain.includes(name) ? MIN_DISTINCT : 1);
+        const distinct = new Members<true>();
+        for (const row of rows) distinct.set(idPart(row, name) ?? '', true);
+        return distinct.size >= rows.length * (certain.includes(name) ? MIN_DISTINCT : 1);
       });
       this.#chosen.set(signature, best === undefined ? undefined : [best]);
       if (best !== undefined && !this.inferred.has(best)) this.inferred.set(best, list);
@@ -73,8 +75,8 @@ export function indexRows(
   rows: readonly Fields[],
   key: readonly string[],
   onRepeat: (id: string) => void,
-): Map<string, Value> {
-  const byId = new Map<string, Value>();
+): Members<Value> {
+  const byId = new Members<Value>();
   const [only = ''] = key;
   const idOf = (row: Fields): string =>
     key.length === 1
@@ -95,7 +97,7 @@ export function indexRows(
       .sort((a, b) => (a.text < b.text ? -1 : 1));
     let number = 1;
     for (const [i, { row }] of sorted.entries()) {
-      while (i > 0 && byId.has(`${id}#${++number}`));
+      while (i > 0 && byId.get(`${id}#${++number}`) !== undefined);
       byId.set(i === 0 ? id : `${id}#${number}`, row);
     }
   }

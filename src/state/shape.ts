@@ -68,17 +68,17 @@ export function arrangeLike(parsed: Value, model: Value, keys: RowKeys): Value {
   const sample = memberOf(model, first);
   const key = keys.choose(parsed, '', true);
   const byId = key && indexRows(parsed, key, () => {});
-  if (names.length === 1 && !isScalar(sample) && sample !== undefined && !byId?.has(first))
+  if (names.length === 1 && !isScalar(sample) && sample !== undefined && byId?.get(first) === undefined)
     return { [first]: arrangeLike(parsed, sample, keys) };
   if (key === undefined || byId === undefined) return parsed;
   const builder = new MappingBuilder();
-  for (const [id, row] of byId) {
+  byId.forEach((row, id) => {
     const known = memberOf(model, id) ?? sample;
     const isId = (name: string): boolean => key.includes(name) && memberOf(known, name) === undefined;
     const rest = isFields(row) ? omitFields(row, isId) : {};
     const values = Object.values(rest);
     const isBare = values.length === 1 && memberOf(known, Object.keys(rest)[0] ?? '') === undefined;
     builder.set(id, isBare ? (values[0] ?? null) : rest);
-  }
+  });
   return builder.build();
 }

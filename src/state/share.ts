@@ -1,4 +1,6 @@
+import { Members } from './members.ts';
 import {
+  detach,
   isEqual,
   isMapping,
   type Mapping,
@@ -58,17 +60,25 @@ function shareList(list: Value[], others: readonly Value[][]): Value[] {
 function shareTable(table: Table, others: readonly Mapping[]): Table {
   const tables = others.filter((other) => other instanceof Table);
   const base = tables.find((other) => other.base.size * 2 >= table.size)?.base;
-  const members = new Map<string, Value>();
-  let inBase = 0;
-  for (const [name, member] of table.base) {
-    const known = base?.get(name);
-    if (known !== undefined) inBase++;
-    if (!isEqual(member, known)) members.set(detach(name), shareMember(member, name, others));
+  if (base === undefined) {
+    const members = new Members<Value>();
+    table.base.forEach((member, name) => {
+      members.set(detach(name), shareMember(member, name, others));
+    });
+    return new Table(members, table.key);
   }
-  if (base === undefined) return new Table(members, table.key);
-  const changes: Map<string, Value | undefined> = members;
-  if (inBase < base.size)
-    for (const name of base.keys()) if (!table.base.has(name)) changes.set(name, undefined);
+  const changes = new Map<string, Value | undefined>();
+  let inBase = 0;
+  table.base.forEach((member, name) => {
+    const known = base.get(name);
+    if (known !== undefined) inBase++;
+    if (!isEqual(member, known)) changes.set(detach(name), shareMember(member, name, others));
+  });
+  if (inBase < base.size) {
+    base.forEach((_, name) => {
+      if (table.base.get(name) === undefined) changes.set(name, undefined);
+    });
+  }
   return new Table(base, table.key, changes, table.size);
 }
 
@@ -76,11 +86,4 @@ function hasSameMembers(a: Mapping, b: Mapping): boolean {
   if (sizeOf(a) !== sizeOf(b)) return false;
   for (const name of namesToCompare([a, b])) if (memberOf(a, name) !== memberOf(b, name)) return false;
   return true;
-}
-
-/** V8 stores a substring of this length or more as a view, which keeps the text of the entire file alive. */
-const MIN_VIEW_CHARS = 13;
-
-function detach(text: string): string {
-  return text.length < MIN_VIEW_CHARS ? text : ` ${text}`.slice(1);
 }

@@ -1,4 +1,5 @@
 /** The tree of a snapshot, whatever its format. */
+import { Members } from './members.ts';
 
 /** An integer beyond 2^53 is a bigint, and no other number is. */
 export type Scalar = null | boolean | number | bigint | string;
@@ -16,14 +17,14 @@ const NO_CHANGES: ReadonlyMap<string, Value | undefined> = new Map();
 
 /** A large object, or a list of rows by id. Tables of several snapshots can share a base and hold only their changes. */
 export class Table {
-  readonly base: ReadonlyMap<string, Value>;
+  readonly base: Members<Value>;
   /** `undefined` removes a member of the base. */
   readonly changes: ReadonlyMap<string, Value | undefined>;
   /** For a list, the fields that identify a row, joined by commas. */
   readonly key: string | undefined;
   readonly size: number;
 
-  constructor(base: ReadonlyMap<string, Value>, key?: string, changes = NO_CHANGES, size = base.size) {
+  constructor(base: Members<Value>, key?: string, changes = NO_CHANGES, size = base.size) {
     this.base = base;
     this.key = key;
     this.changes = changes;
@@ -95,14 +96,14 @@ export function setField(fields: Fields, name: string, value: Value): void {
 export class MappingBuilder {
   #fields: Fields = {};
   #size = 0;
-  #large: Map<string, Value> | undefined;
+  #large: Members<Value> | undefined;
 
   /** @returns whether the name is new */
   set(name: string, value: Value): boolean {
-    if (this.#large !== undefined) return this.#large.size < this.#large.set(name, value).size;
+    if (this.#large !== undefined) return this.#large.set(name, value);
     const isNew = !Object.hasOwn(this.#fields, name);
     setField(this.#fields, name, value);
-    if (isNew && ++this.#size > MAX_FIELDS) this.#large = new Map(Object.entries(this.#fields));
+    if (isNew && ++this.#size > MAX_FIELDS) this.#large = new Members(Object.entries(this.#fields));
     return isNew;
   }
 
@@ -192,4 +193,12 @@ export function typedScalar(text: string): Scalar {
   const digits = INTEGER.exec(text)?.[1];
   if (digits !== undefined) return BigInt(digits);
   return Number.isFinite(number) ? BigInt(number) : text;
+}
+
+/** V8 stores a substring of this length or more as a view, which keeps the text of the entire file alive. */
+const MIN_VIEW_CHARS = 13;
+
+/** A copy of a text that does not refer to the text it was cut from. */
+export function detach(text: string): string {
+  return text.length < MIN_VIEW_CHARS ? text : ` ${text}`.slice(1);
 }

@@ -5,9 +5,10 @@ import { create } from 'tar';
 import { describe, expect, it } from 'vitest';
 import { stringify } from 'yaml';
 import { compareState } from '../../src/index.ts';
+import { parseJsonDocuments } from '../../src/state/read/json.ts';
 import { parseYamlDocuments } from '../../src/state/read/yaml.ts';
 import { parseYamlBlocks } from '../../src/state/read/yaml-blocks.ts';
-import { canonicalText } from '../../src/state/value.ts';
+import { canonicalText, Table } from '../../src/state/value.ts';
 import { compareFiles, outline, writeFiles } from './compare-files.ts';
 
 const ROWS = [
@@ -75,6 +76,30 @@ describe('formats', () => {
   ])('finds the difference in %s files (%#)', async (extension, a, b, expected) => {
     expect(outline(await compareFiles({ [`a.${extension}`]: a, [`b.${extension}`]: b }))).toEqual([expected]);
   });
+});
+
+describe('large JSON objects', () => {
+  const members = Array.from({ length: 9000 }, (_, i) => [
+    `k"${i}`,
+    { text: '},"\\', list: [i, {}], n: null },
+  ]);
+  const items = Object.fromEntries(members);
+  const text = JSON.stringify({ a: 1, items, rows: members, z: {} }, null, 1);
+
+  it('reads them member by member, as JSON.parse does', () => {
+    const [value] = parseJsonDocuments(text);
+    expect(value.items).toBeInstanceOf(Table);
+    expect(canonicalText(value)).toBe(canonicalText(JSON.parse(text)));
+  });
+
+  it.each([
+    `${text}}`,
+    text.slice(0, -1),
+    text.replace('"z": {}', '"z": {},'),
+    text.replace('"a": 1,', '"a": 1'),
+  ])('rejects a malformed one (%#)', (broken) =>
+    expect(() => parseJsonDocuments(broken)).toThrow(/invalid JSON at line/),
+  );
 });
 
 describe('unusable snapshots', () => {

@@ -3,7 +3,7 @@ import Papa from 'papaparse';
 import { counted } from '../../logs/plural.ts';
 import { type Fields, setField, typedScalar, type Value } from '../value.ts';
 import { parseCell } from './json.ts';
-import { describePosition, forEachLine, MalformedSnapshot } from './malformed.ts';
+import { describePosition, forEachLine, MalformedSnapshot } from './text.ts';
 
 const DELIMITERS = [',', ';', '\t', '|'];
 const PREVIEW_CHARS = 64 * 1024;

@@ -8,7 +8,7 @@ import { GroupedWarnings } from '../../logs/files/problems.ts';
 import { readText } from '../../logs/files/read-bytes.ts';
 import { UserError } from '../../logs/user-error.ts';
 import { COMPRESSED, detectFormat, type Format } from './formats.ts';
-import { MalformedSnapshot } from './malformed.ts';
+import { MalformedSnapshot } from './text.ts';
 
 export interface StateContext {
   baseFolder: string;

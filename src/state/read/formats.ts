@@ -3,8 +3,8 @@ import { liftHeader } from '../shape.ts';
 import type { Value } from '../value.ts';
 import { findLayout, parseCsv } from './csv.ts';
 import { parseJsonDocuments } from './json.ts';
-import { MalformedSnapshot } from './malformed.ts';
 import { COMMENT, parsePairs, SECTION } from './pairs.ts';
+import { MalformedSnapshot } from './text.ts';
 import { parseYamlDocuments } from './yaml.ts';
 import { parseYamlBlocks } from './yaml-blocks.ts';
 

@@ -1,7 +1,7 @@
 /** JSON and JSON lines, with exact integers and the position of a syntax error. */
 import { randomUUID } from 'node:crypto';
-import { isFields, MAX_DEPTH, setField, typedScalar, type Value } from '../value.ts';
-import { describePosition, forEachLine, MalformedSnapshot } from './malformed.ts';
+import { isFields, MAX_DEPTH, MappingBuilder, setField, typedScalar, type Value } from '../value.ts';
+import { describePosition, forEachLine, MalformedSnapshot } from './text.ts';
 
 /** `JSON.parse` would round long integers, so they pass through it as strings that start with this. */
 const INTEGER_MARK = `${randomUUID().slice(0, 13)}:`;
@@ -63,9 +63,64 @@ function restoreIntegers(value: Value, depth: number): Value {
  * @throws MalformedSnapshot
  */
 export function parseJsonDocuments(text: string): Value[] {
-  const value = tryJson(text);
+  const value = parseLargeObject(text) ?? tryJson(text);
   if (value !== undefined) return [value];
   return parseLines(text) ?? splitDocuments(text).map((document) => tryJson(document) ?? null);
+}
+
+/** Objects beyond this size are parsed member by member. */
+const LARGE_CHARS = 256 * 1024;
+const MAX_LARGE_DEPTH = 8;
+const NAME = /[ \t\r\n]*("[^"\\\0-\x1f]*(?:\\.[^"\\]*){0,100}")[ \t\r\n]*:[ \t\r\n]*/y;
+
+/**
+ * `JSON.parse` takes twice as long for an object with very many names as for its members one by one. Undefined if the
+ * text is small, or not one valid object.
+ */
+function parseLargeObject(text: string): Value | undefined {
+  let at = 0;
+  const skipSpace = (): void => {
+    while (isJsonSpace(text.charCodeAt(at))) at++;
+  };
+  const readObject = (depth: number): Value | undefined => {
+    const builder = new MappingBuilder();
+    do {
+      NAME.lastIndex = at + 1;
+      const quoted = NAME.exec(text)?.[1] ?? '';
+      const name = quoted.includes('\\') || quoted === '' ? tryJson(quoted) : quoted.slice(1, -1);
+      if (typeof name !== 'string') return undefined;
+      at = NAME.lastIndex;
+      const maySplit = text[at] === '{' && depth < MAX_LARGE_DEPTH;
+      const end = endOfValue(text, at, maySplit ? at + LARGE_CHARS : text.length);
+      const value =
+        end === undefined ? (maySplit ? readObject(depth + 1) : undefined) : tryJson(text.slice(at, end));
+      if (value === undefined) return undefined;
+      builder.set(name, value);
+      at = end ?? at;
+      skipSpace();
+    } while (text[at] === ',');
+    return text[at++] === '}' ? builder.build() : undefined;
+  };
+  skipSpace();
+  const value = text.length > LARGE_CHARS && text[at] === '{' ? readObject(0) : undefined;
+  skipSpace();
+  return at === text.length ? value : undefined;
+}
+
+function isJsonSpace(code: number): boolean {
+  return code === 32 || code === 10 || code === 13 || code === 9;
+}
+
+/** The offset of the comma or bracket after a member's value; undefined if it is not before `limit`. */
+function endOfValue(text: string, start: number, limit: number): number | undefined {
+  let depth = 0;
+  for (let at = start; at < limit && at < text.length; at++) {
+    const code = text.charCodeAt(at);
+    if (code === 34) at = endOfString(text, at) - 1;
+    else if (code === 123 || code === 91) depth++;
+    else if (code === 125 || code === 93 ? depth-- === 0 : code === 44 && depth === 0) return at;
+  }
+  return undefined;
 }
 
 /** Undefined unless each line that is not blank is a document. */

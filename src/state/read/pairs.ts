@@ -1,9 +1,10 @@
 /** `key=value` text: properties, env and INI files, and the output of commands such as Redis's INFO. */
 import { isDigit } from '../../logs/chars.ts';
+import { Members } from '../members.ts';
 import { OWN_VALUE } from '../path.ts';
 import { MAX_DEPTH, type Mapping, MappingBuilder, memberOf, namesOf, type Value } from '../value.ts';
 import { parseCell, tryJson } from './json.ts';
-import { forEachLine, MalformedSnapshot } from './malformed.ts';
+import { forEachLine, MalformedSnapshot, sliceName } from './text.ts';
 
 /** A line that holds no data. */
 export const COMMENT = /^\s*(?:[#;!]|\/\/|$)/;
@@ -84,7 +85,7 @@ export function nestDottedNames(mapping: Mapping): Mapping {
 /** An object under construction. */
 class Branch {
   readonly #builder = new MappingBuilder();
-  #children: Map<string, Branch> | undefined;
+  #children: Members<Branch> | undefined;
   /** Neighboring keys mostly share all but their last name. */
   #last: { prefix: string; branch: Branch } | undefined;
 
@@ -96,7 +97,7 @@ class Branch {
       if (this.#last?.prefix !== prefix) this.#last = { prefix, branch: this.#descend(prefix, 0) };
       branch = this.#last.branch;
     }
-    const name = dot > 0 ? key.slice(dot + 1) : key;
+    const name = sliceName(key, dot + 1, key.length);
     const child = branch.#children?.get(name);
     if (child === undefined) branch.#builder.set(name, value);
     else child.#builder.set(OWN_VALUE, value);
@@ -106,7 +107,7 @@ class Branch {
     const dot = depth < MAX_DEPTH / 2 ? lastNameDot(path) : -1;
     const parent = dot > 0 ? this.#descend(path.slice(0, dot), depth + 1) : this;
     const name = dot > 0 ? path.slice(dot + 1) : path;
-    parent.#children ??= new Map();
+    parent.#children ??= new Members();
     let child = parent.#children.get(name);
     if (child === undefined) {
       child = new Branch();
@@ -116,12 +117,12 @@ class Branch {
   }
 
   build(): Mapping {
-    for (const [name, child] of this.#children ?? []) {
+    this.#children?.forEach((child, name) => {
       const own = this.#builder.get(name);
       if (own !== undefined && child.#builder.get(OWN_VALUE) === undefined)
         child.#builder.set(OWN_VALUE, own);
       this.#builder.set(name, child.build());
-    }
+    });
     return this.#builder.build();
   }
 }

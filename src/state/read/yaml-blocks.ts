@@ -5,7 +5,7 @@
  */
 import { isLetter } from '../../logs/chars.ts';
 import { MAX_DEPTH, MappingBuilder, memberOf, type Value } from '../value.ts';
-import { MalformedSnapshot } from './malformed.ts';
+import { MalformedSnapshot, sliceName } from './text.ts';
 import { parseYamlDocuments, plainScalar } from './yaml.ts';
 
 /** Characters with special rules. */
@@ -111,7 +111,7 @@ class BlockReader {
   #readKey(): string {
     const colon = this.#findSimpleKey();
     if (colon >= 0) {
-      const key = this.#text.slice(this.#at, colon);
+      const key = sliceName(this.#text, this.#at, colon);
       for (this.#at = colon + 1; this.#text.charCodeAt(this.#at) === 32; ) this.#at++;
       return String(plainScalar(key));
     }

@@ -12,7 +12,7 @@ import {
   YAMLException,
 } from 'js-yaml';
 import { MAX_DEPTH, MappingBuilder, smallCount, typedScalar, type Value } from '../value.ts';
-import { MalformedSnapshot } from './malformed.ts';
+import { MalformedSnapshot } from './text.ts';
 
 const exactInteger = defineScalarTag(intCoreTag.tagName, {
   ...intCoreTag,
