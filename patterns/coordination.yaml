@@ -4,11 +4,11 @@
 # What a record says happened. An entry is one word or two, in the form in which it is logged.
 events:
   # Taking a task in a way that excludes other workers.
-  claim: [claimed, claims, acquired, acquires, leased, locked, reserved, granted, checked out, took ownership, now owns, got lock, got lease, obtained, won, claim ok, claim succeeded, claim successful, claim accepted, claim confirmed]
+  claim: [claimed, claims, acquired, acquires, leased, locked, reserved, checked out, took ownership, now owns, got lock, got lease, obtained, won, claim ok, claim succeeded, claim successful, claim accepted, claim confirmed]
   # Taking a task, usually alone.
-  take: [picked, picks, picking up, pickup, took, takes, taking, taken, grabbed, grabs, dequeued, popped, pulled, assigned, assigns, assigning, dispatched, dispatching, delegated, delegating, allocated, handed, gave, given, accepted, claim, claiming, acquire, lease, assign, dispatch, dequeue]
+  take: [picked, picks, picking up, pickup, took, takes, taking, taken, grabbed, grabs, dequeued, popped, pulled, assigned, assigns, assigning, dispatched, dispatching, delegated, delegating, allocated, handed, gave, given, granted, claim, claiming, acquire, lease, assign, dispatch, dequeue]
   # Beginning work that others may do as well.
-  start: [start, started, starting, starts, begin, begins, began, beginning, processing, working, running, executing, performing, handling, received, got, fetched, active, in progress]
+  start: [start, started, starting, starts, begin, begins, began, beginning, processing, working, running, executing, performing, handling, received, accepted, got, fetched, active, in progress]
   finish: [done, finish, finished, finishes, complete, completed, completes, completion, succeeded, success, successful, successfully, processed, performed, executed, handled, resolved, acked, ack, acknowledged, closed, result]
   fail: [fail, failed, fails, failure, error, errored, exception, raised, threw, crashed, panicked, aborted, killed, died, interrupted, cancelled, canceled, terminated, gave up, giving up, dead letter, dead lettered, dlq, discarded]
   release: [release, released, releases, releasing, unlocked, unassigned, unclaimed, requeue, requeued, requeuing, requeueing, re queued, re queuing, re enqueued, reenqueued, returned, returning, put back, gave back, giving back, handed back, handed off, handed over, handing off, handing over, handoff, transferred, nack, nacked, yielded, relinquished, revoked, preempted, deferred, postponed, rescheduled, paused, suspended, parked, snoozed]
@@ -37,7 +37,7 @@ names:
   lease: [lease, claim, token, receipt, handle, fence, ttl]
   worker: [worker, wid, agent, subagent, consumer, executor, runner, owner, holder, assignee, claimant, claimer, actor, bot, processor, replica, node, host, hostname, pod, instance, server, member, site, by, who]
   # The other end of an exchange, and other values that identify neither the writer nor the object.
-  unrelated: [from, peer, sender, source, src, origin, remote, leader, with, trace, span, correlation, request, req, level, lvl, severity, time, timestamp, ts, date, logger, caller, line, ms, duration, elapsed, latency, took, eta, speed, rate]
+  unrelated: [from, peer, sender, source, src, origin, remote, leader, with, trace, span, correlation, request, req, connection, conn, socket, session, fd, level, lvl, severity, time, timestamp, ts, date, logger, caller, line, ms, duration, elapsed, latency, took, eta, speed, rate]
   # Two claims that differ in one of these are for different work.
   part: [queue, topic, shard, partition, part, piece, slice, segment, range, chunk, split, step, stage, phase, role, subtask, index, copy, workflow, run, dag, pipeline, tenant, namespace, project, class]
   attempt: [attempt, attempts, try, tries, retry, retries, delivery, deliveries, made]

@@ -123,6 +123,18 @@ describeDetector(detector, {
       ),
     },
     {
+      name: 'agents claim different steps of one job',
+      logs: everyWorker((step, job, worker) => `$ISO INFO ${step} t${3 * job + worker} of job fc-${job}`),
+    },
+    {
+      name: 'servers number their connections alike',
+      logs: everyWorker(
+        (step, job, worker) =>
+          json({ msg: `connection ${step}`, connectionId: job % 5 ? 100 * worker + job : job }),
+        'accepted',
+      ),
+    },
+    {
       name: 'jobs are broadcast',
       logs: everyWorker((step, job) => `$ISO INFO ${step} broadcast job ${job}`),
     },

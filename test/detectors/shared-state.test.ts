@@ -196,6 +196,14 @@ describeDetector(detector, {
       name: 'a late update is ignored',
       logs: objects(PROGRESS.prose, [20, 60, 80, (n) => `$ISO INFO ignored progress of task ${n}: 40%`, 100]),
     },
+    {
+      name: 'a share that varies',
+      logs: series((n) => `checkpoint complete: wrote 9 buffers (${1 + ((n * 7) % 11)}.5%)`),
+    },
+    {
+      name: 'parallel parts end in any order',
+      logs: series((n) => `uploaded chunk ${n % 10 === 0 ? n - 3 : n % 10 > 6 ? n + 1 : n}/60`),
+    },
     { name: 'a gauge', logs: series((n) => `job 7 running, cpu ${20 + (n % 9) * 7 + (n % 4)}%`) },
     {
       name: 'phases count separately',

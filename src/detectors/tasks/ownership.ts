@@ -137,7 +137,8 @@ function overlapsIn(timeline: ClusterTimeline, pool: WorkerPool): Overlap[] {
   });
   const isProven = pool.stated !== undefined && pool.stated.verb !== 'start' && overlaps.some(isDoneTwice);
   const needed = isProven ? 1 : pool.stated?.verb === 'claim' ? 2 : MIN_OVERLAPS;
-  return overlaps.length >= needed ? overlaps : [];
+  const isEstablished = isProven || pool.attempts.length - overlaps.length >= MIN_COMPLETED;
+  return isEstablished && overlaps.length >= needed ? overlaps : [];
 }
 
 function isOverlap({ first, second }: Overlap, { stated, usualMs }: WorkerPool): boolean {

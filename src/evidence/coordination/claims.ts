@@ -20,6 +20,7 @@ const VERBS: readonly Verb[] = ['claim', 'take', 'start'];
 const MAX_POOLS = 8;
 /** A value that repeats more often than this in the claims is a kind of task, not a task. */
 const MAX_CLAIMS_PER_ID = 6;
+const MIN_SINGLE_SHARE = 0.6;
 const MIN_FINISHED_SHARE = 0.7;
 /** If the records do not call them tasks, this many must show the life of one. */
 const MIN_UNNAMED_TASKS = 10;
@@ -97,6 +98,12 @@ function describeClaims(entries: readonly Entry[], vocabulary: Vocabulary): Clai
     vocabulary.means(name, 'id')
       ? vocabulary.means(name, 'part') && distinct.size < entries.length
       : vocabulary.means(name, 'part', 'task');
+  // If most ids are claimed several times, whatever else differs between the claims probably names the work.
+  const isMostlyShared = best.slot.distinct.size < entries.length * MIN_SINGLE_SHARE;
+  const mayBePart = ({ name }: Slot): boolean =>
+    name !== workerName &&
+    !isWriterPlace(name) &&
+    !vocabulary.means(name, 'worker', 'unrelated', 'lease', 'attempt');
   const isOneLog = entries.every(({ stream }) => stream === entries[0]?.stream);
   const placed = others.filter(({ name, distinct }) => isWriterPlace(name) && distinct.size < entries.length);
   const workerName = named ?? (isOneLog ? maxBy(placed, ({ distinct }) => distinct.size)?.name : undefined);
@@ -109,7 +116,9 @@ function describeClaims(entries: readonly Entry[], vocabulary: Vocabulary): Clai
     idName: best.slot.name,
     isTask,
     workerName,
-    partNames: others.filter(isPart).map(({ name }) => name),
+    partNames: others
+      .filter((slot) => isPart(slot) || (isMostlyShared && mayBePart(slot)))
+      .map(({ name }) => name),
   };
 }
 
@@ -119,10 +128,12 @@ function idScore(slot: Slot, claims: number, verb: Verb, vocabulary: Vocabulary)
   if (distinct.size * MAX_CLAIMS_PER_ID < claims || name.startsWith('@')) return 0;
   if (vocabulary.means(name, 'unrelated', 'worker', 'attempt', 'version', 'position')) return 0;
   const values = [...distinct];
-  const isTask = vocabulary.means(name, 'task');
+  // In `claimed t7 of job j2`, the task is what follows the verb.
+  const isTask =
+    vocabulary.means(name, 'task') || (!slot.isNumeric && vocabulary.eventsIn([name]).has('claim'));
   const looksLikeId = slot.isNumeric
     ? values.every((value) => /^\d+$/.test(value)) &&
-      (isTask || vocabulary.means(name, 'id', 'object') || verb === 'claim')
+      (isTask || name === 'id' || (verb === 'claim' && vocabulary.means(name, 'id', 'object')))
     : values.every((value) => /[\d./]/.test(value)) || (isTask && distinct.size > 1);
   // Anything can be started or received, and locks on shards and keys are taken again and again.
   if (!looksLikeId || (!isTask && (verb === 'start' || distinct.size * 2 < claims))) return 0;
@@ -203,7 +214,7 @@ function followTasks(claims: Claims, records: Records): WorkerPool | undefined {
   const isWork = claims.isTask
     ? workers.size > 1 || hasOwnResults
     : workers.size > 1 && hasOwnResults && ownResults >= MIN_UNNAMED_TASKS && usualMs >= MIN_USUAL_MS;
-  if (!isWork) return undefined;
+  if (!isWork || (verb === 'start' && done.length < tasks.length * MIN_FINISHED_SHARE)) return undefined;
   return {
     workers: [...workers],
     attempts,

@@ -51,7 +51,8 @@ const MIN_RISES = 2;
 const MIN_RISES_PER_FALL = 2;
 /** A name separates two series if the value fails to rise at this share of the records where that name changes. */
 const SEPARATING_SHARE = 0.25;
-const MIN_RISING_SHARE = 0.8;
+const MIN_UNSTATED_RISES = 8;
+const MIN_RISING_SHARE = 0.75;
 const MAX_KEY_NAMES = 3;
 const LOGGING_RACE_MS = 1;
 /** After these, the work on an object begins again. */
@@ -72,8 +73,7 @@ function readingOf(entry: Entry, vocabulary: Vocabulary): Reading | undefined {
   const { values, events, words } = entry;
   if (events.has('reject')) return undefined;
   const isGauge = (): boolean => words.some((word) => vocabulary.means(word, 'gauge'));
-  const isOfWork = (): boolean =>
-    events.has('advance') || [...values.keys()].some((name) => vocabulary.means(name, 'task'));
+
   let other: Reading | undefined;
   for (const [name, text] of values) {
     const [, number, percent, total = ''] = AMOUNT.exec(text) ?? [];
@@ -86,7 +86,7 @@ function readingOf(entry: Entry, vocabulary: Vocabulary): Reading | undefined {
       vocabulary.wordsOf(name).includes('progress') ||
       (vocabulary.means(name, 'progress') &&
         (isShare || total !== '' || saysProgress || hasTotal(entry, vocabulary))) ||
-      (isShare && isOfWork() && !isGauge()) ||
+      (isShare && saysProgress && !isGauge()) ||
       (total !== '' && isCount(name, entry, vocabulary) && !isGauge()) ||
       (saysProgress && LINKS.has(name));
     if (isProgress) return { ...reading, measure: 'progress', isStated: true };
@@ -115,7 +115,7 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
   const { objects, names } = seriesNames(readings, records.vocabulary);
   const updates = updatesOf(readings, names);
   const rises = updates.filter(({ before, after }) => after.value > before.value).length;
-  if (!first.isStated && !behavesAs(first.measure, updates, objects)) return undefined;
+  if (!first.isStated && !behavesAsMeasure(first, updates, objects)) return undefined;
   const all = updates.filter(isFall);
   const isCyclic = all.some(climbsAgain);
   const unplanned = all.filter((fall) => !startsOver(fall, isCyclic) && !isLoggedOutOfTurn(fall));
@@ -138,15 +138,19 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
     : undefined;
 }
 
-/** Whether an unexplained percentage runs up to 100, or an unexplained version hardly ever repeats, as a read does. */
-function behavesAs(
-  measure: Regression['measure'],
+/**
+ * Whether a value that the wording leaves open behaves as progress or as a stored version: it nearly always rises, and a
+ * percentage reaches 100 or stands in a line about work.
+ */
+function behavesAsMeasure(
+  { measure, entry }: Reading,
   updates: readonly Update[],
   objects: readonly string[],
 ): boolean {
   const rises = updates.filter(({ before, after }) => after.value > before.value);
-  if (objects.length === 0 || rises.length < updates.length * MIN_RISING_SHARE) return false;
-  return measure === 'version' || rises.filter(({ after }) => after.value === 100).length >= MIN_RISES;
+  if (rises.length < Math.max(MIN_UNSTATED_RISES, updates.length * MIN_RISING_SHARE)) return false;
+  if (measure === 'version') return objects.length > 0;
+  return entry.events.has('advance') || rises.filter(({ after }) => after.value === 100).length >= MIN_RISES;
 }
 
 function isFall({ before, after }: Update): boolean {
