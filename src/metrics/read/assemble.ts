@@ -4,6 +4,7 @@ import type { Series } from '../series.ts';
 import { summarizeHistograms } from './histograms.ts';
 import type { Draft } from './identity.ts';
 import { formatLabels, isNodeName } from './labels.ts';
+import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
 import { type Column, countConflicts, dropRepeats, joinColumns, spreadRepeats } from './points.ts';
 import type { Track } from './series-store.ts';
@@ -13,6 +14,7 @@ import { convert } from './units.ts';
 const COARSE_SHARE = 0.2;
 /** Two exports of one series agree at nearly all common times; the last point of the earlier one may be incomplete. */
 const AGREEMENT = 0.9;
+const NAMES_SHOWN = 3;
 
 interface Part extends Track {
   readonly column: Column;
@@ -23,6 +25,7 @@ type Warn = (problem: string, file: string) => void;
 
 /** Turns tracks into series: joins them across files, makes times distinct, summarizes histograms and assigns ids. */
 export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
+  warnOfEmptyColumns(tracks, warn);
   const parts = withDistinctTimes(
     tracks
       .filter(({ points }) => points.present > 0)
@@ -38,6 +41,18 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
     same[0] === undefined ? [] : join(same[0], same, fileNode(same[0])),
   );
   return toSeries(summarizeHistograms(drafts).filter(({ points }) => points > 0));
+}
+
+function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
+  const byHeader = groupBy(tracks, ({ identity }) => identity.header);
+  const empty = [...byHeader].flatMap(([header, same]) =>
+    header === undefined || same.some(({ points }) => points.present > 0) ? [] : { header, file: same[0]?.file ?? '' },
+  );
+  for (const [file, columns] of groupBy(empty, ({ file }) => file)) {
+    const names = columns.slice(0, NAMES_SHOWN).map(({ header }) => quote(header));
+    const more = columns.length > NAMES_SHOWN ? ` and ${columns.length - NAMES_SHOWN} more` : '';
+    warn(`no values under ${names.join(', ')}${more}`, file);
+  }
 }
 
 function withDistinctTimes(parts: readonly Part[], warn: Warn): Part[] {

@@ -1,3 +1,5 @@
+import { plainNumber } from './numbers.ts';
+
 const SPACE = 32;
 const QUOTE = 34;
 const COMMA = 44;
@@ -147,9 +149,5 @@ export function elementsOf(value: unknown): readonly unknown[] {
 
 /** A JSON number, or a number in a string; else NaN. */
 export function numberOf(value: unknown): number {
-  return typeof value === 'number'
-    ? value
-    : typeof value === 'string' && value !== ''
-      ? Number(value)
-      : Number.NaN;
+  return typeof value === 'number' ? value : typeof value === 'string' ? plainNumber(value) : Number.NaN;
 }

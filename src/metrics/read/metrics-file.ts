@@ -116,13 +116,17 @@ const MAX_CACHE_ENTRIES = 100_000;
 export class NameCache<Value> {
   readonly #entries = new Map<string, Value>();
 
+  get isFull(): boolean {
+    return this.#entries.size >= MAX_CACHE_ENTRIES;
+  }
+
   get(name: string): Value | undefined {
     return this.#entries.get(name);
   }
 
   set(name: string, value: Value): Value {
     // A copy, since a slice of the input would keep its whole chunk in memory.
-    if (this.#entries.size < MAX_CACHE_ENTRIES) this.#entries.set(Buffer.from(name).toString(), value);
+    if (!this.isFull) this.#entries.set(Buffer.from(name).toString(), value);
     return value;
   }
 }

@@ -14,6 +14,30 @@ const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])(?:\d{2}\1){0,6}\d{3}(?:\1\d{3})*)$/;
 const MAX_CELL_CHARS = 64;
 const MAX_CACHED_UNITS = 256;
 
+const MINUS = 45;
+const DOT = 46;
+const ZERO = 48;
+/** Up to this many digits, the integer and the power of ten are exact, and so is their rounded quotient. */
+const EXACT_DIGITS = 15;
+
+/** Like `Number` on a part of a text, but several times faster for short decimals, and NaN for an empty part. */
+export function plainNumber(text: string, from: number = 0, to: number = text.length): number {
+  const start = text.charCodeAt(from) === MINUS ? from + 1 : from;
+  let digits = 0;
+  let scale = 0;
+  let at = start;
+  for (; at < to && at - start < EXACT_DIGITS; at++) {
+    const digit = text.charCodeAt(at) - ZERO;
+    if (digit >= 0 && digit <= 9) {
+      digits = digits * 10 + digit;
+      scale *= 10;
+    } else if (digit === DOT - ZERO && scale === 0 && at > start) scale = 1;
+    else break;
+  }
+  if (at < to) return Number(text.slice(from, to));
+  return at > start ? (start > from ? -digits : digits) / (scale || 1) : Number.NaN;
+}
+
 /** Whether a trimmed cell says that there is no value. */
 export function isMissing(cell: string): boolean {
   return MISSING.test(cell);

@@ -5,6 +5,7 @@ import type { Series } from '../series.ts';
 import type { Identity } from './identity.ts';
 import { parseSelector } from './labels.ts';
 import { type MetricsFile, NameCache } from './metrics-file.ts';
+import { plainNumber } from './numbers.ts';
 import { type Origin, timeInName } from './origins.ts';
 import type { Track } from './series-store.ts';
 import { parseUnit, unitOfName } from './units.ts';
@@ -26,6 +27,9 @@ const MAX_FAMILIES = 100_000;
 
 /** A series name as written. */
 interface Entry {
+  readonly text: string;
+  /** The name that followed last time. Trying it first saves most scans and lookups. */
+  next: Entry | undefined;
   clock: Series['clock'];
   track: Track | undefined;
   /** The scrape in which it last occurred without a timestamp. */
@@ -79,6 +83,7 @@ class ExpositionReader {
   #scrapeMs: number | undefined;
   #timeSource: 'name' | 'modification' | 'comment' | 'sample' | undefined;
   #isOpenMetrics: boolean | undefined;
+  #last: Entry | undefined;
   #hadTimestamp = false;
   #isTimeExplained = false;
 
@@ -122,23 +127,26 @@ class ExpositionReader {
 
   /** False if the line is not a sample. */
   #readSample(text: string, isUnterminated: boolean): boolean {
-    const nameEnd = endOfName(text);
+    const guess = this.#last?.next;
+    const isGuessed = guess !== undefined && startsWithName(text, guess.text);
+    const nameEnd = isGuessed ? guess.text.length : endOfName(text);
     const valueStart = skipBlanks(text, nameEnd);
     const valueEnd = endOfWord(text, valueStart);
-    const valueText = text.slice(valueStart, valueEnd);
-    const value = Number(valueText);
-    if (valueText === '' || (Number.isNaN(value) && !SPECIAL_VALUE.test(valueText))) return false;
+    const value = plainNumber(text, valueStart, valueEnd);
+    if (Number.isNaN(value) && !SPECIAL_VALUE.test(text.slice(valueStart, valueEnd))) return false;
     const stampStart = skipBlanks(text, valueEnd);
     // An exemplar follows a hash.
     const hasStamp = stampStart < text.length && text.charCodeAt(stampStart) !== HASH;
-    const stamp = hasStamp ? Number(text.slice(stampStart, endOfWord(text, stampStart))) : 0;
+    const stamp = hasStamp ? plainNumber(text, stampStart, endOfWord(text, stampStart)) : 0;
     if (!Number.isFinite(stamp)) return false;
     const epochMs = hasStamp ? epochToMs(stamp) : this.#scrapeMs;
     const isCut = isUnterminated && this.#hadTimestamp && (!hasStamp || epochMs === undefined);
     if (isCut) return false;
     const clock = epochMs !== undefined ? 'epoch' : hasStamp ? 'elapsed' : 'rows';
-    const entry = this.#entryOf(text.slice(0, nameEnd), clock);
+    const entry = isGuessed && guess.clock === clock ? guess : this.#entryOf(text.slice(0, nameEnd), clock);
     if (entry === undefined) return false;
+    if (this.#last !== undefined && !this.#scrapes.entries.isFull) this.#last.next = entry;
+    this.#last = entry;
     this.#hadTimestamp = hasStamp && clock === 'epoch';
     if (!hasStamp) this.#countScrape(entry);
     else if (epochMs !== undefined && (this.#timeSource ?? 'sample') === 'sample') {
@@ -181,7 +189,8 @@ class ExpositionReader {
     const { name, labels } = parseSelector(text);
     if (!METRIC_NAME.test(name) && !(text.startsWith('{') && name !== '' && name !== text)) return undefined;
     const identity = this.#describe(name, labels, clock);
-    return entries.set(text, { clock, track: identity && this.#input.open(identity), scrape: 0 });
+    const track = identity && this.#input.open(identity);
+    return entries.set(text, { text: structuredClone(text), next: undefined, clock, track, scrape: 0 });
   }
 
   /** Undefined for the creation time of a counter, which measures nothing. */
@@ -200,6 +209,15 @@ class ExpositionReader {
       : (parseUnit(units.get(family) ?? '') ?? unitOfName(metric));
     return { metric, labels, prefix: '', shown: labels, kind, unit, clock };
   }
+}
+
+function startsWithName(text: string, name: string): boolean {
+  const { length } = name;
+  return (
+    text.charCodeAt(length) === SPACE &&
+    text.charCodeAt(length + 1) !== OPEN_BRACE &&
+    text.slice(0, length) === name
+  );
 }
 
 /** The end of the metric name and its labels. */

@@ -63,6 +63,12 @@ describe('the layout of a table', () => {
     expect((await read('latency_ms\n5\n7\n')).values).toEqual({ latency_ms: [5, 7] });
   });
 
+  it('names a column without values, and ignores notes', async () => {
+    const { ids, warnings } = await read('time,x,y,note\n1793613600,1,,"ok, so far\nso good"\n1793613610,2,,ok\n');
+    expect(ids).toEqual(['x']);
+    expect(warnings).toEqual(["m.csv: no values under 'y'"]);
+  });
+
   it('keeps columns apart that have the same name', async () => {
     const { values } = await read('time,x,x,mem (MB),mem (%)\n1793613600,1,2,3,4\n');
     expect(values).toEqual({ x: [1], 'x #2': [2], 'mem (MB)': [3], 'mem (%)': [4] });

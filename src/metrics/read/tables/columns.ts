@@ -15,7 +15,9 @@ const DIMENSION_NAME =
   /^(?:le|quantile|percentile|shard|partition|port|pid|core|gpu|rank|(?:status_?)?code|status|table|(?:\w{1,30}_)?id)$/;
 /** Columns that describe the moment. As labels they would cut a series in two just when it changes. */
 const STATE_NAME =
-  /^(?:phase|stage|state|status|health|role|leader|version|mode|event|notes?|comments?|remarks?|annotations?|result|ok|success|error)$/;
+  /^(?:phase|stage|state|status|health|role|leader|version|mode|event|result|ok|success|error)$/;
+const NOTE_NAME = /^(?:notes?|comments?|remarks?|annotations?)$/;
+const MAX_TEXT_COLUMNS = 200;
 const NAMES_SHOWN = 5;
 
 /** What the columns of a table mean. Columns are indexes into a row. */
@@ -83,6 +85,8 @@ export function classifyColumns(
     return DIMENSION_NAME.test(key) && timeCount < rows.length && (repeats || key === 'le');
   };
   const textual = rest.filter(isLabel);
+  if (textual.length > MAX_TEXT_COLUMNS)
+    throw new UserError(`has ${textual.length} columns of text, and at most ${MAX_TEXT_COLUMNS} can be labels. Remove the others`);
   const values = rest.filter((one) => !textual.includes(one));
   if (!values.some(({ numbers }) => numbers > 0) && !(time && values.length > 0 && rows.length >= 1000)) {
     const names = profiles.slice(0, NAMES_SHOWN).map(({ name }) => quote(name));
@@ -95,7 +99,7 @@ export function classifyColumns(
     textual.find(({ key }) => METRIC_NAME.test(key)) ??
     textual.find(({ key }) => hasValueColumn && WEAK_METRIC_NAME.test(key));
   const unit = textual.find(({ key }) => /^units?$/.test(key));
-  const candidates = textual.filter((one) => one !== metric && one !== unit);
+  const candidates = textual.filter((one) => one !== metric && one !== unit && !NOTE_NAME.test(one.key));
   const optional = candidates.filter(({ name }) => !isOwnerKey(name) && !isNeeded(name));
   const ids = optional.filter(({ cells }) => new Set(cells).size * 2 > rows.length && timeCount >= 3);
   const dimensions = textual.filter((one) => !ids.includes(one));

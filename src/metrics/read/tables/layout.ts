@@ -10,6 +10,7 @@ import { DateOrderSurvey, type TimeOptions } from './time-column.ts';
 const SAMPLE_LINES = 2000;
 const SAMPLE_CHARS = 1024 * 1024;
 const MIN_SAMPLE_LINES = 8;
+const SAMPLE_CELLS = 1_000_000;
 const MAX_COLUMNS = 100_000;
 /** The share of the remaining time that the search for an unambiguous date may take. */
 const DATE_SEARCH_SHARE = 0.25;
@@ -48,7 +49,7 @@ export async function findLayout(input: MetricsFile): Promise<TableLayout> {
       `line ${first.line} and most others have more cells than the ${header.width} of the header. If the numbers have decimal commas or thousands separators, quote them or separate the cells with semicolons`,
     );
   }
-  const sample = fitting.map(({ cells }) => cells);
+  const sample = fitting.slice(0, SAMPLE_CELLS / header.width).map(({ cells }) => cells);
   const { selection } = input.run.store;
   const columns = classifyColumns(header, sample, (name) => selection.keeps(name));
   // Without names, only a table that is nearly all numbers is safe to read.
@@ -64,7 +65,7 @@ export async function findLayout(input: MetricsFile): Promise<TableLayout> {
     decimal: columns.decimals[columns.time?.column ?? -1] ?? '.',
   };
   const layout = { header, columns, sample, timeOptions, ambiguousDate: undefined };
-  return columns.time?.form === 'text' ? withDateOrder(layout, input, isWhole) : layout;
+  return columns.time?.form === 'text' ? withDateOrder(layout, input, isWhole && sample.length === fitting.length) : layout;
 }
 
 function isRegular(sample: TableLayout['sample']): boolean {

@@ -27,7 +27,14 @@ export class RowSplitter {
 
   /** Takes the next line. Lines must be consecutive. */
   push(text: string, line: number): void {
-    if (this.#lines.length === 0) this.#firstLine = line;
+    if (this.#lines.length === 0) {
+      const cells = splitSimple(text, this.#delimiter);
+      if (cells !== undefined) {
+        this.#onRow(cells, line);
+        return;
+      }
+      this.#firstLine = line;
+    }
     for (let at = text.indexOf('"'); at >= 0; at = text.indexOf('"', at + 1))
       this.#isInQuotes = !this.#isInQuotes;
     // The parser takes a quote for text if a space precedes it.
@@ -39,6 +46,7 @@ export class RowSplitter {
 
   flush(): void {
     const lines = this.#lines;
+    if (lines.length === 0) return;
     this.#lines = [];
     this.#chars = 0;
     this.#isInQuotes = false;
@@ -55,6 +63,26 @@ export class RowSplitter {
   #parse(text: string): Papa.ParseResult<string[]> {
     return Papa.parse<string[]>(text, { delimiter: this.#delimiter, newline: '\n' });
   }
+}
+
+/**
+ * Splits a line whose quotes only enclose whole cells without delimiters; undefined for any other. It is much faster
+ * than the parser, which matters for tables with one point per line.
+ */
+function splitSimple(text: string, delimiter: string): string[] | undefined {
+  const cells: string[] = [];
+  let quote = text.indexOf('"');
+  for (let start = 0; start <= text.length; ) {
+    const next = text.indexOf(delimiter, start);
+    const end = next < 0 ? text.length : next;
+    if (quote < 0 || quote >= end) cells.push(text.slice(start, end));
+    else if (quote === start && text.indexOf('"', start + 1) === end - 1) {
+      cells.push(text.slice(start + 1, end - 1));
+      quote = text.indexOf('"', end);
+    } else return undefined;
+    start = end + 1;
+  }
+  return cells;
 }
 
 /** The rows of some lines, trimmed, without the empty ones. */

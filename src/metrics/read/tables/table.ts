@@ -1,5 +1,5 @@
 import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
-import { isMissing, NumberReader } from '../numbers.ts';
+import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import type { Origin } from '../origins.ts';
 import type { Track } from '../series-store.ts';
 import { baseUnit, convert, type Unit } from '../units.ts';
@@ -34,8 +34,16 @@ interface Target {
   readonly track: Track;
   /** The unit of cells that state none. */
   readonly unit: Unit | undefined;
-  /** Whether `Number` reads such cells correctly. */
+  /** Whether `plainNumber` reads such cells correctly. */
   readonly isPlain: boolean;
+}
+
+/** The targets of the rows that have the same text cells. */
+interface RowKind {
+  readonly key: readonly string[];
+  readonly targets: readonly Target[];
+  /** The kind of row that followed last time. Trying it first saves most lookups. */
+  next: RowKind | undefined;
 }
 
 class TableReader {
@@ -47,8 +55,9 @@ class TableReader {
   readonly #times: TimeReader | undefined;
   readonly #numbers = new NumberReader();
   readonly #keyColumns: readonly number[];
-  readonly #targets = new NameCache<readonly Target[]>();
+  readonly #kinds = new NameCache<RowKind>();
   readonly #cellUnits: ReadonlyMap<string, Unit>;
+  #lastKind: RowKind | undefined;
   #rows = 0;
 
   constructor(input: MetricsFile, layout: TableLayout) {
@@ -132,9 +141,25 @@ class TableReader {
   }
 
   #targetsOf(cells: readonly string[]): readonly Target[] {
-    let key = '';
-    for (const column of this.#keyColumns) key += `${cells[column]}\n`;
-    return this.#targets.get(key) ?? this.#targets.set(key, this.#openTargets(cells));
+    const columns = this.#keyColumns;
+    let kind = this.#lastKind?.next;
+    for (let i = 0; i < columns.length && kind !== undefined; i++) {
+      if (kind.key[i] !== cells[columns[i] ?? 0]) kind = undefined;
+    }
+    if (kind === undefined) {
+      const key = columns.map((column) => cells[column] ?? '');
+      const name = key.join('\n');
+      kind =
+        this.#kinds.get(name) ??
+        this.#kinds.set(name, {
+          key: structuredClone(key),
+          targets: this.#openTargets(cells),
+          next: undefined,
+        });
+      if (this.#lastKind !== undefined && !this.#kinds.isFull) this.#lastKind.next = kind;
+    }
+    this.#lastKind = kind;
+    return kind.targets;
   }
 
   #openTargets(cells: readonly string[]): Target[] {
@@ -171,7 +196,7 @@ class TableReader {
   #valueOf(cells: readonly string[], target: Target, line: number): number {
     const raw = cells[target.column] ?? '';
     if (target.isPlain && endsInDigit(raw)) {
-      const plain = Number(raw);
+      const plain = plainNumber(raw);
       if (!Number.isNaN(plain)) return plain;
     }
     const cell = raw.trim();

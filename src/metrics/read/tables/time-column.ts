@@ -3,7 +3,7 @@ import { epochToMs } from '../../../logs/times/epoch.ts';
 import { DateEvidence, type DateOrder } from '../../../logs/times/numeric-date.ts';
 import { TimestampParser } from '../../../logs/times/timestamp-parser.ts';
 import { normalKey } from '../labels.ts';
-import { type DecimalMark, isMissing, NumberReader } from '../numbers.ts';
+import { type DecimalMark, isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import { knownUnit, splitUnit, type Unit, unitOfName } from '../units.ts';
 
 const TIME_NAME =
@@ -193,7 +193,7 @@ export class TimeReader {
       return text
         .split(':')
         .reduce((ms, part) => ms * 60 + Number(part.replace(',', '.') || 'none') * 1000, 0);
-    const plain = form === 'epoch' ? Number(text) : Number.NaN;
+    const plain = form === 'epoch' ? plainNumber(text) : Number.NaN;
     const value = Number.isNaN(plain) ? (this.#numbers.read(text, this.#decimal) ?? Number.NaN) : plain;
     if (form === 'epoch') return epochToMs(value) ?? parseTimeText(this.parser, text);
     if (form === 'elapsed') {

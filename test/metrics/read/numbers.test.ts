@@ -1,0 +1,33 @@
+import fc from 'fast-check';
+import Papa from 'papaparse';
+import { describe, expect, it } from 'vitest';
+import { NumberReader, plainNumber } from '../../../src/metrics/read/numbers.ts';
+import { RowSplitter } from '../../../src/metrics/read/tables/rows.ts';
+
+describe('the fast paths', () => {
+  it('read numbers as Number does', () => {
+    const decimal = fc.stringMatching(/^-?\d{1,12}(\.\d{1,9})?(e-?\d)?$/);
+    fc.assert(fc.property(decimal, (text) => Object.is(plainNumber(text), Number(text))));
+    for (const text of ['', '-', '.', '1.2.3', '1x']) expect(plainNumber(text)).toBeNaN();
+  });
+
+  it('split rows as they were written', () => {
+    const table = fc.array(fc.array(fc.stringMatching(/^[a1,"\n]{0,4}$/), { minLength: 2 }), { minLength: 1 });
+    fc.assert(
+      fc.property(table, fc.boolean(), (rows, quotes) => {
+        const split = [];
+        const splitter = new RowSplitter(',', (cells) => split.push(cells));
+        const lines = Papa.unparse(rows, { quotes, newline: '\n' }).split('\n');
+        for (const [i, text] of lines.entries()) splitter.push(text, i + 1);
+        splitter.flush();
+        expect(split).toEqual(rows);
+      }),
+    );
+  });
+});
+
+describe('NumberReader', () => {
+  it.each(['10.0.0.1', '1.2.3', '2026-11-02', '10:00', '1,23,4', '3f2a9c', 'v12', '12 34'])('rejects %s', (cell) => {
+    expect(new NumberReader().read(cell, '.')).toBeUndefined();
+  });
+});
