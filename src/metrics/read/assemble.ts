@@ -46,7 +46,9 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
 function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
   const byHeader = groupBy(tracks, ({ identity }) => identity.header);
   const empty = [...byHeader].flatMap(([header, same]) =>
-    header === undefined || same.some(({ points }) => points.present > 0) ? [] : { header, file: same[0]?.file ?? '' },
+    header === undefined || same.some(({ points }) => points.present > 0)
+      ? []
+      : { header, file: same[0]?.file ?? '' },
   );
   for (const [file, columns] of groupBy(empty, ({ file }) => file)) {
     const names = columns.slice(0, NAMES_SHOWN).map(({ header }) => quote(header));

@@ -18,6 +18,8 @@ const GROUP_KEYS = [
 ];
 /** A number or a UUID names an instance only if nothing else does. */
 const OPAQUE = /^(?:\d+|[\da-f]{8}-[\da-f-]{27})$/;
+/** A pod of a Kubernetes deployment. Its two suffixes never have vowels. */
+const DEPLOYMENT_POD = /^([a-z][\w-]{0,60})-[b-df-hj-np-tv-z\d]{8,10}-[b-df-hj-np-tv-z\d]{5}$/;
 
 /** A name in lower case, with underscores between its words. */
 export function normalKey(name: string): string {
@@ -40,10 +42,8 @@ export function ownerOf(labels: Labels): Owner {
   const valuesOf = (patterns: readonly RegExp[]): string[] =>
     patterns.flatMap((pattern) => entries.filter(({ key }) => pattern.test(key)).map(({ value }) => value));
   const instances = valuesOf(NODE_KEYS);
-  return {
-    instance: instances.find((value) => !OPAQUE.test(value)) ?? instances[0],
-    group: valuesOf(GROUP_KEYS)[0],
-  };
+  const instance = instances.find((value) => !OPAQUE.test(value)) ?? instances[0];
+  return { instance, group: valuesOf(GROUP_KEYS)[0] ?? DEPLOYMENT_POD.exec(instance ?? '')?.[1] };
 }
 
 /** `{a="1",b="2"}` in the order of the names; empty without labels. */
@@ -53,27 +53,47 @@ export function formatLabels(labels: Labels): string {
   return `{${names.map((name) => `${name}=${JSON.stringify(labels.get(name))}`).join(',')}}`;
 }
 
-/** One `name="value"`, `name=value` or `"name"`, with the separator after it. */
-const PAIR = /\s*("(?:[^"\\]|\\.)*"|[^\s"=,;:]+)\s*(?:[=:]\s*("(?:[^"\\]|\\.)*"|[^",;]*)\s*)?(?:[,;]|$)/y;
 const MAX_LABEL_CHARS = 16_384;
+const QUOTED = /^"(?:[^"\\]|\\.)*"$/s;
 
-/** Parses the text between braces. A quoted name without a value is `__name__`. Undefined if it is malformed. */
+/**
+ * Parses the text between braces: `a="1",b=2`, or a list such as `a:1;b:2`. A quoted name without a value is
+ * `__name__`. Undefined if it is malformed.
+ */
 export function parseLabels(text: string): Map<string, string> | undefined {
-  if (text.length > MAX_LABEL_CHARS || /\s{64}/.test(text)) return undefined;
+  if (text.length > MAX_LABEL_CHARS) return undefined;
   const labels = new Map<string, string>();
-  const end = text.trimEnd().length;
-  for (let at = 0; at < end; at = PAIR.lastIndex) {
-    PAIR.lastIndex = at;
-    const [, name, value] = PAIR.exec(text) ?? [];
-    if (name === undefined || (value === undefined && !name.startsWith('"'))) return undefined;
-    if (value === undefined) labels.set('__name__', unquote(name));
-    else if (unquote(value) !== '') labels.set(unquote(name), unquote(value));
+  for (let start = 0; start < text.length; ) {
+    const end = findUnquoted(text, ',;', start);
+    const pair = text.slice(start, end).trim();
+    start = end + 1;
+    if (pair === '') continue;
+    const equals = findUnquoted(pair, '=:', 0);
+    const [name, value] = [unquote(pair.slice(0, equals)), unquote(pair.slice(equals + 1))];
+    if (!name || value === undefined || (equals === pair.length && !pair.startsWith('"'))) return undefined;
+    if (equals === pair.length) labels.set('__name__', name);
+    else if (value !== '') labels.set(name, value);
   }
   return labels;
 }
 
-function unquote(text: string): string {
-  if (!text.startsWith('"')) return text.trim();
+/** The position of the first of some characters outside quotes, or the length of the text. */
+function findUnquoted(text: string, chars: string, from: number): number {
+  let isQuoted = false;
+  for (let at = from; at < text.length; at++) {
+    const char = text.charAt(at);
+    if (char === '"') isQuoted = !isQuoted;
+    else if (isQuoted && char === '\\') at++;
+    else if (!isQuoted && chars.includes(char)) return at;
+  }
+  return text.length;
+}
+
+/** Undefined if the quotes do not enclose the whole text. */
+function unquote(padded: string): string | undefined {
+  const text = padded.trim();
+  if (!text.includes('"')) return text;
+  if (!QUOTED.test(text)) return undefined;
   return text.slice(1, -1).replace(/\\([n"\\])/g, (_, char: string) => (char === 'n' ? '\n' : char));
 }
 

@@ -6,8 +6,8 @@ export type DecimalMark = '.' | ',';
 const MISSING =
   /^(?:|[-–—?.:]+|n\/?a|n\.a\.|[+-]?nan|null|nil|none|undefined|no data|no value|missing|#[\p{L}\d/!?_ ]{1,14}|#+)$/iu;
 const INFINITE = /^[+-]?(?:inf(?:inity)?|∞)$/i;
-/** A sign, digits with marks between them, an exponent, and whatever follows. */
-const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?(?: ?([^\d.,].*))?$/i;
+/** A sign, digits with marks between them, and an exponent. */
+const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?/i;
 /** With one mark and three digits after it, the mark may be either. */
 const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
 const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])(?:\d{2}\1){0,6}\d{3}(?:\1\d{3})*)$/;
@@ -58,9 +58,10 @@ export class NumberReader {
     this.unit = this.mark = undefined;
     if (cell.length > MAX_CELL_CHARS) return undefined;
     const text = /[^ -~]/.test(cell) ? cell.normalize('NFKC').replace('−', '-').replaceAll('’', "'") : cell;
-    const [, sign, digits, exponent = '', suffix] = NUMBER.exec(text) ?? [];
+    const [number = '', sign, digits, exponent = ''] = NUMBER.exec(text) ?? [];
     if (digits === undefined) return INFINITE.test(text) ? Infinity : undefined;
-    if (suffix !== undefined) {
+    const suffix = text.slice(number.length).trimStart();
+    if (suffix !== '') {
       this.unit = this.#unitOf(suffix);
       if (this.unit === undefined) return this.#readDuration(text);
     }

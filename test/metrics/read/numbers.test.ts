@@ -12,7 +12,9 @@ describe('the fast paths', () => {
   });
 
   it('split rows as they were written', () => {
-    const table = fc.array(fc.array(fc.stringMatching(/^[a1,"\n]{0,4}$/), { minLength: 2 }), { minLength: 1 });
+    const table = fc.array(fc.array(fc.stringMatching(/^[a1,"\n]{0,4}$/), { minLength: 2 }), {
+      minLength: 1,
+    });
     fc.assert(
       fc.property(table, fc.boolean(), (rows, quotes) => {
         const split = [];
@@ -27,7 +29,10 @@ describe('the fast paths', () => {
 });
 
 describe('NumberReader', () => {
-  it.each(['10.0.0.1', '1.2.3', '2026-11-02', '10:00', '1,23,4', '3f2a9c', 'v12', '12 34'])('rejects %s', (cell) => {
-    expect(new NumberReader().read(cell, '.')).toBeUndefined();
-  });
+  it.each(['10.0.0.1', '1.2.3', '2026-11-02', '10:00', '1,23,4', '3f2a9c', 'v12', '12 34'])(
+    'rejects %s',
+    (cell) => {
+      expect(new NumberReader().read(cell, '.')).toBeUndefined();
+    },
+  );
 });

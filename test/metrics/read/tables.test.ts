@@ -64,7 +64,9 @@ describe('the layout of a table', () => {
   });
 
   it('names a column without values, and ignores notes', async () => {
-    const { ids, warnings } = await read('time,x,y,note\n1793613600,1,,"ok, so far\nso good"\n1793613610,2,,ok\n');
+    const { ids, warnings } = await read(
+      'time,x,y,note\n1793613600,1,,"ok, so far\nso good"\n1793613610,2,,ok\n',
+    );
     expect(ids).toEqual(['x']);
     expect(warnings).toEqual(["m.csv: no values under 'y'"]);
   });
@@ -146,6 +148,10 @@ describe('the times of a table', () => {
     ['epoch microseconds', TIMES.map((ms) => `${ms}000`)],
     ['epoch nanoseconds', TIMES.map((ms) => `${ms}000000`)],
     ['an offset', ['00', '10', '20'].map((s) => `2026-11-02T11:00:${s}+01:00`)],
+    [
+      'the layout of Go',
+      ['00', '10', '20'].map((s) => `2026-11-02 10:00:${s}.000000000 +0000 UTC m=+60.095282755`),
+    ],
     ['dots', ['00', '10', '20'].map((s) => `02.11.2026 10:00:${s}`)],
     ['month names', ['00', '10', '20'].map((s) => `Nov 2, 2026 10:00:${s} AM`)],
   ])('are read with %s', async (_, times) => {
@@ -226,6 +232,8 @@ describe('the owner of a column', () => {
       { id: 'up{instance="a:1",job="api"}', metric: 'up', node: 'a:1', group: 'api' },
     ],
     ['"up{job=""api"", __proto__=""x""}"', { id: 'up{__proto__="x",job="api"}', node: 'api' }],
+    ['up{pod="cart-5f6585d649-fnmft"}', { node: 'cart-5f6585d649-fnmft', group: 'cart' }],
+    ['up{pod="cart-frontend-proxy"}', { group: undefined }],
     ['avg(load)', { id: 'avg(load)', unit: undefined }],
   ])('%s', async (name, expected) => {
     expect((await read(`Time,${name}\n1793613600,1\n1793613610,2\n`)).series).toMatchObject([expected]);

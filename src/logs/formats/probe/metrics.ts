@@ -9,9 +9,8 @@ import { END_BYTES } from './file-ends.ts';
 const LINES = 40;
 const METADATA =
   /^# ?(?:HELP [a-zA-Z_:"]|TYPE \S+ (?:counter|gauge|histogram|summary|untyped|unknown|info|stateset)\b)/;
-const SAMPLE =
-  /^(?:[a-zA-Z_:][\w:.]* ?)?(?:\{.*\} ?)?(?<=[ \t}])[ \t]{0,8}(?:[+-]?(?:\d[\d.]*(?:e[+-]?\d+)?|\.\d+|inf)|nan)(?:[ \t]{1,8}-?\d[\d.e+]*)?(?: # .*)?$/i;
-const MAX_SAMPLE_CHARS = 2000;
+const SERIES = /^(?:[a-zA-Z_:][\w:.]*(?: ?\{|$)|\{")/;
+const VALUE = /^[+-]?(?:[\d.]{1,40}(?:e[+-]?\d{1,3})?|inf|nan)$/i;
 const OTLP = /^\s*(?:\[\s*)?\{\s*"resource(?:Metrics|_metrics)"\s*:/;
 const QUERY_ANSWER =
   /^\s*(?:\[\s*)?\{\s*"(?:status|data|resultType|result|metric|error|errorType|warnings)"\s*:/;
@@ -25,7 +24,7 @@ export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-jso
   if (QUERY_ANSWER.test(head)) return QUERY_RESULT.test(head) ? 'prometheus-json' : undefined;
   const lines = firstLines(head);
   const body = lines.filter((line) => !line.startsWith('#'));
-  const samples = body.filter((line) => line.length < MAX_SAMPLE_CHARS && SAMPLE.test(line));
+  const samples = body.filter(isSample);
   if (lines.some((line) => METADATA.test(line)))
     return samples.length * 2 >= body.length ? 'prometheus-text' : undefined;
   // `retry 3` has the syntax of a sample, but not the name of one.
@@ -36,6 +35,20 @@ export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-jso
   return isTypical && samples.length + body.filter(isDated).length >= body.length * 0.9
     ? 'prometheus-text'
     : undefined;
+}
+
+/** `name{labels} value [timestamp] [# exemplar]` */
+function isSample(line: string): boolean {
+  const exemplar = line.lastIndexOf(' # {');
+  const text = exemplar < 0 ? line : line.slice(0, exemplar);
+  const nameEnd = text.includes('}') ? text.lastIndexOf('}') + 1 : text.search(/\s/);
+  const words = text.slice(nameEnd).trim().split(/\s+/, 3);
+  return (
+    nameEnd > 0 &&
+    SERIES.test(text.slice(0, nameEnd)) &&
+    words.length < 3 &&
+    words.every((word) => VALUE.test(word))
+  );
 }
 
 /** The first lines that are complete and not empty. */
@@ -52,9 +65,9 @@ function firstLines(head: string): string[] {
 const WIDE_HEAD_BYTES = 1024 * 1024;
 const MIN_ROWS = 2;
 const MAX_TITLE_LINES = 8;
-const NUMBER = /^[+-]?[\d.][\d.,' \u00a0]{0,30}(?:e[+-]?\d+)? ?(?:%|[a-zµÂ/]{1,6})?$/i;
+const NUMBER = /^[+-]?[\d.][\d.,' \u00a0\u202f]{0,30}(?:e[+-]?\d+)? ?(?:%|[a-zµ/]{1,6})?$/i;
 const TIME =
-  /^(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}|\d\d? \w{3,9} \d{4}|\w{3,9} \d\d?, \d{4}|\d\d?:\d\d)[\d\s:.,TZ+-]{0,30}(?:[A-Z]{2,4})?$/;
+  /^(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}|\d\d? \w{3,9} \d{4}|\w{3,9} \d\d?, \d{4}|\d\d?:\d\d)[\d\s:.,TZ+-]{0,30}(?:[A-Z]{2,4})?(?: m=[+-][\d.]{1,24})?$/;
 const MISSING = /^(?:|-|n\/?a|nan|null|[+-]?inf|#\S{1,10})$/i;
 /** Columns of logs, requests and spans. Their values may well be numbers. */
 const LOG_COLUMN =
@@ -70,7 +83,7 @@ const LABEL_COLUMN =
  */
 export function isMetricsFile(file: Located, head: string): boolean {
   if (metricsFormat(head) !== undefined) return true;
-  const lines = firstLines(head);
+  const lines = firstLines(Buffer.from(head, 'latin1').toString());
   const isWide = head.length >= END_BYTES / 2 && lines.length <= MIN_ROWS && /^[^{[]{1,200}[,;\t]/.test(head);
   const rows = isWide ? firstLines(wideHead(file)) : lines;
   return [',', ';', '\t'].some((separator) => isNumberTable(rows, separator));
@@ -120,10 +133,7 @@ function isNumberTable(lines: readonly string[], separator: string): boolean {
         !LABEL_COLUMN.test(keys[i] ?? ''),
     ),
   );
-  // The last row may be a total, or cut off.
-  return (
-    hasNumbers &&
-    rows.length >= MIN_ROWS &&
-    rows.slice(0, Math.max(MIN_ROWS, rows.length - 1)).every(isMeasurement)
-  );
+  // One row may be a total, be cut off or have a typing error.
+  const fitting = rows.filter(isMeasurement).length;
+  return hasNumbers && fitting >= Math.max(MIN_ROWS, rows.length - 1);
 }

@@ -86,7 +86,9 @@ export function classifyColumns(
   };
   const textual = rest.filter(isLabel);
   if (textual.length > MAX_TEXT_COLUMNS)
-    throw new UserError(`has ${textual.length} columns of text, and at most ${MAX_TEXT_COLUMNS} can be labels. Remove the others`);
+    throw new UserError(
+      `has ${textual.length} columns of text, and at most ${MAX_TEXT_COLUMNS} can be labels. Remove the others`,
+    );
   const values = rest.filter((one) => !textual.includes(one));
   if (!values.some(({ numbers }) => numbers > 0) && !(time && values.length > 0 && rows.length >= 1000)) {
     const names = profiles.slice(0, NAMES_SHOWN).map(({ name }) => quote(name));

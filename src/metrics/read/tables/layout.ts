@@ -65,7 +65,9 @@ export async function findLayout(input: MetricsFile): Promise<TableLayout> {
     decimal: columns.decimals[columns.time?.column ?? -1] ?? '.',
   };
   const layout = { header, columns, sample, timeOptions, ambiguousDate: undefined };
-  return columns.time?.form === 'text' ? withDateOrder(layout, input, isWhole && sample.length === fitting.length) : layout;
+  return columns.time?.form === 'text'
+    ? withDateOrder(layout, input, isWhole && sample.length === fitting.length)
+    : layout;
 }
 
 function isRegular(sample: TableLayout['sample']): boolean {

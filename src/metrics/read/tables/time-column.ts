@@ -19,7 +19,7 @@ const SERIAL_1970 = 25_569;
 const SERIAL_RANGE = [36_526, 73_051] as const;
 /** The share of cells that decides what a column holds. The rest may be footers and typing errors. */
 const MAJORITY = 0.6;
-const MAX_TIME_CHARS = 64;
+const MAX_TIME_CHARS = 80;
 
 /** Where and how a table states its times. */
 export interface TimeColumn {
@@ -36,9 +36,10 @@ export interface TimeColumn {
 function parseTimeText(parser: TimestampParser, cell: string): number {
   if (parser.readAt(cell, 0) && parser.end >= cell.length - 1) return parser.ms;
   const completed = SHORT_CLOCK.test(cell) ? `${cell}:00` : cell.includes(':') ? cell : `${cell} 00:00:00`;
-  // A zone may be followed by its name: `+0100 CET`, `[Europe/Paris]`.
+  // A zone may be followed by its name: `+0100 CET`, `[Europe/Paris]`. Go appends its monotonic clock.
   const isTime =
-    parser.readAt(completed, 0) && /^(?: ?[([]?[A-Z][\w/ ]{1,40}[)\]]?)?$/.test(completed.slice(parser.end));
+    parser.readAt(completed, 0) &&
+    /^(?: ?[([]?[A-Z][\w/ ]{1,40}[)\]]?)?(?: m=[+-][\d.]{1,24})?$/.test(completed.slice(parser.end));
   return isTime ? parser.ms : Number.NaN;
 }
 
