@@ -63,6 +63,7 @@ function firstLines(head: string): string[] {
 
 /** Enough for the header and a few rows of a table with thousands of columns. */
 const WIDE_HEAD_BYTES = 1024 * 1024;
+const CLOCK_NEAR_START = /^[^#{]{0,40}\d:\d\d:\d/;
 const MIN_ROWS = 2;
 const MAX_TITLE_LINES = 8;
 const NUMBER = /^[+-]?[\d.][\d.,' \u00a0\u202f]{0,30}(?:e[+-]?\d+)? ?(?:%|[a-zµ/]{1,6})?$/i;
@@ -82,6 +83,8 @@ const LABEL_COLUMN =
  * @param head the start of the file, as `fileHead` returns it
  */
 export function isMetricsFile(file: Located, head: string): boolean {
+  // Most logs end the test here.
+  if (head.split('\n', 2).filter((line) => CLOCK_NEAR_START.test(line)).length === 2) return false;
   if (metricsFormat(head) !== undefined) return true;
   const lines = firstLines(Buffer.from(head, 'latin1').toString());
   const isWide = head.length >= END_BYTES / 2 && lines.length <= MIN_ROWS && /^[^{[]{1,200}[,;\t]/.test(head);
