@@ -6,7 +6,7 @@ import { formatPath } from './path.ts';
 import { type Caveat, RELATIONS, type Relation, writeTimeOf } from './relation.ts';
 import { type ShownValue, showValues } from './show-value.ts';
 import type { Tally } from './tally.ts';
-import type { Value } from './value.ts';
+import { rowKeyOf, type Value } from './value.ts';
 import { formatVersion } from './version.ts';
 
 export interface ValueRow extends ShownValue {
@@ -69,8 +69,16 @@ export function describeDifference(
       ...(source.wrapper === undefined ? [] : [source.wrapper]),
       source.fields.map(({ name }) => name).join('+'),
     ];
-  const note =
-    (caveat && NOTES[caveat]) ?? (relation === 'unknown' ? describeTimes(difference, nodes) : undefined);
+  const lookAlike = new Set(shown.map((value) => JSON.stringify(value).normalize())).size < shown.length;
+  const areKeyedApart =
+    new Set(holders.flatMap(([value]) => (isFilledList(value) ? [rowKeyOf(value)] : []))).size > 1;
+  const note = [
+    caveat ? NOTES[caveat] : relation === 'unknown' && describeTimes(difference, nodes),
+    areKeyedApart && 'The rows of these lists have no id field in common.',
+    lookAlike && 'Values that look alike differ in masked, invisible or omitted parts.',
+  ]
+    .filter(Boolean)
+    .join(' ');
   return {
     path: quoteLine(formatPath(path), maxChars),
     relation,
@@ -78,8 +86,12 @@ export function describeDifference(
     ...(sourcePath && { judged_by: quoteLine(formatPath(sourcePath), maxChars) }),
     ...(isShared && { version: quoteLine(versions.join(''), maxChars) }),
     values,
-    ...(note !== undefined && { note }),
+    ...(note !== '' && { note }),
   };
+}
+
+function isFilledList(value: Value | undefined): boolean {
+  return Array.isArray(value) ? value.length > 0 : rowKeyOf(value) !== undefined;
 }
 
 /** Wall clocks cannot tell lag from concurrent writes, so they give a hint and no relation. */

@@ -42,7 +42,7 @@ export class Scope {
   }
 }
 
-/** What qualifies a relation. `answer.ts` has the words. */
+/** What qualifies a relation. `describe.ts` has the words. */
 export type Caveat = 'never-seen' | 'tombstone' | 'equal-snapshots' | 'version-only' | 'reordered' | 'prefix';
 
 export interface Judgment {

@@ -182,7 +182,7 @@ export function compareVersions({ reading: a }: Version, { reading: b }: Version
   return a.tag === b.tag ? 'equal' : 'concurrent';
 }
 
-export function compareCounts(a: Count, b: Count): Order {
+function compareCounts(a: Count, b: Count): Order {
   if (a < b) return 'before';
   return a > b ? 'after' : 'equal';
 }

@@ -48,6 +48,15 @@ describe('values', () => {
     expect((await compare([a, b])).differences).toMatchObject([{ path, values }]);
   });
 
+  it.each([
+    [{ k: 'é' }, { k: 'e\u0301' }, /look alike/],
+    [{ password: 'hunter2' }, { password: 'hunter3' }, /look alike/],
+    [[{ id: 1 }], [{ ID: 1 }], /no id field in common/],
+    [{ k: 'a' }, { k: 'b' }, /^$/],
+  ])('explains a difference between %j and %j only if it is hard to see', async (a, b, note) => {
+    expect((await compare([a, b])).differences[0].note ?? '').toMatch(note);
+  });
+
   it('compares objects of any size', async () => {
     const object = (count) => Object.fromEntries(many(count, (i) => [`k${i}`, { n: i }]));
     const answer = await compare([object(64), object(65), { ...object(66), k3: { n: 0 } }, object(65)]);

@@ -32,6 +32,12 @@ describe('formats', () => {
     ['b.csv', CSV, { items: BY_ID }],
     ['b.csv', 'key,value\np,1\nq,7\n', { p: 1, q: '7' }],
     ['b.csv', '\ufeffsep=;\r\nStock;;\r\n\r\nid;qty;version\r\n"p";1,5;2\r\n;;\r\nq; 7 ;1\r\n', ROWS],
+    ['b.csv', 'id,qty,version\r\n"q",7,"1"\np,1.5,"2"\r\n', ROWS],
+    [
+      'b.json',
+      '{"p": NaN, "q": [-Infinity, "a NaN b"], "r": 7}',
+      { p: 'NaN', q: ['-Infinity', 'a NaN b'], r: 7 },
+    ],
     ['b.tsv', CSV.replaceAll(',', '\t'), ROWS],
     ['b.txt', ' id | qty | version\n----+-----+--------\n p  | 1.5 | 2\n q  |   7 | 1\n(2 rows)\n', ROWS],
     ['b.properties', '# stock\np.qty=1.5\np.version = 2\nq.qty="7"\nq.version=1\n', BY_ID],

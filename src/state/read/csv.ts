@@ -22,7 +22,10 @@ interface Layout {
 export function findLayout(text: string): Layout | undefined {
   let best: Layout | undefined;
   for (const delimiter of DELIMITERS) {
-    const { data } = Papa.parse<string[]>(text.slice(0, PREVIEW_CHARS), { delimiter, preview: PREVIEW_ROWS });
+    const { data } = Papa.parse<string[]>(text.slice(0, PREVIEW_CHARS).replaceAll('\r\n', '\n'), {
+      delimiter,
+      preview: PREVIEW_ROWS,
+    });
     const widths = data.filter((cells) => !isFiller(cells)).map((cells) => cells.length);
     for (const width of new Set(widths)) {
       const share = widths.filter((other) => other === width).length / widths.length;
@@ -43,7 +46,9 @@ function isFiller(cells: readonly string[]): boolean {
  * The rows of a table as objects. Titles and comments above the header are skipped.
  * @throws MalformedSnapshot
  */
-export function parseCsv(text: string): Value {
+export function parseCsv(original: string): Value {
+  // Papa Parse expects one kind of line ending.
+  const text = original.includes('"') ? original.replaceAll('\r\n', '\n') : original;
   const { delimiter = ',', width = 1 } = findLayout(text) ?? {};
   const rows: Fields[] = [];
   let header: string[] | undefined;

@@ -9,6 +9,9 @@ const INTEGER_MARK = `${randomUUID().slice(0, 13)}:`;
 const MANY_DIGITS = new RegExp('\\d'.repeat(16));
 const LONG_INTEGER = /(?<![\w."+-])-?[1-9]\d{15,99}(?:\.0{1,20})?(?![\w."])/g;
 
+/** Python writes these, although JSON has no such numbers. */
+const NOT_FINITE = /(?<![\w"-])(?:NaN|-?Infinity)(?![\w"])/g;
+
 /** The value of a JSON text; undefined if it is malformed. */
 export function tryJson(text: string): Value | undefined {
   const marked = markLongIntegers(text);
@@ -16,21 +19,28 @@ export function tryJson(text: string): Value | undefined {
   try {
     value = JSON.parse(marked);
   } catch {
-    return undefined;
+    const quoted = replaceOutsideStrings(text, NOT_FINITE, (word) => `"${word}"`);
+    return quoted === text ? undefined : tryJson(quoted);
   }
   return marked === text ? value : restoreIntegers(value, 0);
 }
 
 function markLongIntegers(text: string): string {
   if (!MANY_DIGITS.test(text)) return text;
+  return replaceOutsideStrings(text, LONG_INTEGER, (digits) =>
+    Number.isSafeInteger(Number(digits)) ? digits : `"${INTEGER_MARK}${digits}"`,
+  );
+}
+
+function replaceOutsideStrings(text: string, pattern: RegExp, replace: (match: string) => string): string {
   let stringEnd = 0;
   let nextQuote = text.indexOf('"');
-  return text.replace(LONG_INTEGER, (digits: string, at: number) => {
+  return text.replace(pattern, (match: string, at: number) => {
     while (nextQuote >= 0 && nextQuote < at) {
       stringEnd = endOfString(text, nextQuote);
       nextQuote = text.indexOf('"', stringEnd);
     }
-    return at < stringEnd || Number.isSafeInteger(Number(digits)) ? digits : `"${INTEGER_MARK}${digits}"`;
+    return at < stringEnd ? match : replace(match);
   });
 }
 
@@ -138,7 +148,7 @@ function parseLines(text: string): Value[] | undefined {
 }
 
 const SPACE = /[ \t\r\n]*/y;
-const LITERAL = /true|false|null|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
+const LITERAL = /true|false|null|NaN|-?Infinity|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
 
 /** Checks the syntax, because the errors of `JSON.parse` may have no position and may quote a secret. */
 function splitDocuments(text: string): string[] {
