@@ -152,6 +152,7 @@ describe('changes', () => {
     ['a sawtooth', 'heap_bytes', noisy(tooth)],
     ['a sawtooth without noise', 'heap_total_bytes', generate(200, tooth)],
     ['a wave without noise', 'rps', generate(200, (i) => 100 + 50 * Math.sin(i / 8))],
+    ['two days of a daily cycle', 'rps', noisy((i) => 100 + 50 * Math.sin(1 + i / 15))],
     ['three runs of a scheduled job', 'cpu', noisy((i) => (i % 60 >= 30 && i % 60 < 35 ? 80 : 10))],
     [
       'a job that fills the CPU every few minutes',
@@ -166,6 +167,19 @@ describe('changes', () => {
     ['very large values', 'bytes', noisy(() => 1e300)],
   ])('stays quiet on %s', async (_, name, values) => {
     expect(await anomaliesOf(name, values)).toEqual([]);
+  });
+
+  it('finds a doubling in 30 points with 10% of noise', async () => {
+    const { normal } = seeded(5);
+    let found = 0;
+    for (let run = 0; run < 50; run++)
+      found += (
+        await anomaliesOf(
+          'latency_ms',
+          generate(30, (i) => (i < 18 ? 100 : 200) + 10 * normal()),
+        )
+      ).length;
+    expect(found).toBeGreaterThanOrEqual(46);
   });
 
   it('trusts a declared kind over the name', async () => {

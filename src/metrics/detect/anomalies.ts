@@ -76,7 +76,7 @@ const toSample = (values: Float64Array): Sample => ({ values, sorted: sortedCopy
 export function findLevelChange(subject: Subject, alpha: number): Anomaly | undefined {
   const { signal, window, isContinuous } = subject;
   if (window.values.length === 0) return undefined;
-  const sensitivity = sensitivityOf(signal, alpha);
+  const sensitivity = sensitivityOf(subject, alpha);
   const baseline = subject.baseline && toSample(subject.baseline.values);
   const episode = findEpisode(window, baseline, sensitivity);
   const found = episode && fromEpisode(subject, episode, window.values, sensitivity);
@@ -103,14 +103,14 @@ export function findLevelChange(subject: Subject, alpha: number): Anomaly | unde
   return wholeTrend(subject, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found;
 }
 
-function sensitivityOf(signal: Signal, alpha: number): Sensitivity {
+function sensitivityOf({ signal, isContinuous }: Subject, alpha: number): Sensitivity {
   const full = signal.role === 'success' ? fullScaleOf(signal.series, extremesOf(signal).max) : undefined;
   // A success rate that falls from 99.9% to 98% has changed twentyfold.
   const magnitude = (level: number): number =>
     full !== undefined && level > 0.9 * full && level <= full
       ? Math.max(full - level, 0.02 * full)
       : Math.abs(level);
-  return { alpha, quantum: signal.quantum, magnitude };
+  return { alpha, quantum: signal.quantum, isContinuous, magnitude };
 }
 
 function spanOf({ times }: Points, from: number, to: number): Pick<Anomaly, 'start' | 'end'> {

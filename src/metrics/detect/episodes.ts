@@ -140,8 +140,7 @@ function judge(
 
   const baseline = given ?? without(window, [interval]);
   if (baseline.values.length < MIN_BASELINE_POINTS) return undefined;
-  if (given === undefined && length > 5 * baseline.values.length && revisits(window, interval, baseline))
-    return undefined;
+  if (given === undefined && revisits(window, interval, baseline)) return undefined;
   const isFlat = quantileOfSorted(baseline.sorted, 0.1) === quantileOfSorted(baseline.sorted, 0.9);
   const similar = similarTo(baseline.values, quantileOfSorted(baseline.sorted, 0.5));
   const covered = similar.reduce((sum, { from, to }) => sum + to - from, 0) / baseline.values.length;
@@ -154,8 +153,18 @@ function judge(
   // An earlier incident must not hide this one. Single outliers stay: they are the tail of the noise.
   const incidents = similar.filter(({ from, to }) => length > 1 && to - from > 1);
   const normal = covered > MAX_INCIDENT_SHARE.one ? baseline : without(baseline, incidents);
-  const trials = window.values.length / Math.max(1, length / 3);
-  const horizon = given ? interval.from + Math.ceil(length / 2) : Math.ceil(length / 2);
+  const trials =
+    length > 2 ? window.values.length / (length / 3) : Math.max(window.values.length, given ? 10 : 100);
+  const transit = transitOf(
+    window.values,
+    interval.from,
+    quantileOfSorted(normal.sorted, 0.5),
+    during,
+    sensitivity,
+  );
+  // A series that glides to a level which it has held before is swinging, not failing.
+  if (transit > 2 && transit < Infinity && (baseline.sorted.at(-2) ?? during) >= during) return undefined;
+  const horizon = Math.min(transit, (given ? interval.from : 0) + Math.ceil(length / 2));
   const measured = [
     measureDeviation(normal, episode, trials, horizon, sensitivity),
     isFlat ? measureFrequency(baseline, episode, trials, sensitivity) : undefined,
@@ -164,10 +173,31 @@ function judge(
   return best && { ...interval, ...best, precedents: similar.length };
 }
 
+/** The number of points in which the series gets from the level `before` to `during`. Drift cannot explain a jump. */
+function transitOf(
+  values: Float64Array,
+  from: number,
+  before: number,
+  during: number,
+  { isContinuous }: Sensitivity,
+): number {
+  const margin = (during - before) / 5;
+  let arrival = from;
+  while ((values[arrival] ?? during) < during - margin) arrival++;
+  let departure = arrival - 1;
+  while ((values[departure] ?? before) > before + margin) departure--;
+  return departure < 0 && !isContinuous ? Infinity : arrival - departure;
+}
+
 /** Whether the series keeps returning to the level of the baseline, which is then only a few of its troughs. */
 function revisits({ values }: Sample, { from, to }: Interval, baseline: Sample): boolean {
+  // Noise overlaps the baseline after a small step too, so this applies to a tiny or a smooth baseline only.
+  const isSmooth = (): boolean =>
+    stepSpread(baseline.values) < robustSpread(baseline.sorted, quantileOfSorted(baseline.sorted, 0.5)) / 2;
+  const ratio = (to - from) / baseline.values.length;
+  if (ratio <= 1 || (ratio <= 5 && !isSmooth())) return false;
   const level = quantileOfSorted(baseline.sorted, 0.75);
-  const later = values.subarray((from + to) >> 1, to);
+  const later = values.subarray(from + ((to - from) >> 2), to);
   return later.reduce((count, value) => count + Number(value <= level), 0) > later.length / 30;
 }
 

@@ -26,6 +26,8 @@ export interface Sensitivity {
   readonly alpha: number;
   /** The change that one event makes, or 0. */
   readonly quantum: number;
+  /** Whether the baseline directly precedes the values that are tested. */
+  readonly isContinuous: boolean;
   /** The size against which a change from `level` is large or small. */
   readonly magnitude: (level: number) => number;
 }
