@@ -25,7 +25,7 @@ export function hex(...seeds: number[]): string {
 
 export const range = (count: number): number[] => Array.from({ length: count }, (_, i) => i + 1);
 
-export type TaskEvent = 'claim' | 'done' | 'fail' | 'release' | 'expire' | 'reject';
+type TaskEvent = 'claim' | 'done' | 'fail' | 'release' | 'expire' | 'reject';
 /** How a program logs an event: the name of the log and the line. */
 export type TaskStyle = (event: TaskEvent, task: number, worker: number) => [log: string, text: string];
 
