@@ -33,7 +33,7 @@ export interface Percentiles
   points: number;
 }
 
-export interface SeriesRow extends Percentiles, Optional<{ node: string }> {
+interface SeriesRow extends Percentiles, Optional<{ node: string }> {
   series: string;
 }
 
@@ -107,7 +107,7 @@ const WEIGHTS = {
   series: 1,
   groups: 1,
 } as const;
-export type ListName = keyof typeof WEIGHTS;
+type ListName = keyof typeof WEIGHTS;
 const LISTS = Object.keys(WEIGHTS) as ListName[];
 
 /** The most rows of one list that a call may ask for. */

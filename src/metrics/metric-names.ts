@@ -54,12 +54,16 @@ export function roleOf(metric: string): Role {
   return ROLES.find(([, pattern]) => pattern.test(words))?.[0] ?? 'other';
 }
 
-/** Whether the name suits a running total. The values must confirm it. */
-export function isCounterName(metric: string): boolean {
+/**
+ * Whether a name is that of a running total (`requests_total`), or may be (`requests`, which could also count each
+ * interval). The values must confirm it.
+ */
+export function counterHintOf(metric: string): 'likely' | 'possible' | undefined {
   const words = wordsOf(metric);
-  if (ACCUMULATED_UNIT.test(words)) return true;
-  if (LEVEL.test(words) || roleOf(metric) === 'latency') return false;
-  return words.includes(' total ') || EVENTS.test(words) || POSITION.test(words);
+  if (ACCUMULATED_UNIT.test(words)) return 'likely';
+  if (LEVEL.test(words) || roleOf(metric) === 'latency') return undefined;
+  if (words.includes(' total ') || POSITION.test(words)) return 'likely';
+  return EVENTS.test(words) ? 'possible' : undefined;
 }
 
 const PERCENT = /%| (?:percent|percentage|pct) /;

@@ -1,5 +1,5 @@
 import { countBelow, medianOf } from '../statistics/robust.ts';
-import { isCounterName, type Role, roleOf } from './metric-names.ts';
+import { counterHintOf, type Role, roleOf } from './metric-names.ts';
 import type { Series, Thinned } from './series.ts';
 
 /** Values without missing ones, and their times. */
@@ -39,10 +39,7 @@ export function toSignal(series: Series, infersCounters = true): Signal {
   const recorded = finitePoints(series);
   const isCounter =
     series.kind === 'counter' ||
-    (infersCounters &&
-      series.kind === 'unknown' &&
-      isCounterName(series.metric) &&
-      accumulates(recorded.values));
+    (infersCounters && series.kind === 'unknown' && isEvidentCounter(series.metric, recorded.values));
   const common = { series, role: roleOf(series.metric), recorded };
   const quantum = recorded.values.every(Number.isInteger) ? 1 : 0;
   if ((!isCounter && series.kind !== 'delta') || recorded.values.length < 2)
@@ -61,8 +58,13 @@ function finitePoints({ times, values, thinned }: Series): Points {
   };
 }
 
-/** Whether values only rise, except for rare falls to less than half, from which they rise again. */
-function accumulates(values: Float64Array): boolean {
+/** A count per interval may rise this often in a row during an incident. */
+const MAX_CHANCE_RISES = 12;
+
+/** Whether the name suits a counter and the values only rise, except for rare falls to less than half. */
+function isEvidentCounter(metric: string, values: Float64Array): boolean {
+  const hint = counterHintOf(metric);
+  if (hint === undefined) return false;
   let [rises, falls] = [0, 0];
   for (let i = 1; i < values.length; i++) {
     const [previous, value] = [values[i - 1] ?? 0, values[i] ?? 0];
@@ -70,7 +72,7 @@ function accumulates(values: Float64Array): boolean {
     if (value > previous) rises++;
     else if (value < previous) falls++;
   }
-  return rises >= 3 && rises >= 4 * falls;
+  return rises >= (hint === 'likely' ? 3 : MAX_CHANCE_RISES) && rises >= 4 * falls;
 }
 
 const timeUnit = (series: Series): number => (series.clock === 'rows' ? 1 : 1000);

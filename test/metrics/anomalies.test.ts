@@ -70,6 +70,12 @@ describe('changes', () => {
       { before: 0, during: 1 },
     ],
     [
+      'errors that climb in ten rows',
+      'errors',
+      [0, 0, 0, 0, 0, 5, 20, 50, 80, 120],
+      { before: 0, during: 120 },
+    ],
+    [
       'a target that is down once',
       'up',
       generate(200, (i) => Number(i !== 90)),
@@ -148,6 +154,7 @@ describe('changes', () => {
     ['one error', 'errors', generate(200, (i) => Number(i === 150))],
     ['a tiny step', 'memory_mb', generate(200, (i) => (i < 100 ? 500 : 503))],
     ['a steady counter', 'requests_total', generate(200, (i) => 100 * i + (i % 3))],
+    ['a counter without a suffix', 'bytes_sent', generate(200, (i) => 100 * i)],
     ['an uptime', 'uptime_seconds', generate(200, (i) => 10 * i)],
     ['a sawtooth', 'heap_bytes', noisy(tooth)],
     ['a sawtooth without noise', 'heap_total_bytes', generate(200, tooth)],

@@ -2,8 +2,8 @@
 
 import { analyzeSeries } from '../../src/metrics/analyze-metrics.ts';
 
-export const START = Date.parse('2026-11-02T10:00:00Z');
-export const STEP_MS = 10_000;
+const START = Date.parse('2026-11-02T10:00:00Z');
+const STEP_MS = 10_000;
 export const timeOf = (index) => START + index * STEP_MS;
 export const isoOf = (index) => new Date(timeOf(index)).toISOString();
 
