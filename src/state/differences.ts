@@ -149,8 +149,18 @@ function* visitObjects(sides: readonly Side[], place: Place): Differences {
   if (own !== undefined) yield* versionDifference(sides, own);
 }
 
+/** Whether all nodes have versions of one kind in the same fields. Otherwise those fields are compared as data. */
 function areComparable(sides: readonly Side[], scope: Scope): boolean {
-  return sides.every(({ node }) => scope.order(sides[0]?.node ?? 0, node) !== undefined);
+  const first = sides[0]?.node ?? 0;
+  const model = scope.versions[first];
+  return sides.every(({ node }) => {
+    const version = scope.versions[node];
+    if (scope.order(first, node) === undefined || version?.wrapper !== model?.wrapper) return false;
+    return (
+      version?.fields.length === model?.fields.length &&
+      version?.fields.every(({ name }, i) => name === model?.fields[i]?.name)
+    );
+  });
 }
 
 function versionPaths(scope: Scope | undefined): string[][] {
@@ -274,12 +284,15 @@ function* visitLists(sides: readonly Side[], place: Place): Differences {
     }
     return;
   }
+  const judgment = judge(sides, place.scope);
+  // Versions are better evidence than a common prefix.
+  if (caveat === 'prefix' && judgment.relation !== 'unknown') caveat = undefined;
   const isWhole = isShort || from + tail === 0;
   yield {
     path: isWhole ? place.path : [...place.path, { from, to: longest - tail }],
     sides: isWhole ? sides : project(sides, rangeOf),
     entries: place.entries,
-    ...judge(sides, place.scope),
+    ...judgment,
     ...(caveat && { caveat }),
   };
 }

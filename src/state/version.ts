@@ -1,6 +1,15 @@
 /** Finds the vector clock or version of an object, and orders versions. */
 import { type KnownField, knownFields, type Role } from './fields.ts';
-import { isFields, isMapping, isScalar, type Mapping, memberOf, namesOf, type Value } from './value.ts';
+import {
+  canonicalText,
+  isFields,
+  isMapping,
+  isScalar,
+  type Mapping,
+  memberOf,
+  namesOf,
+  type Value,
+} from './value.ts';
 
 type Count = number | bigint;
 
@@ -100,12 +109,21 @@ function readObject(mapping: Mapping): Reading | undefined {
   if (names.includes('major')) return undefined;
   const wall = countOf(memberOf(mapping, names.find((name) => WALL_PART.test(name)) ?? 'wall'));
   const logical = countOf(memberOf(mapping, 'logical') ?? memberOf(mapping, 'counter'));
-  if (wall !== undefined) return { kind: 'counter', counts: [wall, logical ?? 0] };
+  // Other members, such as the writer, tell apart versions with equal counters.
+  const tagged = (counts: readonly Count[]): Reading => ({
+    kind: 'counter',
+    counts,
+    tag: canonicalText(mapping),
+  });
+  if (wall !== undefined) return tagged([wall, logical ?? 0]);
+  if (logical !== undefined) return tagged([logical]);
+  const inner = versionIn(knownFields(mapping));
+  if (inner?.fields.length === names.length) return inner.reading;
+  if (inner?.reading.kind === 'counter') return tagged(inner.reading.counts);
   const members = names.map((name): Component => [name, memberOf(mapping, name)]);
   const isRows = members.every(([, member]) => isFields(member));
   const only = members.length === 1 ? members[0]?.[1] : undefined;
   return (
-    versionIn(knownFields(mapping))?.reading ??
     readVector(isRows ? members.map(([name, row]) => [name, readComponent(row ?? null, 0)[1]]) : members) ??
     (only === undefined || isScalar(only) ? undefined : readVersion(only))
   );
@@ -162,12 +180,15 @@ function readText(text: string): Reading | undefined {
 }
 
 /** The order of two versions; undefined if they are of different kinds. */
-export function compareVersions({ reading: a }: Version, { reading: b }: Version): Order | undefined {
+export function compareVersions(first: Version, second: Version): Order | undefined {
+  const a = first.reading;
+  const b = second.reading;
   if (a.kind === 'vector' && b.kind === 'vector') {
     const isAfter = exceeds(a.counts, b.counts);
     if (exceeds(b.counts, a.counts)) return isAfter ? 'concurrent' : 'before';
     return isAfter ? 'after' : 'equal';
   }
+  if (rankOf(first) !== rankOf(second)) return undefined;
   if (a.kind === 'log' && b.kind === 'log') {
     const byTerm = compareCounts(a.term, b.term);
     const byIndex = compareCounts(a.index, b.index);
@@ -202,5 +223,5 @@ export function formatVersion({ reading, fields }: Version): string {
   }
   if (fields.length > 1) return fields.map((field) => `${field.name} ${String(field.value)}`).join(', ');
   if (isScalar(value)) return String(value);
-  return reading.kind === 'log' ? `term ${reading.term}, index ${reading.index}` : reading.counts.join('.');
+  return reading.kind === 'log' ? `term ${reading.term}, index ${reading.index}` : canonicalText(value);
 }

@@ -64,6 +64,29 @@ describe('values', () => {
     expect(answer.groups).toEqual([['b', 'd'], ['a'], ['c']]);
   });
 
+  it('groups exactly the nodes whose snapshots are equal', async () => {
+    const name = fc.constantFrom('a', 'b', 'version', 'seq', 'term', 'commit_index', 'meta', 'deleted');
+    const { tree } = fc.letrec((tie) => ({
+      tree: fc.dictionary(name, tie('value'), { maxKeys: 3 }),
+      value: fc.oneof(
+        { maxDepth: 2 },
+        fc.constantFrom(1, 2, 'x', null),
+        tie('tree'),
+        fc.array(fc.constantFrom('x', 'y', {}), { maxLength: 2 }),
+      ),
+    }));
+    for (const [base, ...changes] of fc.sample(fc.array(tree, { minLength: 3, maxLength: 3 }), {
+      numRuns: 60,
+      seed: 1,
+    })) {
+      const snapshots = [base, ...changes.map((change) => ({ ...change, ...base, ...change })), base];
+      const texts = snapshots.map(canonicalText);
+      const answer = await compare(snapshots);
+      expect(answer.groups.length, texts.join('\n')).toBe(new Set(texts).size);
+      expect(answer.verdict === 'equal').toBe(answer.groups.length === 1);
+    }
+  });
+
   it('makes trees identical exactly if they are equal, and changes none', () => {
     const entries = (value) => fc.array(fc.tuple(fc.constantFrom('a', 'b', 'c'), value), { maxLength: 3 });
     const leaf = fc.constantFrom(1, 2, null);

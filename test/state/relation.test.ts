@@ -58,6 +58,7 @@ describe('versions', () => {
       { term: 1, index: 9 },
       { term: 2, index: 7 },
     ],
+    [{ version: { counter: 2, node: 'a' } }, { version: { counter: 2, node: 'b' } }],
     [{ _rev: '2-ab' }, { _rev: '2-cd' }],
   ])('reports concurrent updates for %j and %j', async (a, b) => {
     const answer = await compare([
@@ -81,6 +82,14 @@ describe('versions', () => {
       { ...fields, x: 2 },
     ]);
     expect([answer.verdict, ...outline(answer)]).toEqual(['diverged', 'x unknown']);
+  });
+
+  it('does not order counters of different meanings, and compares them as data', async () => {
+    const answer = await compare([
+      { revision: null, seq: 1 },
+      { revision: 1, seq: 1 },
+    ]);
+    expect(outline(answer)).toEqual(['revision unknown']);
   });
 
   it('takes a missing component for zero', async () => {

@@ -28,6 +28,8 @@ const ANY_TAG = ['!', 'tag:'].flatMap((prefix) => [
 ]);
 
 const SCHEMA = CORE_SCHEMA.withTags(exactInteger, mergeTag, ANY_TAG);
+/** js-yaml takes about twenty times the size of a text in memory. */
+const MAX_CHARS = 64 * 2 ** 20;
 /** Aliases may expand a text to this many values, plus one for each of its characters. */
 const MAX_EXPANSION = 1_000_000;
 
@@ -36,6 +38,10 @@ const MAX_EXPANSION = 1_000_000;
  * @throws MalformedSnapshot
  */
 export function parseYamlDocuments(text: string): Value[] {
+  if (text.length > MAX_CHARS)
+    throw new MalformedSnapshot(
+      'YAML of more than 64 MiB must be plain nested blocks without errors, aliases or tabs: convert it to JSON',
+    );
   let documents: unknown[];
   try {
     documents = loadAll(text, {
