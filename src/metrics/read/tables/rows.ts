@@ -4,6 +4,8 @@ import Papa from 'papaparse';
 const BATCH_CHARS = 32 * 1024;
 /** A quote that stays open for this long is a stray one. */
 const MAX_BATCH_CHARS = 1024 * 1024;
+const SPACE = 32;
+const QUOTE = 34;
 
 export interface Row {
   /** The line on which it starts, from 1. */
@@ -66,20 +68,20 @@ export class RowSplitter {
 }
 
 /**
- * Splits a line whose quotes only enclose whole cells without delimiters; undefined for any other. It is much faster
+ * Splits a line whose quoted cells have no padding, quote or delimiter; undefined for any other. It is much faster
  * than the parser, which matters for tables with one point per line.
  */
 function splitSimple(text: string, delimiter: string): string[] | undefined {
   const cells: string[] = [];
-  let quote = text.indexOf('"');
   for (let start = 0; start <= text.length; ) {
     const next = text.indexOf(delimiter, start);
     const end = next < 0 ? text.length : next;
-    if (quote < 0 || quote >= end) cells.push(text.slice(start, end));
-    else if (quote === start && text.indexOf('"', start + 1) === end - 1) {
+    const first = start < end ? text.charCodeAt(start) : 0;
+    if (first === QUOTE) {
+      if (text.indexOf('"', start + 1) !== end - 1) return undefined;
       cells.push(text.slice(start + 1, end - 1));
-      quote = text.indexOf('"', end);
-    } else return undefined;
+    } else if (first === SPACE && text.charCodeAt(start + 1) === QUOTE) return undefined;
+    else cells.push(text.slice(start, end));
     start = end + 1;
   }
   return cells;
