@@ -65,7 +65,13 @@ export function fitStateAnswer(
   };
   const larger = maxBytes < MAX_BYTES ? see({ max_bytes: MAX_BYTES }) : {};
   const unread: Omission[] = remaining
-    ? [{ what: 'snapshots that were not read', count: remaining.length - 1, ...see({ paths: remaining }) }]
+    ? [
+        {
+          what: 'snapshots that were not read',
+          count: remaining.length - 1,
+          ...(answer.nodes.length > 1 && see({ paths: remaining })),
+        },
+      ]
     : [];
   let frame = answer;
   for (const length of LIST_LENGTHS) {
