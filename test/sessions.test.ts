@@ -5,7 +5,6 @@ import { describe, expect, it } from 'vitest';
 import { fencedBlocks, prose } from './fenced-blocks.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
-const REPORTED = 'sessions/reported';
 const SECTIONS = [
   'Symptom',
   'Observe',
@@ -16,9 +15,8 @@ const SECTIONS = [
   'What to keep',
 ];
 const recorded = readdirSync(join(ROOT, 'sessions'), { withFileTypes: true })
-  .filter((entry) => entry.isDirectory() && entry.name !== 'reported')
+  .filter((entry) => entry.isDirectory())
   .map((entry) => entry.name);
-const reported = readdirSync(join(ROOT, REPORTED)).map((name) => name.replace(/\.md$/, ''));
 
 function read(path: string): string {
   return readFileSync(join(ROOT, path), 'utf8');
@@ -61,50 +59,25 @@ describe('quotes', () => {
 
 describe.each(recorded)('the recorded session %s', (name) => {
   const text = read(`sessions/${name}/README.md`);
+  const isReproduction = existsSync(join(ROOT, `sessions/${name}/fixed`));
 
   it('has all its sections, in order', () => {
-    expect(sections(text)).toEqual(SECTIONS);
+    expect(sections(text)).toEqual(isReproduction ? ['As reported', ...SECTIONS] : SECTIONS);
   });
 
   it('quotes log lines verbatim', () => {
     expect(misquotes(text, (file) => readLog(name, file))).toEqual([]);
-    // A session on traces alone has no lines to quote.
-    const minQuotes = existsSync(join(ROOT, `sessions/${name}/traces`)) ? 0 : 6;
+    // Traces have no lines to quote, and a reproduction rests mainly on metrics or state.
+    const minQuotes = existsSync(join(ROOT, `sessions/${name}/traces`)) ? 0 : isReproduction ? 2 : 6;
     expect(text.match(/^ *- `[\w-]+\.log:\d+`/gm)?.length ?? 0).toBeGreaterThanOrEqual(minQuotes);
   });
 
   it('shows the output of its commands, and says how the labels were used', () => {
     const languages = fencedBlocks(text).map(({ info }) => info);
     expect(languages.filter((language) => language === 'text').length).toBeGreaterThan(1);
-    expect(languages.filter((language, i) => language === 'text' && languages[i - 1] !== 'sh')).toEqual([]);
-    expect(text).toContain('the truth above served to check it');
-  });
-});
-
-describe.each(reported)('the reported session %s', (name) => {
-  const text = read(`${REPORTED}/${name}.md`);
-
-  it('is marked as reported at the top', () => {
-    const [title, , mark] = text.split('\n');
-    expect(title).toMatch(/^# .+ \(reported\)$/);
-    expect(mark).toMatch(/^\*\*As reported, not reproduced here\.\*\* There are no logs of it\./);
-  });
-
-  it('separates the report from the commentary', () => {
-    expect(sections(text)).toEqual([
-      'As reported',
-      'What the report leaves open',
-      'How it would be tested here',
-    ]);
-  });
-
-  it('has no log lines, times or analysis, since there are no logs', () => {
-    expect(text).not.toMatch(/\.log\b/);
-    expect(text).not.toMatch(/\d\d:\d\d/);
-    const blocks = fencedBlocks(text);
-    const commands = blocks.filter(({ info }) => info === 'sh').flatMap(({ lines }) => lines);
-    expect(commands.filter((command) => !command.startsWith('dsdebug match "'))).toEqual([]);
-    expect(blocks.filter(({ info }) => info.startsWith('json')).length).toBe(3);
+    const followsCall = (i: number): boolean => /^(sh|json \w+)$/.test(languages[i - 1] ?? '');
+    expect(languages.filter((language, i) => language === 'text' && !followsCall(i))).toEqual([]);
+    expect(text).toContain(isReproduction ? 'reported, not measured here' : 'the truth above served to check it');
   });
 });
 
@@ -113,10 +86,7 @@ describe('the index', () => {
     const links = [...read('sessions/README.md').matchAll(/^\| \[[^\]]+\]\(([^)]+)\)/gm)].map(
       (link) => link[1],
     );
-    const files = [
-      ...recorded.map((name) => `${name}/README.md`),
-      ...reported.map((name) => `reported/${name}.md`),
-    ];
+    const files = recorded.map((name) => `${name}/README.md`);
     expect(links.sort()).toEqual(files.sort());
   });
 });

@@ -123,13 +123,12 @@ const checklists: ResourceProvider = {
 };
 
 const SESSION_FOLDER = 'sessions';
-const REPORTED = 'reported';
 
 const sessions: ResourceProvider = {
   uri: 'dsdebug://session/{name}',
   title: 'Debugging sessions',
   description:
-    'Sessions on real recordings: symptom, evidence, hypotheses, what refuted them, root cause, fix, lessons. Some are based on reports instead.',
+    'Sessions on real recordings: symptom, evidence, hypotheses, what refuted them, root cause, fix, lessons.',
   listed: true,
   names: () => [...pathsByName()].map(([name, path]) => ({ name, ...titleAndSummary(readInPackage(path)) })),
   read: (name) => {
@@ -138,14 +137,10 @@ const sessions: ResourceProvider = {
   },
 };
 
-/** The file of each session. Sessions with a recording have a folder; reported ones are single files. */
+/** The file of each session. */
 function pathsByName(): Map<string, string> {
-  const paths = new Map<string, string>();
-  for (const name of namesInPackage(SESSION_FOLDER, ''))
-    if (name !== REPORTED && !name.endsWith('.md')) paths.set(name, `${SESSION_FOLDER}/${name}/README.md`);
-  for (const name of namesInPackage(`${SESSION_FOLDER}/${REPORTED}`, '.md'))
-    paths.set(name, `${SESSION_FOLDER}/${REPORTED}/${name}.md`);
-  return paths;
+  const folders = namesInPackage(SESSION_FOLDER, '').filter((name) => !name.endsWith('.md'));
+  return new Map(folders.map((name) => [name, `${SESSION_FOLDER}/${name}/README.md`]));
 }
 
 const analyses: ResourceProvider = {

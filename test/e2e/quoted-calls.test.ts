@@ -15,11 +15,14 @@ const DOCUMENTS = [
       .map((name) => `${folder}/${name}`),
   ),
 ].filter((path) => readCalls(path).length > 0);
-/** The folder names that the documents use, and the recordings that stand in for them. */
+/** The paths that the documents use, and the recordings that stand in for them. */
 const FOLDERS: Readonly<Record<string, string>> = {
   logs: 'sessions/etcd-leader-cut-off/logs',
   'logs-after-the-fix': 'test/golden/etcd-healthy-rolling-restart/logs',
   'logs-of-last-week': 'test/golden/etcd-healthy-rolling-restart/logs',
+  state: 'sessions/state-divergence-after-partition/state',
+  'metrics.csv': 'sessions/memory-growth-in-agents/metrics.csv',
+  'load-test.csv': 'sessions/consensus-timeouts-at-scale/metrics.csv',
   traces: 'sessions/orders-payment-killed/traces',
   'traces-of-last-week': 'sessions/orders-payment-killed/traces',
 };
