@@ -63,6 +63,8 @@ function correlate(one: Anomaly, other: Anomaly): CorrelationRow | undefined {
     .filter(({ r }) => Number.isFinite(r));
   const best = maxBy(fits, ({ r }) => Math.abs(r));
   if (best === undefined || Math.abs(best.r) < MIN_R) return undefined;
+  // A link that drives both trends moves the fluctuations the same way.
+  if (isDifferenced && best.r * directionOf(one) * directionOf(other) < 0) return undefined;
   // Fisher's z, against the best of this many lags arising by chance.
   const score = Math.atanh(Math.min(1, Math.abs(best.r))) * Math.sqrt(x.length - Math.abs(best.lag) - 3);
   if (!(score > (isDifferenced ? 4 : 3))) return undefined;
@@ -75,6 +77,10 @@ function correlate(one: Anomaly, other: Anomaly): CorrelationRow | undefined {
     ...(clock === 'rows' ? { lag_rows: lag } : { lag_ms: lag }),
     first: lag > 0 ? first : undefined,
   };
+}
+
+function directionOf({ before, during = before }: Anomaly): number {
+  return Math.sign(during - before);
 }
 
 function valueAt({ times, values }: Signal, time: number): number {

@@ -42,7 +42,7 @@ export interface Weighted {
 export function weighAnomalies(anomalies: readonly Anomaly[], sinceMs: number | undefined): Weighted[] {
   // The same values under several services belong to something that they share, such as a host.
   const fingerprint = ({ signal, start, before, during }: Anomaly): string =>
-    `${signal.series.metric} ${start} ${before} ${during}`;
+    `${signal.series.metric} ${start} ${before} ${during} ${signal.values.reduce((sum, value) => sum + value, 0)}`;
   const copies = groupBy(anomalies, fingerprint);
   const plain = anomalies.map((anomaly) => {
     const sharers =

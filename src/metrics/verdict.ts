@@ -1,7 +1,7 @@
 /** The opening sentences of an answer. */
 
 import { counted, countedOf } from '../logs/plural.ts';
-import type { MetricsAnswer, ScalingRow, ThresholdRow } from './answer.ts';
+import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answer.ts';
 import { describeAnomaly, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';
@@ -75,7 +75,7 @@ function describeChanges({
         suspect !== undefined && [series.node, series.group].includes(suspect.service),
     );
     const { start, signal } = owned ?? first;
-    const lead = suspect ? `First suspect: ${suspect.service}, where ${suspect.why}` : describeAnomaly(first);
+    const lead = suspect ? describeSuspect(suspect, suspects) : describeAnomaly(first);
     const when = signal.series.clock === 'rows' ? '' : ` around ${formatTime(start, signal.series)}`;
     return `${countedOf(changed, searched + tooShort, 'series', 'series')} changed. ${lead}. ${weak(when)}`;
   }
@@ -95,4 +95,14 @@ function describeChanges({
   ]
     .filter(Boolean)
     .join(' ');
+}
+
+/** Suspects within this share of the first one's score cannot be ranked against it. */
+const TIE = 0.97;
+
+function describeSuspect({ service, score, why }: SuspectRow, all: readonly SuspectRow[]): string {
+  const tied = all.filter((other) => other.score >= TIE * score).map((other) => other.service);
+  return tied.length > 1
+    ? `Equally suspect: ${tied.join(', ')}. On ${service}, ${why}`
+    : `First suspect: ${service}, where ${why}`;
 }

@@ -113,6 +113,14 @@ describe('correlations', () => {
     expect(answer.correlations).toMatchObject([{ first: 'queue', lag_ms: 30_000 }]);
   });
 
+  it('does not link rising trends whose fluctuations are opposite', async () => {
+    const queue = noisy((i) => 100 + i);
+    const mirrored = queue.map((value, i) => 2 * (100 + i) - value);
+    const answer = await analyze([series('a', queue), series('b', mirrored)]);
+    expect(answer.anomalies).toHaveLength(2);
+    expect(answer.correlations).toEqual([]);
+  });
+
   it.each([
     ['two trends', noisy((i) => 100 + i), noisy((i) => 50 + 2 * i)],
     ['two curves without noise', generate(200, (i) => 100 + i * i), generate(200, (i) => 1.03 ** i)],
