@@ -20,6 +20,7 @@ import { peerReports } from './peers.ts';
 import type { LogInput } from './reading/read-logs.ts';
 import { isSerious } from './render/verdict.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
+import { findSnapshots } from './snapshot-files.ts';
 import { logEndings, summarize } from './summary.ts';
 import { templateReport } from './template-report.ts';
 import { profileTemplates } from './template-stats.ts';
@@ -62,9 +63,11 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const findings = buildFindings(selected, findingContext, request.maxFindings);
   const outside = causeOutside(ranking.findings, findingContext);
   const digest = digestRows(changeList.digest);
+  const snapshots = findSnapshots(pass, request.paths);
   const steps = [
     ...(selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id)),
     ...metricsSteps(input.found.metrics, request.paths),
+    ...(snapshots ? [snapshots.step] : []),
   ];
   const peers = peerReports(built.input, changeList.phaseOf);
   const alternatives = alternativesOf(ranking.findings).map((one) =>
@@ -88,6 +91,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     unexplained: ranking.unexplained.map((error) => digestEntry(error)),
     ...(outside && { outside }),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
+    ...(snapshots?.isAllInput && { onlySnapshots: true }),
     ...(peers.length > 0 && { peers }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
     ...(events.length > 0 && { timeline: events }),

@@ -260,6 +260,8 @@ export interface Analysis {
   outside?: Finding;
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
+  /** All files look like state snapshots, so the verdict gives no all-clear. */
+  onlySnapshots?: true;
   peers?: PeerReport[];
   /** If no finding is serious: the call to make if users still saw a failure. */
   next_steps?: NextStep[];
@@ -317,7 +319,8 @@ export interface RunContext {
 }
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */
-export interface AnalysisAnswer extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread'> {
+export interface AnalysisAnswer
+  extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread' | 'onlySnapshots'> {
   verdict: string;
   /** What differs from normal, in time order, whatever the findings say. */
   changes?: ChangeRow[];

@@ -141,6 +141,8 @@ function describeWithoutCause(analysis: Analysis, limit: number): string {
     const opening = `No known failure pattern; ${plural(found.length, one, many)}: `;
     return `${opening}${quoteChanges(found, limit - opening.length - rest.length)}.${rest}`;
   }
+  if (analysis.onlySnapshots)
+    return 'No known failure pattern; these files look like state snapshots, not logs. Use compare_state to see whether they differ.';
   if (uncertain !== '' || unread !== undefined)
     return `No known failure pattern${describeInput(analysis)}.${rest}`;
   const minor = findings.length === 0 ? '' : `; ${counted(findings.length, 'minor observation')}`;
