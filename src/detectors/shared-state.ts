@@ -68,13 +68,15 @@ function divergentReplicas(timeline: ClusterTimeline, divergence: Divergence): C
 
 function fallingValue(
   timeline: ClusterTimeline,
-  { measure, templateId, falls: all, rises }: Regression,
+  { measure, isStated, templateId, falls: all, rises }: Regression,
 ): Candidate[] {
   const falls = all.filter((fall) => !spansRestart(timeline, fall));
   const [first] = falls;
   // Versions that are each applied once, but late, are reordered messages.
   const isReordered = factsOf(timeline, 'out-of-order').some((fact) => fact.templateId === templateId);
-  if (first === undefined || (measure === 'version' && isReordered)) return [];
+  const isStaleRead =
+    !isStated && factsOf(timeline, 'stale-version').some((fact) => fact.templateId === templateId);
+  if (first === undefined || (measure === 'version' && (isReordered || isStaleRead))) return [];
   const cited = citePairs(timeline, falls, ['before', 'lower than']);
   return [
     {

@@ -8,6 +8,8 @@ import { compareEntries, type Entry, quote, type Records, slotsOf } from './reco
 export interface Regression {
   readonly measure: 'progress' | 'version';
   readonly templateId: number;
+  /** The records say that the value is progress, or that it is the version now stored. */
+  readonly isStated: boolean;
   /** In time order. */
   readonly falls: readonly Fall[];
   /** The number of updates that raised the value. */
@@ -134,7 +136,7 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
       }),
     );
   return falls.length > 0
-    ? { measure: first.measure, templateId: first.entry.templateId, falls, rises }
+    ? { measure: first.measure, isStated: first.isStated, templateId: first.entry.templateId, falls, rises }
     : undefined;
 }
 

@@ -93,7 +93,8 @@ function reportOf(entry: Entry, vocabulary: Vocabulary): Report | undefined {
   const [versionName, version] =
     lists.find(([name]) => isClockName(name) || vocabulary.means(name, 'version')) ??
     maxBy(numbers, ([name]) => -vocabulary.rankOf(name)) ??
-    lists[0] ??
+    // Any two statistics look like a clock, so an unnamed list counts only beside a hash.
+    (vocabulary.means(field, 'hash') ? lists[0] : undefined) ??
     [];
   return versionName === undefined || !version ? undefined : { entry, versionName, version, field, data };
 }
