@@ -5,7 +5,7 @@ import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { overlap, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { RecordSample } from '../scan/variants.ts';
 import { formOf } from '../templates/message-form.ts';
-import type { Scored } from './score.ts';
+import { LIKELY, type Scored } from './score.ts';
 
 /** What a root cause rests on, and what the logs show around it. */
 export interface Impact {
@@ -68,7 +68,8 @@ export function impactOf(
       failedRequests > 0 ||
       [root, ...consequences].some(isHarmful) ||
       (changes?.some(showsEffect) ?? true),
-    isRoutine: isInformational && samples.every((sample) => recordSeverity(sample) === 'plain'),
+    isRoutine:
+      isInformational && !isClearLeak(root) && samples.every((sample) => recordSeverity(sample) === 'plain'),
     isCorroborated: templates > 1 || writers > 1 || (isDown && consequences.length > 0),
     isWidespread: writers > 1 || isDown,
     failedRequests,
@@ -121,6 +122,11 @@ function failedRequestsDuring({ candidate, timeline }: Scored): number {
     .filter(({ problem }) => problem !== 'slow' && problem !== 'rejected')
     .filter((fact) => overlap(candidate.interval, fact, REACTION_MS))
     .reduce((sum, { count, retried }) => sum + count - retried, 0);
+}
+
+/** A leak shows only in routine measurements until the memory runs out. */
+function isClearLeak({ pattern, score }: Scored): boolean {
+  return pattern.id === 'memory-leak' && score >= LIKELY;
 }
 
 function isHarmful({ pattern, candidate }: Scored): boolean {
