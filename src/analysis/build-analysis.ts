@@ -30,6 +30,7 @@ import {
   missingLogWarnings,
   outOfRangeWarnings,
   truncatedLogWarnings,
+  unfollowedWarnings,
 } from './warnings.ts';
 
 /** The results of the steps between reading and answering. */
@@ -108,7 +109,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
 /** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
-  { extended, interval, files, found, warnings }: LogInput,
+  { extended, interval, files, found, pass, warnings }: LogInput,
   ranking: Ranking,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
@@ -118,6 +119,7 @@ function collectWarnings(
     ...metricsWarnings(found.metrics),
     ...truncatedLogWarnings(extended),
     ...missingLogWarnings(findings, extended),
+    ...unfollowedWarnings(pass.scan),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(extended),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

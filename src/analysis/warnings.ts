@@ -6,6 +6,8 @@ import { candidateTitle } from '../explain/explain.ts';
 import { counted } from '../logs/plural.ts';
 import type { Ranked } from '../ranking/rank.ts';
 import { quoteLine } from '../safety/quote-line.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import { unfollowedFromMs } from '../scan/statements/followed-records.ts';
 import { groupBy } from '../statistics/collections.ts';
 import { givenNames, hasOwnLog, listNames } from '../topology/node.ts';
 import { iso } from './iso.ts';
@@ -133,4 +135,14 @@ export function outOfRangeWarnings(
         `${startMs < requested.startMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
     );
   return ids.length > 0 ? [quoted, ...faults] : faults;
+}
+
+/** Warns if a log has more records about tasks and shared state than are followed. */
+export function unfollowedWarnings({ streams }: LogScan): string[] {
+  const fromMs = unfollowedFromMs([...streams.values()].map(({ facts }) => facts));
+  if (fromMs === undefined) return [];
+  const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
+  return [
+    `The logs are too long to follow every task, version and progress value, so double claims, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 40,000 records.`,
+  ];
 }

@@ -1,3 +1,4 @@
+import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { RecordData } from '../../facts/fields/values.ts';
 import { MAX_FOLLOWED, type RecordFollower } from '../../facts/template-stats.ts';
 import { loadCatalogue } from '../../patterns/load-catalogue.ts';
@@ -24,4 +25,20 @@ export class CoordinationFollower implements RecordFollower {
       (isVersioned && (has('hash', 'value') || events.has('write')))
     );
   }
+}
+
+/** The time from which records about tasks, progress or versions were no longer kept. Undefined if all were. */
+export function unfollowedFromMs(collectors: readonly FactCollector[]): number | undefined {
+  const follower = new CoordinationFollower();
+  const cut = collectors
+    .flatMap(({ templates }) => [...templates])
+    .filter(([, { missingFromMs, kept }]) => Number.isFinite(missingFromMs) && kept.length > 0)
+    .sort(([, a], [, b]) => a.missingFromMs - b.missingFromMs);
+  const examined = new Set<number>();
+  for (const [id, { kept, missingFromMs }] of cut) {
+    if (examined.has(id)) continue;
+    examined.add(id);
+    if (kept[0] !== undefined && follower.follows(kept[0].event)) return missingFromMs;
+  }
+  return undefined;
 }
