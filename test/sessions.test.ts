@@ -77,7 +77,9 @@ describe.each(recorded)('the recorded session %s', (name) => {
     expect(languages.filter((language) => language === 'text').length).toBeGreaterThan(1);
     const followsCall = (i: number): boolean => /^(sh|json \w+)$/.test(languages[i - 1] ?? '');
     expect(languages.filter((language, i) => language === 'text' && !followsCall(i))).toEqual([]);
-    expect(text).toContain(isReproduction ? 'reported, not measured here' : 'the truth above served to check it');
+    expect(text).toContain(
+      isReproduction ? 'reported, not measured here' : 'the truth above served to check it',
+    );
   });
 });
 

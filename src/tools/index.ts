@@ -19,8 +19,8 @@ import { reconstructTraceTool } from './reconstruct-trace.ts';
 export const TOOLS: readonly ToolSpec[] = [
   analyzeLogsTool,
   queryLogsTool,
-  analyzeMetricsTool,
   reconstructTraceTool,
+  analyzeMetricsTool,
   compareStateTool,
   checkHistoryTool,
   matchFailurePatternTool,

@@ -44,7 +44,14 @@ describe('the program that recorded them', () => {
     ['linear when fixed', ['--fixed'], ['4,16', '8,32']],
   ])('sends a number of messages that is %s', (_, flags, expected) => {
     const folder = temporaryFolder();
-    execFileSync(process.execPath, [PROGRAM, 'consensus-timeouts-at-scale', folder, '--sizes', '4,8', ...flags]);
+    execFileSync(process.execPath, [
+      PROGRAM,
+      'consensus-timeouts-at-scale',
+      folder,
+      '--sizes',
+      '4,8',
+      ...flags,
+    ]);
     const [, ...rows] = readFileSync(join(folder, 'metrics.csv'), 'utf8').trim().split('\n');
     expect([...new Set(rows.map((row) => row.slice(0, row.lastIndexOf(','))))]).toEqual(expected);
   });
