@@ -1,4 +1,5 @@
 import type { Change } from '../changes/change.ts';
+import { isNewError } from '../changes/new-errors.ts';
 import { isAtLeast, parseSample, recordSeverity } from '../changes/record-text.ts';
 import { factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
@@ -69,7 +70,9 @@ export function impactOf(
       [root, ...consequences].some(isHarmful) ||
       (changes?.some(showsEffect) ?? true),
     isRoutine:
-      isInformational && !isClearLeak(root) && samples.every((sample) => recordSeverity(sample) === 'plain'),
+      isInformational &&
+      !isClearLeak(root, changes) &&
+      samples.every((sample) => recordSeverity(sample) === 'plain'),
     isCorroborated: templates > 1 || writers > 1 || (isDown && consequences.length > 0),
     isWidespread: writers > 1 || isDown,
     failedRequests,
@@ -124,9 +127,9 @@ function failedRequestsDuring({ candidate, timeline }: Scored): number {
     .reduce((sum, { count, retried }) => sum + count - retried, 0);
 }
 
-/** A leak shows only in routine measurements until the memory runs out. */
-function isClearLeak({ pattern, score }: Scored): boolean {
-  return pattern.id === 'memory-leak' && score >= LIKELY;
+/** A leak shows only in routine measurements until the memory runs out. A new error is still the better lead. */
+function isClearLeak({ pattern, score }: Scored, changes: readonly Change[] = []): boolean {
+  return pattern.id === 'memory-leak' && score >= LIKELY && !changes.some(isNewError);
 }
 
 function isHarmful({ pattern, candidate }: Scored): boolean {

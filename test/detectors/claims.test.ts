@@ -1,3 +1,4 @@
+import { expect, it } from 'vitest';
 import { tasks as detector } from '../../src/detectors/tasks/tasks.ts';
 import {
   json,
@@ -8,6 +9,7 @@ import {
   TASK_STYLES,
   taskLogs,
 } from '../synthetic/coordination-logs.ts';
+import { diagnoseLogs } from '../synthetic/diagnose-logs.ts';
 import { describeDetector } from './describe-detector.ts';
 
 const story = (text: string): Story =>
@@ -153,4 +155,20 @@ describeDetector(detector, {
       logs: everyWorker((step, job) => `$ISO INFO ${step} connection ${job} from pool`, 'acquired'),
     },
   ],
+});
+
+it.each([
+  ['claimed', 'high'],
+  ['accepted', 'medium'],
+])('rates jobs that were %s and have no result as %s', (verb, severity) => {
+  const lines = range(60).flatMap((job): Line[] => {
+    const line = (second: number, msg: string): Line => [
+      second,
+      `worker-${job % 3}`,
+      json({ msg, jobId: `j-${job}` }),
+    ];
+    const isLost = job >= 10 && job < 16;
+    return [line(job, `job ${verb}`), ...(isLost ? [] : [line(job + 0.6, 'job completed')])];
+  });
+  expect(diagnoseLogs(logsOf(lines))[0]).toMatchObject({ pattern: 'orphaned-task', severity });
 });

@@ -284,8 +284,12 @@ function orphans(timeline: ClusterTimeline, pool: WorkerPool, held: readonly Aba
         many: ramp(held.length, 1, MIN_COMPLETED),
       },
       showsHarm: pool.stated !== undefined,
-      // Work also stays unfinished when something that it needs is unavailable.
-      caveats: { nonspecific: first.exitMs === undefined },
+      caveats: {
+        // Work also stays unfinished when something that it needs is unavailable.
+        nonspecific: first.exitMs === undefined,
+        // Work that was only started or accepted may have ended in words that are not known.
+        mayBePlanned: first.exitMs === undefined && pool.stated?.verb !== 'claim',
+      },
     },
   ];
 }
