@@ -142,17 +142,22 @@ advice:
     - give each claim a lease that the worker renews, and a reaper that requeues expired tasks
 findings:
   abandoned:
-    score: { base: 0.2, othersCompleted: 0.48 }
-    title: <node> left <tasks> unfinished
+    score: { base: 0.2, othersCompleted: 0.48, many: 0.15 }
+    title:
+      - <workers> left <tasks> unfinished
+      - claimed work was left unfinished
     summary:
-      - Its process exited at <time> without logging that it had finished this work.
+      - <count> of <total:count:claimed task> ended with neither a result nor a release.
+      - The process that held the work exited at <exit:time>.
       - No log shows the work being resumed for <idle:duration>, while a task normally takes <usual:duration>.
     against:
       no-othersCompleted: few other tasks were completed either
   lease-expired:
-    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.4, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
     title: <observers> reported tasks abandoned by their workers
     summary: <lines>.
+    against:
+      takenOver: other workers took over the tasks and completed them
 verify:
   - every task in progress has a live owner; when a worker is killed in a test, its task is taken over
   - 'duplicate side effects from requeued tasks whose old owner was still alive'

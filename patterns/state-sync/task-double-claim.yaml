@@ -136,13 +136,17 @@ advice:
     - put a unique constraint on the running claim of a task
 findings:
   overlapping-claims:
-    score: { base: 0.25, many: 0.18, exclusiveBefore: 0.47 }
-    title: tasks of <node> were held by two workers at once
+    score: { base: 0.25, many: 0.18, exclusive: 0.47, bothFinished: 0.1, single: -0.1 }
+    title: <count:count:task> had two workers at once
     summary:
-      - A second worker claimed <tasks> while the first was still working, typically <after:duration> later.
+      - A second worker claimed <count> of <total:count:task> while the first still held it, typically <after:duration> after the first claim.
+      - 'Tasks: <tasks>.'
+      - 'Workers: <workers>.'
+      - Both workers completed <twice> of them.
       - A task normally takes <usual:duration>, so these may have outlasted their lease.
     against:
-      no-exclusiveBefore: few tasks were completed before the overlaps began, so the system may run them twice on purpose
+      no-exclusive: nothing shows that a task should have only one worker, so the system may run them twice on purpose
+    includes: [message-duplication]
   shared-ids:
     score: { base: 0.58, many: 0.17, replicas: -0.6, memberJoining: -0.6 }
     title: <node> processed the same tasks
@@ -153,9 +157,11 @@ findings:
       replicas: the nodes are replicas, which are meant to apply the same work
       memberJoining: a member was joining at the time and had to catch up
   claim-lost:
-    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3 }
+    score: { base: 0.38, repeats: 0.15, sustained: 0.1, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.15, duringMaintenance: -0.3, takenOver: -0.45 }
     title: tasks are taken from <node> before they finish
     summary: <lines>.
+    against:
+      takenOver: the leases expired, and other workers then completed the tasks
 verify:
   - each task has one owner under the concurrency that caused the double claim
   - side effects of the second run of each task; claims that wait for a lock

@@ -13,12 +13,14 @@ import {
   hasConfidentCause,
   selectFindings,
 } from './findings.ts';
+import { metricsSteps, metricsWarnings } from './metrics-files.ts';
 import { stepsWithoutFinding } from './next-steps.ts';
 import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from './partial-result.ts';
 import { peerReports } from './peers.ts';
 import type { LogInput } from './reading/read-logs.ts';
 import { isSerious } from './render/verdict.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
+import { findSnapshots } from './snapshot-files.ts';
 import { logEndings, summarize } from './summary.ts';
 import { templateReport } from './template-report.ts';
 import { profileTemplates } from './template-stats.ts';
@@ -28,6 +30,7 @@ import {
   missingLogWarnings,
   outOfRangeWarnings,
   truncatedLogWarnings,
+  unfollowedWarnings,
 } from './warnings.ts';
 
 /** The results of the steps between reading and answering. */
@@ -61,7 +64,12 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const findings = buildFindings(selected, findingContext, request.maxFindings);
   const outside = causeOutside(ranking.findings, findingContext);
   const digest = digestRows(changeList.digest);
-  const steps = selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id);
+  const snapshots = findSnapshots(pass, request.paths);
+  const steps = [
+    ...(selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id)),
+    ...metricsSteps(input.found.metrics, request.paths),
+    ...(snapshots ? [snapshots.step] : []),
+  ];
   const peers = peerReports(built.input, changeList.phaseOf);
   const alternatives = alternativesOf(ranking.findings).map((one) =>
     shortfall.isOutOfTime ? leftOpen(one) : one,
@@ -84,6 +92,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     unexplained: ranking.unexplained.map((error) => digestEntry(error)),
     ...(outside && { outside }),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
+    ...(snapshots?.isAllInput && { onlySnapshots: true }),
     ...(peers.length > 0 && { peers }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
     ...(events.length > 0 && { timeline: events }),
@@ -100,15 +109,17 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
 /** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
-  { extended, interval, files, warnings }: LogInput,
+  { extended, interval, files, found, pass, warnings }: LogInput,
   ranking: Ranking,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
 ): string[] {
   return [
     ...(extended.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
+    ...metricsWarnings(found.metrics),
     ...truncatedLogWarnings(extended),
     ...missingLogWarnings(findings, extended),
+    ...unfollowedWarnings(pass.scan),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(extended),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

@@ -1,11 +1,12 @@
 import type { Change } from '../changes/change.ts';
+import { isNewError } from '../changes/new-errors.ts';
 import { isAtLeast, parseSample, recordSeverity } from '../changes/record-text.ts';
 import { factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { overlap, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { RecordSample } from '../scan/variants.ts';
 import { formOf } from '../templates/message-form.ts';
-import type { Scored } from './score.ts';
+import { LIKELY, type Scored } from './score.ts';
 
 /** What a root cause rests on, and what the logs show around it. */
 export interface Impact {
@@ -68,7 +69,10 @@ export function impactOf(
       failedRequests > 0 ||
       [root, ...consequences].some(isHarmful) ||
       (changes?.some(showsEffect) ?? true),
-    isRoutine: isInformational && samples.every((sample) => recordSeverity(sample) === 'plain'),
+    isRoutine:
+      isInformational &&
+      !isClearLeak(root, changes) &&
+      samples.every((sample) => recordSeverity(sample) === 'plain'),
     isCorroborated: templates > 1 || writers > 1 || (isDown && consequences.length > 0),
     isWidespread: writers > 1 || isDown,
     failedRequests,
@@ -123,8 +127,15 @@ function failedRequestsDuring({ candidate, timeline }: Scored): number {
     .reduce((sum, { count, retried }) => sum + count - retried, 0);
 }
 
-function isHarmful({ pattern }: Scored): boolean {
-  return MEASURED_PATTERNS.has(pattern.id) || DATA_CATEGORIES.has(pattern.category);
+/** A leak shows only in routine measurements until the memory runs out. A new error is still the better lead. */
+function isClearLeak({ pattern, score }: Scored, changes: readonly Change[] = []): boolean {
+  return pattern.id === 'memory-leak' && score >= LIKELY && !changes.some(isNewError);
+}
+
+function isHarmful({ pattern, candidate }: Scored): boolean {
+  return (
+    candidate.showsHarm === true || MEASURED_PATTERNS.has(pattern.id) || DATA_CATEGORIES.has(pattern.category)
+  );
 }
 
 function isFailure({ change, severity }: Change): boolean {

@@ -1,0 +1,107 @@
+import { parseDurationMs } from '../../logs/quantity.ts';
+import { knownUnit, parseUnit, type Unit } from './units.ts';
+
+export type DecimalMark = '.' | ',';
+
+const MISSING =
+  /^(?:|[-–—?.:]+|n\/?a|n\.a\.|[+-]?nan|null|nil|none|undefined|no data|no value|missing|#[\p{L}\d/!?_ ]{1,14}|#+)$/iu;
+const INFINITE = /^[+-]?(?:inf(?:inity)?|∞)$/i;
+/** A sign, digits with marks between them, and an exponent. */
+const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?/i;
+/** With one mark and three digits after it, the mark may be either. */
+const AMBIGUOUS = /^[1-9]\d{0,2}[.,]\d{3}$/;
+const GROUPED = /^[1-9]\d{0,2}(?:([.,' ])(?:\d{2}\1){0,6}\d{3}(?:\1\d{3})*)$/;
+const MAX_CELL_CHARS = 64;
+const MAX_CACHED_UNITS = 256;
+
+const MINUS = 45;
+const DOT = 46;
+const ZERO = 48;
+/** Up to this many digits, the integer and the power of ten are exact, and so is their rounded quotient. */
+const EXACT_DIGITS = 15;
+
+/** Like `Number` on a part of a text, but several times faster for short decimals, and NaN for an empty part. */
+export function plainNumber(text: string, from: number = 0, to: number = text.length): number {
+  const start = text.charCodeAt(from) === MINUS ? from + 1 : from;
+  let digits = 0;
+  let scale = 0;
+  let at = start;
+  for (; at < to && at - start < EXACT_DIGITS; at++) {
+    const digit = text.charCodeAt(at) - ZERO;
+    if (digit >= 0 && digit <= 9) {
+      digits = digits * 10 + digit;
+      scale *= 10;
+    } else if (digit === DOT - ZERO && scale === 0 && at > start) scale = 1;
+    else break;
+  }
+  if (at < to) return Number(text.slice(from, to));
+  return at > start ? (start > from ? -digits : digits) / (scale || 1) : Number.NaN;
+}
+
+/** Whether a trimmed cell says that there is no value. */
+export function isMissing(cell: string): boolean {
+  return MISSING.test(cell);
+}
+
+/** Parses cells as people and spreadsheets write numbers. After `read`, the fields describe that cell. */
+export class NumberReader {
+  unit: Unit | undefined;
+  /** The decimal mark that the cell proves; `either` for `1,234` and `1.234`. */
+  mark: DecimalMark | 'either' | undefined;
+  readonly #units = new Map<string, Unit | undefined>();
+
+  /**
+   * @param decimal decides cells that can be read in two ways
+   * @returns undefined if the trimmed cell is not a number
+   */
+  read(cell: string, decimal: DecimalMark): number | undefined {
+    this.unit = this.mark = undefined;
+    if (cell.length > MAX_CELL_CHARS) return undefined;
+    const text = /[^ -~]/.test(cell) ? cell.normalize('NFKC').replace('−', '-').replaceAll('’', "'") : cell;
+    const [number = '', sign, digits, exponent = ''] = NUMBER.exec(text) ?? [];
+    if (digits === undefined) return INFINITE.test(text) ? Infinity : undefined;
+    const suffix = text.slice(number.length).trimStart();
+    if (suffix !== '') {
+      this.unit = this.#unitOf(suffix);
+      if (this.unit === undefined) return this.#readDuration(text);
+    }
+    const plain = this.#withoutGroups(digits, exponent === '' ? decimal : undefined);
+    return plain === undefined ? undefined : Number(sign + plain + exponent);
+  }
+
+  /** `1m30s` */
+  #readDuration(text: string): number | undefined {
+    const ms = parseDurationMs(text);
+    if (ms !== undefined) this.unit = knownUnit('ms');
+    return ms;
+  }
+
+  #unitOf(suffix: string): Unit | undefined {
+    if (!this.#units.has(suffix)) {
+      if (this.#units.size >= MAX_CACHED_UNITS) this.#units.clear();
+      this.#units.set(suffix, parseUnit(suffix));
+    }
+    return this.#units.get(suffix);
+  }
+
+  /** The digits with a decimal point and no grouping. Without `decimal`, a single mark is the decimal one. */
+  #withoutGroups(digits: string, decimal: DecimalMark | undefined): string | undefined {
+    if (decimal !== undefined && AMBIGUOUS.test(digits)) {
+      this.mark = 'either';
+      return digits.replace(/[.,]/, (mark) => (mark === decimal ? '.' : ''));
+    }
+    const group = decimal === undefined ? undefined : GROUPED.exec(digits)?.[1];
+    if (group !== undefined) {
+      if (group === '.' || group === ',') this.mark = group === '.' ? ',' : '.';
+      return digits.replaceAll(group, '');
+    }
+    const at = Math.max(digits.lastIndexOf('.'), digits.lastIndexOf(','));
+    if (at < 0) return /^\d+$/.test(digits) ? digits : undefined;
+    const [whole, fraction] = [digits.slice(0, at), digits.slice(at + 1)];
+    const mark = digits[at] === ',' ? ',' : '.';
+    if (!/^\d*$/.test(fraction) || whole.includes(mark)) return undefined;
+    if (!/^\d*$/.test(whole) && !GROUPED.test(whole)) return undefined;
+    this.mark = mark;
+    return `${whole.replace(/\D/g, '')}.${fraction}`;
+  }
+}
