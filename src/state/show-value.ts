@@ -11,7 +11,7 @@ export interface ShownValue {
   value?: string | number | boolean | object;
   /** The node has nothing at this path. */
   missing?: boolean;
-  /** `value` is JSON text, because answers hold no null, no empty value and no integer beyond 2^53. */
+  /** `value` is JSON text, because answers hold no null, no empty value, no untyped list and no integer beyond 2^53. */
   as_json?: boolean;
   /** The size of the entire value, if `value` is a part of it. */
   shortened?: string;
@@ -101,7 +101,7 @@ function showStructure(root: Value, rootSecrets: readonly string[], maxChars: nu
     const text = truncateText(sanitizeLine(isCut ? `${json.slice(0, -1)}…` : json), maxChars);
     return { value: text, as_json: true, shortened: describeSize(root) };
   }
-  if (!isPlain) return { value: json, as_json: true };
+  if (!isPlain || json.startsWith('[')) return { value: json, as_json: true };
   return { value: JSON.parse(json) };
 }
 

@@ -74,6 +74,7 @@ describe('the listed schemas', () => {
       type === 'object' && Object.keys(properties).length === 0 && typeof additionalProperties !== 'object';
     expect(pathsWhere(OUTPUTS, (schema, path) => isBare(schema) && !path.endsWith('.arguments'))).toEqual([
       'query_logs.records[].fields',
+      'compare_state.differences[].values[].value|',
       'memory_get.memories[].content|',
       'memory_get.metrics',
     ]);
@@ -95,6 +96,8 @@ describe('the tools', () => {
       'analyze_logs',
       'query_logs',
       'reconstruct_trace',
+      'analyze_metrics',
+      'compare_state',
       'check_history',
       'match_failure_pattern',
       'memory_search',

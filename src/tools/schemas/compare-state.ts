@@ -32,7 +32,6 @@ const value = anyOfParam<string | number | boolean | object>(
   { type: 'number' },
   { type: 'boolean' },
   OBJECT,
-  { type: 'array' },
 );
 
 export const compareStateOutput = z.object({
