@@ -26,10 +26,18 @@ const compiledModules = {
 export default defineConfig(({ mode }) => {
   const plugins = mode === 'built' ? [compiledModules] : [];
   const common = { env, server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } } };
+  const reporting = {
+    globalSetup: './test/temporary-cache.ts',
+    reporters: ['default', './test/closing-line-reporter.ts'],
+  };
+  // The tests against real servers, which `npm test` leaves out. One server runs at a time.
+  if (mode === 'servers') {
+    const limits = { testTimeout: 300_000, hookTimeout: 900_000, fileParallelism: false };
+    return { test: { ...common, ...reporting, ...limits, include: ['test/servers/*.test.ts'] } };
+  }
   return {
     test: {
-      globalSetup: './test/temporary-cache.ts',
-      reporters: ['default', './test/closing-line-reporter.ts'],
+      ...reporting,
       // By default Vitest leaves one core unused, which is half of a small machine.
       maxWorkers: availableParallelism(),
       projects: [
@@ -41,7 +49,7 @@ export default defineConfig(({ mode }) => {
             // No test replaces a module, so the files share them, and the catalog is read once.
             isolate: false,
             include: ['test/**/*.test.ts'],
-            exclude: ['test/e2e/**'],
+            exclude: ['test/e2e/**', 'test/servers/**'],
             testTimeout: 30_000,
             hookTimeout: 30_000,
           },

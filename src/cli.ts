@@ -14,6 +14,7 @@ const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>
   metrics: () => import('./commands/metrics.ts'),
   'check-history': () => import('./commands/check-history.ts'),
   'compare-state': () => import('./commands/compare-state.ts'),
+  fetch: () => import('./commands/fetch.ts'),
   templates: () => import('./commands/templates.ts'),
   memory: () => import('./commands/memory.ts'),
   doctor: () => import('./commands/doctor.ts'),

@@ -3,6 +3,7 @@ export {
   analyzeMetrics,
   checkHistory,
   compareState,
+  fetchTelemetry,
   matchFailurePattern,
   openMemory,
   queryLogs,

@@ -1,4 +1,5 @@
 import type { Alternative } from '../explain/alternatives.ts';
+import { describeGaps } from '../logs/files/capture-manifest.ts';
 import { DEFAULT_MAX_FILES } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
 import { MAX_STREAMS } from '../scan/stream-scan.ts';
@@ -8,6 +9,9 @@ import type { Omission } from './types.ts';
 
 /** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
 export const PARTIAL_CONFIDENCE = 0.6;
+
+/** The others are in the warnings. */
+const CAPTURES_NAMED = 2;
 
 /** What an analysis left out. */
 export interface Shortfall {
@@ -51,7 +55,7 @@ function describeShare(share: number): string {
 
 function describeLimits({ pass: { scan, reports }, found }: LogInput, isOutOfTime: boolean): string[] {
   const number = (count: number): string => count.toLocaleString('en-US');
-  const reasons: string[] = [];
+  const reasons = found.captures.flatMap((capture) => describeGaps(capture) ?? []).slice(0, CAPTURES_NAMED);
   if (found.leftOut > 0) reasons.push(`only ${number(DEFAULT_MAX_FILES)} files are read (see warnings)`);
   const files = found.unread - found.leftOut + reports.filter(({ isIncomplete }) => isIncomplete).length;
   if (files > 0 && !isOutOfTime)

@@ -21,5 +21,4 @@ export interface Missing {
   why: string;
 }
 
-/** The folder in a capture that holds what is not telemetry. The other tools do not read its files as input. */
-export const META_FOLDER = '_capture';
+export { META_FOLDER } from '../logs/files/capture-layout.ts';

@@ -19,9 +19,21 @@ export function formatNanos(timeNs: bigint): string {
   return `${seconds}.${String(timeNs % 1_000_000_000n).padStart(9, '0')}Z`;
 }
 
-/** A record as lines of its node's file. Each line gets the stored time as a prefix, as with `kubectl logs --timestamps`. */
-export function logEntry({ node, timeNs, text }: StoredLog): Entry {
+/** JSON, or a time of day near the start. */
+const OWN_HEADER = /^(?:\{|.{0,100}?\d\d:\d\d:\d\d)/;
+
+/**
+ * A record as lines of its node's file. Text gets the stored time as a prefix, as with `kubectl logs --timestamps`.
+ * A record becomes JSON if it has fields, or a level that its text may lack.
+ */
+export function logEntry({ node, timeNs, text: stored, level, fields = {} }: StoredLog): Entry {
+  const file = [`${node || 'unknown'}.log`];
   const time = formatNanos(timeNs);
-  const lines = text.replace(/\r?\n$/, '').split('\n');
-  return { file: [`${node}.log`], text: lines.map((line) => `${time} ${line}`).join('\n') };
+  const text = stored.replace(/\r?\n$/, '');
+  const hasHeader = OWN_HEADER.test(text);
+  if (Object.keys(fields).length === 0 && (hasHeader || !level))
+    return { file, text: `${time} ${text.replaceAll('\n', `\n${time} `)}` };
+  // A line under `log` is parsed like a line of a file, and a `message` is taken as it is.
+  const record = { time, ...(level && { level }), [hasHeader ? 'log' : 'message']: text };
+  return { file, text: JSON.stringify({ ...record, ...fields, ...record }) };
 }

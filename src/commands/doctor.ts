@@ -2,20 +2,25 @@ import { realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { checkCache } from '../cache/health-check.ts';
+import { listCaptures, prepareCaptures, sizeOf } from '../captures/retention.ts';
 import { counted } from '../logs/plural.ts';
 import { checkMemory } from '../memory/health-check.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
+import { sanitizeLine } from '../safety/safe-output.ts';
+import { parseSources } from '../sources/config.ts';
+import { checkSource } from '../sources/connection.ts';
 import { loadDriver } from '../store/load-driver.ts';
 import { defineCommand } from './define-command.ts';
 import { packageVersion } from './help.ts';
+import { SOURCE_OPTION } from './options.ts';
 import { shellQuote } from './translate.ts';
 
 export const command = defineCommand({
   name: 'doctor',
   summary: 'Check the installation and print the configuration for an MCP host',
-  usage: '[FOLDER...]',
-  options: {},
+  usage: '[FOLDER...] [options]',
+  options: { source: SOURCE_OPTION },
   async run(input, terminal) {
     const node = stableNodePath(process.execPath, process.env.PATH ?? '');
     const allowed = allowedFolders(input.positionals, process.env);
@@ -25,6 +30,7 @@ export const command = defineCommand({
       ...folderChecks(allowed),
       ...(await checkMemory()),
       ...checkCache(),
+      ...(await sourceChecks(input.all('source'))),
     ];
     for (const { ok, isWarning, text } of checks)
       terminal.out(`${isWarning ? 'warn' : ok ? 'ok  ' : 'BAD '} ${text}\n`);
@@ -33,6 +39,8 @@ export const command = defineCommand({
     if (folders.length === 0)
       terminal.out(`Replace ${EXAMPLE_FOLDER} with the folder that holds your logs.\n`);
     terminal.out('The server reads logs and writes reports only under the folders after "serve".\n');
+    if (input.flag('source') || process.env.DSDEBUG_SOURCES)
+      terminal.out('To use your sources there, add DSDEBUG_SOURCES and their credentials under "env".\n');
     await loadDriver().catch(() =>
       terminal.out(
         'With this Node only the log tools work. Apply the fix above and run doctor again with the Node that the host should use.\n',
@@ -92,6 +100,24 @@ function folderChecks(allowed: AllowedFolders): Check[] {
       ? [{ ...severity, text: `A server started this way cannot read or write log files. ${HOW_TO_ALLOW}` }]
       : []),
   ];
+}
+
+/** Sends one request to each source. Without a source nothing is sent. */
+async function sourceChecks(definitions: readonly string[]): Promise<Check[]> {
+  try {
+    const sources = parseSources(definitions, process.env);
+    if (sources.length === 0) return [];
+    const folder = prepareCaptures();
+    const sizes = listCaptures(folder).map(({ manifest }) => sizeOf(manifest));
+    const megabytes = Math.round(sizes.reduce((sum, bytes) => sum + bytes, 0) / 1e6);
+    const checks = await Promise.all(sources.map((source) => checkSource(source, process.env)));
+    return [
+      { ok: true, text: `captures: ${folder} (${counted(sizes.length, 'capture')}, ${megabytes} MB)` },
+      ...checks.map(({ ok, text }) => ({ ok, text: sanitizeLine(text) })),
+    ];
+  } catch (error) {
+    return [{ ok: false, text: `sources: ${error instanceof Error ? error.message : String(error)}` }];
+  }
 }
 
 /** A path that is likely to disappear: it contains a version number, a per-shell id, or is inside a package. */

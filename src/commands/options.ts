@@ -36,6 +36,13 @@ export const MAX_BYTES_OPTION: OptionSpec = {
   help: 'Size limit of the answer (default: 16000, maximum: 40000)',
 };
 
+export const SOURCE_OPTION: OptionSpec = {
+  type: 'string',
+  multiple: true,
+  value: 'NAME=KIND:URL',
+  help: 'Define a source of telemetry, in addition to those in DSDEBUG_SOURCES; may be repeated',
+};
+
 export const JSON_OPTION: OptionSpec = { type: 'boolean', help: 'Print the answer as JSON' };
 
 /** Converts the given options to tool arguments, except `--json` and those that the command `handles` itself. */

@@ -1,7 +1,7 @@
 import { createAnalysisStore } from '../analysis/analysis-store.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { callTool, type ToolAnswer } from '../tools/call-tool.ts';
-import type { ToolSpec } from '../tools/define-tool.ts';
+import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
 import { commandStyle, inCommandLineTerms } from './translate.ts';
 
@@ -14,9 +14,15 @@ export async function runTool(
   args: Record<string, unknown>,
   input: CommandInput,
   terminal: Terminal,
+  extra: Pick<ToolContext, 'sources' | 'signal'> = {},
 ): Promise<ToolAnswer | undefined> {
   const progress = await startProgress(terminal);
-  const context = { analyses: createAnalysisStore(), baseFolder: process.cwd(), onProgress: progress.update };
+  const context = {
+    analyses: createAnalysisStore(),
+    baseFolder: process.cwd(),
+    onProgress: progress.update,
+    ...extra,
+  };
   const outcome = await callTool(tool, args, context, {
     ...commandStyle(sanitize(pathArguments(args))),
     advice: (text) => inCommandLineTerms(text, input),
@@ -61,6 +67,7 @@ async function startProgress(terminal: Terminal): Promise<Progress> {
       if (!drawn && (performance.now() < drawAfterMs || totalBytes < MIN_BYTES)) return;
       if (!drawn) bar.start(megabytes(totalBytes), 0);
       drawn = true;
+      bar.setTotal(megabytes(totalBytes));
       bar.update(megabytes(doneBytes));
     },
     stop: () => {

@@ -1,3 +1,4 @@
+import { realpathSync } from 'node:fs';
 import { Transform } from 'node:stream';
 import { Worker } from 'node:worker_threads';
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
@@ -6,6 +7,8 @@ import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from 
 import { buildServer } from '../server.ts';
 import { createService } from '../service/service.ts';
 import { WorkerService } from '../service/worker-service.ts';
+import { parseSources } from '../sources/config.ts';
+import type { SourceConfig } from '../sources/source.ts';
 import { log } from '../tools/logger.ts';
 import { packageVersion } from './help.ts';
 
@@ -20,15 +23,17 @@ const WORKER_ENTRY = new URL('../chunks/service-worker.js', import.meta.url);
 
 /**
  * Serves MCP on stdin and stdout. Exits the process when stdin ends or a signal arrives, so that the server never
- * outlives its host. `folders` are the allowed folders.
+ * outlives its host. `folders` are the allowed folders, and `definitions` the values of `--source`.
  */
-export async function serve(folders: readonly string[]): Promise<void> {
+export async function serve(folders: readonly string[], definitions: readonly string[]): Promise<void> {
+  const sources = parseSources(definitions, process.env);
   const allowed = allowedFolders(folders, process.env);
+  if (sources.length > 0) await allowCaptures(allowed);
   const { baseFolder, problems } = folderStatus(allowed);
   for (const problem of problems) await log('warn', problem);
   if (baseFolder === undefined) await log('warn', `No log file can be read or written. ${HOW_TO_ALLOW}`);
   const budgetMs = Number(process.env.DSDEBUG_BUDGET_MS);
-  const service = new WorkerService(() => startWorker(allowed), createService(allowed));
+  const service = new WorkerService(() => startWorker(allowed, sources), createService(allowed, sources));
   const server = buildServer({
     service,
     version: packageVersion(),
@@ -72,9 +77,20 @@ export async function serve(folders: readonly string[]): Promise<void> {
   });
 }
 
+/** Lets the tools read what is fetched. Without a capture folder the server still runs, and a fetch reports why. */
+async function allowCaptures({ folders }: AllowedFolders): Promise<void> {
+  try {
+    const { prepareCaptures } = await import('../captures/retention.ts');
+    const path = prepareCaptures();
+    folders.push({ path, realPath: realpathSync(path) });
+  } catch (error) {
+    await log('warn', 'the capture folder cannot be used', { err: error });
+  }
+}
+
 /** Starts the thread that runs the tools. What it prints goes to stderr, since stdout carries the protocol. */
-function startWorker(allowed: AllowedFolders): Worker {
-  const worker = new Worker(WORKER_ENTRY, { workerData: allowed, stdout: true });
+function startWorker(allowed: AllowedFolders, sources: readonly SourceConfig[]): Worker {
+  const worker = new Worker(WORKER_ENTRY, { workerData: { allowed, sources }, stdout: true });
   worker.stdout.on('data', (chunk: Buffer) => process.stderr.write(chunk));
   return worker;
 }

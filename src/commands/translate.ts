@@ -12,6 +12,7 @@ const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
   ['analyze_metrics', 'metrics'],
   ['check_history', 'check-history'],
   ['compare_state', 'compare-state'],
+  ['fetch_telemetry', 'fetch'],
   ...['search', 'get', 'create', 'update', 'delete', 'stats'].map(
     (verb) => [`memory_${verb}`, `memory ${verb}`] as const,
   ),

@@ -2,13 +2,15 @@ import { resolve } from 'node:path';
 import { z } from 'zod';
 import { createAnalysisStore } from '../analysis/analysis-store.ts';
 import { UserError } from '../logs/user-error.ts';
+import { parseSources } from '../sources/config.ts';
 import { storeLocation } from '../store/location.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { callTool } from '../tools/call-tool.ts';
 import { checkHistoryTool } from '../tools/check-history.ts';
 import { compareStateTool } from '../tools/compare-state.ts';
-import type { ToolSpec } from '../tools/define-tool.ts';
+import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
+import { fetchTelemetryTool } from '../tools/fetch-telemetry.ts';
 import { matchFailurePatternTool } from '../tools/match-failure-pattern.ts';
 import {
   memoryCreateTool,
@@ -30,6 +32,9 @@ import type {
   CheckHistoryArguments,
   CompareStateAnswer,
   CompareStateArguments,
+  FetchOptions,
+  FetchTelemetryAnswer,
+  FetchTelemetryArguments,
   MatchFailurePatternAnswer,
   MatchFailurePatternArguments,
   Memory,
@@ -88,6 +93,16 @@ export function compareState(
   options?: CallOptions,
 ): Promise<CompareStateAnswer> {
   return invoke(compareStateTool, args, options);
+}
+
+/** Downloads a time window from a source into a folder that the other functions take in `paths`. */
+export async function fetchTelemetry(
+  args: FetchTelemetryArguments,
+  options?: FetchOptions,
+): Promise<FetchTelemetryAnswer> {
+  const fetchOptions = callOptions.extend({ sources: z.array(z.string()).optional() });
+  const { sources = [], ...others } = parseOptions(fetchOptions, options);
+  return invoke(fetchTelemetryTool, args, others, parseSources(sources, process.env));
 }
 
 const openOptions = z.strictObject({ path: z.string().min(1).optional() });
@@ -158,11 +173,13 @@ async function invoke<Input extends z.ZodObject, Output extends z.ZodObject>(
   tool: ToolSpec<Input, Output>,
   args: z.input<Input> | undefined,
   options?: CallOptions,
+  sources: NonNullable<ToolContext['sources']> = [],
 ): Promise<z.output<Output>> {
   const { baseFolder = '.', signal, timeBudgetMs, onProgress } = parseOptions(callOptions, options);
   signal?.throwIfAborted();
   const outcome = await callTool(tool, args, {
     analyses,
+    sources,
     baseFolder: resolve(baseFolder),
     // Every file is allowed. Setting the check at all refuses standard input and pipes, which belong to the caller.
     mayRead: () => true,

@@ -4,6 +4,7 @@ import type { analyzeLogsInput, analyzeLogsOutput } from '../tools/schemas/analy
 import type { analyzeMetricsInput, analyzeMetricsOutput } from '../tools/schemas/analyze-metrics.ts';
 import type { checkHistoryInput, checkHistoryOutput } from '../tools/schemas/check-history.ts';
 import type { compareStateInput, compareStateOutput } from '../tools/schemas/compare-state.ts';
+import type { fetchTelemetryInput, fetchTelemetryOutput } from '../tools/schemas/fetch-telemetry.ts';
 import type {
   matchFailurePatternInput,
   matchFailurePatternOutput,
@@ -46,6 +47,17 @@ export type CheckHistoryAnswer = z.output<typeof checkHistoryOutput>;
 
 export type CompareStateArguments = z.input<typeof compareStateInput>;
 export type CompareStateAnswer = z.output<typeof compareStateOutput>;
+
+/** The arguments of `fetchTelemetry`. */
+export type FetchTelemetryArguments = z.input<typeof fetchTelemetryInput>;
+/** The answer of `fetchTelemetry`. */
+export type FetchTelemetryAnswer = z.output<typeof fetchTelemetryOutput>;
+
+/** The options of `fetchTelemetry`. */
+export interface FetchOptions extends CallOptions {
+  /** Definitions such as `prod=loki:http://localhost:3100`, in addition to those in `DSDEBUG_SOURCES`. */
+  sources?: string[] | undefined;
+}
 
 export type MemoryCreateArguments = z.input<typeof parameters.memoryCreateInput>;
 export type MemoryCreateAnswer = z.output<typeof answers.memoryCreateOutput>;

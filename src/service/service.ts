@@ -39,13 +39,17 @@ type Handlers = {
 };
 
 /** A service that works in the calling thread and keeps its analyses. Resources are loaded on first use. */
-export function createService(allowed: AllowedFolders): Service {
+export function createService(
+  allowed: AllowedFolders,
+  sources: NonNullable<ToolContext['sources']> = [],
+): Service {
   const state = { analyses: createAnalysisStore() };
   const mayRead = isAllowed(allowedPaths(allowed));
   const resources = (): Promise<typeof import('../resources/index.ts')> => import('../resources/index.ts');
   const contextOf = (control: CallControl, { baseFolder } = folderStatus(allowed)): ToolContext => ({
     ...state,
     ...control,
+    sources,
     mayRead,
     baseFolder: baseFolder ?? process.cwd(),
   });

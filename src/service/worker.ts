@@ -6,4 +6,4 @@ import { createService } from './service.ts';
 
 if (parentPort === null) throw new Error('this module must run in a worker thread');
 process.on('unhandledRejection', (reason) => void log('error', 'unhandled rejection', { err: reason }));
-answerCalls(parentPort, createService(workerData));
+answerCalls(parentPort, createService(workerData.allowed, workerData.sources));

@@ -200,7 +200,7 @@ export class HttpClient {
 /** The pause that a `Retry-After` header asks for, given as seconds or as a date. 0 if it is neither. */
 export function parseRetryAfter(header: string, nowMs: number): number {
   const delayMs = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - nowMs;
-  return delayMs > 0 ? delayMs : 0;
+  return Math.max(0, delayMs || 0);
 }
 
 function parseUrl(text: string): URL {

@@ -2,10 +2,13 @@ import type { z } from 'zod';
 import type { AnalysisStore } from '../analysis/analysis-store.ts';
 import type { RunContext } from '../analysis/types.ts';
 import type { MarkdownStyle } from '../safety/markup.ts';
+import type { SourceConfig } from '../sources/source.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */
 export interface ToolContext extends RunContext {
   analyses: AnalysisStore;
+  /** The sources that the user configured. */
+  sources?: readonly SourceConfig[];
 }
 
 /** What a handler returns. `data` may hold raw log text: `callTool` sanitizes it and passes the result to `render`. */

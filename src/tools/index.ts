@@ -3,6 +3,7 @@ import { analyzeMetricsTool } from './analyze-metrics.ts';
 import { checkHistoryTool } from './check-history.ts';
 import { compareStateTool } from './compare-state.ts';
 import type { ToolSpec } from './define-tool.ts';
+import { fetchTelemetryTool } from './fetch-telemetry.ts';
 import { matchFailurePatternTool } from './match-failure-pattern.ts';
 import {
   memoryCreateTool,
@@ -22,6 +23,7 @@ export const TOOLS: readonly ToolSpec[] = [
   reconstructTraceTool,
   analyzeMetricsTool,
   compareStateTool,
+  fetchTelemetryTool,
   checkHistoryTool,
   matchFailurePatternTool,
   memorySearchTool,
@@ -34,17 +36,18 @@ export const TOOLS: readonly ToolSpec[] = [
 
 /** Server instructions, at most 2 KB. Hosts defer loading tools, so this text says when to use each one. */
 export const INSTRUCTIONS = [
-  'Diagnoses distributed and multi-agent systems (etcd, Kafka, PostgreSQL, Kubernetes, any service): partitions, split brain, lost quorum, crashes, full or slow disks, pauses, clock skew, latency, leaks, lost or duplicate messages, double claims, deadlocks.',
+  'Diagnoses distributed and multi-agent systems (etcd, Kafka, any service): partitions, split brain, lost quorum, crashes, full or slow disks, pauses, clock skew, latency, leaks, lost or duplicate messages, double claims, deadlocks.',
   '',
   'Tools',
-  '- analyze_logs: call it first, before you read or grep log files, with the folder or archive of all logs, or pasted text. Returns what changed, the likely root cause and the evidence.',
+  '- analyze_logs: call it first, before you read or grep log files, with the folder or archive of all logs, or pasted text. Returns changes, root cause and evidence.',
+  '- fetch_telemetry: if the data is in Kubernetes, Loki, OpenSearch, ClickHouse, Jaeger or Prometheus.',
   '- query_logs: drill down by analysis_id. Filter by node, time, text or field; count.',
   '- reconstruct_trace: spans (OTLP, Jaeger, Zipkin), logs with trace ids, vector clocks. Finds the slow or failing service.',
   '- analyze_metrics: CSV, Prometheus or OTLP metrics. What moved first, thresholds, growth with size.',
   '- compare_state: do the snapshots of replicas or agents agree? Lag, conflict or broken merge.',
   '- check_history: are recorded client operations (Jepsen) consistent?',
   '- match_failure_pattern: symptoms in words, or a few log lines.',
-  '- memory_search: call it before each investigation, with two or three phrasings; memory_get reads a result. memory_create stores a hypothesis (working) or a finished session (episodic). memory_update records what helped, memory_stats shows what recurs, memory_delete removes one.',
+  '- memory_search: call it before each investigation, with two or three phrasings; memory_get reads a result. memory_create stores a hypothesis (working) or a finished session (episodic). Also memory_update, memory_stats, memory_delete.',
   '',
   'Investigate in four steps',
   '1. Observe: run analyze_logs on all nodes. Read changes before trusting the verdict: it lists new errors and lines in time order, independent of the findings.',

@@ -43,7 +43,7 @@ export interface LogInput extends Reading {
   interval: Interval;
   baseline: (Run & { root: string }) | undefined;
   /** The files that were left out before reading. */
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'metrics'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'metrics' | 'captures'>;
   warnings: string[];
   omissions: Omission[];
 }

@@ -5,6 +5,8 @@ import { isMetricsFile } from '../formats/probe/metrics.ts';
 import { counted } from '../plural.ts';
 import { beginsWithStatus, isStatusReport } from '../states/status-report.ts';
 import { UserError } from '../user-error.ts';
+import { findCaptureFolders, isCaptureMetadata } from './capture-layout.ts';
+import type { Capture } from './capture-manifest.ts';
 import { type Collected, collectPaths } from './collect-paths.ts';
 import { InputOpener, streamName, type TextFile } from './open-inputs.ts';
 import { GroupedWarnings } from './problems.ts';
@@ -47,6 +49,8 @@ export interface FoundFiles {
   files: LogFile[];
   /** Empty unless the purpose is `diagnosis`. */
   metrics: MetricsPath[];
+  /** The captures that the files belong to. `warnings` says what they lack. */
+  captures: Capture[];
   warnings: string[];
   /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
   unread: number;
@@ -77,8 +81,9 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   for (const [path, name] of streams) await opener.addStream(path, name);
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
-  const metrics = new Set(purpose === 'diagnosis' ? findMetrics(opener.texts, signal) : []);
-  const others = opener.texts.filter((file) => !metrics.has(file));
+  const inputs = dropCaptureMetadata(opener.texts, problems);
+  const metrics = new Set(purpose === 'diagnosis' ? findMetrics(inputs, signal) : []);
+  const others = inputs.filter((file) => !metrics.has(file));
   const texts =
     purpose === 'metrics'
       ? others
@@ -92,15 +97,45 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
+  const { captures, warnings } = await readCaptures(origins, mayRead);
   return {
     root,
+    captures,
     files: inReadingOrder(texts, nameOf),
     metrics: Array.from(metrics, ({ path }) => ({ name: nameOf(path), path })),
     unread: problems.unread + collected.leftOut,
     leftOut: collected.leftOut,
     isLate: opener.isLate,
-    warnings: [...collected.empty, ...leftOutWarning(collected, maxFiles), ...problems.lines(nameOf)],
+    warnings: [
+      ...warnings,
+      ...collected.empty,
+      ...leftOutWarning(collected, maxFiles),
+      ...problems.lines(nameOf),
+    ],
   };
+}
+
+function dropCaptureMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+  return texts.filter(({ path, origin, named }) => {
+    if (named || !isCaptureMetadata(path)) return true;
+    if (path !== origin)
+      problems.add(
+        'not read from an archive, so the capture may be incomplete or reduced; unpack it first',
+        path,
+      );
+    return false;
+  });
+}
+
+async function readCaptures(
+  paths: readonly string[],
+  mayRead: FindOptions['mayRead'],
+): Promise<Pick<FoundFiles, 'captures' | 'warnings'>> {
+  const folders = findCaptureFolders(paths);
+  if (folders.length === 0) return { captures: [], warnings: [] };
+  const { captureWarnings, readManifest } = await import('./capture-manifest.ts');
+  const captures = folders.map((folder) => ({ folder, manifest: readManifest(folder, mayRead) }));
+  return { captures, warnings: captures.flatMap(captureWarnings) };
 }
 
 /** The paths that stand for pipes and pasted text, each with its name. */

@@ -1,0 +1,63 @@
+import { UserError } from '../logs/user-error.ts';
+import { maskSecrets } from '../safety/mask-secrets.ts';
+import { loadKind } from './config.ts';
+import type { Environment, Source, SourceConfig, SourceKind } from './source.ts';
+
+/** Removing shorter text would garble messages, and so give it away. */
+const MIN_SECRET_CHARS = 4;
+const CHECK_TIMEOUT_MS = 15_000;
+
+/** A source that is open for one call. */
+export interface Connection {
+  kind: SourceKind;
+  source: Source;
+  receivedBytes: number;
+  /** Removes the source's credentials, and anything else that looks like a secret, from a message. */
+  scrub(text: string): string;
+}
+
+/** @throws UserError if the configuration is unusable */
+export async function connect(
+  config: SourceConfig,
+  env: Environment,
+  signal: AbortSignal,
+): Promise<Connection> {
+  const kind = await loadKind(config);
+  const secrets = new Set<string>();
+  const connection: Connection = {
+    kind,
+    receivedBytes: 0,
+    scrub: (text) =>
+      maskSecrets([...secrets].reduce((rest, secret) => rest.replaceAll(secret, '[REDACTED]'), text)),
+    source: kind.open(config, {
+      env,
+      signal,
+      onBytes(bytes) {
+        connection.receivedBytes += bytes;
+      },
+      addSecret(secret) {
+        if (secret.trim().length >= MIN_SECRET_CHARS) secrets.add(secret.trim());
+      },
+    }),
+  };
+  return connection;
+}
+
+/** Tests a source for `doctor`. Never throws. */
+export async function checkSource(
+  config: SourceConfig,
+  env: Environment,
+): Promise<{ ok: boolean; text: string }> {
+  const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
+  const label = `source ${config.name} (${config.kind})`;
+  let connection: Connection | undefined;
+  try {
+    connection = await connect(config, env, signal);
+    return { ok: true, text: `${label}: ${connection.scrub(await connection.source.check())}` };
+  } catch (error) {
+    const said = error instanceof Error ? error.message : String(error);
+    const isLate = signal.aborted && !(error instanceof UserError);
+    const problem = isLate ? `no answer within ${CHECK_TIMEOUT_MS / 1000} s; check its address` : said;
+    return { ok: false, text: `${label}: ${(connection?.scrub ?? maskSecrets)(problem)}` };
+  }
+}

@@ -1,0 +1,78 @@
+// Fetches the servers that the tests of sources run. Nothing is installed into the system, and no service starts.
+import { execFileSync } from 'node:child_process';
+import { existsSync, lstatSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+/** Kept between runs. Not in the home folder, because a server may run as an unprivileged user. */
+const TOOLS = process.env.DSDEBUG_TEST_SERVERS ?? join(tmpdir(), `dsdebug-servers-${process.getuid?.()}`);
+
+function run(program: string, args: string[], cwd: string): string {
+  try {
+    return execFileSync(program, args, { cwd, encoding: 'utf8', stdio: 'pipe', maxBuffer: 2 ** 26 });
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
+    throw new Error(`${program} is not on PATH. The tests of sources need Debian, npm and micromamba.`);
+  }
+}
+
+function once(name: string, install: (folder: string) => void): string {
+  mkdirSync(TOOLS, { recursive: true, mode: 0o755 });
+  if (lstatSync(TOOLS).uid !== process.getuid?.()) throw new Error(`${TOOLS} belongs to another user`);
+  const folder = join(TOOLS, name.replace(/[^\w.-]+/g, '_'));
+  const marker = `${folder}.done`;
+  if (existsSync(marker)) return folder;
+  rmSync(folder, { recursive: true, force: true });
+  install(folder);
+  writeFileSync(marker, '');
+  return folder;
+}
+
+/**
+ * Unpacks Debian packages, with the dependencies that this machine lacks, and returns their root: programs are in
+ * `usr/bin` and `usr/sbin`. Run them with `debianEnv(root)`.
+ */
+export function fromDebian(packages: string[]): string {
+  return once(`debian-${packages.join('-')}`, (root) => {
+    const apt = join(root, 'apt');
+    for (const folder of ['lists/partial', 'archives/partial'])
+      mkdirSync(join(apt, folder), { recursive: true });
+    const options = [`Dir::State::Lists=${apt}/lists`, `Dir::Cache=${apt}`, 'Debug::NoLocking=1'];
+    const aptGet = (...args: string[]) =>
+      run('apt-get', ['-qq', ...options.flatMap((option) => ['-o', option]), ...args], apt);
+    aptGet('update');
+    const plan = aptGet('install', '--simulate', '--no-install-recommends', ...packages);
+    const needed = [...plan.matchAll(/^Inst (\S+)/gm)].map((match) => match[1] as string);
+    aptGet('download', ...new Set([...packages, ...needed]));
+    for (const file of readdirSync(apt).filter((name) => name.endsWith('.deb')))
+      run('dpkg-deb', ['--extract', file, root], apt);
+    rmSync(apt, { recursive: true });
+  });
+}
+
+/** The variables with which a program from `fromDebian` finds its libraries. */
+export function debianEnv(root: string): Record<string, string> {
+  const arch = `${process.arch === 'arm64' ? 'aarch64' : 'x86_64'}-linux-gnu`;
+  const folders = [`usr/lib/${arch}`, `lib/${arch}`, 'usr/lib', `usr/lib/${arch}/clickhouse`];
+  return { LD_LIBRARY_PATH: folders.map((folder) => join(root, folder)).join(':') };
+}
+
+/** Installs a package of conda-forge, such as `etcd` or `opensearch=3`. Programs are in `bin`. */
+export function fromConda(spec: string): string {
+  return once(`conda-${spec}`, (folder) => {
+    run(
+      'micromamba',
+      ['create', '-y', '-q', '--override-channels', '-c', 'conda-forge', '-p', folder, spec],
+      TOOLS,
+    );
+  });
+}
+
+/** Installs an npm package outside the project, without its scripts. It is in `node_modules` of the result. */
+export function fromNpm(spec: string): string {
+  return once(`npm-${spec}`, (folder) => {
+    mkdirSync(folder);
+    writeFileSync(join(folder, 'package.json'), '{"private":true}');
+    run('npm', ['install', '--prefix', folder, '--ignore-scripts', '--no-audit', '--no-fund', spec], folder);
+  });
+}
