@@ -6,8 +6,8 @@ import type { FetchRequest } from '../../source.ts';
 import { type Kubectl, KubectlError } from './kubectl.ts';
 import { namespaceFlags, type Pod, timeOf } from './pods.ts';
 
-/** The default of the API server's `--event-ttl`, which a client cannot read. */
-const EVENT_TTL_MS = 3_600_000;
+/** The default of the API server's `--event-ttl`, which a client cannot read, plus a minute for "the last hour". */
+const EVENT_TTL_MS = 3_660_000;
 
 const time = z.string().nullish();
 const eventSchema = z

@@ -71,6 +71,12 @@ export async function listPods(
   return lists.flat();
 }
 
+/** Whether the pod was there before the window ended. */
+export function existedBy(pod: Pod, window: Window): boolean {
+  const sinceMs = timeOf(pod.status.startTime) ?? timeOf(pod.metadata.creationTimestamp) ?? -Infinity;
+  return sinceMs < window.untilMs || runsIn(pod, window).length > 0;
+}
+
 /** The runs that may have logged in the window. */
 export function runsIn(pod: Pod, { sinceMs, untilMs }: Window): Run[] {
   return containersOf(pod)

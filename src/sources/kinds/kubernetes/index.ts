@@ -1,10 +1,10 @@
 /** Kubernetes, through the user's kubectl: the events, descriptions and container logs of the selected pods. */
 
 import { z } from 'zod';
-import type { Entry, Missing } from '../../captures/entry.ts';
-import { counted } from '../../logs/plural.ts';
-import { UserError } from '../../logs/user-error.ts';
-import type { FetchRequest, Page, SourceKind } from '../source.ts';
+import type { Entry, Missing } from '../../../captures/entry.ts';
+import { counted } from '../../../logs/plural.ts';
+import { UserError } from '../../../logs/user-error.ts';
+import type { FetchRequest, Page, SourceKind } from '../../source.ts';
 import {
   advance,
   type Batch,
@@ -12,12 +12,13 @@ import {
   positionSchema,
   RESTARTED,
   START,
-} from './kubernetes/container-log.ts';
-import { describePods } from './kubernetes/describe.ts';
-import { readEvents } from './kubernetes/events.ts';
-import { Kubectl } from './kubernetes/kubectl.ts';
+} from './container-log.ts';
+import { describePods } from './describe.ts';
+import { readEvents } from './events.ts';
+import { Kubectl } from './kubectl.ts';
 import {
   containerName,
+  existedBy,
   hasExitAfter,
   listPods,
   lostRuns,
@@ -26,8 +27,7 @@ import {
   podName,
   type Run,
   runsIn,
-  timeOf,
-} from './kubernetes/pods.ts';
+} from './pods.ts';
 
 /** The number of logs that are requested at a time. */
 const CONCURRENCY = 4;
@@ -125,12 +125,9 @@ class PodFetch {
   }
 
   async *pages(): AsyncGenerator<Page> {
-    const { cursor, untilMs } = this.#request;
+    const { cursor } = this.#request;
     const listed = await this.#listPods();
-    const pods = listed.filter(({ metadata, status }) => {
-      const createdMs = timeOf(status.startTime) ?? timeOf(metadata.creationTimestamp) ?? -Infinity;
-      return createdMs < untilMs;
-    });
+    const pods = listed.filter((pod) => existedBy(pod, this.#request));
     const from = cursor ? parseCursor(cursor) : { described: '', log: '', logsLeft: 0 };
     const runs = sortedBy(runKey, this.#runsOf(pods)).filter((run) =>
       from.position ? runKey(run) >= from.log : runKey(run) > from.log,
@@ -167,7 +164,7 @@ class PodFetch {
       for (const warning of found.warnings) warnings.add(warning);
     }
     const later = listed.length - pods.length;
-    if (later > 0) warnings.add(`Left out ${counted(later, 'pod')} that started after the window.`);
+    if (later > 0) warnings.add(`Left out ${counted(later, 'pod')} that started after the window. The logs of replaced pods are gone.`);
     if (pods.some((pod) => hasExitAfter(pod, this.#request.untilMs)))
       warnings.add(
         'Descriptions show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
