@@ -4,7 +4,7 @@ import type { SourceKind } from '../source.ts';
 export const KINDS: Readonly<Record<string, () => Promise<SourceKind>>> = {
   // clickhouse: async () => (await import('./clickhouse/index.ts')).clickhouseSource,
   // jaeger: async () => (await import('./jaeger.ts')).jaegerSource,
-  // kubernetes: async () => (await import('./kubernetes/index.ts')).kubernetesSource,
+  kubernetes: async () => (await import('./kubernetes/index.ts')).kubernetesSource,
   // loki: async () => (await import('./loki.ts')).lokiSource,
   // opensearch: async () => (await import('./opensearch.ts')).opensearchSource,
   // prometheus: async () => (await import('./prometheus.ts')).prometheusSource,
