@@ -1,0 +1,30 @@
+/** Logs in a ClickHouse table, by default the `otel_logs` table of the OpenTelemetry exporter. */
+
+import { z } from 'zod';
+import type { Page, SourceKind } from '../../source.ts';
+import { ClickHouseClient } from './client.ts';
+import { fetchRows } from './rows.ts';
+import { describeTable, TABLE_OPTIONS } from './table.ts';
+
+export const clickhouseSource: SourceKind = {
+  signal: 'logs',
+  selectorHelp:
+    'column=value or column!=value pairs, with * for any text, such as ServiceName=cart, ResourceAttributes.k8s.namespace.name=prod-*.',
+  emptyHelp:
+    'Values must match in full and in case, and a map key that does not exist matches nothing; try without "selector" or with a wider window.',
+  options: TABLE_OPTIONS,
+  open(config, context) {
+    const client = new ClickHouseClient(config, context);
+    return {
+      async *fetch(request): AsyncGenerator<Page> {
+        yield* fetchRows(client, await describeTable(client, config.options), request);
+      },
+      async check(): Promise<string> {
+        const table = await describeTable(client, config.options);
+        await client.all(`SELECT ${table.text} AS _ds_text FROM ${table.from} LIMIT 1`, z.object({}));
+        const [server] = await client.all('SELECT version() AS version', z.object({ version: z.string() }));
+        return `ClickHouse ${server?.version}, table ${table.name}`;
+      },
+    };
+  },
+};
