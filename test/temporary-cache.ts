@@ -6,6 +6,7 @@ import { join } from 'node:path';
 export function setup(): () => void {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-test-cache-'));
   process.env.DSDEBUG_CACHE = folder;
-  delete process.env.DSDEBUG_CACHE_MB;
+  for (const name of ['CACHE_MB', 'CAPTURES_MB', 'CAPTURES_HOURS', 'SOURCES'])
+    delete process.env[`DSDEBUG_${name}`];
   return () => rmSync(folder, { recursive: true, force: true });
 }

@@ -92,6 +92,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     unexplained: ranking.unexplained.map((error) => digestEntry(error)),
     ...(outside && { outside }),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
+    ...(shortfall.reduction !== undefined && { reduction: shortfall.reduction }),
     ...(snapshots?.isAllInput && { onlySnapshots: true }),
     ...(peers.length > 0 && { peers }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),

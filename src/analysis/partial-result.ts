@@ -1,5 +1,5 @@
 import type { Alternative } from '../explain/alternatives.ts';
-import { describeGaps } from '../logs/files/capture-manifest.ts';
+import { describeGaps, describeReduction } from '../logs/files/capture-manifest.ts';
 import { DEFAULT_MAX_FILES } from '../logs/files/find-files.ts';
 import { counted } from '../logs/plural.ts';
 import { MAX_STREAMS } from '../scan/stream-scan.ts';
@@ -17,6 +17,8 @@ const CAPTURES_NAMED = 2;
 export interface Shortfall {
   /** Why the result is partial, for the start of the verdict. Undefined if it is complete. */
   reason: string | undefined;
+  /** How a source reduced the input, for the verdict. Undefined if none did. */
+  reduction: string | undefined;
   /** Whether the time budget is a reason. */
   isOutOfTime: boolean;
   /** The steps that were skipped. Reading reports its own omissions. */
@@ -33,6 +35,7 @@ export function findShortfall(input: LogInput, skipped: ReadonlySet<string>): Sh
   };
   return {
     reason: reasons.length > 0 ? reasons.join('; ') : undefined,
+    reduction: input.found.captures.map(describeReduction).find((text) => text !== undefined),
     isOutOfTime,
     omissions: skipped.size > 0 ? [omission] : [],
   };

@@ -260,6 +260,8 @@ export interface Analysis {
   outside?: Finding;
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
+  /** How a source reduced the input. The verdict ends with it. */
+  reduction?: string;
   /** All files look like state snapshots, so the verdict gives no all-clear. */
   onlySnapshots?: true;
   peers?: PeerReport[];
@@ -320,7 +322,7 @@ export interface RunContext {
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */
 export interface AnalysisAnswer
-  extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread' | 'onlySnapshots'> {
+  extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread' | 'reduction' | 'onlySnapshots'> {
   verdict: string;
   /** What differs from normal, in time order, whatever the findings say. */
   changes?: ChangeRow[];

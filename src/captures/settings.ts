@@ -19,13 +19,13 @@ export function captureSettings(): CaptureSettings {
     throw new UserError('Captures are kept in the cache folder, and this user has none. Set DSDEBUG_CACHE.');
   return {
     folder: join(folder, 'dsdebug-captures'),
-    limitBytes: positiveVariable('DSDEBUG_CAPTURES_MB', 4096) * MIB,
-    maxAgeMs: positiveVariable('DSDEBUG_CAPTURES_HOURS', 72) * HOUR_MS,
+    limitBytes: positive('DSDEBUG_CAPTURES_MB', process.env.DSDEBUG_CAPTURES_MB, 4096) * MIB,
+    maxAgeMs: positive('DSDEBUG_CAPTURES_HOURS', process.env.DSDEBUG_CAPTURES_HOURS, 72) * HOUR_MS,
   };
 }
 
-function positiveVariable(name: string, fallback: number): number {
-  const text = process.env[name]?.trim() ?? '';
+function positive(name: string, given: string | undefined, fallback: number): number {
+  const text = given?.trim() ?? '';
   const value = text === '' ? fallback : Number(text);
   if (Number.isFinite(value) && value > 0) return value;
   throw new UserError(`${name} is '${text.slice(0, 40)}'. Set it to a positive number, such as ${fallback}.`);

@@ -87,3 +87,14 @@ function maskArguments(items: readonly string[]): readonly unknown[] {
   }
   return [masked];
 }
+
+/** Removing shorter text would garble a message, and so give it away. */
+const MIN_KNOWN_CHARS = 4;
+
+/** Masks credentials whose values are known. */
+export function removeSecrets(text: string, secrets: readonly string[]): string {
+  return secrets
+    .map((secret) => secret.trim())
+    .filter((secret) => secret.length >= MIN_KNOWN_CHARS)
+    .reduce((rest, secret) => rest.replaceAll(secret, '[REDACTED]'), text);
+}

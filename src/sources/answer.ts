@@ -88,7 +88,10 @@ export function describeCapture(capture: StoredCapture): FetchAnswer {
     ],
     ...(gaps.length > GAPS_SHOWN && {
       omissions: [
-        { what: `gaps, listed in ${META_FOLDER}/${MANIFEST_FILE}`, count: gaps.length - GAPS_SHOWN },
+        {
+          what: `gaps (see ${META_FOLDER}/${MANIFEST_FILE})`,
+          count: gaps.length + manifest.more_missing - GAPS_SHOWN,
+        },
       ],
     }),
   };

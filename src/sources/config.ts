@@ -21,7 +21,9 @@ export const HOW_TO_CONFIGURE =
  * @throws UserError if a definition is malformed, or one place defines a name twice
  */
 export function parseSources(definitions: readonly string[], env: Environment): SourceConfig[] {
-  const inVariable = (env.DSDEBUG_SOURCES ?? '').split(/\s+|[,;](?=\w[\w.-]{0,39}=[a-z]{1,20}:)/);
+  // A host may leave the placeholder of an empty setting as it is.
+  const variable = (env.DSDEBUG_SOURCES ?? '').replace(/^\$\{user_config\.\w+\}$/, '');
+  const inVariable = variable.split(/\s+|[,;](?=\w[\w.-]{0,39}=[a-z]{1,20}:)/);
   const all = [...parseList(inVariable, 'DSDEBUG_SOURCES'), ...parseList(definitions, '--source')];
   return [...new Map(all.map((config) => [config.name, config])).values()];
 }

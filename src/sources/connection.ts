@@ -1,10 +1,8 @@
 import { UserError } from '../logs/user-error.ts';
-import { maskSecrets } from '../safety/mask-secrets.ts';
+import { maskSecrets, removeSecrets } from '../safety/mask-secrets.ts';
 import { loadKind } from './config.ts';
 import type { Environment, Source, SourceConfig, SourceKind } from './source.ts';
 
-/** Removing shorter text would garble messages, and so give it away. */
-const MIN_SECRET_CHARS = 4;
 const CHECK_TIMEOUT_MS = 15_000;
 
 /** A source that is open for one call. */
@@ -23,21 +21,18 @@ export async function connect(
   signal: AbortSignal,
 ): Promise<Connection> {
   const kind = await loadKind(config);
-  const secrets = new Set<string>();
+  const secrets: string[] = [];
   const connection: Connection = {
     kind,
     receivedBytes: 0,
-    scrub: (text) =>
-      maskSecrets([...secrets].reduce((rest, secret) => rest.replaceAll(secret, '[REDACTED]'), text)),
+    scrub: (text) => maskSecrets(removeSecrets(text, secrets)),
     source: kind.open(config, {
       env,
       signal,
       onBytes(bytes) {
         connection.receivedBytes += bytes;
       },
-      addSecret(secret) {
-        if (secret.trim().length >= MIN_SECRET_CHARS) secrets.add(secret.trim());
-      },
+      addSecret: (secret) => void secrets.push(secret),
     }),
   };
   return connection;

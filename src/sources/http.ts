@@ -7,6 +7,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createGunzip } from 'node:zlib';
 import { Agent, type Dispatcher, EnvHttpProxyAgent, request } from 'undici';
 import { UserError } from '../logs/user-error.ts';
+import { isSecretName, removeSecrets } from '../safety/mask-secrets.ts';
 import type { SourceContext } from './source.ts';
 
 const ATTEMPTS = 4;
@@ -76,12 +77,17 @@ export class HttpClient {
   readonly #dispatcher: Dispatcher;
   readonly #endpoint: Endpoint;
   readonly #context: SourceContext;
+  readonly #secrets: string[] = [];
 
   constructor(endpoint: Endpoint, context: SourceContext) {
     this.#endpoint = endpoint;
     this.#context = context;
     this.#base = parseUrl(endpoint.url);
-    const headers = { ...endpoint.headers, authorization: authorization(endpoint, this.#base, context) };
+    const addSecret = (secret: string): void => {
+      this.#secrets.push(secret);
+      context.addSecret(secret);
+    };
+    const headers = { ...endpoint.headers, authorization: authorization(endpoint, this.#base, addSecret) };
     this.#headers = { 'accept-encoding': 'gzip', 'user-agent': 'dsdebug' };
     for (const [name, value] of Object.entries(headers)) if (value) this.#headers[name] = value;
     this.#base.username = '';
@@ -96,7 +102,7 @@ export class HttpClient {
       return JSON.parse(text);
     } catch {
       throw new UserError(
-        `The server's answer is not JSON; check the URL and the kind of the source. It starts with: ${excerpt(text)}`,
+        `The server's answer is not JSON; check the URL and the kind of the source. It starts with: ${this.#excerpt(text)}`,
       );
     }
   }
@@ -187,12 +193,17 @@ export class HttpClient {
       : pipeline(body, counter, ignore);
   }
 
+  /** Credentials are removed first, since a part of one would not be recognized later. */
+  #excerpt(text: string): string {
+    return removeSecrets(text, this.#secrets).slice(0, 500).replace(/\s+/g, ' ').trim();
+  }
+
   #refusal(status: number, body: string, retryAfterMs: number): HttpError {
     let advice = '';
     if (status === 401 || status === 403)
       advice = ` Check the credentials in ${this.#endpoint.credentialVariables}.`;
     else if (retryAfterMs > 0) advice = ` It asks to try again in ${Math.ceil(retryAfterMs / 1000)} s.`;
-    const said = body.trim() === '' ? '.' : `: ${excerpt(body)}`;
+    const said = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
     return new HttpError(`The server answered HTTP ${status}${said}${advice}`, status, body);
   }
 }
@@ -211,7 +222,12 @@ function parseUrl(text: string): URL {
   );
 }
 
-function authorization(endpoint: Endpoint, url: URL, { addSecret }: SourceContext): string | undefined {
+function authorization(
+  endpoint: Endpoint,
+  url: URL,
+  addSecret: SourceContext['addSecret'],
+): string | undefined {
+  for (const [name, value] of url.searchParams) if (isSecretName(name)) addSecret(value);
   const hasLogin = url.username !== '';
   for (const secret of [endpoint.token, endpoint.password, url.password]) if (secret) addSecret(secret);
   if (endpoint.token && !hasLogin) return `${endpoint.tokenScheme ?? 'Bearer'} ${endpoint.token.trim()}`;
@@ -280,10 +296,6 @@ async function readText(body: Readable, maxBytes: number): Promise<string> {
     chunks.push(chunk);
   }
   return Buffer.concat(chunks).toString('utf8');
-}
-
-function excerpt(text: string): string {
-  return text.slice(0, 500).replace(/\s+/g, ' ').trim();
 }
 
 function codeOf(error: unknown): string {

@@ -98,6 +98,7 @@ describe('the tools', () => {
       'reconstruct_trace',
       'analyze_metrics',
       'compare_state',
+      'fetch_telemetry',
       'check_history',
       'match_failure_pattern',
       'memory_search',

@@ -19,7 +19,8 @@ const MIN_QUOTE_CHARS = 60;
  */
 export function renderVerdict(analysis: Analysis, limit = 800): string {
   const partial = analysis.unread === undefined ? '' : `Partial result: ${analysis.unread}. `;
-  return partial + conclusion(analysis, limit - partial.length);
+  const reduced = analysis.reduction === undefined ? '' : ` The source ${analysis.reduction}.`;
+  return partial + conclusion(analysis, limit - partial.length - reduced.length) + reduced;
 }
 
 function conclusion(analysis: Analysis, limit: number): string {

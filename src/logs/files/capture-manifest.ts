@@ -57,13 +57,9 @@ export function readManifest(folder: string, mayRead?: (realPath: string) => boo
   }
 }
 
-/** Everything that a capture lacks, the part that was not fetched first. */
-export function listGaps({ cut, missing, more_missing: more }: Manifest): Manifest['missing'] {
-  return [
-    ...(cut ? [{ what: 'the rest of the time window', why: cut.why }] : []),
-    ...missing,
-    ...(more > 0 ? [{ what: counted(more, 'more gap'), why: 'too many to list' }] : []),
-  ];
+/** The listed gaps of a capture, the part that was not fetched first. */
+export function listGaps({ cut, missing }: Manifest): Manifest['missing'] {
+  return [...(cut ? [{ what: 'the rest of the time window', why: cut.why }] : []), ...missing];
 }
 
 /** What a capture lacks, as a clause. Undefined if it is complete. */
