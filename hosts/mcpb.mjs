@@ -53,6 +53,8 @@ function manifest() {
         command: 'node',
         // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in these placeholders
         args: ['${__dirname}/dist/cli.js', 'serve', '${user_config.log_folders}'],
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in this placeholder
+        env: { DSDEBUG_SOURCES: '${user_config.sources}' },
       },
     },
     user_config: {
@@ -62,6 +64,15 @@ function manifest() {
         description: 'The folders with logs and traces. The server reads and writes reports only inside them.',
         multiple: true,
         required: true,
+      },
+      sources: {
+        type: 'string',
+        title: 'Sources',
+        description:
+          'Where telemetry may be fetched from, separated by spaces: prod=loki:https://user:password@loki.example.com cluster=kubernetes:my-context',
+        sensitive: true,
+        required: false,
+        default: '',
       },
     },
     tools: TOOLS.map(({ name, title }) => ({ name, description: title })),
