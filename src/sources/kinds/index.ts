@@ -6,6 +6,6 @@ export const KINDS: Readonly<Record<string, () => Promise<SourceKind>>> = {
   // jaeger: async () => (await import('./jaeger.ts')).jaegerSource,
   kubernetes: async () => (await import('./kubernetes/index.ts')).kubernetesSource,
   // loki: async () => (await import('./loki.ts')).lokiSource,
-  // opensearch: async () => (await import('./opensearch.ts')).opensearchSource,
+  opensearch: async () => (await import('./opensearch/index.ts')).opensearchSource,
   // prometheus: async () => (await import('./prometheus.ts')).prometheusSource,
 };

@@ -5,7 +5,7 @@ import { literal } from './client.ts';
 
 /** A column, perhaps with `['key']`; an operator; a quoted or bare value; a separator. */
 const PAIR =
-  /([^\s,=!'"[\]]+)(?:\[(?:'([^']*)'|"([^"]*)")\])?\s*(!?=)\s*(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([^\s,'"=~][^\s,'"]*))(?:[\s,]+(?:and\s+)?|$)/isy;
+  /([^\s,=!<>{'"[\]]+)(?:\[(?:'([^']*)'|"([^"]*)")\])?\s*(!?=)\s*(?:'((?:[^'\\]|\\.)*)'|"((?:[^"\\]|\\.)*)"|([^\s,'"=~][^\s,'"]*))(?:[\s,]+(?:and\s+)?|$)/isy;
 
 /**
  * The SQL conditions of a selector, all of which must hold. Pairs with `=` on one column are alternatives, and `*` in a
