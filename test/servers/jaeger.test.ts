@@ -6,7 +6,9 @@ import { PROXY_TOKEN, startProxy } from './support/grafana-proxy.ts';
 import { startJaeger, type ZipkinSpan } from './support/jaeger.ts';
 import { fetchFrom, runTool } from './support/run.ts';
 
-const RECORDING = fileURLToPath(new URL('../../sessions/orders-payment-killed/traces/otlp.json', import.meta.url));
+const RECORDING = fileURLToPath(
+  new URL('../../sessions/orders-payment-killed/traces/otlp.json', import.meta.url),
+);
 const incident = { since: '2026-11-22T16:50:00Z', until: '2026-11-22T17:00:00Z' };
 const later = { since: '2026-11-23T00:00:00Z', until: '2026-11-23T00:10:00Z' };
 const LATER_US = Date.parse(later.since) * 1000;
@@ -28,7 +30,11 @@ const recorded: ZipkinSpan[] = readFileSync(RECORDING, 'utf8')
         name: span.name,
         kind: [undefined, undefined, 'SERVER', 'CLIENT', 'PRODUCER', 'CONSUMER'][span.kind],
         timestamp: Number(BigInt(span.startTimeUnixNano) / 1000n),
-        duration: Number((BigInt(span.endTimeUnixNano) - BigInt(span.startTimeUnixNano)) / 1000n),
+        // Zipkin takes only positive durations.
+        duration: Math.max(
+          Number((BigInt(span.endTimeUnixNano) - BigInt(span.startTimeUnixNano)) / 1000n),
+          1,
+        ),
         localEndpoint: { serviceName: tagsOf(resource.attributes)['service.name'] },
         tags: {
           ...tagsOf(span.attributes),
@@ -38,7 +44,11 @@ const recorded: ZipkinSpan[] = readFileSync(RECORDING, 'utf8')
   );
 
 /** Traces with a span of each service, at the given offsets. */
-function synthetic(prefix: string, count: number, spansOf: (index: number) => [string, number][]): ZipkinSpan[] {
+function synthetic(
+  prefix: string,
+  count: number,
+  spansOf: (index: number) => [string, number][],
+): ZipkinSpan[] {
   return Array.from({ length: count }, (_, index) =>
     spansOf(index).map(([serviceName, offsetUs], position) => ({
       traceId: prefix + index.toString(16).padStart(31, '0'),
@@ -61,7 +71,10 @@ const spansIn = (path: string) =>
   Object.values(captureLines(path))
     .flat()
     .map((line) => JSON.parse(line));
-const idsIn = (path: string) => spansIn(path).map(({ spanID }) => spanID).sort();
+const idsIn = (path: string) =>
+  spansIn(path)
+    .map(({ spanID }) => spanID)
+    .sort();
 const idsOf = (spans: ZipkinSpan[]) => spans.map(({ id }) => id).sort();
 
 describe('jaeger', () => {
@@ -81,12 +94,16 @@ describe('jaeger', () => {
     const actual = await runTool('reconstruct_trace', { paths: [path] });
     expect(expected.suspects[0].service).toBe('payment');
     expect(actual.suspects[0]).toEqual(expected.suspects[0]);
-    expect(actual.warnings).toEqual(expected.warnings);
+    expect(actual.warnings).toBeUndefined();
   });
 
   it('writes spans that the log tools read as records of their service', async () => {
     const { path } = await fetchFrom(source(), incident);
-    const { records } = await runTool('query_logs', { paths: [path], levels: ['error'], text: 'ECONNREFUSED' });
+    const { records } = await runTool('query_logs', {
+      paths: [path],
+      levels: ['error'],
+      text: 'POST /charge failed: connect ECONNREFUSED',
+    });
     expect(records[0]).toMatchObject({ node: 'orders', time: expect.stringMatching(/^2026-11-22T16:56:4/) });
   });
 

@@ -12,10 +12,18 @@ import { fetchFrom, firstFinding } from './support/run.ts';
 
 const selector = '{job="lab"}';
 
-async function lokiWith(name: string, limits = {}, labelsOf = (node: string): object => ({ instance: node })) {
+async function lokiWith(
+  name: string,
+  limits = {},
+  labelsOf = (node: string): object => ({ instance: node }),
+) {
   const { folder, lines, since, until } = loadIncident(name);
   const records = lines.map(
-    ({ node, timeNs, text }): LokiRecord => ({ labels: { job: 'lab', ...labelsOf(node) }, timeNs, line: text }),
+    ({ node, timeNs, text }): LokiRecord => ({
+      labels: { job: 'lab', ...labelsOf(node) },
+      timeNs,
+      line: text,
+    }),
   );
   const server = await startLoki(records, limits);
   onTestFinished(() => server.close());
@@ -38,26 +46,27 @@ async function logcli(url: string, { since, until }: { since: string; until: str
 afterEach(() => vi.unstubAllEnvs());
 
 describe('the stand-in, read by logcli', () => {
-  it.each([selector, '{job="lab", instance=~"etcd[12]"} |= "raft" != "vote"'])(
-    'gives logcli and a fetch the same lines for %s',
-    async (query) => {
-      const { server, source, window } = await lokiWith(INCIDENTS[0], { maxEntries: 40, tenant: 'lab' });
-      const flags = ['--org-id=lab', '--forward', '--limit=100000', '--batch=40'];
-      const theirs = await logcli(server.url, window, ...flags, query);
-      const { path } = await fetchFrom(`${source}#tenant=lab`, { ...window, selector: query });
-      const expected: Record<string, string[]> = {};
-      for (const { labels, line } of theirs) {
-        expected[`${labels.instance}/lab.log`] ??= [];
-        expected[`${labels.instance}/lab.log`].push(line);
-      }
-      const ours = Object.entries(captureLines(path)).map(([file, lines]) => [
-        file,
-        lines.map((line) => line.slice(line.indexOf(' ') + 1)),
-      ]);
-      expect(theirs.length).toBeGreaterThan(40);
-      expect(Object.fromEntries(ours)).toEqual(expected);
-    },
-  );
+  // Across streams, logcli's own paging can drop lines that have the same time and text, so it pages one stream only.
+  it.each([
+    [selector, 5000],
+    ['{job="lab", instance=~"etcd[3-9]"} |= "raft" != "vote"', 20],
+  ])('gives logcli and a fetch the same lines for %s', async (query, maxEntries) => {
+    const { server, source, window } = await lokiWith(INCIDENTS[0], { maxEntries, tenant: 'lab' });
+    const flags = ['--org-id=lab', '--forward', '--limit=100000', `--batch=${maxEntries}`];
+    const theirs = await logcli(server.url, window, ...flags, query);
+    const { path } = await fetchFrom(`${source}#tenant=lab`, { ...window, selector: query });
+    const expected: Record<string, string[]> = {};
+    for (const { labels, line } of theirs) {
+      expected[`${labels.instance}/lab.log`] ??= [];
+      expected[`${labels.instance}/lab.log`].push(line);
+    }
+    const ours = Object.entries(captureLines(path)).map(([file, lines]) => [
+      file,
+      lines.map((line) => line.slice(line.indexOf(' ') + 1)),
+    ]);
+    expect(theirs.length).toBeGreaterThan(40);
+    expect(Object.fromEntries(ours)).toEqual(expected);
+  });
 
   it('gives logcli the newest lines by default, and refuses it more than the limit', async () => {
     const { server, window, lines } = await lokiWith(INCIDENTS[0], { maxEntries: 40 });
@@ -105,6 +114,9 @@ describe('loki', () => {
     onTestFinished(() => proxy.close());
     await expect(fetchFrom(`loki:${proxy.url}`, window)).rejects.toThrow(/401.*LOKI_BEARER_TOKEN/);
     vi.stubEnv('LOKI_BEARER_TOKEN', PROXY_TOKEN);
-    expect(await fetchFrom(`loki:${proxy.url}`, window)).toMatchObject({ complete: true, records: lines.length });
+    expect(await fetchFrom(`loki:${proxy.url}`, window)).toMatchObject({
+      complete: true,
+      records: lines.length,
+    });
   });
 });

@@ -6,7 +6,9 @@ import { PROXY_TOKEN, startProxy } from './support/grafana-proxy.ts';
 import { startPrometheus } from './support/prometheus.ts';
 import { fetchFrom, runTool } from './support/run.ts';
 
-const RECORDING = fileURLToPath(new URL('../../sessions/memory-growth-in-agents/metrics.csv', import.meta.url));
+const RECORDING = fileURLToPath(
+  new URL('../../sessions/memory-growth-in-agents/metrics.csv', import.meta.url),
+);
 const START_S = Date.parse('2025-03-01T00:00:00Z') / 1000;
 const iso = (offsetS: number) => new Date((START_S + offsetS) * 1000).toISOString();
 const hour = { since: iso(0), until: iso(3600) };
@@ -24,8 +26,8 @@ const recorded = header.slice(2).flatMap((metric, column) =>
   }),
 );
 
-const series = (name: string, count: number, stepS: number, valueOf: (index: number) => number | string) =>
-  Array.from({ length: count }, (_, i) => `${name} ${valueOf(i)} ${START_S + i * stepS}`);
+const series = (name: string, count: number, stepS: number, valueAt: (index: number) => number | string) =>
+  Array.from({ length: count }, (_, i) => `${name} ${valueAt(i)} ${START_S + i * stepS}`);
 const wide = Array.from({ length: 60 }, (_, n) =>
   series(`wide{pod="p${n % 3}",shard="${n}"}`, 120, 5, (i) => i + n),
 ).flat();
@@ -58,7 +60,13 @@ describe('prometheus', () => {
     expect(Object.keys(captureLines(path))).toEqual(['agent-1.prom', 'agent-2.prom', 'agent-3.prom']);
     const anomaliesOf = async (input: string) =>
       (await runTool('analyze_metrics', { paths: [input] })).anomalies.map(
-        ({ series, node, change, before, during }) => [/heap_mb|history_size|listeners|requests/.exec(series)?.[0], node, change, before, during],
+        ({ series, node, change, before, during }) => [
+          /heap_mb|history_size|listeners|requests/.exec(series)?.[0],
+          node,
+          change,
+          before,
+          during,
+        ],
       );
     const [expected, actual] = [await anomaliesOf(RECORDING), await anomaliesOf(path)];
     expect(actual[0]).toEqual(expected[0]);
@@ -79,7 +87,9 @@ describe('prometheus', () => {
   it('keeps special values and label text', async () => {
     const { path } = await fetchFrom(source, { ...hour, selector: 'odd' });
     expect(samplesIn(path)).toEqual(inMilliseconds(others.filter((line) => line.startsWith('odd'))));
-    expect((await runTool('analyze_metrics', { paths: [path] })).series).toMatchObject([{ points: 2, max: 2 }]);
+    expect((await runTool('analyze_metrics', { paths: [path] })).series).toMatchObject([
+      { points: 2, max: 2 },
+    ]);
   });
 
   it.each(['calls_total', 'sum by (pod) (calls_total)', 'sum by (pod) (rate(calls_total[30s]))'])(
@@ -93,7 +103,11 @@ describe('prometheus', () => {
   );
 
   it('evaluates an expression at more than 11,000 steps', async () => {
-    const answer = await fetchFrom(`${source}#step=1s`, { since: iso(0), until: iso(14_399), selector: 'slow * 2' });
+    const answer = await fetchFrom(`${source}#step=1s`, {
+      since: iso(0),
+      until: iso(14_399),
+      selector: 'slow * 2',
+    });
     expect(answer).toMatchObject({ complete: true, records: 14_400 });
     expect(new Set(samplesIn(answer.path)).size).toBe(14_400);
   });

@@ -23,7 +23,9 @@ async function jaegerWith(traces: ReturnType<typeof trace>[], errors: object[] |
   const server = await serve(({ url }) => {
     if (url.pathname === '/api/services') return { data: ['api', 'my shop', 'jaeger-query'] };
     const [start, end, limit] = ['start', 'end', 'limit'].map((name) => Number(url.searchParams.get(name)));
-    const found = traces.filter(({ spans }) => spans.some(({ startTime }) => startTime > start && startTime < end));
+    const found = traces.filter(({ spans }) =>
+      spans.some(({ startTime }) => startTime > start && startTime < end),
+    );
     return { data: found.slice(-limit), total: 0, errors };
   });
   onTestFinished(() => server.close());
@@ -55,7 +57,9 @@ describe('jaeger', () => {
   });
 
   it('finds traces on the bounds of parts once, and keeps the cursor small', async () => {
-    const traces = Array.from({ length: 240 }, (_, i) => trace(`t${i}`, [i * 250_000, i * 250_000 + 900_000]));
+    const traces = Array.from({ length: 240 }, (_, i) =>
+      trace(`t${i}`, [i * 250_000, i * 250_000 + 900_000]),
+    );
     const { config } = await jaegerWith(traces);
     const { files, pages } = await drain(jaegerSource, { ...config, options: { limit: '20' } }, request);
     expect(new Set(files['api.jsonl']).size).toBe(480);
@@ -79,20 +83,31 @@ describe('jaeger', () => {
 
   const tags = (values: object) => Object.entries(values).map(([key, value]) => ({ key, value }));
   it.each([
-    [{ tags: tags({ error: true }), logs: [{ fields: tags({ message: 'timeout' }) }] }, 'error', 'GET / failed: timeout'],
+    [
+      { tags: tags({ error: true }), logs: [{ fields: tags({ message: 'timeout' }) }] },
+      'error',
+      'GET / failed: timeout',
+    ],
     [{ tags: tags({ 'http.status_code': 503 }) }, 'error', 'GET / failed: HTTP 503'],
     [{ tags: tags({ error: false, 'http.status_code': 404 }) }, 'info', 'GET /'],
     [{ tags: null, logs: [{ fields: tags({ message: 'cache miss' }) }] }, 'info', 'GET /'],
   ])('describes the span %j', async (extra, level, msg) => {
     const { config } = await jaegerWith([trace('a', [1], extra)]);
     const [line] = (await drain(jaegerSource, config, request)).files['api.jsonl'];
-    expect(JSON.parse(line)).toMatchObject({ time: '2026-11-02T10:00:00.000001Z', level, msg, duration_ms: 1.5 });
+    expect(JSON.parse(line)).toMatchObject({
+      time: '2026-11-02T10:00:00.000001Z',
+      level,
+      msg,
+      duration_ms: 1.5,
+    });
   });
 
   it('rejects another kind of server, and an unusable limit', async () => {
     const server = await serve(() => ({ status: 'ok' }));
     onTestFinished(() => server.close());
     await expect(drain(jaegerSource, { address: server.url }, request)).rejects.toThrow(/not that of Jaeger/);
-    await expect(drain(jaegerSource, { options: { limit: 'all' } }, request)).rejects.toThrow(/"limit" must be/);
+    await expect(drain(jaegerSource, { options: { limit: 'all' } }, request)).rejects.toThrow(
+      /"limit" must be/,
+    );
   });
 });

@@ -7,14 +7,23 @@ const sinceMs = Date.parse('2026-11-02T10:00:00Z');
 const START_NS = BigInt(sinceMs) * 1_000_000n;
 const request = { sinceMs, untilMs: sinceMs + 3_600_000, selector: '{job="a"}' };
 
-const record = (offsetNs: number, line: string, labels = {}, metadata?: Record<string, string>): LokiRecord => ({
+const record = (
+  offsetNs: number,
+  line: string,
+  labels = {},
+  metadata?: Record<string, string>,
+): LokiRecord => ({
   labels: { job: 'a', ...labels },
   timeNs: START_NS + BigInt(offsetNs),
   line,
   metadata,
 });
-const many = (count: number, make: (index: number) => LokiRecord) => Array.from({ length: count }, (_, i) => make(i));
-const textsOf = (files: Record<string, string[]>) => Object.values(files).flat().map((line) => line.slice(31));
+const many = (count: number, make: (index: number) => LokiRecord) =>
+  Array.from({ length: count }, (_, i) => make(i));
+const textsOf = (files: Record<string, string[]>) =>
+  Object.values(files)
+    .flat()
+    .map((line) => line.slice(31));
 
 async function started(starting: ReturnType<typeof serve>) {
   const server = await starting;
@@ -38,8 +47,15 @@ describe('loki paging', () => {
   });
 
   it('divides a window that is longer than the server allows', async () => {
-    const { config } = await started(startLoki(many(60, (i) => record(i * 6e10, `${i}`)), { maxRangeNs: 10n ** 11n }));
-    expect(textsOf((await drain(lokiSource, config, request)).files)).toEqual([...Array(60).keys()].map(String));
+    const { config } = await started(
+      startLoki(
+        many(60, (i) => record(i * 6e10, `${i}`)),
+        { maxRangeNs: 10n ** 11n },
+      ),
+    );
+    expect(textsOf((await drain(lokiSource, config, request)).files)).toEqual(
+      [...Array(60).keys()].map(String),
+    );
   });
 
   it('splits a timestamp that fills a page by stream, whatever the label values', async () => {
@@ -53,12 +69,18 @@ describe('loki paging', () => {
 
   it('reports one stream that fills a page on one timestamp, and reads the others', async () => {
     const flood = many(30, (i) => record(5, `flood ${i}`, { pod: 'loud' }));
-    const records = [...flood, record(5, 'same time', { pod: 'quiet' }), record(6, 'after', { pod: 'quiet' })];
+    const records = [
+      ...flood,
+      record(5, 'same time', { pod: 'quiet' }),
+      record(6, 'after', { pod: 'quiet' }),
+    ];
     const { config } = await started(startLoki(records, { maxEntries: 10 }));
     const { files, missing } = await drain(lokiSource, config, request);
     expect(files['loud.log']).toHaveLength(10);
     expect(files['quiet.log']).toHaveLength(2);
-    expect(missing).toMatchObject([{ what: expect.stringMatching(/00\.000000005Z beyond the first 10 .*loud/) }]);
+    expect(missing).toMatchObject([
+      { what: expect.stringMatching(/00\.000000005Z beyond the first 10 .*loud/) },
+    ]);
   });
 
   it.each([1, 4, 11])('continues after every %i records with nothing lost or doubled', async (maxRecords) => {
@@ -67,7 +89,9 @@ describe('loki paging', () => {
     const whole = (await drain(lokiSource, config, request)).pages.flatMap(({ entries }) => entries);
     const pages = [];
     while (!pages.at(-1)?.isLast)
-      pages.push(...(await drain(lokiSource, config, { ...request, maxRecords, cursor: pages.at(-1)?.cursor })).pages);
+      pages.push(
+        ...(await drain(lokiSource, config, { ...request, maxRecords, cursor: pages.at(-1)?.cursor })).pages,
+      );
     expect(whole).toHaveLength(45);
     expect(pages.flatMap(({ entries }) => entries)).toEqual(whole);
   });
@@ -89,7 +113,7 @@ describe('loki records', () => {
   it.each([
     [{ namespace: 'shop', pod: 'web-1', container: 'app', host: 'h1' }, {}, 'shop/web-1/app.log'],
     [{ host: 'db1', filename: '/var/log/patroni.log' }, {}, 'db1/patroni.log'],
-    [{ host: 'h1', container: '/etcd1' }, {}, 'etcd1.log'],
+    [{ host: 'h1', container: '/etcd1' }, {}, 'h1/etcd1.log'],
     [{ service_name: 'cart' }, {}, 'cart.log'],
     [{ pod: 'web-1', dc: 'eu', member: 'm2' }, { node: 'dc,member' }, 'eu-m2.log'],
     [{ pod: 'web-1' }, { node: 'constructor' }, 'web-1.log'],
@@ -100,10 +124,18 @@ describe('loki records', () => {
 
   it('takes the node, level and fields from structured metadata, without what describes the sender', async () => {
     const metadata = { k8s_pod_name: 'cart-1', severity_text: 'ERROR', trace_id: 'abc', os_type: 'linux' };
-    const records = [record(0, 'no stock', {}, metadata), record(1, 'no error', {}, { detected_level: 'error' })];
+    const records = [
+      record(0, 'no stock', {}, metadata),
+      record(1, 'no error', {}, { detected_level: 'error' }),
+    ];
     const { files } = await drain(lokiSource, (await started(startLoki(records))).config, request);
     const time = '2026-11-02T10:00:00.000000000Z';
-    expect(JSON.parse(files['cart-1.log'][0])).toEqual({ time, level: 'ERROR', message: 'no stock', trace_id: 'abc' });
+    expect(JSON.parse(files['cart-1.log'][0])).toEqual({
+      time,
+      level: 'ERROR',
+      message: 'no stock',
+      trace_id: 'abc',
+    });
     expect(files['a.log']).toEqual(['2026-11-02T10:00:00.000000001Z no error']);
   });
 
@@ -122,7 +154,9 @@ describe('loki requests', () => {
     const { url } = await started(startLoki([record(0, 'x')], { tenant: 'ours' }));
     const env = { LOKI_ADDR: url, LOKI_ORG_ID: 'ours' };
     expect(textsOf((await drain(lokiSource, {}, request, env)).files)).toEqual(['x']);
-    expect(textsOf((await drain(lokiSource, { options: { tenant: 'other' } }, request, env)).files)).toEqual([]);
+    expect(textsOf((await drain(lokiSource, { options: { tenant: 'other' } }, request, env)).files)).toEqual(
+      [],
+    );
     await expect(drain(lokiSource, { address: url }, request)).rejects.toThrow(/no org id.*LOKI_ORG_ID/);
   });
 

@@ -8,7 +8,8 @@ const sample = (metric: object) => ({ metric, values: [[sinceMs / 1000, '1']] })
 
 async function answering(result: object[], rest = {}, metadata?: object) {
   const server = await serve(({ url }, response) => {
-    if (url.pathname === '/api/v1/metadata') return metadata ? { data: metadata } : response.writeHead(404).end();
+    if (url.pathname === '/api/v1/metadata')
+      return metadata ? { data: metadata } : response.writeHead(404).end();
     return { status: 'success', data: { resultType: 'matrix', result }, ...rest };
   });
   onTestFinished(() => server.close());
@@ -19,7 +20,7 @@ describe('prometheus', () => {
   it.each([
     ['up', 'query'],
     ['{job="a"}', 'query'],
-    ['job:up:sum {path=~"} or {", a=\'\\\'\'} # rate(x)', 'query'],
+    ["job:up:sum {path=~\"} or {\", a='\\''} # rate(x)", 'query'],
     ['up{a="1"} or up{a="2"}', 'query_range'],
     ['up offset 1h', 'query_range'],
     ['rate(up[1m])', 'query_range'],
@@ -44,7 +45,11 @@ describe('prometheus', () => {
     const names = ['sent', 'jobs', 'jobs_total', 'jobs_count', 'rpc_sum', 'rpc_count', 'mixed'];
     const [counter, gauge, histogram] = ['counter', 'gauge', 'histogram'].map((type) => ({ type }));
     const metadata = { sent: [counter], jobs: [gauge], rpc: [histogram], mixed: [counter, gauge] };
-    const { config } = await answering(names.map((__name__) => sample({ __name__ })), {}, metadata);
+    const { config } = await answering(
+      names.map((__name__) => sample({ __name__ })),
+      {},
+      metadata,
+    );
     const { files } = await drain(prometheusSource, config, request);
     expect(files['metrics.prom'].filter((line) => line.startsWith('#')).sort()).toEqual(
       ['jobs gauge', 'jobs_total counter', 'rpc histogram', 'sent counter'].map((text) => `# TYPE ${text}`),
@@ -66,7 +71,11 @@ describe('prometheus', () => {
     [{ infos: ['the input was fixed for monotonicity'] }, [], 0, 1],
     [{}, [], 0, 0],
   ])('tells gaps from remarks in %j %j', async (rest, result, gaps, remarks) => {
-    const { missing, warnings } = await drain(prometheusSource, (await answering(result, rest)).config, request);
+    const { missing, warnings } = await drain(
+      prometheusSource,
+      (await answering(result, rest)).config,
+      request,
+    );
     expect([missing.length, warnings.length]).toEqual([gaps, remarks]);
   });
 
@@ -74,7 +83,9 @@ describe('prometheus', () => {
     const { config, requests } = await answering([]);
     const day = { sinceMs, untilMs: sinceMs + 86_400_000, selector: 'up * 1' };
     await drain(prometheusSource, { ...config, options: { step: '1s' } }, day);
-    const points = requests.slice(1).map(({ url: { searchParams } }) => searchParams.get('end') - searchParams.get('start') + 1);
+    const points = requests
+      .slice(1)
+      .map(({ url: { searchParams } }) => searchParams.get('end') - searchParams.get('start') + 1);
     expect(Math.max(...points)).toBeLessThanOrEqual(11_000);
     expect(points.reduce((sum, count) => sum + count)).toBe(86_400);
   });
@@ -82,13 +93,19 @@ describe('prometheus', () => {
   it('fails if even the shortest part has too many samples', async () => {
     const server = await serve((_, response) => response.writeHead(422).end('would load too many samples'));
     onTestFinished(() => server.close());
-    await expect(drain(prometheusSource, { address: server.url }, request)).rejects.toThrow(/too many samples/);
+    await expect(drain(prometheusSource, { address: server.url }, request)).rejects.toThrow(
+      /too many samples/,
+    );
   });
 
   it('rejects an empty selector, an unusable step and an answer that is no success', async () => {
     const { config } = await answering([], { status: 'error' });
-    await expect(drain(prometheusSource, config, { ...request, selector: '' })).rejects.toThrow(/needs a "selector"/);
-    await expect(drain(prometheusSource, { options: { step: '0s' } }, request)).rejects.toThrow(/"step" must be/);
+    await expect(drain(prometheusSource, config, { ...request, selector: '' })).rejects.toThrow(
+      /needs a "selector"/,
+    );
+    await expect(drain(prometheusSource, { options: { step: '0s' } }, request)).rejects.toThrow(
+      /"step" must be/,
+    );
     await expect(drain(prometheusSource, config, request)).rejects.toThrow(/not that of a Prometheus query/);
   });
 });

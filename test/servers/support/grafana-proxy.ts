@@ -9,7 +9,9 @@ export async function startProxy(target: string) {
     if (headers.authorization !== `Bearer ${PROXY_TOKEN}`) return response.writeHead(401).end('Unauthorized');
     if (method !== 'GET' || !url.pathname.startsWith(`${PREFIX}/`)) return response.writeHead(404).end();
     const forwarded = Object.entries(headers).filter(([name]) => name.startsWith('x-')) as [string, string][];
-    const answer = await fetch(`${target}${url.pathname.slice(PREFIX.length)}${url.search}`, { headers: forwarded });
+    const answer = await fetch(`${target}${url.pathname.slice(PREFIX.length)}${url.search}`, {
+      headers: forwarded,
+    });
     return response.writeHead(answer.status).end(await answer.text());
   });
   return { ...server, url: `${server.url}${PREFIX}` };

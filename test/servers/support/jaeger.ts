@@ -48,7 +48,22 @@ export async function startJaeger(spans: ZipkinSpan[]) {
     folder,
     ready: `${url}/api/services`,
   });
-  const loaded = await fetch(`http://${address['collector.zipkin.host-port']}/api/v2/spans`, {
+  const kill = async () => {
+    await server.kill();
+    rmSync(folder, { recursive: true, force: true });
+  };
+  try {
+    await load(spans, address['collector.zipkin.host-port'], address['admin.http.host-port']);
+  } catch (error) {
+    await kill();
+    throw error;
+  }
+  return { url, kill };
+}
+
+/** The collector stores spans after it has answered, so this waits for its counters. */
+async function load(spans: ZipkinSpan[], zipkin: string, admin: string) {
+  const loaded = await fetch(`http://${zipkin}/api/v2/spans`, {
     method: 'POST',
     headers: { 'content-type': 'application/json' },
     body: JSON.stringify(spans),
@@ -56,17 +71,10 @@ export async function startJaeger(spans: ZipkinSpan[]) {
   expect(loaded.status, await loaded.text()).toBe(202);
   await vi.waitFor(
     async () => {
-      const metrics = await (await fetch(`http://${address['admin.http.host-port']}/metrics`)).text();
-      const saved = [...metrics.matchAll(/^jaeger_collector_spans_saved_by_svc_total\{.*\} (\d+)$/gm)];
+      const metrics = await (await fetch(`http://${admin}/metrics`)).text();
+      const saved = [...metrics.matchAll(/^jaeger_spans_saved_by_svc_total\{.*\} (\d+)$/gm)];
       expect(saved.reduce((sum, [, count]) => sum + Number(count), 0)).toBe(spans.length);
     },
     { timeout: 120_000, interval: 200 },
   );
-  return {
-    url,
-    async kill() {
-      await server.kill();
-      rmSync(folder, { recursive: true, force: true });
-    },
-  };
 }
