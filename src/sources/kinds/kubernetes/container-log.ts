@@ -9,6 +9,8 @@ const BATCH_CHARS = 2 ** 20;
 const MAX_LINE_CHARS = 4 * 2 ** 20;
 /** stdout and stderr are stamped separately, so the lines of a log are slightly out of order. */
 const DISORDER_MS = 5000;
+/** A machine that hangs must not use up the time budget of every call. */
+const PATIENCE_MS = 25_000;
 /** A program that logs at all usually does so this soon after it starts. */
 const FIRST_LINE_MS = 30_000;
 /** A log of this size belongs to a busy program, and takes long enough to send that the transfer may break off. */
@@ -153,7 +155,7 @@ export class ContainerLog {
   async *#lines(command: Command): AsyncGenerator<string[]> {
     this.#tail = '';
     let isCut = false;
-    for await (const chunk of this.#kubectl.stream(command)) {
+    for await (const chunk of this.#kubectl.stream(command, PATIENCE_MS)) {
       const lines = chunk.split('\n');
       const first = `${this.#tail}${lines[0]}`;
       lines[0] = first.length > MAX_LINE_CHARS ? first.slice(0, MAX_LINE_CHARS) : first;
@@ -174,7 +176,7 @@ export class ContainerLog {
     const { sinceMs } = this.#window;
     const { startedMs } = this.#run;
     if (startedMs === undefined || firstMs <= Math.max(sinceMs, startedMs + FIRST_LINE_MS)) return;
-    const head = await this.#kubectl.text(this.#command(`--limit-bytes=${LARGE_LOG_CHARS}`));
+    const head = await this.#kubectl.text(this.#command(`--limit-bytes=${LARGE_LOG_CHARS}`), PATIENCE_MS);
     const beginsMs = Date.parse(withUtcStamp(head)?.slice(0, STAMP_LENGTH) ?? '');
     if (!(beginsMs >= firstMs)) return;
     const begins = new Date(beginsMs).toISOString();

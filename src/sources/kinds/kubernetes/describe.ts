@@ -44,15 +44,15 @@ export async function describePods(
   kubectl: Kubectl,
   namespace: string,
   names: readonly string[],
-): Promise<{ text: string; refusal?: string }> {
+): Promise<{ description: string; refusal?: string }> {
   let output = '';
   const flags = [`--namespace=${namespace}`, '--show-events=false'];
   try {
     for await (const chunk of kubectl.stream(['describe', 'pods', ...flags, '--', ...names])) output += chunk;
-    return { text: keepStatus(output) };
+    return { description: keepStatus(output) };
   } catch (error) {
     if (!(error instanceof KubectlError && error.isRefusal)) throw error;
-    return { text: keepStatus(output), refusal: error.reason };
+    return { description: keepStatus(output), refusal: error.reason };
   }
 }
 

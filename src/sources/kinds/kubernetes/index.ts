@@ -5,16 +5,9 @@ import type { Entry, Missing } from '../../../captures/entry.ts';
 import { counted } from '../../../logs/plural.ts';
 import { UserError } from '../../../logs/user-error.ts';
 import type { FetchRequest, Page, SourceKind } from '../../source.ts';
-import {
-  advance,
-  type Batch,
-  ContainerLog,
-  positionSchema,
-  RESTARTED,
-  START,
-} from './container-log.ts';
+import { advance, type Batch, ContainerLog, positionSchema, RESTARTED, START } from './container-log.ts';
 import { describePods } from './describe.ts';
-import { readEvents } from './events.ts';
+import { type Event, readEvents } from './events.ts';
 import { Kubectl } from './kubectl.ts';
 import {
   containerName,
@@ -47,6 +40,8 @@ const cursorSchema = z.object({
   position: positionSchema.optional(),
   /** The number of unfinished logs, which shows whether some vanish before the next call. */
   logsLeft: z.number(),
+  /** The pod names that occur in several namespaces. */
+  sharedNames: z.array(z.string()),
 });
 type Progress = z.infer<typeof cursorSchema>;
 
@@ -117,6 +112,7 @@ class PodFetch {
   readonly #kubectl: Kubectl;
   readonly #namespaces: readonly string[];
   readonly #request: FetchRequest;
+  #sharedNames: ReadonlySet<string> = new Set();
 
   constructor(kubectl: Kubectl, namespaces: readonly string[], request: FetchRequest) {
     this.#kubectl = kubectl;
@@ -128,7 +124,9 @@ class PodFetch {
     const { cursor } = this.#request;
     const listed = await this.#listPods();
     const pods = listed.filter((pod) => existedBy(pod, this.#request));
-    const from = cursor ? parseCursor(cursor) : { described: '', log: '', logsLeft: 0 };
+    const sharedNames = namesInSeveralNamespaces(pods);
+    const from = cursor ? parseCursor(cursor) : { described: '', log: '', logsLeft: 0, sharedNames };
+    this.#sharedNames = new Set(from.sharedNames);
     const runs = sortedBy(runKey, this.#runsOf(pods)).filter((run) =>
       from.position ? runKey(run) >= from.log : runKey(run) > from.log,
     );
@@ -146,7 +144,7 @@ class PodFetch {
 
   /** The events, and the gaps that are known before any log is read. */
   async #overview(listed: readonly Pod[], pods: readonly Pod[]): Promise<Omit<Page, 'cursor'>> {
-    const entries: Entry[] = [];
+    const items: Event[] = [];
     const missing = pods.flatMap((pod) => lostRuns(pod, this.#request));
     const warnings = new Set<string>();
     for (const namespace of this.#namespaces) {
@@ -155,20 +153,25 @@ class PodFetch {
         warnings.add(`No pod matches in namespace ${namespace}.`);
       if (own.length === 0 && this.#request.selector !== '') continue;
       const found = await readEvents(this.#kubectl, namespace, own, this.#request);
-      for (const name of new Set(found.events.map(({ involvedObject }) => involvedObject.namespace))) {
-        const items = found.events.filter(({ involvedObject }) => involvedObject.namespace === name);
-        const text = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, undefined, 2);
-        entries.push({ file: this.#path(name, 'events.json'), text, records: 0 });
+      for (const event of found.events) {
+        const about = event.involvedObject;
+        const name = about.kind === 'Pod' ? this.#nodeName(about) : about.name;
+        items.push({ ...event, involvedObject: { ...about, name } });
       }
       for (const gap of found.missing) missing.push(gap);
       for (const warning of found.warnings) warnings.add(warning);
     }
     const later = listed.length - pods.length;
-    if (later > 0) warnings.add(`Left out ${counted(later, 'pod')} that started after the window. The logs of replaced pods are gone.`);
+    if (later > 0)
+      warnings.add(
+        `Left out ${counted(later, 'pod')} that started after the window. The logs of replaced pods are gone.`,
+      );
     if (pods.some((pod) => hasExitAfter(pod, this.#request.untilMs)))
       warnings.add(
         'Descriptions show the pods as they are now, including containers that ended after the window. Pass "until" to analyze_logs to leave those out.',
       );
+    const text = JSON.stringify({ apiVersion: 'v1', items, kind: 'List' }, undefined, 2);
+    const entries = items.length === 0 ? [] : [{ file: ['events.json'], text, records: 0 }];
     return { entries, missing, warnings: [...warnings] };
   }
 
@@ -180,9 +183,12 @@ class PodFetch {
         .filter(({ metadata }) => metadata.namespace === namespace);
       start += some.length;
       const names = some.map(({ metadata }) => metadata.name);
-      const { text, refusal } = await describePods(this.#kubectl, namespace, names);
+      const { description, refusal } = await describePods(this.#kubectl, namespace, names);
+      const text = description.replace(/(?<=^Name: {1,40})\S+/gm, (name) =>
+        this.#nodeName({ name, namespace }),
+      );
       yield {
-        entries: text === '' ? [] : [{ file: this.#path(namespace, 'describe-pods.txt'), text, records: 0 }],
+        entries: text === '' ? [] : [{ file: ['describe-pods.txt'], text, records: 0 }],
         cursor: { ...at, described: some.map(podKey).at(-1) },
         missing: refusal ? [{ what: `descriptions of pods in namespace ${namespace}`, why: refusal }] : [],
       };
@@ -196,10 +202,11 @@ class PodFetch {
       return { run, start, log, batches: new ReadAhead(log.read()) };
     });
     let recordsLeft = this.#request.maxRecords;
+    const { described, sharedNames } = from;
     let cursor = from;
     for (const [index, { run, start, batches }] of logs.entries()) {
       for (const next of logs.slice(index, index + CONCURRENCY)) next.batches.start();
-      const finished = { described: from.described, log: runKey(run), logsLeft: runs.length - index - 1 };
+      const finished = { described, sharedNames, log: runKey(run), logsLeft: runs.length - index - 1 };
       const progress = index / runs.length;
       let position = start;
       for await (const { lines, missing, warnings } of batches) {
@@ -207,8 +214,6 @@ class PodFetch {
         recordsLeft -= taken.length;
         position = advance(position, taken);
         const isCut = taken.length < lines.length;
-        // Without a line, the log is read from its start again, and its gaps are found again.
-        if (isCut && taken.length === 0) return;
         const entries = taken.length === 0 ? [] : [this.#logEntry(run, taken)];
         yield {
           entries,
@@ -241,15 +246,17 @@ class PodFetch {
 
   /** The layout of the kubelet's own log folder, in which the analysis takes all runs and containers of a pod as one node. */
   #logEntry({ pod: { metadata }, container, number }: Run, lines: readonly string[]): Entry {
-    const { namespace, name, uid } = metadata;
-    const file = this.#path(namespace, `${namespace}_${name}_${uid}`, container, `${number}.log`);
+    const file = [
+      `${metadata.namespace}_${this.#nodeName(metadata)}_${metadata.uid}`,
+      container,
+      `${number}.log`,
+    ];
     return { file, text: lines.join('\n'), records: lines.length };
   }
 
-  /** Pods of different namespaces may have the same name, so several namespaces get a folder each. */
-  #path(namespace: string, ...segments: string[]): string[] {
-    const isSingle = this.#namespaces.length === 1 && this.#namespaces[0] !== '*';
-    return isSingle ? segments : [namespace, ...segments];
+  /** The analysis identifies a pod by its name, so namesakes are told apart as in DNS: `db-0.eu`, `db-0.us`. */
+  #nodeName({ name, namespace }: { name: string; namespace: string }): string {
+    return this.#sharedNames.has(name) ? `${name}.${namespace}` : name;
   }
 
   #listPods(): Promise<Pod[]> {
@@ -288,6 +295,11 @@ function parseCursor(cursor: unknown): Progress {
   if (data === undefined)
     throw new UserError('The position of the earlier fetch cannot be read. Fetch anew.');
   return data;
+}
+
+function namesInSeveralNamespaces(pods: readonly Pod[]): string[] {
+  const names = pods.map(({ metadata }) => metadata.name).sort();
+  return [...new Set(names.filter((name, index) => name === names[index - 1]))];
 }
 
 function podKey(pod: Pod): string {

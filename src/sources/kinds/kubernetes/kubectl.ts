@@ -18,13 +18,13 @@ export type Command = readonly [verb: 'get' | 'describe' | 'logs' | 'version', .
 export class KubectlError extends UserError {
   /** What kubectl said. */
   readonly reason: string;
-  /** Whether the API server answered with an error, so that other requests may still work. */
+  /** Whether only this request was refused or left unanswered, so that others may still work. */
   readonly isRefusal: boolean;
 
-  constructor(verb: string, reason: string) {
+  constructor(verb: string, reason: string, isRefusal = reason.startsWith('Error from server')) {
     super(`kubectl ${verb} failed: ${reason} Check that kubectl works in a terminal, without a prompt.`);
     this.reason = reason;
-    this.isRefusal = reason.startsWith('Error from server');
+    this.isRefusal = isRefusal;
   }
 }
 
@@ -41,8 +41,11 @@ export class Kubectl {
     this.#context = context;
   }
 
-  /** The output as it arrives. kubectl waits while the caller does not read, and is killed when the caller stops. */
-  async *stream([verb, ...args]: Command): AsyncGenerator<string> {
+  /**
+   * The output as it arrives. kubectl waits while the caller does not read, and is killed when the caller stops.
+   * @param patienceMs how long to wait for more output; default without end
+   */
+  async *stream([verb, ...args]: Command, patienceMs?: number): AsyncGenerator<string> {
     const { env, signal, onBytes } = this.#context;
     signal.throwIfAborted();
     // Without stdin, a login prompt fails at once and cannot consume the MCP client's messages.
@@ -62,6 +65,15 @@ export class Kubectl {
       child.stderr?.destroy();
     };
     signal.addEventListener('abort', stop);
+    let timeout: KubectlError | undefined;
+    const startTimer = (): NodeJS.Timeout | undefined => {
+      if (patienceMs === undefined) return undefined;
+      return setTimeout(() => {
+        timeout = new KubectlError(verb, `Nothing came for ${patienceMs / 1000} s.`, true);
+        stop();
+      }, patienceMs);
+    };
+    let timer = startTimer();
     try {
       if (child.pid !== undefined) {
         child.stderr.setEncoding('utf8').on('data', (text: string) => {
@@ -70,7 +82,9 @@ export class Kubectl {
         const decoder = new StringDecoder('utf8');
         for await (const chunk of child.stdout) {
           onBytes(chunk.length);
+          clearTimeout(timer);
           yield decoder.write(chunk);
+          timer = startTimer();
         }
       }
       const status = await ended;
@@ -79,17 +93,18 @@ export class Kubectl {
       signal.throwIfAborted();
     } catch (error) {
       signal.throwIfAborted();
-      throw error;
+      throw timeout ?? error;
     } finally {
+      clearTimeout(timer);
       signal.removeEventListener('abort', stop);
       stop();
     }
   }
 
   /** The whole output. */
-  async text(command: Command): Promise<string> {
+  async text(command: Command, patienceMs?: number): Promise<string> {
     let text = '';
-    for await (const chunk of this.stream(command)) {
+    for await (const chunk of this.stream(command, patienceMs)) {
       text += chunk;
       if (text.length > MAX_OUTPUT_BYTES)
         throw new UserError(
