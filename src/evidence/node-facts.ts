@@ -1,5 +1,6 @@
 import { crossStreamFacts } from '../facts/cross-stream/compare-streams.ts';
 import { dropPerClientIds, isSharedCounter } from '../facts/cross-stream/counters.ts';
+import type { Fact } from '../facts/fact.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
 import type { RequestLog } from '../facts/requests/request-log.ts';
 import type { Span } from '../facts/requests/spans.ts';
@@ -9,6 +10,14 @@ import { append, groupBy, memoize } from '../statistics/collections.ts';
 import { baseName, instancesCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeFact } from './evidence.ts';
+
+/** Facts that rest on the absence of a record. A reduced log shows them only in the windows that it has in full. */
+export const ABSENCE_FACTS: ReadonlySet<Fact['kind']> = new Set([
+  'sequence-hole',
+  'missing-answer',
+  'queue',
+  'same-before',
+]);
 
 /** The structural facts between two times, of each node and across nodes. */
 export function nodeFacts(
@@ -22,14 +31,25 @@ export function nodeFacts(
   const single = [...collectors].flatMap(([node, collector]) =>
     collector
       .facts({ startMs, endMs })
+      .filter(({ kind }) => collector.thinned.length === 0 || !ABSENCE_FACTS.has(kind))
       .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
       .map((fact) => ({ ...fact, node })),
   );
-  const crossed = crossStreamFacts(all, baseName).flatMap((fact) => {
+  const crossed = compareStreams(all).flatMap((fact) => {
     const node = byName.get(fact.stream);
     return node ? [{ ...fact, node }] : [];
   });
   return [...single, ...crossed];
+}
+
+function compareStreams(all: readonly FactCollector[]): Fact[] {
+  const facts = crossStreamFacts(all, baseName);
+  const whole = all.filter(({ thinned }) => thinned.length === 0);
+  if (whole.length === all.length) return facts;
+  return [
+    ...facts.filter(({ kind }) => !ABSENCE_FACTS.has(kind)),
+    ...crossStreamFacts(whole, baseName).filter(({ kind }) => ABSENCE_FACTS.has(kind)),
+  ];
 }
 
 /**

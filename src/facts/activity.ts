@@ -1,5 +1,6 @@
 import type { Level } from '../logs/event.ts';
 import { quantile } from '../statistics/quantile.ts';
+import { type Omitted, spread } from './omitted.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
 /**
@@ -127,6 +128,7 @@ const BIN_MS = 250;
 /** Enough for one-second resolution on a stream that writes continuously for a day. */
 const MAX_BINS = 100_000;
 const MAX_PROBLEM_BINS = 4_096;
+const MAX_OMITTED_PARTS = 256;
 
 /** The share of records that need a timestamp for the log's timing to be trusted. */
 const MIN_TIMED_SHARE = 1 / 2;
@@ -173,6 +175,19 @@ export class Activity {
     if (this.lastMs === undefined || timeMs > this.lastMs) this.lastMs = timeMs;
     this.#bins.add(timeMs);
     if (isError || level === 'warn') this.#problems.add(timeMs);
+  }
+
+  /** Counts omitted records, of which some are warnings and errors. */
+  addOmitted(omitted: Omitted, warnings: number, errors: number): void {
+    this.total += omitted.count;
+    this.timed += omitted.count;
+    this.warnings += warnings;
+    this.errors += errors;
+    this.firstMs = Math.min(this.firstMs ?? omitted.fromMs, omitted.fromMs);
+    this.lastMs = Math.max(this.lastMs ?? omitted.toMs, omitted.toMs);
+    spread(omitted, BIN_MS, MAX_OMITTED_PARTS, (timeMs, n) => this.#bins.add(timeMs, n));
+    const problems = { ...omitted, count: warnings + errors };
+    spread(problems, BIN_MS, MAX_OMITTED_PARTS, (timeMs, n) => this.#problems.add(timeMs, n));
   }
 
   merge(other: Activity): void {

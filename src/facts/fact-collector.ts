@@ -1,4 +1,4 @@
-import type { LogEvent } from '../logs/event.ts';
+import type { Level, LogEvent } from '../logs/event.ts';
 import { Activity } from './activity.ts';
 import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
 import { ColumnSet, VERY_LONG_STRIDE } from './fields/column-set.ts';
@@ -11,6 +11,7 @@ import { findFieldShifts } from './fields/shifts.ts';
 import { findLostUpdates } from './fields/update-chains.ts';
 import { findVersionFields, VersionLog } from './fields/version-log.ts';
 import { FileClock, findClockSteps } from './file-clock.ts';
+import type { Omitted } from './omitted.ts';
 import { findBursts, findRateDrops } from './rates.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { RequestLog } from './requests/request-log.ts';
@@ -40,6 +41,12 @@ const STARTUP_TEMPLATES = 3;
 const STARTUP_PAUSE_MS = 10_000;
 const MAX_STARTUP_MS = 60_000;
 
+/** The omitted records of one template. */
+export interface OmittedTemplate extends Omitted {
+  templateId: number;
+  level: Level | undefined;
+}
+
 /** Collects the timing, rates, numbers and ids of one log stream in bounded memory, and derives facts from them. */
 export class FactCollector {
   /** The key of the stream, and later the name of its node. */
@@ -50,6 +57,8 @@ export class FactCollector {
   readonly sequences = new Map<string, Sequence>();
   readonly versions = new VersionLog();
   readonly requests: RequestLog;
+  /** The periods from which a reduced log has only some records. */
+  readonly thinned: Omitted[] = [];
   readonly #errors = new RepeatedErrors();
   #current: FileClock;
   readonly #stride: number;
@@ -102,6 +111,25 @@ export class FactCollector {
     if (template?.columns !== undefined) template.add(event, this.activity.total > DENSE_RECORDS, false);
   }
 
+  /** Counts the omitted records of a period. `period` includes those of unknown templates. */
+  addOmitted(period: Omitted, templates: readonly OmittedTemplate[]): void {
+    let [warnings, errors] = [0, 0];
+    for (const omitted of templates) {
+      const { templateId, level, count } = omitted;
+      this.#statsOf(templateId)?.addOmitted(omitted, level);
+      if (level === 'warn') warnings += count;
+      else if (level === 'error' || level === 'fatal') errors += count;
+    }
+    this.activity.addOmitted(period, warnings, errors);
+    this.#current.addOmitted(period);
+    this.thinned.push(period);
+  }
+
+  /** Notes that records were omitted before the next one. */
+  interrupt(): void {
+    this.#current.isInterrupted = true;
+  }
+
   /** Undefined if there are too many templates. */
   #statsOf(templateId: number): TemplateStats | undefined {
     const known = this.templates.get(templateId);
@@ -124,6 +152,7 @@ export class FactCollector {
     this.versions.merge(other.versions);
     this.requests.merge(other.requests);
     this.#errors.merge(other.#errors);
+    for (const period of other.thinned) this.thinned.push(period);
     for (const clock of other.#clocks) this.#clocks.push(clock);
     for (const [id, template] of other.templates) this.#join(id, template);
     for (const [name, sequence] of other.sequences) {

@@ -4,6 +4,7 @@ import { LazyLine } from '../logs/lazy-event.ts';
 import { isDstTransition } from '../logs/times/zones.ts';
 import { type Excerpt, excerptOf, firstAndLast, makeExcerpt } from './excerpt.ts';
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';
+import type { Omitted } from './omitted.ts';
 import { isPlausibleTime } from './time-bins.ts';
 
 /** An interval without records. `after` is undefined if no record follows. */
@@ -65,6 +66,8 @@ export class FileClock {
   #pending: PendingJump | undefined;
   #otherFormatRecords = 0;
   #fileTiming: FileTiming | undefined;
+  /** Records were omitted since the last one, so the time up to the next is not a gap. */
+  isInterrupted = false;
 
   constructor(file: string) {
     this.file = file;
@@ -73,6 +76,8 @@ export class FileClock {
   add(event: LogEvent): void {
     const timeMs = event.timeMs;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
+    const { isInterrupted } = this;
+    this.isInterrupted = false;
     this.records++;
     if (timeMs < this.#minMs) this.#minMs = timeMs;
     if (timeMs > this.maxMs) this.maxMs = timeMs;
@@ -92,12 +97,21 @@ export class FileClock {
       if (step <= -MIN_JUMP_MS) this.#stepBack(timeMs, event);
       return;
     }
-    if (step > 0) {
-      const power = 31 - Math.clz32(Math.min(step, 0x7fffffff));
-      if (power >= 0) this.timeInGaps[power] = (this.timeInGaps[power] ?? 0) + step;
+    if (step > 0 && !isInterrupted) {
+      this.#addTimeInGaps(step, step);
       if (step >= this.#minGapMs && this.#pending === undefined) this.#addGap(timeMs, event);
     }
     this.#setLast(timeMs, event);
+  }
+
+  addOmitted({ fromMs, toMs, count }: Omitted): void {
+    this.records += count;
+    this.#addTimeInGaps(Math.max(1, (toMs - fromMs) / count), toMs - fromMs);
+  }
+
+  #addTimeInGaps(gapMs: number, totalMs: number): void {
+    const power = 31 - Math.clz32(Math.min(gapMs, 0x7fffffff));
+    if (power >= 0) this.timeInGaps[power] = (this.timeInGaps[power] ?? 0) + totalMs;
   }
 
   /** The last line with a timestamp. */

@@ -4,6 +4,7 @@ import { compareExcerpts } from './excerpt.ts';
 import { type ColumnSet, WARM_UP } from './fields/column-set.ts';
 import { copyRecord, type KeptRecord, type RecordData } from './fields/values.ts';
 import type { VersionFields } from './fields/version-log.ts';
+import type { Omitted } from './omitted.ts';
 import {
   type ContinuationLine,
   continuationLines,
@@ -92,6 +93,14 @@ export class TemplateStats {
     if (mayKeep && this.#keepsNext(sparse)) this.#keep(event);
     else if (this.missingFromMs === Number.POSITIVE_INFINITY) this.#follow(event, follower);
     this.columns?.add(event, this.file, sparse);
+  }
+
+  addOmitted(omitted: Omitted, level: Level | undefined): void {
+    this.count += omitted.count;
+    this.level ??= level;
+    this.rate.addOmitted(omitted);
+    this.#lastMs = Math.max(this.#lastMs, omitted.toMs);
+    this.missingFromMs = Math.min(this.missingFromMs, omitted.fromMs);
   }
 
   /** Whether the next record will be added to `kept`. */

@@ -1,6 +1,10 @@
+import { type Omitted, spread } from './omitted.ts';
+
 /** Times outside 1990 to 2100 come from clocks that were never set. They would make the bins uselessly wide. */
 const EARLIEST_MS = Date.UTC(1990, 0);
 const LATEST_MS = Date.UTC(2100, 0);
+
+const PARTS_PER_BIN = 8;
 
 /** Whether a timestamp can be placed on the timeline. */
 export function isPlausibleTime(timeMs: number): boolean {
@@ -51,6 +55,11 @@ export class TimeBins {
     const count = (this.#counts[index] ?? 0) + n;
     this.#counts[index] = count;
     return count;
+  }
+
+  addOmitted(omitted: Omitted): void {
+    // Parts that are small against a bin keep an even rate even.
+    spread(omitted, this.widthMs / PARTS_PER_BIN, this.#maxBins, (timeMs, n) => this.add(timeMs, n));
   }
 
   merge(other: TimeBins): void {

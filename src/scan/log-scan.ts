@@ -1,9 +1,11 @@
-import { FactCollector } from '../facts/fact-collector.ts';
+import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
 import { strideFor } from '../facts/fields/column-set.ts';
+import { type Omitted, spread } from '../facts/omitted.ts';
 import type { FileReport, LogEvent } from '../logs/event.ts';
 import { hasRest, LazyEvent, retain, withOwnFields } from '../logs/lazy-event.ts';
 import { parseStackTrace } from '../logs/stack-trace.ts';
 import { isOrchestratorFormat } from '../logs/states/status-report.ts';
+import type { SignalMatch } from '../signals/signal.ts';
 import { ShapeTable, shapeOfRecord } from '../templates/record-shape.ts';
 import { shapeOf } from '../templates/shape.ts';
 import type { TemplateMiner } from '../templates/template-miner.ts';
@@ -25,19 +27,31 @@ import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
 import { CoordinationFollower } from './statements/followed-records.ts';
 import {
   countSignals,
+  factCollectors,
   mergeStreamScans,
   NEEDS_PREVIOUS,
   previousRecord,
+  rateOf,
   rememberRecord,
   type StreamScan,
   StreamTable,
 } from './stream-scan.ts';
-import { countRecord, VariantTable, variantKind } from './variants.ts';
+import { countOmitted, countRecord, type Variant, VariantTable, variantKind } from './variants.ts';
 
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
 const MAX_VARIANTS_PER_SHAPE = 256;
+/** Omitted records with a signal get an excerpt this often, so that an episode of them stays one. */
+const OMITTED_EXCERPT_MS = 10_000;
+const MAX_OMITTED_EXCERPTS = 8;
+
+/** Omitted records of a reduced log. */
+export interface OmittedRecords extends Omitted {
+  /** A record of their template that the log has. If they are mixed, any record of their node. */
+  like: LogEvent;
+  isMixed: boolean;
+}
 
 /**
  * One pass over log records. It collects the templates, signals, facts and node names of each stream. Memory is
@@ -66,6 +80,8 @@ export class LogScan {
   /** The stream of the previous record. */
   #last: StreamScan | undefined;
   #records = 0;
+  /** The current record is from a period of which a reduced log has only some. */
+  #isSample = false;
   readonly #samplings = new Map<number, Sampling>();
   readonly #restarts = new RestartTracker();
 
@@ -102,8 +118,7 @@ export class LogScan {
     const { program } = event;
     const writer = this.#streams.of(file, source, event.node);
     const roles = program === undefined ? undefined : this.#roles.get(writer.key);
-    const extraServer = roles?.extraServers.get(program ?? '');
-    const stream = extraServer === undefined ? writer : this.#streams.substream(writer, extraServer.name);
+    const stream = this.#streamOf(writer, roles, program);
     if (stream.records++ === 0)
       stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
     this.#records++;
@@ -111,7 +126,8 @@ export class LogScan {
     const { template, signals, nameSearch } = info.known;
     info.sampling.records++;
     this.miner.count(template);
-    this.#countVariant(stream, event, info);
+    const variant = this.#variantOf(event, info);
+    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs, this.#stride > 1);
     const { names } = this.#catalog;
     if (names.wants(nameSearch, stream.nameSearch))
       names.read(nameSearch, stream.nameSearch, event, stream.hints);
@@ -122,6 +138,68 @@ export class LogScan {
       stream.colocatedFacts.add(withOwnFields(event), template.id);
       this.#addSignals(stream, event, info);
     } else this.#addServiceRecord(file, stream, event, info);
+  }
+
+  #streamOf(writer: StreamScan, roles: ProgramRoles | undefined, program: string | undefined): StreamScan {
+    const extraServer = roles?.extraServers.get(program ?? '');
+    return extraServer === undefined ? writer : this.#streams.substream(writer, extraServer.name);
+  }
+
+  /** Adds the records that a reduced log omits in one period to all counts and rates. */
+  addOmitted(file: string, source: string, all: readonly OmittedRecords[]): void {
+    const periods = new Map<FactCollector, Omitted & { templates: OmittedTemplate[] }>();
+    for (const omitted of all) {
+      const { like, fromMs, toMs, count } = omitted;
+      const writer = this.#streams.of(file, source, like.node);
+      const roles = this.#roles.get(writer.key);
+      const stream = this.#streamOf(writer, roles, like.program);
+      const isColocated = like.program !== undefined && stream.programs.isColocated(roles, like.program);
+      const facts = (isColocated && stream.colocatedFacts) || stream.facts;
+      const period = periods.get(facts) ?? { fromMs, toMs, count: 0, templates: [] };
+      periods.set(facts, period);
+      period.fromMs = Math.min(period.fromMs, fromMs);
+      period.toMs = Math.max(period.toMs, toMs);
+      period.count += count;
+      stream.records += count;
+      if (omitted.isMixed) continue;
+      const info = this.#infoFor(file, stream, like);
+      period.templates.push({ fromMs, toMs, count, templateId: info.known.template.id, level: like.level });
+      this.#countOmitted(stream, omitted, info);
+    }
+    for (const [facts, { templates, ...period }] of periods) facts.addOmitted(period, templates);
+  }
+
+  #countOmitted(stream: StreamScan, omitted: OmittedRecords, info: ShapeInfo): void {
+    const { like, count } = omitted;
+    info.sampling.records += count;
+    this.miner.count(info.known.template, count);
+    const variant = this.#variantOf(like, info);
+    if (variant !== undefined) countOmitted(variant, stream, like, omitted);
+    if (info.known.signals.length === 0) return;
+    for (const signal of info.known.signals) rateOf(stream, signal).addOmitted(omitted);
+    for (const match of this.#matchesOf(like, info)) {
+      const excerpt = matchExcerpt(match, stream, like, info, undefined, undefined);
+      spread(omitted, OMITTED_EXCERPT_MS, MAX_OMITTED_EXCERPTS, (middleMs, weight) => {
+        const timeMs = Math.round(middleMs);
+        const place = { timeMs, placedMs: timeMs, previousEnd: undefined, pid: undefined };
+        stream.excerpts.add({ ...excerpt, ...place, weight, isThinned: true });
+      });
+    }
+  }
+
+  /**
+   * Describes the next record of a reduced log.
+   * @param isAfterOmitted records were omitted between the previous record and it
+   * @param isSample it is from a period of which the log has only some records
+   */
+  expect(isAfterOmitted: boolean, isSample: boolean): void {
+    this.#isSample = isSample;
+    if (!isAfterOmitted) return;
+    for (const stream of this.streams.values()) {
+      for (const facts of factCollectors(stream)) facts.interrupt();
+      stream.previousLine = undefined;
+      stream.previousMs = undefined;
+    }
   }
 
   /** Like `add`, but collects only what `programRoles` needs. */
@@ -142,7 +220,7 @@ export class LogScan {
     return roles;
   }
 
-  #countVariant(stream: StreamScan, event: LogEvent, { known, variants }: ShapeInfo): void {
+  #variantOf(event: LogEvent, { known, variants }: ShapeInfo): Variant | undefined {
     const key = known.hasTraceField
       ? `${event.level} ${shapeOf(parseStackTrace(event)?.cause ?? '')}`
       : event.level;
@@ -153,14 +231,16 @@ export class LogScan {
       variant = this.variants.of(kind);
       if (variants.size < MAX_VARIANTS_PER_SHAPE) variants.set(key, variant);
     }
-    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs, this.#stride > 1);
+    return variant;
   }
 
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
     stream.facts.add(withOwnFields(event), known.template.id, this.#follower);
-    if (known.readRequest !== undefined) stream.facts.requests.offer(known.readRequest, event, file);
+    // A sample favors rare records, so its share of failed requests is too high.
+    if (known.readRequest !== undefined && !this.#isSample)
+      stream.facts.requests.offer(known.readRequest, event, file);
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))
       stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));
@@ -266,11 +346,12 @@ export class LogScan {
     return structuralExcerpt(signal, stream, retain(event), info.known.template.id, this.#clockMs, previous);
   }
 
+  #matchesOf(event: LogEvent, { known: { plain, capturing } }: ShapeInfo): readonly SignalMatch[] {
+    return capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
+  }
+
   #addExcerpts(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
-    const { plain, capturing } = info.known;
-    const matches =
-      capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
-    for (const match of matches) {
+    for (const match of this.#matchesOf(event, info)) {
       const previous = NEEDS_PREVIOUS.has(match.signal) ? previousRecord(stream, this.#last) : undefined;
       stream.excerpts.add(matchExcerpt(match, stream, event, info, this.#clockMs, previous));
     }

@@ -185,15 +185,18 @@ export function countSignals(
 ): boolean {
   if (timeMs === undefined || !isPlausibleTime(timeMs)) return false;
   const known = stream.rates.size;
-  for (const signal of signals) {
-    let bins = stream.rates.get(signal);
-    if (!bins) {
-      bins = new TimeBins(RATE_BIN_MS, RATE_BINS);
-      stream.rates.set(signal, bins);
-    }
-    bins.add(timeMs);
-  }
+  for (const signal of signals) rateOf(stream, signal).add(timeMs);
   return stream.rates.size > known;
+}
+
+/** Finds or creates the histogram of a signal. */
+export function rateOf({ rates }: StreamScan, signal: string): TimeBins {
+  let bins = rates.get(signal);
+  if (!bins) {
+    bins = new TimeBins(RATE_BIN_MS, RATE_BINS);
+    rates.set(signal, bins);
+  }
+  return bins;
 }
 
 /** A template that occurs more often in its log is not a shutdown line. */

@@ -1,4 +1,5 @@
 import { type Excerpt, makeExcerpt } from '../facts/excerpt.ts';
+import type { Omitted } from '../facts/omitted.ts';
 import { isPlausibleTime } from '../facts/time-bins.ts';
 import { isProblem, type Level, type LogEvent } from '../logs/event.ts';
 import { LazyEvent, parseAt, type RecordLocation } from '../logs/lazy-event.ts';
@@ -148,6 +149,25 @@ class Occurrences {
     return true;
   }
 
+  /** Adds records to the last episode, however far they reach. */
+  extendTo(timeMs: number, count: number): void {
+    this.#uncounted += count;
+    if (timeMs > this.#endMs) this.#endMs = timeMs;
+  }
+
+  /** Removes and returns the episodes that start after a time, except the first. */
+  takeAfter(timeMs: number): Episode[] {
+    const kept =
+      1 +
+      Math.max(
+        0,
+        this.episodes.findLastIndex(({ startMs = timeMs }) => startMs <= timeMs),
+      );
+    const later = this.#episodes.splice(kept);
+    this.#endMs = this.#episodes.at(-1)?.endMs ?? Number.NaN;
+    return later;
+  }
+
   begin(episode: Episode, limit: number): void {
     if (this.episodes.length === 0) this.#episodes = [episode];
     else this.#episodes.push(episode);
@@ -197,6 +217,22 @@ export function countRecord(
     { first, ordinal: stream.records, startMs: timeMs, endMs: timeMs, count: 1 },
     isRoutine ? MAX_ROUTINE_EPISODES : MAX_EPISODES,
   );
+}
+
+/** Counts omitted records. `like` is a record of the same variant, which is quoted if they begin an episode. */
+export function countOmitted(
+  variant: Variant,
+  stream: { key: string; file: string; records: number },
+  like: LogEvent,
+  { fromMs, toMs, count }: Omitted,
+): void {
+  const marginMs = (toMs - fromMs) / count / 2;
+  // The records that the log has from this period were counted before, and seemed to follow a gap.
+  const later = variant.streams.get(stream.key)?.takeAfter(fromMs) ?? [];
+  countRecord(variant, stream, like, Math.min(fromMs + marginMs, later[0]?.startMs ?? toMs));
+  const own = variant.streams.get(stream.key);
+  own?.extendTo(toMs - marginMs, count - 1);
+  for (const episode of later) own?.extendTo(episode.endMs ?? toMs, episode.count);
 }
 
 function firstRecord(file: string, event: LogEvent): Episode['first'] {

@@ -1,6 +1,6 @@
 import type { BuiltEvidence } from '../../evidence/build-evidence.ts';
 import { type ClusterEvidence, factsOf, type NodeFact } from '../../evidence/evidence.ts';
-import { nodeFacts } from '../../evidence/node-facts.ts';
+import { ABSENCE_FACTS, nodeFacts } from '../../evidence/node-facts.ts';
 import { ObservationIndex } from '../../evidence/observation.ts';
 import { writerOf } from '../../evidence/record-source.ts';
 import type { Activity } from '../../facts/activity.ts';
@@ -43,6 +43,8 @@ const LEAD_IN_MS = 20_000;
 /** A window with the facts of each node in it. */
 interface RescannedWindow extends Window {
   collectors: Map<Node, FactCollector>;
+  /** The nodes whose logs are reduced in it. They are not read. */
+  thinned: ReadonlySet<string>;
 }
 
 /**
@@ -60,7 +62,10 @@ export async function rescanWindows(
   for (const input of built.systems) {
     const names = new Set(input.nodes.map(({ name }) => name));
     const collectors = [...built.collectors].flatMap(([{ name }, own]) => (names.has(name) ? own : []));
-    const windows = chooseWindows(input, collectors).map(({ fromMs, toMs }) => ({
+    const isReduced = collectors.some(({ thinned }) => thinned.length > 0);
+    const chosen = isReduced ? wholeWindows(input, collectors) : chooseWindows(input, collectors);
+    const windows = chosen.map(({ fromMs, toMs }) => ({
+      thinned: new Set(collectors.flatMap((own) => (isWhole(own, { fromMs, toMs }) ? [] : own.stream))),
       fromMs: Math.max(fromMs, input.startMs),
       toMs: Math.min(toMs, input.endMs),
       collectors: new Map(),
@@ -68,7 +73,9 @@ export async function rescanWindows(
     await readInto(windows, input, built.directory, pass, request, context);
     if (windows.length > 0 && isPastDeadline(context))
       context.onSkipped?.('the exact counts in suspicious windows');
-    systems.push(windows.length === 0 || isPastDeadline(context) ? input : replaceFacts(input, windows));
+    systems.push(
+      windows.length === 0 || isPastDeadline(context) ? input : replaceFacts(input, windows, isReduced),
+    );
   }
   return systems;
 }
@@ -88,10 +95,11 @@ async function readInto(
     const parts = windows.map((window) => ({ window, own: new Map<Node, FactCollector>() }));
     const take = (event: LogEvent): void => {
       const { timeMs = Number.NaN } = event;
-      const own = parts.find(({ window }) => timeMs >= window.fromMs && timeMs <= window.toMs)?.own;
+      const { own, window } =
+        parts.find(({ window: { fromMs, toMs } }) => timeMs >= fromMs && timeMs <= toMs) ?? {};
       const node = own && byName.get(writerOf(directory, file, event)?.name ?? '');
       const template = node && templateOf(event);
-      if (own && node && template !== undefined)
+      if (own && node && template !== undefined && !window?.thinned.has(node.name))
         ensureCollector(own, node, file.name).addValues(event, template);
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;
@@ -122,13 +130,17 @@ function templateFinder(miner: TemplateMiner): (event: LogEvent) => number | und
 }
 
 /** Replaces sampled facts with those from the windows. A fact that extends beyond its window is kept. */
-function replaceFacts(input: ClusterEvidence, windows: readonly RescannedWindow[]): ClusterEvidence {
+function replaceFacts(
+  input: ClusterEvidence,
+  windows: readonly RescannedWindow[],
+  isReduced: boolean,
+): ClusterEvidence {
   let { facts } = input;
   for (const { collectors, fromMs, toMs } of windows) {
     const lasting = facts.filter(({ startMs, endMs }) => startMs < fromMs || endMs > toMs);
     const exact = nodeFacts(collectors, fromMs, toMs).filter(
       (fact) =>
-        SAMPLED_FACTS.has(fact.kind) &&
+        (SAMPLED_FACTS.has(fact.kind) || (isReduced && ABSENCE_FACTS.has(fact.kind))) &&
         (fact.kind === 'growth' || fact.startMs >= fromMs + LEAD_IN_MS) &&
         !lasting.some((other) => other.excerpts.length > 0 && areAlike(fact, other)),
     );
@@ -196,6 +208,48 @@ function chooseWindows(input: ClusterEvidence, collectors: readonly FactCollecto
       windows = more;
   }
   return windows;
+}
+
+/** A shorter window has too little to compare with. */
+const MIN_WHOLE_MS = 2 * LEAD_IN_MS;
+/** This many of the longest windows are compared. */
+const MAX_CANDIDATES = 200;
+
+/** The windows that reduced logs have in full, those with the most records first. They do not overlap. */
+function wholeWindows(input: ClusterEvidence, collectors: readonly FactCollector[]): Window[] {
+  const candidates = collectors
+    .flatMap(({ thinned }) => {
+      const sorted = thinned.toSorted((a, b) => a.fromMs - b.fromMs);
+      if (sorted.length === 0) return [];
+      return [input.startMs, ...sorted.map(({ toMs }) => toMs + 1)].map((fromMs, i) => ({
+        fromMs,
+        toMs: (sorted[i]?.fromMs ?? input.endMs + 1) - 1,
+      }));
+    })
+    .filter(({ fromMs, toMs }) => toMs - fromMs >= MIN_WHOLE_MS)
+    .sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs))
+    .slice(0, MAX_CANDIDATES)
+    .map((window) => {
+      const whole = collectors.filter((own) => isWhole(own, window));
+      const counts = whole.map(({ activity }) => activity.countBetween(window.fromMs, window.toMs));
+      return { ...window, records: counts.reduce((sum, count) => sum + count, 0) };
+    });
+  const windows: Window[] = [];
+  let left = MAX_RECORDS;
+  for (const window of candidates.sort((a, b) => b.records - a.records)) {
+    if (windows.length >= MAX_WINDOWS) break;
+    if (window.records > left || windows.some((other) => overlap(window, other))) continue;
+    windows.push(window);
+    left -= window.records;
+  }
+  return windows;
+}
+
+/** The nodes' windows differ by the offsets between their own times and the stored ones. */
+const EDGE_MS = 1_000;
+
+function isWhole({ thinned }: FactCollector, { fromMs, toMs }: Window): boolean {
+  return !thinned.some((period) => period.toMs > fromMs + EDGE_MS && period.fromMs < toMs - EDGE_MS);
 }
 
 function mergeWindow(windows: readonly Window[], added: Window): Window[] {

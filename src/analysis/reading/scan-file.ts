@@ -1,3 +1,4 @@
+import type { StepCounts } from '../../captures/counts.ts';
 import { sourceOf } from '../../evidence/record-source.ts';
 import type { FileIndex } from '../../indexing/file-index.ts';
 import { type ReadRecordsOptions, readRecords, type Window } from '../../indexing/read-records.ts';
@@ -5,12 +6,15 @@ import type { FileReport, FileTiming, LogEvent, LogFile } from '../../logs/event
 import { counted, plural } from '../../logs/plural.ts';
 import type { AnalyzeRequest, RunContext } from '../types.ts';
 import { ConcatenationDetector, DuplicateDetector } from './file-layout.ts';
+import { OmittedReplay, type OmittedSink } from './omitted-records.ts';
 import { canSort, sortedByTime, withinTime } from './time-filters.ts';
 import { TimeOrder } from './time-order.ts';
 
 export interface ScanContext extends RunContext, Pick<ReadRecordsOptions, 'pace' | 'wantsBlock'> {
   /** By file name. */
   indexes: ReadonlyMap<string, FileIndex>;
+  /** What the logs of reduced captures omit, by file name. */
+  counts?: ReadonlyMap<string, readonly StepCounts[]>;
   /** Called with the share of a file that was just read. */
   onShare?: ((file: LogFile, share: number) => void) | undefined;
 }
@@ -41,6 +45,7 @@ export async function scanFile(
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY, timezone }: AnalyzeRequest,
   context: ScanContext,
   sink: RecordSink,
+  omittedSink?: OmittedSink,
 ): Promise<FilePass> {
   const isSorted = file.needsSorting === true;
   const hasKnownLayout =
@@ -60,7 +65,10 @@ export async function scanFile(
     origin = event.origin;
     sink(file.name, source, event);
   });
-  const sorter = isSorted ? sortedByTime(inRange.add) : undefined;
+  const steps = omittedSink && context.counts?.get(file.name);
+  const replay =
+    steps && new OmittedReplay(file, steps, { fromMs: sinceMs, toMs: untilMs }, omittedSink, inRange.add);
+  const sorter = isSorted ? sortedByTime(replay?.add ?? inRange.add) : undefined;
   const report = await readRecords(
     file,
     index,
@@ -76,7 +84,7 @@ export async function scanFile(
       }
       doubled.add(event);
       event.fileTiming = fileTiming;
-      (sorter ?? inRange).add(event);
+      (sorter ?? replay ?? inRange).add(event);
       return undefined;
     },
     {
@@ -85,14 +93,17 @@ export async function scanFile(
       deadlineMs: context.deadlineMs,
       pace: context.pace,
       onShare: (share) => context.onShare?.(file, share),
-      // The layout of a file that is out of order shows only in all of its records.
-      ...(isInOrder && { windows: [{ fromMs: sinceMs, toMs: untilMs }], wantsBlock: context.wantsBlock }),
+      // The layout of a file that is out of order shows only in all of its records. A reduced log may have
+      // the only record of a template outside the requested time.
+      ...(isInOrder &&
+        !replay && { windows: [{ fromMs: sinceMs, toMs: untilMs }], wantsBlock: context.wantsBlock }),
     },
   );
   isPartial ||= report.isIncomplete === true && isPastDeadline(context);
   isPartial ||= index !== undefined && !index.isComplete && file.newestFirst !== true;
   sorter?.end();
   inRange.end();
+  if (!isPartial) replay?.end();
   fileTiming.isUnordered =
     !isSorted && file.joins === undefined && (order.isUnordered || order.isNewestFirst);
   const detectedLayout = hasKnownLayout ? undefined : detectLayout(order, joined, doubled, report);

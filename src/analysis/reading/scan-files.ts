@@ -12,6 +12,7 @@ import { groupBy } from '../../statistics/collections.ts';
 import { iso } from '../iso.ts';
 import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
 import { groupWarnings } from './group-warnings.ts';
+import { readCounts } from './read-counts.ts';
 import { bridgeFileBorders, groupRotated } from './rotation.ts';
 import type { FilePass } from './scan-file.ts';
 import { type LogPass, scanLog } from './scan-log.ts';
@@ -53,6 +54,7 @@ export async function scanFiles(
   known?: Pass['indexes'],
 ): Promise<Pass> {
   const logs = await groupRotated(files);
+  const counts = await readCounts(files, context);
   const progress = new Progress(files, context);
   const indexes = known ?? (await buildIndexes(logs.flat(), request, context, vocabulary, progress));
   const sizeOf = (some: readonly LogFile[]): number =>
@@ -67,7 +69,7 @@ export async function scanFiles(
       doneBytes += sizeOf([file]) * share;
       progress.addScanned(file, share);
     };
-    const run = { ...context, indexes, onShare, pace: () => pace(doneBytes / Math.max(1, bytes)) };
+    const run = { ...context, indexes, counts, onShare, pace: () => pace(doneBytes / Math.max(1, bytes)) };
     return scanLog(pieces, request, run, { shapes, bytes: bytes >= LARGE_LOG_BYTES ? totalBytes : bytes });
   };
   const readAll = async (some: readonly LogFile[][]): Promise<FilePass[]> => {

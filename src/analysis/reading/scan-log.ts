@@ -3,6 +3,7 @@ import { LogScan } from '../../scan/log-scan.ts';
 import type { RolesByStream } from '../../scan/programs.ts';
 import type { ShapeCatalog } from '../../scan/shape-catalog.ts';
 import type { AnalyzeRequest } from '../types.ts';
+import type { OmittedSink } from './omitted-records.ts';
 import { type FilePass, isPastDeadline, type RecordSink, type ScanContext, scanFile } from './scan-file.ts';
 
 /** How the records of a log are scanned. */
@@ -39,8 +40,12 @@ export async function scanLog(
     roles?: RolesByStream,
   ): Promise<LogPass> => {
     const scan = new LogScan(plan.shapes, plan.bytes, roles);
-    const reads = await scanPieces(files, request, run, (file, source, event) =>
-      scan.add(file, source, event),
+    const reads = await scanPieces(
+      files,
+      request,
+      run,
+      (file, source, event) => scan.add(file, source, event),
+      scan,
     );
     return { scan, reads };
   };
@@ -107,12 +112,13 @@ async function scanPieces(
   request: AnalyzeRequest,
   context: ScanContext,
   sink: RecordSink,
+  omittedSink?: OmittedSink,
 ): Promise<FilePass[]> {
   const reads: FilePass[] = [];
   for (const file of pieces) {
     if (reads.length > 0) await context.pace?.();
     if (isPastDeadline(context) || reads.at(-1)?.isPartial === true) break;
-    reads.push(await scanFile(file, request, context, sink));
+    reads.push(await scanFile(file, request, context, sink, omittedSink));
   }
   return reads;
 }
