@@ -3,6 +3,7 @@
 import { z } from 'zod';
 import type { Page, SourceKind } from '../../source.ts';
 import { ClickHouseClient } from './client.ts';
+import { fetchReduced, planReduction, REDUCE_OPTIONS, reduceSizes } from './reduce.ts';
 import { fetchRows } from './rows.ts';
 import { describeTable, TABLE_OPTIONS } from './table.ts';
 
@@ -12,12 +13,15 @@ export const clickhouseSource: SourceKind = {
     'column=value or column!=value pairs, with * for any text, such as ServiceName=cart, ResourceAttributes.k8s.namespace.name=prod-*.',
   emptyHelp:
     'Values must match in full and in case, and a map key that does not exist matches nothing; try without "selector" or with a wider window.',
-  options: TABLE_OPTIONS,
+  options: [...TABLE_OPTIONS, ...REDUCE_OPTIONS],
   open(config, context) {
     const client = new ClickHouseClient(config, context);
+    const sizes = reduceSizes(config.options);
     return {
       async *fetch(request): AsyncGenerator<Page> {
-        yield* fetchRows(client, await describeTable(client, config.options), request);
+        const table = await describeTable(client, config.options);
+        const plan = await planReduction(client, table, request, sizes);
+        yield* plan ? fetchReduced(client, table, request, plan) : fetchRows(client, table, request);
       },
       async check(): Promise<string> {
         const table = await describeTable(client, config.options);

@@ -32,7 +32,7 @@ const Position = z.object({
 });
 
 /** Time, node, message and level, then the fields as `_f0`, `_f1` and so on. Each row repeats the names. */
-const Row = z
+export const Row = z
   .object({
     _t: z.string(),
     _n: z.string(),
@@ -40,7 +40,7 @@ const Row = z
     _l: z.string(),
   })
   .loose();
-type Row = z.infer<typeof Row>;
+export type Row = z.infer<typeof Row>;
 
 const Bucket = z.object({
   _ds_first: z.coerce.bigint(),
@@ -211,18 +211,18 @@ async function countAt(client: ClickHouseClient, source: RowSource, timeNs: bigi
   return row?._ds_rows ?? 0;
 }
 
-function selectRows({ timeNs, node, text, level, fields }: LogTable): string {
+export function selectRows({ timeNs, node, text, level, fields }: LogTable): string {
   const values = fields.map(({ sql }, index) => `, ${sql} AS _f${index}`).join('');
   return `SELECT toString(${timeNs}) AS _t, ${node} AS _n, ${text} AS _m, ${level} AS _l${values}`;
 }
 
 /** The text comes before the node because it often starts with a finer time than the column has. */
-function orderRows({ timeNs, order, fields }: LogTable): string {
+export function orderRows({ timeNs, order, fields }: LogTable): string {
   const values = fields.map(({ sql, isMap }) => (isMap ? `toString(${sql})` : sql));
   return `ORDER BY ${[timeNs, ...order, '_m', '_n', '_l', ...values].join(', ')}`;
 }
 
-function toLog(table: LogTable, row: Row): StoredLog {
+export function toLog(table: LogTable, row: Row): StoredLog {
   const fields: [string, unknown][] = [];
   for (const [index, { name, isMap }] of table.fields.entries()) {
     const value = row[`_f${index}`];
