@@ -1,0 +1,186 @@
+import { mkdtempSync, readFileSync, rmSync, truncateSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import type { AnalyzeLogsAnswer, FetchTelemetryAnswer } from '../../src/index.ts';
+import { parseSources } from '../../src/sources/config.ts';
+import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
+import {
+  healthyPart,
+  lengthen,
+  type Recording,
+  readRecording,
+  rowsOf,
+  shopRows,
+  unpackRecordings,
+} from './support/haystack.ts';
+import { analyze, fetchFrom, firstFinding, runTool } from './support/run.ts';
+
+const INCIDENT = 'consul-brief-pause';
+const START_MS = Date.UTC(2026, 10, 2, 10);
+const SHOP_ROWS = 30_000;
+
+const work = mkdtempSync(join(tmpdir(), 'dsdebug-push-down-'));
+let cluster: Awaited<ReturnType<typeof startClickHouse>>;
+let recording: Recording;
+
+const iso = (ms: number) => new Date(ms).toISOString();
+const during = ({ sinceMs, untilMs }: { sinceMs: number; untilMs: number }) => ({
+  since: iso(sinceMs),
+  until: iso(untilMs),
+});
+const source = (url: string, table: string, more = '') =>
+  `clickhouse:${url}#table=${table}&reduce_above_mb=0.5${more}`;
+const row = (node: string, ms: number, text: string): LogRow => ({
+  node,
+  timeNs: BigInt(START_MS + ms) * 1_000_000n,
+  text,
+});
+const HOUR = during({ sinceMs: START_MS, untilMs: START_MS + 3_600_000 });
+
+async function loadInShop(table: string, part: Recording) {
+  const { rows, ...span } = rowsOf(part);
+  await cluster.load(table, rows);
+  for (const [i, { sql }] of cluster.shards.entries())
+    await sql(`INSERT INTO ${table}_local ${shopRows(span.sinceMs, span.untilMs, SHOP_ROWS, i)}`);
+  return during(span);
+}
+
+/** Three workers that log four times a second for an hour, unless `isSilent` says otherwise. */
+function workers(isSilent: (node: string, ms: number) => boolean = () => false): LogRow[] {
+  return ['worker-1', 'worker-2', 'worker-3'].flatMap((node) =>
+    Array.from({ length: 14_400 }, (_, i) => i * 250).flatMap((ms, i) =>
+      isSilent(node, ms)
+        ? []
+        : row(node, ms, `${iso(START_MS + ms)} INFO ${node} ${i % 4 ? 'stored' : 'indexed'} batch seq=${i}`),
+    ),
+  );
+}
+
+beforeAll(async () => {
+  cluster = await startClickHouse();
+  unpackRecordings(work);
+  recording = lengthen(readRecording(join(work, INCIDENT)) as Recording, 3_600_000) as Recording;
+  await cluster.load('steady', workers());
+});
+
+afterAll(async () => {
+  await cluster?.stop();
+  rmSync(work, { recursive: true, force: true });
+});
+
+describe('a reduced fetch from two shards', () => {
+  it('gives the first finding of the files from a small share of the records', async () => {
+    const fetched = await fetchFrom(source(cluster.url, 'incident'), await loadInShop('incident', recording));
+    expect(fetched).toMatchObject({ complete: true, reduced: true });
+    expect(fetched.records).toBeLessThan(SHOP_ROWS / 8);
+    const expected = await firstFinding(recording.folder);
+    expect(expected).toBeDefined();
+    expect(await firstFinding(fetched.path)).toEqual(expected);
+  });
+
+  it('is quiet before the fault', async () => {
+    const fetched = await fetchFrom(
+      source(cluster.url, 'healthy'),
+      await loadInShop('healthy', healthyPart(recording)),
+    );
+    expect(fetched.reduced).toBe(true);
+    const { findings = [] } = await analyze(fetched.path);
+    expect(findings.filter(({ severity }) => severity !== 'low' && severity !== 'info')).toEqual([]);
+  });
+
+  it('counts every record, and shows no silence, hole or change in steady logs', async () => {
+    const fetched = await fetchFrom(source(cluster.url, 'steady', '&reduce_step_mb=1'), HOUR);
+    expect(fetched.records).toBeLessThan(8_000);
+    const answer = await analyze(fetched.path);
+    expect(answer.summary.nodes.map(({ lines, silence }) => [lines, silence])).toEqual(
+      Array(3).fill([14_400, undefined]),
+    );
+    expect(answer.findings ?? []).toEqual([]);
+    expect(JSON.stringify(answer.digest ?? [])).not.toMatch(/stopped|surge/);
+    const range = { since: iso(START_MS + 1_200_000), until: iso(START_MS + 1_800_000) };
+    const part = await runTool<AnalyzeLogsAnswer>('analyze_logs', { paths: [fetched.path], ...range });
+    expect(Math.abs(part.summary.events - 7_200)).toBeLessThan(40);
+  });
+
+  it('shows a real silence with its exact ends', async () => {
+    await cluster.load(
+      'paused',
+      workers((node, ms) => node === 'worker-2' && ms > 2_000_000 && ms < 2_040_000),
+    );
+    const { summary } = await analyze((await fetchFrom(source(cluster.url, 'paused'), HOUR)).path);
+    expect(summary.nodes.filter(({ silence }) => silence)).toMatchObject([
+      { node: 'worker-2', silence: { start: iso(START_MS + 2_000_000), end: iso(START_MS + 2_040_000) } },
+    ]);
+  });
+
+  it('fetches a window below the budget in full', async () => {
+    const fetched = await fetchFrom(source(cluster.url, 'steady'), {
+      since: HOUR.since,
+      until: iso(START_MS + 59_999),
+    });
+    expect(fetched).toMatchObject({ reduced: false, records: 720 });
+  });
+
+  it('bounds the rows if nearly every record has its own template, and says so', async () => {
+    const word = (i: number) => [...`${i}`].map((digit) => 'ghjklmnpqr'[Number(digit)]).join('');
+    await cluster.load(
+      'varied',
+      Array.from({ length: 30_000 }, (_, i) => row('chat', i * 100, `INFO user ${word(i)} joined`)),
+    );
+    const fetched = await fetchFrom(source(cluster.url, 'varied'), HOUR);
+    expect(fetched.records).toBeLessThan(6_000);
+    expect(fetched).toMatchObject({
+      complete: false,
+      missing: [{ why: expect.stringContaining('too many templates') }],
+    });
+    expect((await analyze(fetched.path)).summary.events).toBe(30_000);
+  });
+
+  it('is not analyzed without its counts', async () => {
+    const { path } = await fetchFrom(source(cluster.url, 'steady'), HOUR);
+    truncateSync(join(path, '_capture/counts.jsonl'), 100);
+    await expect(analyze(path)).rejects.toThrow(/counts\.jsonl cannot be read/);
+  });
+
+  it('fails on a dead shard, keeps whole steps, and continues to the same capture', async () => {
+    const stepped = source(cluster.url, 'steady', '&reduce_step_mb=1');
+    const uncut = await fetchFrom(stepped, HOUR);
+    let killed: Promise<void> | undefined;
+    const cut = await fetchFrom(stepped, HOUR, {
+      onProgress() {
+        killed ??= cluster.shards[1].kill();
+      },
+    });
+    await killed;
+    expect(cut).toMatchObject({ complete: false, reduced: true });
+    expect((await analyze(cut.path)).findings ?? []).toEqual([]);
+    await expect(fetchFrom(stepped, HOUR)).rejects.toThrow(/Code: \d+/);
+    await cluster.shards[1].start();
+    const sources = parseSources([`test=${stepped}`], {});
+    const rest = await runTool<FetchTelemetryAnswer>('fetch_telemetry', { resume: cut.path }, { sources });
+    expect(rest.complete).toBe(true);
+    for (const file of ['worker-2.log', '_capture/counts.jsonl'])
+      expect(readFileSync(join(cut.path, file), 'utf8')).toBe(readFileSync(join(uncut.path, file), 'utf8'));
+  });
+});
+
+describe('a reduced fetch from the current engine', () => {
+  it('gives the first finding of the files from otel_logs', async () => {
+    const chdb = await startChdb();
+    try {
+      const { rows, ...span } = rowsOf(recording);
+      await chdb.load('otel_logs', rows);
+      await chdb.sql(`INSERT INTO otel_logs (Timestamp, ServiceName, SeverityText, Body, LogAttributes)
+        SELECT fromUnixTimestamp64Nano(toInt64(timestamp)), node, level, message, map('team', 'shop')
+        FROM (${shopRows(span.sinceMs, span.untilMs, SHOP_ROWS)})`);
+      const fetched = await fetchFrom(source(chdb.url, 'otel_logs'), during(span));
+      expect(fetched).toMatchObject({ complete: true, reduced: true });
+      expect(fetched.records).toBeLessThan(SHOP_ROWS / 8);
+      expect(await firstFinding(fetched.path)).toEqual(await firstFinding(recording.folder));
+      expect((await analyze(fetched.path)).summary.events).toBeGreaterThan(SHOP_ROWS);
+    } finally {
+      await chdb.stop();
+    }
+  });
+});
