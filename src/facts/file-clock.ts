@@ -68,6 +68,7 @@ export class FileClock {
   #fileTiming: FileTiming | undefined;
   /** Records were omitted since the last one, so the time up to the next is not a gap. */
   isInterrupted = false;
+  #isUnordered = false;
 
   constructor(file: string) {
     this.file = file;
@@ -84,6 +85,7 @@ export class FileClock {
     if (this.first === undefined) {
       this.first = excerptOf(this.file, event);
       this.#fileTiming = event.fileTiming;
+      this.#isUnordered = event.fileTiming?.isUnordered === true;
       this.#setLast(timeMs, event);
       return;
     }
@@ -126,12 +128,12 @@ export class FileClock {
 
   /** The longest gaps. Empty if the file was read out of order. */
   get gaps(): readonly Gap[] {
-    return this.#fileTiming?.isUnordered === true ? [] : this.#gaps;
+    return this.#isUnordered ? [] : this.#gaps;
   }
 
   /** The confirmed backward steps, including one at the end of the file. Empty if the file was read out of order. */
   confirmedJumps(): ClockJump[] {
-    if (this.#fileTiming?.isUnordered === true) return [];
+    if (this.#isUnordered) return [];
     const pending = this.#pending;
     if (pending === undefined || pending.records < CONFIRMING_RECORDS_AT_END) return this.#jumps;
     return [
@@ -161,6 +163,8 @@ export class FileClock {
    */
   #stepBack(timeMs: number, event: LogEvent): void {
     const last = this.#last;
+    // A span is dated by its start and stored with its trace, so the order of spans says nothing about a clock.
+    this.#isUnordered ||= event.fields?.operationName !== undefined && event.fields.spanID !== undefined;
     if (event.format !== last.format) {
       this.#otherFormatRecords++;
       if (this.#otherFormatRecords >= CONFIRMING_RECORDS) this.#setLast(timeMs, event);

@@ -4,7 +4,7 @@ import { afterAll, afterEach, beforeAll, describe, expect, it, onTestFinished, v
 import { captureLines } from './support/capture-lines.ts';
 import { PROXY_TOKEN, startProxy } from './support/grafana-proxy.ts';
 import { startJaeger, type ZipkinSpan } from './support/jaeger.ts';
-import { fetchFrom, runTool } from './support/run.ts';
+import { analyze, fetchFrom, runTool } from './support/run.ts';
 
 const RECORDING = fileURLToPath(
   new URL('../../sessions/orders-payment-killed/traces/otlp.json', import.meta.url),
@@ -124,6 +124,12 @@ describe('jaeger', () => {
     const some = await fetchFrom(source(10), { ...later, selector: 'burst' });
     expect(some.complete).toBe(false);
     expect(JSON.stringify(some.missing)).toContain('traces of burst beyond the first 100');
+  });
+
+  it('does not make long traces look like a clock that was set back', async () => {
+    const { path } = await fetchFrom(source(200), { ...later, selector: 'producer', max_records: 180 });
+    await fetchFrom(source(200), { resume: path });
+    expect((await analyze(path)).findings).toBeUndefined();
   });
 
   it('continues a cut fetch without repeating traces that span many parts', async () => {
