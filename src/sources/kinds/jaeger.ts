@@ -53,7 +53,11 @@ const traceSchema = z.object({
   processes: z.record(z.string(), processSchema),
 });
 const errorsSchema = z.array(z.object({ msg: z.string(), traceID: z.string().optional() })).nullish();
-const tracesSchema = z.object({ data: z.array(traceSchema).nullable(), errors: errorsSchema });
+/** Most traces come once for each of their services, so each is checked only when it is new. */
+const tracesSchema = z.object({
+  data: z.array(z.looseObject({ traceID: z.string() })).nullable(),
+  errors: errorsSchema,
+});
 const servicesSchema = z.object({ data: z.array(z.string()).nullable() });
 const cursorSchema = z.object({
   fromUs: z.number(),
@@ -195,7 +199,12 @@ class Jaeger implements Source {
           what: traceID ? `trace ${traceID}` : `some traces of ${service}`,
           why: `Jaeger reported: ${msg.slice(0, 300)}`,
         });
-      for (const trace of found.data ?? []) traces.set(trace.traceID, trace);
+      for (const given of found.data ?? []) {
+        if (traces.has(given.traceID)) continue;
+        const trace = traceSchema.safeParse(given);
+        if (!trace.success) throw notJaeger();
+        traces.set(given.traceID, trace.data);
+      }
       fill = Math.max(fill, count / this.#limit);
     }
     const firstUs = ({ spans }: Trace): number => spans[0]?.startTime ?? 0;
