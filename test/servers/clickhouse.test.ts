@@ -4,7 +4,7 @@ import { ClickHouseClient } from '../../src/sources/kinds/clickhouse/client.ts';
 import { clickhouseSource } from '../../src/sources/kinds/clickhouse/index.ts';
 import { fetchRows } from '../../src/sources/kinds/clickhouse/rows.ts';
 import { describeTable } from '../../src/sources/kinds/clickhouse/table.ts';
-import { drain, sourceContext } from '../sources/harness.ts';
+import { drain, serve, sourceContext } from '../sources/harness.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { fetchFrom, firstFinding } from './support/run.ts';
@@ -236,6 +236,25 @@ describe.each(['older', 'newer', 'json'] as const)(
       expect(Object.keys((await read(chdb.url, options, { selector })).files)).toEqual(files);
     });
 
+    it('keeps the services of a host apart, and warns if two namespaces have a pod of one name', async () => {
+      const resources = [
+        { 'host.name': 'vm-1' },
+        { 'host.name': 'cart-2' },
+        ...['prod', 'test'].map((name) => ({ 'k8s.pod.name': 'db-0', 'k8s.namespace.name': name })),
+      ];
+      const rows = resources.map((ResourceAttributes) => ({
+        node: 'cart',
+        timeNs: START_NS,
+        text: 'up',
+        columns: { ResourceAttributes },
+      }));
+      await chdb.load(`${layout}.nodes`, rows, layout);
+      const { files, warnings } = await read(chdb.url, { ...options, table: 'nodes' });
+      expect(Object.keys(files).sort()).toEqual(['cart-2.log', 'cart@vm-1.log', 'db-0.log']);
+      expect(warnings).toEqual([expect.stringContaining("both have a node 'db-0'")]);
+      expect((await read(chdb.url, options)).warnings).toEqual([]);
+    });
+
     it('lets the primary key skip the rows outside the window', async () => {
       const table = await describeTable(connect(chdb.url), { table: `${layout}.otel_logs` });
       const where = table.where(START_NS, START_NS + 1000n, '');
@@ -289,6 +308,20 @@ describe('users and failures of a real server', () => {
     };
     await expect(run()).rejects.toThrow(/failed during the query: Code: 395/);
     expect(rows).toBeGreaterThan(0);
+  });
+
+  it('asks for the rest of an answer that breaks off', async () => {
+    let breaks = 0;
+    const proxy = await serve(async ({ body }, response) => {
+      const answer = await cluster.sql(body);
+      if (answer.length < 500_000) return response.end(answer);
+      breaks++;
+      response.write(answer.slice(0, -100), () => response.socket?.end());
+      return response;
+    });
+    const result = await read(proxy.url, { table: 'tied' }).finally(proxy.close);
+    expect(breaks).toBe(1);
+    expect(texts(result)).toEqual(texts(await read(cluster.url, { table: 'tied' })));
   });
 
   it('is incomplete if a shard dies in mid-fetch, and an error while it is down', async () => {

@@ -174,6 +174,16 @@ describe('OpenSearch', () => {
     ]);
   });
 
+  it('warns if two namespaces have a pod of one name', async () => {
+    const pod = (namespace: string) => ({
+      ...line(0, 'up'),
+      kubernetes: { namespace, pod: { name: 'db-0' } },
+    });
+    await server.load('pods', ['prod', 'prod', 'test'].map(pod));
+    expect((await read('pods')).warnings).toEqual([expect.stringContaining("both have a node 'db-0'")]);
+    expect((await read('pods', { selector: 'kubernetes.namespace:prod' })).warnings).toEqual([]);
+  });
+
   it('fails if the shards of one index are unassigned', async () => {
     await server.load('red-good', [line(0, 'kept')]);
     const settings = { 'index.routing.allocation.require._name': 'no-such-node' };

@@ -157,6 +157,14 @@ describe('documents', () => {
     expect(readOne(source).fields).toEqual(fields);
   });
 
+  it.each([
+    [{ host: { name: 'vm-1' }, service: { name: 'cart' } }, 'cart@vm-1'],
+    [{ host: { name: 'cart-1' }, service: { name: 'cart' } }, 'cart-1'],
+    [{ host: { name: 'vm-1' }, service: { name: 'cart' }, container: { name: 'shop-1' } }, 'shop-1'],
+  ])('names the node of %j', (source, node) => {
+    expect(readOne(source).node).toBe(node);
+  });
+
   it('follows the options', () => {
     const source = { host: 'h', who: { id: 7 }, said: 'up', sev: 'info', http: { status: 200 }, other: 1 };
     const document = readOne(source, {

@@ -8,8 +8,10 @@ import { z } from 'zod';
 import type { Entry, Missing } from '../../../captures/entry.ts';
 import { formatNanos, logEntry, type StoredLog } from '../../../captures/log-entry.ts';
 import { counted } from '../../../logs/plural.ts';
+import { UserError } from '../../../logs/user-error.ts';
 import type { FetchRequest, Page } from '../../source.ts';
 import { flatten } from '../flatten.ts';
+import { NamespaceClashes } from '../namespace-clashes.ts';
 import type { ClickHouseClient } from './client.ts';
 import type { LogTable } from './table.ts';
 
@@ -61,12 +63,40 @@ export interface RowOptions {
   sliceRows?: number;
 }
 
-/** The rows of a request as pages. A cursor may have further members, which are ignored. */
+/**
+ * The rows of a request as pages. A cursor may have further members, which are ignored. A long answer may break off, so
+ * after a failure the rest is asked for again, as long as each attempt brings rows.
+ */
 export async function* fetchRows(
   client: ClickHouseClient,
   table: LogTable,
   request: FetchRequest,
-  { condition, sliceRows = SLICE_ROWS }: RowOptions = {},
+  options: RowOptions = {},
+): AsyncGenerator<Page> {
+  let rest = request;
+  let progress = 0;
+  for (;;) {
+    const before = progress;
+    let hasRows = false;
+    try {
+      for await (const page of readRows(client, table, rest, options)) {
+        hasRows ||= page.entries.length > 0;
+        rest = { ...rest, cursor: page.cursor, maxRecords: rest.maxRecords - page.entries.length };
+        progress = before + (1 - before) * (page.progress ?? 0);
+        yield { ...page, progress };
+      }
+      return;
+    } catch (error) {
+      if (!hasRows || !(error instanceof UserError)) throw error;
+    }
+  }
+}
+
+async function* readRows(
+  client: ClickHouseClient,
+  table: LogTable,
+  request: FetchRequest,
+  { condition, sliceRows = SLICE_ROWS }: RowOptions,
 ): AsyncGenerator<Page> {
   const source = (sinceNs: bigint, untilNs: bigint): string =>
     `FROM ${table.from} WHERE ${table.where(sinceNs, untilNs, request.selector)}${condition ? ` AND (${condition})` : ''}`;
@@ -89,7 +119,7 @@ export async function* fetchRows(
     const isResumed = index === 0 && start.skip > 0 && slice.sinceNs === BigInt(start.timeNs);
     const offset = isResumed ? Math.min(start.skip - 1, await countAt(client, source, slice.sinceNs)) : 0;
     const limit = Math.min(request.maxRecords - pager.rows + 2, Number.MAX_SAFE_INTEGER);
-    const sql = `${selectRows(table)} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)} LIMIT ${offset}, ${limit}`;
+    const sql = `${selectRows(table)}${table.namespace ? `, ${table.namespace} AS _s` : ''} ${source(slice.sinceNs, slice.untilNs)} ${orderRows(table)}${table.namespace ? ', _s' : ''} LIMIT ${offset}, ${limit}`;
     if (index === 0) pager.resume(isResumed);
     let received = offset;
     for await (const rows of client.stream(sql, Row)) {
@@ -119,6 +149,7 @@ class Pager {
   readonly #table: LogTable;
   readonly #total: number;
   readonly #position: z.infer<typeof Position>;
+  readonly #clashes = new NamespaceClashes();
   #entries: Entry[] = [];
   #chars = 0;
   #lastRow: Row | undefined;
@@ -153,6 +184,7 @@ class Pager {
   add(row: Row): void {
     const entry = logEntry(toLog(this.#table, row));
     this.#entries.push(entry);
+    this.#clashes.add(row._n, row._s);
     this.#chars += entry.text.length;
     this.#position.skip = row._t === this.#position.timeNs ? this.#position.skip + 1 : 1;
     this.#position.timeNs = row._t;
@@ -163,7 +195,13 @@ class Pager {
   take(): Page {
     if (this.#lastRow) this.#position.last = hashOf(this.#lastRow);
     const progress = this.rows < this.#total ? this.rows / this.#total : 1;
-    const page = { entries: this.#entries, cursor: { ...this.#position }, missing: this.missing, progress };
+    const page = {
+      entries: this.#entries,
+      cursor: { ...this.#position },
+      missing: this.missing,
+      warnings: this.#clashes.warnings,
+      progress,
+    };
     this.#entries = [];
     this.#chars = 0;
     this.missing = [];

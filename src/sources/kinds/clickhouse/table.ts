@@ -63,6 +63,8 @@ export interface LogTable {
   node: string;
   text: string;
   level: string;
+  /** The Kubernetes namespace, if the table has it. */
+  namespace?: string | undefined;
   /** Each is a String, or if `isMap` a Map or JSON column whose members are the fields. */
   fields: readonly { name: string; sql: string; isMap: boolean }[];
   /** What orders the rows of one timestamp, such as an offset in the file. May be empty. */
@@ -119,8 +121,9 @@ export async function describeTable(
   if (severity) levels.push(severityName(severity.sql));
 
   const clock = await clockOf(client, from, time, options.time_unit);
+  const service = options.node ? undefined : findReference(columns, 'ServiceName');
   const roles = {
-    node: firstFilled([...nodes.map(({ text }) => text), "'unknown'"]),
+    node: firstFilled([...nodes.map((node) => nodeName(node, service)), "'unknown'"]),
     message: firstFilled(messages.map(({ text }) => text)),
     level: firstFilled(levels),
   };
@@ -136,6 +139,9 @@ export async function describeTable(
     node: roles.node,
     text: roles.message,
     level: roles.level,
+    namespace: (
+      findReference(columns, 'ResourceAttributes.k8s.namespace.name') ?? findReference(columns, 'namespace')
+    )?.text,
     fields: choose('fields').map((field) => {
       const isMap = hasKeys(field.type);
       return { name: field.name, sql: isMap ? field.sql : field.text, isMap };
@@ -190,6 +196,13 @@ function firstFilled(texts: readonly string[]): string {
   if (texts.length <= 1) return texts[0] ?? "''";
   const cases = texts.slice(0, -1).map((text) => `${text} != '', ${text}`);
   return `multiIf(${cases.join(', ')}, ${texts.at(-1)})`;
+}
+
+/** A host may run several services, and an instance id does not say of which: those nodes are `service@host`. */
+function nodeName({ name, text }: Reference, service: Reference | undefined): string {
+  if (!service || (name !== 'host.name' && name !== 'service.instance.id')) return text;
+  const isEnough = `${text} = '' OR ${service.text} = '' OR position(${text}, ${service.text}) > 0`;
+  return `if(${isEnough}, ${text}, concat(${service.text}, '@', ${text}))`;
 }
 
 /** OpenTelemetry has four severity numbers for each name. */

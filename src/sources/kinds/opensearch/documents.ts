@@ -9,12 +9,18 @@ export const DOCUMENT_OPTIONS = ['node', 'message', 'level', 'fields', 'order'] 
 /** The fields that are tried in each document if no option names one, best first. The line as it was written is best. */
 const DEFAULTS = {
   node: `kubernetes.pod.name kubernetes.pod_name resource.k8s.pod.name k8s.pod.name container.name container_name
-    resource.container.name host.name host.hostname resource.host.name hostname host resource.service.instance.id
-    service.node.name node.name node service.name resource.service.name serviceName service agent.hostname`,
+    resource.container.name`,
   message: 'event.original log message body body.text Body msg MESSAGE short_message',
   level: 'log.level level severity_text severityText SeverityText severity.text severity loglevel',
   order: 'log.offset offset',
 };
+
+/** Without a pod or a container, the node is `service@host`, since a host may run several services. */
+const HOSTS =
+  `host.name host.hostname resource.host.name hostname host resource.service.instance.id service.node.name
+  node.name node agent.hostname`.split(/\s+/);
+const SERVICES = ['service.name', 'resource.service.name', 'serviceName', 'service'];
+const NAMESPACES = ['kubernetes.namespace', 'kubernetes.namespace_name', 'resource.k8s.namespace.name'];
 
 /** What a collector adds to say where and how it found a line. */
 const METADATA = new RegExp(
@@ -31,6 +37,7 @@ const METADATA = new RegExp(
 export interface LogDocument extends StoredLog {
   /** Orders the records of a node that share a timestamp. */
   order: number;
+  namespace: string | undefined;
   /** The roles that no field filled. */
   lacks: readonly ('node' | 'message')[];
 }
@@ -56,7 +63,8 @@ export function documentReader(options: SourceConfig['options'], timeField: stri
     for (const [name, value] of flatten(source)) if (value !== '') members.set(usualName(name), value);
     const timeNs = BigInt(timeMs) * 1_000_000n + BigInt(nanosBeyondMs(members.get(timeName)));
     members.delete(timeName);
-    const node = take(members, nodes);
+    const node = take(members, nodes) ?? (options.node ? undefined : serviceOnHost(members));
+    const namespace = take(members, NAMESPACES);
     const order = Number(take(members, orders)) || 0;
     const level = take(members, levels);
     const text = take(members, messages);
@@ -73,9 +81,16 @@ export function documentReader(options: SourceConfig['options'], timeField: stri
       ...(level !== undefined && { level }),
       fields: Object.fromEntries(fields),
       order,
+      namespace,
       lacks,
     };
   };
+}
+
+function serviceOnHost(members: Map<string, unknown>): string | undefined {
+  const host = take(members, HOSTS);
+  const service = take(members, SERVICES);
+  return host && service && !host.includes(service) ? `${service}@${host}` : (host ?? service);
 }
 
 /** One name for the ways in which OpenTelemetry's attributes are stored. Data Prepper writes their dots as `@`. */

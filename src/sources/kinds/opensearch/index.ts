@@ -6,6 +6,7 @@ import type { Missing } from '../../../captures/entry.ts';
 import { logEntry } from '../../../captures/log-entry.ts';
 import { counted } from '../../../logs/plural.ts';
 import type { FetchRequest, Page, SourceKind } from '../../source.ts';
+import { NamespaceClashes } from '../namespace-clashes.ts';
 import { type Hit, SearchClient } from './client.ts';
 import { DOCUMENT_OPTIONS, documentReader, type LogDocument, type ReadDocument } from './documents.ts';
 import { keyOf, type Scanned, scan } from './scan.ts';
@@ -67,6 +68,7 @@ async function* toPages(
   warnings: readonly string[],
 ): AsyncGenerator<Page> {
   const earlier = new Set(start.stored.match(new RegExp(`.{${DIGEST_CHARS}}`, 'g')));
+  const clashes = new NamespaceClashes();
   let position = start;
   let held: Found[] = [];
   let received = 0;
@@ -96,13 +98,14 @@ async function* toPages(
         what: counted(total - received, 'document'),
         why: 'The server counted them but did not send them.',
       });
+    for (const { document } of ready) clashes.add(document.node, document.namespace);
     const lacking = new Set(ready.flatMap(({ document }) => document.lacks));
     yield {
       entries: ready.map(({ document }) => logEntry(document)),
       cursor: position,
       isLast: isLast && !isCut,
       missing,
-      warnings: [...warnings, ...[...lacking].map(explain)],
+      warnings: [...warnings, ...clashes.warnings, ...[...lacking].map(explain)],
       progress: received < total ? received / total : 1,
     };
     if (room === 0) return;
