@@ -1,15 +1,12 @@
-import { execFileSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
-import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { parse } from 'yaml';
 import { formatNanos } from '../../src/captures/log-entry.ts';
 import { kubernetesSource } from '../../src/sources/kinds/kubernetes/index.ts';
 import { sourceContext } from '../sources/harness.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { type ContainerSpec, type PodSpec, startKubernetes } from './support/kubernetes.ts';
-import { serverFolder } from './support/process.ts';
+import { replayRecording } from './support/kubernetes-recordings.ts';
 import { analyze, fetchFrom, firstFinding } from './support/run.ts';
 
 let cluster: Awaited<ReturnType<typeof startKubernetes>>;
@@ -206,58 +203,14 @@ describe('the analysis of a capture', () => {
   });
 });
 
-describe('the pods, events and logs recorded on a real cluster', () => {
-  const recordings = serverFolder('recordings');
-  const archive = new URL('../recordings/fixtures/kubernetes-managed.tar.gz', import.meta.url);
-  execFileSync('tar', ['-xzf', fileURLToPath(archive), '-C', recordings]);
-  afterAll(() => rmSync(recordings, { recursive: true }));
-
-  it.each(['memory-loop', 'missing-volume', 'no-room', 'evicted', 'healthy-release'])(
-    'give the same first finding as their files for %s',
-    async (scenario) => {
-      const folder = join(recordings, `kubernetes-managed-${scenario}`, 'logs');
-      const read = (name: string) =>
-        existsSync(join(folder, name)) ? readFileSync(join(folder, name), 'utf8') : '';
-      const uids = new Map<string, string>();
-      for (const { metadata, status } of JSON.parse(read('pods.json')).items) {
-        const { name, creationTimestamp } = metadata;
-        const containers = (status.containerStatuses ?? []).map((own) => {
-          const stamped = (file: string, state) => {
-            let time = (state.running ?? state.terminated)?.startedAt;
-            return (read(file).match(/.+/g) ?? []).map((text) => {
-              time = /^\S+Z(?= )/.exec(text)?.[0] ?? time;
-              return `${time} ${text}`;
-            });
-          };
-          const previous = stamped(`${name}.previous.log`, own.lastState);
-          return {
-            name: own.name,
-            status: own,
-            previous,
-            log: own.state.waiting ? previous : stamped(`${name}.log`, own.state),
-          };
-        });
-        const { qosClass, ...rest } = status;
-        const recorded = { name, startTime: status.startTime ?? creationTimestamp, status: rest };
-        uids.set(
-          metadata.uid,
-          await cluster.addPod(scenario, {
-            ...recorded,
-            containers: containers.length > 0 ? containers : [{ status: {} }],
-          }),
-        );
-      }
-      for (const { metadata, involvedObject, ...event } of parse(read('events.yaml'))?.items ?? []) {
-        const { kind, name, uid } = involvedObject;
-        await cluster.addEvent(scenario, { kind, name, uid: uids.get(uid) ?? uid }, event);
-      }
-      const { timeline } = JSON.parse(read('../truth.json'));
-      const since = new Date(Date.parse(timeline[0].t) - 60_000).toISOString();
-      const answer = await fetchIn(scenario, { since, until: timeline.at(-1).t });
-      expect(await firstFinding(answer.path)).toEqual(await firstFinding(folder));
-    },
-  );
-});
+it.each(['memory-loop', 'missing-volume', 'no-room', 'evicted', 'healthy-release'])(
+  'gives the same first finding as the files of a real cluster for %s',
+  async (scenario) => {
+    const { folder, since, until } = await replayRecording(cluster, scenario);
+    const { path } = await fetchIn(scenario, { since, until });
+    expect(await firstFinding(path)).toEqual(await firstFinding(folder));
+  },
+);
 
 describe('what is fetched', () => {
   it('is the window to the millisecond, in UTC, from the namespace of the context', async () => {

@@ -14,7 +14,7 @@ import { freePort, serverFolder, startServer } from './process.ts';
 const USERS = ['admin', 'reader', 'no-events', 'no-logs', 'nobody'];
 
 /** Lines with a stamp each, or a function that answers in the kubelet's place. `text` is what it would send. */
-export type Log = string[] | { lines: string[]; answer(text: string, response: ServerResponse): void };
+type Log = string[] | { lines: string[]; answer(text: string, response: ServerResponse): void };
 
 export interface ContainerSpec {
   name?: string;
@@ -179,7 +179,7 @@ export async function startKubernetes() {
     api,
     updatePod,
     /** With these, `kubectl` is the one from conda-forge and knows only this cluster. */
-    env: { KUBECONFIG: kubeconfig, HOME: folder, PATH: join(clientRoot, 'bin') },
+    env: { KUBECONFIG: kubeconfig, HOME: folder, PATH: `${join(clientRoot, 'bin')}:${process.env.PATH}` },
     /** Returns the pod's uid. */
     async addPod(namespace: string, pod: PodSpec): Promise<string> {
       const specs = (role?: string) =>
