@@ -85,8 +85,11 @@ export class FactCollector {
     for (const template of this.templates.values()) template.file = file;
   }
 
-  /** Adds the next record of the current file. */
-  add(event: LogEvent, templateId: number, follower?: RecordFollower): void {
+  /**
+   * Adds the next record of the current file.
+   * @param isSample it was chosen from a period of a reduced log, so its values may be unusual for its template
+   */
+  add(event: LogEvent, templateId: number, follower?: RecordFollower, isSample = false): void {
     this.activity.add(event.timeMs, event.level);
     this.#current.add(event);
     const isLong = this.#stride > 1;
@@ -95,6 +98,10 @@ export class FactCollector {
     const weight = isLong && seen >= ALL_ERRORS ? ERROR_STRIDE : 1;
     if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
     if (template === undefined) return;
+    if (isSample && template.isThinned) {
+      template.addWithoutValues(event);
+      return;
+    }
     const sparse = isLong || this.activity.total > DENSE_RECORDS;
     template.add(event, sparse, true, follower);
     if (template.count <= (isLong ? PROBED_LONG : sparse ? PROBED_SPARSE : PROBED))

@@ -53,6 +53,8 @@ export class TemplateStats {
   missingFromMs = Number.POSITIVE_INFINITY;
   /** The continuation lines of the first kept records. */
   continuations: ContinuationLine[] = [];
+  /** Whether a reduced log omits some of its records. */
+  isThinned = false;
   /** The file that is being read. */
   file: string;
   #isFollowed: boolean | undefined;
@@ -75,6 +77,14 @@ export class TemplateStats {
 
   /** Adds a record. If `sparse`, numbers are sampled; ids and sequences are still tracked. */
   add(event: LogEvent, sparse = false, mayKeep = true, follower?: RecordFollower): void {
+    this.addWithoutValues(event);
+    if (mayKeep && this.#keepsNext(sparse)) this.#keep(event);
+    else if (this.missingFromMs === Number.POSITIVE_INFINITY) this.#follow(event, follower);
+    this.columns?.add(event, this.file, sparse);
+  }
+
+  /** Adds a record to the rate and the sample lines only. */
+  addWithoutValues(event: LogEvent): void {
     this.count++;
     // Without a level, a stack trace on the first record marks the template as an error. On a later record it may
     // belong to an unrelated crash.
@@ -90,12 +100,10 @@ export class TemplateStats {
       if (this.#isPause(timeMs - this.#lastMs)) this.#keepAfterPause(event);
       this.#lastMs = timeMs;
     }
-    if (mayKeep && this.#keepsNext(sparse)) this.#keep(event);
-    else if (this.missingFromMs === Number.POSITIVE_INFINITY) this.#follow(event, follower);
-    this.columns?.add(event, this.file, sparse);
   }
 
   addOmitted(omitted: Omitted, level: Level | undefined): void {
+    this.isThinned = true;
     this.count += omitted.count;
     this.level ??= level;
     this.rate.addOmitted(omitted);

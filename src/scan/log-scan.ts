@@ -237,7 +237,7 @@ export class LogScan {
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
-    stream.facts.add(withOwnFields(event), known.template.id, this.#follower);
+    stream.facts.add(withOwnFields(event), known.template.id, this.#follower, this.#isSample);
     // A sample favors rare records, so its share of failed requests is too high.
     if (known.readRequest !== undefined && !this.#isSample)
       stream.facts.requests.offer(known.readRequest, event, file);

@@ -159,6 +159,8 @@ async function main() {
   const loader = await createViteServer({
     root: ROOT,
     configFile: false,
+    logLevel: 'error',
+    optimizeDeps: { noDiscovery: true },
     server: { middlewareMode: true, ws: false, watch: null },
   });
   const haystack = await loader.ssrLoadModule('/test/servers/support/haystack.ts');

@@ -114,6 +114,29 @@ describe('a reduced fetch from two shards', () => {
     ]);
   });
 
+  it.each([
+    [
+      'finds a slowdown that logs no error',
+      'slowdown',
+      (i: number) => i >= 4_000 && i < 4_080,
+      ['latency-spike'],
+    ],
+    ['takes scattered slow calls for normal', 'tail', (i: number) => i % 211 === 100, []],
+  ])('%s', async (_name, table, isSlow, patterns) => {
+    const calls = Array.from({ length: 7_200 }, (_, i) => {
+      const tookMs = (isSlow(i) ? 2_000 : 20) + ((i * 7) % 13);
+      return row(
+        'api',
+        i * 500,
+        `${iso(START_MS + i * 500)} INFO order placed customer=retail duration_ms=${tookMs}`,
+      );
+    });
+    await cluster.load(table, calls);
+    const fetched = await fetchFrom(source(cluster.url, table), HOUR);
+    expect(fetched.reduced).toBe(true);
+    expect(((await analyze(fetched.path)).findings ?? []).map(({ pattern }) => pattern)).toEqual(patterns);
+  });
+
   it('fetches a window below the budget in full', async () => {
     const fetched = await fetchFrom(source(cluster.url, 'steady'), {
       since: HOUR.since,

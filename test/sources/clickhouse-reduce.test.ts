@@ -70,6 +70,15 @@ describe('the choice of records', () => {
     ]);
   });
 
+  it('keeps only the silences if the ends of all gaps do not fit', () => {
+    const silent = node('silent', 100, [[60_000, 90_000]]);
+    const counts = { nodes: [a, silent], series: [], bucketMs: BUCKET_MS, buckets: BUCKETS };
+    const lengths = (bytes: number) =>
+      [...chooseRecords(counts, { bytes, rowOverhead: 0 }).gaps.values()].map(({ length }) => length);
+    expect(lengths(100_000)).toEqual([11, 12]);
+    expect(lengths(1_000)).toEqual([0, 1]);
+  });
+
   it('takes a quiet node in full, and leaves out a neighbor that exceeds the budget', () => {
     const error = series(a, (bucket) => (bucket === 100 ? 2 : 0), true);
     expect(choose([a, node('quiet', 1), node('flood', 100_000)], [error]).windows).toEqual([

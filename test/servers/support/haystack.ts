@@ -137,8 +137,8 @@ export function rowsOf({ logs }: Recording): { rows: LogRow[]; sinceMs: number; 
   return { rows, sinceMs: ms(rows[0]), untilMs: ms(rows.at(-1)) + 1 };
 }
 
-/** About the mean length of a message of `shopRows`. */
-export const SHOP_ROW_BYTES = 190;
+/** Just under the mean length of a message of `shopRows`. */
+export const SHOP_ROW_BYTES = 183;
 
 /**
  * SQL for the rows of a healthy shop of 16 nodes, with the columns `timestamp`, `node`, `level` and `message`. Its 13

@@ -48,6 +48,8 @@ export interface Choice {
   /** Fetched in full. Of the other series, the first and the last record are fetched. */
   rare: Set<Series>;
   windows: WholeWindow[];
+  /** The gaps whose ends are fetched. */
+  gaps: Map<NodeCounts, NodeCounts['gaps']>;
 }
 
 export interface Budget {
@@ -59,6 +61,8 @@ export interface Budget {
 /** Shares of the budget. What one use leaves goes to the windows. */
 const QUIET_NODES_SHARE = 0.2;
 const RARE_SHARE = 0.25;
+/** The ends of usual gaps come on top of the budget. */
+const GAPS_SHARE = 0.5;
 /** One node may take this share for a window, so that a flood leaves room for its neighbors. */
 const MAX_WINDOW_SHARE = 0.3;
 /** A window includes normal operation to compare with. */
@@ -99,8 +103,24 @@ export function chooseRecords(counts: Counts, budget: Budget): Choice {
       if (!quiet.has(node) && !windows.add(node, ...around(cue))) windows.add(node, cue.bucket, cue.bucket);
   }
   for (const cue of cues) for (const node of busy) windows.add(node, ...around(cue));
+  const gaps = chooseGaps(busy, sizeOf, budget.bytes * GAPS_SHARE);
   const whole = { from: 0, to: counts.buckets, nodes: [...quiet] };
-  return { rare, windows: [...(quiet.size > 0 ? [whole] : []), ...windows.list()] };
+  return { rare, windows: [...(quiet.size > 0 ? [whole] : []), ...windows.list()], gaps };
+}
+
+/** Silences always count. The usual gaps, which the analysis compares them with, go to nodes with a silence first. */
+function chooseGaps(
+  nodes: readonly NodeCounts[],
+  sizeOf: (node: NodeCounts) => number,
+  bytes: number,
+): Choice['gaps'] {
+  const gaps = new Map(nodes.map((node): [NodeCounts, NodeCounts['gaps']] => [node, silencesOf(node)]));
+  let left = bytes;
+  for (const [node] of [...gaps].sort(([, a], [, b]) => b.length - a.length)) {
+    left -= (2 * node.gaps.length * sizeOf(node)) / node.records;
+    if (left >= 0) gaps.set(node, node.gaps);
+  }
+  return gaps;
 }
 
 function smallestWithin<T>(items: readonly T[], sizeOf: (item: T) => number, bytes: number): T[] {
@@ -207,12 +227,23 @@ function changedBuckets({ node, counts }: Series, bucketMs: number): number[] {
   );
 }
 
-/** The times at which a node fell silent or resumed, including a late first and an early last record. */
-function silenceEdges({ gaps, firstMs, lastMs }: NodeCounts, lengthMs: number, bucketMs: number): number[] {
+/** The length from which a gap of a node is a silence. */
+function minSilenceMs({ gaps }: NodeCounts): number {
   const usualMs = median(gaps.map(([fromMs, toMs]) => toMs - fromMs)) || 0;
-  const minMs = Math.max(MIN_SILENCE_MS, usualMs * UNUSUAL_FACTOR);
+  return Math.max(MIN_SILENCE_MS, usualMs * UNUSUAL_FACTOR);
+}
+
+function silencesOf(node: NodeCounts): [number, number][] {
+  const minMs = minSilenceMs(node);
+  return node.gaps.filter(([fromMs, toMs]) => toMs - fromMs >= minMs);
+}
+
+/** The times at which a node fell silent or resumed, including a late first and an early last record. */
+function silenceEdges(node: NodeCounts, lengthMs: number, bucketMs: number): number[] {
+  const { firstMs, lastMs } = node;
+  const minMs = minSilenceMs(node);
   return [
-    ...gaps.filter(([fromMs, toMs]) => toMs - fromMs >= minMs).flat(),
+    ...silencesOf(node).flat(),
     ...(firstMs >= minMs ? [firstMs] : []),
     ...(lengthMs - bucketMs - lastMs >= minMs ? [lastMs] : []),
   ];

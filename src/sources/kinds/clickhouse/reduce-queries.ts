@@ -16,6 +16,8 @@ const TEXT_BYTES = 1_000;
 const TEMPLATE_BYTES = 300;
 /** The class of an HTTP status stays in the template, so that failed requests are counted apart. */
 const STATUS_CLASS = '(?:tatus(?:_?[cC]ode)?"?[=: ]+"?|HTTP/[0-9.]+" )([45])[0-9][0-9]';
+/** So does the number of digits of a duration, which makes a tenfold slowdown a change of template. */
+const DURATION = '(?:uration|atency|lapsed|took)[A-Za-z_]*"?[=: ]+"?([0-9]+)';
 const PROBLEM_LEVEL = '(?i)\\b(?:warn|warning|err|error|severe|crit|critical|fatal|panic|[WEF][0-9]{4})\\b';
 
 /** An analysis tells this many nodes apart. */
@@ -90,7 +92,8 @@ export class StepQueries {
     const text = `substring(${table.text}, 1, ${TEXT_BYTES})`;
     const template = `substring(replaceRegexpAll(${text}, ${literal(VARIABLE)}, '0'), 1, ${TEMPLATE_BYTES})`;
     const status = `extract(${text}, ${literal(STATUS_CLASS)})`;
-    this.#seriesHash = `bitShiftRight(cityHash64(${table.node}, ${table.level}, ${template}, ${status}), 16)`;
+    const digits = `length(extract(${text}, ${literal(DURATION)}))`;
+    this.#seriesHash = `bitShiftRight(cityHash64(${table.node}, ${table.level}, ${template}, ${status}, ${digits}), 16)`;
   }
 
   /** The busiest nodes, and their series within the limits: problems first, then the most frequent. */
@@ -205,7 +208,7 @@ interface Listed {
   value: number;
 }
 
-function listConditions({ nodes, series, bucketMs }: Counts, { rare, windows }: Choice): Listed[] {
+function listConditions({ nodes, series, bucketMs }: Counts, { rare, windows, gaps }: Choice): Listed[] {
   const windowsOf = groupBy(
     windows.flatMap(({ from, to, nodes: own }) => own.map((node) => ({ from, to, node }))),
     ({ node }) => node,
@@ -219,7 +222,7 @@ function listConditions({ nodes, series, bucketMs }: Counts, { rare, windows }: 
       return Array.from(new Set(rare.has(one) ? one.all : one.ends), (value) => ({ key: '_ds_row', value }));
     }),
     ...nodes.flatMap((node) =>
-      [...new Set([node.firstMs, node.lastMs, ...node.gaps.flat()])].flatMap((ms): Listed[] =>
+      [...new Set([node.firstMs, node.lastMs, ...(gaps.get(node) ?? []).flat()])].flatMap((ms): Listed[] =>
         isWhole(node, ms) ? [] : [{ key: '_ds_node + _ds_ms', value: node.hash + ms }],
       ),
     ),

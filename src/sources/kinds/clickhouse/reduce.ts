@@ -14,7 +14,14 @@ import { UserError } from '../../../logs/user-error.ts';
 import { groupBy } from '../../../statistics/collections.ts';
 import type { FetchRequest, Page, SourceConfig } from '../../source.ts';
 import type { ClickHouseClient } from './client.ts';
-import { type Counts, chooseRecords, type Histogram, type NodeCounts, type Series } from './reduce-choice.ts';
+import {
+  type Choice,
+  type Counts,
+  chooseRecords,
+  type Histogram,
+  type NodeCounts,
+  type Series,
+} from './reduce-choice.ts';
 import { type ChosenRow, MAX_NODES, StepQueries } from './reduce-queries.ts';
 import { toLog, toNanos } from './rows.ts';
 import type { LogTable } from './table.ts';
@@ -139,7 +146,7 @@ export async function* fetchReduced(
       counts.nodes.reduce((all, node) => all + node[key], plan[key]);
     plan = { ...plan, bounds: plan.bounds.slice(1), records: sum('records'), bytes: sum('bytes') };
     const span = `from ${new Date(startMs).toISOString()} to ${new Date(endMs).toISOString()}`;
-    const { entries, mixedRecords } = toEntries(counts, rows, startMs);
+    const { entries, mixedRecords } = toEntries(counts, choice, rows, startMs);
     yield {
       entries,
       cursor: { reduce: plan },
@@ -186,6 +193,7 @@ async function collectRows(
 /** The rows of each node, and its counts less those rows. `mixedRecords` are omitted and have no known template. */
 function toEntries(
   counts: Counts,
+  { gaps }: Choice,
   rows: readonly Fetched[],
   startMs: number,
 ): { entries: Entry[]; mixedRecords: number } {
@@ -209,7 +217,7 @@ function toEntries(
       lines,
       startMs,
       bucketMs: counts.bucketMs,
-      gaps: node.gaps
+      gaps: (gaps.get(node) ?? [])
         .map(([from, to]): [number, number] => [startMs + from, startMs + to])
         .sort(([a], [b]) => a - b),
       series: [...series, mixed].filter(({ buckets }) => buckets.length > 0),
