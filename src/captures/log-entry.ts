@@ -13,10 +13,15 @@ export interface StoredLog {
   fields?: Readonly<Record<string, unknown>>;
 }
 
+/** Formatting a date is slow, and consecutive records mostly share their second. */
+let last = { second: -1n, text: '' };
+
 /** `2026-11-02T10:00:00.123456789Z` */
 export function formatNanos(timeNs: bigint): string {
-  const seconds = new Date(Number(timeNs / 1_000_000_000n) * 1000).toISOString().slice(0, 19);
-  return `${seconds}.${String(timeNs % 1_000_000_000n).padStart(9, '0')}Z`;
+  const second = timeNs / 1_000_000_000n;
+  if (second !== last.second)
+    last = { second, text: new Date(Number(second) * 1000).toISOString().slice(0, 19) };
+  return `${last.text}.${String(timeNs % 1_000_000_000n).padStart(9, '0')}Z`;
 }
 
 /** JSON, or a time of day near the start. */
