@@ -108,7 +108,7 @@ export function healthyPart(recording: Recording): Recording {
   };
 }
 
-/** Writes one file for each node, and returns the folder. */
+/** Writes one file for each node, and returns the folder. @public for the benchmark */
 export function writeRecording({ logs, modifiedMs }: Recording, folder: string): string {
   mkdirSync(folder, { recursive: true });
   for (const [node, records] of logs) {
@@ -137,7 +137,7 @@ export function rowsOf({ logs }: Recording): { rows: LogRow[]; sinceMs: number; 
   return { rows, sinceMs: ms(rows[0]), untilMs: ms(rows.at(-1)) + 1 };
 }
 
-/** Just under the mean length of a message of `shopRows`. */
+/** Just under the mean length of a message of `shopRows`. @public for the benchmark */
 export const SHOP_ROW_BYTES = 183;
 
 /**

@@ -38,7 +38,7 @@ export interface Counts {
 }
 
 /** All records of some nodes in the buckets from `from` up to and including `to`. */
-export interface WholeWindow {
+interface WholeWindow {
   from: number;
   to: number;
   nodes: NodeCounts[];
