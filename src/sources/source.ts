@@ -48,7 +48,7 @@ export interface Page {
 }
 
 /** The size of what a source reduced to counts and samples. */
-export interface Reduction {
+interface Reduction {
   records: number;
   bytes: number;
 }
