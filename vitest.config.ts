@@ -30,10 +30,11 @@ export default defineConfig(({ mode }) => {
     globalSetup: './test/temporary-cache.ts',
     reporters: ['default', './test/closing-line-reporter.ts'],
   };
-  // The tests against real servers, which `npm test` leaves out. One server runs at a time.
-  if (mode === 'servers') {
+  // `npm test` leaves out the tests that need real servers or a browser. One of those runs at a time.
+  if (mode === 'servers' || mode === 'pages') {
+    const folder = mode === 'pages' ? 'browser' : mode;
     const limits = { testTimeout: 300_000, hookTimeout: 900_000, fileParallelism: false };
-    return { test: { ...common, ...reporting, ...limits, include: ['test/servers/*.test.ts'] } };
+    return { test: { ...common, ...reporting, ...limits, include: [`test/${folder}/*.test.ts`] } };
   }
   return {
     test: {
@@ -49,7 +50,7 @@ export default defineConfig(({ mode }) => {
             // No test replaces a module, so the files share them, and the catalog is read once.
             isolate: false,
             include: ['test/**/*.test.ts'],
-            exclude: ['test/e2e/**', 'test/servers/**'],
+            exclude: ['test/e2e/**', 'test/servers/**', 'test/browser/**'],
             testTimeout: 30_000,
             hookTimeout: 30_000,
           },

@@ -1,3 +1,5 @@
+import { basename, extname } from 'node:path';
+import { pathToFileURL } from 'node:url';
 import { Server } from '@modelcontextprotocol/sdk/server/index.js';
 import type { RequestHandlerExtra } from '@modelcontextprotocol/sdk/shared/protocol.js';
 import {
@@ -11,6 +13,7 @@ import {
   ListToolsRequestSchema,
   McpError,
   ReadResourceRequestSchema,
+  type ResourceLink,
   type ServerNotification,
   type ServerRequest,
   type Tool,
@@ -18,6 +21,7 @@ import {
 import { z } from 'zod';
 import { UserError } from './logs/user-error.ts';
 import type { AllowedFolders } from './safety/allowed-paths.ts';
+import { sanitizeLine } from './safety/safe-output.ts';
 import { type CallControl, createService, type Service } from './service/service.ts';
 import type { ToolSpec } from './tools/define-tool.ts';
 import { INSTRUCTIONS, TOOLS } from './tools/index.ts';
@@ -55,6 +59,7 @@ export function buildServer(options: ServerOptions): Server {
   server.onerror = (error) => void log('debug', 'protocol', { error: error.message });
   server.setRequestHandler(ListToolsRequestSchema, () => ({ tools: TOOLS.map(listedTool) }));
   serveResourcesAndPrompts(server, service, options.budgetMs);
+  const protocol = watchProtocol(server);
   // A regular SDK handler would reject malformed arguments with a protocol error before they reach this code.
   server.fallbackRequestHandler = async ({ method, params }, extra) => {
     if (method !== 'tools/call') throw new McpError(ErrorCode.MethodNotFound, `Method not found: ${method}`);
@@ -69,8 +74,9 @@ export function buildServer(options: ServerOptions): Server {
     try {
       const outcome = await service.run('callTool', { name, args }, control);
       if (!outcome.ok) return errorResult(outcome.message);
-      const { data, text } = outcome.answer;
-      return { content: [{ type: 'text', text }], structuredContent: { ...data } };
+      const { data, text, written } = outcome.answer;
+      const links = written !== undefined && protocol.hasLinks ? [resourceLink(written)] : [];
+      return { content: [{ type: 'text', text }, ...links], structuredContent: { ...data } };
     } catch (error) {
       if (error instanceof UserError) return errorResult(error.message);
       throw error;
@@ -80,6 +86,33 @@ export function buildServer(options: ServerOptions): Server {
 }
 
 const NOT_FOUND = -32002;
+
+/** Clients of earlier protocol versions reject a result that has a resource link. */
+const FIRST_VERSION_WITH_LINKS = '2025-06-18';
+
+/** The SDK does not tell which version a client asked for, so it is read from the request. */
+function watchProtocol(server: Server): { hasLinks: boolean } {
+  const protocol = { hasLinks: false };
+  const connect = server.connect.bind(server);
+  server.connect = (transport) => {
+    transport.onmessage = (message) => {
+      if ('method' in message && message.method === 'initialize')
+        protocol.hasLinks = String(message.params?.protocolVersion) >= FIRST_VERSION_WITH_LINKS;
+    };
+    return connect(transport);
+  };
+  return protocol;
+}
+
+function resourceLink(path: string): ResourceLink {
+  const uri = pathToFileURL(path).href;
+  return { type: 'resource_link', uri, name: sanitizeLine(basename(path)), mimeType: mimeTypeOf(uri) };
+}
+
+function mimeTypeOf(uri: string): string {
+  const ending = uri.startsWith('file:') ? extname(uri).toLowerCase() : '';
+  return { '.html': 'text/html', '.svg': 'image/svg+xml' }[ending] ?? 'text/markdown';
+}
 
 /** Registers the resource and prompt handlers. Their modules are loaded on first use. */
 function serveResourcesAndPrompts(server: Server, service: Service, budgetMs: number): void {
@@ -95,7 +128,7 @@ function serveResourcesAndPrompts(server: Server, service: Service, budgetMs: nu
   });
   server.setRequestHandler(ReadResourceRequestSchema, async ({ params: { uri } }, { signal }) => {
     const text = await translateUserErrors(NOT_FOUND, () => read(uri, signal));
-    return { contents: [{ uri, mimeType: 'text/markdown', text }] };
+    return { contents: [{ uri, mimeType: mimeTypeOf(uri), text }] };
   });
   server.setRequestHandler(ListPromptsRequestSchema, async () => {
     const { PROMPTS } = await import('./prompts/definitions.ts');

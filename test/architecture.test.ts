@@ -33,6 +33,7 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'histories',
     'state',
     'sources',
+    'report',
     'metrics',
     'matching',
     'memory',
@@ -41,15 +42,19 @@ const MAY_IMPORT: Record<string, readonly string[]> = {
     'safety',
     'logs',
   ],
-  traces: ['statistics', 'templates', 'safety', 'logs'],
-  metrics: ['statistics', 'safety', 'logs'],
+  traces: ['pages', 'statistics', 'templates', 'safety', 'logs'],
+  metrics: ['pages', 'statistics', 'safety', 'logs'],
   sources: ['captures', 'statistics', 'safety', 'logs'],
   captures: ['cache', 'logs'],
+  report: ['analysis', 'pages', 'changes', 'statistics', 'safety', 'logs'],
+  browser: ['pages'],
+  pages: ['safety'],
   state: ['safety', 'logs'],
   histories: ['statistics', 'safety', 'logs'],
   indexing: ['templates', 'cache', 'statistics', 'logs'],
   analysis: [
     'indexing',
+    'pages',
     'captures',
     'explain',
     'ranking',
@@ -143,6 +148,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   ],
   [/^pino$/, /^(server\.ts|cli\.ts|commands\/|tools\/)/, 'only the entry layers log'],
   [/^(picocolors|cli-progress)$/, /^(cli\.ts|commands\/)/, 'color is for terminals'],
+  [/^@observablehq\//, /^browser\//, 'charts are drawn in the browser'],
   [/^yaml$/, /^patterns\//, 'the built program parses no YAML'],
   [/^better-sqlite3$/, /^store\//, 'only the store uses SQL'],
   [/^env-paths$/, /^(store|cache)\//, 'only the store and the cache use the folders of the user'],
@@ -256,6 +262,7 @@ describe('imports', () => {
 
   it('reach every file from an entry point', () => {
     const byName = new Map(files.map((file) => [file.name, file]));
+    const pageScripts = [...byName.keys()].filter((name) => name.startsWith('browser/pages/'));
     const reached = new Set<string>();
     const visit = (name: string): void => {
       const file = byName.get(name);
@@ -263,7 +270,7 @@ describe('imports', () => {
       reached.add(name);
       for (const specifier of file.imports) visit(resolveImport(file, specifier) ?? '');
     };
-    for (const entry of [...ENTRY_POINTS, ...TEST_ONLY]) visit(entry);
+    for (const entry of [...ENTRY_POINTS, ...TEST_ONLY, ...pageScripts]) visit(entry);
     expect(files.map((file) => file.name).filter((name) => !reached.has(name))).toEqual([]);
   });
 });

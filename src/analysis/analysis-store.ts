@@ -1,4 +1,5 @@
 import type { LogEvent, LogFile } from '../logs/event.ts';
+import type { ChartData } from './chart-data.ts';
 import type { Analysis, Finding } from './types.ts';
 
 /** What later calls need from an analysis: its findings, and enough to read the same records again. */
@@ -21,6 +22,7 @@ export interface StoredAnalysis {
 /** A stored analysis and its result. It must not refer to the scan, which is far larger. */
 export interface KeptAnalysis extends StoredAnalysis {
   analysis: Analysis;
+  charts: ChartData;
   /** The arguments of `analyze_logs`, from which follow-up calls are built. */
   call: Record<string, unknown>;
   /** Identifies the request and the versions of its files. Set if the result may answer the same request again. */

@@ -3,6 +3,7 @@ import { type Ranking, rank } from '../ranking/rank.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './build-analysis.ts';
+import { buildChartData, type ChartData } from './chart-data.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
 import { listChanges } from './digest.ts';
 import { findShortfall } from './partial-result.ts';
@@ -21,6 +22,7 @@ export interface AnalysisRun {
   ranking: Ranking;
   timelines: readonly ClusterTimeline[];
   stored: StoredAnalysis;
+  charts: ChartData;
   /** `since` and `until` as absolute times. */
   range: TimeRange;
   /** Whether the time budget cut the analysis short. */
@@ -68,7 +70,21 @@ export async function analyzeLogs(
   const shortfall = findShortfall(input, budget.skipped);
   const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;
-  return { analysis, ranking, timelines, stored: toStored(analysis, input), range: input.range, isOutOfTime };
+  const charts = buildChartData(
+    { scan: input.pass.scan, built: input.built },
+    timelines,
+    analysis.findings,
+    changes,
+  );
+  return {
+    analysis,
+    ranking,
+    timelines,
+    charts,
+    stored: toStored(analysis, input),
+    range: input.range,
+    isOutOfTime,
+  };
 }
 
 function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput): StoredAnalysis {

@@ -124,7 +124,7 @@ async function queryAround(
   const { rows, warnings, stopped } = await readAround(
     source,
     file,
-    window,
+    [window],
     context,
     asLines ? compactText : undefined,
   );

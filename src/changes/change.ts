@@ -76,5 +76,7 @@ export interface Change {
   repeatsStartUp?: boolean;
   /** The value that changed, with units. */
   value?: { field: string; before: string; during: string; after?: string | undefined };
+  /** The times and numbers in which that change was found, if it was found in the kept records. */
+  points?: [timeMs: number, value: number][];
   note?: string | undefined;
 }

@@ -155,6 +155,12 @@ function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Chan
         templateId,
         detail: '',
         value,
+        points: rows.flatMap(({ record: { event } }, i): [number, number][] => {
+          const number = values[i];
+          return typeof number === 'object' && event.timeMs !== undefined
+            ? [[event.timeMs, number.value]]
+            : [];
+        }),
       },
     ];
   });

@@ -7,6 +7,7 @@ import { counted } from '../logs/plural.ts';
 import { checkMemory } from '../memory/health-check.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
 import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
+import { shellQuote } from '../safety/command-line.ts';
 import { sanitizeLine } from '../safety/safe-output.ts';
 import { parseSources } from '../sources/config.ts';
 import { checkSource } from '../sources/connection.ts';
@@ -14,7 +15,6 @@ import { loadDriver } from '../store/load-driver.ts';
 import { defineCommand } from './define-command.ts';
 import { packageVersion } from './help.ts';
 import { SOURCE_OPTION } from './options.ts';
-import { shellQuote } from './translate.ts';
 
 export const command = defineCommand({
   name: 'doctor',

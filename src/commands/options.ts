@@ -1,6 +1,6 @@
 import { UserError } from '../logs/user-error.ts';
+import { parameterName, REPEATED_PARAMETERS } from '../safety/command-line.ts';
 import type { CommandInput, OptionSpec } from './define-command.ts';
-import { parameterName, REPEATED_PARAMETERS } from './translate.ts';
 
 export const LOGS_OPTION: OptionSpec = {
   type: 'string',

@@ -1,9 +1,10 @@
 import { createAnalysisStore } from '../analysis/analysis-store.ts';
+import { commandStyle } from '../safety/command-line.ts';
 import { sanitize } from '../safety/safe-output.ts';
 import { callTool, type ToolAnswer } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
-import { commandStyle, inCommandLineTerms } from './translate.ts';
+import { inCommandLineTerms } from './translate.ts';
 
 /**
  * Runs a tool without a time budget or folder restrictions. Prints the Markdown, or the structured answer with

@@ -1,44 +1,7 @@
-/** Translates MCP tool names, parameters and suggested calls to command-line syntax. */
+/** Translates the tool names and parameters in a message to those of the command that is running. */
 
-import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from '../safety/markup.ts';
+import { COMMAND_OF_TOOL, optionName } from '../safety/command-line.ts';
 import type { CommandInput, CommandSpec } from './define-command.ts';
-
-/** The command that runs each tool. */
-const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
-  ['analyze_logs', 'analyze'],
-  ['query_logs', 'query'],
-  ['match_failure_pattern', 'match'],
-  ['reconstruct_trace', 'trace'],
-  ['analyze_metrics', 'metrics'],
-  ['check_history', 'check-history'],
-  ['compare_state', 'compare-state'],
-  ['fetch_telemetry', 'fetch'],
-  ...['search', 'get', 'create', 'update', 'delete', 'stats'].map(
-    (verb) => [`memory_${verb}`, `memory ${verb}`] as const,
-  ),
-]);
-
-/** Options whose names differ from their parameters by more than dashes. */
-const RENAMED: ReadonlyMap<string, string> = new Map([
-  ['paths', 'logs'],
-  ['baseline_paths', 'baseline'],
-  ['output_path', 'output'],
-  ['report_path', 'report'],
-  ['alternatives', 'alternative'],
-  ['symptoms', 'symptom'],
-  ['links', 'link'],
-  ['thresholds', 'threshold'],
-]);
-
-/** The usual option of a parameter, without the leading dashes. */
-function optionName(parameter: string): string {
-  return RENAMED.get(parameter) ?? parameter.replaceAll('_', '-');
-}
-
-/** The inverse of `optionName`. */
-export function parameterName(option: string): string {
-  return [...RENAMED].find(([, renamed]) => renamed === option)?.[0] ?? option.replaceAll('-', '_');
-}
 
 /**
  * The flag or operand that sets a parameter in a command, such as `--max-bytes` or `FILE`. A nested parameter
@@ -84,73 +47,4 @@ export function inCommandLineTerms(message: string, { command, given }: CommandI
 function covers(text: string, value: string, start: number, length: number): boolean {
   const found = text.lastIndexOf(value, start);
   return found >= 0 && found + value.length >= start + length;
-}
-
-/** Parameters whose option is given once for each value, because a value may contain commas. */
-export const REPEATED_PARAMETERS: ReadonlySet<string> = new Set([
-  'exclude',
-  'where',
-  'baseline_paths',
-  'alternatives',
-  'thresholds',
-  'series',
-]);
-
-/**
- * The style that shows suggested calls as POSIX shell commands. An analysis id is replaced by the `paths` that were
- * read, if they are known, because rebuilding the analysis takes longer than most queries.
- */
-export function commandStyle(paths: readonly string[]): MarkdownStyle {
-  return { ...PLAIN_STYLE, call: (call) => commandLine(call, paths) };
-}
-
-function commandLine(call: SuggestedCall, readPaths: readonly string[]): string {
-  const command = COMMAND_OF_TOOL.get(call.tool);
-  if (command === undefined) return PLAIN_STYLE.call(call);
-  const { analysis_id, paths, path, id, ids, ...options } = call.arguments;
-  if ((paths ?? path ?? readPaths[0]) === undefined) options.analysis_id = analysis_id;
-  const flags = Object.entries(options).flatMap(([name, value]) => optionWords(name, value));
-  const isMemory = command.startsWith('memory');
-  const operands = isMemory ? toStrings(ids ?? id) : toStrings(paths ?? path ?? readPaths).map(pathOperand);
-  const words =
-    isMemory && operands.some((operand) => operand.startsWith('-'))
-      ? [...flags, '--', ...operands.map(shellQuote)]
-      : [...operands.map(shellQuote), ...flags];
-  return ['dsdebug', command, ...words].join(' ');
-}
-
-/** Keeps a path from being read as an option. `-` alone is standard input. */
-function pathOperand(path: string): string {
-  return path.startsWith('-') && path !== '-' ? `./${path}` : path;
-}
-
-/** The quoted words that set one parameter. */
-function optionWords(parameter: string, value: unknown): string[] {
-  const values = parameter === 'initial_value' ? toStrings(JSON.stringify(value)) : toStrings(value);
-  if (values.length === 0) return [];
-  if (parameter === 'around' && isObject(value)) {
-    const { file, line, before, after } = value;
-    return [
-      ...optionWords('around', `${file}:${line}`),
-      ...optionWords('before', before),
-      ...optionWords('after', after),
-    ];
-  }
-  const option = shellQuote(`--${optionName(parameter)}`);
-  if (REPEATED_PARAMETERS.has(parameter)) return values.map((each) => `${option}=${shellQuote(each)}`);
-  const text = values.join(',');
-  if (value === true && parameter !== 'initial_value') return [option];
-  return text.startsWith('-') ? [`${option}=${shellQuote(text)}`] : [option, shellQuote(text)];
-}
-
-function toStrings(value: unknown): string[] {
-  return [value ?? []].flat().map(String);
-}
-
-export function shellQuote(word: string): string {
-  return /^[\w./:,@%+-][\w./:,@%+=-]*$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`;
-}
-
-function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
 }

@@ -1,6 +1,6 @@
 import { createHash, randomBytes } from 'node:crypto';
 import { closeSync, fsyncSync, openSync, renameSync, rmSync, write } from 'node:fs';
-import { lstat, open, realpath } from 'node:fs/promises';
+import { lstat, open, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
@@ -67,6 +67,12 @@ export async function writeOutput(path: string, body: string, parameter: string)
   } catch (error) {
     throw new UserError(`cannot write "${parameter}" ${path}: ${errorMessage(error)}; choose another path`);
   }
+}
+
+/** The content of an output. Undefined if it is gone, was replaced or was edited. */
+export async function readOutput(path: string): Promise<string | undefined> {
+  if ((await reasonToKeep(path).catch(String)) !== undefined) return undefined;
+  return readFile(path, 'utf8').catch(() => undefined);
 }
 
 async function checkReplaceable(path: string, parameter: string): Promise<void> {

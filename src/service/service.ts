@@ -1,8 +1,10 @@
+import { pathToFileURL } from 'node:url';
 import { createAnalysisStore } from '../analysis/analysis-store.ts';
 import { nearestName } from '../logs/nearest-name.ts';
 import { UserError } from '../logs/user-error.ts';
 import type { listResources } from '../resources/index.ts';
 import { type AllowedFolders, allowedPaths, folderStatus, isAllowed } from '../safety/allowed-paths.ts';
+import { readOutput } from '../safety/output-file.ts';
 import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
 import { TOOLS } from '../tools/index.ts';
@@ -45,6 +47,8 @@ export function createService(
 ): Service {
   const state = { analyses: createAnalysisStore() };
   const mayRead = isAllowed(allowedPaths(allowed));
+  /** The paths of the files that this server wrote, by URI. No other file can be read as a resource. */
+  const written = new Map<string, string>();
   const resources = (): Promise<typeof import('../resources/index.ts')> => import('../resources/index.ts');
   const contextOf = (control: CallControl, { baseFolder } = folderStatus(allowed)): ToolContext => ({
     ...state,
@@ -58,13 +62,22 @@ export function createService(
       const folders = folderStatus(allowed);
       const context = contextOf(control, folders);
       const outcome = await callTool(withFolderErrors(toolNamed(name), folders), args, context);
+      const path = outcome.ok ? outcome.answer.written : undefined;
+      if (path !== undefined) written.set(pathToFileURL(path).href, path);
       if (outcome.ok) return outcome;
       if (outcome.unexpected !== undefined && control.signal?.aborted !== true)
         await log('error', `${name} failed`, { err: outcome.unexpected });
       return { ok: false, message: outcome.message };
     },
     listResources: async (_, control) => (await resources()).listResources(contextOf(control)),
-    readResource: async ({ uri }, control) => (await resources()).readResource(uri, contextOf(control)),
+    async readResource({ uri }, control) {
+      const path = written.get(uri);
+      if (path === undefined) return (await resources()).readResource(uri, contextOf(control));
+      const text = await readOutput(path);
+      if (text === undefined)
+        throw new UserError(`${uri} was edited or removed. Repeat the call that wrote it.`);
+      return text;
+    },
     completeResource: async ({ template, typed }, control) =>
       (await resources()).completeResource(template, typed, contextOf(control)),
     completePrompt: async ({ argument, typed }, control) =>

@@ -26,16 +26,22 @@ export const analyzeLogsTool = defineTool({
     const { fitSize } = await import('../analysis/size/fit-size.ts');
     const { renderMarkdown } = await import('../analysis/render/markdown.ts');
     const { parseRequestedRange } = await import('../analysis/query/parse-time.ts');
-    const { checkReportPath, writeReport } = await import('../analysis/render/write-report.ts');
+    const { checkOutputPath } = await import('../safety/output-file.ts');
     const paths = await inputPaths(args);
     const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
     const asked = parseRequestedRange(args.since, args.until, timezone);
     const check = areas(args.check);
     const report =
-      args.report_path === undefined ? undefined : await checkReportPath(args.report_path, context);
+      args.report_path === undefined
+        ? undefined
+        : await checkOutputPath(args.report_path, {
+            ...context,
+            parameter: 'report_path',
+            endings: ['.md', '.html'],
+          });
     const maxBytes = clampMaxBytes(args.max_bytes);
     const { max_bytes, detail, report_path, max_findings, text, ...given } = args;
-    const { analysis, call } = await analyzeOnce(
+    const kept = await analyzeOnce(
       {
         paths,
         ...(check && { check }),
@@ -51,8 +57,10 @@ export const analyzeLogsTool = defineTool({
       { ...given, paths, ...(max_findings !== 10 && { max_findings }) },
       context,
     );
+    const { analysis, call } = kept;
     if (report !== undefined) {
-      await writeReport(report, fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call }));
+      const { writeReport } = await import('../report/write-report.ts');
+      await writeReport(report, kept, context);
     }
     const memories = await recallForFindings(analysis.findings, maxBytes);
     const output = {
@@ -66,8 +74,11 @@ export const analyzeLogsTool = defineTool({
       ...(report !== undefined && { report }),
       ...(memories.rows.length > 0 && { memories: memories.rows }),
     };
-    return toolResult(answer, (safe, style) =>
-      [renderMarkdown(safe, style), ...renderRecalled(safe.memories ?? [], style)].join('\n\n'),
+    return toolResult(
+      answer,
+      (safe, style) =>
+        [renderMarkdown(safe, style), ...renderRecalled(safe.memories ?? [], style)].join('\n\n'),
+      report,
     );
   },
 });
@@ -113,9 +124,6 @@ async function inputPaths({ paths, text }: z.output<typeof analyzeLogsInput>): P
   const { keepPasted } = await import('../logs/files/streams.ts');
   return [keepPasted(text)];
 }
-
-/** A report is written to a file, so it may be much larger than an answer. */
-const REPORT_BYTES = DEFAULT_MAX_BYTES * 100;
 
 function areas(check: readonly (Category | 'all')[] | undefined): Category[] | undefined {
   const chosen = check?.filter((area) => area !== 'all');

@@ -17,6 +17,8 @@ const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
 export interface ToolAnswer {
   data: object;
   text: string;
+  /** The file that the call wrote. */
+  written?: string;
 }
 
 /** An answer or an error message for the caller. `unexpected` is set if the error is a bug in this program. */
@@ -38,7 +40,11 @@ export async function callTool(
     if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
     const styled = mapStrings(safe, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
     // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
-    return { ok: true, answer: { data, text: cleanText(result.render(styled, style)) } };
+    const text = cleanText(result.render(styled, style));
+    return {
+      ok: true,
+      answer: { data, text, ...(result.written !== undefined && { written: result.written }) },
+    };
   } catch (error) {
     if (error instanceof UserError) return { ok: false, message: safeMessage(style.advice(error.message)) };
     const words = error instanceof Error ? error.message : String(error);

@@ -16,6 +16,8 @@ export interface ToolResult<Data extends object = object> {
   data: Data;
   /** The same facts as Markdown. Must take all text from its argument, which is the sanitized `data`. */
   render(data: Data, style: MarkdownStyle): string;
+  /** The absolute path of a report or page that the call wrote. The server links to it. */
+  written?: string | undefined;
 }
 
 /** The MCP behavior hints; all four are required. */
@@ -52,6 +54,7 @@ export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject
 export function toolResult<Data extends object>(
   data: Data,
   render: ToolResult<Data>['render'],
+  written?: string,
 ): ToolResult<Data> {
-  return { data, render };
+  return { data, render, written };
 }

@@ -3,7 +3,7 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseArguments } from '../../src/commands/parse-arguments.ts';
 import { command as query } from '../../src/commands/query.ts';
-import { commandStyle } from '../../src/commands/translate.ts';
+import { commandStyle } from '../../src/safety/command-line.ts';
 import { temporaryFolder } from '../logs/files/temporary-folder.ts';
 
 const commandOf = (tool: string, args: Record<string, unknown>) =>

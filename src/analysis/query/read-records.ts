@@ -142,30 +142,33 @@ const MAX_SEQUENTIAL_LINES = 20_000;
 export async function readAround(
   source: LogSource,
   file: LogFile,
-  window: { first: number; last: number },
+  windows: readonly { first: number; last: number }[],
   context: QueryContext,
   formatText?: (event: LogEvent) => string,
 ): Promise<{ rows: RecordRow[]; warnings: string[]; stopped?: Stop }> {
   const rows: RecordRow[] = [];
+  const end = Math.max(...windows.map(({ last }) => last));
+  const overlaps = (from: number, to = from): boolean =>
+    windows.some(({ first, last }) => to >= first && from <= last);
   let isPassed = false;
   const collect = (event: LogEvent): false | undefined => {
-    isPassed = event.line > window.last;
+    isPassed = event.line > end;
     if (isPassed) return false;
-    if (event.line >= window.first) {
+    if (overlaps(event.line)) {
       const row = recordRow(file.name, event, source.nodeOf(file, event), formatText?.(event));
       delete row.more_lines;
       if (row.text !== '') rows.push(row);
     }
     for (const [i, text] of (event.rest ?? []).entries()) {
       const line = event.line + 1 + i;
-      if (line < window.first || line > window.last) continue;
+      if (!overlaps(line)) continue;
       const quoted = quoteLine(text);
       if (quoted !== '') rows.push({ file: file.name, line, text: quoted });
     }
     return undefined;
   };
   const { timezone } = source;
-  const isFar = window.first > MAX_SEQUENTIAL_LINES;
+  const isFar = windows.some(({ first }) => first > MAX_SEQUENTIAL_LINES);
   const index = isFar ? (await queryIndexes([file], timezone, context)).byName.get(file.name) : undefined;
   // Show the lines as they are in the file, even if it is reversed or duplicated.
   const report = await readRecords({ ...file, newestFirst: false, isDoubled: false }, index, collect, {
@@ -173,7 +176,8 @@ export async function readAround(
     timezone,
     signal: context.signal,
     deadlineMs: context.deadlineMs,
-    wantsBlock: ({ firstLine, lines }) => firstLine + lines > window.first,
+    wantsBlock: ({ firstLine, lines }) =>
+      overlaps(firstLine, firstLine + lines - 1) || firstLine + lines > end,
   });
   // The report of an index also covers what follows the window.
   if (index !== undefined && isPassed) return { rows, warnings: [] };

@@ -48,8 +48,8 @@ export async function analyzeOnce(
 /** What the store keeps of a run. */
 export function keep(run: AnalysisRun, call: Record<string, unknown>): KeptAnalysis {
   // A quoted line can be a slice that keeps a whole chunk of its file alive. Its copy is not.
-  const analysis = structuredClone(run.analysis);
-  return { ...run.stored, findings: analysis.findings, analysis, call };
+  const { analysis, charts } = structuredClone({ analysis: run.analysis, charts: run.charts });
+  return { ...run.stored, findings: analysis.findings, analysis, charts, call };
 }
 
 /** Undefined if the same request could have another result later. */

@@ -1,0 +1,39 @@
+/** The data of the incident report's charts, as the browser gets it. Times are milliseconds since the epoch. */
+
+import type { Tone } from './document.ts';
+
+export type NodeState = 'running' | 'paused' | 'silent' | 'down' | 'stopped' | 'leader';
+
+export interface Period {
+  startMs: number;
+  endMs: number;
+}
+
+/** The lines, and the warnings and errors among them, in equal parts of a period. */
+export interface Rates {
+  lines: number[];
+  problems: number[];
+}
+
+export interface Lane {
+  node: string;
+  /** Later ones cover earlier ones. Empty for a node without timed records. */
+  states: (Period & { state: NodeState })[];
+  /** One for each view. */
+  rates: Rates[];
+}
+
+export interface TimelineChart {
+  /** The periods that can be shown, the default first. */
+  views: (Period & { name: string })[];
+  lanes: (Lane & { isCulprit: boolean })[];
+  /** `opens` is the id of a detail. */
+  spans: (Period & { label: string; tone: Tone; opens: string })[];
+  marks: { lane: number; timeMs: number; change: string; isProblem: boolean; label: string; opens: string }[];
+}
+
+export interface Sparkline extends Period {
+  points: [timeMs: number, value: number][];
+  /** When the change lasted. */
+  during: Period;
+}
