@@ -25,7 +25,9 @@ for (const name of readdirSync('src/browser/pages')) {
     output: { format: 'iife', minify: true, comments: false },
   });
   const [{ code, modules }] = output;
-  const script = `${code}/*\n${licenses(Object.keys(modules)).replaceAll('*/', '* /')}\n*/`;
+  // A page holds no invisible character, so that one from a log would stand out.
+  const visible = code.replace(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  const script = `${visible}/*\n${licenses(Object.keys(modules)).replaceAll('*/', '* /')}\n*/`;
   if (/<\/script|<!--/i.test(script)) throw new Error(`${name} cannot be put into a script element`);
   writeFileSync(join('dist/browser', name.replace(/\.ts$/, '.js')), script);
 }

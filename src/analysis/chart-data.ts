@@ -94,13 +94,17 @@ export function periodsOf({ start, end, occurrences }: Finding, logs: Period): P
 
 function ratesOf(activity: Activity | undefined, { startMs, endMs }: Period): Rates {
   const length = activity?.timed ? Math.min(RATE_BINS, Math.ceil((endMs - startMs) / MIN_BIN_MS)) : 0;
-  const edge = (bin: number): number => startMs + ((endMs - startMs) * bin) / length;
+  // The outer edges take in the whole bins of the first and the last record.
+  const binMs = activity?.binMs ?? 1;
+  const [fromMs, untilMs] = [Math.floor(startMs / binMs) * binMs, (Math.floor(endMs / binMs) + 1) * binMs];
+  const edge = (bin: number): number =>
+    bin === 0 ? fromMs : bin === length ? untilMs : startMs + ((endMs - startMs) * bin) / length;
   // Rounding the running total keeps a record that is spread over two bins from being lost or doubled.
   const counts = (between: (toMs: number) => number): number[] =>
     Array.from({ length }, (_, bin) => Math.round(between(edge(bin + 1))) - Math.round(between(edge(bin))));
   return {
-    lines: counts((toMs) => activity?.countBetween(startMs, toMs) ?? 0),
-    problems: counts((toMs) => activity?.problemsBetween(startMs, toMs) ?? 0),
+    lines: counts((toMs) => activity?.countBetween(fromMs, toMs) ?? 0),
+    problems: counts((toMs) => activity?.problemsBetween(fromMs, toMs) ?? 0),
   };
 }
 

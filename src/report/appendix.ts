@@ -65,7 +65,7 @@ export function appendix(answer: AnalysisAnswer, style: ReportStyle): Block[] {
 export function changeLine(row: ChangeRow, { clock, lines }: ReportStyle): { source: Text; text: Text } {
   const when = [row.time, row.last].filter(Boolean).map(clock).join(' to ');
   const what = [when, row.change, row.level, `${row.count}×`, describeNodes(row)].filter(Boolean).join(' ');
-  const quote = { ...row, words: row.during };
+  const quote = { ...row, words: row.field };
   return {
     source: [row.count > 0 ? lines.link(quote) : `${row.file}:${row.line}`, { faint: ` ${what}` }],
     text: [markedText(quote), { faint: describeChange({ ...row, text: '' }) }],

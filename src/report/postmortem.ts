@@ -197,7 +197,7 @@ function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] 
       sparkline ? { chart: 'sparkline', label: `${row.field}: ${values}`, data: sparkline } : '',
       [{ faint: `${row.field} ` }, { strong: values }],
       `${describeNodes(row)}${row.time ? `, from ${style.clock(row.time)}` : ''}`,
-      [style.lines.link({ ...row, words: row.during }), ' ', { code: row.text }],
+      [style.lines.link({ ...row, words: row.field }), ' ', { code: row.text }],
     ];
   });
   return [

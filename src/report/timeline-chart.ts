@@ -109,8 +109,7 @@ function marksOf(
     .toSorted((a, b) => Number(isProblem(b)) - Number(isProblem(a)))
     .flatMap((row) => {
       const lane = lanes.findIndex(({ node }) => node === row.nodes[0]);
-      const opens =
-        lane < 0 || row.time === undefined ? undefined : lines.idOf({ ...row, words: row.during });
+      const opens = lane < 0 || row.time === undefined ? undefined : lines.idOf({ ...row, words: row.field });
       if (opens === undefined || row.time === undefined) return [];
       const label = `${row.time.slice(11, 23)} ${row.change}, ${row.count}×: ${truncateText(describeChange(row), 200)}`;
       return {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { renderHtml } from '../../src/analysis/render/html.ts';
 import { renderMarkdown } from '../../src/analysis/render/markdown.ts';
 import type { AnalysisAnswer } from '../../src/analysis/types.ts';
 import { shorten } from '../../src/changes/record-text.ts';
@@ -288,10 +287,9 @@ describe('the rest of the answer', () => {
     ]);
   });
 
-  it('carries the changes in Markdown and in HTML, escaped', async () => {
+  it('carries the changes in Markdown', async () => {
     const answer = await answerFor({ 'api.log': api(work(), '100.5 info "moved to <b>spare</b>"') });
     expect(renderMarkdown(answer)).toContain('`api.log:102`: moved to <b>spare</b>');
-    expect(renderHtml(answer)).toContain('moved to &lt;b&gt;spare');
   });
 
   it('masks secrets in messages, fields and changed values', async () => {

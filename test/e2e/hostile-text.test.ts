@@ -1,6 +1,7 @@
 import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import MarkdownIt from 'markdown-it';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
@@ -70,9 +71,6 @@ function allStrings(value: unknown): string[] {
   return typeof value === 'object' && value !== null ? Object.entries(value).flat().flatMap(allStrings) : [];
 }
 
-/** The part of a Markdown text that a viewer interprets: everything but escaped characters and code spans. */
-const activeMarkdown = (text: string): string => text.replace(/\\.|(`+)(?!`).*?(?<!`)\1(?!`)/g, '');
-
 describe('hostile names and lines', () => {
   it('stay text in every answer, error, resource and file of the server', async () => {
     const folder = hostileFolder();
@@ -114,7 +112,7 @@ describe('hostile names and lines', () => {
     for (const name of ['report.md', 'files.md']) {
       expectInert(read(name));
       expect(read(name)).toContain('<img src=y>');
-      expect(activeMarkdown(read(name))).not.toMatch(/<img|\]\(|:\/\/|[`|]/);
+      expect(new MarkdownIt({ html: true, linkify: true }).render(read(name))).not.toMatch(/<(?:img|a)\b/);
     }
   });
 

@@ -1,8 +1,10 @@
+import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
-import { startServer, temporaryFolder, textOf } from './start-server.ts';
+import { createInterface } from 'node:readline';
+import { fileURLToPath, pathToFileURL } from 'node:url';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
 
 const GOLDEN = fileURLToPath(new URL('../golden', import.meta.url));
 const PARTITION = join(GOLDEN, 'rabbitmq-network-partition', 'logs');
@@ -130,4 +132,41 @@ describe('the server', () => {
       if (maxBytes < 40_000) expect(result.structuredContent?.omissions).toBeDefined();
     }
   }, 180_000);
+});
+
+describe('a written report', () => {
+  const text = '2026-11-02T10:00:00Z INFO started';
+
+  it('is linked, and can be read as a resource until it is edited', async () => {
+    const folder = temporaryFolder();
+    const { call, client } = await startServer(folder);
+    const uri = pathToFileURL(join(folder, 'my report.html')).href;
+    const { content } = await call('analyze_logs', { text, report_path: 'my report.html' });
+    expect(content[1]).toEqual({ type: 'resource_link', uri, name: 'my report.html', mimeType: 'text/html' });
+    expect((await client.readResource({ uri })).contents).toMatchObject([
+      { mimeType: 'text/html', text: expect.stringContaining('<h1>Log report') },
+    ]);
+    writeFileSync(join(folder, 'my report.html'), 'mine');
+    await expect(client.readResource({ uri })).rejects.toThrow('was edited');
+    writeFileSync(join(folder, 'other.md'), 'mine');
+    const other = pathToFileURL(join(folder, 'other.md')).href;
+    await expect(client.readResource({ uri: other })).rejects.toThrow('there is no resource');
+  });
+
+  it('is not linked for a client whose protocol version has no links', async () => {
+    const server = spawn(process.execPath, [CLI, 'serve', temporaryFolder()]);
+    onTestFinished(() => void server.kill());
+    const clientInfo = { name: 'old', version: '1' };
+    const requests = [
+      { method: 'initialize', params: { protocolVersion: '2025-03-26', capabilities: {}, clientInfo } },
+      { method: 'tools/call', params: { name: 'analyze_logs', arguments: { text, report_path: 'r.md' } } },
+    ];
+    const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
+    const results = [];
+    for (const [id, request] of requests.entries()) {
+      server.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...request })}\n`);
+      results.push(JSON.parse((await lines.next()).value).result);
+    }
+    expect(results[1].content).toEqual([{ type: 'text', text: expect.stringContaining('Report: ') }]);
+  });
 });

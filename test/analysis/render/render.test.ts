@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { renderHtml } from '../../../src/analysis/render/html.ts';
 import { renderMarkdown } from '../../../src/analysis/render/markdown.ts';
 import { renderVerdict } from '../../../src/analysis/render/verdict.ts';
 import { fitSize } from '../../../src/analysis/size/fit-size.ts';
@@ -161,25 +160,5 @@ describe('renderMarkdown', () => {
     expect(sampleAnswer(1, { findings }).verdict).toMatch(
       /^No known failure pattern.* Uncertain: node-3 was cut off/,
     );
-  });
-});
-
-describe('renderHtml', () => {
-  it('escapes all that comes from logs, and needs no other file', () => {
-    const findings = [
-      sampleFinding('F1', 1, { title: '<img src=x onerror=alert(1)>', culprits: ['"a"&\'b\''] }),
-    ];
-    const html = renderHtml(sampleAnswer(1, { findings }));
-    expect(html).toContain('&lt;img src=x onerror=alert(1)&gt;');
-    expect(html).not.toContain('<img');
-    expect(html).toContain('&quot;a&quot;&amp;&#39;b&#39;');
-    expect(html).not.toMatch(/<script|<link|https?:\/\//);
-  });
-
-  it('shows findings, evidence and timeline', () => {
-    const html = renderHtml(sampleAnswer(3));
-    expect(html).toContain('node-1.log:100');
-    expect(html).toContain('<h2>Timeline</h2>');
-    expect(html.startsWith('<!doctype html>')).toBe(true);
   });
 });
