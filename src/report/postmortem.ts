@@ -127,7 +127,7 @@ function rootCause({ findings, ruled_out: alternatives = [] }: AnalysisAnswer, s
           { link: id, opens: id },
           ' ',
           { strong: title },
-          `${causes.length > 0 ? ` (caused by ${causes.join(', ')})` : ''}. ${summary}`,
+          `${causes.length > 0 ? ` (caused by ${causes.join(', ')})` : ''}. ${inPlainTerms(summary)}`,
         ],
       ),
   });
@@ -158,7 +158,7 @@ function describeFinding(finding: Finding, style: ReportStyle): Block[] {
   );
   return [
     { paragraph: [{ badge: severity, tone: severity }, { faint: ` ${facts.filter(Boolean).join(', ')}` }] },
-    { paragraph: finding.summary },
+    { paragraph: inPlainTerms(finding.summary) },
     ...(times.length > 0 ? [{ paragraph: `Occurrences: ${times.join('; ')}.` }] : []),
   ];
 }

@@ -43,9 +43,9 @@ export function parameterName(option: string): string {
 const TOOL_TERM =
   /\b[a-z]{5,11}_(?:logs|state|metrics|trace)\b|"(?:since|until|nodes|timezone|date_order|baseline_paths|max_findings)"/g;
 
-/** Rewrites advice from an analysis for a person, who has the command line and no tools. */
+/** Rewrites advice from an analysis for the reader of a report, who has the command line and no tools. */
 export function inPlainTerms(text: string): string {
-  return text.replace(TOOL_TERM, (term) => {
+  return text.replace(/\b(more|listed) in changes\b/g, '$1 in the appendix').replace(TOOL_TERM, (term) => {
     if (term.startsWith('"')) return `--${optionName(term.slice(1, -1))}`;
     return COMMAND_OF_TOOL.has(term) ? `dsdebug ${COMMAND_OF_TOOL.get(term)}` : term;
   });

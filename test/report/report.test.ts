@@ -1,3 +1,4 @@
+import { generateKeyPairSync } from 'node:crypto';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
@@ -99,6 +100,19 @@ describe('the Markdown report', () => {
       expect(shown.map(({ content }) => content).join('')).toBe(`${text}${text}x ${text} ${text.repeat(6)}`);
     },
   );
+});
+
+it('shows no line of a private key as context', async () => {
+  const { privateKey } = generateKeyPairSync('ed25519');
+  const body = [
+    privateKey.export({ type: 'pkcs8', format: 'der' }).toString('base64'),
+    'TeF9wknIp5BgyNVM/aZBU/8=',
+  ];
+  const key = ['BEGIN', 'END'].map((edge) => `-----${edge} PRIVATE KEY-----`).join(`\n${body.join('\n')}\n`);
+  const text = `2026-11-02T10:00:41Z INFO loaded\n${key}\n2026-11-02T10:00:42Z ERROR write failed: No space left on device`;
+  const html = await report('html', { text });
+  expect(html).toContain('<div>4</div><div><code>[REDACTED]');
+  expect(body.filter((line) => html.includes(line))).toEqual([]);
 });
 
 describe('the timeline', () => {

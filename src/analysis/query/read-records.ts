@@ -3,6 +3,7 @@ import { readRecords, type Window } from '../../indexing/read-records.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { LazyEvent, type RecordLabel } from '../../logs/lazy-event.ts';
 import { quoteLine } from '../../safety/quote-line.ts';
+import { REDACTED } from '../../safety/secrets/redaction.ts';
 import { type FileWarnings, groupWarnings } from '../reading/group-warnings.ts';
 import { TimeOrder } from '../reading/time-order.ts';
 import type { RunContext } from '../types.ts';
@@ -179,8 +180,22 @@ export async function readAround(
     wantsBlock: ({ firstLine, lines }) =>
       overlaps(firstLine, firstLine + lines - 1) || firstLine + lines > end,
   });
+  maskKeyEndings(rows);
   // The report of an index also covers what follows the window.
   if (index !== undefined && isPassed) return { rows, warnings: [] };
   const warnings = report.isIncomplete ? report.warnings.slice(0, 1) : [];
   return { rows, warnings, ...(index?.isComplete === false && { stopped: endOfIndex(file, index) }) };
+}
+
+/** A word of base64 at the end of a line, alone or after a collector's timestamp. */
+const SHORT_KEY_LINE = /^(\S{1,40} )?[A-Za-z\d+/]{2,76}={0,2}$/;
+const KEY_END = /-----END [A-Z ]{0,20}PRIVATE KEY/;
+
+/** The last line of a private key is too short to be recognized alone, but its neighbors show what it is. */
+function maskKeyEndings(rows: readonly RecordRow[]): void {
+  const texts = rows.map(({ text = '' }) => text);
+  for (const [i, row] of rows.entries()) {
+    const isInKey = KEY_END.test(texts[i + 1] ?? '') || (i === rows.length - 1 && texts[i - 1] === REDACTED);
+    if (isInKey && row.text !== undefined) row.text = row.text.replace(SHORT_KEY_LINE, `$1${REDACTED}`);
+  }
 }
