@@ -42,7 +42,11 @@ export const command = defineCommand({
       help: 'The series, column or label with the size of the system: fits O(1) to O(n^3)',
     },
     timezone: TIMEZONE_OPTION,
-    output: { type: 'string', value: 'FILE', help: 'Write a report to an .md or .html file' },
+    output: {
+      type: 'string',
+      value: 'FILE',
+      help: 'Write a report to an .md file, or with charts to an .html file',
+    },
     limit: { type: 'string', value: 'N', help: 'Maximum number of rows in each list (default: 15)' },
     'max-bytes': MAX_BYTES_OPTION,
     json: JSON_OPTION,

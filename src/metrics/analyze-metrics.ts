@@ -25,11 +25,12 @@ import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
-import { COMPLEXITIES, findCurves, fitComplexity } from './scaling.ts';
+import type { Evidence } from './report/figures.ts';
+import { COMPLEXITIES, type Curve, findCurves, fitComplexity } from './scaling.ts';
 import type { Series } from './series.ts';
 import { type Signal, type TimeWindow, toSignal } from './signal.ts';
 import { rankSuspects, weighAnomalies } from './suspects.ts';
-import { checkRule, parseRule, type Rule } from './thresholds.ts';
+import { type Check, checkRule, parseRule, type Rule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
 
 export interface MetricsRequest extends TimeWindow {
@@ -44,6 +45,10 @@ export interface MetricsRequest extends TimeWindow {
   readonly limit?: number | undefined;
 }
 
+interface Analysis extends FullAnswer {
+  readonly evidence: Evidence;
+}
+
 /** The accepted chance that healthy noise raises an anomaly in any series of a call. */
 const FALSE_ALARM_RATE = 0.01;
 /** The share of the time budget by which reading must end. */
@@ -52,7 +57,7 @@ const READING_SHARE = 0.8;
 const MIN_ANALYSIS_MS = 500;
 
 /** @throws UserError for unusable arguments or input. */
-export async function analyzeMetrics(request: MetricsRequest, context: MetricsContext): Promise<FullAnswer> {
+export async function analyzeMetrics(request: MetricsRequest, context: MetricsContext): Promise<Analysis> {
   const rules = (request.thresholds ?? []).map(parseRule);
   const options = { select: request.select, keep: neededNames(request, rules), timezone: request.timezone };
   const { deadlineMs } = context;
@@ -77,7 +82,7 @@ export async function analyzeSeries(
   baseline: Metrics | undefined,
   request: Omit<MetricsRequest, 'paths'>,
   context: Pick<MetricsContext, 'signal' | 'deadlineMs'>,
-): Promise<FullAnswer> {
+): Promise<Analysis> {
   const { scaleBy, select = [], sinceMs, limit = MAX_LIMIT } = request;
   const endMs = Math.max(context.deadlineMs ?? Infinity, performance.now() + MIN_ANALYSIS_MS);
   const hasTime = async (): Promise<boolean> => {
@@ -96,13 +101,11 @@ export async function analyzeSeries(
     toSignal(series, scaleBy === undefined || series.clock !== 'rows'),
   );
   const thresholds: ThresholdRow[] = [];
+  const checks: Check[][] = [];
   for (const rule of rules) {
-    const isLate = !(await hasTime());
-    thresholds.push(
-      isLate
-        ? { rule: rule.text, holds: false, note: 'not checked: time ran out' }
-        : checkRule(rule, all, request, metrics.isPartial),
-    );
+    const checked = (await hasTime()) ? checkRule(rule, all, request, metrics.isPartial) : undefined;
+    thresholds.push(checked?.row ?? { rule: rule.text, holds: false, note: 'not checked: time ran out' });
+    checks.push(checked?.checks ?? []);
   }
   const namesOf = (series: Series): string[] => [
     series.metric,
@@ -123,9 +126,11 @@ export async function analyzeSeries(
       : findCurves(all, scaleBy, request).filter((curve) =>
           curve.signals.some((signal) => selected.has(signal)),
         );
-  const scaling: ScalingRow[] = [];
-  for (const curve of curves) if (await hasTime()) scaling.push(fitComplexity(curve.name, curve.measure()));
-  scaling.sort((a, b) => steepness(b) - steepness(a));
+  const fits: { curve: Curve; row: ScalingRow }[] = [];
+  for (const curve of curves)
+    if (await hasTime()) fits.push({ curve, row: fitComplexity(curve.name, curve.measure()) });
+  fits.sort((a, b) => steepness(b.row) - steepness(a.row));
+  const scaling = fits.map(({ row }) => row);
 
   // In a scaling test, costs are meant to change with the size.
   const looksForChanges = scaleBy === undefined || sinceMs !== undefined || baseline !== undefined;
@@ -197,7 +202,20 @@ export async function analyzeSeries(
         ? [{ what: 'Series that were not analyzed in time. Select fewer with "series".', count: unanalyzed }]
         : [],
   };
-  return { answer, totals: { anomalies: anomalies.length, groups: groups.length, series: subjects.length } };
+  return {
+    answer,
+    totals: { anomalies: anomalies.length, groups: groups.length, series: subjects.length },
+    evidence: {
+      time: request,
+      scaleBy,
+      isPartial: metrics.isPartial,
+      subjects,
+      anomalies,
+      outliers,
+      checks,
+      fits,
+    },
+  };
 }
 
 function steepness({ best_fit, candidates = [] }: ScalingRow): number {

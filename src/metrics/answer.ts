@@ -146,7 +146,7 @@ export function fitAnswer(
     const cut = LISTS.filter((name) => count(name) < total(name));
     const left = cut.map((name) => `${total(name) - count(name)} of ${total(name)} ${name}`);
     const omission = {
-      what: `Rows left out: ${left.join(', ')}. Narrow "series", or raise "limit" and "max_bytes".`,
+      what: `Rows left out: ${left.join(', ')}. Narrow "series"${maxBytes < Infinity ? ', or raise "limit" and "max_bytes"' : ''}.`,
       count: cut.reduce((sum, name) => sum + total(name) - count(name), 0),
       ...(hasCall && { see }),
     };

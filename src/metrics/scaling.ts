@@ -242,6 +242,19 @@ export function fitComplexity(name: string, measurements: Measurements): Scaling
   return { ...fitted, best_fit: winner.name, next_best: next?.name };
 }
 
+/** The points that `fitComplexity` fits, and the fitted function of some classes. Under three points, there is none. */
+export function fitModels(
+  measurements: Measurements,
+  names: readonly Complexity[],
+): { points: Point[]; models: { name: Complexity; costAt: Fit['costAt'] }[] } {
+  const points = toPoints(measurements);
+  const models = (points.length < 3 ? [] : names).map((name) => {
+    const grow = MODELS.find(([model]) => model === name)?.[1] ?? (() => 0);
+    return { name, costAt: fitLine(points, grow).costAt };
+  });
+  return { points, models };
+}
+
 /** The median cost at each size. Neighboring sizes are merged if there are very many. */
 function toPoints(measurements: Measurements): Point[] {
   const sizes = [...measurements].filter(([size]) => size > 0).sort(([a], [b]) => a - b);
@@ -263,6 +276,7 @@ interface Fit {
   readonly slope: number;
   /** The sum of squared relative errors. */
   readonly error: number;
+  readonly costAt: (size: number) => number;
 }
 
 function fitLine(points: readonly Point[], grow: (n: number) => number): Fit {
@@ -283,7 +297,7 @@ function fitLine(points: readonly Point[], grow: (n: number) => number): Fit {
     (sum, [x = 0, cost = 0], i) => sum + (weights[i] ?? 0) * (cost - b - m * x) ** 2,
     0,
   );
-  return { slope: m, error };
+  return { slope: m, error, costAt: (size) => b + (m * grow(size)) / (scale || 1) };
 }
 
 /** The `p` from 0 to 5 for which `a + b * size^p` fits best. Logarithmic growth gives 0. */

@@ -113,6 +113,7 @@ function statisticNamed(given: string): Statistic | undefined {
 /**
  * Checks a rule against each series that it names. It holds only if there is data and every series complies.
  * @param isPartial whether input was left unread, so that a missing series is no mistake and nothing can be confirmed
+ * @returns its row, and the result for each series: the breaches, the earliest first, then the others, the closest first
  * @throws UserError if no series has that name, or the unit of the limit does not suit it.
  */
 export function checkRule(
@@ -120,7 +121,7 @@ export function checkRule(
   signals: readonly Signal[],
   time: TimeWindow,
   isPartial: boolean,
-): ThresholdRow {
+): { row: ThresholdRow; checks: Check[] } {
   const isNamed = matcherOf([rule.name]);
   const direct = signals.filter(({ series }) => isNamed(series));
   const named = direct.length > 0 ? direct : histogramStatistics(rule, signals);
@@ -131,9 +132,13 @@ export function checkRule(
   }
   const results = named.flatMap((signal) => checkSeries(perSeries, signal, time) ?? []);
   const breaches = results.filter(({ holds }) => !holds).sort((a, b) => a.breach - b.breach);
-  const [shown] = breaches.length > 0 ? breaches : results.sort((a, b) => a.margin - b.margin);
+  const checks = [...breaches, ...results.filter(({ holds }) => holds).sort((a, b) => a.margin - b.margin)];
+  const [shown] = checks;
   if (shown === undefined)
-    return { rule: rule.text, holds: false, note: 'not checked: no data in the time in question' };
+    return {
+      row: { rule: rule.text, holds: false, note: 'not checked: no data in the time in question' },
+      checks,
+    };
   const { series, isRate } = shown.signal;
   const notes = [
     breaches.length > 0 &&
@@ -147,7 +152,7 @@ export function checkRule(
       !rule.isRate &&
       'a counter, checked as recorded; rate(NAME) checks its rate',
   ];
-  return {
+  const row = {
     rule: rule.text,
     holds: breaches.length === 0 && !isPartial,
     first_breach: shown.holds ? undefined : formatTime(shown.breach, series),
@@ -155,6 +160,7 @@ export function checkRule(
     value: rounded(shown.value),
     note: notes.filter((note) => note !== false).join('; '),
   };
+  return { row, checks };
 }
 
 /** A histogram is read as one series for each statistic, so `p99(NAME)` refers to the series of its p99. */
@@ -164,7 +170,11 @@ function histogramStatistics({ name, functionName }: Rule, signals: readonly Sig
   return signals.filter(({ series }) => series.derived?.statistic === wanted && isNamed(series));
 }
 
-interface Result {
+/** A rule applied to one series. */
+export interface Check {
+  readonly rule: Rule;
+  /** In the unit of the series. */
+  readonly limit: number;
   readonly signal: Signal;
   readonly holds: boolean;
   /** The statistic, or the worst point. */
@@ -174,7 +184,7 @@ interface Result {
   readonly breach: number;
 }
 
-function checkSeries(rule: Rule, signal: Signal, time: TimeWindow): Result | undefined {
+function checkSeries(rule: Rule, signal: Signal, time: TimeWindow): Check | undefined {
   const all = rule.isRate ? ratesOf(signal.recorded, signal.series) : signal.recorded;
   const points = pointsWithin(all, signal.series.clock === 'epoch' ? time : {});
   const limit = limitFor(rule, signal);
@@ -190,7 +200,15 @@ function checkSeries(rule: Rule, signal: Signal, time: TimeWindow): Result | und
   const worst = isUpperLimit ? max : isLowerLimit ? min : (values[Math.max(0, first)] ?? max);
   const value = rule.statistic?.(points) ?? worst;
   const holds = rule.statistic ? !fails(value) : first < 0;
-  return { signal, holds, value, margin: Math.abs(value - limit), breach: times[Math.max(0, first)] ?? 0 };
+  return {
+    rule,
+    limit,
+    signal,
+    holds,
+    value,
+    margin: Math.abs(value - limit),
+    breach: times[Math.max(0, first)] ?? 0,
+  };
 }
 
 /** The limit in the unit of the series. */

@@ -19,7 +19,7 @@ export const analyzeMetricsTool = defineTool({
     const { checkOutputPath } = await import('../safety/output-file.ts');
     const { analyzeMetrics } = await import('../metrics/analyze-metrics.ts');
     const { fitAnswer, MAX_LIMIT } = await import('../metrics/answer.ts');
-    const { renderMetricsMarkdown, writeMetricsReport } = await import('../metrics/render.ts');
+    const { renderMetricsMarkdown } = await import('../metrics/render.ts');
     const { output_path, limit, max_bytes, ...rest } = args;
     const range = parseTimeRange(args.since, args.until);
     const path =
@@ -45,9 +45,10 @@ export const analyzeMetricsTool = defineTool({
     );
     const call = { ...rest, ...absoluteArguments(range) };
     if (path) {
-      await writeMetricsReport(path, fitAnswer(found, MAX_LIMIT, Infinity, call));
+      const { writeMetricsReport } = await import('../metrics/report/write-report.ts');
+      await writeMetricsReport(path, fitAnswer(found, MAX_LIMIT, Infinity, call), found.evidence);
       found.answer.report_path = path;
     }
-    return toolResult(fitAnswer(found, limit, clampMaxBytes(max_bytes), call), renderMetricsMarkdown);
+    return toolResult(fitAnswer(found, limit, clampMaxBytes(max_bytes), call), renderMetricsMarkdown, path);
   },
 });

@@ -52,6 +52,8 @@ export interface Subject {
   readonly baseline: Points | undefined;
   /** Whether the baseline directly precedes the window. */
   readonly isContinuous: boolean;
+  /** The series of the baseline files, if it is the baseline. */
+  readonly reference: Signal | undefined;
 }
 
 /** @param reference the same series in the baseline files */
@@ -64,6 +66,7 @@ export function toSubject(signal: Signal, time: TimeWindow, reference: Signal | 
     window: { ...window, sorted: sortedCopy(window.values) },
     baseline,
     isContinuous: baseline === earlier,
+    reference: baseline === reference ? reference : undefined,
   };
 }
 

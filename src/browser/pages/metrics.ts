@@ -1,0 +1,5 @@
+import { drawScaling } from '../metrics-scaling.ts';
+import { drawSeries } from '../metrics-series.ts';
+import { startPage } from '../page.ts';
+
+startPage({ series: drawSeries, scaling: drawScaling });

@@ -1,0 +1,80 @@
+/** The report of `analyze_metrics`: one document, written as HTML or Markdown. */
+
+import { extname } from 'node:path';
+import { type Block, type PageDocument, section, type Tone } from '../../pages/document.ts';
+import { renderHtmlPage } from '../../pages/html.ts';
+import { renderMarkdownPage } from '../../pages/markdown.ts';
+import { inPlainTerms } from '../../safety/command-line.ts';
+import { writeOutput } from '../../safety/output-file.ts';
+import { sanitize } from '../../safety/safe-output.ts';
+import type { MetricsAnswer } from '../answer.ts';
+import { describeInput, splitVerdict, type Table, tablesOf } from '../render.ts';
+import { type Evidence, type Figure, type Figures, scalingFigures, seriesFigures } from './figures.ts';
+
+/** What is open at first. The rest is folded. */
+const OPEN = { figures: 6, rows: 20 };
+
+/** Writes a report to a path from `checkOutputPath`, as HTML or Markdown by its ending. */
+export async function writeMetricsReport(
+  path: string,
+  answer: MetricsAnswer,
+  evidence: Evidence,
+): Promise<void> {
+  const safe = sanitize({ answer, scaling: scalingFigures(evidence), changes: seriesFigures(evidence) });
+  const report = buildReport(safe.answer, safe.scaling, safe.changes);
+  const isHtml = extname(path).toLowerCase() === '.html';
+  await writeOutput(
+    path,
+    isHtml ? renderHtmlPage(report, 'metrics') : renderMarkdownPage(report),
+    'output_path',
+  );
+}
+
+function buildReport(
+  answer: MetricsAnswer,
+  scaling: Figures<unknown>,
+  changes: Figures<unknown>,
+): PageDocument {
+  const [findings, advice] = splitVerdict(answer.verdict);
+  const withFlags = (text: string): string => inPlainTerms(text).replaceAll('"series"', '--series');
+  return {
+    title: 'Metrics analysis',
+    blocks: [
+      { paragraph: findings + inPlainTerms(advice), lead: toneOf(answer) },
+      { paragraph: { faint: describeInput(answer) } },
+      ...section('Warnings', 2, [{ list: answer.warnings.map(withFlags) }]),
+      ...section('Cost against size', 2, figureBlocks('scaling', scaling)),
+      ...section('Notable series', 2, figureBlocks('series', changes)),
+      ...tablesOf(answer).flatMap((table) => section(table.title, 2, tableBlocks(table))),
+      ...section('Omitted', 2, [{ list: answer.omissions.map(({ what }) => withFlags(what)) }]),
+    ],
+  };
+}
+
+function toneOf({ thresholds, anomalies }: MetricsAnswer): Tone {
+  return anomalies.length > 0 || thresholds.some(({ holds }) => !holds) ? 'high' : 'info';
+}
+
+function figureBlocks(chart: string, { shown, total }: Figures<unknown>): Block[] {
+  const blocksOf = ({ series, caption, data }: Figure<unknown>): Block[] => [
+    { heading: series, level: 3 },
+    { paragraph: caption },
+    { chart, label: `${series}: ${caption}`, data },
+  ];
+  const rest = shown.slice(OPEN.figures);
+  const limit = `These are the first ${shown.length} of ${total}. Select others with --series.`;
+  return [
+    ...shown.slice(0, OPEN.figures).flatMap(blocksOf),
+    { folded: rest.flatMap(blocksOf), summary: `${rest.length} more series` },
+    ...(total > shown.length ? [{ paragraph: { faint: limit } }] : []),
+  ];
+}
+
+function tableBlocks({ columns, rows }: Table): Block[] {
+  const head = columns.map((name) => name.replaceAll('_', ' '));
+  const open = rows.length > 1.5 * OPEN.rows ? OPEN.rows : rows.length;
+  return [
+    { head, table: rows.slice(0, open) },
+    { folded: [{ head, table: rows.slice(open) }], summary: `${rows.length - open} more rows` },
+  ];
+}
