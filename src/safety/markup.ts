@@ -1,5 +1,3 @@
-import { mapStrings } from './safe-output.ts';
-
 /** Escapes text for HTML and SVG, in content and in attributes. */
 export function escapeMarkup(text: string): string {
   return text
@@ -79,30 +77,3 @@ export const PLAIN_STYLE: MarkdownStyle = {
   code: codeSpan,
   quote: (text) => text,
 };
-
-/** Backslash escapes do not apply inside a code span, so they are taken out again. */
-const escapedToCode = (text: string): string => codeSpan(unescapeMarkdown(text));
-
-const ESCAPED_STYLE: MarkdownStyle = {
-  call: (call) => escapeMarkdown(PLAIN_STYLE.call(call)),
-  advice: PLAIN_STYLE.advice,
-  code: escapedToCode,
-  quote: escapedToCode,
-};
-
-/** The arguments of a call are escaped after they are formatted as JSON, which would double the backslashes. */
-const CALL_ARGUMENT = /\.arguments\./;
-
-/**
- * Renders a sanitized answer for a Markdown viewer. Every string is escaped before the renderer sees it, so no field can
- * become HTML, a link, an image or a table.
- */
-export function renderEscaped<Answer>(
-  answer: Answer,
-  render: (answer: Answer, style: MarkdownStyle) => string,
-): string {
-  const escaped = mapStrings(answer, (text, field) =>
-    CALL_ARGUMENT.test(field) ? text : escapeMarkdown(text),
-  );
-  return render(escaped, ESCAPED_STYLE);
-}
