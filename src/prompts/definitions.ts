@@ -37,7 +37,7 @@ function formatPaths(text: string | undefined): string {
   const paths = (text ?? '').split(',').flatMap((path) => (path.trim() === '' ? [] : [path.trim()]));
   return paths.length > 0
     ? JSON.stringify(paths)
-    : '[the folder with the logs of ALL nodes; ask for it if it is not known]';
+    : '[the folder with the logs of ALL nodes; if it is not known, download them with fetch_telemetry or ask]';
 }
 
 /** The reported symptoms as a block quote; empty if there are none. */
@@ -78,13 +78,13 @@ const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, ar
     'message-ordering',
     'debug_message_ordering',
     'Messages lost, duplicated, late or out of order',
-    ['message-ordering', 'network-partition', 'node'],
+    ['message-ordering', 'liveness', 'network-partition', 'node'],
   ],
   [
     'state-sync',
     'debug_state_sync',
     'Replicas differ, lag or lose writes',
-    ['state-sync', 'liveness', 'network-partition'],
+    ['state-sync', 'liveness', 'consensus', 'network-partition'],
   ],
   [
     'network-partition',
@@ -102,7 +102,7 @@ const CHECKLISTS: readonly [checklist: string, prompt: string, title: string, ar
     'multi-agent-coordination',
     'debug_coordination',
     'Agents or workers conflict',
-    ['state-sync', 'message-ordering', 'liveness'],
+    ['state-sync', 'message-ordering', 'liveness', 'node'],
   ],
 ];
 
@@ -146,7 +146,7 @@ const verifyFix: PromptSpec = {
 const writePostmortem: PromptSpec = {
   name: 'write_postmortem',
   title: 'Write a postmortem',
-  description: 'A blameless postmortem from an analysis, with log lines for each statement.',
+  description: 'Completes the report of an analysis to a blameless postmortem, with log lines as evidence.',
   arguments: [
     {
       name: 'analysis_id',
@@ -157,7 +157,10 @@ const writePostmortem: PromptSpec = {
   build: ({ analysis_id }) => ({
     text: `Write a postmortem of the incident${analysis_id === undefined ? ' that was analyzed last' : ` of analysis ${analysis_id}`}. If there is no analysis yet, run one first (prompt investigate).
 
-Sections: Summary (two sentences: what users saw, what broke first); Impact (who, how long, what was lost, with figures from the logs only); Timeline (UTC, node, event, file:line); Root cause; Why it spread (each consequence with its cause); Detection (what revealed it, what could have revealed it sooner); What went well, what was luck; Hypotheses that were refuted, and by which line; Actions (mitigate, prevent, detect; each with an owner to be named and a test of completion); What is not known.
+1. Get the draft: repeat that analyze_logs call with "report_path": "postmortem.md", and read the file or its resource link. It has the summary, impact, timeline, root cause, evidence, actions and open questions.
+2. Check it against the investigation. Where the first finding was overruled, rewrite the root cause. Add each refuted hypothesis with the line that refuted it.
+3. Add what the draft lacks: the effect on users (who, how long, what was lost, with measured figures only); detection (what revealed it, what could have revealed it sooner); what went well and what was luck; an owner to be named and a test of completion for each action.
+4. Cut the evidence and the appendix to what a reader needs. For a timeline with charts, repeat the call with "report_path": "incident.html".
 
 Do not blame individuals. Quote lines as evidence, with secrets left as [REDACTED]. Where the logs do not say, write "not known" rather than a guess. Then store it: memory_create, type episodic, outcome, evidence, links to the pattern.`,
     ...(analysis_id !== undefined && { resource: `dsdebug://analysis/${analysis_id}` }),

@@ -141,6 +141,12 @@ describe('prompts', () => {
     }
   });
 
+  it('start a postmortem from the draft that analyze_logs writes', async () => {
+    const { client } = await startServer(GOLDEN);
+    const { messages } = await client.getPrompt({ name: 'write_postmortem', arguments: {} });
+    expect(messages[0].content.text).toContain('analyze_logs call with "report_path": "postmortem.md"');
+  });
+
   it('pass the paths and symptoms as quoted data', async () => {
     const { client } = await startServer(GOLDEN);
     const { messages } = await client.getPrompt({
