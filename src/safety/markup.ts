@@ -27,11 +27,6 @@ export function escapeLineStart(text: string): string {
   return text.replace(BLOCK_START, '$1\\');
 }
 
-/** The inverse of {@link escapeMarkdown}. */
-export function unescapeMarkdown(text: string): string {
-  return text.replace(/\\(.)/g, '$1');
-}
-
 /** One line of text as a Markdown code span that the text cannot close. */
 export function codeSpan(text: string): string {
   if (text === '') return '';

@@ -1,12 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import {
-  codeBlock,
-  codeSpan,
-  escapeLineStart,
-  escapeMarkdown,
-  unescapeMarkdown,
-} from '../../src/safety/markup.ts';
+import { codeBlock, codeSpan, escapeLineStart, escapeMarkdown } from '../../src/safety/markup.ts';
 
 describe('escapeMarkdown', () => {
   it.each([
@@ -34,7 +28,7 @@ describe('escapeMarkdown', () => {
     fc.assert(
       fc.property(fc.string({ unit: fc.constantFrom(...'a1 .\\`*_[]<>|~&#:/-') }), (text) => {
         const escaped = escapeMarkdown(text);
-        expect(unescapeMarkdown(escaped)).toBe(text);
+        expect(escaped.replace(/\\(.)/g, '$1')).toBe(text);
         expect(escaped.replace(/\\./g, '')).not.toMatch(/[\\`*[\]<|~]/);
         expect(escapeLineStart(escaped)).toBe(escaped);
       }),
