@@ -68,7 +68,7 @@ export class FileClock {
   #fileTiming: FileTiming | undefined;
   /** Records were omitted since the last one, so the time up to the next is not a gap. */
   isInterrupted = false;
-  #isUnordered = false;
+  #hasSpans = false;
 
   constructor(file: string) {
     this.file = file;
@@ -85,7 +85,6 @@ export class FileClock {
     if (this.first === undefined) {
       this.first = excerptOf(this.file, event);
       this.#fileTiming = event.fileTiming;
-      this.#isUnordered = event.fileTiming?.isUnordered === true;
       this.#setLast(timeMs, event);
       return;
     }
@@ -126,6 +125,11 @@ export class FileClock {
     return this.#minMs - (this.#fileTiming?.uncoveredBeforeMs ?? 0);
   }
 
+  /** The reader may find out only at the end of the file that it could not sort it. */
+  get #isUnordered(): boolean {
+    return this.#hasSpans || this.#fileTiming?.isUnordered === true;
+  }
+
   /** The longest gaps. Empty if the file was read out of order. */
   get gaps(): readonly Gap[] {
     return this.#isUnordered ? [] : this.#gaps;
@@ -164,7 +168,7 @@ export class FileClock {
   #stepBack(timeMs: number, event: LogEvent): void {
     const last = this.#last;
     // A span is dated by its start and stored with its trace, so the order of spans says nothing about a clock.
-    this.#isUnordered ||= event.fields?.operationName !== undefined && event.fields.spanID !== undefined;
+    this.#hasSpans ||= event.fields?.operationName !== undefined && event.fields.spanID !== undefined;
     if (event.format !== last.format) {
       this.#otherFormatRecords++;
       if (this.#otherFormatRecords >= CONFIRMING_RECORDS) this.#setLast(timeMs, event);
