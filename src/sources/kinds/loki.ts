@@ -16,7 +16,7 @@ const MAX_SPLIT_VALUES = 32;
 const MAX_MATCHER_CHARS = 3000;
 
 const LOG_QUERY = /^[\s(]*\{/;
-const ENTRY_LIMIT = /max entries limit[^(]{0,80}\(\d+ > (\d+)\)/;
+const ENTRY_LIMIT = /max entries limit[^(]{0,80}\(\d{1,12} > (\d{1,12})\)/;
 const RANGE_TOO_LONG =
   /time range exceeds the limit|too many bytes|too large to execute|max number of chunks/;
 const PAGE_TOO_LARGE = /larger than (?:the )?max/;

@@ -16,7 +16,7 @@ const DEFAULT_STEPS = 1000;
 const MIN_DEFAULT_STEP_MS = 15_000;
 
 const TOO_LARGE =
-  /too many samples|maximum resolution|exceed\w* the (?:limit|max)|max number of|cannot select more/i;
+  /too many samples|maximum resolution|exceed\w{0,3} the (?:limit|max)|max number of|cannot select more/i;
 /** Remarks of the query engine. Other warnings come from storage that failed or cut the result. */
 const REMARK = /^PromQL (?:info|warning)/;
 const NODE_LABELS = [

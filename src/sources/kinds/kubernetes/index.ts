@@ -184,7 +184,7 @@ class PodFetch {
       start += some.length;
       const names = some.map(({ metadata }) => metadata.name);
       const { description, refusal } = await describePods(this.#kubectl, namespace, names);
-      const text = description.replace(/(?<=^Name: {1,40})\S+/gm, (name) =>
+      const text = description.replace(/(?<=^Name: {1,40})\S{1,253}/gm, (name) =>
         this.#nodeName({ name, namespace }),
       );
       yield {
