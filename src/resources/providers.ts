@@ -146,7 +146,7 @@ function pathsByName(): Map<string, string> {
 const analyses: ResourceProvider = {
   uri: 'dsdebug://analysis/{id}',
   title: 'Analysis reports',
-  description: 'The full report of an analyze_logs call.',
+  description: 'The full answer of an analyze_logs call.',
   listed: true,
   async names(context) {
     const kept = context.analyses.list();
