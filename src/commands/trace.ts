@@ -21,7 +21,10 @@ export const command = defineCommand({
       choices: ['tree', 'timeline', 'sequence', 'space-time', 'html', 'none'],
       help: 'Draw a diagram: tree (if no KIND is given), timeline, sequence, space-time or html',
     },
-    'analyze-flow': { type: 'boolean', help: 'Analyze the message flow between services' },
+    'analyze-flow': {
+      type: 'boolean',
+      help: 'Analyze the message flow between services; --visualize draws it',
+    },
     baseline: {
       type: 'string',
       multiple: true,

@@ -35,7 +35,7 @@ export const reconstructTraceTool = defineTool({
     const { absoluteArguments } = await import('../analysis/query/time-range.ts');
     const { reconstructTraces } = await import('../traces/reconstruct-traces.ts');
     const { fitAnswer } = await import('../traces/fit-answer.ts');
-    const { checkDiagramPath, drawDiagram, writeDiagram } = await import('../traces/render/diagram.ts');
+    const { checkDiagramPath, drawDiagram } = await import('../traces/render/diagram.ts');
     const { renderTraceMarkdown } = await import('../traces/render/markdown.ts');
     const path = await checkDiagramPath(args, context);
     const maxBytes = clampMaxBytes(args.max_bytes);
@@ -57,14 +57,17 @@ export const reconstructTraceTool = defineTool({
       },
       context,
     );
-    const diagram = drawDiagram(found, args.visualize, path, maxBytes / 3);
-    if (diagram?.file !== undefined && path !== undefined) await writeDiagram(path, diagram.file);
-    if (diagram !== undefined) found.answer.visualization = diagram.shown;
+    const diagram = await drawDiagram(
+      found,
+      { kind: args.visualize, path, maxBytes: maxBytes / 3, input: args },
+      context,
+    );
+    if (diagram !== undefined) found.answer.visualization = diagram;
     const answer = fitAnswer(
       found,
       maxBytes,
       nonDefaultArguments({ ...args, ...(isRelative && absoluteArguments(range)) }),
     );
-    return toolResult(answer, renderTraceMarkdown);
+    return toolResult(answer, renderTraceMarkdown, diagram?.path);
   },
 });

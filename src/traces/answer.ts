@@ -47,6 +47,8 @@ export interface PathRow {
 export interface TraceDetail {
   trace_id: string;
   start?: string;
+  /** The same moment on the scale of `critical_path`. */
+  start_us?: number;
   duration_ms: number;
   span_count: number;
   services: string[];

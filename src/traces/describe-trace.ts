@@ -92,6 +92,7 @@ export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean
   const detail: TraceDetail = {
     trace_id: root?.traceId ?? '',
     ...startField(startUs),
+    ...(Number.isFinite(startUs) && { start_us: startUs }),
     duration_ms: (endUs - startUs) / 1000 || 0,
     span_count: tree.spans.length,
     services: rankServices(tree),

@@ -27,6 +27,8 @@ export interface TraceContext {
 export interface LoadedTraces {
   root: string;
   files: LogFile[];
+  /** The files that held spans. */
+  spanFiles: { file: LogFile; layout: SpanLayout }[];
   store: SpanStore;
   logs: LogRecords;
   /** Messages found in log records, if requested. */
@@ -68,6 +70,7 @@ export async function loadTraces(
   const loaded: LoadedTraces = {
     root,
     files,
+    spanFiles: [],
     store,
     logs: new LogRecords(options.miner),
     messages: options.followMessages === true ? new LogMessages() : undefined,
@@ -142,6 +145,7 @@ async function readSpans(
   reading: Reading,
 ): Promise<SpanFileReport> {
   const report = await readJsonSpans(file, layout, loaded.store, reading);
+  if (report.spans > 0) loaded.spanFiles.push({ file, layout });
   for (const [format, spans] of report.formats)
     loaded.formats.set(format, (loaded.formats.get(format) ?? 0) + spans);
   return report;

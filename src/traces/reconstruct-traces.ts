@@ -11,6 +11,7 @@ import { skewedServices } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
 import { type LoadedTraces, loadTraces, type TraceContext } from './load-traces.ts';
+import { type ServiceEdge, ServiceGraph } from './service-graph.ts';
 import { normalizeId } from './span.ts';
 import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSummary } from './survey.ts';
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
@@ -34,7 +35,7 @@ export interface TraceRequest {
   timezone?: string;
   /** The maximum number of rows in the overview. */
   limit: number;
-  /** Reconstruct the top trace for a diagram if no trace id is given. */
+  /** Prepare for a diagram: build the service graph, and describe the top trace if no trace id is given. */
   pick: boolean;
 }
 
@@ -43,10 +44,16 @@ export interface Reconstruction {
   answer: TraceAnswer;
   described: DescribedTrace | undefined;
   orders: CausalOrder[];
+  loaded: LoadedTraces;
+  /** Empty unless the request has `pick`. */
+  graph: ServiceGraph;
+  edges: ServiceEdge[];
+  /** Analyzes a trace of the overview, by its position in the list. */
+  describeListed(index: number): DescribedTrace | undefined;
 }
 
 /** Traces needed to compare affected with unaffected ones. */
-const MIN_TRACES = 3;
+export const MIN_TRACES = 3;
 
 /**
  * Analyzes span exports and logs. Returns either one trace with its tree, critical path, bottlenecks and
@@ -96,7 +103,9 @@ export async function reconstructTraces(
   const spans = loaded.store.requestedSpans();
   if (requestedId !== undefined && spans.length === 0) throw unknownTraceError(request.traceId ?? '', loaded);
   const requested = requestedId === undefined ? undefined : buildTree(spans);
-  const survey = surveyTraces(loaded, request.analyzeFlow, requested, request);
+  const graph = new ServiceGraph();
+  const counters = request.pick ? { flows: true, graph } : { flows: request.analyzeFlow };
+  const survey = surveyTraces(loaded, counters, requested, request);
   if (loaded.store.rows > 0 && survey.summaries.length === 0) throw emptyRangeError(survey);
   const omissions = loadOmissions(loaded, baseline, request);
   const answer: TraceAnswer = {
@@ -115,6 +124,13 @@ export async function reconstructTraces(
   const suspects = findSuspects(loaded, survey, baseline, requested);
   if (suspects.length > 0) answer.suspects = suspects;
   const ranked = rank(survey.summaries);
+  const describeListed = (index: number): DescribedTrace | undefined => {
+    const listed = ranked[index];
+    return (
+      listed &&
+      describeTrace(buildTree(loaded.store.getSpans(listed.number)), survey.all, request.adjustClockSkew)
+    );
+  };
   let described: DescribedTrace | undefined;
   const treeWarnings: string[] = [];
   if (requested !== undefined) {
@@ -130,17 +146,10 @@ export async function reconstructTraces(
         what: 'less anomalous traces (raise "limit")',
         count: ranked.length - request.limit,
       });
-    const first = ranked[0];
-    if (request.pick && first !== undefined) {
-      described = describeTrace(
-        buildTree(loaded.store.getSpans(first.number)),
-        survey.all,
-        request.adjustClockSkew,
-      );
-    }
+    if (request.pick) described = describeListed(0);
   }
   if (survey.skew.length > 0) answer.clock_skew = survey.skew;
-  if (survey.flows !== undefined) answer.flows = survey.flows;
+  if (request.analyzeFlow && survey.flows !== undefined) answer.flows = survey.flows;
   const causality = clocks.executions.length === 0 ? undefined : analyzeExecutions(clocks.executions);
   if (causality !== undefined) answer.causality = causality.answer;
   const warnings = [
@@ -151,7 +160,8 @@ export async function reconstructTraces(
   ];
   if (warnings.length > 0) answer.warnings = warnings;
   if (omissions.length > 0) answer.omissions = omissions;
-  return { answer, described, orders: causality?.orders ?? [] };
+  const edges = survey.flows === undefined ? [] : graph.edges(survey.flows);
+  return { answer, described, orders: causality?.orders ?? [], loaded, graph, edges, describeListed };
 }
 
 /** Merges the warnings of several traces that differ only in numbers. */
@@ -258,7 +268,7 @@ function findSuspects(
   const templateText = (template: number): string => loaded.logs.templates().text(template);
   const skewed = skewedServices(survey.skew);
   if (baseline !== undefined && baseline.store.rows > 0) {
-    const before = surveyTraces(baseline, false, undefined, {});
+    const before = surveyTraces(baseline, {}, undefined, {});
     return rankSuspects({
       before: before.all,
       during: survey.all,

@@ -3,6 +3,7 @@ import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
 import { LogProfile, Profile } from './profile.ts';
+import type { ServiceGraph } from './service-graph.ts';
 import { normalizeId } from './span.ts';
 import { median, quantile, robustDeviation, sorted } from './statistics.ts';
 import { buildTree, type TraceTree } from './tree.ts';
@@ -44,14 +45,14 @@ interface TimeWindow {
 /** Aggregates all traces in the time range in one pass. The `requested` trace is included regardless of its time. */
 export function surveyTraces(
   loaded: LoadedTraces,
-  analyzeFlow: boolean,
+  counters: { flows?: boolean; graph?: ServiceGraph | undefined },
   requested: TraceTree | undefined,
   { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY }: TimeWindow,
 ): Survey {
   const { store } = loaded;
   const all = new Profile();
   const skew = new SkewMeter();
-  const flows = analyzeFlow ? new FlowCounter() : undefined;
+  const flows = counters.flows ? new FlowCounter() : undefined;
   const names = new OperationNames(loaded);
   const summaries: TraceSummary[] = [];
   const outside: TraceSummary[] = [];
@@ -71,6 +72,7 @@ export function surveyTraces(
     all.add(tree);
     skew.add(tree);
     flows?.add(tree);
+    counters.graph?.add(tree);
     names.add(tree);
     summaries.push(summary);
     const list = durations.get(summary.rootOperation);

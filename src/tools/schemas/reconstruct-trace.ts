@@ -39,7 +39,7 @@ const trace = z.object({
   ...outline,
   span_count: number,
   orphans: number,
-  ...secondary({ adjusted_skew: rows({ service: string, skew_ms: number }) }),
+  ...secondary({ start_us: optionalNumber, adjusted_skew: rows({ service: string, skew_ms: number }) }),
   spans: rows({
     span_id: string,
     parent_span_id: optionalString,

@@ -4,6 +4,7 @@ import {
   CLOSE_BRACKET,
   COMMA,
   endOfString,
+  type JsonObject,
   lastTokenBefore,
   NEWLINE,
   OPEN_BRACE,
@@ -19,6 +20,8 @@ import { ObjectScanner } from './object-scanner.ts';
 interface SplitReceiver {
   /** A span: an element of an array named `spans`, or a top-level one in bare mode. */
   element(value: unknown): void;
+  /** Whether `element` must get all fields of a span, given those that the splitter was told to read. */
+  needsAllFields?: ((value: JsonObject) => boolean) | undefined;
   /** An object that may contain spans begins. Returns a mark for `close`. */
   open(): number;
   /** That object ends. `envelope` is the object without its spans. */
@@ -169,7 +172,7 @@ export class JsonSplitter {
         }
         if (depth === 0) {
           const value = this.#scanner?.read(this.#buffer.padded, at);
-          if (value !== undefined) {
+          if (value !== undefined && this.#receiver.needsAllFields?.(value) !== true) {
             this.#receiver.element(value);
             at = (this.#scanner?.end ?? 0) - 1;
             continue;

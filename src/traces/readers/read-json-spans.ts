@@ -23,7 +23,16 @@ export interface SpanFileReport {
   warnings: string[];
 }
 
+/** Receives some spans with all their fields. */
+export interface SpanInspector {
+  wants(span: Span): boolean;
+  add(span: Span, value: JsonObject, format: string): void;
+  /** An object that may have enclosed spans ends. */
+  close(envelope: JsonObject, isDocument: boolean): void;
+}
+
 interface ReadOptions {
+  inspector?: SpanInspector;
   signal?: AbortSignal;
   onBytes?: (bytes: number) => void;
   /** Polled between chunks. Reading stops when it returns true. */
@@ -67,6 +76,8 @@ export async function readJsonSpans(
   let depth = 0;
   let partial: string | undefined;
 
+  const { inspector } = options;
+
   const addSpan = (value: unknown): void => {
     const found = isObject(value) ? readSpan(value, onUnit) : undefined;
     if (found?.span === undefined) {
@@ -74,6 +85,7 @@ export async function readJsonSpans(
       return;
     }
     sink.add(found.span);
+    if (inspector?.wants(found.span) && isObject(value)) inspector.add(found.span, value, found.format);
     report.spans += 1;
     report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
   };
@@ -96,6 +108,13 @@ export async function readJsonSpans(
   const splitter = new JsonSplitter(
     {
       element: layout === 'bare' ? addDocument : addSpan,
+      needsAllFields:
+        inspector &&
+        ((value) =>
+          unwrapHits(value).some((one) => {
+            const span = isObject(one) ? readSpan(one, () => {})?.span : undefined;
+            return span !== undefined && inspector.wants(span);
+          })),
       open: () => {
         depth += 1;
         return sink.open();
@@ -106,6 +125,7 @@ export async function readJsonSpans(
         report.hasSpanLists ||= hadSpans;
         if (depth === 0 && envelope !== undefined) endDocument(document, hadSpans);
         sink.close(mark, serviceResolver(document));
+        inspector?.close(document, depth === 0);
       },
     },
     layout === 'bare',

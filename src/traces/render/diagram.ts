@@ -1,46 +1,42 @@
-import { counted } from '../../logs/plural.ts';
 import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
 import type { Visualization } from '../answer.ts';
-import type { DescribedTrace } from '../describe-trace.ts';
 import type { TraceContext } from '../load-traces.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
+import { drawFlowSequence, drawFlowTree } from './flow-diagrams.ts';
 import { label } from './layout.ts';
-import { type PageTable, renderPage } from './page.ts';
-import { drawSpaceTime, writeSpaceTime } from './space-time.ts';
+import { drawSpaceTime, spaceTimeChart, writeSpaceTime } from './space-time.ts';
 import { drawSequence, drawTimeline, drawTree } from './text-diagrams.ts';
+import { waterfallChart } from './waterfall.ts';
 import { drawWaterfall } from './waterfall-svg.ts';
 
-/** A diagram: its form in the answer, and the file content if a file is written. */
-interface Diagram {
-  shown: Visualization;
-  file: string | undefined;
+interface DiagramRequest {
+  kind: string;
+  /** From {@link checkDiagramPath}. */
+  path: string | undefined;
+  /** The limit of a text diagram. */
+  maxBytes: number;
+  /** The arguments that a command must repeat to read the same input. */
+  input: { paths: readonly string[]; timezone?: string | undefined };
 }
 
 /**
- * Draws the requested diagram, if any. Text diagrams take at most `maxBytes`. A file gets the waterfall of the
- * trace, or the space-time diagram of the vector clocks if that was requested or there is no trace.
+ * Draws the requested diagram, if any, and writes its file. That gets the traces, or the space-time diagram of the
+ * vector clocks if that was requested or there is no trace. Adds a warning to the answer if a page is incomplete.
  */
-export function drawDiagram(
+export async function drawDiagram(
   found: Reconstruction,
-  kind: string,
-  path: string | undefined,
-  maxBytes: number,
-): Diagram | undefined {
+  request: DiagramRequest,
+  context: TraceContext,
+): Promise<Visualization | undefined> {
+  const { kind, path, maxBytes } = request;
   if (kind === 'none' && path === undefined) return undefined;
-  const { described, orders } = found;
-  const file = path === undefined ? undefined : drawFile(found, kind, path);
-  const text = drawText(kind, described, orders, maxBytes);
-  if (text === undefined && file === undefined)
-    return { shown: { format: kind, text: emptyMessage(kind) }, file: undefined };
-  const format = kind === 'none' ? (path?.endsWith('.svg') === true ? 'svg' : 'html') : kind;
-  return {
-    shown: {
-      format,
-      ...(text !== undefined && { text }),
-      ...(file !== undefined && path !== undefined && { path }),
-    },
-    file,
-  };
+  const isSvg = path?.toLowerCase().endsWith('.svg') === true;
+  const text = drawText(found, kind, maxBytes);
+  const file = path === undefined ? undefined : await drawFile(found, request, isSvg, context);
+  const format = kind === 'none' ? (isSvg ? 'svg' : 'html') : kind;
+  if (path === undefined || file === undefined) return { format: kind, text: text ?? emptyMessage(kind) };
+  await writeOutput(path, file, 'output_path');
+  return { format, ...(text !== undefined && { text }), path };
 }
 
 function emptyMessage(kind: string): string {
@@ -49,62 +45,40 @@ function emptyMessage(kind: string): string {
     : 'nothing to draw: no spans were read (space-time draws logs with vector clocks)';
 }
 
-function drawText(
-  kind: string,
-  described: DescribedTrace | undefined,
-  orders: Reconstruction['orders'],
-  maxBytes: number,
-): string | undefined {
-  if (kind === 'space-time') {
-    const [order] = orders;
-    return order === undefined ? undefined : writeSpaceTime(order, maxBytes);
-  }
-  if (described === undefined) return undefined;
-  if (kind === 'tree') return drawTree(described, maxBytes);
-  if (kind === 'timeline') return drawTimeline(described, maxBytes);
-  if (kind === 'sequence') return drawSequence(described, maxBytes);
-  return undefined;
+function drawText(found: Reconstruction, kind: string, maxBytes: number): string | undefined {
+  const { answer, described, orders, graph, edges } = found;
+  if (kind === 'space-time') return orders[0] && writeSpaceTime(orders[0], maxBytes);
+  const hasFlows = answer.flows !== undefined && edges.length > 0;
+  if (kind === 'sequence')
+    return hasFlows && answer.trace === null
+      ? drawFlowSequence(edges, maxBytes)
+      : described && drawSequence(described, graph, maxBytes);
+  if (kind !== 'tree' && kind !== 'timeline') return undefined;
+  const drawTrace = kind === 'tree' ? drawTree : drawTimeline;
+  if (!hasFlows) return described && drawTrace(described, maxBytes);
+  const flows = `Flows\n${drawFlowTree(edges, described ? maxBytes / 2 : maxBytes)}`;
+  if (described === undefined) return flows;
+  const trace = drawTrace(described, maxBytes - Buffer.byteLength(flows));
+  return `${flows}\n\nTrace ${label(described.detail.trace_id)}\n${trace}`;
 }
 
-function drawFile(found: Reconstruction, kind: string, path: string): string | undefined {
-  const { described, orders } = found;
-  const isSvg = path.toLowerCase().endsWith('.svg');
-  const [order] = orders;
-  if (order !== undefined && (kind === 'space-time' || described === undefined)) {
-    const svg = drawSpaceTime(order);
-    const summary = `${counted(order.hosts.length, 'host')}, ${counted(order.events.length, 'event')}, ${counted(order.messages.length, 'message')}`;
-    return isSvg
-      ? svg
-      : renderPage({ kind: 'space-time', title: 'Space-time diagram', summary, svg, tables: [] });
-  }
-  if (described === undefined) return undefined;
-  const svg = drawWaterfall(described);
-  if (isSvg) return svg;
-  const { detail } = described;
-  const summary = `${detail.start ?? ''} ${detail.duration_ms} ms, ${counted(detail.span_count, 'span')}, services: ${label(detail.services.join(', '), 300)}`;
-  const title = `Trace ${label(detail.trace_id)}`;
-  return renderPage({ kind: 'waterfall', title, summary, svg, tables: pageTables(described) });
-}
-
-function pageTables({ detail }: DescribedTrace): PageTable[] {
-  return [
-    {
-      title: 'Bottlenecks',
-      head: ['Service', 'Operation', 'Critical path time (ms)', 'Share', 'Saves, ms'],
-      rows: detail.bottlenecks.map((row) => [
-        row.service,
-        row.operation,
-        row.critical_ms,
-        row.share,
-        row.saves_ms,
-      ]),
-    },
-    {
-      title: 'Anomalies',
-      head: ['Type', 'Severity', 'Service', 'What', 'Evidence'],
-      rows: detail.anomalies.map((row) => [row.type, row.severity, row.service, row.summary, row.evidence]),
-    },
-  ];
+async function drawFile(
+  found: Reconstruction,
+  { kind, input }: DiagramRequest,
+  isSvg: boolean,
+  context: TraceContext,
+): Promise<string | undefined> {
+  const { described, orders, edges } = found;
+  const order = kind === 'space-time' || described === undefined ? orders[0] : undefined;
+  if (isSvg && order !== undefined) return drawSpaceTime(spaceTimeChart(order).chart);
+  if (isSvg) return described && drawWaterfall(waterfallChart(described, 'trace').chart);
+  if (order === undefined && described === undefined && edges.length === 0) return undefined;
+  const { renderHtmlPage } = await import('../../pages/html.ts');
+  const document =
+    order === undefined
+      ? await (await import('../page/trace-page.ts')).buildTracePage(found, input, context)
+      : (await import('../page/space-time-page.ts')).buildSpaceTimePage(order, orders.length);
+  return renderHtmlPage(document, 'trace');
 }
 
 /** Validates the output path: `output_path`, or a default name for `html`. Undefined if no file is written. */
@@ -120,9 +94,4 @@ export async function checkDiagramPath(
     baseFolder: context.baseFolder,
     ...(context.mayRead && { mayRead: context.mayRead }),
   });
-}
-
-/** Writes to a path returned by {@link checkDiagramPath}. */
-export async function writeDiagram(path: string, body: string): Promise<void> {
-  await writeOutput(path, body, 'output_path');
 }

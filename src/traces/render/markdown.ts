@@ -4,6 +4,7 @@ import { codeBlock } from '../../safety/markup.ts';
 import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';
+import { percent } from './layout.ts';
 
 /** Renders the answer of `reconstruct_trace` as compact Markdown with the same content as the JSON. */
 export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): string {
@@ -105,28 +106,36 @@ function renderDetail(trace: TraceDetail, row: TraceRow | undefined): string[] {
         ),
       ),
     );
-  if (trace.spans.length > 0) parts.push(section('Spans', trace.spans.map(spanLine)));
+  if (trace.spans.length > 0)
+    parts.push(
+      section(
+        'Spans (offsets from the start of the trace)',
+        trace.spans.map((span) => spanLine(span, trace.start)),
+      ),
+    );
   if (trace.critical_path.length > 0)
     parts.push(
       section(
         'Critical path',
         trace.critical_path.map(
           ({ span_id, service, operation, start_us, end_us }) =>
-            `- ${start_us} to ${end_us} us (${(end_us - start_us) / 1000} ms) ${service} ${operation} [${span_id}]`,
+            `- ${offset(start_us - (trace.start_us ?? 0))} for ${(end_us - start_us) / 1000} ms: ${service} ${operation} [${span_id}]`,
         ),
       ),
     );
   return parts;
 }
 
-function spanLine(span: SpanRow): string {
+function spanLine(span: SpanRow, traceStart = ''): string {
+  const since = (time: string): string => offset((Date.parse(time) - Date.parse(traceStart)) * 1000);
+  const start = span.start === undefined ? '' : ` ${since(span.start)}`;
   const indent = '  '.repeat(Math.min(span.depth, 20));
   const deep = span.depth > 20 ? `(depth ${span.depth}) ` : '';
-  const adjusted = span.adjusted_start === undefined ? '' : ` [${span.adjusted_start}]`;
+  const adjusted = span.adjusted_start === undefined ? '' : ` [${since(span.adjusted_start)}]`;
   const failed =
     span.status === 'error' ? ` ERROR${span.message === undefined ? '' : ` ${span.message}`}` : '';
   const links = span.links === undefined ? '' : ` linked to ${span.links.join(', ')}`;
-  return `${indent}- ${deep}${span.service} ${span.operation} (${span.kind}) ${span.start ?? ''}${adjusted} ${span.duration_ms} ms, self ${span.self_ms} ms [${span.span_id}]${links}${failed}`;
+  return `${indent}- ${deep}${span.service} ${span.operation} (${span.kind})${start}${adjusted} for ${span.duration_ms} ms, self ${span.self_ms} ms [${span.span_id}]${links}${failed}`;
 }
 
 function renderFlows(flows: Flows): string {
@@ -188,6 +197,6 @@ function executionLines(execution: ExecutionAnswer): string[] {
   return lines;
 }
 
-function percent(share: number): string {
-  return `${Math.round(share * 1000) / 10}%`;
+function offset(us: number): string {
+  return `${us < 0 ? '' : '+'}${us / 1000} ms`;
 }

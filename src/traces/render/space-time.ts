@@ -1,4 +1,5 @@
 import { counted } from '../../logs/plural.ts';
+import type { SpaceTimeChart } from '../../pages/trace-charts.ts';
 import { escapeMarkup } from '../../safety/markup.ts';
 import { type CausalOrder, eventName, topologicalOrder } from '../causality/causal-order.ts';
 import { label } from './layout.ts';
@@ -14,37 +15,47 @@ const STYLE = `
 text{font:11px ui-monospace,monospace;fill:#1b1f24}.event text{paint-order:stroke;stroke:#fff;stroke-width:3px}.ground{fill:#fff}.host{stroke:#b8c0c8}.message{stroke:#0969da;stroke-width:1.5;opacity:.7}circle{fill:#0969da}.name{font-size:12px;font-weight:600}.faint{fill:#57606a}
 @media (prefers-color-scheme:dark){text{fill:#e6edf3}.event text{stroke:#0d1117}.ground{fill:#0d1117}.host{stroke:#484f58}.message{stroke:#58a6ff}circle{fill:#58a6ff}.faint{fill:#9198a1}}`;
 
-/** A space-time diagram as SVG: one column per host, one line per message, and time running downward. */
-export function drawSpaceTime(order: CausalOrder): string {
+/** The first events of an execution in causal order, with their indexes in `order.events`. */
+export function spaceTimeChart(order: CausalOrder): { chart: SpaceTimeChart; shown: number[] } {
   const shown = topologicalOrder(order.events).slice(0, MAX_EVENTS);
   const row = new Map(shown.map((at, i) => [at, i]));
   const column = new Map(order.hosts.map((host, i) => [host, i]));
-  const x = (at: number): number => LEFT + (column.get(order.events[at]?.host ?? '') ?? 0) * COLUMN;
-  const y = (at: number): number => TOP + (row.get(at) ?? 0) * ROW;
-  const width = LEFT + order.hosts.length * COLUMN;
-  const height = TOP + shown.length * ROW + 20;
-  const lines = order.hosts.map((_, i) => {
+  const events = shown.map((at) => {
+    const event = order.events[at];
+    const text = label(event?.text ?? '', 200);
+    const title = `${label(eventName(event))} line ${event?.line}: ${text}`;
+    return { host: column.get(event?.host ?? '') ?? 0, text, title, opens: `event-${at}` };
+  });
+  const messages = order.messages.flatMap((message) => {
+    const [from, to] = [row.get(message.from), row.get(message.to)];
+    return from === undefined || to === undefined ? [] : { from, to };
+  });
+  const hosts = order.hosts.map((host) => label(host, 200));
+  return { chart: { hosts, events, messages, hidden: order.events.length - shown.length }, shown };
+}
+
+/** A space-time diagram as an SVG file: one column per host, one line per message, and time running downward. */
+export function drawSpaceTime(chart: SpaceTimeChart): string {
+  const x = (at: number): number => LEFT + (chart.events[at]?.host ?? 0) * COLUMN;
+  const y = (at: number): number => TOP + at * ROW;
+  const width = LEFT + chart.hosts.length * COLUMN;
+  const height = TOP + chart.events.length * ROW + 20;
+  const lines = chart.hosts.map((_, i) => {
     const at = LEFT + i * COLUMN;
     return `<line class="host" x1="${at}" x2="${at}" y1="${TOP - 14}" y2="${height - 20}"/>`;
   });
-  const names = order.hosts.map(
+  const names = chart.hosts.map(
     (host, i) =>
-      `<text class="name" x="${LEFT + i * COLUMN}" y="17" text-anchor="middle"><title>${escapeMarkup(label(host, 200))}</title>${escapeMarkup(label(host, 20))}</text>`,
+      `<text class="name" x="${LEFT + i * COLUMN}" y="17" text-anchor="middle"><title>${escapeMarkup(host)}</title>${escapeMarkup(label(host, 20))}</text>`,
   );
-  const messages = order.messages
-    .filter(({ from, to }) => row.has(from) && row.has(to))
-    .map(
-      ({ from, to }) => `<line class="message" x1="${x(from)}" y1="${y(from)}" x2="${x(to)}" y2="${y(to)}"/>`,
-    );
-  const events = shown.map((at) => {
-    const event = order.events[at];
-    const title = escapeMarkup(
-      `${label(eventName(event))} line ${event?.line}: ${label(event?.text ?? '', 200)}`,
-    );
-    const text = escapeMarkup(label(event?.text ?? '', 20));
+  const messages = chart.messages.map(
+    ({ from, to }) => `<line class="message" x1="${x(from)}" y1="${y(from)}" x2="${x(to)}" y2="${y(to)}"/>`,
+  );
+  const events = chart.events.map((event, at) => {
+    const [title, text] = [event.title, label(event.text, 20)].map(escapeMarkup);
     return `<g class="event"><title>${title}</title><circle cx="${x(at)}" cy="${y(at)}" r="5"/><text x="${x(at) + 9}" y="${y(at) + 4}">${text}</text></g>`;
   });
-  const left = order.events.length - shown.length;
+  const left = chart.hidden;
   return [
     `<svg xmlns="http://www.w3.org/2000/svg" viewBox="0 0 ${width} ${height}" width="${width}" height="${height}" role="img" aria-label="Space-time diagram">`,
     `<style>${STYLE}</style><rect class="ground" width="${width}" height="${height}"/>`,

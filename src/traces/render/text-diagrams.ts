@@ -1,4 +1,6 @@
+import { counted } from '../../logs/plural.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
+import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';
 
 const BAR = 48;
@@ -6,7 +8,7 @@ const BAR = 48;
 const LINE_BYTES = 130;
 const MAX_INDENT = 24;
 
-const maxLines = (maxBytes: number): number => Math.max(3, Math.floor(maxBytes / LINE_BYTES));
+export const maxLines = (maxBytes: number): number => Math.max(3, Math.floor(maxBytes / LINE_BYTES));
 const ms = (us: number): string => `${us / 1000} ms`;
 
 /** The span tree as text. `*` marks the critical path and `!` marks errors. */
@@ -55,48 +57,63 @@ export function drawTimeline(described: DescribedTrace, maxBytes: number): strin
   return lines.join('\n');
 }
 
-/** The calls between services as a Mermaid sequence diagram. */
-export function drawSequence(described: DescribedTrace, maxBytes: number): string {
+/** The calls between services as a Mermaid sequence diagram, with those that failed without a receiving span. */
+export function drawSequence(described: DescribedTrace, graph: ServiceGraph, maxBytes: number): string {
   const { tree } = described;
-  const names = new Map<string, string>();
-  const participant = (service: string): string => {
-    const known = names.get(service);
-    if (known !== undefined) return known;
-    const name = `s${names.size + 1}`;
-    names.set(service, name);
-    return name;
-  };
-  const steps: { us: number; order: number; text: string }[] = [];
-  for (const { at } of chooseSpans(described, maxLines(maxBytes / 2))) {
+  const steps: (Arrow & { us: number; order: number })[] = [];
+  const chosen = chooseSpans(described, maxLines(maxBytes / 2));
+  for (const { at } of chosen) {
     const span = tree.spans[at];
+    if (span === undefined) continue;
     const above = tree.spans[tree.parent[at] ?? -1];
-    if (span === undefined || above === undefined || above.service === span.service) continue;
-    const [from, to] = [participant(above.service), participant(span.service)];
-    const [start, end] = [tree.startUs[at] ?? 0, tree.endUs[at] ?? 0];
-    const isAsync = span.kind === 'consumer' || span.follows;
-    steps.push({
-      us: start,
-      order: tree.depth[at] ?? 0,
-      text: `${from}${isAsync ? '-)' : '->>'}${to}: ${escapeMermaid(span.operation)}`,
-    });
-    if (isAsync) continue;
-    const answer = `${span.error ? 'failed after ' : ''}${ms(end - start)}`;
-    steps.push({
-      us: end,
-      order: -(tree.depth[at] ?? 0),
-      text: `${to}${span.error ? '--x' : '-->>'}${from}: ${answer}`,
-    });
-  }
-  if (steps.length === 0) {
-    const root = tree.spans[tree.roots[0] ?? 0];
-    const name = participant(root?.service ?? '');
-    steps.push({ us: 0, order: 0, text: `${name}->>${name}: ${escapeMermaid(root?.operation ?? '')}` });
+    const [start, end, depth] = [tree.startUs[at] ?? 0, tree.endUs[at] ?? 0, tree.depth[at] ?? 0];
+    const took = ms(end - start);
+    const add = (from: string, arrow: string, to: string, us: number, order: number, text: string): void =>
+      void steps.push({ from, arrow, to, us, order, text });
+    if (above !== undefined && above.service !== span.service) {
+      const isAsync = span.kind === 'consumer' || span.follows;
+      add(above.service, isAsync ? '-)' : '->>', span.service, start, depth, escapeMermaid(span.operation));
+      if (!isAsync)
+        add(
+          span.service,
+          span.error ? '--x' : '-->>',
+          above.service,
+          end,
+          -depth,
+          span.error ? `failed after ${took}` : took,
+        );
+    }
+    if (span.error && isUnanswered(tree, at)) {
+      const why = span.message === undefined ? '' : `, ${escapeMermaid(span.message)}`;
+      const text = `${escapeMermaid(span.operation)} (failed after ${took}, no server span${why})`;
+      add(span.service, '-x', graph.receiverOf(span), start, depth, text);
+    }
   }
   steps.sort((a, b) => a.us - b.us || a.order - b.order);
-  const participants = [...names].map(
-    ([service, name]) => `  participant ${name} as ${escapeMermaid(service)}`,
-  );
-  return ['sequenceDiagram', ...participants, ...steps.map(({ text }) => `  ${text}`)].join('\n');
+  const { service = '', operation = '' } = tree.spans[tree.roots[0] ?? 0] ?? {};
+  const alone = { from: service, arrow: '->>', to: service, text: escapeMermaid(operation) };
+  const hidden = tree.spans.length - chosen.length;
+  return writeSequence(steps.length > 0 ? steps : [alone], hidden > 0 ? counted(hidden, 'span') : undefined);
+}
+
+/** A line of a sequence diagram. `text` must be free of Mermaid's syntax. */
+interface Arrow {
+  from: string;
+  arrow: string;
+  to: string;
+  text: string;
+}
+
+/** @param hidden what the diagram leaves out, such as `3 spans` */
+export function writeSequence(arrows: readonly Arrow[], hidden: string | undefined): string {
+  const services = new Set(arrows.flatMap(({ from, to }) => [from, to]));
+  const names = new Map(Array.from(services, (service, i) => [service, `s${i + 1}`]));
+  return [
+    'sequenceDiagram',
+    ...Array.from(names, ([service, name]) => `  participant ${name} as ${escapeMermaid(service)}`),
+    ...arrows.map(({ from, arrow, to, text }) => `  ${names.get(from)}${arrow}${names.get(to)}: ${text}`),
+    ...(hidden === undefined ? [] : [`  Note over s1: ${hidden} not shown`]),
+  ].join('\n');
 }
 
 /** Removes the characters that are syntax in Mermaid. */

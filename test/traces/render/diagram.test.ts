@@ -1,5 +1,10 @@
+import { readFileSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { PLAIN_STYLE } from '../../../src/safety/markup.ts';
 import { drawDiagram } from '../../../src/traces/render/diagram.ts';
+import { renderTraceMarkdown } from '../../../src/traces/render/markdown.ts';
+import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
 import { reconstruct } from '../fixtures.ts';
 
 const EVIL = '</script><script>alert(1)</script>"\'&\u202e\u001b[31m';
@@ -30,13 +35,130 @@ const CLOCKS = 'a {"a":1}\nstart\nb {"a":1, "b":1}\ngot <b>it</b>\n';
 
 async function draw(
   kind: string,
-  path?: string,
+  name?: string,
   files: Record<string, unknown> = { 'a.json': [SPANS] },
+  request = {},
 ): Promise<{ text: string; file: string }> {
-  const found = await reconstruct(files, { pick: true });
-  const diagram = drawDiagram(found, kind, path, 5000);
-  return { text: diagram?.shown.text ?? '', file: diagram?.file ?? '' };
+  const found = await reconstruct(files, { pick: true, ...request });
+  const baseFolder = realpathSync(temporaryFolder());
+  const path = name && join(baseFolder, name);
+  const shown = await drawDiagram(
+    found,
+    { kind, path, maxBytes: 5000, input: { paths: ['.'] } },
+    { baseFolder },
+  );
+  return { text: shown?.text ?? '', file: shown?.path ? readFileSync(shown.path, 'utf8') : '' };
 }
+
+/** A call from `web` with no server span. */
+const call = (id: string, more = {}) => ({
+  ...SPANS[0],
+  id,
+  parentId: '1',
+  kind: 'CLIENT',
+  name: 'charge',
+  timestamp: START_US + 8500,
+  duration: 1000,
+  ...more,
+});
+const REFUSED = { tags: { error: 'refused' } };
+const TO_PAY = { remoteEndpoint: { serviceName: 'pay' } };
+/** Another trace, in which the call is answered. */
+const answered = (traceId: string, serviceName: string) => [
+  call('7', { traceId, parentId: undefined }),
+  call('8', { traceId, parentId: '7', kind: 'SERVER', localEndpoint: { serviceName } }),
+];
+
+describe('calls without a server span in a sequence diagram', () => {
+  const sequence = async (...spans) =>
+    (await draw('sequence', undefined, { 'a.json': [SPANS[0], ...spans] }, { traceId: 'f1' })).text;
+
+  it.each([
+    ['the peer that it names', [call('3', { ...REFUSED, ...TO_PAY })], 'pay'],
+    ['the service that answers it elsewhere', [call('3', REFUSED), ...answered('f2', 'bank')], 'bank'],
+    ['an unknown service', [call('3', REFUSED)], '(unknown service)'],
+    [
+      'an unknown service if several answer it',
+      [call('3', REFUSED), ...answered('f2', 'bank'), ...answered('f3', 'shop')],
+      '(unknown service)',
+    ],
+    [
+      'its peer once if it is wrapped',
+      [call('3', REFUSED), call('4', { ...REFUSED, ...TO_PAY, parentId: '3' })],
+      'pay',
+    ],
+  ])('go to %s', async (_, spans, receiver) => {
+    expect((await sequence(...spans)).split('\n').slice(2)).toEqual([
+      `  participant s2 as ${receiver}`,
+      '  s1-xs2: charge (failed after 1 ms, no server span, refused)',
+    ]);
+  });
+
+  it.each([
+    ['succeeded', [call('3', TO_PAY)]],
+    ['is not a call', [call('3', { ...REFUSED, kind: undefined })]],
+    ['was answered', [call('3', REFUSED), { ...SPANS[1], parentId: '3' }]],
+  ])('leave out a span that %s', async (_, spans) => {
+    expect(await sequence(...spans)).not.toContain('no server span');
+  });
+});
+
+describe('flow diagrams', () => {
+  const files = { 'a.json': [...SPANS, call('3', { ...REFUSED, ...TO_PAY }), ...answered('f2', 'pay')] };
+
+  it('show each service with its callees, above the top trace', async () => {
+    const { text } = await draw('tree', undefined, files, { analyzeFlow: true });
+    expect(text.split('\n').slice(0, 6)).toEqual([
+      'Flows',
+      '  web',
+      '! -> pay (2 calls, 1 failed, 1 without a server span, p95 1 ms)',
+      '! -> db (1 call, 1 failed, p95 6 ms)',
+      '',
+      'Trace f1',
+    ]);
+  });
+
+  it('are a Mermaid sequence unless a trace is requested', async () => {
+    const sequence = async (request) =>
+      (await draw('sequence', undefined, files, { analyzeFlow: true, ...request })).text;
+    expect(await sequence({})).toContain('  s1-xs2: 2 calls, 1 failed');
+    expect(await sequence({ traceId: 'f1' })).not.toContain('2 calls');
+  });
+
+  it('mark a loop and report hidden edges', async () => {
+    const ring = (length: number) => ({
+      'a.json': Array.from({ length: length + 1 }, (_, i) => ({
+        ...SPANS[0],
+        id: `${i + 1}`,
+        parentId: i > 0 ? `${i}` : undefined,
+        localEndpoint: { serviceName: `s${i % length}` },
+      })),
+    });
+    expect((await draw('tree', undefined, ring(3), { analyzeFlow: true })).text).toMatch(
+      /-> s0 \(.*, loop\)/,
+    );
+    const { text } = await draw('tree', undefined, ring(200), { analyzeFlow: true });
+    expect(text).toMatch(/^\.\.\. \d+ more edges$/m);
+    expect(Buffer.byteLength(text)).toBeLessThan(5000);
+  });
+
+  it('are left out unless flows were requested', async () => {
+    expect((await draw('tree', undefined, files)).text).not.toContain('Flows');
+    expect((await reconstruct(files, { pick: true })).answer.flows).toBeUndefined();
+  });
+});
+
+describe('the Markdown answer', () => {
+  it('gives times as offsets from the start of the trace', async () => {
+    const late = SPANS.map((span) => ({ ...span, timestamp: span.timestamp + 700 }));
+    const { answer } = await reconstruct({ 'a.json': late }, { traceId: 'f1' });
+    const text = renderTraceMarkdown(answer, PLAIN_STYLE);
+    expect(text).toContain('- +2 ms for 6 ms: db load');
+    expect(text).toContain('(server) +2 ms for 6 ms');
+    expect(text).not.toMatch(/\d{16}/);
+    expect(answer.trace?.critical_path[0]?.start_us).toBe(START_US + 700);
+  });
+});
 
 describe('text diagrams', () => {
   it('show the tree with its critical path and failures', async () => {
@@ -96,24 +218,17 @@ describe('text diagrams', () => {
   });
 });
 
-describe('diagram files', () => {
-  it('are one page that loads nothing, allows its own script alone and escapes all text', async () => {
-    const { file } = await draw('html', '/x/trace.html');
-    expect(file).toContain("default-src 'none'; script-src 'sha256-");
-    expect(file.match(/<script/g)).toHaveLength(1);
-    expect(file).not.toMatch(/https?:\/\/(?!www\.w3\.org)|alert\(1\)<\/script>|\u202e|\u001b|hunter2/);
+describe('SVG files', () => {
+  it('hold the waterfall, with escaped and masked text', async () => {
+    const { file } = await draw('none', 'trace.svg');
+    expect(file).toMatch(/^<svg [\s\S]*<\/svg>$/m);
+    expect(file).not.toMatch(/<script|\u202e|\u001b|hunter2|NaN/);
     expect(file).toContain('&lt;/script&gt;');
-    expect(file).toContain('class="critical"');
-  });
-
-  it('are SVG if the path ends in .svg', async () => {
-    const { file } = await draw('none', '/x/trace.svg');
-    expect(file).toMatch(/^<svg [\s\S]*<\/svg>$/);
-    expect(file).not.toContain('<script');
+    expect(file.match(/class="span[^"]*"/g)).toEqual(['class="span"', 'class="span error"']);
   });
 
   it('draw vector clocks where there are no spans', async () => {
-    const { file } = await draw('html', '/x/t.html', { 'a.log': CLOCKS });
+    const { file } = await draw('html', 't.svg', { 'a.log': CLOCKS });
     expect(file).toContain('class="message"');
     expect(file).toContain('got &lt;b&gt;it&lt;/b&gt;');
   });

@@ -1,0 +1,50 @@
+import { counted } from '../../logs/plural.ts';
+import { type Detail, type PageDocument, section } from '../../pages/document.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import { type CausalOrder, eventName } from '../causality/causal-order.ts';
+import { label } from '../render/layout.ts';
+import { spaceTimeChart } from '../render/space-time.ts';
+
+/** The page of one execution of a log with vector clocks. */
+export function buildSpaceTimePage(order: CausalOrder, executions: number): PageDocument {
+  const { chart, shown } = spaceTimeChart(order);
+  const [received, sent] = [
+    groupBy(order.messages, ({ to }) => to),
+    groupBy(order.messages, ({ from }) => from),
+  ];
+  const nameOf = (at: number): string => label(eventName(order.events[at]));
+  const details = shown.flatMap((at, row): Detail[] => {
+    const event = order.events[at];
+    if (event === undefined) return [];
+    const clock = Array.from(event.clock, ([host, counter]) => `${label(host)}:${counter}`);
+    const list = [
+      `Clock: ${label(clock.join(', '), 1000)}`,
+      ...(received.get(at) ?? []).map(({ from }) => `Receives from ${nameOf(from)}`),
+      ...(sent.get(at) ?? []).map(({ to }) => `Sends to ${nameOf(to)}`),
+    ];
+    const blocks = [{ paragraph: { code: label(event.text, 2000) } }, { list }];
+    return [{ id: chart.events[row]?.opens ?? '', title: `${nameOf(at)}, line ${event.line}`, blocks }];
+  });
+  const summary = [
+    `${counted(order.hosts.length, 'host')}, ${counted(order.events.length, 'event')}, ${counted(order.messages.length, 'message')}.`,
+    ...(executions > 1 ? [`This is the first of ${executions} executions.`] : []),
+    ...(chart.hidden > 0
+      ? [`${counted(chart.hidden, 'later event is', 'later events are')} not drawn.`]
+      : []),
+  ];
+  const violations = order.violations.map(({ type, summary, events }) => [
+    type,
+    label(summary, 300),
+    label(events.join(', '), 300),
+  ]);
+  return {
+    title: 'Space-time diagram',
+    blocks: [
+      { paragraph: summary.join(' ') },
+      { chart: 'spaceTime', label: 'Events by host, and the messages between them', data: chart },
+      ...section('Violations', 2, [{ head: ['Type', 'What', 'Events'], table: violations }]),
+      ...section('Gaps', 2, [{ list: order.gaps.map((gap) => label(gap, 300)) }]),
+    ],
+    details,
+  };
+}

@@ -1,0 +1,77 @@
+/** The calls between services over all traces, as text. */
+
+import { counted } from '../../logs/plural.ts';
+import { formatDuration } from '../../pages/trace-charts.ts';
+import { groupBy } from '../../statistics/collections.ts';
+import { allCalls, failedCalls, type ServiceEdge } from '../service-graph.ts';
+import { label } from './layout.ts';
+import { maxLines, writeSequence } from './text-diagrams.ts';
+
+const MAX_INDENT = 10;
+
+/** For example `40 calls, 12 failed, 12 without a server span, p95 80 ms`. */
+export function describeEdge(edge: ServiceEdge): string {
+  return [
+    counted(allCalls(edge), 'call'),
+    ...(failedCalls(edge) > 0 ? [`${failedCalls(edge)} failed`] : []),
+    ...(edge.unanswered > 0 ? [`${edge.count === 0 ? 'all' : edge.unanswered} without a server span`] : []),
+    ...(edge.p95_ms === undefined ? [] : [`p95 ${formatDuration(edge.p95_ms * 1000)}`]),
+  ].join(', ');
+}
+
+/** An edge as a depth-first walk meets it. `closesCycle` means that it leads back to one of its callers. */
+interface Step {
+  edge: ServiceEdge;
+  depth: number;
+  closesCycle: boolean;
+}
+
+/** Visits every edge once, starting at the services that nobody calls. It recurses, so pass at most a few hundred. */
+export function walkEdges(edges: readonly ServiceEdge[]): Step[] {
+  const outgoing = groupBy(edges, ({ from }) => from);
+  const called = new Set(edges.map(({ to }) => to));
+  const steps: Step[] = [];
+  const [seen, open] = [new Set<string>(), new Set<string>()];
+  const visit = (service: string, depth: number): void => {
+    if (seen.has(service)) return;
+    seen.add(service);
+    open.add(service);
+    for (const edge of outgoing.get(service) ?? []) {
+      steps.push({ edge, depth, closesCycle: open.has(edge.to) });
+      visit(edge.to, depth + 1);
+    }
+    open.delete(service);
+  };
+  for (const service of outgoing.keys()) if (!called.has(service)) visit(service, 0);
+  for (const service of outgoing.keys()) visit(service, 0);
+  return steps;
+}
+
+/** Each service with its callees below it, which are listed once. `!` marks failures. */
+export function drawFlowTree(edges: readonly ServiceEdge[], maxBytes: number): string {
+  const shown = edges.slice(0, maxLines(maxBytes));
+  const lines: string[] = [];
+  let root: string | undefined;
+  for (const { edge, depth, closesCycle } of walkEdges(shown)) {
+    if (depth === 0 && edge.from !== root) {
+      root = edge.from;
+      lines.push(`  ${label(root, 40)}`);
+    }
+    const arrow = `${failedCalls(edge) > 0 ? '!' : ' '} ${'   '.repeat(Math.min(depth, MAX_INDENT))}->`;
+    lines.push(`${arrow} ${label(edge.to, 40)} (${describeEdge(edge)}${closesCycle ? ', loop' : ''})`);
+  }
+  if (edges.length > shown.length) lines.push(`... ${counted(edges.length - shown.length, 'more edge')}`);
+  return lines.join('\n');
+}
+
+/** A Mermaid sequence diagram with one arrow for each pair of services. */
+export function drawFlowSequence(edges: readonly ServiceEdge[], maxBytes: number): string {
+  const shown = edges.slice(0, maxLines(maxBytes));
+  const arrows = walkEdges(shown).map(({ edge }) => ({
+    ...edge,
+    arrow: failedCalls(edge) > 0 ? '-x' : '->>',
+    text: describeEdge(edge),
+  }));
+  const hidden = edges.length - shown.length;
+  return writeSequence(arrows, hidden > 0 ? counted(hidden, 'edge') : undefined);
+}
