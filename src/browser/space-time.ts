@@ -9,6 +9,8 @@ const ROW_HEIGHT = 22;
 const CHAR_WIDTH = 6.6;
 const MIN_COLUMN = 150;
 const MAX_COLUMN = 420;
+/** An event has its row to itself, so its text may run into the next columns. */
+const TEXT_COLUMNS = 3;
 const MARGIN_LEFT = 16;
 const SCROLLBAR_WIDTH = 18;
 const DIMMED = 0.15;
@@ -35,7 +37,8 @@ function drawColumns(
   width: number,
 ): [head: Element, rows: Element] {
   const column = Math.max(MIN_COLUMN, Math.min(MAX_COLUMN, Math.floor((width - MARGIN_LEFT) / hosts.length)));
-  const fit = (name: string): string => shorten(name, Math.floor((column - 20) / CHAR_WIDTH));
+  const fit = (name: string, columns: number): string =>
+    shorten(name, Math.floor((columns * column - 20) / CHAR_WIDTH));
   const frame: PlotOptions = {
     width: MARGIN_LEFT + hosts.length * column,
     margin: 0,
@@ -48,7 +51,7 @@ function drawColumns(
   const names = text(hosts, {
     x: index,
     dx: -5,
-    text: fit,
+    text: (host: string) => fit(host, 1),
     title: (host: string) => host,
     textAnchor: 'start',
     fontWeight: 700,
@@ -65,7 +68,7 @@ function drawColumns(
         y: index,
         dx: -4,
         // The leading space makes the link cover the dot.
-        text: (event) => `\u2003${fit(event.text)}`,
+        text: (event) => `\u2003${fit(event.text, Math.min(TEXT_COLUMNS, hosts.length - event.host))}`,
         textAnchor: 'start',
         fill: 'var(--text)',
         opacity,
