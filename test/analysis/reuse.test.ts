@@ -189,7 +189,7 @@ describe('the same analysis again', () => {
     expect(await analysisId({ detail: 'full', max_bytes: 30_000, report_path: 'r.md' })).toBe(
       first.analysis_id,
     );
-    expect(readFileSync(join(folder, 'r.md'), 'utf8')).toContain(first.analysis_id);
+    expect(readFileSync(join(folder, 'r.md'), 'utf8')).toContain(first.verdict);
     expect(onProgress).not.toHaveBeenCalled();
   });
 
