@@ -73,6 +73,7 @@ describe('a reduced fetch from two shards', () => {
   it('gives the first finding of the files from a small share of the records', async () => {
     const fetched = await fetchFrom(source(cluster.url, 'incident'), await loadInShop('incident', recording));
     expect(fetched).toMatchObject({ complete: true, reduced: true });
+    expect((await analyze(fetched.path)).verdict).toMatch(/The source test reduced [\d,]+ records to counts/);
     expect(fetched.records).toBeLessThan(SHOP_ROWS / 8);
     const expected = await firstFinding(recording.folder);
     expect(expected).toBeDefined();
