@@ -5,7 +5,7 @@ import { dirname, join } from 'node:path';
 import { build } from 'rolldown';
 
 // Bundled, because Node takes a quarter of a second to load the modules of an analysis one by one. Chunks are one
-// folder deep, like the modules that locate the package's files relative to themselves.
+// folder deep, like `src/common/package-files.ts`, which locates the package's files relative to itself.
 await build({
   input: { cli: 'src/cli.ts', index: 'src/index.ts', 'chunks/service-worker': 'src/service/worker.ts', 'chunks/index-worker': 'src/indexing/index-worker.ts' },
   platform: 'node',

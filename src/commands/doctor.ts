@@ -3,6 +3,7 @@ import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { checkCache } from '../cache/health-check.ts';
 import { listCaptures, prepareCaptures, sizeOf } from '../captures/retention.ts';
+import { builtFile } from '../common/package-files.ts';
 import { counted } from '../logs/plural.ts';
 import { checkMemory } from '../memory/health-check.ts';
 import { loadCatalogue } from '../patterns/load-catalogue.ts';
@@ -135,7 +136,7 @@ export function stableNodePath(execPath: string, searchPath: string): string {
 
 /** How to register the server with a host. All paths are absolute, because a host has its own `PATH` and directory. */
 export function hostConfiguration(node: string, folders: readonly string[]): string {
-  const args = [fileURLToPath(new URL('../cli.js', import.meta.url)), 'serve', ...folders];
+  const args = [fileURLToPath(builtFile('cli.js')), 'serve', ...folders];
   return [
     'Configuration for an MCP host (Claude Desktop and others):',
     JSON.stringify({ mcpServers: { dsdebug: { command: node, args } } }, null, 2),

@@ -1,4 +1,5 @@
 import { readFileSync } from 'node:fs';
+import { packageFile } from '../common/package-files.ts';
 import type { CommandSpec } from './define-command.ts';
 
 /** The help page of one command. */
@@ -34,7 +35,7 @@ function columns(rows: readonly (readonly [string, string])[]): string {
 
 /** The version in the package's own package.json. */
 export function packageVersion(): string {
-  const text = readFileSync(new URL('../../package.json', import.meta.url), 'utf8');
+  const text = readFileSync(packageFile('package.json'), 'utf8');
   const parsed: unknown = JSON.parse(text);
   return typeof parsed === 'object' && parsed !== null && 'version' in parsed
     ? String(parsed.version)

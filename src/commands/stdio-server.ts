@@ -3,6 +3,7 @@ import { Transform } from 'node:stream';
 import { Worker } from 'node:worker_threads';
 import { StdioServerTransport } from '@modelcontextprotocol/sdk/server/stdio.js';
 import { ErrorCode, type JSONRPCMessage } from '@modelcontextprotocol/sdk/types.js';
+import { builtFile } from '../common/package-files.ts';
 import { type AllowedFolders, allowedFolders, folderStatus, HOW_TO_ALLOW } from '../safety/allowed-paths.ts';
 import { buildServer } from '../server.ts';
 import { createService } from '../service/service.ts';
@@ -18,8 +19,8 @@ const DEFAULT_BUDGET_MS = 45_000;
 /** How long running calls may still answer after stdin has ended, as when a script pipes its requests in. */
 const SHUTDOWN_GRACE_MS = 1500;
 
-/** The bundle of `src/service/worker.ts`. This module is one folder deep in `dist/`, bundled or not. */
-const WORKER_ENTRY = new URL('../chunks/service-worker.js', import.meta.url);
+/** The bundle of `src/service/worker.ts`. */
+const WORKER_ENTRY = builtFile('chunks/service-worker.js');
 
 /**
  * Serves MCP on stdin and stdout. Exits the process when stdin ends or a signal arrives, so that the server never

@@ -1,6 +1,7 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
 import type { Cache } from '../cache/cache.ts';
+import { packageFile } from '../common/package-files.ts';
 import type { KeptTokens } from '../templates/shape.ts';
 import { BlockIndexer, type BlockSummary, followsInOrder, type IndexedBlock } from './block-indexer.ts';
 import type { ParserSettings } from './block-parser.ts';
@@ -50,7 +51,7 @@ let build: string | undefined;
 function buildId(): string {
   if (build === undefined) {
     const { size, mtimeMs } = statSync(new URL(import.meta.url));
-    const { version } = JSON.parse(readFileSync(new URL('../../package.json', import.meta.url), 'utf8'));
+    const { version } = JSON.parse(readFileSync(packageFile('package.json'), 'utf8'));
     build = `${version} ${size} ${mtimeMs} ${process.arch}`;
   }
   return build;

@@ -1,5 +1,6 @@
 import { availableParallelism } from 'node:os';
 import { Worker } from 'node:worker_threads';
+import { builtFile } from '../common/package-files.ts';
 import type { KeptTokens } from '../templates/shape.ts';
 import { BlockIndexer, type IndexedBlock } from './block-indexer.ts';
 import type { ParserSettings } from './block-parser.ts';
@@ -12,8 +13,8 @@ const MAX_THREADS = 4;
 const MAX_CONFIGURED_THREADS = 32;
 /** With further jobs waiting, a worker does not idle while this thread indexes. */
 const JOBS_PER_WORKER = 3;
-/** The bundle of `index-worker.ts`. This module is one folder deep in `dist/`, bundled or not. */
-const WORKER_ENTRY = new URL('../chunks/index-worker.js', import.meta.url);
+/** The bundle of `index-worker.ts`. */
+const WORKER_ENTRY = builtFile('chunks/index-worker.js');
 
 export interface WorkerSetup {
   kept: KeptTokens;

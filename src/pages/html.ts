@@ -2,6 +2,7 @@
 
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
+import { packageFile } from '../common/package-files.ts';
 import { escapeMarkup } from '../safety/markup.ts';
 import {
   type Block,
@@ -14,8 +15,8 @@ import {
   type Text,
 } from './document.ts';
 
-/** The bundles of `src/browser`. This module is two folders deep in the package, as source, compiled or bundled. */
-const ASSETS = new URL('../../dist/browser/', import.meta.url);
+/** The bundles of `src/browser`. */
+const ASSETS = packageFile('dist/browser/');
 
 /** @param script the name of the entry point in `src/browser/pages` that draws the document's charts */
 export function renderHtmlPage({ title, blocks, details = [] }: PageDocument, script: string): string {

@@ -1,5 +1,6 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { builtFile, packageFile } from '../common/package-files.ts';
 import { catalogueToJson } from './catalogue.ts';
 import { CatalogueError, checkReferences, readCatalogue } from './read-catalogue.ts';
 
@@ -16,9 +17,9 @@ export function compileCatalogue(folder: string, target: string): void {
 
 /** `node dist/patterns/compile-catalogue.js [FOLDER]`: a step of the build. */
 function main(): void {
-  const folder = process.argv[2] ?? fileURLToPath(new URL('../../patterns', import.meta.url));
+  const folder = process.argv[2] ?? fileURLToPath(packageFile('patterns'));
   try {
-    compileCatalogue(folder, fileURLToPath(new URL('../catalogue.json', import.meta.url)));
+    compileCatalogue(folder, fileURLToPath(builtFile('catalogue.json')));
   } catch (error) {
     if (!(error instanceof CatalogueError)) throw error;
     process.stderr.write(`${error.message}\n`);

@@ -1,11 +1,12 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { builtFile, packageFile } from '../common/package-files.ts';
 import { type Catalogue, catalogueFromJson } from './catalogue.ts';
 
 export type { Catalogue } from './catalogue.ts';
 
-const compiled = new URL('../catalogue.json', import.meta.url);
-const sources = new URL('../../patterns', import.meta.url);
+const compiled = builtFile('catalogue.json');
+const sources = packageFile('patterns');
 /** Only a run from source needs the YAML parser. The built program starts without it. */
 const fromSources = existsSync(compiled) ? undefined : await import('./read-catalogue.ts');
 

@@ -3,6 +3,7 @@ import { fileURLToPath } from 'node:url';
 import type { AnalysisStore } from '../analysis/analysis-store.ts';
 import { findAnalysis } from '../analysis/reuse/restore-analysis.ts';
 import type { RunContext } from '../analysis/types.ts';
+import { packageFile } from '../common/package-files.ts';
 import { UserError } from '../logs/user-error.ts';
 import { answerGet } from '../memory/answers.ts';
 import { getMemories, listTitles } from '../memory/get.ts';
@@ -207,11 +208,9 @@ export const RESOURCES: readonly ResourceProvider[] = [
   memories,
 ];
 
-const ROOT = new URL('../../', import.meta.url);
-
 /** The sorted names in a package folder that end in `ending`, with it removed. Skips hidden files. */
 function namesInPackage(folder: string, ending: string): string[] {
-  return readdirSync(fileURLToPath(new URL(folder, ROOT)))
+  return readdirSync(fileURLToPath(packageFile(folder)))
     .filter((name) => name.endsWith(ending) && !name.startsWith('.'))
     .map((name) => (ending === '' ? name : name.slice(0, -ending.length)))
     .sort();
@@ -219,7 +218,7 @@ function namesInPackage(folder: string, ending: string): string[] {
 
 /** A text file of the package. */
 function readInPackage(path: string): string {
-  return readFileSync(fileURLToPath(new URL(path, ROOT)), 'utf8');
+  return readFileSync(fileURLToPath(packageFile(path)), 'utf8');
 }
 
 /** The first heading of a Markdown text and the start of its first paragraph. */

@@ -1,4 +1,5 @@
 import { fileURLToPath } from 'node:url';
+import { packageFile } from '../common/package-files.ts';
 import { UserError } from '../logs/user-error.ts';
 import { betterSqlite } from './better-sqlite.ts';
 import type { Driver } from './driver.ts';
@@ -33,7 +34,7 @@ async function firstWorking(): Promise<Driver> {
       failures.push(`${name}: ${failureReason(error)}`);
     }
   }
-  const folder = fileURLToPath(new URL('../..', import.meta.url));
+  const folder = fileURLToPath(packageFile(''));
   const fix = mayUseAddon
     ? `Use Node 22.16 or later (not 23), which needs no native addon. Or build the addon with this Node: in ${folder} run "npm rebuild better-sqlite3", or "npm install better-sqlite3@12" if it is missing (may need python3, make and a C++ compiler). Then restart the server.`
     : 'Use an official build of Node, without --no-experimental-sqlite. Then restart the server.';
