@@ -7,7 +7,7 @@ import { build } from 'rolldown';
 // Bundled, because Node takes a quarter of a second to load the modules of an analysis one by one. Chunks are one
 // folder deep, like `src/common/package-files.ts`, which locates the package's files relative to itself.
 await build({
-  input: { cli: 'src/cli.ts', index: 'src/index.ts', 'chunks/service-worker': 'src/service/worker.ts', 'chunks/index-worker': 'src/indexing/index-worker.ts' },
+  input: { cli: 'src/cli.ts', index: 'src/index.ts', 'chunks/service-worker': 'src/app/service/worker.ts', 'chunks/index-worker': 'src/logs/indexing/index-worker.ts' },
   platform: 'node',
   external: (id, importer, isResolved) => importer !== undefined && !isResolved && !id.startsWith('.'),
   output: { dir: 'dist', chunkFileNames: 'chunks/[name].js', comments: false },
@@ -15,10 +15,10 @@ await build({
 
 // The scripts of the HTML pages, each with the parts of the chart libraries that it uses, and their licenses.
 mkdirSync('dist/browser', { recursive: true });
-copyFileSync('src/browser/page.css', 'dist/browser/page.css');
-for (const name of readdirSync('src/browser/pages')) {
+copyFileSync('src/pages/browser/page.css', 'dist/browser/page.css');
+for (const name of readdirSync('src/pages/browser/pages')) {
   const { output } = await build({
-    input: join('src/browser/pages', name),
+    input: join('src/pages/browser/pages', name),
     platform: 'browser',
     write: false,
     checks: { circularDependency: false },

@@ -500,7 +500,7 @@
 
 # Each of the following rules is one step of a process start: logging the version, announcing the start, logging the pid,
 # initializing components, binding ports, becoming ready, reading the configuration. They apply only to rare templates.
-# src/timeline/starts.ts counts the distinct steps, because a restarted component logs only one or two of them.
+# src/diagnosis/timeline/starts.ts counts the distinct steps, because a restarted component logs only one or two of them.
 - signal: process-started
   words:
     - [version, versions, build info, build context, built with, built on, built by, copyright, welcome, argv, command line]

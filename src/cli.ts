@@ -1,24 +1,24 @@
 #!/usr/bin/env node
-import type { CommandSpec, Terminal } from './commands/define-command.ts';
-import { tuneEngine } from './commands/tune-engine.ts';
-import { UserError } from './logs/user-error.ts';
-import { cleanUpOnSignals } from './safety/output-file.ts';
-import { sanitizeLine, sanitizeLines } from './safety/safe-output.ts';
+import type { CommandSpec, Terminal } from './app/commands/define-command.ts';
+import { tuneEngine } from './app/commands/tune-engine.ts';
+import { cleanUpOnSignals } from './common/safety/output-file.ts';
+import { sanitizeLine, sanitizeLines } from './common/safety/safe-output.ts';
+import { UserError } from './common/user-error.ts';
 
 /** Each command is loaded when it is called, so that `serve` starts at once. */
 const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {
-  analyze: () => import('./commands/analyze.ts'),
-  query: () => import('./commands/query.ts'),
-  match: () => import('./commands/match.ts'),
-  trace: () => import('./commands/trace.ts'),
-  metrics: () => import('./commands/metrics.ts'),
-  'check-history': () => import('./commands/check-history.ts'),
-  'compare-state': () => import('./commands/compare-state.ts'),
-  fetch: () => import('./commands/fetch.ts'),
-  templates: () => import('./commands/templates.ts'),
-  memory: () => import('./commands/memory.ts'),
-  doctor: () => import('./commands/doctor.ts'),
-  serve: () => import('./commands/serve.ts'),
+  analyze: () => import('./app/commands/analyze.ts'),
+  query: () => import('./app/commands/query.ts'),
+  match: () => import('./app/commands/match.ts'),
+  trace: () => import('./app/commands/trace.ts'),
+  metrics: () => import('./app/commands/metrics.ts'),
+  'check-history': () => import('./app/commands/check-history.ts'),
+  'compare-state': () => import('./app/commands/compare-state.ts'),
+  fetch: () => import('./app/commands/fetch.ts'),
+  templates: () => import('./app/commands/templates.ts'),
+  memory: () => import('./app/commands/memory.ts'),
+  doctor: () => import('./app/commands/doctor.ts'),
+  serve: () => import('./app/commands/serve.ts'),
 };
 
 const terminal: Terminal = {
@@ -32,7 +32,7 @@ const terminal: Terminal = {
 async function main(argv: readonly string[]): Promise<number> {
   const [name = '', ...rest] = argv;
   if (name === '' || name === '--help' || name === '-h' || (name === 'help' && rest.length === 0)) {
-    const { programHelp } = await import('./commands/help.ts');
+    const { programHelp } = await import('./app/commands/help.ts');
     const commands = await Promise.all(Object.values(COMMANDS).map((load) => load()));
     (name === '' ? process.stderr : process.stdout).write(
       programHelp(commands.map(({ command }) => command)),
@@ -41,7 +41,7 @@ async function main(argv: readonly string[]): Promise<number> {
   }
   const options = rest.includes('--') ? rest.slice(0, rest.indexOf('--')) : rest;
   if (name === '--version' || name === '-v' || options.includes('--version')) {
-    const { packageVersion } = await import('./commands/help.ts');
+    const { packageVersion } = await import('./app/commands/help.ts');
     terminal.out(`${packageVersion()}\n`);
     return 0;
   }
@@ -50,16 +50,16 @@ async function main(argv: readonly string[]): Promise<number> {
   if (load === undefined) throw new UserError(await unknownCommand(name));
   const { command } = await load();
   if (options.includes('--help') || options.includes('-h')) {
-    const { commandHelp } = await import('./commands/help.ts');
+    const { commandHelp } = await import('./app/commands/help.ts');
     terminal.out(commandHelp(command));
     return 0;
   }
-  const { parseArguments } = await import('./commands/parse-arguments.ts');
+  const { parseArguments } = await import('./app/commands/parse-arguments.ts');
   return command.run(parseArguments(rest, command), terminal);
 }
 
 async function unknownCommand(name: string): Promise<string> {
-  const { nearestName } = await import('./logs/nearest-name.ts');
+  const { nearestName } = await import('./common/nearest-name.ts');
   const names = Object.keys(COMMANDS);
   const near = nearestName(name, names);
   return `unknown command "${name}"${near ? `; did you mean ${near}?` : ''} (commands: ${names.join(', ')})`;

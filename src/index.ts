@@ -8,7 +8,7 @@ export {
   openMemory,
   queryLogs,
   reconstructTrace,
-} from './library/api.ts';
-export type * from './library/types.ts';
+} from './app/library/api.ts';
+export type * from './app/library/types.ts';
+export { UserError } from './common/user-error.ts';
 export type { FileReport, Level, LogEvent, LogFile } from './logs/event.ts';
-export { UserError } from './logs/user-error.ts';

@@ -158,7 +158,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     'bytes are read in one place',
   ],
   [/^@secretlint\//, /^safety\/secrets\/secretlint-rules\.ts$/, 'its rules are loaded on demand'],
-  [/^node:readline/, /^$/, 'too slow for logs: src/logs/files reads lines'],
+  [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
   [/^node:child_process$/, /^sources\/kinds\/kubernetes\/kubectl\.ts$/, 'only kubectl is started'],
   [/^undici$/, /^sources\/http\.ts$/, 'all requests go through one client'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'all requests go through one client'],

@@ -4,10 +4,10 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { parse } from 'yaml';
 import { z } from 'zod';
-import { DETECTORS } from '../src/detectors/registry.ts';
-import { CATEGORIES } from '../src/patterns/categories.ts';
-import { TOOLS } from '../src/tools/index.ts';
-import { parseInput } from '../src/tools/parse-input.ts';
+import { TOOLS } from '../src/app/tools/index.ts';
+import { parseInput } from '../src/app/tools/parse-input.ts';
+import { CATEGORIES } from '../src/catalog/patterns/categories.ts';
+import { DETECTORS } from '../src/diagnosis/detectors/registry.ts';
 import { fencedBlocks, prose } from './fenced-blocks.ts';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -18,8 +18,8 @@ const DOCUMENTS = [
   'reference/checklists',
   'patterns',
   'sessions',
-  'lab',
-  'test/recordings',
+  'eval/lab',
+  'eval/recordings',
   ...foldersOf('sessions'),
 ].flatMap((folder) => namesIn(folder, '.md').map((name) => join(folder, name)));
 const CHECKLISTS = DOCUMENTS.filter((path) => path.startsWith('reference/checklists'));
@@ -112,8 +112,8 @@ describe('the manual', () => {
   });
 
   it('lists the commands', () => {
-    const commands = namesIn('src/commands', '.ts').flatMap((name) => {
-      const match = /defineCommand\(\{\s+name: '([\w-]+)'/.exec(read(`src/commands/${name}`));
+    const commands = namesIn('src/app/commands', '.ts').flatMap((name) => {
+      const match = /defineCommand\(\{\s+name: '([\w-]+)'/.exec(read(`src/app/commands/${name}`));
       return match === null ? [] : [`dsdebug ${match[1]}`];
     });
     expect(firstCells(TOOLS_PAGE, 'Command line').sort()).toEqual(commands.sort());

@@ -1,4 +1,4 @@
-import { jsonBytes } from '../safety/safe-output.ts';
+import { jsonBytes } from '../common/safety/safe-output.ts';
 import type { Verdict } from './check.ts';
 
 export interface OperationRow {

@@ -1,5 +1,5 @@
-import { counted } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
+import { counted } from '../common/plural.ts';
+import { UserError } from '../common/user-error.ts';
 import { ANOMALY_PATTERNS, type AnomalyRow, type HistoryAnswer, type OperationRow } from './answer.ts';
 import {
   type Anomaly,

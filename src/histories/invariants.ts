@@ -1,5 +1,5 @@
-import { counted, plural } from '../logs/plural.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy } from '../common/collections.ts';
+import { counted, plural } from '../common/plural.ts';
 import { AnomalyList, type Budget, type CheckResult, type HistoryRequest } from './check.ts';
 import { describeClient, isFunction, type Operation, resolveFunction } from './operation.ts';
 import { externalReads, readTransactions } from './transactions/transaction.ts';

@@ -1,5 +1,5 @@
-import { UserError } from '../logs/user-error.ts';
-import { quoteLine } from '../safety/quote-line.ts';
+import { quoteLine } from '../common/safety/quote-line.ts';
+import { UserError } from '../common/user-error.ts';
 import { formatValue, isList, type Value } from './value.ts';
 
 /** Whether an operation took effect (`ok`), did not (`fail`), or may have (`info`). */

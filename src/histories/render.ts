@@ -1,7 +1,7 @@
-import { counted } from '../logs/plural.ts';
-import { cleanName } from '../safety/clean-text.ts';
-import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
-import { truncateText } from '../safety/quote-line.ts';
+import { counted } from '../common/plural.ts';
+import { cleanName } from '../common/safety/clean-text.ts';
+import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
+import { truncateText } from '../common/safety/quote-line.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 import { describeOperation, type Operation } from './operation.ts';
 

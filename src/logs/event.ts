@@ -1,4 +1,4 @@
-import type { Content } from './files/content.ts';
+import type { Content } from '../input/files/content.ts';
 import type { DateOrder, FileDateOrders } from './times/numeric-date.ts';
 
 /** Severity of a record, lowest first. `log`, `notice` and `information` count as `info`; `critical`, `panic`, `emerg` and `alert` as `fatal`. */

@@ -1,5 +1,5 @@
+import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
-import { readLines } from './files/read-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
 import { detectMargin, inferYear } from './formats/probe/tail.ts';

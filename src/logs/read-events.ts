@@ -1,8 +1,8 @@
+import { isUnterminated } from '../input/files/line-splitter.ts';
+import { type LinesReport, type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
 import { inferDateOrders } from './date-orders.ts';
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
 import { createContext, lastWriteMs } from './file-context.ts';
-import { isUnterminated } from './files/line-splitter.ts';
-import { type LinesReport, type ReadLinesOptions, readLines } from './files/read-lines.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';

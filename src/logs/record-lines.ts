@@ -1,7 +1,7 @@
-import { skipSpaces } from './chars.ts';
+import { skipSpaces } from '../common/chars.ts';
+import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import { MAX_PROBED_BYTES } from './file-context.ts';
-import { readLines } from './files/read-lines.ts';
 import type { FormatContext } from './formats/format.ts';
 import { closesBlock, openingIndent, opensList } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';

@@ -1,7 +1,7 @@
+import { takeTurns } from '../common/take-turns.ts';
+import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import { createContext, END_LINES, lastWriteMs, linesAtEnds } from './file-context.ts';
-import { readLines } from './files/read-lines.ts';
-import { takeTurns } from './files/take-turns.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { recordTimes } from './formats/probe/tail.ts';
 import { readEvents } from './read-events.ts';

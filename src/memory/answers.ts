@@ -1,4 +1,4 @@
-import { counted, plural } from '../logs/plural.ts';
+import { counted, plural } from '../common/plural.ts';
 import type { MemoryDetails, ModuleHealth } from './get.ts';
 import type { SearchAnswer, SearchRequest } from './search.ts';
 import {

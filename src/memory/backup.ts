@@ -1,9 +1,20 @@
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
-import { counted, countedOf } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
-import { storeFault, unlessDamaged } from '../store/driver.ts';
-import { storeLocation } from '../store/location.ts';
+import { counted, countedOf } from '../common/plural.ts';
+import { UserError } from '../common/user-error.ts';
+import { changeMemory, explainFault } from './connection.ts';
+import { indexText, isObject, readContent, safeJson, safeLine } from './content.ts';
+import {
+  distinctLinks,
+  readEvidence,
+  readLink,
+  readPhrases,
+  readTags,
+  readTitle,
+  readWord,
+} from './fields.ts';
+import { storeFault, unlessDamaged } from './store/driver.ts';
+import { storeLocation } from './store/location.ts';
 import {
   addHistory,
   dropDangling,
@@ -16,21 +27,10 @@ import {
   recentHistory,
   rowNumbers,
   updateRow,
-} from '../store/memories.ts';
-import { openForExport, type Store } from '../store/open.ts';
-import { MEMORY_TYPES, type MemoryRecord, type NewRecord, OUTCOMES, STATUSES } from '../store/record.ts';
-import { indexMemory } from '../store/search-index.ts';
-import { changeMemory, explainFault } from './connection.ts';
-import { indexText, isObject, readContent, safeJson, safeLine } from './content.ts';
-import {
-  distinctLinks,
-  readEvidence,
-  readLink,
-  readPhrases,
-  readTags,
-  readTitle,
-  readWord,
-} from './fields.ts';
+} from './store/memories.ts';
+import { openForExport, type Store } from './store/open.ts';
+import { MEMORY_TYPES, type MemoryRecord, type NewRecord, OUTCOMES, STATUSES } from './store/record.ts';
+import { indexMemory } from './store/search-index.ts';
 
 const time = z.iso.datetime({ offset: true }).transform((text) => Date.parse(text));
 const texts = z.array(z.string()).default([]);

@@ -2,12 +2,12 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { UserError } from '../logs/user-error.ts';
-import { type StoreFault, storeFault } from '../store/driver.ts';
-import { loadDriver } from '../store/load-driver.ts';
-import { type StoreLocation, storeLocation } from '../store/location.ts';
-import { openStore, repair, type Store } from '../store/open.ts';
-import { whyReadOnly } from '../store/read-only.ts';
+import { UserError } from '../common/user-error.ts';
+import { type StoreFault, storeFault } from './store/driver.ts';
+import { loadDriver } from './store/load-driver.ts';
+import { type StoreLocation, storeLocation } from './store/location.ts';
+import { openStore, repair, type Store } from './store/open.ts';
+import { whyReadOnly } from './store/read-only.ts';
 
 /** Retries when another process locks the file for longer than SQLite's busy timeout. */
 const BUSY_TRIES = 3;

@@ -1,10 +1,10 @@
-import { UserError } from '../logs/user-error.ts';
-import { cleanText } from '../safety/clean-text.ts';
-import { maskFields, maskSecrets } from '../safety/mask-secrets.ts';
-import { REDACTED } from '../safety/secrets/redaction.ts';
-import type { MemoryType, NewRecord, Outcome } from '../store/record.ts';
-import type { IndexedText } from '../store/search-index.ts';
+import { cleanText } from '../common/safety/clean-text.ts';
+import { maskFields, maskSecrets } from '../common/safety/mask-secrets.ts';
+import { REDACTED } from '../common/safety/secrets/redaction.ts';
+import { UserError } from '../common/user-error.ts';
 import { identifierParts } from './search/words.ts';
+import type { MemoryType, NewRecord, Outcome } from './store/record.ts';
+import type { IndexedText } from './store/search-index.ts';
 
 /** Cleans text and masks secrets for storage. Masks the whole text (for multi-line keys) and then each line. */
 export function safeText(text: string): string {

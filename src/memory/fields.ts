@@ -1,7 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { UserError } from '../logs/user-error.ts';
-import { loadCatalogue } from '../patterns/load-catalogue.ts';
-import { truncateText } from '../safety/quote-line.ts';
+import { loadCatalogue } from '../catalog/patterns/load-catalog.ts';
+import { truncateText } from '../common/safety/quote-line.ts';
+import { UserError } from '../common/user-error.ts';
+import { readContent, safeLine, safeText } from './content.ts';
 import {
   type EvidenceLine,
   type Link,
@@ -11,8 +12,7 @@ import {
   OUTCOMES,
   type Outcome,
   type Status,
-} from '../store/record.ts';
-import { readContent, safeLine, safeText } from './content.ts';
+} from './store/record.ts';
 
 /** Default lifetime of a working memory. */
 const WORKING_MS = 24 * 3_600_000;

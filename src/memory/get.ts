@@ -1,5 +1,8 @@
-import { UserError } from '../logs/user-error.ts';
-import { loadCatalogue } from '../patterns/load-catalogue.ts';
+import { loadCatalogue } from '../catalog/patterns/load-catalog.ts';
+import { UserError } from '../common/user-error.ts';
+import { readMemory } from './connection.ts';
+import { isObject } from './content.ts';
+import { modulePath } from './fields.ts';
 import {
   findBySeq,
   findLatest,
@@ -11,12 +14,9 @@ import {
   linksTo,
   recentHistory,
   replacedBy,
-} from '../store/memories.ts';
-import type { Store } from '../store/open.ts';
-import type { Link, MemoryRecord } from '../store/record.ts';
-import { readMemory } from './connection.ts';
-import { isObject } from './content.ts';
-import { modulePath } from './fields.ts';
+} from './store/memories.ts';
+import type { Store } from './store/open.ts';
+import type { Link, MemoryRecord } from './store/record.ts';
 
 const MAX_INCOMING = 20;
 const MAX_HISTORY = 20;

@@ -1,15 +1,15 @@
 import { existsSync, statSync } from 'node:fs';
-import { counted } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
-import { Database } from '../store/database.ts';
-import type { Driver } from '../store/driver.ts';
-import { loadDriver } from '../store/load-driver.ts';
-import { storeLocation } from '../store/location.ts';
-import { checkStore } from '../store/open.ts';
-import { whyReadOnly } from '../store/read-only.ts';
-import { countMemories } from '../store/search-index.ts';
-import { filesSetAside, salvageAdvice } from '../store/set-aside.ts';
+import { counted } from '../common/plural.ts';
+import { UserError } from '../common/user-error.ts';
 import { readMemory } from './connection.ts';
+import { Database } from './store/database.ts';
+import type { Driver } from './store/driver.ts';
+import { loadDriver } from './store/load-driver.ts';
+import { storeLocation } from './store/location.ts';
+import { checkStore } from './store/open.ts';
+import { whyReadOnly } from './store/read-only.ts';
+import { countMemories } from './store/search-index.ts';
+import { filesSetAside, salvageAdvice } from './store/set-aside.ts';
 
 /** One line of the `doctor` report. */
 export interface MemoryCheck {

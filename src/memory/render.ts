@@ -1,5 +1,5 @@
-import { counted, countedOf } from '../logs/plural.ts';
-import { type MarkdownStyle, PLAIN_STYLE } from '../safety/markup.ts';
+import { counted, countedOf } from '../common/plural.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
 import type { GetAnswer, ModuleAnswer, Omission, SearchResults } from './answers.ts';
 import { isObject } from './content.ts';
 import type { StatsAnswer } from './stats.ts';

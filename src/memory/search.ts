@@ -1,7 +1,11 @@
-import type { MemoryFilter } from '../store/filter.ts';
-import { findBySeq } from '../store/memories.ts';
-import type { Store } from '../store/open.ts';
-import type { MemoryRecord } from '../store/record.ts';
+import { readMemory } from './connection.ts';
+import { contentWords } from './content.ts';
+import { readQuery, type SearchQuery } from './search/query.ts';
+import { bestSnippet, metadataBoost, type Ranked, rank } from './search/rank.ts';
+import type { MemoryFilter } from './store/filter.ts';
+import { findBySeq } from './store/memories.ts';
+import type { Store } from './store/open.ts';
+import type { MemoryRecord } from './store/record.ts';
 import {
   type Candidate,
   countMemories,
@@ -9,11 +13,7 @@ import {
   findCandidates,
   findNewest,
   verifyIndex,
-} from '../store/search-index.ts';
-import { readMemory } from './connection.ts';
-import { contentWords } from './content.ts';
-import { readQuery, type SearchQuery } from './search/query.ts';
-import { bestSnippet, metadataBoost, type Ranked, rank } from './search/rank.ts';
+} from './store/search-index.ts';
 
 /** How many full-text matches are reranked. */
 const CANDIDATES = 100;

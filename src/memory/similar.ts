@@ -1,9 +1,9 @@
-import type { Store } from '../store/open.ts';
-import type { NewRecord } from '../store/record.ts';
-import { countMemories, documentFrequency, findCandidates } from '../store/search-index.ts';
 import { indexText } from './content.ts';
 import { stem } from './search/stem.ts';
 import { isStopWord, tokenize } from './search/words.ts';
+import type { Store } from './store/open.ts';
+import type { NewRecord } from './store/record.ts';
+import { countMemories, documentFrequency, findCandidates } from './store/search-index.ts';
 
 /** A near-duplicate of a new memory. */
 export interface Similar {

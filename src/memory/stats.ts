@@ -1,6 +1,7 @@
 import { statSync } from 'node:fs';
-import { loadCatalogue } from '../patterns/load-catalogue.ts';
-import type { Store } from '../store/open.ts';
+import { loadCatalogue } from '../catalog/patterns/load-catalog.ts';
+import { readMemory } from './connection.ts';
+import type { Store } from './store/open.ts';
 import {
   type BriefRow,
   type CountRow,
@@ -15,8 +16,7 @@ import {
   resolutionTimes,
   type Span,
   unresolved,
-} from '../store/stats.ts';
-import { readMemory } from './connection.ts';
+} from './store/stats.ts';
 import { iso } from './views.ts';
 
 const MAX_GROUPS = 15;

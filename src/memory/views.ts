@@ -1,9 +1,9 @@
-import { truncateText } from '../safety/quote-line.ts';
-import type { HistoryRow } from '../store/memories.ts';
-import type { MemoryRecord } from '../store/record.ts';
+import { truncateText } from '../common/safety/quote-line.ts';
 import { contentWords, isObject } from './content.ts';
 import type { MemoryDetails } from './get.ts';
 import type { SearchHit } from './search.ts';
+import type { HistoryRow } from './store/memories.ts';
+import type { MemoryRecord } from './store/record.ts';
 
 /** A link as an answer shows it. */
 interface LinkView {

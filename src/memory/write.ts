@@ -1,8 +1,4 @@
-import { UserError } from '../logs/user-error.ts';
-import { addHistory, deleteRow, insertRow, updateRow } from '../store/memories.ts';
-import type { Store } from '../store/open.ts';
-import type { MemoryRecord, NewRecord } from '../store/record.ts';
-import { indexMemory, unindexMemory } from '../store/search-index.ts';
+import { UserError } from '../common/user-error.ts';
 import { changeMemory, readMemory } from './connection.ts';
 import { type Content, indexText, readContent, safeLine } from './content.ts';
 import {
@@ -23,6 +19,10 @@ import {
 } from './fields.ts';
 import { requireMemoryById } from './get.ts';
 import { findSimilar, type Similar } from './similar.ts';
+import { addHistory, deleteRow, insertRow, updateRow } from './store/memories.ts';
+import type { Store } from './store/open.ts';
+import type { MemoryRecord, NewRecord } from './store/record.ts';
+import { indexMemory, unindexMemory } from './store/search-index.ts';
 
 /** The arguments of `memory_create`. */
 export interface CreateRequest extends MemoryFields {

@@ -1,9 +1,9 @@
 /** The analysis behind `analyze_metrics`: reads the series, runs each step and assembles the answer. */
 
-import { takeTurns } from '../logs/files/take-turns.ts';
-import { counted, countedOf } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
-import { groupBy, maxBy, soleItem } from '../statistics/collections.ts';
+import { groupBy, maxBy, soleItem } from '../common/collections.ts';
+import { counted, countedOf } from '../common/plural.ts';
+import { takeTurns } from '../common/take-turns.ts';
+import { UserError } from '../common/user-error.ts';
 import {
   type FullAnswer,
   MAX_LIMIT,

@@ -1,8 +1,8 @@
 /** The answer of `analyze_metrics`, and how it is cut to size. */
 
-import type { SuggestedCall } from '../safety/markup.ts';
-import { dropEmpty, jsonBytes, sanitize } from '../safety/safe-output.ts';
-import { maxBy } from '../statistics/collections.ts';
+import { maxBy } from '../common/collections.ts';
+import type { SuggestedCall } from '../common/safety/markup.ts';
+import { dropEmpty, jsonBytes, sanitize } from '../common/safety/safe-output.ts';
 import type { Change } from './detect/anomalies.ts';
 
 type Optional<Fields> = { [Name in keyof Fields]?: Fields[Name] | undefined };

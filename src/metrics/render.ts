@@ -1,7 +1,7 @@
 /** An answer as Markdown, and the parts of it that the report shares. */
 
-import { counted } from '../logs/plural.ts';
-import { escapeLineStart, type MarkdownStyle } from '../safety/markup.ts';
+import { counted } from '../common/plural.ts';
+import { escapeLineStart, type MarkdownStyle } from '../common/safety/markup.ts';
 import type { MetricsAnswer } from './answer.ts';
 import { WEAK_EVIDENCE } from './verdict.ts';
 

@@ -6,11 +6,11 @@ import {
   weightedLinearRegression,
   weightedMean,
 } from 'simple-statistics';
-import { counted } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
-import { append, groupBy, maxBy } from '../statistics/collections.ts';
-import { median } from '../statistics/quantile.ts';
-import { countBelow, medianOf, normalScore } from '../statistics/robust.ts';
+import { append, groupBy, maxBy } from '../common/collections.ts';
+import { counted } from '../common/plural.ts';
+import { median } from '../common/statistics/quantile.ts';
+import { countBelow, medianOf, normalScore } from '../common/statistics/robust.ts';
+import { UserError } from '../common/user-error.ts';
 import type { Complexity, ScalingRow } from './answer.ts';
 import { rounded, shortName, twoDecimals } from './describe.ts';
 import { matcherOf, suggestNames } from './find-series.ts';

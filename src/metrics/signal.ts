@@ -1,4 +1,4 @@
-import { countBelow, medianOf } from '../statistics/robust.ts';
+import { countBelow, medianOf } from '../common/statistics/robust.ts';
 import { counterHintOf, type Role, roleOf } from './metric-names.ts';
 import type { Series, Thinned } from './series.ts';
 

@@ -1,9 +1,9 @@
 /** Parses and checks rules such as `p99(latency_ms)<250`. */
 
-import { countedOf } from '../logs/plural.ts';
-import { findUnit } from '../logs/quantity.ts';
-import { UserError } from '../logs/user-error.ts';
-import { quantileOfSorted, sortedCopy } from '../statistics/robust.ts';
+import { countedOf } from '../common/plural.ts';
+import { findUnit } from '../common/quantity.ts';
+import { quantileOfSorted, sortedCopy } from '../common/statistics/robust.ts';
+import { UserError } from '../common/user-error.ts';
 import type { ThresholdRow } from './answer.ts';
 import { formatTime, rounded, shortName } from './describe.ts';
 import { matcherOf, suggestNames } from './find-series.ts';

@@ -1,6 +1,6 @@
 /** The opening sentences of an answer. */
 
-import { counted, countedOf } from '../logs/plural.ts';
+import { counted, countedOf } from '../common/plural.ts';
 import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answer.ts';
 import { describeAnomaly, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';

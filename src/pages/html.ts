@@ -3,7 +3,7 @@
 import { createHash } from 'node:crypto';
 import { readFileSync } from 'node:fs';
 import { packageFile } from '../common/package-files.ts';
-import { escapeMarkup } from '../safety/markup.ts';
+import { escapeMarkup } from '../common/safety/markup.ts';
 import {
   type Block,
   type Chart,
@@ -15,10 +15,10 @@ import {
   type Text,
 } from './document.ts';
 
-/** The bundles of `src/browser`. */
+/** The bundles of `src/pages/browser`. */
 const ASSETS = packageFile('dist/browser/');
 
-/** @param script the name of the entry point in `src/browser/pages` that draws the document's charts */
+/** @param script the name of the entry point in `src/pages/browser/pages` that draws the document's charts */
 export function renderHtmlPage({ title, blocks, details = [] }: PageDocument, script: string): string {
   const [code = '', style = ''] = [`${script}.js`, 'page.css'].map((name) =>
     readFileSync(new URL(name, ASSETS), 'utf8'),

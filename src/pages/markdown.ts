@@ -1,6 +1,6 @@
 /** Renders a document as Markdown in which no input text can become markup. */
 
-import { codeBlock, codeSpan, escapeMarkdown } from '../safety/markup.ts';
+import { codeBlock, codeSpan, escapeMarkdown } from '../common/safety/markup.ts';
 import { type Block, type Inline, inlinesOf, isEmpty, type PageDocument, type Text } from './document.ts';
 
 export function renderMarkdownPage({ title, blocks }: PageDocument): string {

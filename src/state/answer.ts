@@ -1,6 +1,6 @@
 /** The answer of `compare_state`, and how it is cut to size. */
-import { MAX_QUOTE_CHARS, truncateText } from '../safety/quote-line.ts';
-import { jsonBytes, sanitize } from '../safety/safe-output.ts';
+import { MAX_QUOTE_CHARS, truncateText } from '../common/safety/quote-line.ts';
+import { jsonBytes, sanitize } from '../common/safety/safe-output.ts';
 import { type DifferenceRow, describeDifference } from './describe.ts';
 import type { Difference } from './differences.ts';
 import type { Relation } from './relation.ts';

@@ -1,8 +1,8 @@
 import { basename, dirname } from 'node:path';
-import { takeTurns } from '../logs/files/take-turns.ts';
-import { counted, plural } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
-import { quoteLine } from '../safety/quote-line.ts';
+import { counted, plural } from '../common/plural.ts';
+import { quoteLine } from '../common/safety/quote-line.ts';
+import { takeTurns } from '../common/take-turns.ts';
+import { UserError } from '../common/user-error.ts';
 import type { Comparison, StateAnswer } from './answer.ts';
 import { describeTally } from './describe.ts';
 import { findDifferences } from './differences.ts';

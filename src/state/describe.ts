@@ -1,6 +1,6 @@
 /** Puts differences and the result of a comparison into words. */
-import { counted, plural } from '../logs/plural.ts';
-import { MAX_QUOTE_CHARS, quoteLine } from '../safety/quote-line.ts';
+import { counted, plural } from '../common/plural.ts';
+import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import type { Difference } from './differences.ts';
 import { formatPath } from './path.ts';
 import { type Caveat, RELATIONS, type Relation, writeTimeOf } from './relation.ts';

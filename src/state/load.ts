@@ -1,7 +1,7 @@
 /** Reads the snapshots one after another. Only the first is kept whole; of the others, what differs. */
 import { isDeepStrictEqual } from 'node:util';
 import { getHeapStatistics } from 'node:v8';
-import { takeTurns } from '../logs/files/take-turns.ts';
+import { takeTurns } from '../common/take-turns.ts';
 import { type Snapshot, SnapshotColumns } from './identity.ts';
 import { Normalizer, type Rules } from './normalize.ts';
 import type { IgnorePatterns } from './path.ts';

@@ -1,5 +1,5 @@
 /** Paths into a snapshot: how answers write them, and how `ignore` patterns match them. */
-import { UserError } from '../logs/user-error.ts';
+import { UserError } from '../common/user-error.ts';
 
 /** A member's name, a position in a list, a range of positions, or the id of a row and the fields it is made of. */
 export type Step = string | number | { from: number; to: number } | { key: string; id: string };

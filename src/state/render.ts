@@ -1,4 +1,4 @@
-import type { MarkdownStyle } from '../safety/markup.ts';
+import type { MarkdownStyle } from '../common/safety/markup.ts';
 import type { StateAnswer } from './answer.ts';
 import type { DifferenceRow, ValueRow } from './describe.ts';
 

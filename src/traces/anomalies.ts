@@ -1,5 +1,5 @@
-import { counted } from '../logs/plural.ts';
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy } from '../common/collections.ts';
+import { counted } from '../common/plural.ts';
 import { isAsyncChild, type PathSection } from './critical-path.ts';
 import { classifyCall, hasFailedChild, type Profile } from './profile.ts';
 import { quantile, robustDeviation, sorted } from './statistics.ts';

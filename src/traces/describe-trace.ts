@@ -1,4 +1,4 @@
-import { quoteLine } from '../safety/quote-line.ts';
+import { quoteLine } from '../common/safety/quote-line.ts';
 import { type Anomaly, findAnomalies } from './anomalies.ts';
 import type { PathRow, SpanRow, TraceDetail, TraceRow } from './answer.ts';
 import { type AdjustedStarts, adjustSkew } from './clock-skew.ts';

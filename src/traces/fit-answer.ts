@@ -1,4 +1,4 @@
-import { jsonBytes } from '../safety/safe-output.ts';
+import { jsonBytes } from '../common/safety/safe-output.ts';
 import type { Omission, TraceAnswer } from './answer.ts';
 import type { ExecutionAnswer } from './causality/answer.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy } from '../common/collections.ts';
 import type { LoadedTraces, TraceContext } from './load-traces.ts';
 import type { JsonObject } from './readers/json.ts';
 import type { TraceRecord } from './readers/log-records.ts';

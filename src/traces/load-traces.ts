@@ -1,9 +1,9 @@
+import { groupBy } from '../common/collections.ts';
+import { counted } from '../common/plural.ts';
 import type { LogFile } from '../logs/event.ts';
-import type { FoundFiles } from '../logs/files/find-files.ts';
-import { counted } from '../logs/plural.ts';
+import type { FoundFiles } from '../logs/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
-import { groupBy } from '../statistics/collections.ts';
-import type { TemplateMiner } from '../templates/template-miner.ts';
+import type { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
 import { LogMessages } from './readers/log-messages.ts';
 import { LogRecords } from './readers/log-records.ts';

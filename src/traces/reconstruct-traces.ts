@@ -1,7 +1,7 @@
-import { findFiles } from '../logs/files/find-files.ts';
-import { counted, countedOf } from '../logs/plural.ts';
-import { UserError } from '../logs/user-error.ts';
-import { TemplateMiner } from '../templates/template-miner.ts';
+import { counted, countedOf } from '../common/plural.ts';
+import { UserError } from '../common/user-error.ts';
+import { findFiles } from '../logs/find-files.ts';
+import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
 import { analyzeExecutions } from './causality/answer.ts';

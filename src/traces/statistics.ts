@@ -1,4 +1,4 @@
-import { rankSum } from '../statistics/significance.ts';
+import { rankSum } from '../common/statistics/significance.ts';
 
 /** A reservoir sample (Vitter's algorithm R) with a fixed seed. */
 export class Sample {

@@ -1,4 +1,4 @@
-import { groupBy } from '../statistics/collections.ts';
+import { groupBy } from '../common/collections.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';

@@ -1,4 +1,4 @@
-import { counted, plural } from '../logs/plural.ts';
+import { counted, plural } from '../common/plural.ts';
 import { mergePartialSpans, normalizeId, type Span } from './span.ts';
 
 /** The spans of one trace as an index-based tree. The spans themselves are not modified. */

@@ -12,7 +12,7 @@ afterAll(() => rmSync(folder, { recursive: true, force: true }));
 /** Runs the script as in a checkout without git history. */
 function run(...args: string[]) {
   const env = { ...process.env, GIT_DIR: join(folder, 'no-repository') };
-  return spawnSync(process.execPath, [join(ROOT, 'test/eval/corpus.mjs'), ...args], {
+  return spawnSync(process.execPath, [join(ROOT, 'eval/scripts/corpus.mjs'), ...args], {
     encoding: 'utf8',
     env,
   });

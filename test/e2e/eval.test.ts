@@ -5,9 +5,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
-import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { labelledIncidents } from '../eval/labelled-incidents.mjs';
-import { missReports } from '../eval/miss-report.mjs';
+import { labelledIncidents } from '../../eval/scripts/labelled-incidents.mjs';
+import { missReports } from '../../eval/scripts/miss-report.mjs';
+import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const TRUTH = z.strictObject({
@@ -21,7 +21,9 @@ const TRUTH = z.strictObject({
 });
 
 function run(script: string, ...args: string[]) {
-  const child = spawnSync(process.execPath, [join(ROOT, 'test/eval', script), ...args], { encoding: 'utf8' });
+  const child = spawnSync(process.execPath, [join(ROOT, 'eval/scripts', script), ...args], {
+    encoding: 'utf8',
+  });
   return { status: child.status, stdout: child.stdout, stderr: child.stderr };
 }
 
@@ -75,7 +77,7 @@ describe('transformed recordings', () => {
   // No timeout: the result must not depend on the speed of the machine.
   beforeAll(async () => {
     mkdirSync(platform);
-    execFileSync('tar', ['-xzf', join(ROOT, 'test/recordings/fixtures/combine.tar.gz'), '-C', platform]);
+    execFileSync('tar', ['-xzf', join(ROOT, 'eval/recordings/fixtures/combine.tar.gz'), '-C', platform]);
     for (const [script, mode, source] of TRANSFORMS)
       expect(run(script, mode, join(folder, mode), source).status, mode).toBe(0);
     for (const name of ['zookeeper-process-pause', 'etcd-healthy-rolling-restart'])

@@ -3,9 +3,9 @@ import { once } from 'node:events';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
+import { serve } from '../input/sources/harness.ts';
+import { startLoki } from '../input/sources/loki-stand-in.ts';
 import { loadIncident } from '../servers/support/incidents.ts';
-import { serve } from '../sources/harness.ts';
-import { startLoki } from '../sources/loki-stand-in.ts';
 import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
 
 const { lines, since, until } = loadIncident('etcd-leader-cut-off');

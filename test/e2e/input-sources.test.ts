@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { tarOf, zipOf } from '../logs/files/build-archive.ts';
+import { tarOf, zipOf } from '../input/files/build-archive.ts';
 import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
 
 const SESSIONS = fileURLToPath(new URL('../../sessions/', import.meta.url));

@@ -18,7 +18,7 @@ import { promisify } from 'node:util';
 import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
-import { assembleBundle } from '../../hosts/mcpb.mjs';
+import { assembleBundle } from '../../packaging/mcpb.mjs';
 import { prose } from '../fenced-blocks.ts';
 import { node22 } from './node22.ts';
 

@@ -2,7 +2,7 @@ import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
 import { appendFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { MAX_REQUEST_BYTES } from '../../src/commands/stdio-server.ts';
+import { MAX_REQUEST_BYTES } from '../../src/app/commands/stdio-server.ts';
 import { CLI, startServer, temporaryFolder } from './start-server.ts';
 
 const INITIALIZE = {

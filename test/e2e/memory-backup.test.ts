@@ -17,13 +17,13 @@ import {
 } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { exportToFile, textLines } from '../../src/commands/memory-backup.ts';
-import { UserError } from '../../src/logs/user-error.ts';
+import { exportToFile, textLines } from '../../src/app/commands/memory-backup.ts';
+import { UserError } from '../../src/common/user-error.ts';
 import { importMemories } from '../../src/memory/backup.ts';
 import { closeMemory } from '../../src/memory/connection.ts';
 import { createMemory } from '../../src/memory/write.ts';
+import { connect } from '../memory/store/connect.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
-import { connect } from '../store/connect.ts';
 import { CLI, canRunAsNobody, temporaryFolder } from './start-server.ts';
 
 const COUNT = 40;

@@ -3,7 +3,7 @@ import { chmodSync, existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { connect } from '../store/connect.ts';
+import { connect } from '../memory/store/connect.ts';
 import { CLI, canRunAsNobody, startServer, temporaryFolder, textOf } from './start-server.ts';
 
 const PARTITION = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));

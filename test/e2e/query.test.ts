@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryAnswer } from '../../src/analysis/query/fit-answer.ts';
+import type { QueryAnswer } from '../../src/logs/query/fit-answer.ts';
 import { CLI, openServer, type RunningServer, textOf } from './start-server.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'query-')));

@@ -4,11 +4,11 @@ import { promisify } from 'node:util';
 import { describe, expect, it } from 'vitest';
 import * as z from 'zod';
 
-const SCRIPT = fileURLToPath(new URL('../eval/corpus.mjs', import.meta.url));
+const SCRIPT = fileURLToPath(new URL('../../eval/scripts/corpus.mjs', import.meta.url));
 
 /**
  * Limits on the shares that `npm run eval:corpus -- --subset` prints. They lie a few points from the measured values,
- * so that single answers may change. test/recordings/README.md defines the measures.
+ * so that single answers may change. eval/recordings/README.md defines the measures.
  */
 const LIMITS = {
   atLeast: { exact: 0.62, accepted: 0.74, culprit: 0.68, onset: 0.63 },

@@ -8,7 +8,7 @@ import { expectShown } from './expect-shown.ts';
 import { startServer, temporaryFolder, textOf } from './start-server.ts';
 
 const SESSIONS = fileURLToPath(new URL('../../sessions', import.meta.url));
-const PROGRAM = fileURLToPath(new URL('../../lab/agents/run.mjs', import.meta.url));
+const PROGRAM = fileURLToPath(new URL('../../eval/lab/agents/run.mjs', import.meta.url));
 
 const read = (name: string): string => readFileSync(join(SESSIONS, name, 'README.md'), 'utf8');
 const reproduced = readdirSync(SESSIONS).filter(

@@ -24,7 +24,7 @@ describe('node:sqlite', () => {
       'node_modules/vitest/vitest.mjs',
       'run',
       ...options,
-      'test/store/',
+      'test/memory/store/',
       'test/memory/',
     );
     expect(status, stdout + stderr).toBe(0);

@@ -7,7 +7,7 @@ import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
 import { type CallToolResult, CallToolResultSchema } from '@modelcontextprotocol/sdk/types.js';
 import { onTestFinished } from 'vitest';
-import { expectValidAnswer } from '../tools/valid-answer.ts';
+import { expectValidAnswer } from '../app/tools/valid-answer.ts';
 
 /** The built program: `npm test` builds before it runs these. */
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));

@@ -1,9 +1,9 @@
 // A worker with the real message loop and a service that misbehaves on request: the URI says how.
 import { writeFileSync } from 'node:fs';
 import { parentPort, threadId } from 'node:worker_threads';
-import { UserError } from '../../dist/logs/user-error.js';
-import { replaceFile } from '../../dist/safety/output-file.js';
-import { answerCalls } from '../../dist/service/answer-calls.js';
+import { answerCalls } from '../../dist/app/service/answer-calls.js';
+import { replaceFile } from '../../dist/common/safety/output-file.js';
+import { UserError } from '../../dist/common/user-error.js';
 
 const BEHAVIORS = {
   thread: () => String(threadId),

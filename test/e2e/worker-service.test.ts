@@ -2,10 +2,10 @@ import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { UserError } from '../../src/logs/user-error.ts';
-import { allowedFolders } from '../../src/safety/allowed-paths.ts';
-import { type CallControl, createService } from '../../src/service/service.ts';
-import { WorkerService } from '../../src/service/worker-service.ts';
+import { type CallControl, createService } from '../../src/app/service/service.ts';
+import { WorkerService } from '../../src/app/service/worker-service.ts';
+import { allowedFolders } from '../../src/common/safety/allowed-paths.ts';
+import { UserError } from '../../src/common/user-error.ts';
 import { temporaryFolder } from './start-server.ts';
 
 function stubService() {

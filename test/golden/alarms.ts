@@ -1,5 +1,5 @@
 import { tmpdir } from 'node:os';
-import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
+import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 
 export interface Alarm {
   pattern: string;

@@ -4,14 +4,14 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import type { Analysis } from '../../src/analysis/types.ts';
-import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import type { Analysis } from '../../src/diagnosis/types.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 async function answerTo(system: string, scenario: string): Promise<Analysis> {
   const folder = temporaryFolder({});
-  const archive = fileURLToPath(new URL('../recordings/fixtures/claims.tar.gz', import.meta.url));
+  const archive = fileURLToPath(new URL('../../eval/recordings/fixtures/claims.tar.gz', import.meta.url));
   execFileSync('tar', ['-xzf', archive, '-C', folder]);
   const paths = [`${system}-${scenario}/logs`];
   return (await analyzeLogs({ ...REQUEST, paths }, { baseFolder: folder })).analysis;

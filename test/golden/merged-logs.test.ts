@@ -4,7 +4,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../src/logs/read-events.ts';
-import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { type Alarm, alarmsIn } from './alarms.ts';
 
 const RECORDINGS = [

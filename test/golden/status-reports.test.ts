@@ -6,16 +6,16 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
-import { analyzeLogs } from '../../src/analysis/analyze-logs.ts';
-import { queryLogs } from '../../src/analysis/query-logs.ts';
-import { analyzeFiles } from '../analysis/analyze-files.ts';
+import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { queryLogs } from '../../src/logs/query/query-logs.ts';
+import { analyzeFiles } from '../diagnosis/analyze-files.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
 for (const system of ['kubernetes-managed', 'docker-host'])
   execFileSync('tar', [
     '-xzf',
-    fileURLToPath(new URL(`../recordings/fixtures/${system}.tar.gz`, import.meta.url)),
+    fileURLToPath(new URL(`../../eval/recordings/fixtures/${system}.tar.gz`, import.meta.url)),
     '-C',
     folder,
   ]);

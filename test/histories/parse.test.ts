@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
+import { UserError } from '../../src/common/user-error.ts';
 import { parseHistory } from '../../src/histories/read/parse.ts';
-import { UserError } from '../../src/logs/user-error.ts';
 import { checkText } from './check-text.ts';
 
 /** One write and one read of it, in each supported format. */

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, describe, expect, it } from 'vitest';
 import { inferDateOrders } from '../../src/logs/date-orders.ts';
-import { findFiles } from '../../src/logs/files/find-files.ts';
+import { findFiles } from '../../src/logs/find-files.ts';
 import { readEvents } from '../../src/logs/read-events.ts';
 import type { DateOrder } from '../../src/logs/times/numeric-date.ts';
 

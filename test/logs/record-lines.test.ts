@@ -1,9 +1,9 @@
 import { expect, it } from 'vitest';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { lineNumberAt } from '../../src/logs/event.ts';
-import { findFiles } from '../../src/logs/files/find-files.ts';
+import { findFiles } from '../../src/logs/find-files.ts';
 import { readEvents } from '../../src/logs/read-events.ts';
-import { temporaryFolder } from './files/temporary-folder.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 async function read(text: string, newestFirst: boolean): Promise<LogEvent[]> {
   const { files } = await findFiles(['.'], { baseFolder: temporaryFolder({ 'a.log': text }) });

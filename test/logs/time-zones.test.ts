@@ -2,7 +2,7 @@ import { mkdtempSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { findFiles } from '../../src/logs/files/find-files.ts';
+import { findFiles } from '../../src/logs/find-files.ts';
 import { readEvents } from '../../src/logs/read-events.ts';
 import { inferTimeZones } from '../../src/logs/time-zones.ts';
 

@@ -1,9 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
-import { formatNanos } from '../../src/captures/log-entry.ts';
-import { kubernetesSource } from '../../src/sources/kinds/kubernetes/index.ts';
-import { sourceContext } from '../sources/harness.ts';
+import { formatNanos } from '../../src/input/captures/log-entry.ts';
+import { kubernetesSource } from '../../src/input/sources/kinds/kubernetes/index.ts';
+import { sourceContext } from '../input/sources/harness.ts';
 import { INCIDENTS, loadIncident } from './support/incidents.ts';
 import { type ContainerSpec, type PodSpec, startKubernetes } from './support/kubernetes.ts';
 import { replayRecording } from './support/kubernetes-recordings.ts';

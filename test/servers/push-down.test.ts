@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import type { AnalyzeLogsAnswer, FetchTelemetryAnswer } from '../../src/index.ts';
-import { parseSources } from '../../src/sources/config.ts';
+import { parseSources } from '../../src/input/sources/config.ts';
 import { type LogRow, startChdb, startClickHouse } from './support/clickhouse.ts';
 import {
   healthyPart,

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { compareStateOutput } from '../../src/app/tools/schemas/compare-state.ts';
 import { compareState } from '../../src/index.ts';
-import { compareStateOutput } from '../../src/tools/schemas/compare-state.ts';
 import { temporaryFolder } from '../e2e/start-server.ts';
 
 /** Writes files into a temporary folder. Anything but text and bytes is written as JSON. */

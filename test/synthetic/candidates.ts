@@ -1,10 +1,10 @@
-import { buildFindings } from '../../src/analysis/findings.ts';
-import type { AnalyzeRequest, Finding } from '../../src/analysis/types.ts';
-import { type Candidate, cite } from '../../src/detectors/detector.ts';
-import type { Observation } from '../../src/evidence/observation.ts';
-import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { detect, type Ranking, type RankingContext, rank } from '../../src/ranking/rank.ts';
-import type { Node } from '../../src/topology/node.ts';
+import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { buildFindings } from '../../src/diagnosis/answer/findings.ts';
+import { type Candidate, cite } from '../../src/diagnosis/detectors/detector.ts';
+import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
+import { detect, type Ranking, type RankingContext, rank } from '../../src/diagnosis/ranking/rank.ts';
+import type { Node } from '../../src/diagnosis/topology/node.ts';
+import type { AnalyzeRequest, Finding } from '../../src/diagnosis/types.ts';
 import { deepFreeze } from './deep-freeze.ts';
 import { REQUEST } from './diagnose-logs.ts';
 import { observed, timelineWith } from './observations.ts';

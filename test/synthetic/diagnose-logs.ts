@@ -1,18 +1,22 @@
-import { buildFindings } from '../../src/analysis/findings.ts';
-import type { Finding } from '../../src/analysis/types.ts';
-import { DETECTORS } from '../../src/detectors/registry.ts';
-import { type BuiltEvidence, buildEvidence } from '../../src/evidence/build-evidence.ts';
-import type { ClusterEvidence } from '../../src/evidence/evidence.ts';
+import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { SignalMatcher } from '../../src/catalog/signals/signal-matcher.ts';
+import { buildFindings } from '../../src/diagnosis/answer/findings.ts';
+import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
+import { type BuiltEvidence, buildEvidence } from '../../src/diagnosis/evidence/build-evidence.ts';
+import type { ClusterEvidence } from '../../src/diagnosis/evidence/evidence.ts';
+import { detect, rank } from '../../src/diagnosis/ranking/rank.ts';
+import type { Scored } from '../../src/diagnosis/ranking/score.ts';
+import { LogScan } from '../../src/diagnosis/scan/log-scan.ts';
+import {
+  prepareVocabulary,
+  type ScanVocabulary,
+  ShapeCatalog,
+} from '../../src/diagnosis/scan/shape-catalog.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/timeline/timeline.ts';
+import type { Node } from '../../src/diagnosis/topology/node.ts';
+import type { Finding } from '../../src/diagnosis/types.ts';
 import type { LogEvent } from '../../src/logs/event.ts';
 import { eventsOfText } from '../../src/logs/read-events.ts';
-import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { detect, rank } from '../../src/ranking/rank.ts';
-import type { Scored } from '../../src/ranking/score.ts';
-import { LogScan } from '../../src/scan/log-scan.ts';
-import { prepareVocabulary, type ScanVocabulary, ShapeCatalog } from '../../src/scan/shape-catalog.ts';
-import { SignalMatcher } from '../../src/signals/signal-matcher.ts';
-import { buildTimeline, type ClusterTimeline } from '../../src/timeline/timeline.ts';
-import type { Node } from '../../src/topology/node.ts';
 import { deepFreeze } from './deep-freeze.ts';
 
 /** Logs in memory: the text of each file by its name. */

@@ -1,8 +1,8 @@
-import type { Observation } from '../../src/evidence/observation.ts';
-import { loadCatalogue } from '../../src/patterns/load-catalogue.ts';
-import { buildTimeline, type ClusterTimeline } from '../../src/timeline/timeline.ts';
-import type { Node } from '../../src/topology/node.ts';
-import { NodeDirectory } from '../../src/topology/node-directory.ts';
+import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
+import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/timeline/timeline.ts';
+import type { Node } from '../../src/diagnosis/topology/node.ts';
+import { NodeDirectory } from '../../src/diagnosis/topology/node-directory.ts';
 import { atSecond } from './write-log.ts';
 
 /** A node with a log. Its cluster is its name without the number. */

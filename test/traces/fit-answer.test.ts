@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { jsonBytes } from '../../src/safety/safe-output.ts';
+import { jsonBytes } from '../../src/common/safety/safe-output.ts';
 import { fitAnswer, fitLists } from '../../src/traces/fit-answer.ts';
 import { reconstruct } from './fixtures.ts';
 

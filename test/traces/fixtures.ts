@@ -8,7 +8,7 @@ import {
 } from '../../src/traces/reconstruct-traces.ts';
 import { createSpan, type Span } from '../../src/traces/span.ts';
 import { buildTree, type TraceTree } from '../../src/traces/tree.ts';
-import { temporaryFolder } from '../logs/files/temporary-folder.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 /** Shorthand for a span. Times are in microseconds. */
 export type ShortSpan = Partial<Omit<Span, 'startUs' | 'durationUs'>> & {

@@ -1,4 +1,4 @@
-import { countedOf } from '../../logs/plural.ts';
+import { countedOf } from '../../common/plural.ts';
 import type { Anomaly, Budget, CheckResult, HistoryRequest, ModelName } from '../check.ts';
 import { isFunction, type Operation, type Partition, partition } from '../operation.ts';
 import { canonicalize, formatValue, isList, type Value } from '../value.ts';

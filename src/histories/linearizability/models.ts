@@ -1,4 +1,4 @@
-import { UserError } from '../../logs/user-error.ts';
+import { UserError } from '../../common/user-error.ts';
 import { isFunction, type Operation, resolveFunction } from '../operation.ts';
 import { canonicalize, formatValue, isList, isMap, type Value } from '../value.ts';
 

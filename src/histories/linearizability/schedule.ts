@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import type { Operation } from '../operation.ts';
 import { canonicalize, type Value } from '../value.ts';
 import type { Action, ObjectModel } from './models.ts';

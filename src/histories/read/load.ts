@@ -1,7 +1,7 @@
-import { findFiles } from '../../logs/files/find-files.ts';
-import { readLines } from '../../logs/files/read-lines.ts';
-import { counted } from '../../logs/plural.ts';
-import { UserError } from '../../logs/user-error.ts';
+import { counted } from '../../common/plural.ts';
+import { UserError } from '../../common/user-error.ts';
+import { readLines } from '../../input/files/read-lines.ts';
+import { findFiles } from '../../logs/find-files.ts';
 import type { HistoryEvent, Operation } from '../operation.ts';
 import { isList, type Value } from '../value.ts';
 import { parseHistory } from './parse.ts';

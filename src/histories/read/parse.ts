@@ -1,5 +1,5 @@
-import { countedOf, plural } from '../../logs/plural.ts';
-import { UserError } from '../../logs/user-error.ts';
+import { countedOf, plural } from '../../common/plural.ts';
+import { UserError } from '../../common/user-error.ts';
 import type { HistoryEvent, Outcome } from '../operation.ts';
 import { formatValue, isMap, type Value } from '../value.ts';
 import { ValueReader } from './value-reader.ts';

@@ -1,4 +1,4 @@
-import { UserError } from '../../logs/user-error.ts';
+import { UserError } from '../../common/user-error.ts';
 import { formatValue, type Value } from '../value.ts';
 
 const MAX_DEPTH = 200;

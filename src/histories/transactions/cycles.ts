@@ -1,5 +1,5 @@
-import { counted } from '../../logs/plural.ts';
-import { groupBy } from '../../statistics/collections.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
 import type { Anomaly, Budget } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue } from '../value.ts';

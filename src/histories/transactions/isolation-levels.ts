@@ -1,5 +1,5 @@
-import { unknownValue } from '../../logs/nearest-name.ts';
-import { UserError } from '../../logs/user-error.ts';
+import { unknownValue } from '../../common/nearest-name.ts';
+import { UserError } from '../../common/user-error.ts';
 import { CYCLES, ORDERS } from './cycles.ts';
 
 /** Reads of uncommitted data, and other contradictory reads. */

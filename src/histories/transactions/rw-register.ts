@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import type { AnomalyList } from '../check.ts';
 import { formatValue, type Value, valueKey } from '../value.ts';
 import { type Dependencies, type Pair, processOrder, RW, realtimeOrder, WR, WW } from './dependencies.ts';

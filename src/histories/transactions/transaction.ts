@@ -1,4 +1,4 @@
-import { UserError } from '../../logs/user-error.ts';
+import { UserError } from '../../common/user-error.ts';
 import type { AnomalyList } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue, isList, type Value, valueKey } from '../value.ts';

@@ -1,4 +1,4 @@
-import { CLOSE_BRACKET, COLON, codeAt, isDigit, SPACE } from '../chars.ts';
+import { CLOSE_BRACKET, COLON, codeAt, isDigit, SPACE } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 
 const MAX_PREFIX = 200;

@@ -1,4 +1,4 @@
-import { codeAt, firstQuoted, isDigit } from '../chars.ts';
+import { codeAt, firstQuoted, isDigit } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 
 function readAlb(text: string, context: FormatContext): ReadResult {

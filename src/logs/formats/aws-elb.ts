@@ -1,4 +1,4 @@
-import { codeAt, firstQuoted, isDigit, SPACE, tokenEnd } from '../chars.ts';
+import { codeAt, firstQuoted, isDigit, SPACE, tokenEnd } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 
 function readElb(text: string, pos: number, context: FormatContext): ReadResult {

@@ -1,4 +1,4 @@
-import { codeAt, DOT, isLower } from '../chars.ts';
+import { codeAt, DOT, isLower } from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelInside } from './text/levels.ts';

@@ -1,4 +1,15 @@
-import { AT, codeAt, DOT, isDigit, isLetter, MINUS, PIPE, SPACE, skipSpaces, UNDERSCORE } from '../chars.ts';
+import {
+  AT,
+  codeAt,
+  DOT,
+  isDigit,
+  isLetter,
+  MINUS,
+  PIPE,
+  SPACE,
+  skipSpaces,
+  UNDERSCORE,
+} from '../../common/chars.ts';
 import { unwrap } from './envelopes/unwrap.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult, WORD_LEAD } from './format.ts';
 

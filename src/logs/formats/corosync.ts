@@ -1,4 +1,4 @@
-import { tokenEnd } from '../chars.ts';
+import { tokenEnd } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelInside, levelOfWord } from './text/levels.ts';
 

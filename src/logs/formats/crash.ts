@@ -1,4 +1,4 @@
-import { codeAt, isSpace, SLASH } from '../chars.ts';
+import { codeAt, isSpace, SLASH } from '../../common/chars.ts';
 import { isProblem, type LogEvent } from '../event.ts';
 import { createEvent, type LogFormat } from './format.ts';
 import { pythonErrorOffset, startsPythonTrace } from './traces/python.ts';

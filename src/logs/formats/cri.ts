@@ -1,4 +1,4 @@
-import { codeAt, SPACE } from '../chars.ts';
+import { codeAt, SPACE } from '../../common/chars.ts';
 import { unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 

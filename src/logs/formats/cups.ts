@@ -1,4 +1,4 @@
-import { CLOSE_BRACKET, codeAt, OPEN_BRACKET } from '../chars.ts';
+import { CLOSE_BRACKET, codeAt, OPEN_BRACKET } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfLetter } from './text/levels.ts';
 

@@ -1,4 +1,4 @@
-import { codeAt, isDigit, isLower, isUpper, LETTER_T, OPEN_BRACKET } from '../chars.ts';
+import { codeAt, isDigit, isLower, isUpper, LETTER_T, OPEN_BRACKET } from '../../common/chars.ts';
 import type { FormatContext, LogFormat, TimedFormat } from './format.ts';
 
 /** Characters are ASCII codes here. The end of the line and all other characters have one code each. */

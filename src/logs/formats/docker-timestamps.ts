@@ -1,4 +1,4 @@
-import { codeAt, digitsEnd, MINUS, OPEN_BRACKET, SLASH } from '../chars.ts';
+import { codeAt, digitsEnd, MINUS, OPEN_BRACKET, SLASH } from '../../common/chars.ts';
 import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 

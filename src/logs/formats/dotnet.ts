@@ -1,4 +1,4 @@
-import { COLON, codeAt } from '../chars.ts';
+import { COLON, codeAt } from '../../common/chars.ts';
 import type { Level, LogEvent } from '../event.ts';
 import { createEvent, type LogFormat } from './format.ts';
 

@@ -1,4 +1,4 @@
-import { codeAt, OPEN_BRACE } from '../chars.ts';
+import { codeAt, OPEN_BRACE } from '../../common/chars.ts';
 import { unwrap } from './envelopes/unwrap.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 

@@ -12,7 +12,7 @@ import {
   SLASH,
   SPACE,
   skipSpaces,
-} from '../chars.ts';
+} from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readTimed, readUntimed } from './header/record.ts';

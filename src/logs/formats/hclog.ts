@@ -1,4 +1,4 @@
-import { COLON, codeAt, isLetter, isUpper, SPACE, tokenEnd } from '../chars.ts';
+import { COLON, codeAt, isLetter, isUpper, SPACE, tokenEnd } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelBetween } from './text/levels.ts';
 import { splitTrailingPairs } from './text/pairs.ts';

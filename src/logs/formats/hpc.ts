@@ -1,4 +1,4 @@
-import { codeAt, DOT, isDigit, SPACE, skipSpaces, tokenEnd } from '../chars.ts';
+import { codeAt, DOT, isDigit, SPACE, skipSpaces, tokenEnd } from '../../common/chars.ts';
 import { readHostAndTag } from './envelopes/syslog-header.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';

@@ -1,4 +1,4 @@
-import { COLON, codeAt } from '../chars.ts';
+import { COLON, codeAt } from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { readTimed } from './header/record.ts';

@@ -1,4 +1,4 @@
-import { BACKSLASH, CLOSE_BRACKET, codeAt, digitsEnd, QUOTE, SPACE, skipSpaces } from '../chars.ts';
+import { BACKSLASH, CLOSE_BRACKET, codeAt, digitsEnd, QUOTE, SPACE, skipSpaces } from '../../common/chars.ts';
 import type { Level } from '../event.ts';
 import {
   createEvent,

@@ -1,4 +1,4 @@
-import { codeAt } from '../chars.ts';
+import { codeAt } from '../../common/chars.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readTimed } from './header/record.ts';
 import { levelOfLetter, levelOfWord } from './text/levels.ts';

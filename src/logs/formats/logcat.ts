@@ -1,4 +1,4 @@
-import { codeAt, MINUS, SLASH, SPACE } from '../chars.ts';
+import { codeAt, MINUS, SLASH, SPACE } from '../../common/chars.ts';
 import type { Level } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfLetter } from './text/levels.ts';

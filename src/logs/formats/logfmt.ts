@@ -1,4 +1,4 @@
-import { codeAt, EQUALS } from '../chars.ts';
+import { codeAt, EQUALS } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult, WORD_LEAD } from './format.ts';
 import { roleOfKey } from './json/keys.ts';
 import { recordOfMembers } from './json/record.ts';

@@ -1,4 +1,4 @@
-import { skipSpaces } from '../chars.ts';
+import { skipSpaces } from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
 import { epochTextToMs } from '../times/epoch.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';

@@ -1,4 +1,4 @@
-import { digitsEnd } from '../chars.ts';
+import { digitsEnd } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfMnemonic } from './text/levels.ts';
 

@@ -1,4 +1,4 @@
-import { codeAt, isDigit, isUpper, trimEnd } from '../chars.ts';
+import { codeAt, isDigit, isUpper, trimEnd } from '../../common/chars.ts';
 import type { Level } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { splitCells } from './tables/cells.ts';

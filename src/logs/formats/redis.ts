@@ -10,7 +10,7 @@ import {
   MINUS,
   OPEN_BRACKET,
   SPACE,
-} from '../chars.ts';
+} from '../../common/chars.ts';
 import type { Level } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 

@@ -1,4 +1,4 @@
-import { codeAt, OPEN_BRACKET } from '../chars.ts';
+import { codeAt, OPEN_BRACKET } from '../../common/chars.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readUntimed } from './header/record.ts';
 

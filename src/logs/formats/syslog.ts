@@ -20,7 +20,7 @@ import {
   TAB,
   tokenEnd,
   UNDERSCORE,
-} from '../chars.ts';
+} from '../../common/chars.ts';
 import type { LogEvent } from '../event.ts';
 import { isPriorityAt, readHostAndTag, readTag } from './envelopes/syslog-header.ts';
 import { unwrap } from './envelopes/unwrap.ts';

@@ -7,7 +7,7 @@ import {
   QUOTE,
   SLASH,
   SPACE,
-} from '../chars.ts';
+} from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfWord } from './text/levels.ts';
 import { unquote } from './text/pairs.ts';

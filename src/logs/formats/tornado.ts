@@ -1,4 +1,4 @@
-import { codeAt } from '../chars.ts';
+import { codeAt } from '../../common/chars.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
 import { levelOfLetter } from './text/levels.ts';
 

@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../quantity.ts';
+import { parseDurationMs } from '../../common/quantity.ts';
 import { type Layout, METHOD } from './served-request.ts';
 
 const STATUS = String.raw`(?<status>[1-5]\d\d)`;

@@ -1,7 +1,7 @@
+import { parseDurationMs } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
 import { isObject } from '../formats/json/parse.ts';
 import { getField } from '../lazy-event.ts';
-import { parseDurationMs } from '../quantity.ts';
 import {
   failureFromFlags,
   failureFromStatus,

@@ -1,7 +1,7 @@
+import { counted } from '../../common/plural.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { isNodeKind, timeAgo } from '../formats/kubernetes-events.ts';
-import { counted } from '../plural.ts';
 import { type Entry, entryAt, splitObjects, unfoldValue } from './outline.ts';
 import {
   addressRecords,

@@ -1,7 +1,7 @@
+import { counted } from '../../common/plural.ts';
 import type { LogEvent } from '../event.ts';
 import { createEvent, type EventParts } from '../formats/format.ts';
 import { KUBERNETES_EVENT } from '../formats/kubernetes-events.ts';
-import { counted } from '../plural.ts';
 import { type Entry, unfoldValue } from './outline.ts';
 
 /** The status of a pod. Each value keeps its line. */

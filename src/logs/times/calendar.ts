@@ -1,4 +1,4 @@
-import { codeAt } from '../chars.ts';
+import { codeAt } from '../../common/chars.ts';
 export const DAY_MS = 86_400_000;
 
 const DAYS_IN_MONTH = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];

@@ -1,4 +1,4 @@
-import { codeAt, isDigit, isLetter, shortNumber, twoDigits } from '../chars.ts';
+import { codeAt, isDigit, isLetter, shortNumber, twoDigits } from '../../common/chars.ts';
 import { isDate, isWeekdayAt, monthAt } from './calendar.ts';
 import type { CalendarDate } from './numeric-date.ts';
 

@@ -1,4 +1,4 @@
-import { codeAt, isLetter } from '../chars.ts';
+import { codeAt, isLetter } from '../../common/chars.ts';
 
 /** Month names in English, German, French, Spanish, Italian, Portuguese, Dutch, Polish and the Nordic languages. */
 const MONTH_NAMES = [

@@ -1,4 +1,4 @@
-import { codeAt, isDigit, isLetter } from '../chars.ts';
+import { codeAt, isDigit, isLetter } from '../../common/chars.ts';
 
 /** 2000-01-01 and 2100-01-01. Numbers outside this range are not taken for timestamps. */
 const EARLIEST_MS = 946_684_800_000;

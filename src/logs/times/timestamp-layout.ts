@@ -1,5 +1,5 @@
-import { codeAt } from '../chars.ts';
-import { Literal, viewOf } from '../text-search.ts';
+import { codeAt } from '../../common/chars.ts';
+import { Literal, viewOf } from '../../common/text-search.ts';
 import type { TimestampParser } from './timestamp-parser.ts';
 
 const ZERO = 48;

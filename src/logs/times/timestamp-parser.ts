@@ -1,4 +1,4 @@
-import { codeAt, fourDigits, isDigit, shortNumber, shortNumberEnd } from '../chars.ts';
+import { codeAt, fourDigits, isDigit, shortNumber, shortNumberEnd } from '../../common/chars.ts';
 import {
   DAY_MS,
   daysSinceEpoch,

@@ -1,5 +1,5 @@
-import { codeAt, fourDigits, isDigit, isLetter, isUpper, twoDigits } from '../chars.ts';
-import { UserError } from '../user-error.ts';
+import { codeAt, fourDigits, isDigit, isLetter, isUpper, twoDigits } from '../../common/chars.ts';
+import { UserError } from '../../common/user-error.ts';
 import { DAY_MS } from './calendar.ts';
 
 const MINUTE_MS = 60_000;

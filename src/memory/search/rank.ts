@@ -1,5 +1,5 @@
-import { truncateText } from '../../safety/quote-line.ts';
-import type { Candidate } from '../../store/search-index.ts';
+import { truncateText } from '../../common/safety/quote-line.ts';
+import type { Candidate } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
 import { stem } from './stem.ts';
 import { stemAll } from './words.ts';

@@ -1,7 +1,7 @@
 /** Runs the detectors on one series and names what they find. */
 
-import { groupBy } from '../../statistics/collections.ts';
-import { concatenate, countBelow, quantileOfSorted, sortedCopy } from '../../statistics/robust.ts';
+import { groupBy } from '../../common/collections.ts';
+import { concatenate, countBelow, quantileOfSorted, sortedCopy } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
   extremesOf,

@@ -1,6 +1,6 @@
 /** Finds the stretch in which a series is furthest from its baseline: its change points are the stretch's ends. */
 
-import { maxBy } from '../../statistics/collections.ts';
+import { maxBy } from '../../common/collections.ts';
 import {
   blockMedians,
   concatenate,
@@ -12,7 +12,7 @@ import {
   sortedCopy,
   stepSpread,
   withoutSorted,
-} from '../../statistics/robust.ts';
+} from '../../common/statistics/robust.ts';
 import {
   type Deviation,
   findExcursions,

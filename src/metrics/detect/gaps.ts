@@ -1,6 +1,6 @@
 /** Finds where a series that reports regularly has no points. */
 
-import { maxBy } from '../../statistics/collections.ts';
+import { maxBy } from '../../common/collections.ts';
 import { type TimeWindow, usualInterval } from '../signal.ts';
 
 export interface Gap {

@@ -1,6 +1,11 @@
 /** Finds a series that is held at a limit. */
 
-import { densestInterval, type Interval, medianOf, quantileOfSorted } from '../../statistics/robust.ts';
+import {
+  densestInterval,
+  type Interval,
+  medianOf,
+  quantileOfSorted,
+} from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import type { Signal } from '../signal.ts';
 import { findExcursions, type Sample } from './significance.ts';

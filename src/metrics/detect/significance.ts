@@ -11,8 +11,8 @@ import {
   robustSpread,
   sortedCopy,
   stepSpread,
-} from '../../statistics/robust.ts';
-import { logLikelihoodRatio } from '../../statistics/significance.ts';
+} from '../../common/statistics/robust.ts';
+import { logLikelihoodRatio } from '../../common/statistics/significance.ts';
 
 /** Values in time order, and sorted. */
 export interface Sample {

@@ -1,7 +1,7 @@
 /** Finds steady growth or decline over a whole series, such as a leak. */
 
 import { linearRegression, mean, sampleCorrelation, sampleStandardDeviation } from 'simple-statistics';
-import { blockMedians, blocksOf, medianOf, normalScore, stepSpread } from '../../statistics/robust.ts';
+import { blockMedians, blocksOf, medianOf, normalScore, stepSpread } from '../../common/statistics/robust.ts';
 import {
   type Deviation,
   MIN_RELATIVE_CHANGE,

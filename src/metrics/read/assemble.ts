@@ -1,5 +1,5 @@
-import { counted } from '../../logs/plural.ts';
-import { groupBy } from '../../statistics/collections.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
 import type { Series } from '../series.ts';
 import { summarizeHistograms } from './histograms.ts';
 import type { Draft } from './identity.ts';

@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import type { Draft, Identity } from './identity.ts';
 import { formatLabels, type Labels } from './labels.ts';
 import { unitOfName } from './units.ts';

@@ -1,5 +1,5 @@
 import { StringDecoder } from 'node:string_decoder';
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
 import { type JsonVisitor, JsonWalker, MAX_VALUE_CHARS } from './json-walker.ts';
 import type { MetricsFile } from './metrics-file.ts';
 

@@ -1,8 +1,8 @@
+import { counted } from '../../common/plural.ts';
+import type { LineReceiver } from '../../input/files/line-splitter.ts';
+import { LineSplitter } from '../../input/files/line-splitter.ts';
+import { type ReadBytesOptions, readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { LineReceiver } from '../../logs/files/line-splitter.ts';
-import { LineSplitter } from '../../logs/files/line-splitter.ts';
-import { type ReadBytesOptions, readText } from '../../logs/files/read-bytes.ts';
-import { counted } from '../../logs/plural.ts';
 import type { Identity } from './identity.ts';
 import type { Origin } from './origins.ts';
 import type { SeriesStore, Track } from './series-store.ts';

@@ -1,4 +1,4 @@
-import { parseDurationMs } from '../../logs/quantity.ts';
+import { parseDurationMs } from '../../common/quantity.ts';
 import { knownUnit, parseUnit, type Unit } from './units.ts';
 
 export type DecimalMark = '.' | ',';

@@ -1,7 +1,7 @@
+import { groupBy } from '../../common/collections.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { epochTextToMs } from '../../logs/times/epoch.ts';
 import { localClock } from '../../logs/times/zones.ts';
-import { groupBy } from '../../statistics/collections.ts';
 
 /** Files whose names differ only by a time or a sequence number. They continue each other. */
 export interface Origin {

@@ -1,4 +1,4 @@
-import { UserError } from '../../logs/user-error.ts';
+import { UserError } from '../../common/user-error.ts';
 import type { Series } from '../series.ts';
 import { elementsOf, type JsonVisitor, membersOf, numberOf } from './json-walker.ts';
 import { formatLabels, isOwnerKey, type Labels, ownerOf } from './labels.ts';

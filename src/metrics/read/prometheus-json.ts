@@ -1,5 +1,5 @@
+import { UserError } from '../../common/user-error.ts';
 import { epochToMs } from '../../logs/times/epoch.ts';
-import { UserError } from '../../logs/user-error.ts';
 import { ELEMENT, elementsOf, type JsonVisitor, membersOf, numberOf } from './json-walker.ts';
 import type { MetricsFile } from './metrics-file.ts';
 import { kindOfName } from './prometheus-text.ts';

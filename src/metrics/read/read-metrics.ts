@@ -1,10 +1,10 @@
-import { type FindOptions, findFiles } from '../../logs/files/find-files.ts';
-import { GroupedWarnings } from '../../logs/files/problems.ts';
-import { readText } from '../../logs/files/read-bytes.ts';
+import { counted } from '../../common/plural.ts';
+import { GroupedWarnings } from '../../common/problems.ts';
+import { UserError } from '../../common/user-error.ts';
+import { readText } from '../../input/files/read-bytes.ts';
+import { type FindOptions, findFiles } from '../../logs/find-files.ts';
 import { metricsFormat } from '../../logs/formats/probe/metrics.ts';
-import { counted } from '../../logs/plural.ts';
 import { localClock } from '../../logs/times/zones.ts';
-import { UserError } from '../../logs/user-error.ts';
 import type { Series } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
 import { readJson } from './json.ts';

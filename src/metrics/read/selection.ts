@@ -1,4 +1,4 @@
-import { nearestName } from '../../logs/nearest-name.ts';
+import { nearestName } from '../../common/nearest-name.ts';
 import { type Labels, parseSelector } from './labels.ts';
 
 const MAX_REMEMBERED = 5000;

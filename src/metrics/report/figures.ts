@@ -1,9 +1,9 @@
 /** Chooses what a report plots, and reduces it to the data of charts and a few sentences. */
 
-import { counted } from '../../logs/plural.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
+import { quantileOfSorted, sortedCopy } from '../../common/statistics/robust.ts';
 import type { Interval, ScalingChart, SeriesChart, Trace } from '../../pages/metrics-charts.ts';
-import { groupBy } from '../../statistics/collections.ts';
-import { quantileOfSorted, sortedCopy } from '../../statistics/robust.ts';
 import type { ScalingRow } from '../answer.ts';
 import { describeAnomaly, rounded, shortName, unitOf } from '../describe.ts';
 import type { Anomaly, Subject } from '../detect/anomalies.ts';

@@ -1,12 +1,12 @@
 /** The report of `analyze_metrics`: one document, written as HTML or Markdown. */
 
 import { extname } from 'node:path';
+import { inPlainTerms } from '../../common/safety/command-line.ts';
+import { writeOutput } from '../../common/safety/output-file.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
 import { type Block, type PageDocument, section, type Tone } from '../../pages/document.ts';
 import { renderHtmlPage } from '../../pages/html.ts';
 import { renderMarkdownPage } from '../../pages/markdown.ts';
-import { inPlainTerms } from '../../safety/command-line.ts';
-import { writeOutput } from '../../safety/output-file.ts';
-import { sanitize } from '../../safety/safe-output.ts';
 import type { MetricsAnswer } from '../answer.ts';
 import { describeInput, splitVerdict, type Table, tablesOf } from '../render.ts';
 import { type Evidence, type Figure, type Figures, scalingFigures, seriesFigures } from './figures.ts';

@@ -1,6 +1,6 @@
 /** CSV and its variants, as spreadsheets and database clients save them. */
 import Papa from 'papaparse';
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
 import { type Fields, setField, typedScalar, type Value } from '../value.ts';
 import { parseCell } from './json.ts';
 import { describePosition, forEachLine, MalformedSnapshot } from './text.ts';

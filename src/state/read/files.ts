@@ -1,12 +1,12 @@
 /** Finds snapshot files and reads their text. Unlike logs, files with equal content are separate nodes. */
 import { isUtf8 } from 'node:buffer';
 import { dirname, relative, sep } from 'node:path';
-import { collectPaths } from '../../logs/files/collect-paths.ts';
-import type { Located } from '../../logs/files/content.ts';
-import { InputOpener, streamName } from '../../logs/files/open-inputs.ts';
-import { GroupedWarnings } from '../../logs/files/problems.ts';
-import { readText } from '../../logs/files/read-bytes.ts';
-import { UserError } from '../../logs/user-error.ts';
+import { GroupedWarnings } from '../../common/problems.ts';
+import { UserError } from '../../common/user-error.ts';
+import { collectPaths } from '../../input/files/collect-paths.ts';
+import type { Located } from '../../input/files/content.ts';
+import { InputOpener, streamName } from '../../input/files/open-inputs.ts';
+import { readText } from '../../input/files/read-bytes.ts';
 import { COMPRESSED, detectFormat, type Format } from './formats.ts';
 import { MalformedSnapshot } from './text.ts';
 

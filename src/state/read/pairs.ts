@@ -1,5 +1,5 @@
 /** `key=value` text: properties, env and INI files, and the output of commands such as Redis's INFO. */
-import { isDigit } from '../../logs/chars.ts';
+import { isDigit } from '../../common/chars.ts';
 import { Members } from '../members.ts';
 import { OWN_VALUE } from '../path.ts';
 import { MAX_DEPTH, type Mapping, MappingBuilder, memberOf, namesOf, type Value } from '../value.ts';

@@ -1,5 +1,5 @@
 /** What the readers share: lines, positions, names and the error for a malformed text. */
-import { isDigit } from '../../logs/chars.ts';
+import { isDigit } from '../../common/chars.ts';
 import { detach } from '../value.ts';
 
 /** A snapshot that cannot be compared. The message says why, and reads well after the file's name and a colon. */

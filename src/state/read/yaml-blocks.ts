@@ -3,7 +3,7 @@
  * of a file, which for large snapshots takes several times the time and memory. An entry in any other style is passed
  * to js-yaml on its own. The tests compare both readers.
  */
-import { isLetter } from '../../logs/chars.ts';
+import { isLetter } from '../../common/chars.ts';
 import { MAX_DEPTH, MappingBuilder, memberOf, type Value } from '../value.ts';
 import { MalformedSnapshot, sliceName } from './text.ts';
 import { parseYamlDocuments, plainScalar } from './yaml.ts';

@@ -1,4 +1,4 @@
-import { counted, plural } from '../../logs/plural.ts';
+import { counted, plural } from '../../common/plural.ts';
 import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
 
 /** A violation of the vector clock rules. */

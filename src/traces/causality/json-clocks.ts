@@ -1,5 +1,5 @@
+import { counted, countedOf, plural } from '../../common/plural.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { counted, countedOf, plural } from '../../logs/plural.ts';
 import { asString, isObject, type JsonObject, parseJson } from '../readers/json.ts';
 import { resolveService } from '../readers/log-records.ts';
 import { type ClockEvent, dropSnapshots, type Execution, toClock } from './vector-clock.ts';

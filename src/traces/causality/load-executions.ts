@@ -1,7 +1,7 @@
+import { counted } from '../../common/plural.ts';
+import { UserError } from '../../common/user-error.ts';
+import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { readText } from '../../logs/files/read-bytes.ts';
-import { counted } from '../../logs/plural.ts';
-import { UserError } from '../../logs/user-error.ts';
 import { detectSpanLayout } from '../readers/span-layout.ts';
 import { type ClockParser, compileParser, parseWithRegex } from './regex-parser.ts';
 import { looksLikeClockLog, parseBuiltInFormat, readParserHeader } from './text-formats.ts';

@@ -1,5 +1,5 @@
 import type { Matcher, RE2JS } from 're2js';
-import { UserError } from '../../logs/user-error.ts';
+import { UserError } from '../../common/user-error.ts';
 import { type ClockEvent, type Execution, readClock } from './vector-clock.ts';
 
 /** The user's regular expressions for an event and for the delimiter between executions. */

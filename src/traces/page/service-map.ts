@@ -1,9 +1,9 @@
 /** The part of a page that shows who calls whom. */
 
-import { counted } from '../../logs/plural.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
 import type { Block, Detail, Text } from '../../pages/document.ts';
 import { formatDuration, type ServiceMapChart } from '../../pages/trace-charts.ts';
-import { groupBy } from '../../statistics/collections.ts';
 import { describeEdge, walkEdges } from '../render/flow-diagrams.ts';
 import { label, percent } from '../render/layout.ts';
 import { allCalls, failedCalls, type ServiceEdge } from '../service-graph.ts';

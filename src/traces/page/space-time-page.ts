@@ -1,6 +1,6 @@
-import { counted } from '../../logs/plural.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
 import { type Detail, type PageDocument, section } from '../../pages/document.ts';
-import { groupBy } from '../../statistics/collections.ts';
 import { type CausalOrder, eventName } from '../causality/causal-order.ts';
 import { label } from '../render/layout.ts';
 import { spaceTimeChart } from '../render/space-time.ts';

@@ -1,11 +1,11 @@
 /** The page of `reconstruct_trace`: one trace, or the overview of many. */
 
-import { absolutePattern } from '../../logs/files/collect-paths.ts';
-import { streamName } from '../../logs/files/open-inputs.ts';
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
+import { commandLine, inPlainTerms } from '../../common/safety/command-line.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { absolutePattern } from '../../input/files/collect-paths.ts';
+import { streamName } from '../../input/files/open-inputs.ts';
 import { type Block, type Detail, type PageDocument, section, type Text } from '../../pages/document.ts';
-import { commandLine, inPlainTerms } from '../../safety/command-line.ts';
-import { sanitize } from '../../safety/safe-output.ts';
 import type { TraceAnswer, TraceRow } from '../answer.ts';
 import type { Flows } from '../flows.ts';
 import { loadAnnotations } from '../load-annotations.ts';

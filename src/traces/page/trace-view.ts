@@ -1,6 +1,6 @@
 /** The part of a page that shows one trace: its waterfall and tables, and a detail for each span. */
 
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
 import { type Block, type Detail, type Inline, section, type Text } from '../../pages/document.ts';
 import { formatDuration, type WaterfallChart, type WaterfallRow } from '../../pages/trace-charts.ts';
 import { selfTimes } from '../critical-path.ts';

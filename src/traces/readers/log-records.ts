@@ -1,9 +1,9 @@
+import { parseDurationMs } from '../../common/quantity.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
 import { streamName } from '../../logs/formats/envelopes/origin.ts';
-import { parseDurationMs } from '../../logs/quantity.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
-import { quoteLine } from '../../safety/quote-line.ts';
-import { TemplateMiner } from '../../templates/template-miner.ts';
+import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { normalizeId } from '../span.ts';
 import { Interner } from '../span-store.ts';
 import { asNumber, asString, isObject } from './json.ts';

@@ -1,7 +1,7 @@
+import { counted } from '../../common/plural.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { readText } from '../../logs/files/read-bytes.ts';
-import { counted } from '../../logs/plural.ts';
-import { quoteLine } from '../../safety/quote-line.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
 import { isJaegerSpan, JAEGER_FIELDS, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { asString, isObject, type JsonObject } from './json.ts';

@@ -1,8 +1,8 @@
 /** The attributes and events of a span, in any format. Only a page shows them, so the analysis does not keep them. */
 
-import { isSecretField } from '../../safety/mask-secrets.ts';
-import { quoteLine, truncateText } from '../../safety/quote-line.ts';
-import { REDACTED } from '../../safety/secrets/redaction.ts';
+import { isSecretField } from '../../common/safety/mask-secrets.ts';
+import { quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Span } from '../span.ts';
 import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
 import { detectOtherUnit, nanosToMicros } from './span-fields.ts';

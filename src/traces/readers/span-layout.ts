@@ -1,5 +1,5 @@
+import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { readText } from '../../logs/files/read-bytes.ts';
 import { isJaegerSpan } from './jaeger.ts';
 import { asNumber, isObject, type JsonObject } from './json.ts';
 import { JsonSplitter } from './json-splitter.ts';

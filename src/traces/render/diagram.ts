@@ -1,4 +1,4 @@
-import { checkOutputPath, writeOutput } from '../../safety/output-file.ts';
+import { checkOutputPath, writeOutput } from '../../common/safety/output-file.ts';
 import type { Visualization } from '../answer.ts';
 import type { TraceContext } from '../load-traces.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';

@@ -1,8 +1,8 @@
 /** The calls between services over all traces, as text. */
 
-import { counted } from '../../logs/plural.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
 import { formatDuration } from '../../pages/trace-charts.ts';
-import { groupBy } from '../../statistics/collections.ts';
 import { allCalls, failedCalls, type ServiceEdge } from '../service-graph.ts';
 import { label } from './layout.ts';
 import { maxLines, writeSequence } from './text-diagrams.ts';

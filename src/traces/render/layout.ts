@@ -1,4 +1,4 @@
-import { quoteLine } from '../../safety/quote-line.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { DescribedTrace } from '../describe-trace.ts';
 
 /** A span in a diagram. */

@@ -1,6 +1,6 @@
-import { counted } from '../../logs/plural.ts';
-import type { MarkdownStyle } from '../../safety/markup.ts';
-import { codeBlock } from '../../safety/markup.ts';
+import { counted } from '../../common/plural.ts';
+import type { MarkdownStyle } from '../../common/safety/markup.ts';
+import { codeBlock } from '../../common/safety/markup.ts';
 import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';

@@ -1,6 +1,6 @@
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
+import { escapeMarkup } from '../../common/safety/markup.ts';
 import type { SpaceTimeChart } from '../../pages/trace-charts.ts';
-import { escapeMarkup } from '../../safety/markup.ts';
 import { type CausalOrder, eventName, topologicalOrder } from '../causality/causal-order.ts';
 import { label } from './layout.ts';
 

@@ -1,4 +1,4 @@
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
 import { type DescribedTrace, timeExtent } from '../describe-trace.ts';
 import { isUnanswered, type ServiceGraph } from '../service-graph.ts';
 import { chooseSpans, criticalSections, label } from './layout.ts';

@@ -1,11 +1,11 @@
-import { counted } from '../../logs/plural.ts';
+import { counted } from '../../common/plural.ts';
+import { escapeMarkup } from '../../common/safety/markup.ts';
 import {
   formatDuration,
   serviceColors,
   type WaterfallChart,
   type WaterfallRow,
 } from '../../pages/trace-charts.ts';
-import { escapeMarkup } from '../../safety/markup.ts';
 import { label } from './layout.ts';
 
 const WIDTH = 1280;

@@ -1,4 +1,4 @@
-import { countedOf } from '../../logs/plural.ts';
+import { countedOf } from '../../common/plural.ts';
 import type { Profile } from '../profile.ts';
 import { bestPerService, type Reason } from './reason.ts';
 

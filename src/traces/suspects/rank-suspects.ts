@@ -1,4 +1,4 @@
-import { groupBy } from '../../statistics/collections.ts';
+import { groupBy } from '../../common/collections.ts';
 import type { Profile } from '../profile.ts';
 import { failures, lostMessages, missingCalls } from './failures.ts';
 import { longGaps, slowness } from './latency.ts';

@@ -1,7 +1,7 @@
 import type { FileReport, LogEvent, LogFile } from '../../../src/logs/event.ts';
-import { findFiles } from '../../../src/logs/files/find-files.ts';
+import { findFiles } from '../../../src/logs/find-files.ts';
 import { type ReadEventsOptions, readEvents } from '../../../src/logs/read-events.ts';
-import { temporaryFolder } from '../files/temporary-folder.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 /**
  * Writes a text to `a.log` and reads its records.

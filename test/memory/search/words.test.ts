@@ -3,7 +3,7 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { stem } from '../../../src/memory/search/stem.ts';
 import { identifierParts, isStopWord, tokenize } from '../../../src/memory/search/words.ts';
-import { connect } from '../../store/connect.ts';
+import { connect } from '../store/connect.ts';
 
 describe('words', () => {
   it.each([

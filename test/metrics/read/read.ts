@@ -1,5 +1,5 @@
 import { readMetrics } from '../../../src/metrics/read/read-metrics.ts';
-import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 export const T0 = Date.UTC(2026, 10, 2, 10);
 

@@ -6,7 +6,7 @@ import { fileURLToPath } from 'node:url';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import type { LogRow } from './clickhouse.ts';
 
-const ARCHIVE = fileURLToPath(new URL('../../recordings/subset.tar.gz', import.meta.url));
+const ARCHIVE = fileURLToPath(new URL('../../../eval/recordings/subset.tar.gz', import.meta.url));
 /** This much time before the fault is repeated. */
 const PERIOD_MS = 10_000;
 const MARGIN_MS = 1_000;

@@ -9,7 +9,7 @@ import type { startKubernetes } from './kubernetes.ts';
 import { serverFolder } from './process.ts';
 
 const ARCHIVE = fileURLToPath(
-  new URL('../../recordings/fixtures/kubernetes-managed.tar.gz', import.meta.url),
+  new URL('../../../eval/recordings/fixtures/kubernetes-managed.tar.gz', import.meta.url),
 );
 
 /** Uses a namespace of the scenario's name. Returns its window, and its files, which last until the test ends. */

@@ -1,10 +1,11 @@
 // Fetches and analyzes through the tools, as a host does.
-import { createAnalysisStore } from '../../../src/analysis/analysis-store.ts';
+
+import { callTool } from '../../../src/app/tools/call-tool.ts';
+import type { ToolContext, ToolSpec } from '../../../src/app/tools/define-tool.ts';
+import { TOOLS } from '../../../src/app/tools/index.ts';
+import { createAnalysisStore } from '../../../src/diagnosis/analysis-store.ts';
 import type { AnalyzeLogsAnswer, FetchTelemetryAnswer, FetchTelemetryArguments } from '../../../src/index.ts';
-import { parseSources } from '../../../src/sources/config.ts';
-import { callTool } from '../../../src/tools/call-tool.ts';
-import type { ToolContext, ToolSpec } from '../../../src/tools/define-tool.ts';
-import { TOOLS } from '../../../src/tools/index.ts';
+import { parseSources } from '../../../src/input/sources/config.ts';
 
 /** A tool's answer. Rejects with its error message. */
 export async function runTool<Answer>(name: string, args: object, context: Partial<ToolContext> = {}) {

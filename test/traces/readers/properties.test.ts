@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { UserError } from '../../../src/logs/user-error.ts';
+import { UserError } from '../../../src/common/user-error.ts';
 import { JsonSplitter } from '../../../src/traces/readers/json-splitter.ts';
 import { answerOf } from '../fixtures.ts';
 import { jaeger, jsonLines, logRecords, otlp, otlpLog, tempo, zipkin } from './sample-exports.ts';

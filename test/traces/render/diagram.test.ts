@@ -1,10 +1,10 @@
 import { readFileSync, realpathSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { PLAIN_STYLE } from '../../../src/safety/markup.ts';
+import { PLAIN_STYLE } from '../../../src/common/safety/markup.ts';
 import { drawDiagram } from '../../../src/traces/render/diagram.ts';
 import { renderTraceMarkdown } from '../../../src/traces/render/markdown.ts';
-import { temporaryFolder } from '../../logs/files/temporary-folder.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { reconstruct } from '../fixtures.ts';
 
 const EVIL = '</script><script>alert(1)</script>"\'&\u202e\u001b[31m';

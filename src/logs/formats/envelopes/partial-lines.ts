@@ -1,4 +1,4 @@
-import { codeAt, LETTER_T, SPACE } from '../../chars.ts';
+import { codeAt, LETTER_T, SPACE } from '../../../common/chars.ts';
 
 /** A line of a container log, divided into the runtime's envelope and the program's text. */
 interface Chunk {

@@ -14,7 +14,7 @@ import {
   SPACE,
   skipSpaces,
   tokenEnd,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import type { EventParts, FormatContext } from '../format.ts';
 import { levelOfMnemonic, levelOfWord } from '../text/levels.ts';

@@ -10,7 +10,7 @@ import {
   PIPE,
   SPACE,
   trimEnd,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import { isWeekdayAt, monthAt } from '../../times/calendar.ts';
 import { roundToZoneOffset } from '../../times/zones.ts';

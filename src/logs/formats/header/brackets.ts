@@ -17,7 +17,7 @@ import {
   OPEN_BRACKET,
   skipSpaces,
   tokenEnd,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import { levelBetween, levelOfLetter } from '../text/levels.ts';
 import { isUppercaseLevelAt } from './levels.ts';
 import { isIdentifier, isLoggerName, nodeOfThread, sourceOfThread } from './loggers.ts';

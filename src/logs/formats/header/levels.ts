@@ -14,7 +14,7 @@ import {
   SPACE,
   skipSpaces,
   TAB,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import type { Level } from '../../event.ts';
 import { lettersEnd, levelBetween, levelOfLetter } from '../text/levels.ts';
 import type { HeaderState } from './state.ts';

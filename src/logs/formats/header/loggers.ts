@@ -20,7 +20,7 @@ import {
   skipSpaces,
   TAB,
   UNDERSCORE,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import { levelBetween } from '../text/levels.ts';
 import { isSecretName } from '../text/secrets.ts';
 import { isUppercaseLevelAt } from './levels.ts';

@@ -7,7 +7,7 @@ import {
   OPEN_BRACKET,
   QUOTE,
   trimEnd,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import { readDotnetConsole } from '../dotnet.ts';
 import { createEvent, type FormatContext, type ReadResult } from '../format.ts';

@@ -26,7 +26,7 @@ import {
   skipSpaces,
   TAB,
   UNDERSCORE,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import { levelBetween, levelOfLetter } from '../text/levels.ts';
 import { takeAngle, takeGroup, takeParenthesized } from './brackets.ts';
 import { isUppercaseLevelAt, takeLevelWord } from './levels.ts';

@@ -1,4 +1,4 @@
-import { digitsEnd, numberBetween } from '../../chars.ts';
+import { digitsEnd, numberBetween } from '../../../common/chars.ts';
 import type { Level } from '../../event.ts';
 import type { TimestampParser } from '../../times/timestamp-parser.ts';
 

@@ -1,5 +1,5 @@
-import { BACKSLASH, isDigit, MINUS, QUOTE } from '../../chars.ts';
-import { Literal, viewOf } from '../../text-search.ts';
+import { BACKSLASH, isDigit, MINUS, QUOTE } from '../../../common/chars.ts';
+import { Literal, viewOf } from '../../../common/text-search.ts';
 
 /** The location of a value in an object: `['http', 'status']`. Array elements have an empty key. */
 export type Path = readonly string[];

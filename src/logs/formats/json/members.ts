@@ -1,4 +1,4 @@
-import { codeAt, isDigit } from '../../chars.ts';
+import { codeAt, isDigit } from '../../../common/chars.ts';
 import { epochToMs } from '../../times/epoch.ts';
 import { levelOfWord } from '../text/levels.ts';
 import { type KeyRole, prefixOfContainer, ROLES, type Role, roleOfKey } from './keys.ts';

@@ -8,7 +8,7 @@ import {
   OPEN_BRACKET,
   QUOTE,
   SPACE,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 
 export type JsonObject = Record<string, unknown>;
 

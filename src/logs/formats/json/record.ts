@@ -1,4 +1,4 @@
-import { codeAt, OPEN_BRACKET, SPACE } from '../../chars.ts';
+import { codeAt, OPEN_BRACKET, SPACE } from '../../../common/chars.ts';
 import type { Level, LogEvent } from '../../event.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type FormatContext } from '../format.ts';

@@ -1,7 +1,7 @@
-import { detectCompression } from '../../files/compression.ts';
-import { type Located, type OpenContent, openContent, readPart } from '../../files/content.ts';
-import { toUtf8 } from '../../files/encoding.ts';
-import { readHead } from '../../files/inspect-file.ts';
+import { detectCompression } from '../../../input/files/compression.ts';
+import { type Located, type OpenContent, openContent, readPart } from '../../../input/files/content.ts';
+import { toUtf8 } from '../../../input/files/encoding.ts';
+import { readHead } from '../../../input/files/inspect-file.ts';
 
 /** Bytes at each end of a file that are sampled before it is read. */
 export const END_BYTES = 16_384;

@@ -1,8 +1,8 @@
 /** Tells files of metrics from logs by their first lines. */
 
-import { type Located, openContent } from '../../files/content.ts';
-import { toUtf8 } from '../../files/encoding.ts';
-import { readHead } from '../../files/inspect-file.ts';
+import { type Located, openContent } from '../../../input/files/content.ts';
+import { toUtf8 } from '../../../input/files/encoding.ts';
+import { readHead } from '../../../input/files/inspect-file.ts';
 import { splitCells } from '../tables/cells.ts';
 import { END_BYTES } from './file-ends.ts';
 

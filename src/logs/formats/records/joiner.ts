@@ -1,4 +1,4 @@
-import { codeAt, EQUALS, GREATER, isSpace, trimEnd } from '../../chars.ts';
+import { codeAt, EQUALS, GREATER, isSpace, trimEnd } from '../../../common/chars.ts';
 import type { EventReceiver, LogEvent } from '../../event.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';

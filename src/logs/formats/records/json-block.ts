@@ -1,4 +1,4 @@
-import { CLOSE_BRACE, codeAt } from '../../chars.ts';
+import { CLOSE_BRACE, codeAt } from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
 import { recordOfObject } from '../json/envelopes.ts';

@@ -1,4 +1,4 @@
-import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE } from '../../chars.ts';
+import { CLOSE_BRACE, codeAt, isSpace, OPEN_BRACE } from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import { repeatsCrash } from '../crash.ts';
 import type { FormatContext } from '../format.ts';

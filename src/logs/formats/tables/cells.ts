@@ -1,4 +1,4 @@
-import { codeAt, QUOTE, SPACE } from '../../chars.ts';
+import { codeAt, QUOTE, SPACE } from '../../../common/chars.ts';
 
 /** One cell of a row. `start` and `end` include its quotes and padding. */
 export interface Cell {

@@ -14,7 +14,7 @@ import {
   PIPE,
   SPACE,
   TAB,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import type { Level } from '../../event.ts';
 
 const WORDS: Record<Level, string> = {

@@ -14,7 +14,7 @@ import {
   SLASH,
   SPACE,
   UNDERSCORE,
-} from '../../chars.ts';
+} from '../../../common/chars.ts';
 import type { JsonObject } from '../json/parse.ts';
 
 export function keyEndAt(text: string, pos: number): number {

@@ -1,4 +1,4 @@
-import { CLOSE_BRACKET, CLOSE_PAREN, codeAt, isDigit, SPACE } from '../../chars.ts';
+import { CLOSE_BRACKET, CLOSE_PAREN, codeAt, isDigit, SPACE } from '../../../common/chars.ts';
 import { isProblem, type LogEvent } from '../../event.ts';
 import { isPythonError, linksTraces, PYTHON_TITLE, startsPythonTrace } from './python.ts';
 

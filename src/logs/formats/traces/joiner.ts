@@ -1,4 +1,4 @@
-import { codeAt, digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../../chars.ts';
+import { codeAt, digitsEnd, isDigit, isSpace, skipSpaces, trimEnd } from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import { appendLine, hasContinuationRules, isSameStream } from '../records/open-record.ts';
 import { stripEscapes } from '../text/escapes.ts';

@@ -1,4 +1,4 @@
-import { UserError } from '../../../logs/user-error.ts';
+import { UserError } from '../../../common/user-error.ts';
 import { isOwnerKey, normalKey } from '../labels.ts';
 import { quote } from '../metrics-file.ts';
 import { type DecimalMark, isMissing, NumberReader } from '../numbers.ts';

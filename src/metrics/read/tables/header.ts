@@ -1,4 +1,4 @@
-import { maxBy, tally } from '../../../statistics/collections.ts';
+import { maxBy, tally } from '../../../common/collections.ts';
 import { isMissing, NumberReader } from '../numbers.ts';
 import { knownUnit, parseUnit } from '../units.ts';
 import { type Row, splitRows } from './rows.ts';

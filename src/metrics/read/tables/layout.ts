@@ -1,5 +1,5 @@
+import { UserError } from '../../../common/user-error.ts';
 import type { DateOrder } from '../../../logs/times/numeric-date.ts';
-import { UserError } from '../../../logs/user-error.ts';
 import { type MetricsFile, quote } from '../metrics-file.ts';
 import { type Columns, classifyColumns } from './columns.ts';
 import { findHeader, type Header, isSummaryRow } from './header.ts';

@@ -1,4 +1,4 @@
-import { tally } from '../../../statistics/collections.ts';
+import { tally } from '../../../common/collections.ts';
 import type { Series } from '../../series.ts';
 import type { Identity } from '../identity.ts';
 import {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { at, compareReadings, logOf } from '../../../indexing/compare-readings.ts';
+import { at, compareReadings, logOf } from '../../indexing/compare-readings.ts';
 import { readFile } from '../read-file.ts';
 
 const cri = (rest: string, second = 0): string => `${at(second)} ${rest}`;

@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { queryLogs } from '../../../../src/analysis/query-logs.ts';
+import { queryLogs } from '../../../../src/logs/query/query-logs.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
-import { analyzeFiles } from '../../../analysis/analyze-files.ts';
-import { temporaryFolder } from '../../files/temporary-folder.ts';
+import { analyzeFiles } from '../../../diagnosis/analyze-files.ts';
+import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
 import { expectSamples } from '../expect-samples.ts';
 import { readFile } from '../read-file.ts';
 

@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest';
-import { exceptionLine } from '../../../../src/facts/stack-traces.ts';
+import { exceptionLine } from '../../../../src/diagnosis/facts/stack-traces.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { errorLine } from '../../../../src/logs/stack-trace.ts';
-import { at, compareReadings, logOf } from '../../../indexing/compare-readings.ts';
+import { at, compareReadings, logOf } from '../../indexing/compare-readings.ts';
 
 const TITLE = 'Traceback (most recent call last):';
 const FRAME = '  File "/srv/mill/grind.py", line 12, in grind';

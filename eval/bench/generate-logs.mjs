@@ -1,0 +1,55 @@
+// Writes one hour of a cluster's logs, the same on every run: node eval/bench/generate-logs.mjs FOLDER MIB
+// `app.jsonl` and `mixed.log` have that size and five nodes each. `nodes-5` and `nodes-500` hold up to 20 MiB of
+// JSON, in one file per node. `meta.json` describes them.
+import { appendFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { jsonRecord, textRecord } from './log-formats.mjs';
+import { CULPRIT, faultMessage, routineMessages } from './log-messages.mjs';
+import { createRandom } from './random.mjs';
+
+const START_MS = Date.UTC(2026, 0, 15, 10);
+const SPAN_MS = 3_600_000;
+const FAULT_START_MS = START_MS + 42 * 60_000;
+const FAULT_MS = 90_000;
+/** During the fault, one record in this many reports it. */
+const FAULT_EVERY = 10;
+const MAX_DEALT_MIB = 20;
+const FLUSH_CHARS = 1 << 20;
+
+/** Writes `mib` MiB of records, each to the file that `fileOf` names for its node. Returns the number of lines. */
+function writeLogs(mib, nodes, format, fileOf) {
+  const random = createRandom(20_260_115);
+  const routineMessage = routineMessages(random);
+  const pending = new Map();
+  const bytes = mib * 2 ** 20;
+  let lines = 0;
+  for (let written = 0; written < bytes; ) {
+    const ms = START_MS + Math.floor((written / bytes) * SPAN_MS);
+    const isFault = ms >= FAULT_START_MS && ms < FAULT_START_MS + FAULT_MS && random.below(FAULT_EVERY) === 0;
+    const node = isFault && random.below(2) === 0 ? CULPRIT : `node-${1 + random.below(nodes)}`;
+    const message = isFault ? faultMessage(random, node === CULPRIT) : routineMessage();
+    const record = `${format(message, ms, node, random)}\n`;
+    written += record.length;
+    lines += message.stack ? record.split('\n').length - 1 : 1;
+    const file = fileOf(node);
+    const text = (pending.get(file) ?? '') + record;
+    if (text.length >= FLUSH_CHARS) appendFileSync(file, text);
+    pending.set(file, text.length >= FLUSH_CHARS ? '' : text);
+  }
+  for (const [file, text] of pending) appendFileSync(file, text);
+  return lines;
+}
+
+const [folder, size] = process.argv.slice(2);
+const mib = Number(size);
+const dealtMib = Math.min(mib, MAX_DEALT_MIB);
+const lines = {};
+for (const [name, format] of Object.entries({ 'app.jsonl': jsonRecord, 'mixed.log': textRecord }))
+  lines[name] = writeLogs(mib, 5, format, () => join(folder, name));
+for (const nodes of [5, 500]) {
+  const name = `nodes-${nodes}`;
+  mkdirSync(join(folder, name));
+  lines[name] = writeLogs(dealtMib, nodes, jsonRecord, (node) => join(folder, name, `${node}.log`));
+}
+const meta = { lines, dealtMib, culprit: CULPRIT, middleMs: START_MS + SPAN_MS / 2 };
+writeFileSync(join(folder, 'meta.json'), JSON.stringify(meta));

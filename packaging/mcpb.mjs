@@ -1,0 +1,82 @@
+// Assembles the MCPB bundle for Claude Desktop from the built package: the files that npm would publish, the
+// production dependencies and a manifest.
+import { execSync } from 'node:child_process';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { TOOLS } from '../dist/app/tools/index.js';
+
+const ROOT = fileURLToPath(new URL('..', import.meta.url));
+
+function readJson(path) {
+  return JSON.parse(readFileSync(join(ROOT, path), 'utf8'));
+}
+
+/** Fills `folder` with what the bundle holds; `mcpb pack` zips it. */
+export function assembleBundle(folder) {
+  for (const path of [...publishedFiles(), ...productionPackages()])
+    cpSync(join(ROOT, path), join(folder, path), { recursive: true });
+  writeFileSync(join(folder, 'manifest.json'), `${JSON.stringify(manifest(), null, 2)}\n`);
+}
+
+function publishedFiles() {
+  const listing = execSync('npm pack --dry-run --json --ignore-scripts', { cwd: ROOT, stdio: 'pipe' });
+  const [{ files }] = Object.values(JSON.parse(listing));
+  return files.map(({ path }) => path);
+}
+
+/**
+ * The locked dependencies without the optional better-sqlite3. A native module would tie the bundle to one platform
+ * and one Node, and hosts may refuse to load it; the memory uses node:sqlite instead.
+ */
+function productionPackages() {
+  return Object.entries(readJson('package-lock.json').packages)
+    .filter(([path, { dev, optional, devOptional }]) => path !== '' && !dev && !optional && !devOptional)
+    .map(([path]) => path);
+}
+
+function manifest() {
+  const { version, description, license, keywords, engines } = readJson('package.json');
+  return {
+    manifest_version: '0.3',
+    name: 'dsdebug',
+    display_name: 'Distributed systems debugging',
+    version,
+    description,
+    author: readJson('.claude-plugin/plugin.json').author,
+    license,
+    keywords,
+    server: {
+      type: 'node',
+      entry_point: 'dist/cli.js',
+      mcp_config: {
+        command: 'node',
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in these placeholders
+        args: ['${__dirname}/dist/cli.js', 'serve', '${user_config.log_folders}'],
+        // biome-ignore lint/suspicious/noTemplateCurlyInString: the host fills in this placeholder
+        env: { DSDEBUG_SOURCES: '${user_config.sources}' },
+      },
+    },
+    user_config: {
+      log_folders: {
+        type: 'directory',
+        title: 'Log folders',
+        description: 'The folders with logs and traces. The server reads and writes reports only inside them.',
+        multiple: true,
+        required: true,
+      },
+      sources: {
+        type: 'string',
+        title: 'Sources',
+        description:
+          'Where telemetry may be fetched from, separated by spaces: prod=loki:https://user:password@loki.example.com cluster=kubernetes:my-context',
+        sensitive: true,
+        required: false,
+        default: '',
+      },
+    },
+    tools: TOOLS.map(({ name, title }) => ({ name, description: title })),
+    prompts_generated: true,
+    compatibility: { platforms: ['darwin', 'win32', 'linux'], runtimes: { node: engines.node } },
+  };
+}

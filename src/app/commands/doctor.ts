@@ -1,0 +1,160 @@
+import { realpathSync } from 'node:fs';
+import { basename, delimiter, isAbsolute, join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { checkCache } from '../../common/cache/health-check.ts';
+import { builtFile } from '../../common/package-files.ts';
+import { counted } from '../../common/plural.ts';
+import {
+  type AllowedFolders,
+  allowedFolders,
+  folderStatus,
+  HOW_TO_ALLOW,
+} from '../../common/safety/allowed-paths.ts';
+import { shellQuote } from '../../common/safety/command-line.ts';
+import { sanitizeLine } from '../../common/safety/safe-output.ts';
+import { listCaptures, prepareCaptures, sizeOf } from '../../input/captures/retention.ts';
+import { parseSources } from '../../input/sources/config.ts';
+import { checkSource } from '../../input/sources/connection.ts';
+import { checkMemory } from '../../memory/health-check.ts';
+import { loadDriver } from '../../memory/store/load-driver.ts';
+import { defineCommand } from './define-command.ts';
+import { packageVersion } from './help.ts';
+import { SOURCE_OPTION } from './options.ts';
+
+export const command = defineCommand({
+  name: 'doctor',
+  summary: 'Check the installation and print the configuration for an MCP host',
+  usage: '[FOLDER...] [options]',
+  options: { source: SOURCE_OPTION },
+  async run(input, terminal) {
+    const node = stableNodePath(process.execPath, process.env.PATH ?? '');
+    const allowed = allowedFolders(input.positionals, process.env);
+    const checks: Check[] = [
+      nodeCheck(node),
+      catalogueCheck(),
+      ...folderChecks(allowed),
+      ...(await checkMemory()),
+      ...checkCache(),
+      ...(await sourceChecks(input.all('source'))),
+    ];
+    for (const { ok, isWarning, text } of checks)
+      terminal.out(`${isWarning ? 'warn' : ok ? 'ok  ' : 'BAD '} ${text}\n`);
+    const folders = allowed.folders.map(({ path }) => path);
+    terminal.out(`\n${hostConfiguration(node, folders.length > 0 ? folders : [EXAMPLE_FOLDER])}\n\n`);
+    if (folders.length === 0)
+      terminal.out(`Replace ${EXAMPLE_FOLDER} with the folder that holds your logs.\n`);
+    terminal.out('The server reads logs and writes reports only under the folders after "serve".\n');
+    if (input.flag('source') || process.env.DSDEBUG_SOURCES)
+      terminal.out('To use your sources there, add DSDEBUG_SOURCES and their credentials under "env".\n');
+    await loadDriver().catch(() =>
+      terminal.out(
+        'With this Node only the log tools work. Apply the fix above and run doctor again with the Node that the host should use.\n',
+      ),
+    );
+    return checks.every(({ ok }) => ok) ? 0 : 2;
+  },
+});
+
+const EXAMPLE_FOLDER = '/path/to/logs';
+
+interface Check {
+  ok: boolean;
+  /** Needs attention, but the installation works. */
+  isWarning?: boolean;
+  text: string;
+}
+
+function nodeCheck(node: string): Check {
+  const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
+  const ok = major > 20 || (major === 20 && minor >= 19);
+  return {
+    ok,
+    text: `dsdebug ${packageVersion()} on Node ${process.versions.node} (${node})${ok ? '' : '; it needs Node 20.19 or later'}`,
+  };
+}
+
+function catalogueCheck(): Check {
+  try {
+    const { patterns, signals } = loadCatalogue();
+    let cases = 0;
+    for (const { cases: own } of signals.values()) cases += own.says.length + own.silent.length;
+    return {
+      ok: patterns.size > 0,
+      text: `catalog: ${counted(patterns.size, 'failure pattern')}, ${counted(signals.size, 'signal')} with ${counted(cases, 'test case')}`,
+    };
+  } catch (error) {
+    return {
+      ok: false,
+      text: `catalog: ${error instanceof Error ? error.message : String(error)}; reinstall, or run npm run build`,
+    };
+  }
+}
+
+/** What `serve` would allow with the same arguments, environment and working directory. */
+function folderChecks(allowed: AllowedFolders): Check[] {
+  const { baseFolder, problems } = folderStatus(allowed);
+  // Running doctor in the home folder is only a warning. An unusable folder that was named explicitly is an error.
+  const severity = { ok: !allowed.isExplicit, isWarning: !allowed.isExplicit };
+  const usable = allowed.folders.filter(
+    (folder) => folderStatus({ ...allowed, folders: [folder] }).baseFolder !== undefined,
+  );
+  return [
+    ...usable.map(({ path }) => ({ ok: true, text: `allowed folder: ${path} (${allowed.source})` })),
+    ...problems.map((problem) => ({ ...severity, text: `allowed folder: ${problem}` })),
+    ...(baseFolder === undefined
+      ? [{ ...severity, text: `A server started this way cannot read or write log files. ${HOW_TO_ALLOW}` }]
+      : []),
+  ];
+}
+
+/** Sends one request to each source. Without a source nothing is sent. */
+async function sourceChecks(definitions: readonly string[]): Promise<Check[]> {
+  try {
+    const sources = parseSources(definitions, process.env);
+    if (sources.length === 0) return [];
+    const folder = prepareCaptures();
+    const sizes = listCaptures(folder).map(({ manifest }) => sizeOf(manifest));
+    const megabytes = Math.round(sizes.reduce((sum, bytes) => sum + bytes, 0) / 1e6);
+    const checks = await Promise.all(sources.map((source) => checkSource(source, process.env)));
+    return [
+      { ok: true, text: `captures: ${folder} (${counted(sizes.length, 'capture')}, ${megabytes} MB)` },
+      ...checks.map(({ ok, text }) => ({ ok, text: sanitizeLine(text) })),
+    ];
+  } catch (error) {
+    return [{ ok: false, text: `sources: ${error instanceof Error ? error.message : String(error)}` }];
+  }
+}
+
+/** A path that is likely to disappear: it contains a version number, a per-shell id, or is inside a package. */
+const UNSTABLE_PATH = /\d\.\d|\d{4}|node_modules/;
+
+/**
+ * An absolute path of the Node binary `execPath`. If that path contains a version, a link to the same binary on `PATH`
+ * is preferred (`/opt/homebrew/bin/node` over `/opt/homebrew/Cellar/node/22.1.0/bin/node`): it survives an upgrade.
+ */
+export function stableNodePath(execPath: string, searchPath: string): string {
+  const onPath = searchPath.split(delimiter).map((folder) => join(folder, basename(execPath)));
+  const isStable = (path: string): boolean => isAbsolute(path) && !UNSTABLE_PATH.test(path);
+  return [execPath, ...onPath].find((path) => isStable(path) && isSameFile(path, execPath)) ?? execPath;
+}
+
+/** How to register the server with a host. All paths are absolute, because a host has its own `PATH` and directory. */
+export function hostConfiguration(node: string, folders: readonly string[]): string {
+  const args = [fileURLToPath(builtFile('cli.js')), 'serve', ...folders];
+  return [
+    'Configuration for an MCP host (Claude Desktop and others):',
+    JSON.stringify({ mcpServers: { dsdebug: { command: node, args } } }, null, 2),
+    '',
+    'For Claude Code:',
+    `claude mcp add dsdebug -- ${[node, ...args].map(shellQuote).join(' ')}`,
+  ].join('\n');
+}
+
+function isSameFile(a: string, b: string): boolean {
+  try {
+    return realpathSync(a) === realpathSync(b);
+  } catch {
+    return false;
+  }
+}

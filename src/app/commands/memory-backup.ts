@@ -1,0 +1,181 @@
+import {
+  type BigIntStats,
+  closeSync,
+  createReadStream,
+  existsSync,
+  fstatSync,
+  fsyncSync,
+  lstatSync,
+  openSync,
+  readlinkSync,
+  realpathSync,
+  statSync,
+} from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+import { StringDecoder } from 'node:string_decoder';
+import { counted } from '../../common/plural.ts';
+import { replaceFile, writeAll } from '../../common/safety/output-file.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { UserError } from '../../common/user-error.ts';
+import { Utf8Converter } from '../../input/files/encoding.ts';
+import { type ExportResult, exportMemories, importMemories } from '../../memory/backup.ts';
+import { storeLocation } from '../../memory/store/location.ts';
+import { isSqliteFile } from '../../memory/store/open.ts';
+import { filesSetAside, isSetAside, salvageAdvice } from '../../memory/store/set-aside.ts';
+import type { Terminal } from './define-command.ts';
+
+const STDOUT = 1;
+const DATABASE_SUFFIXES = ['', '-wal', '-shm', '-journal'];
+
+/**
+ * Writes all memories as JSON lines to a file, or to stdout for `-`. Returns the exit status. Throws a `UserError`, and
+ * leaves an existing file as it was, unless the export is complete and on disk.
+ */
+export async function exportToFile(path: string, terminal: Terminal): Promise<number> {
+  const { path: database } = await storeLocation();
+  const name = path === '-' ? 'standard output' : path;
+  try {
+    const result = await writeExport(path, name, database);
+    if (result.damage !== undefined) {
+      terminal.err(
+        `dsdebug: The export is partial: ${counted(result.count, 'memory was', 'memories were')} saved from the damaged file ${database} (${result.damage}). Do not overwrite a backup with it; use dsdebug memory import to merge the two.\n`,
+      );
+      // Salvage is the only use of a file that was set aside. Any other export must fail the script that backs up.
+      return isSetAside(database) ? 0 : 2;
+    }
+    if (path !== '-') terminal.err(`${counted(result.count, 'memory')} written to ${path}\n`);
+    return 0;
+  } catch (error) {
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    throw new UserError(
+      `cannot write the export to ${name} (${error.message}); no backup was made. Expected a writable destination with enough free space; fix that or export to another file.`,
+    );
+  }
+}
+
+async function writeExport(path: string, name: string, database: string): Promise<ExportResult> {
+  const stdout = fstatSync(STDOUT, { bigint: true });
+  const target = path === '-' ? stdout : statIfExists(path);
+  const isStdout = isSameFile(target, stdout);
+  const file = isStdout || (target !== undefined && !target.isFile()) ? undefined : followLinks(path);
+  const isDatabase = databaseFiles(database).some(
+    (own) => own === file || isSameFile(target, statIfExists(own)),
+  );
+  if (isDatabase || (file !== undefined && target !== undefined && isSqliteFile(file))) {
+    throw new UserError(
+      `${name} is ${isDatabase ? 'part of the memory database' : 'a SQLite database'}; nothing was written. Export to another file, such as memory.jsonl.`,
+    );
+  }
+  if (file !== undefined) {
+    return replaceFile(file, async (fd) => {
+      const result = await exportMemories((text) => writeAll(fd, text));
+      await refuseLoss(result, file, database);
+      return result;
+    });
+  }
+  // Standard output, a device or a named pipe cannot be replaced.
+  const fd = isStdout ? STDOUT : openSync(path, 'w');
+  try {
+    const result = await exportMemories((text) => writeAll(fd, text));
+    if (target?.isFile()) fsyncSync(fd);
+    return result;
+  } finally {
+    if (!isStdout) closeSync(fd);
+  }
+}
+
+/**
+ * Throws if the export must not replace `file`: it is partial, or the earlier backup holds memories that were lost.
+ */
+async function refuseLoss({ count, damage }: ExportResult, file: string, database: string): Promise<void> {
+  const exists = existsSync(file);
+  if (damage !== undefined && (exists || !isSetAside(database))) {
+    throw new UserError(
+      `The memory at ${database} is damaged (${damage}); ${file} was ${exists ? 'left unchanged' : 'not written'}. ${salvageAdvice(database)}`,
+    );
+  }
+  if (!exists) return;
+  const [setAside] = filesSetAside(database);
+  if (count > 0 && setAside === undefined) return;
+  let lines = 0;
+  for await (const line of textLines(file)) if (line.trim() !== '') lines += 1;
+  if (count >= lines) return;
+  const cause = setAside === undefined ? '' : `, after a damaged file was set aside as ${setAside}`;
+  throw new UserError(
+    `${file} has ${counted(lines, 'line')} but the memory at ${database} contains only ${counted(count, 'memory')}${cause}; the file was left unchanged. Restore it with dsdebug memory import, or export to another file.`,
+  );
+}
+
+/** The real paths of a database and of the files that SQLite keeps beside it, whether they exist or not. */
+function databaseFiles(database: string): string[] {
+  const real = existsSync(database) ? realpathSync(database) : database;
+  return DATABASE_SUFFIXES.map((suffix) => real + suffix);
+}
+
+/** The real path that writing to `path` reaches, also through a link to a file that does not exist yet. */
+function followLinks(path: string): string {
+  const real = join(realpathSync.native(dirname(path)), basename(path));
+  const isLink = lstatSync(real, { throwIfNoEntry: false })?.isSymbolicLink();
+  return isLink ? followLinks(resolve(dirname(real), readlinkSync(real))) : real;
+}
+
+function statIfExists(path: string): BigIntStats | undefined {
+  return statSync(path, { bigint: true, throwIfNoEntry: false });
+}
+
+function isSameFile(a: BigIntStats | undefined, b: BigIntStats | undefined): boolean {
+  return a !== undefined && b !== undefined && a.dev === b.dev && a.ino === b.ino;
+}
+
+/** Imports an export from a file or stdin. Returns exit status 2 if a line was skipped. */
+export async function importFromFile(
+  path: string | undefined,
+  terminal: Terminal,
+  json: boolean,
+): Promise<number> {
+  if (path === undefined)
+    throw new UserError('no file given. Usage: dsdebug memory import FILE (- for standard input)');
+  const { added, updated, unchanged, faults, faultCount, warnings } = await importMemories(textLines(path));
+  if (json) {
+    const answer = { added, updated, unchanged, left_out: faultCount, faults, warnings };
+    terminal.out(`${JSON.stringify(sanitize(answer))}\n`);
+  } else terminal.out(`${added} added, ${updated} updated, ${unchanged} unchanged, ${faultCount} skipped\n`);
+  for (const warning of [...faults, ...warnings]) terminal.err(`dsdebug: ${warning}\n`);
+  return faultCount > 0 ? 2 : 0;
+}
+
+/** Lines are truncated at about this length. A memory's line holds every former version of its content. */
+const MAX_LINE_CHARS = 250_000_000;
+
+/**
+ * The lines of a UTF-8 or UTF-16 file, or of stdin for `-`, without byte order marks. Throws a `UserError` where it
+ * cannot be read.
+ */
+export async function* textLines(path: string): AsyncGenerator<string> {
+  const decoder = new StringDecoder('utf8');
+  let line = '';
+  try {
+    for await (const chunk of asUtf8(path === '-' ? process.stdin : createReadStream(path))) {
+      const [continued = '', ...started] = decoder.write(chunk).split('\n');
+      if (line.length < MAX_LINE_CHARS) line += continued;
+      for (const next of started) {
+        yield stripBom(line);
+        line = next;
+      }
+    }
+  } catch (error) {
+    throw new UserError(`cannot read ${path}: ${error instanceof Error ? error.message : String(error)}`);
+  }
+  if (line !== '') yield stripBom(line);
+}
+
+async function* asUtf8(chunks: AsyncIterable<Buffer>): AsyncGenerator<Buffer> {
+  const converter = new Utf8Converter();
+  for await (const chunk of chunks) yield converter.push(chunk);
+  yield converter.end();
+}
+
+/** Concatenated files have a byte order mark at the start of each. */
+function stripBom(line: string): string {
+  return line.startsWith('\uFEFF') ? line.slice(1) : line;
+}

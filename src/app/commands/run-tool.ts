@@ -1,0 +1,110 @@
+import { commandStyle } from '../../common/safety/command-line.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
+import { callTool, type ToolAnswer } from '../tools/call-tool.ts';
+import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
+import type { CommandInput, Terminal } from './define-command.ts';
+import { inCommandLineTerms } from './translate.ts';
+
+/**
+ * Runs a tool without a time budget or folder restrictions. Prints the Markdown, or the structured answer with
+ * `--json`. Returns undefined after printing an error to stderr.
+ */
+export async function runTool(
+  tool: ToolSpec,
+  args: Record<string, unknown>,
+  input: CommandInput,
+  terminal: Terminal,
+  extra: Pick<ToolContext, 'sources' | 'signal'> = {},
+): Promise<ToolAnswer | undefined> {
+  const progress = await startProgress(terminal);
+  const context = {
+    analyses: createAnalysisStore(),
+    baseFolder: process.cwd(),
+    onProgress: progress.update,
+    ...extra,
+  };
+  const outcome = await callTool(tool, args, context, {
+    ...commandStyle(sanitize(pathArguments(args))),
+    advice: (text) => inCommandLineTerms(text, input),
+  });
+  progress.stop();
+  if (!outcome.ok) {
+    terminal.err(`dsdebug: ${outcome.message}\n`);
+    return undefined;
+  }
+  const { data, text } = outcome.answer;
+  if (input.flag('json')) terminal.out(`${JSON.stringify(data, null, terminal.color ? 2 : 0)}\n`);
+  else terminal.out(`${terminal.color ? await colorMarkdown(text) : text}\n`);
+  return outcome.answer;
+}
+
+function pathArguments({ paths }: Record<string, unknown>): string[] {
+  return Array.isArray(paths) ? paths.map(String) : [];
+}
+
+interface Progress {
+  update: (doneBytes: number, totalBytes: number) => void;
+  stop: () => void;
+}
+
+/** Smaller inputs are read too quickly to need a progress bar. */
+const MIN_BYTES = 10_000_000;
+
+/** Draws a progress bar if stderr is a terminal and the run lasts long enough. */
+async function startProgress(terminal: Terminal): Promise<Progress> {
+  if (!terminal.progress) return { update: () => {}, stop: () => {} };
+  const { default: cliProgress } = await import('cli-progress');
+  const bar = new cliProgress.SingleBar({
+    stream: process.stderr,
+    format: 'reading {bar} {percentage}% {value}/{total} MB',
+    hideCursor: true,
+    clearOnComplete: true,
+  });
+  const drawAfterMs = performance.now() + 500;
+  let drawn = false;
+  return {
+    update: (doneBytes, totalBytes) => {
+      if (!drawn && (performance.now() < drawAfterMs || totalBytes < MIN_BYTES)) return;
+      if (!drawn) bar.start(megabytes(totalBytes), 0);
+      drawn = true;
+      bar.setTotal(megabytes(totalBytes));
+      bar.update(megabytes(doneBytes));
+    },
+    stop: () => {
+      if (drawn) bar.stop();
+    },
+  };
+}
+
+function megabytes(bytes: number): number {
+  return Math.round(bytes / 1_000_000);
+}
+
+/** The bold part that opens a line or a list item. Asterisks further on belong to quoted text or to a glob. */
+const OPENING_BOLD = /^\*\*(.+)\*\*$|(?<=^(?:- |\d{1,9}\. )?)\*\*([^*]+)\*\*/;
+
+/** Styles Markdown for a terminal: bold headings, colored severities, dim quotes. The caller checks NO_COLOR. */
+export async function colorMarkdown(text: string): Promise<string> {
+  const { default: picocolors } = await import('picocolors');
+  const { bold, cyan, dim, red, yellow } = picocolors.createColors(true);
+  let openFence: string | undefined;
+  return text
+    .split('\n')
+    .map((line) => {
+      if (openFence !== undefined) {
+        if (line === openFence) openFence = undefined;
+        return line;
+      }
+      openFence = /^(`{3,})\w*$/.exec(line)?.[1];
+      if (line.startsWith('#')) return bold(cyan(line.replace(/^#+ /, '')));
+      if (line.startsWith('- `')) return dim(line);
+      return line
+        .replace(OPENING_BOLD, (_, wholeLine: string | undefined, part: string | undefined) =>
+          bold(wholeLine ?? part),
+        )
+        .replace(/\b(critical|high)\b/, (word) => red(word))
+        .replace(/\b(medium)\b/, (word) => yellow(word));
+    })
+    .join('\n');
+}

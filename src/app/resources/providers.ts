@@ -1,0 +1,230 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { fileURLToPath } from 'node:url';
+import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
+import { packageFile } from '../../common/package-files.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { AnalysisStore } from '../../diagnosis/analysis-store.ts';
+import { findAnalysis } from '../../diagnosis/reuse/restore-analysis.ts';
+import type { RunContext } from '../../diagnosis/types.ts';
+import { answerGet } from '../../memory/answers.ts';
+import { getMemories, listTitles } from '../../memory/get.ts';
+import { renderGet } from '../../memory/render.ts';
+
+/** The server state that resources can read, and the limits for rebuilding an analysis. */
+export interface ResourceContext extends RunContext {
+  analyses: AnalysisStore;
+}
+
+/** An entry of `resources/list`. */
+interface ResourceName {
+  /** The value of the URI template's variable; empty for a fixed URI. */
+  name: string;
+  title: string;
+  description: string;
+}
+
+type Awaitable<Value> = Value | Promise<Value>;
+
+/** Serves the Markdown resources under one URI template. Independent of the MCP SDK. */
+export interface ResourceProvider {
+  /** A fixed URI, or a template with one variable such as `dsdebug://pattern/{slug}`. */
+  uri: string;
+  title: string;
+  description: string;
+  /** Whether `resources/list` includes each resource. Large sets are found by completion instead. */
+  listed: boolean;
+  /** The current resources. A provider with an unbounded set returns only those that contain `typed`. */
+  names(context: ResourceContext, typed?: string): Awaitable<ResourceName[]>;
+  /** The Markdown of one resource; undefined if it does not exist. */
+  read(name: string, context: ResourceContext): Awaitable<string | undefined>;
+}
+
+const patterns: ResourceProvider = {
+  uri: 'dsdebug://pattern/{slug}',
+  title: 'Failure patterns',
+  description:
+    'One known failure: its symptoms, what contradicts it, similar patterns, what to collect and what to do.',
+  listed: false,
+  names: () =>
+    [...loadCatalogue().patterns.values()].map(({ id, title, summary }) => ({
+      name: id,
+      title,
+      description: summary,
+    })),
+  read: (slug) => {
+    const entry = loadCatalogue().patterns.get(slug);
+    return entry && renderPattern(entry);
+  },
+};
+
+const catalogue: ResourceProvider = {
+  uri: 'dsdebug://patterns',
+  title: 'Catalogue of failure patterns',
+  description: 'All known failures by area, one line each.',
+  listed: true,
+  names: () => [
+    { name: '', title: 'Catalogue of failure patterns', description: 'All known failures by area.' },
+  ],
+  read: () => {
+    const entries = [...loadCatalogue().patterns.values()];
+    const areas = [...new Set(entries.map(({ category }) => category))].sort();
+    const sections = areas.map((area) =>
+      [
+        `## ${area}`,
+        ...entries
+          .filter(({ category }) => category === area)
+          .map(({ id, title, summary }) => `- **${title}** (dsdebug://pattern/${id}): ${summary}`),
+      ].join('\n'),
+    );
+    return ['# Failure patterns', ...sections].join('\n\n');
+  },
+};
+
+const PAGES: ReadonlyMap<string, string> = new Map([
+  ['methodology', 'reference/methodology.md'],
+  ['monitoring', 'reference/monitoring.md'],
+  ['memory', 'reference/memory.md'],
+  ['accuracy', 'docs/accuracy.md'],
+]);
+
+/** Released URIs whose subjects are sections of the accuracy page. They can be read, but are not listed. */
+const ACCURACY_ALIASES: readonly string[] = ['calibration', 'unseen-systems', 'imperfect-logs'];
+
+const reference: ResourceProvider = {
+  uri: 'dsdebug://reference/{name}',
+  title: 'Methodology and monitoring',
+  description: 'How to find a root cause in four steps; what to measure and when to alert.',
+  listed: true,
+  names: () => [...PAGES].map(([name, path]) => ({ name, ...titleAndSummary(readInPackage(path)) })),
+  read: (name) => {
+    const path = PAGES.get(ACCURACY_ALIASES.includes(name) ? 'accuracy' : name);
+    return path === undefined ? undefined : readInPackage(path);
+  },
+};
+
+const CHECKLIST_FOLDER = 'reference/checklists';
+
+const checklists: ResourceProvider = {
+  uri: 'dsdebug://checklist/{name}',
+  title: 'Checklists',
+  description:
+    'Steps for one type of failure: what to collect, how to diagnose it, how to fix it and verify the fix.',
+  listed: true,
+  names: () =>
+    namesInPackage(CHECKLIST_FOLDER, '.md').map((name) => ({
+      name,
+      ...titleAndSummary(readInPackage(`${CHECKLIST_FOLDER}/${name}.md`)),
+    })),
+  read: (name) =>
+    namesInPackage(CHECKLIST_FOLDER, '.md').includes(name)
+      ? readInPackage(`${CHECKLIST_FOLDER}/${name}.md`)
+      : undefined,
+};
+
+const SESSION_FOLDER = 'sessions';
+
+const sessions: ResourceProvider = {
+  uri: 'dsdebug://session/{name}',
+  title: 'Debugging sessions',
+  description:
+    'Sessions on real recordings: symptom, evidence, hypotheses, what refuted them, root cause, fix, lessons.',
+  listed: true,
+  names: () => [...pathsByName()].map(([name, path]) => ({ name, ...titleAndSummary(readInPackage(path)) })),
+  read: (name) => {
+    const path = pathsByName().get(name);
+    return path === undefined ? undefined : readInPackage(path);
+  },
+};
+
+/** The file of each session. */
+function pathsByName(): Map<string, string> {
+  const folders = namesInPackage(SESSION_FOLDER, '').filter((name) => !name.endsWith('.md'));
+  return new Map(folders.map((name) => [name, `${SESSION_FOLDER}/${name}/README.md`]));
+}
+
+const analyses: ResourceProvider = {
+  uri: 'dsdebug://analysis/{id}',
+  title: 'Analysis reports',
+  description: 'The full answer of an analyze_logs call.',
+  listed: true,
+  async names(context) {
+    const kept = context.analyses.list();
+    if (kept.length === 0) return [];
+    const { renderVerdict } = await import('../../diagnosis/answer/render/verdict.ts');
+    return kept.map(({ id, root, analysis }) => ({
+      name: id,
+      title: `Analysis of ${root}`,
+      description: renderVerdict(analysis).slice(0, 200),
+    }));
+  },
+  async read(id, context) {
+    const kept = await findAnalysis(id, context);
+    if (kept === undefined) return undefined;
+    const { fitSize, MAX_ANSWER_BYTES } = await import('../../diagnosis/answer/size/fit-size.ts');
+    const { renderMarkdown } = await import('../../diagnosis/answer/render/markdown.ts');
+    const { analysis, call } = kept;
+    return renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })));
+  },
+};
+
+/** Size limit of one memory as JSON, about the largest answer of `memory_get`. */
+const MAX_BYTES = 36_000;
+const MAX_NAMES = 100;
+
+const memories: ResourceProvider = {
+  uri: 'dsdebug://memory/{id}',
+  title: 'Memories',
+  description: 'One stored memory in full: evidence, what was ruled out, links, history.',
+  listed: false,
+  names: (_context, typed = '') => memoryNames(typed),
+  read: async (id) => {
+    if ((await listTitles(id, 1))[0]?.id !== id) return undefined;
+    const answer = answerGet(await getMemories([id]), { offset: 0, history: true, maxBytes: MAX_BYTES });
+    return renderGet(sanitize(answer));
+  },
+};
+
+/** Completion returns nothing if the database cannot be opened. Reading a memory reports the reason. */
+async function memoryNames(typed: string): Promise<ResourceName[]> {
+  try {
+    const titles = await listTitles(typed, MAX_NAMES);
+    return titles.map(({ id, title }) => ({ name: id, title, description: title }));
+  } catch (error) {
+    if (error instanceof UserError) return [];
+    throw error;
+  }
+}
+
+/** All providers, in the order of `resources/list`. */
+export const RESOURCES: readonly ResourceProvider[] = [
+  catalogue,
+  patterns,
+  reference,
+  checklists,
+  sessions,
+  analyses,
+  memories,
+];
+
+/** The sorted names in a package folder that end in `ending`, with it removed. Skips hidden files. */
+function namesInPackage(folder: string, ending: string): string[] {
+  return readdirSync(fileURLToPath(packageFile(folder)))
+    .filter((name) => name.endsWith(ending) && !name.startsWith('.'))
+    .map((name) => (ending === '' ? name : name.slice(0, -ending.length)))
+    .sort();
+}
+
+/** A text file of the package. */
+function readInPackage(path: string): string {
+  return readFileSync(fileURLToPath(packageFile(path)), 'utf8');
+}
+
+/** The first heading of a Markdown text and the start of its first paragraph. */
+function titleAndSummary(markdown: string): { title: string; description: string } {
+  const title = /^# (.+)$/m.exec(markdown)?.[1] ?? '';
+  const after = markdown.slice(markdown.indexOf(title) + title.length);
+  const paragraph = after.split('\n').find((line) => /^[A-Za-z*[]/.test(line.trim())) ?? '';
+  return { title, description: paragraph.trim().slice(0, 200) };
+}

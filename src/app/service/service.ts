@@ -1,0 +1,102 @@
+import { pathToFileURL } from 'node:url';
+import { nearestName } from '../../common/nearest-name.ts';
+import {
+  type AllowedFolders,
+  allowedPaths,
+  folderStatus,
+  isAllowed,
+} from '../../common/safety/allowed-paths.ts';
+import { readOutput } from '../../common/safety/output-file.ts';
+import { UserError } from '../../common/user-error.ts';
+import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
+import type { listResources } from '../resources/index.ts';
+import { callTool, type ToolOutcome, withFolderErrors } from '../tools/call-tool.ts';
+import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
+import { TOOLS } from '../tools/index.ts';
+import { log } from '../tools/logger.ts';
+
+/** The requests of a server that compute or need its state. Inputs and outputs are plain data. */
+interface Operations {
+  callTool: { input: { name: string; args: unknown }; output: ToolOutcome };
+  listResources: { input: undefined; output: Awaited<ReturnType<typeof listResources>> };
+  readResource: { input: { uri: string }; output: string };
+  completeResource: { input: { template: string; typed: string }; output: string[] };
+  completePrompt: { input: { argument: string; typed: string }; output: string[] };
+}
+
+export type Operation = keyof Operations;
+export type InputOf<Name extends Operation> = Operations[Name]['input'];
+export type OutputOf<Name extends Operation> = Operations[Name]['output'];
+
+/** The cancellation, progress and deadline of one request. */
+export type CallControl = Pick<ToolContext, 'signal' | 'onProgress' | 'deadlineMs'>;
+
+/** Answers a server's requests, in this thread or in a worker. Independent of the MCP SDK. */
+export interface Service {
+  /** @throws UserError if the request cannot be answered. A tool's own failure is part of its outcome. */
+  run<Name extends Operation>(
+    name: Name,
+    input: InputOf<Name>,
+    control: CallControl,
+  ): Promise<OutputOf<Name>>;
+}
+
+type Handlers = {
+  [Name in Operation]: (input: InputOf<Name>, control: CallControl) => Promise<OutputOf<Name>>;
+};
+
+/** A service that works in the calling thread and keeps its analyses. Resources are loaded on first use. */
+export function createService(
+  allowed: AllowedFolders,
+  sources: NonNullable<ToolContext['sources']> = [],
+): Service {
+  const state = { analyses: createAnalysisStore() };
+  const mayRead = isAllowed(allowedPaths(allowed));
+  /** The paths of the files that this server wrote, by URI. No other file can be read as a resource. */
+  const written = new Map<string, string>();
+  const resources = (): Promise<typeof import('../resources/index.ts')> => import('../resources/index.ts');
+  const contextOf = (control: CallControl, { baseFolder } = folderStatus(allowed)): ToolContext => ({
+    ...state,
+    ...control,
+    sources,
+    mayRead,
+    baseFolder: baseFolder ?? process.cwd(),
+  });
+  const handlers: Handlers = {
+    async callTool({ name, args }, control) {
+      const folders = folderStatus(allowed);
+      const context = contextOf(control, folders);
+      const outcome = await callTool(withFolderErrors(toolNamed(name), folders), args, context);
+      const path = outcome.ok ? outcome.answer.written : undefined;
+      if (path !== undefined) written.set(pathToFileURL(path).href, path);
+      if (outcome.ok) return outcome;
+      if (outcome.unexpected !== undefined && control.signal?.aborted !== true)
+        await log('error', `${name} failed`, { err: outcome.unexpected });
+      return { ok: false, message: outcome.message };
+    },
+    listResources: async (_, control) => (await resources()).listResources(contextOf(control)),
+    async readResource({ uri }, control) {
+      const path = written.get(uri);
+      if (path === undefined) return (await resources()).readResource(uri, contextOf(control));
+      const text = await readOutput(path);
+      if (text === undefined)
+        throw new UserError(`${uri} was edited or removed. Repeat the call that wrote it.`);
+      return text;
+    },
+    completeResource: async ({ template, typed }, control) =>
+      (await resources()).completeResource(template, typed, contextOf(control)),
+    completePrompt: async ({ argument, typed }, control) =>
+      (await resources()).completePrompt(argument, typed, contextOf(control)),
+  };
+  return { run: (name, input, control) => handlers[name](input, control) };
+}
+
+function toolNamed(name: string): ToolSpec {
+  const tool = TOOLS.find((candidate) => candidate.name === name);
+  if (tool !== undefined) return tool;
+  const names = TOOLS.map((other) => other.name);
+  const near = nearestName(name, names);
+  throw new UserError(
+    `There is no tool "${name.slice(0, 60)}"${near ? `; did you mean ${near}?` : '.'} Tools: ${names.join(', ')}.`,
+  );
+}

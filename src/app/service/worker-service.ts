@@ -1,0 +1,205 @@
+import { rmSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Worker } from 'node:worker_threads';
+import { errorCode } from '../../common/problems.ts';
+import { UserError } from '../../common/user-error.ts';
+import { log } from '../tools/logger.ts';
+import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';
+import type { CallControl, InputOf, Operation, OutputOf, Service } from './service.ts';
+
+/** How long a canceled call may take to stop by itself. Replacing the worker loses what it keeps in memory. */
+const CANCEL_GRACE_MS = 800;
+/** How long canceled calls may take to stop before the process ends. */
+const CLOSE_GRACE_MS = 200;
+
+/** How long after its deadline a call is given up. With the default budget, that is just before hosts do. */
+const MAX_OVERRUN_MS = 13_000;
+const MAX_TIMER_MS = 2 ** 31 - 1;
+const OVERRUN =
+  'The call was stopped because it ran far past its time budget. Pass fewer files or nodes, make one call at a time, or raise DSDEBUG_BUDGET_MS. The command line has no time budget.';
+
+/** A call that the worker has not finished. */
+interface Call {
+  request: RunMessage;
+  onProgress: CallControl['onProgress'];
+  resolve(output: OutputOf<Operation>): void;
+  reject(error: unknown): void;
+  isCanceled: boolean;
+}
+
+/**
+ * Runs a service in one long-lived worker thread, so that this thread answers pings and cancellations whatever a tool
+ * does. The worker starts on first use, and again after it has died. It is terminated if only canceled calls keep it
+ * busy.
+ *
+ * The memory tools run there too: SQLite blocks while it waits for a lock, and a process must not open the database
+ * twice, since closing one descriptor drops the POSIX locks of all.
+ */
+export class WorkerService implements Service {
+  readonly #start: () => Worker;
+  readonly #local: Service;
+  #worker: Worker | undefined;
+  /** The calls that were sent to the current worker. */
+  readonly #running = new Map<number, Call>();
+  /** Calls that are held back until it is known whether the worker is replaced. */
+  readonly #held = new Set<Call>();
+  /** The exit of every worker that is still alive, including terminated ones. */
+  readonly #exits = new Set<Promise<void>>();
+  /** Runs while the worker has only canceled calls. */
+  #grace: NodeJS.Timeout | undefined;
+  #lastId = 0;
+
+  /**
+   * @param start starts a worker that runs `answerCalls`
+   * @param local lists the resources while there is no worker, because hosts ask for them when they connect
+   */
+  constructor(start: () => Worker, local: Service) {
+    this.#start = start;
+    this.#local = local;
+  }
+
+  async run<Name extends Operation>(
+    name: Name,
+    input: InputOf<Name>,
+    control: CallControl,
+  ): Promise<OutputOf<Name>> {
+    if (name === 'listResources' && this.#worker === undefined) return this.#local.run(name, input, control);
+    const { signal, onProgress, deadlineMs } = control;
+    signal?.throwIfAborted();
+    const request: RunMessage = {
+      type: 'run',
+      id: ++this.#lastId,
+      name,
+      input,
+      deadlineMs: deadlineMs === undefined ? undefined : deadlineMs - performance.now() + processClockMs(),
+      wantsProgress: onProgress !== undefined,
+      canceled: new Int32Array(new SharedArrayBuffer(Int32Array.BYTES_PER_ELEMENT)),
+    };
+    const finished = new AbortController();
+    const overrunInMs = Math.min((deadlineMs ?? Infinity) + MAX_OVERRUN_MS - performance.now(), MAX_TIMER_MS);
+    let overrun: NodeJS.Timeout | undefined;
+    const output = new Promise<OutputOf<Operation>>((resolve, reject) => {
+      const call: Call = { request, onProgress, resolve, reject, isCanceled: false };
+      signal?.addEventListener('abort', () => this.#cancel(call, signal.reason), { signal: finished.signal });
+      overrun = setTimeout(() => this.#cancel(call, new UserError(OVERRUN)), Math.max(0, overrunInMs));
+      this.#held.add(call);
+      this.#dispatch();
+    });
+    try {
+      return (await output) as OutputOf<Name>;
+    } finally {
+      finished.abort();
+      clearTimeout(overrun);
+    }
+  }
+
+  /** Cancels all calls, ends the worker and removes its temporary files. */
+  async close(): Promise<void> {
+    for (const call of [...this.#held, ...this.#running.values()])
+      this.#cancel(call, new UserError('The server is shutting down.'));
+    const untilMs = performance.now() + CLOSE_GRACE_MS;
+    while (this.#running.size > 0 && performance.now() < untilMs) await sleep(5);
+    this.#terminate();
+    clearTimeout(this.#grace);
+    await Promise.all(this.#exits);
+  }
+
+  #cancel(call: Call, reason: unknown): void {
+    call.reject(reason);
+    if (this.#held.delete(call) || call.isCanceled) return;
+    call.isCanceled = true;
+    Atomics.store(call.request.canceled, 0, 1);
+    this.#worker?.postMessage({ type: 'cancel', id: call.request.id } satisfies ToWorker);
+    this.#dispatch();
+  }
+
+  /** Sends the held calls, unless only canceled calls keep the worker busy. It is then replaced if they do not stop. */
+  #dispatch(): void {
+    if (this.#running.size > 0 && [...this.#running.values()].every(({ isCanceled }) => isCanceled)) {
+      this.#grace ??= setTimeout(() => {
+        this.#terminate();
+        this.#dispatch();
+      }, CANCEL_GRACE_MS);
+      return;
+    }
+    clearTimeout(this.#grace);
+    this.#grace = undefined;
+    for (const call of this.#held) {
+      this.#held.delete(call);
+      try {
+        this.#worker ??= this.#launch();
+        this.#worker.postMessage(call.request);
+        this.#running.set(call.request.id, call);
+      } catch (error) {
+        call.reject(new UserError(`The request could not be started: ${String(error)}.`));
+      }
+    }
+  }
+
+  #terminate(): void {
+    void this.#worker?.terminate();
+    this.#worker = undefined;
+    this.#running.clear();
+  }
+
+  #launch(): Worker {
+    const worker = this.#start();
+    const temporaryFiles = new Set<string>();
+    let failure: unknown;
+    worker.on('message', (message: FromWorker) => {
+      if (message.type !== 'temporary-file') this.#receive(message);
+      else if (message.exists) temporaryFiles.add(message.path);
+      else temporaryFiles.delete(message.path);
+    });
+    worker.on('error', (error) => {
+      failure = error;
+    });
+    const exit = new Promise<void>((resolve) =>
+      worker.once('exit', () => {
+        for (const path of temporaryFiles) removeQuietly(path);
+        if (worker === this.#worker) this.#onDeath(failure);
+        this.#exits.delete(exit);
+        resolve();
+      }),
+    );
+    this.#exits.add(exit);
+    return worker;
+  }
+
+  #receive(message: Exclude<FromWorker, { type: 'temporary-file' }>): void {
+    const call = this.#running.get(message.id);
+    if (call === undefined) return;
+    if (message.type === 'progress') {
+      if (!call.isCanceled) call.onProgress?.(message.done, message.total);
+      return;
+    }
+    if (message.type === 'result') call.resolve(message.output);
+    else call.reject(message.isUserError ? new UserError(message.message) : new Error(message.message));
+    this.#running.delete(message.id);
+    this.#dispatch();
+  }
+
+  #onDeath(failure: unknown): void {
+    void log('error', 'the worker thread ended', { err: failure });
+    for (const call of this.#running.values()) call.reject(new UserError(describeDeath(failure)));
+    this.#worker = undefined;
+    this.#running.clear();
+    this.#dispatch();
+  }
+}
+
+function describeDeath(failure: unknown): string {
+  const after =
+    'The server still runs. Pasted text must be sent again, and a memory change may or may not be stored.';
+  return errorCode(failure) === 'ERR_WORKER_OUT_OF_MEMORY'
+    ? `The call ran out of memory. Pass fewer files or make one call at a time, or start the server with a larger heap (NODE_OPTIONS=--max-old-space-size=MEGABYTES). ${after}`
+    : `The call was interrupted by an internal error (a bug in dsdebug, not in the arguments; see the server's log). Try again. ${after}`;
+}
+
+function removeQuietly(path: string): void {
+  try {
+    rmSync(path, { force: true });
+  } catch {
+    // Its folder is no longer writable; nothing more can be done.
+  }
+}

@@ -1,0 +1,105 @@
+import { type FolderStatus, HOW_TO_ALLOW } from '../../common/safety/allowed-paths.ts';
+import { cleanText } from '../../common/safety/clean-text.ts';
+import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
+import { truncateText } from '../../common/safety/quote-line.ts';
+import { dropEmpty, mapStrings, sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { ToolContext, ToolSpec } from './define-tool.ts';
+import { parseInput } from './parse-input.ts';
+
+/** Maximum size of an error message as JSON. With its envelope it stays under 2 KB. */
+const MAX_ERROR_BYTES = 1900;
+
+/** The fields of an answer that may tell the caller to change a parameter or to call another tool. */
+const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
+
+/** A sanitized answer: `data` becomes structuredContent, and `text` is its Markdown form. */
+export interface ToolAnswer {
+  data: object;
+  text: string;
+  /** The file that the call wrote. */
+  written?: string;
+}
+
+/** An answer or an error message for the caller. `unexpected` is set if the error is a bug in this program. */
+export type ToolOutcome =
+  | { ok: true; answer: ToolAnswer }
+  | { ok: false; message: string; unexpected?: unknown };
+
+/** Runs one tool: checks the arguments, calls the handler, sanitizes the answer and renders it. Never throws. */
+export async function callTool(
+  tool: ToolSpec,
+  args: unknown,
+  context: ToolContext,
+  style: MarkdownStyle = PLAIN_STYLE,
+): Promise<ToolOutcome> {
+  try {
+    const result = await tool.handler(parseInput(tool, args), context);
+    const safe = sanitize(result.data);
+    const data = dropEmpty(safe);
+    if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
+    const styled = mapStrings(safe, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
+    // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.
+    const text = cleanText(result.render(styled, style));
+    return {
+      ok: true,
+      answer: { data, text, ...(result.written !== undefined && { written: result.written }) },
+    };
+  } catch (error) {
+    if (error instanceof UserError) return { ok: false, message: safeMessage(style.advice(error.message)) };
+    const words = error instanceof Error ? error.message : String(error);
+    return {
+      ok: false,
+      message: safeMessage(
+        `${style.advice(`${tool.name}: internal error`)} (a bug in dsdebug, not in the arguments): ${words}`,
+      ),
+      unexpected: error,
+    };
+  }
+}
+
+function safeMessage(message: string): string {
+  let safe = truncateText(sanitizeLine(message), MAX_ERROR_BYTES);
+  while (Buffer.byteLength(JSON.stringify(safe)) > MAX_ERROR_BYTES)
+    safe = truncateText(safe, Math.floor(safe.length * 0.9));
+  return safe;
+}
+
+/** Parameters that name files: `path`, `paths`, `report_path`, `baseline_paths`. */
+const PATH_PARAMETER = /(?:^|_)paths?$/;
+/** Leaves room for the advice within the size limit of an error. */
+const MAX_PROBLEM_CHARS = 800;
+
+/**
+ * The tool with errors that explain misconfigured folders, since few users see a server's stderr. It only words errors:
+ * `mayRead` enforces the limits. Calls without a path are unaffected.
+ */
+export function withFolderErrors(tool: ToolSpec, { baseFolder, problems }: FolderStatus): ToolSpec {
+  if (problems.length === 0) return tool;
+  const why = truncateText(problems.join(' '), MAX_PROBLEM_CHARS);
+  return {
+    ...tool,
+    async handler(args, context) {
+      if (!namesPath(args)) return tool.handler(args, context);
+      if (baseFolder === undefined)
+        throw new UserError(
+          `This server has no folder that it may read or write. ${why} ${HOW_TO_ALLOW} Calls without a path still work: pasted "text", match_failure_pattern and the memory tools.`,
+        );
+      try {
+        return await tool.handler(args, context);
+      } catch (error) {
+        if (!(error instanceof UserError)) throw error;
+        throw new UserError(
+          `${error.message.replace(/\.$/, '')}. Check the server's allowed folders: ${why}`,
+        );
+      }
+    },
+  };
+}
+
+function namesPath(args: Readonly<Record<string, unknown>>): boolean {
+  return Object.entries(args).some(
+    ([name, value]) =>
+      PATH_PARAMETER.test(name) && (typeof value === 'string' || Array.isArray(value)) && value.length > 0,
+  );
+}

@@ -1,0 +1,60 @@
+import type { z } from 'zod';
+import type { MarkdownStyle } from '../../common/safety/markup.ts';
+import type { AnalysisStore } from '../../diagnosis/analysis-store.ts';
+import type { RunContext } from '../../diagnosis/types.ts';
+import type { SourceConfig } from '../../input/sources/source.ts';
+
+/** What a tool may use: the run's limits, and the analyses that later calls refer to. */
+export interface ToolContext extends RunContext {
+  analyses: AnalysisStore;
+  /** The sources that the user configured. */
+  sources?: readonly SourceConfig[];
+}
+
+/** What a handler returns. `data` may hold raw log text: `callTool` sanitizes it and passes the result to `render`. */
+export interface ToolResult<Data extends object = object> {
+  data: Data;
+  /** The same facts as Markdown. Must take all text from its argument, which is the sanitized `data`. */
+  render(data: Data, style: MarkdownStyle): string;
+  /** The absolute path of a report or page that the call wrote. The server links to it. */
+  written?: string | undefined;
+}
+
+/** The MCP behavior hints; all four are required. */
+interface ToolAnnotations {
+  readOnlyHint: boolean;
+  destructiveHint: boolean;
+  idempotentHint: boolean;
+  openWorldHint: boolean;
+}
+
+/** A tool, independent of the MCP SDK. */
+export interface ToolSpec<Input extends z.ZodObject = z.ZodObject, Output extends z.ZodObject = z.ZodObject> {
+  name: string;
+  title: string;
+  /** At most 1 KB, in the words that a user would search for. */
+  description: string;
+  /** A strict object: an unknown key is an error. */
+  input: Input;
+  /** The answer after `dropEmpty`. The compiler checks the handler's data against it. */
+  output: Output;
+  annotations: ToolAnnotations;
+  /** Throws `UserError` for problems that the caller can fix. */
+  handler(args: z.output<Input>, context: ToolContext): Promise<ToolResult<NoInfer<z.output<Output>>>>;
+}
+
+/** Identity function that infers a tool's input and output types. */
+export function defineTool<Input extends z.ZodObject, Output extends z.ZodObject>(
+  spec: ToolSpec<Input, Output>,
+): ToolSpec<Input, Output> {
+  return spec;
+}
+
+/** Pairs an answer with its renderer and checks that their types agree. */
+export function toolResult<Data extends object>(
+  data: Data,
+  render: ToolResult<Data>['render'],
+  written?: string,
+): ToolResult<Data> {
+  return { data, render, written };
+}

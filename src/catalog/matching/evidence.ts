@@ -1,0 +1,227 @@
+import type { Catalogue } from '../patterns/catalog.ts';
+import type { SignalHit } from './read-log.ts';
+
+/** A part of the input that supports a pattern. */
+export interface Evidence {
+  pattern: string;
+  /** In units of information. A fully matched phrase has about 4 to 8. */
+  weight: number;
+  /** What matched: a signal, a symptom phrase, a sequence of log events or a finding. */
+  signal: string;
+  /** Verbatim part of the input. */
+  quote: string;
+  /** `symptoms`, `logs:12` (line from 1), or the id of a finding. */
+  where: string;
+}
+
+/** The fields of a finding that matching uses. */
+export interface FindingEvidence {
+  id: string;
+  pattern: string;
+  role: 'root-cause' | 'consequence' | 'background';
+  /** 0..1 */
+  confidence: number;
+  title: string;
+  /** Evidence lines, best first. */
+  evidence: readonly { text: string }[];
+}
+
+/** The weight of a finding with confidence 1, in units of information. */
+const FINDING_WEIGHTS: Readonly<Record<FindingEvidence['role'], number>> = {
+  'root-cause': 10,
+  consequence: 5,
+  background: 2,
+};
+
+/** Converts the findings of an analysis to evidence. */
+export function findingEvidence(findings: readonly FindingEvidence[]): Evidence[] {
+  return findings.map(({ id, pattern, role, confidence, title, evidence }) => ({
+    pattern,
+    weight: FINDING_WEIGHTS[role] * confidence,
+    signal: `${role} finding`,
+    quote: evidence[0]?.text ?? title,
+    where: id,
+  }));
+}
+
+/** How strongly a signal supports one pattern. */
+interface SignalWeight {
+  weight: number;
+  /** The number of occurrences needed for the full weight. */
+  times: number;
+}
+
+/** Weights by signal, then by pattern. */
+export type SignalWeights = ReadonlyMap<string, ReadonlyMap<string, SignalWeight>>;
+
+/** The largest weight that the catalog gives a signal. */
+const MAX_SIGNAL_WEIGHT = 3;
+
+/**
+ * Scales each signal's catalog weight by its specificity: the more patterns a signal supports, the less it counts
+ * for each.
+ */
+export function weighSignals({ patterns }: Pick<Catalogue, 'patterns'>): SignalWeights {
+  const bySignal = new Map<string, Map<string, SignalWeight>>();
+  for (const { id, signals } of patterns.values()) {
+    for (const { signal, weight, times } of signals) {
+      const weights = bySignal.get(signal) ?? new Map<string, SignalWeight>();
+      const known = weights.get(id);
+      if (known === undefined || known.weight < weight) weights.set(id, { weight, times });
+      bySignal.set(signal, weights);
+    }
+  }
+  for (const weights of bySignal.values()) {
+    let claims = 0;
+    for (const { weight } of weights.values()) claims += weight / MAX_SIGNAL_WEIGHT;
+    const information = Math.log(1 + patterns.size / (1 + claims)) / Math.log(1 + patterns.size / 2);
+    for (const each of weights.values()) each.weight *= information;
+  }
+  return bySignal;
+}
+
+/** A signal's weight grows by this share each time its count doubles. */
+const PER_DOUBLING = 0.3;
+/** Discount for a signal that occurs less often than the pattern requires. */
+const TOO_RARE_FACTOR = 0.6;
+/** Converts a signal weight to units of information. */
+const UNITS_PER_WEIGHT = 1.8;
+/** Discount if no signal indicates a problem, as in the logs of a healthy cluster. */
+const NOTHING_BAD_FACTOR = 0.34;
+
+/** Converts signal hits to evidence. Each signal is quoted at its first occurrence. */
+export function signalEvidence(
+  hits: readonly SignalHit[],
+  weights: SignalWeights,
+  signals: Catalogue['signals'],
+  locate: (hit: SignalHit) => string,
+): Evidence[] {
+  const first = new Map<string, SignalHit>();
+  const counts = new Map<string, number>();
+  for (const hit of hits) {
+    if (!first.has(hit.signal)) first.set(hit.signal, hit);
+    counts.set(hit.signal, (counts.get(hit.signal) ?? 0) + 1);
+  }
+  const tone = (signal: string): string | undefined => signals.get(signal)?.tone;
+  const nothingBad = ![...first.keys()].some((signal) => tone(signal) === 'bad');
+  const evidence: Evidence[] = [];
+  for (const [signal, hit] of first) {
+    const count = counts.get(signal) ?? 1;
+    const countFactor = 1 + PER_DOUBLING * Math.log2(count);
+    for (const [pattern, { weight, times }] of weights.get(signal) ?? []) {
+      const tooRare = count < times;
+      const share = nothingBad ? NOTHING_BAD_FACTOR : tooRare ? TOO_RARE_FACTOR : 1;
+      evidence.push({
+        pattern,
+        weight: weight * UNITS_PER_WEIGHT * countFactor * share,
+        signal,
+        quote: hit.text,
+        where: locate(hit),
+      });
+    }
+  }
+  return evidence;
+}
+
+/** Recognizes a sequence of signals that indicates a pattern although no single line does. */
+interface SequenceRule {
+  pattern: string;
+  /** The name shown in the answer. */
+  name: string;
+  weight: number;
+  /** The hits that form the sequence, in order; empty if it is absent. */
+  find(hits: readonly SignalHit[]): readonly SignalHit[];
+}
+
+/** Every cluster starts with an election, so this signal is not a loss of leadership if it comes first. */
+const STARTUP_SIGNAL = 'election-started';
+/** How often a state must end to count as flapping. */
+const MIN_REPEATS = 2;
+
+const SEQUENCE_RULES: readonly SequenceRule[] = [
+  {
+    pattern: 'leader-election-churn',
+    name: 'repeated leader changes',
+    weight: 4,
+    find: (all) =>
+      repetition(
+        all,
+        ['leader-elected', 'role-primary'],
+        ['leader-lost', 'leader-stepped-down', 'election-started'],
+      ),
+  },
+  {
+    pattern: 'membership-flapping',
+    name: 'members repeatedly leave and rejoin',
+    weight: 4,
+    find: (all) =>
+      repetition(
+        all,
+        ['member-joined', 'peer-reachable'],
+        ['member-left', 'member-suspected', 'member-removed', 'peer-unreachable'],
+      ),
+  },
+  {
+    pattern: 'crash-loop',
+    name: 'the process restarts repeatedly',
+    weight: 8,
+    find: (all) =>
+      repetition(
+        all,
+        ['process-started'],
+        ['panic', 'startup-failed', 'process-exited', 'oom-killed', 'process-killed'],
+      ),
+  },
+  {
+    pattern: 'split-brain',
+    name: 'two nodes are leader at the same time',
+    weight: 5,
+    find: concurrentLeaders,
+  },
+];
+
+/** Evidence from sequences of signals in an excerpt. */
+export function sequenceEvidence(hits: readonly SignalHit[], locate: (hit: SignalHit) => string): Evidence[] {
+  const evidence: Evidence[] = [];
+  for (const { pattern, name, weight, find } of SEQUENCE_RULES) {
+    const last = find(hits).at(-1);
+    if (last !== undefined)
+      evidence.push({ pattern, weight, signal: name, quote: last.text, where: locate(last) });
+  }
+  return evidence;
+}
+
+/** The transitions between the `on` and `off` states, on any node. Empty unless the state ends repeatedly. */
+function repetition(all: readonly SignalHit[], on: readonly string[], off: readonly string[]): SignalHit[] {
+  const changes: SignalHit[] = [];
+  let state: boolean | undefined;
+  let ends = 0;
+  let line = -1;
+  for (const hit of all) {
+    const next = on.includes(hit.signal) ? true : off.includes(hit.signal) ? false : undefined;
+    if (next === undefined || next === state || hit.line === line) continue;
+    state = next;
+    line = hit.line;
+    changes.push(hit);
+    if (!next && (changes.length > 1 || hit.signal !== STARTUP_SIGNAL)) ends += 1;
+  }
+  return ends >= MIN_REPEATS ? changes : [];
+}
+
+/** Log streams that became primary with no step-down in between, if there are at least two. */
+function concurrentLeaders(all: readonly SignalHit[]): SignalHit[] {
+  const holders = new Map<string, SignalHit>();
+  for (const hit of all) {
+    const { signal, stream } = hit;
+    if (stream === '') continue;
+    if (signal === 'role-primary') holders.set(stream, hit);
+    else if (
+      signal === 'leader-stepped-down' ||
+      signal === 'leader-lost' ||
+      signal === 'role-replica' ||
+      signal === 'process-stopping'
+    )
+      holders.clear();
+  }
+  return holders.size >= 2 ? [...holders.values()] : [];
+}

@@ -1,0 +1,69 @@
+import type { LogEvent } from '../../logs/event.ts';
+import { stripEscapes } from '../../logs/formats/text/escapes.ts';
+import { eventsOfText } from '../../logs/read-events.ts';
+import type { SignalMatcher } from '../signals/signal-matcher.ts';
+
+/** One occurrence of a signal in a record. */
+export interface SignalHit {
+  signal: string;
+  /** Line of the excerpt, from 1. */
+  line: number;
+  /** The whole line. */
+  text: string;
+  /** The node that wrote the record; empty if unknown. */
+  stream: string;
+}
+
+export interface ParsedExcerpt {
+  hits: SignalHit[];
+  /** Record messages without headers. If the log has levels, only severe records and those with a bad signal. */
+  messages: { line: number; text: string }[];
+  records: number;
+}
+
+/** Records at other levels describe normal operation, whatever words they use. */
+const SEVERE_LEVELS = new Set(['warn', 'error', 'fatal']);
+
+/** Parses an excerpt and matches signals in it. It may have any format and mix several nodes. */
+export function readLog(
+  text: string,
+  matcher: SignalMatcher,
+  isBad: (signal: string) => boolean,
+): ParsedExcerpt {
+  const { events } = eventsOfText(stripEscapes(text), { asLines: true });
+  const hits: SignalHit[] = [];
+  const messages: ParsedExcerpt['messages'] = [];
+  const hasLevels = events.some(({ level }) => level !== undefined);
+  for (const event of events) {
+    const found = matcher.match(event);
+    if (!hasLevels || SEVERE_LEVELS.has(event.level ?? '') || found.some(({ signal }) => isBad(signal)))
+      messages.push({ line: event.line, text: event.message });
+    for (const { signal, lineOffset } of found) {
+      hits.push({
+        signal,
+        line: event.line + lineOffset,
+        text: rawLine(event, lineOffset),
+        stream: event.node ?? '',
+      });
+    }
+  }
+  return { hits, messages, records: events.length };
+}
+
+function rawLine(event: LogEvent, offset: number): string {
+  return offset === 0 ? event.raw : (event.rest?.[offset - 1] ?? event.raw);
+}
+
+/** Matches log signals in the sentences of a description, which may quote an error. */
+export function findQuotedSignals(
+  text: string,
+  passages: readonly { start: number; end: number }[],
+  matcher: SignalMatcher,
+): SignalHit[] {
+  return passages.flatMap(({ start, end }, index) => {
+    const sentence = text.slice(start, end);
+    return matcher
+      .match({ raw: sentence, rest: undefined, message: sentence })
+      .map(({ signal }) => ({ signal, line: index + 1, text: sentence, stream: '' }));
+  });
+}

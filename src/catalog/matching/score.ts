@@ -1,0 +1,184 @@
+import type { Catalogue } from '../patterns/catalog.ts';
+import {
+  type Evidence,
+  type FindingEvidence,
+  findingEvidence,
+  sequenceEvidence,
+  signalEvidence,
+} from './evidence.ts';
+import type { Matcher } from './matcher.ts';
+import { findQuotedSignals, readLog, type SignalHit } from './read-log.ts';
+import { type Passage, readText } from './read-text.ts';
+import { symptomEvidence } from './symptom-evidence.ts';
+
+/** Longer input is truncated. */
+export const MAX_LOG_CHARS = 1_000_000;
+export const MAX_SYMPTOM_CHARS = 20_000;
+/** Only the first messages of an excerpt are used for word similarity. */
+export const MAX_MESSAGES = 300;
+/** Weight of an excerpt's word similarity, relative to that of a description. */
+const EXCERPT_FIT_FACTOR = 0.7;
+/** Only this prefix of a message is used for word similarity. */
+const MAX_MESSAGE_CHARS = 600;
+/** Discount for log signals that are found in a description. */
+const QUOTED_SIGNAL_FACTOR = 0.4;
+
+/** The input to match. At least one field is required. */
+export interface MatchInput {
+  /** A free-text description. */
+  symptoms?: string;
+  /** An excerpt of a log, any format. */
+  logs?: string;
+  findings?: readonly FindingEvidence[];
+}
+
+/**
+ * Collects all evidence and scores the patterns. Also returns the parsed description and the excerpt's record count.
+ */
+export function scoreRequest(
+  matcher: Matcher,
+  { symptoms = '', logs = '', findings = [] }: MatchInput,
+): { scored: ScoredPattern[]; passages: Passage[]; records: number } {
+  const { signals, signalWeights, words, vocabulary, catalogue } = matcher;
+  const description = symptoms.slice(0, MAX_SYMPTOM_CHARS);
+  const passages = readText(description, vocabulary);
+  const log = readLog(
+    logs.slice(0, MAX_LOG_CHARS),
+    signals,
+    (signal) => catalogue.signals.get(signal)?.tone === 'bad',
+  );
+  const reports = passages.filter(({ isRequest }) => !isRequest);
+  const quoted = findQuotedSignals(description, reports, signals);
+  const inLog = ({ line }: SignalHit): string => `logs:${line}`;
+  const evidence: Evidence[] = [
+    ...symptomEvidence(matcher, description, passages),
+    ...scaled(
+      signalEvidence(quoted, signalWeights, catalogue.signals, () => 'symptoms'),
+      QUOTED_SIGNAL_FACTOR,
+    ),
+    ...signalEvidence(log.hits, signalWeights, catalogue.signals, inLog),
+    ...sequenceEvidence(log.hits, inLog),
+    ...findingEvidence(findings),
+  ];
+  const fits = words.fit(description);
+  for (const [pattern, fit] of words.fit(joinMessages(log.messages)))
+    fits.set(pattern, (fits.get(pattern) ?? 0) + fit * EXCERPT_FIT_FACTOR);
+  const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
+  return { scored: scorePatterns(catalogue, evidence, fits, requestShare), passages, records: log.records };
+}
+
+/** The beginnings of the first messages, as one text. */
+function joinMessages(messages: readonly { text: string }[]): string {
+  return messages
+    .slice(0, MAX_MESSAGES)
+    .map(({ text }) => text.slice(0, MAX_MESSAGE_CHARS))
+    .join('\n');
+}
+
+function scaled(evidence: readonly Evidence[], factor: number): Evidence[] {
+  return evidence.map((each) => ({ ...each, weight: each.weight * factor }));
+}
+
+export interface ScoredPattern {
+  pattern: string;
+  /** 0..1, non-increasing in rank order. */
+  score: number;
+  /** Strongest first. */
+  evidence: Evidence[];
+}
+
+/** The share of a consequence's evidence that is credited to its cause. */
+const CAUSE_SHARE = 0.15;
+/** The lead, in units of information, at which a pattern has a probability of one half. */
+const EVEN_LEAD = 6;
+/** The lead is measured against the pattern at this rank, which is almost always a wrong one. */
+const TYPICAL_RANK = 10;
+/** A pattern's score halves for each such gap to the top pattern, in units of information. */
+const HALVING_GAP = 5;
+/**
+ * Logistic regression, fitted on labeled reports, for whether anything failed at all. The coefficients are in nats:
+ * per unit of evidence for a pattern, per unit for an ordinary topic (one that is not a failure), per unit by which
+ * the words fit an ordinary topic better, and for a description that consists only of requests.
+ */
+const FAILURE = { evidence: 0.66, ordinary: -1, ordinaryFit: -0.25, requestShare: -3, intercept: -0.8 };
+
+/** The highest score of a pattern without specific evidence: just short of a clear match. */
+const UNSPECIFIC_SCORE = 0.55;
+/**
+ * Evidence is specific if it is worth this many units of information, and this share of the best supported
+ * pattern's. Below that share, the first pattern was right in only 9 of 15 labeled reports.
+ */
+const SPECIFIC = { units: 2, share: 0.75 };
+
+/**
+ * Sums the evidence for each pattern. A pattern with evidence of its own gains from a matched consequence, which
+ * puts a full disk above the crash it caused. The score is the probability that something failed and that it was
+ * this pattern. Similar wording can rank a pattern first, but only recognized symptoms, signals or findings make it
+ * a clear match.
+ * @param fits see `WordFit.fit`; a pattern with neither a fit nor evidence is left out
+ * @param requestShare the share of the description's sentences that request a change
+ */
+export function scorePatterns(
+  catalogue: Catalogue,
+  evidence: readonly Evidence[],
+  fits: ReadonlyMap<string, number>,
+  requestShare = 0,
+): ScoredPattern[] {
+  const byPattern = new Map<string, Evidence[]>();
+  const sums = new Map<string, number>();
+  for (const each of evidence) {
+    const own = byPattern.get(each.pattern);
+    if (own === undefined) byPattern.set(each.pattern, [each]);
+    else own.push(each);
+    sums.set(each.pattern, (sums.get(each.pattern) ?? 0) + each.weight);
+  }
+  const totals: [pattern: string, total: number][] = [];
+  for (const [id, entry] of catalogue.patterns) {
+    const own = sums.get(id) ?? 0;
+    const fit = fits.get(id);
+    if (own === 0 && fit === undefined) continue;
+    let consequence = 0;
+    for (const effect of entry.causes) consequence = Math.max(consequence, sums.get(effect) ?? 0);
+    totals.push([id, own + CAUSE_SHARE * Math.min(own, consequence) + (fit ?? 0)]);
+  }
+  totals.sort(([a, totalA], [b, totalB]) => totalB - totalA || (a < b ? -1 : 1));
+  const first = totals[0]?.[1] ?? 0;
+  const typical = totals[TYPICAL_RANK - 1]?.[1] ?? 0;
+  const max = maxValue(catalogue.patterns.keys(), sums);
+  const doubt = ordinaryLogOdds(catalogue, sums, fits) - FAILURE.requestShare * requestShare;
+  let last = 1;
+  return totals.map(([pattern, total]) => {
+    const failed = logistic((FAILURE.evidence * (max + (sums.get(pattern) ?? 0))) / 2 - doubt);
+    const led = 1 - 0.5 ** (Math.max(0, total - typical) / EVEN_LEAD);
+    const isSpecific = (sums.get(pattern) ?? 0) >= Math.max(SPECIFIC.units, SPECIFIC.share * max);
+    const score = failed * led * 0.5 ** ((first - total) / HALVING_GAP);
+    last = Math.min(last, score, isSpecific ? 1 : UNSPECIFIC_SCORE);
+    const sorted = (byPattern.get(pattern) ?? []).sort((a, b) => b.weight - a.weight);
+    return { pattern, score: last, evidence: sorted };
+  });
+}
+
+/** The log-odds that the input is about an ordinary topic, before the evidence for patterns. */
+function ordinaryLogOdds(
+  { patterns, ordinary }: Catalogue,
+  sums: ReadonlyMap<string, number>,
+  fits: ReadonlyMap<string, number>,
+): number {
+  const ordinaryIds = ordinary.map(({ id }) => id);
+  const lead = maxValue(ordinaryIds, fits) - maxValue(patterns.keys(), fits);
+  return -(FAILURE.intercept + FAILURE.ordinary * maxValue(ordinaryIds, sums) + FAILURE.ordinaryFit * lead);
+}
+
+/** The largest value among `ids`; 0 if none has a value. */
+function maxValue(ids: Iterable<string>, values: ReadonlyMap<string, number>): number {
+  let max: number | undefined;
+  for (const id of ids) {
+    const value = values.get(id);
+    if (value !== undefined && (max === undefined || value > max)) max = value;
+  }
+  return max ?? 0;
+}
+
+function logistic(nats: number): number {
+  return 1 / (1 + Math.exp(-nats));
+}

@@ -1,0 +1,242 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { LineCounter, parseDocument } from 'yaml';
+import type * as z from 'zod';
+import { counted } from '../../common/plural.ts';
+import { calibrationFile } from './calibration-schema.ts';
+import type { Catalogue } from './catalog.ts';
+import { CATEGORIES } from './categories.ts';
+import { coordinationFile } from './coordination-schema.ts';
+import { type FindingSpec, type PatternEntry, patternFile } from './pattern-schema.ts';
+import { productsFile } from './product-schema.ts';
+import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
+import { ordinaryFile, wordsFile } from './word-schema.ts';
+
+/** An invalid catalog. The message has one line per problem. */
+export class CatalogueError extends Error {
+  override readonly name = 'CatalogueError';
+  readonly problems: readonly string[];
+
+  constructor(problems: readonly string[]) {
+    super(`The pattern catalogue has ${counted(problems.length, 'problem')}:\n${problems.join('\n')}`);
+    this.problems = problems;
+  }
+}
+
+/**
+ * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
+ * `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and `calibration.yaml`; the last six may be
+ * missing.
+ * References between entries are not followed here; see `checkReferences`.
+ * @throws CatalogueError that names file, line, entry and key of each problem
+ */
+export function readCatalogue(folder: string): Catalogue {
+  const problems: string[] = [];
+  for (const name of foldersIn(folder)) {
+    if (name === 'signals' || CATEGORIES.some((category) => category === name)) continue;
+    problems.push(`${name}/: is not a category; valid categories are ${CATEGORIES.join(', ')}`);
+  }
+  const signals = readSignals(folder, problems);
+  const patterns = readPatterns(folder, problems);
+  const hints = readOne(folder, 'hints.yaml', hintsFile, problems);
+  const words = readOne(folder, 'words.yaml', wordsFile, problems);
+  const products = readOne(folder, 'products.yaml', productsFile, problems);
+  const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
+  const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
+  const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
+  if (problems.length > 0) throw new CatalogueError(problems);
+  return {
+    signals,
+    hints: hints ?? [],
+    patterns,
+    words: words ?? { negators: [], fillers: [], requests: [], telling: [], concepts: {} },
+    products: products ?? productsFile.parse({}),
+    coordination: coordination ?? { events: {}, names: {}, qualifiers: {} },
+    ordinary: ordinary ?? [],
+    calibration,
+  };
+}
+
+function readOne<T extends z.ZodType>(
+  folder: string,
+  name: string,
+  schema: T,
+  problems: string[],
+): z.infer<T> | undefined {
+  const path = join(folder, name);
+  return existsSync(path) ? readYaml(schema, name, readFileSync(path, 'utf8'), problems) : undefined;
+}
+
+function readSignals(folder: string, problems: string[]): Map<string, SignalEntry> {
+  const signals = new Map<string, SignalEntry>();
+  const definedIn = new Map<string, string>();
+  for (const file of yamlFiles(join(folder, 'signals'))) {
+    const name = `signals/${file}`;
+    const entries = readYaml(signalFile, name, readFileSync(join(folder, name), 'utf8'), problems) ?? [];
+    for (const entry of entries) {
+      const earlier = definedIn.get(entry.signal);
+      if (earlier !== undefined)
+        problems.push(`${name}: signal ${entry.signal} is already defined in ${earlier}`);
+      definedIn.set(entry.signal, name);
+      signals.set(entry.signal, entry);
+    }
+  }
+  return signals;
+}
+
+function readPatterns(folder: string, problems: string[]): Map<string, PatternEntry> {
+  const patterns = new Map<string, PatternEntry>();
+  for (const category of CATEGORIES) {
+    for (const file of yamlFiles(join(folder, category))) {
+      const name = `${category}/${file}`;
+      const pattern = readYaml(patternFile, name, readFileSync(join(folder, name), 'utf8'), problems);
+      if (pattern === undefined) continue;
+      if (`${pattern.id}.yaml` !== file)
+        problems.push(`${name}: id is ${pattern.id}; the file must be called ${pattern.id}.yaml`);
+      const other = patterns.get(pattern.id);
+      if (other !== undefined)
+        problems.push(`${name}: pattern ${pattern.id} is already defined in ${other.category}`);
+      patterns.set(pattern.id, { ...pattern, category });
+    }
+  }
+  return patterns;
+}
+
+function foldersIn(folder: string): string[] {
+  const entries = readdirSync(folder, { withFileTypes: true });
+  return entries.filter((entry) => entry.isDirectory()).map((entry) => entry.name);
+}
+
+function yamlFiles(folder: string): string[] {
+  if (!existsSync(folder)) return [];
+  return readdirSync(folder)
+    .filter((file) => file.endsWith('.yaml'))
+    .sort();
+}
+
+/** One problem for each reference from a pattern or hint to a signal, pattern or feature that does not exist. */
+export function checkReferences(catalogue: Catalogue): string[] {
+  const problems = catalogue.hints.flatMap(({ signal }, index) =>
+    catalogue.signals.has(signal)
+      ? []
+      : `hints.yaml: [${index}].signal: no signal ${signal} in signals/*.yaml`,
+  );
+  for (const pattern of catalogue.patterns.values()) {
+    const name = `${pattern.category}/${pattern.id}.yaml`;
+    for (const key of ['signals', 'reasons'] as const)
+      pattern[key].forEach(({ signal }, index) => {
+        if (!catalogue.signals.has(signal))
+          problems.push(`${name}: ${key}[${index}].signal: no signal ${signal} in signals/*.yaml`);
+      });
+    const slugs = [
+      ...pattern.causes.map((slug, index) => ({ slug, key: `causes[${index}]` })),
+      ...pattern.confusable.map(({ pattern: slug }, index) => ({
+        slug,
+        key: `confusable[${index}].pattern`,
+      })),
+    ];
+    pattern.cases.confusable.forEach(({ expect: slug }, index) => {
+      if (!catalogue.patterns.has(slug))
+        problems.push(`${name}: cases.confusable[${index}].expect: no pattern ${slug} in the catalogue`);
+    });
+    for (const { slug, key } of slugs) {
+      if (slug === pattern.id) problems.push(`${name}: ${key}: names the pattern itself`);
+      else if (!catalogue.patterns.has(slug))
+        problems.push(`${name}: ${key}: no pattern ${slug} in the catalogue`);
+    }
+    for (const [id, finding] of Object.entries(pattern.findings))
+      problems.push(
+        ...checkFinding(finding, catalogue).map((problem) => `${name}: findings.${id}.${problem}`),
+      );
+  }
+  return problems;
+}
+
+function checkFinding(finding: FindingSpec, { patterns }: Catalogue): string[] {
+  const { score, against = {}, includes = [], reasons_of: reasonsOf } = finding;
+  const problems: string[] = [];
+  for (const key of Object.keys(against)) {
+    const feature = key.replace(/^no-/, '');
+    if (feature === 'base' || !Object.hasOwn(score, feature))
+      problems.push(`against.${key}: no feature ${feature} in score`);
+  }
+  includes.forEach((slug, index) => {
+    if (!patterns.has(slug)) problems.push(`includes[${index}]: no pattern ${slug} in the catalog`);
+  });
+  if (reasonsOf !== undefined && !patterns.has(reasonsOf))
+    problems.push(`reasons_of: no pattern ${reasonsOf} in the catalog`);
+  return problems;
+}
+
+/**
+ * Parses YAML text and validates it against a schema.
+ * @param name the file name to use in problems
+ * @param problems receives one line per problem: file, line, path and what was expected
+ * @returns the content, or undefined if there were problems
+ */
+function readYaml<T extends z.ZodType>(
+  schema: T,
+  name: string,
+  text: string,
+  problems: string[],
+): z.infer<T> | undefined {
+  const lines = new LineCounter();
+  const document = parseDocument(text, { lineCounter: lines });
+  if (document.errors.length > 0) {
+    for (const error of document.errors) problems.push(`${name}: ${error.message.split('\n')[0] ?? ''}`);
+    return undefined;
+  }
+  const checked = schema.safeParse(document.toJS());
+  if (checked.success) return checked.data;
+  for (const issue of checked.error.issues) {
+    const line = lines.linePos(offsetOf(document, issue.path)).line;
+    problems.push(`${name}:${line}: ${describePath(document, issue.path)}${describe(issue)}`);
+  }
+  return undefined;
+}
+
+type Document = ReturnType<typeof parseDocument>;
+type Path = readonly PropertyKey[];
+
+/** The offset of the deepest node on the path that exists. */
+function offsetOf(document: Document, path: Path): number {
+  for (let length = path.length; length > 0; length--) {
+    const node = document.getIn(path.slice(0, length), true);
+    if (typeof node === 'object' && node !== null && 'range' in node && Array.isArray(node.range)) {
+      const start: unknown = node.range[0];
+      if (typeof start === 'number') return start;
+    }
+  }
+  return 0;
+}
+
+/** `entry 3 (peer-unreachable), phrases.any[2] ` */
+function describePath(document: Document, path: Path): string {
+  const [first, ...rest] = path;
+  const keys = typeof first === 'number' ? rest : path;
+  let place = '';
+  if (typeof first === 'number') {
+    const signal: unknown = document.getIn([first, 'signal']);
+    place = `entry ${first + 1}${typeof signal === 'string' ? ` (${signal})` : ''}`;
+  }
+  let key = '';
+  for (const part of keys)
+    key += typeof part === 'number' ? `[${part}]` : `${key === '' ? '' : '.'}${String(part)}`;
+  const parts = [place, key].filter((part) => part !== '').join(', ');
+  return parts === '' ? '' : `${parts}: `;
+}
+
+function describe(issue: z.core.$ZodIssue): string {
+  switch (issue.code) {
+    case 'invalid_value':
+      return `must be one of ${issue.values.map(String).join(', ')}`;
+    case 'unrecognized_keys':
+      return `unknown key ${issue.keys.map((key) => JSON.stringify(key)).join(', ')}`;
+    case 'invalid_key':
+      return `the key ${issue.issues[0]?.message ?? 'is not valid'}`;
+    case 'invalid_type':
+      return `${issue.message.includes('received undefined') ? 'is missing: ' : ''}expected ${issue.expected}`;
+    default:
+      return issue.message;
+  }
+}

@@ -1,0 +1,251 @@
+import type { LogEvent } from '../../logs/event.ts';
+import { isProblem } from '../../logs/event.ts';
+import { isReplayed } from '../../logs/formats/ceph.ts';
+import type { Catalogue } from '../patterns/catalog.ts';
+import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts';
+import { CanonicalLine } from './canonical-line.ts';
+import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
+import { PhraseFinder } from './phrase-finder.ts';
+import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
+import type { SignalAttrs, SignalMatch } from './signal.ts';
+
+/** A row of a settings table logged at startup: `query.max-memory   20GB   1GB   What is killed above it`. */
+const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
+
+/** A line of a settings list: `deadlock_sleep => 0.5`. */
+const SETTING_NAME = /^\s{0,16}[a-z]\w{0,60}[_.][\w.]{1,80} {1,60}=>? /;
+
+/** Settings nested in a record: `"sanitized config":"{\"detect_deadlocks\": ...`. */
+const SETTINGS_MEMBER = /(?:config|configuration|settings)"?[:=] ?"?\{/i;
+const MESSAGE_MEMBER = /"@?(?:msg|message)" ?:/;
+
+/** The parts of a record that matching reads. */
+export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
+  Partial<Pick<LogEvent, 'level' | 'own'>>;
+
+/** The phrases to try: many through an index, or a few one by one. */
+type Rules = PhraseIndex | readonly Rule[];
+
+/** Matches records against the signals of the catalog. */
+export class SignalMatcher {
+  /** The lower-case words with digits that occur in phrases. The shape hash must keep them. */
+  readonly significantTokens: ReadonlySet<string>;
+  /** Signals with a phrase that captures attributes. For the others, `rematch` would only update the position. */
+  readonly capturing: ReadonlySet<string>;
+  readonly #index: PhraseIndex;
+  /** Only the `unless` phrases. */
+  readonly #exceptions: PhraseIndex;
+  readonly #line = new CanonicalLine();
+  readonly #finder = new PhraseFinder(this.#line);
+  readonly #onFound = (rule: Rule) => this.#addMatch(rule);
+  #text = '';
+  #lineOffset = 0;
+  #matches: SignalMatch[] = [];
+  #found: Rule[] | undefined;
+  readonly #canceled = new Set<string>();
+  readonly #bad = new Set<string>();
+
+  constructor({ signals, phraseSummary }: Pick<Catalogue, 'signals' | 'phraseSummary'>) {
+    const { anchors, significantTokens, capturing } = phraseSummary ?? summarizePhrases(signals.values());
+    const uses: PhraseUse[] = [];
+    const addPhrase = (source: string, signal: string, cancels: boolean) =>
+      uses.push({ source, signal, cancels, anchor: anchors[uses.length] ?? '' });
+    for (const entry of signals.values()) {
+      if (entry.tone === 'bad') this.#bad.add(entry.signal);
+      for (const source of matchingPhrases(entry)) addPhrase(source, entry.signal, false);
+      for (const source of entry.unless) addPhrase(source, entry.signal, true);
+    }
+    this.#index = new PhraseIndex(uses);
+    this.#exceptions = new PhraseIndex(uses.filter(({ cancels }) => cancels));
+    this.significantTokens = new Set(significantTokens);
+    this.capturing = new Set(capturing);
+  }
+
+  /**
+   * The signals of a record, including its continuation lines: the first match of each, in order of position.
+   * @param found receives the matching phrases, once per line, for `rematch`.
+   */
+  match(event: MatchedRecord, found?: Rule[]): SignalMatch[] {
+    this.#found = found;
+    return this.#matchRecord(event, this.#index);
+  }
+
+  /** Like `match`, but tries only the phrases known to match the record's shape. */
+  rematch(event: MatchedRecord, rules: readonly Rule[]): SignalMatch[] {
+    this.#found = undefined;
+    return this.#matchRecord(event, rules);
+  }
+
+  /** Whether a text contains one of the signal's `unless` phrases. */
+  rulesOut(signal: string, text: string): boolean {
+    this.#found = undefined;
+    // A match within logged settings cancels its signal too, and takes all phrases to find.
+    const index = SETTINGS_MEMBER.test(text) ? this.#index : this.#exceptions;
+    this.#matchRecord({ raw: text, message: text, rest: undefined }, index);
+    return this.#canceled.has(signal);
+  }
+
+  #matchRecord(record: MatchedRecord, rules: Rules): SignalMatch[] {
+    const event = record.own === undefined ? record : { ...record, ...record.own };
+    this.#matches = [];
+    if (this.#canceled.size > 0) this.#canceled.clear();
+    this.#matchLine(event.raw, 0, rules);
+    const expanded = expandErrorCode(event);
+    if (expanded !== undefined) this.#matchLine(expanded, 0, rules);
+    if (event.rest !== undefined) this.#matchRest(event.raw, event.rest, rules);
+    const matches = this.#matches;
+    if (matches.length > 0 && isSetting(event)) return [];
+    if (matches.length > 0 && !isProblem(event.level)) this.#cancelSettings(event.raw);
+    if (matches.length > 1) matches.sort(byPosition);
+    return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
+  }
+
+  #matchRest(first: string, rest: readonly string[], rules: Rules): void {
+    let isQuoted = quotedDataStart(first) >= 0;
+    for (let k = 0; k < rest.length; k++) {
+      const line = rest[k] ?? '';
+      if (!line.startsWith('\t')) isQuoted = quotedDataStart(line) >= 0;
+      else if (isQuoted) continue;
+      if (SETTING_NAME.test(line) || isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
+      this.#matchLine(line, k + 1, rules);
+    }
+  }
+
+  /** Cancels failure signals that only match the names of settings in an informational record. */
+  #cancelSettings(raw: string): void {
+    const at = this.#matches.some(({ signal }) => this.#bad.has(signal)) ? raw.search(SETTINGS_MEMBER) : -1;
+    if (at < 0) return;
+    const messageAt = raw.search(MESSAGE_MEMBER);
+    for (const { signal, lineOffset, start } of this.#matches) {
+      const isQuoted = lineOffset === 0 && start > at && (messageAt < at || start < messageAt);
+      if (isQuoted && this.#bad.has(signal)) this.#canceled.add(signal);
+    }
+  }
+
+  #matchLine(text: string, lineOffset: number, rules: Rules): void {
+    this.#text = text;
+    this.#lineOffset = lineOffset;
+    this.#line.fill(text);
+    if (rules instanceof PhraseIndex) {
+      rules.search(this.#line, this.#finder, this.#onFound);
+      return;
+    }
+    for (let i = 0; i < rules.length; i++) {
+      const rule = rules[i];
+      if (rule !== undefined && this.#finder.find(rule)) this.#addMatch(rule);
+    }
+  }
+
+  /** Adds the finder's match. A repeated signal keeps its earliest position and gains the new attributes. */
+  #addMatch(rule: Rule): void {
+    this.#found?.push(rule);
+    if (rule.cancels) {
+      this.#canceled.add(rule.signal);
+      return;
+    }
+    const start = this.#line.indexOf(this.#finder.start);
+    const end = this.#line.indexOf(this.#finder.end);
+    const text = this.#text;
+    if (this.#bad.has(rule.signal) && (isNegated(text, start, end) || isQuotedData(text, start))) return;
+    if (isInPath(text, start, end)) return;
+    const known = this.#known(rule.signal);
+    if (known === undefined) {
+      const match = { signal: rule.signal, lineOffset: this.#lineOffset, start, end, attrs: {} };
+      this.#fillAttrs(match.attrs);
+      this.#matches.push(match);
+    } else if (known.lineOffset === this.#lineOffset) {
+      this.#fillAttrs(known.attrs);
+      if (start < known.start) {
+        known.start = start;
+        known.end = end;
+      }
+    }
+  }
+
+  #known(signal: string): SignalMatch | undefined {
+    for (const match of this.#matches) if (match.signal === signal) return match;
+    return undefined;
+  }
+
+  #fillAttrs(attrs: SignalAttrs): void {
+    const { captures, captureCount } = this.#finder;
+    for (let i = 0; i < captureCount; i++) {
+      const found = captures[i];
+      if (found === undefined) return;
+      const { capture, from, to, value } = found;
+      switch (capture) {
+        case 'any':
+          break;
+        case 'peer':
+          this.#fillPeer(attrs, this.#line.textBetween(from, to));
+          break;
+        case 'word':
+          attrs.word ??= this.#line.textBetween(from, to);
+          break;
+        case 's':
+          attrs.ms ??= value;
+          break;
+        default:
+          attrs[capture] ??= value;
+      }
+    }
+  }
+
+  #fillPeer(attrs: SignalAttrs, name: string): void {
+    if (attrs.peer === undefined && !isFunctionWord(name)) attrs.peer = name;
+  }
+}
+
+/** A log collector may turn each line of a settings list into a record of its own. */
+function isSetting({ message, level, rest }: MatchedRecord): boolean {
+  return SETTING_ROW.test(message) || (rest === undefined && !isProblem(level) && SETTING_NAME.test(message));
+}
+
+function byPosition(a: SignalMatch, b: SignalMatch): number {
+  return a.lineOffset - b.lineOffset || a.start - b.start || b.end - a.end;
+}
+
+/** A Python traceback shows each frame's source: `raise TimeoutError(f"no answer from {host}")` is not the error. */
+function isSourceLine(line: string, before = ''): boolean {
+  return before.startsWith('  File "') && line.startsWith('    ');
+}
+
+/** English function words that can occur in place of a node name: `node went down`, `suspecting it`. */
+const FUNCTION_WORDS = new Set(
+  `an and any are as at be because been but by can could did do does due each every for from had has have
+  if in into is it its just may might no not of off on or our other over same some still than that the their
+  them then there these they this to too up was we went were when which while will with without would`.split(
+    /\s+/,
+  ),
+);
+
+function isFunctionWord(text: string): boolean {
+  return FUNCTION_WORDS.has(text.toLowerCase());
+}
+
+/** `connection_refused`: a message that is an event name. */
+const EVENT_NAME = /^([a-z][a-z0-9]*(?:_[a-z0-9]+)+)$/i;
+/** `failed: connection-timeout`, `{error,no_majority}`: the reason at the end of an error message. */
+const REASON = /[:,=] ?["']?([a-z]{2,20}(?:[_-][a-z]{2,20}){1,4})(?=[^\w]{0,3}$)/i;
+/** `marking it as 'down'`: a state in quotes. */
+const STATE = / (?:as|is|now) (['"`][a-z]{2,20}['"`])/i;
+/** `received AUTHENTICATION_FAILED`: a protocol constant. */
+const CONSTANT = /(?:received|got|returned|error|with) ([A-Z]{2,20}(?:_[A-Z]{2,20}){1,4})(?![\w=]|: ?\d)/;
+
+/**
+ * The record's first line with its error code split into words, so that ordinary phrases match it. Positions are
+ * preserved. Undefined if there is no code. Names of settings (`connect_timeout=5`) are left alone.
+ */
+export function expandErrorCode({
+  raw,
+  message,
+  level,
+}: Pick<LogEvent, 'raw' | 'message'> & Partial<Pick<LogEvent, 'level'>>): string | undefined {
+  const [, code] =
+    EVENT_NAME.exec(message) ??
+    STATE.exec(message) ??
+    CONSTANT.exec(message) ??
+    (isProblem(level) ? REASON.exec(message) : null) ??
+    [];
+  return code === undefined ? undefined : raw.replace(code, code.replace(/[_'"`-]/g, ' '));
+}

@@ -1,0 +1,217 @@
+import { KEY_QUALIFIERS, PASSWORD_WORDS } from '../../../logs/formats/text/secrets.ts';
+import { type Span, textAt } from './redaction.ts';
+import {
+  endOfSecret,
+  isNumber,
+  isPlaceholder,
+  isSecretArgument,
+  isStatus,
+  looksSecret,
+  readArgument,
+  readValue,
+  type Value,
+} from './values.ts';
+
+/** The endings of secret names. `pass`, `pw` and `auth` have other meanings too: see {@link classifyName}. */
+const NAMES = [
+  `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash)|\\d)?`,
+  `(?:${KEY_QUALIFIERS}|shared[_-]?access)[_.-]?key(?:[_-]?base)?`,
+  'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson',
+  'pass|pwd?|auth',
+].join('|');
+const NAME = new RegExp(`(?:${NAMES})(?![a-z])`, 'gi');
+const NAME_AT_END = new RegExp(`(?:${NAMES})$`, 'i');
+/** The number of characters before a name that are examined. */
+const PREFIX_CHARS = 40;
+
+/** Words that make a password of `pass`, `pw` or `pwd` when joined to them. */
+const OWNER = /(?:require|store|key|ssh|db|pg|user|admin|root|bind|smtp|mysql|redis)[_.-]?$/i;
+/** Passes of an algorithm, and nginx directives. */
+const STAGE =
+  /(?:first|second|third|last|next|final|single|multi|current|gc|mark|sweep|merge|compaction|scan|tests?|checks?|num|fastcgi|uwsgi|grpc)[ _.-]?$/i;
+/** Words that distinguish a credential from a fencing, ring or paging token. */
+const CREDENTIAL_TOKEN = /(?:(?:access|api|auth|refresh|bearer|secret|security|csrf|otp|reset)[_.-]?|--)$/i;
+const TEST_COUNT = /\b(?:fail|skip|total|error)[a-z]{0,4}[=:] ?\d/i;
+
+const ASSIGNMENT = /(?:\\{0,7}["']|""|%5[dD])?\]?(?:[ \t]{4,40}|\s{0,3})(?:=>|:=|=|:[ \t]{4,40}|:)\s{0,3}/y;
+/** From the name to the value of a pair, as Kubernetes, OTLP, Jaeger and XML properties have them. */
+const PAIR =
+  /(?:<\/name>|\\{0,7}["'])?(?:[\s,|]|\\{1,2}n){0,40}(?:\\{0,3}"type\\{0,3}": ?\\{0,3}"string\\{0,3}", ?)?(?:<|\\{0,7}["']|[\w.]{1,60}\.)?value(?:\\{0,7}["'])?(?:>| ?[:=] ?(?!\{)|:? ?(?=\{)|(?=\.string))/iy;
+const TYPED_VALUE = /(?:\{\s{0,40}\\{0,7}["']?|\.)string_?value\\{0,7}["']? ?[:=] ?/iy;
+/** `{password,<<"x">>}` in Erlang. */
+const TUPLE = /, ?(?=<<\\{0,7}")/y;
+/** Between the arguments of a command line, or of its list in JSON. */
+const ARGUMENT_GAP = /\\{0,7}["'](?:, ?| )(?=\\{0,7}["'])|\s{1,3}/y;
+const OPTION = /(?<![\w-])--?(?!no-|ask-|skip-|-)[\w.-]{0,30}$/;
+const XML_TAG = /<[\w:.-]{0,40}$|\b(?:key|name)=\\?["'][\w.-]{0,30}$/;
+const XML_TAG_END = /(?:\\?["'])?(?: [^<>]{0,200}[^<>/])?>(?:<!\[CDATA\[)?/y;
+const XML_TEXT = /[^<\]]{1,4096}(?:\][^<\]]{1,200}){0,4}/y;
+const ENCODED_ASSIGNMENT = /(?:%22|%5D)?%3[AD](?:%20|\+)?(?:%22)?/iy;
+const ENCODED_VALUE = /(?![/~.])(?:[^\s"'\\&%:<>[\]]|%(?!2[26]))+/y;
+
+/**
+ * - `password`: any value is a secret, a number too.
+ * - `token`: a number is a counter or a position.
+ * - `pass`: a password, or a stage or a count.
+ * - `auth`: credentials as Docker and npm store them, or the name of a method or a state.
+ */
+type Kind = 'password' | 'token' | 'pass' | 'auth';
+
+/** Classifies a name, given the text before it; undefined if it does not name a secret. */
+function classifyName(name: string, before: string): Kind | undefined {
+  const lower = name.toLowerCase();
+  if (lower === 'token') return CREDENTIAL_TOKEN.test(before) ? 'password' : 'token';
+  if (lower.startsWith('credential')) return 'token';
+  if (lower === 'auth') return /(?:master|redis(?:cli)?_)$/i.test(before) ? 'password' : 'auth';
+  if (lower !== 'pass' && lower !== 'pw' && lower !== 'pwd') return 'password';
+  if (OWNER.test(before)) return 'password';
+  const isCamelCase = /^P[a-z]/.test(name) && !/\b[bB]y$/.test(before);
+  if (/[a-z]$/i.test(before) && !isCamelCase && !/(?:\\[nrt]|%[\dA-F]{2})$/.test(before)) return undefined;
+  if (lower === 'pwd') return 'password';
+  if (STAGE.test(before)) return undefined;
+  return /[\w.]$/.test(before) ? 'password' : 'pass';
+}
+
+function classifyKey(key: string): Kind | undefined {
+  const end = key.slice(-2 * PREFIX_CHARS);
+  const match = NAME_AT_END.exec(end);
+  return match === null ? undefined : classifyName(match[0], end.slice(0, match.index));
+}
+
+/**
+ * Whether a key may name a secret: `password`, `DB_PASS`, `http.api_key`. Some such keys hold harmless values too
+ * (`token: 33`, `auth: ok`); {@link isSecretField} judges both.
+ */
+export function isSecretName(key: string): boolean {
+  return classifyKey(key) !== undefined;
+}
+
+/** Whether a value is a secret because of its key. */
+export function isSecretField(key: string, value: string | number): boolean {
+  const kind = classifyKey(key);
+  return kind !== undefined && isSecretValue(kind, key, String(value));
+}
+
+function isSecretValue(kind: Kind, name: string, value: string): boolean {
+  if (isPlaceholder(value) || isStatus(value)) return false;
+  if (kind === 'auth') return isCredentialPair(value);
+  if (isNumber(value)) return kind !== 'token' && value.length >= (kind === 'pass' ? 4 : 3);
+  if (/pwd$/i.test(name)) return !/^[/~.]|^[a-z]:\\/i.test(value);
+  if (/pass$/i.test(name) && /^https?:\/\//.test(value)) return false;
+  return kind !== 'pass' || !/^\d{1,9}(?:[/.]\d{1,9})?(?:%|m?s|[.:])?$/.test(value);
+}
+
+/** `user:password` in base64. */
+function isCredentialPair(value: string): boolean {
+  return (
+    /^[A-Za-z\d+/]{8,}={0,2}$/.test(value) &&
+    /^[!-9;-~]*:[\s!-~]+$/.test(Buffer.from(value, 'base64').toString())
+  );
+}
+
+/** A name in a text. */
+interface Name {
+  text: string;
+  kind: Kind;
+  before: string;
+  end: number;
+}
+
+/** Finds the values that follow the name of a secret, in any of the notations of {@link READERS}. */
+export function findNamedValues(text: string): Span[] {
+  const spans: Span[] = [];
+  NAME.lastIndex = 0;
+  for (let match = NAME.exec(text); match !== null; match = NAME.exec(text)) {
+    const before = text.slice(Math.max(0, match.index - PREFIX_CHARS), match.index);
+    const kind = classifyName(match[0], before);
+    if (kind === undefined) continue;
+    const name = { text: match[0], kind, before, end: NAME.lastIndex };
+    for (const read of READERS) {
+      const value = read(text, name);
+      if (value === undefined || !isSecretValue(kind, name.text, value.text)) continue;
+      const end = endOfSecret(text, value);
+      spans.push({ start: value.start, end });
+      // What was taken for a value may end in the next name: `--token password: x`.
+      NAME.lastIndex = Math.max(value.start, end - PREFIX_CHARS);
+      break;
+    }
+  }
+  return spans;
+}
+
+type Reader = (text: string, name: Name) => Value | undefined;
+
+const READERS: readonly Reader[] = [readAssigned, readPaired, readElement, readEncoded, readAfterSpace];
+
+/** `password=x`, `"password": "x"` */
+function readAssigned(text: string, { kind, before, end }: Name): Value | undefined {
+  const gap = textAt(ASSIGNMENT, text, end) || textAt(TUPLE, text, end);
+  if (gap === '') return undefined;
+  const value = readValue(text, end + gap.length);
+  // The quote after `"enter password:` closes a string.
+  if (value.isQuoted) return /^[,}\]]\s?$/.test(value.text) ? undefined : value;
+  if (
+    kind === 'pass' &&
+    isNumber(value.text) &&
+    TEST_COUNT.test(before + text.slice(end, end + PREFIX_CHARS))
+  )
+    return undefined;
+  // The value is empty and another field follows: `password= user=bob`.
+  if (gap === '= ' && /^[a-z_]{1,30}=[^=]/.test(value.text)) return undefined;
+  if (!/:\s/.test(gap) || looksSecret(value.text)) return value;
+  // Prose continues ("invalid password: access denied"); a value ends its clause or precedes the next key.
+  return /^\s{0,3}(?:$|[,;}\])\n]|\\n|\| )|^ \w{1,20}[:=]/.test(text.slice(value.end, value.end + 24))
+    ? value
+    : undefined;
+}
+
+/** `{"name":"DB_PASSWORD","value":"x"}` */
+function readPaired(text: string, { end }: Name): Value | undefined {
+  const gap = textAt(PAIR, text, end);
+  if (!/^\W/.test(gap)) return undefined;
+  const at = end + gap.length;
+  return gap.endsWith('>')
+    ? readXmlText(text, at)
+    : readValue(text, at + textAt(TYPED_VALUE, text, at).length);
+}
+
+/** `<password>x</password>`, `<entry key="password">x</entry>` */
+function readElement(text: string, { before, end }: Name): Value | undefined {
+  const gap = textAt(XML_TAG_END, text, end);
+  return gap !== '' && XML_TAG.test(before) ? readXmlText(text, end + gap.length) : undefined;
+}
+
+/**
+ * Without a closing tag, `<password>` is a placeholder in a usage text, unless the line was truncated inside the value.
+ */
+function readXmlText(text: string, start: number): Value | undefined {
+  const value = textAt(XML_TEXT, text, start);
+  const end = start + value.length;
+  const isClosed = /^(?:<\\?\/|\]\]>)/.test(text.slice(end, end + 3)) && value.trim() !== '';
+  const isTruncated = end === text.length && /^\w\S*$/.test(value);
+  return isClosed || isTruncated ? { start, end, text: value, isQuoted: true } : undefined;
+}
+
+/** `password%3Dx%26user%3Dy` */
+function readEncoded(text: string, { kind, end }: Name): Value | undefined {
+  const gap = textAt(ENCODED_ASSIGNMENT, text, end);
+  if (gap === '' || kind === 'auth') return undefined;
+  const start = end + gap.length;
+  const value = textAt(ENCODED_VALUE, text, start);
+  return { start, end: start + value.length, text: value, isQuoted: true };
+}
+
+/** `--password x`, `requirepass x`, `PASSWORD 'x'` */
+function readAfterSpace(text: string, { text: name, kind, before, end }: Name): Value | undefined {
+  const gap = textAt(ARGUMENT_GAP, text, end);
+  if (gap === '' || kind === 'auth') return undefined;
+  const isOption = OPTION.test(before);
+  const isDirective = /(?:requirepass|masterauth|auth-pass)$/i.test(before + name);
+  const isLiteral =
+    /^password$/i.test(name) &&
+    gap.trim() === '' &&
+    /^\\?'/.test(text.slice(end + gap.length, end + gap.length + 2));
+  if (!isOption && !isDirective && !isLiteral) return undefined;
+  const value = readArgument(text, end + gap.length);
+  return isSecretArgument(value) ? { ...value, isQuoted: true } : undefined;
+}

@@ -1,0 +1,58 @@
+import type { LogEvent, LogFile } from '../logs/event.ts';
+import type { ChartData } from './answer/chart-data.ts';
+import type { Analysis, Finding } from './types.ts';
+
+/** What later calls need from an analysis: its findings, and enough to read the same records again. */
+export interface StoredAnalysis {
+  id: string;
+  /** The folder that file names are relative to. */
+  root: string;
+  files: LogFile[];
+  timezone?: string;
+  /** The name that the analysis gave to the node that wrote a record. */
+  resolveNode?: (file: LogFile, event: LogEvent) => string | undefined;
+  /** Resolves a host, id or address to node names. Empty if it is unknown. */
+  nodesNamed?: (name: string) => string[];
+  /** The most likely root cause first. */
+  findings?: readonly Finding[];
+  /** For a rebuilt analysis: how it may differ from the original. Every answer that uses it repeats them. */
+  warnings?: readonly string[];
+}
+
+/** A stored analysis and its result. It must not refer to the scan, which is far larger. */
+export interface KeptAnalysis extends StoredAnalysis {
+  analysis: Analysis;
+  charts: ChartData;
+  /** The arguments of `analyze_logs`, from which follow-up calls are built. */
+  call: Record<string, unknown>;
+  /** Identifies the request and the versions of its files. Set if the result may answer the same request again. */
+  key?: string;
+}
+
+/** The latest analyses of this process. Others are rebuilt by `restoreAnalysis`. */
+export interface AnalysisStore {
+  put(analysis: KeptAnalysis): void;
+  get(id: string): KeptAnalysis | undefined;
+  /** Newest first. */
+  list(): KeptAnalysis[];
+  /** The rebuilds in progress by id, which parallel calls share. */
+  readonly rebuilds: Map<string, Promise<KeptAnalysis>>;
+}
+
+/** Keeps the newest `limit` analyses. */
+export function createAnalysisStore(limit: number = 16): AnalysisStore {
+  const byId = new Map<string, KeptAnalysis>();
+  return {
+    put(analysis) {
+      byId.delete(analysis.id);
+      byId.set(analysis.id, analysis);
+      for (const id of byId.keys()) {
+        if (byId.size <= limit) break;
+        byId.delete(id);
+      }
+    },
+    list: () => [...byId.values()].reverse(),
+    get: (id) => byId.get(id),
+    rebuilds: new Map(),
+  };
+}

@@ -1,0 +1,102 @@
+import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
+import type { StoredAnalysis } from './analysis-store.ts';
+import { buildAnalysis } from './answer/build-analysis.ts';
+import { buildChartData, type ChartData } from './answer/chart-data.ts';
+import { listChanges } from './answer/digest.ts';
+import { readExitErrors } from './answer/exit-errors.ts';
+import { findShortfall } from './answer/partial-result.ts';
+import { nodesNamed } from './answer/select-nodes.ts';
+import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
+import { writerOf } from './evidence/record-source.ts';
+import { type Ranking, rank } from './ranking/rank.ts';
+import { type LogInput, readLogs } from './reading/read-logs.ts';
+import { rescanWindows } from './reading/rescan.ts';
+import { TimeBudget } from './time-budget.ts';
+import type { ClusterTimeline } from './timeline/timeline.ts';
+import type { Analysis, AnalyzeRequest, RunContext } from './types.ts';
+
+/** An analysis, and what later calls need from it. */
+export interface AnalysisRun {
+  analysis: Analysis;
+  /** The ranking before `check`, `nodes` and `max_findings` were applied. */
+  ranking: Ranking;
+  timelines: readonly ClusterTimeline[];
+  stored: StoredAnalysis;
+  charts: ChartData;
+  /** `since` and `until` as absolute times. */
+  range: TimeRange;
+  /** Whether the time budget cut the analysis short. */
+  isOutOfTime: boolean;
+}
+
+/**
+ * Diagnoses all logs under some paths together. The steps are numbered as in `docs/architecture.md`.
+ * @throws UserError if a path cannot be used. A problem with one of several files is a warning.
+ */
+export async function analyzeLogs(
+  given: AnalyzeRequest & RequestedRange,
+  context: RunContext,
+): Promise<AnalysisRun> {
+  const budget = new TimeBudget(context);
+
+  // 1-5: read, parse, scan, identify nodes, collect evidence.
+  const input = await readLogs(given, budget.contextOf('reading'));
+  const { request, extended } = input;
+  const pass = input.extendedPass ?? input.pass;
+  const systems = await rescanWindows(extended, pass, request, budget.contextOf('rereading'));
+
+  // 6-7: build the timeline, list changes.
+  const timelines = buildTimelines(systems, budget);
+  context.signal?.throwIfAborted();
+  const changeList = listChanges(input, timelines);
+  const { changes } = changeList.digest;
+
+  // 8-9: detect, rank.
+  const ranking = rank(timelines, detectCandidates(timelines, budget), {
+    changes,
+    requested: input.interval,
+    baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),
+  });
+
+  // 10-11: explain, answer.
+  const exitErrors = await readExitErrors(ranking.findings, {
+    built: extended,
+    changes,
+    pass,
+    request,
+    run: budget.contextOf('diagnosis'),
+  });
+  context.signal?.throwIfAborted();
+  const shortfall = findShortfall(input, budget.skipped);
+  const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors, shortfall });
+  const { isOutOfTime } = shortfall;
+  const charts = buildChartData(
+    { scan: input.pass.scan, built: input.built },
+    timelines,
+    analysis.findings,
+    changes,
+  );
+  return {
+    analysis,
+    ranking,
+    timelines,
+    charts,
+    stored: toStored(analysis, input),
+    range: input.range,
+    isOutOfTime,
+  };
+}
+
+function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput): StoredAnalysis {
+  const { timezone } = input.request;
+  const { directory } = input.extended;
+  return {
+    id,
+    root,
+    files: input.pass.files,
+    ...(timezone !== undefined && { timezone }),
+    nodesNamed: (name) => nodesNamed(name, directory),
+    findings,
+    resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
+  };
+}

@@ -1,0 +1,164 @@
+import { randomBytes } from 'node:crypto';
+import { profileTemplates } from '../baseline/template-stats.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
+import { alternativesOf } from '../explain/alternatives.ts';
+import type { Ranking } from '../ranking/rank.ts';
+import { metricsSteps, metricsWarnings } from '../reading/metrics-files.ts';
+import type { LogInput } from '../reading/read-logs.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Analysis, Omission } from '../types.ts';
+import { type ChangeList, digestEntry, digestRows } from './digest.ts';
+import { listEvents } from './event-list.ts';
+import {
+  buildFindings,
+  causeOutside,
+  type FindingContext,
+  hasConfidentCause,
+  selectFindings,
+} from './findings.ts';
+import { stepsWithoutFinding } from './next-steps.ts';
+import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from './partial-result.ts';
+import { peerReports } from './peers.ts';
+import { isSerious } from './render/verdict.ts';
+import { selectNodes, unknownNodes } from './select-nodes.ts';
+import { findSnapshots } from './snapshot-files.ts';
+import { logEndings, summarize } from './summary.ts';
+import { templateReport } from './template-report.ts';
+import {
+  colocatedProgramWarnings,
+  missingLogWarnings,
+  outOfRangeWarnings,
+  truncatedLogWarnings,
+  unfollowedWarnings,
+} from './warnings.ts';
+
+/** The results of the steps between reading and answering. */
+export interface Diagnosis {
+  timelines: readonly ClusterTimeline[];
+  changeList: ChangeList;
+  ranking: Ranking;
+  exitErrors: NonNullable<FindingContext['exitErrors']>;
+  shortfall: Shortfall;
+}
+
+/** The upper limit of `max_findings`. */
+const MAX_FINDINGS = 200;
+const ONLY_ERRORS_WARNING =
+  'These logs contain only warnings and errors, so a planned restart or leader change looks like a failure. Provide unfiltered logs to tell them apart.';
+
+/** Assembles the complete result, before the size limit is applied. */
+export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
+  const { pass, built, extended, request } = input;
+  const { timelines, changeList, ranking, exitErrors, shortfall } = diagnosis;
+  const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
+  const selection = request.nodes && selectNodes(request.nodes, extended.directory);
+  const findingContext = {
+    request: selection ? { ...request, nodes: selection.names } : request,
+    analysisId: id,
+    writerOf: soleWriters(extended),
+    exitErrors,
+    ...(shortfall.isOutOfTime && { maxConfidence: PARTIAL_CONFIDENCE }),
+  };
+  const selected = selectFindings(ranking.findings, findingContext.request);
+  const findings = buildFindings(selected, findingContext, request.maxFindings);
+  const outside = causeOutside(ranking.findings, findingContext);
+  const digest = digestRows(changeList.digest);
+  const snapshots = findSnapshots(pass, request.paths);
+  const steps = [
+    ...(selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id)),
+    ...metricsSteps(input.found.metrics, request.paths),
+    ...(snapshots ? [snapshots.step] : []),
+  ];
+  const peers = peerReports(built.input, changeList.phaseOf);
+  const alternatives = alternativesOf(ranking.findings).map((one) =>
+    shortfall.isOutOfTime ? leftOpen(one) : one,
+  );
+  const events = listEvents(timelines, input.interval, findings);
+  const endings = logEndings(built, timelines, pass.scan.lengths);
+  const warnings = collectWarnings(input, ranking, findings, selection?.unknown ?? []);
+  const omissions = [
+    ...input.omissions,
+    ...shortfall.omissions,
+    ...omittedFindings(ranking.findings.length, selected.length, findings.length),
+  ];
+  return {
+    analysis_id: id,
+    root: input.root,
+    summary: summarize(built, pass.reports, endings, hasConfidentCause(findings)),
+    findings,
+    ...(steps.length > 0 && { next_steps: steps }),
+    digest,
+    unexplained: ranking.unexplained.map((error) => digestEntry(error)),
+    ...(outside && { outside }),
+    ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
+    ...(shortfall.reduction !== undefined && { reduction: shortfall.reduction }),
+    ...(snapshots?.isAllInput && { onlySnapshots: true }),
+    ...(peers.length > 0 && { peers }),
+    ...(alternatives.length > 0 && { ruled_out: alternatives }),
+    ...(events.length > 0 && { timeline: events }),
+    templates: templateReport(
+      profileTemplates(pass.scan, built, timelines),
+      changeList.baseline?.added ?? [],
+      findings,
+    ),
+    ...(changeList.baseline && { baseline: changeList.baseline.comparison }),
+    ...(warnings.length > 0 && { warnings }),
+    ...(omissions.length > 0 && { omissions }),
+  };
+}
+
+/** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
+function collectWarnings(
+  { extended, interval, files, found, pass, warnings }: LogInput,
+  ranking: Ranking,
+  findings: Analysis['findings'],
+  unknownNames: readonly string[],
+): string[] {
+  return [
+    ...(extended.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
+    ...metricsWarnings(found.metrics),
+    ...truncatedLogWarnings(extended),
+    ...missingLogWarnings(findings, extended),
+    ...unfollowedWarnings(pass.scan),
+    ...emptyLogWarnings(emptyLogs(files)),
+    ...colocatedProgramWarnings(extended),
+    ...outOfRangeWarnings(interval, ranking.outside, findings),
+    ...(unknownNames.length > 0 ? [unknownNodes(unknownNames, extended.directory)] : []),
+    ...warnings,
+  ];
+}
+
+/** The findings dropped by `max_findings` and by `check` or `nodes`, from the count after each step. */
+function omittedFindings(ranked: number, selected: number, shown: number): Omission[] {
+  const omissions: Omission[] = [];
+  if (selected > shown) {
+    omissions.push({
+      what: 'weaker findings',
+      count: selected - shown,
+      see: { tool: 'analyze_logs', arguments: { max_findings: Math.min(selected, MAX_FINDINGS) } },
+    });
+  }
+  if (ranked > selected) {
+    omissions.push({
+      what: 'findings outside the areas or nodes asked for',
+      count: ranked - selected,
+      see: { tool: 'analyze_logs', arguments: { check: undefined, nodes: undefined } },
+    });
+  }
+  return omissions;
+}
+
+/** Returns a lookup of the node that wrote a file. It gives undefined if several did. */
+function soleWriters({ streamsOf }: BuiltEvidence): (file: string) => string | undefined {
+  const writers = new Map<string, Set<string>>();
+  for (const [node, streams] of streamsOf) {
+    for (const file of streams.flatMap((stream) => [...stream.files])) {
+      writers.set(file, (writers.get(file) ?? new Set<string>()).add(node.name));
+    }
+  }
+  return (file) => {
+    const names = writers.get(file);
+    return names?.size === 1 ? [...names][0] : undefined;
+  };
+}

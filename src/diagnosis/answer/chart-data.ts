@@ -1,0 +1,227 @@
+/** What a report draws: the state and the rate of each node over time, and the course of what changed. */
+
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '../../pages/charts.ts';
+import type { Change } from '../changes/change.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import type { Activity } from '../facts/activity.ts';
+import type { TemplateStats } from '../facts/template-stats.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import type { ChangeRow, Finding } from '../types.ts';
+import { digestEntry } from './digest.ts';
+import { isSerious } from './render/verdict.ts';
+
+const RATE_BINS = 120;
+const MIN_BIN_MS = 500;
+const MAX_STATES = 200;
+const MAX_TRENDS = 16;
+const TREND_POINTS = 60;
+/** An incident gets its own view if it would fill less than this share of the logs. */
+const MAX_INCIDENT_SHARE = 0.4;
+const MIN_MARGIN_MS = 15_000;
+
+export interface ChartData {
+  /** Empty if no record has a time. */
+  views: TimelineChart['views'];
+  lanes: Lane[];
+  /** The most important surges, stops and moved values. */
+  trends: { row: ChangeRow; sparkline: Sparkline | undefined }[];
+}
+
+type State = Lane['states'][number];
+
+export function buildChartData(
+  run: { scan: LogScan; built: BuiltEvidence },
+  timelines: readonly ClusterTimeline[],
+  findings: readonly Finding[],
+  changes: readonly Change[],
+): ChartData {
+  const { input, collectors } = run.built;
+  const all = { startMs: input.startMs, endMs: Math.max(input.endMs, input.startMs + 1000) };
+  const views = input.endMs > 0 ? chooseViews(all, findings) : [];
+  const activities = new Map(Array.from(collectors, ([{ name }, { activity }]) => [name, activity]));
+  const lanes = timelines.flatMap((timeline) =>
+    timeline.nodes.map((node): Lane => {
+      const activity = activities.get(node.name);
+      const own = findings.filter(
+        (finding) => finding.role !== 'background' && finding.culprits.includes(node.name),
+      );
+      const lifecycle = lifecycleStates(timeline, node, own, all);
+      const states = [
+        ...lifecycle,
+        ...silenceStates(timeline, node, all),
+        ...diagnosedStates(own, lifecycle, all),
+        ...leaderStates(timeline, node, lifecycle),
+      ];
+      return {
+        node: node.name,
+        states: states.slice(0, MAX_STATES),
+        rates: views.map((view) => ratesOf(activity, view)),
+      };
+    }),
+  );
+  const trends = changes
+    .filter(({ value, routine, count }) => value !== undefined && routine === undefined && count > 0)
+    .slice(0, MAX_TRENDS)
+    .map((change) => ({ row: digestEntry(change).row, sparkline: sparklineOf(change, run, views) }));
+  return { views, lanes, trends };
+}
+
+/** The serious findings, with some normal operation on both sides. */
+function chooseViews(all: Period, findings: readonly Finding[]): ChartData['views'] {
+  const whole = { name: 'All logs', ...all };
+  const periods = findings.filter(isSerious).flatMap((finding) => periodsOf(finding, all));
+  if (periods.length === 0) return [whole];
+  const fromMs = Math.min(...periods.map(({ startMs }) => startMs));
+  const toMs = Math.max(...periods.map(({ endMs }) => endMs));
+  const marginMs = Math.max(MIN_MARGIN_MS, (toMs - fromMs) / 2);
+  const startMs = Math.max(all.startMs, fromMs - marginMs);
+  const endMs = Math.min(all.endMs, toMs + marginMs);
+  const share = (endMs - startMs) / (all.endMs - all.startMs);
+  return share > 0 && share < MAX_INCIDENT_SHARE ? [{ name: 'Incident', startMs, endMs }, whole] : [whole];
+}
+
+/** When a finding lasted. One that is ongoing lasts until the end of the logs. */
+export function periodsOf({ start, end, occurrences }: Finding, logs: Period): Period[] {
+  const all = occurrences ?? (start === undefined ? [] : [{ start, end }]);
+  return all.map((one) => ({
+    startMs: Date.parse(one.start),
+    endMs: one.end === null ? logs.endMs : Date.parse(one.end ?? one.start),
+  }));
+}
+
+function ratesOf(activity: Activity | undefined, { startMs, endMs }: Period): Rates {
+  const length = activity?.timed ? Math.min(RATE_BINS, Math.ceil((endMs - startMs) / MIN_BIN_MS)) : 0;
+  // The outer edges take in the whole bins of the first and the last record.
+  const binMs = activity?.binMs ?? 1;
+  const [fromMs, untilMs] = [Math.floor(startMs / binMs) * binMs, (Math.floor(endMs / binMs) + 1) * binMs];
+  const edge = (bin: number): number =>
+    bin === 0 ? fromMs : bin === length ? untilMs : startMs + ((endMs - startMs) * bin) / length;
+  // Rounding the running total keeps a record that is spread over two bins from being lost or doubled.
+  const counts = (between: (toMs: number) => number): number[] =>
+    Array.from({ length }, (_, bin) => Math.round(between(edge(bin + 1))) - Math.round(between(edge(bin))));
+  return {
+    lines: counts((toMs) => activity?.countBetween(fromMs, toMs) ?? 0),
+    problems: counts((toMs) => activity?.problemsBetween(fromMs, toMs) ?? 0),
+  };
+}
+
+/** A quiet process may have run long after its last record. A finding on it, from its peers' errors, dates its end. */
+function lifecycleStates(
+  timeline: ClusterTimeline,
+  node: Node,
+  own: readonly Finding[],
+  logs: Period,
+): State[] {
+  if (timeline.activity.get(node)?.firstMs === undefined) return [];
+  const onsets = own.flatMap((finding) => periodsOf(finding, logs).map(({ startMs }) => startMs));
+  return (timeline.incarnations.get(node) ?? []).flatMap(
+    ({ startMs, endMs: lastMs, ending, next }): State[] => {
+      if (ending === 'running') return [{ state: 'running', startMs, endMs: lastMs }];
+      const backMs = next?.startMs ?? logs.endMs;
+      const noticed =
+        ending === 'abrupt' ? onsets.filter((timeMs) => timeMs >= lastMs && timeMs <= backMs) : [];
+      const endMs = noticed.length > 0 ? Math.min(...noticed) : lastMs;
+      return [
+        { state: 'running', startMs, endMs },
+        { state: ending === 'graceful' ? 'stopped' : 'down', startMs: endMs, endMs: backMs },
+      ];
+    },
+  );
+}
+
+function silenceStates({ downtime }: ClusterTimeline, node: Node, logs: Period): State[] {
+  return downtime.flatMap((one): State[] => {
+    if (one.node !== node || one.kind !== 'silence') return [];
+    const { startMs, endMs = logs.endMs, onResume } = one;
+    return [{ state: onResume.length > 0 ? 'paused' : 'silent', startMs, endMs }];
+  });
+}
+
+/** The states that a node's own log may not show, and a finding on it does. */
+const STATE_OF_PATTERN: Readonly<Record<string, NodeState>> = {
+  'node-crash': 'down',
+  'process-pause': 'paused',
+  'split-brain': 'leader',
+};
+
+function diagnosedStates(own: readonly Finding[], lifecycle: readonly State[], logs: Period): State[] {
+  return own.filter(isSerious).flatMap((finding) => {
+    const state = STATE_OF_PATTERN[finding.pattern];
+    if (state === undefined || lifecycle.some((known) => known.state === state)) return [];
+    return periodsOf(finding, logs).map((period) => ({ state, ...period }));
+  });
+}
+
+/** A leader leads until it steps down or ends. If it logs neither, until another node of its cluster takes over. */
+function leaderStates(
+  { leadership, observations }: ClusterTimeline,
+  node: Node,
+  lifecycle: readonly State[],
+): State[] {
+  const terms = leadership.terms.filter(({ leader }) => leader.cluster === node.cluster);
+  return terms.flatMap(({ leader, startMs, isIncumbent }, index): State[] => {
+    if (leader !== node) return [];
+    const run = lifecycle.findLast((one) => one.state === 'running' && one.startMs <= startMs);
+    const later = terms.slice(index + 1);
+    const againMs = later.find((term) => term.leader === node)?.startMs ?? Infinity;
+    const stepDown = observations
+      .find(['leader-stepped-down'], { observer: node })
+      .find(({ timeMs }) => timeMs > startMs && timeMs < againMs);
+    const endMs = Math.min(stepDown?.timeMs ?? later[0]?.startMs ?? Infinity, run?.endMs ?? startMs);
+    return run && endMs > startMs
+      ? [{ state: 'leader', startMs: isIncumbent ? run.startMs : startMs, endMs }]
+      : [];
+  });
+}
+
+/** Undefined for a value that is not a number, and for a share of requests, which spans templates. */
+function sparklineOf(
+  change: Change,
+  { scan, built }: { scan: LogScan; built: BuiltEvidence },
+  views: ChartData['views'],
+): Sparkline | undefined {
+  const { startMs, endMs, templateId, nodes, value } = change;
+  if (startMs === undefined || value?.during.includes(REDACTED)) return undefined;
+  const view = views.find((one) => one.startMs < startMs && startMs < one.endMs) ?? views.at(-1);
+  if (view === undefined) return undefined;
+  const [, collector] = [...built.collectors].find(([{ name }]) => name === nodes[0]) ?? [];
+  const templates = [...(collector?.templates ?? [])].flatMap(([id, stats]) =>
+    scan.miner.resolve(id) === templateId ? stats : [],
+  );
+  const all =
+    change.change === 'value'
+      ? (change.points ?? valuePoints(templates, value?.field))
+      : ratePoints(templates, view);
+  const points = all.filter(([timeMs]) => timeMs >= view.startMs && timeMs <= view.endMs);
+  if (points.length < 2) return undefined;
+  return {
+    startMs: view.startMs,
+    endMs: view.endMs,
+    points,
+    during: { startMs, endMs: endMs ?? view.endMs },
+  };
+}
+
+function valuePoints(templates: readonly TemplateStats[], field: string | undefined): Sparkline['points'] {
+  const columns = templates.flatMap((stats) => stats.columns?.columns ?? []);
+  const bins = columns.find(({ label, series }) => label === field && series)?.series?.bins() ?? [];
+  return bins.map(({ firstMs, middle }) => [firstMs, middle]);
+}
+
+function ratePoints(templates: readonly TemplateStats[], { startMs, endMs }: Period): Sparkline['points'] {
+  if (templates.length === 0) return [];
+  // A whole number of the widest bins, so that a steady rate is a flat line.
+  const binMs = Math.max(...templates.map(({ rate }) => rate.startOf(1) - rate.startOf(0)));
+  const stepMs = binMs * Math.ceil((endMs - startMs) / TREND_POINTS / binMs);
+  const counts = new Array<number>(Math.floor((endMs - startMs) / stepMs)).fill(0);
+  for (const { rate } of templates) {
+    for (let bin = 0; bin < rate.length; bin++) {
+      const at = Math.floor((rate.startOf(bin) - startMs) / stepMs);
+      if (at >= 0 && at < counts.length) counts[at] = (counts[at] ?? 0) + rate.count(bin);
+    }
+  }
+  return counts.map((count, at) => [Math.round(startMs + (at + 0.5) * stepMs), count]);
+}

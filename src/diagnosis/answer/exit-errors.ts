@@ -1,0 +1,209 @@
+import type { LogEvent } from '../../logs/event.ts';
+import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
+import { readRecords } from '../../logs/indexing/read-records.ts';
+import { retain } from '../../logs/lazy-event.ts';
+import { errorLine } from '../../logs/stack-trace.ts';
+import { shapeOf } from '../../logs/templates/shape.ts';
+import type { Change } from '../changes/change.ts';
+import { isAtLeast, quoteRecord, recordSeverity } from '../changes/record-text.ts';
+import { type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { placeOf } from '../evidence/evidence.ts';
+import { isStatusReport } from '../evidence/observation.ts';
+import { writerOf } from '../evidence/record-source.ts';
+import { overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import { EXIT_ERROR_CHARS, type ExitErrors } from '../explain/explain.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import type { Ranked } from '../ranking/rank.ts';
+import type { Scored } from '../ranking/score.ts';
+import { isPastDeadline } from '../reading/scan-file.ts';
+import type { Pass } from '../reading/scan-files.ts';
+import { quotedLine } from '../scan/excerpt-log.ts';
+import { FIRST_LINES } from '../scan/excerpts.ts';
+import { isSystemProgram } from '../scan/programs.ts';
+import type { Node } from '../topology/node.ts';
+import type { AnalyzeRequest, RunContext } from '../types.ts';
+import { lastRecord } from './summary.ts';
+
+/** The note on the line that says why a process exited. */
+const EXIT_ERROR_NOTE = 'error before exit';
+
+const CRASHES = new Set(['node-crash', 'crash-loop']);
+/** The number of findings for which a file is read again. */
+const MAX_REREAD = 3;
+/** The last moment of a process is within this many lines of its last line. */
+const NEAR_LINES = 2_048;
+/** A shorter error (`Aborting`, `BOOT FAILED`) says that the process ends, not why. */
+const MIN_WORDS = 4;
+/** The weights of the first and second error. Both outweigh any line that only shows the exit. */
+const WEIGHTS = [WEIGHT.cause + 2, WEIGHT.cause + 0.5];
+
+/** The last seconds of a process that exited by itself. */
+interface LastMoment {
+  node: Node;
+  /** A record of that moment. */
+  last: Excerpt;
+  fromMs: number;
+  toMs: number;
+  /** systemd reports that it exited by itself. The journal keeps no level for what it printed before. */
+  hasExitStatus?: boolean;
+}
+
+/** What the search for exit errors reads. */
+export interface ExitContext {
+  built: BuiltEvidence;
+  changes: readonly Change[];
+  pass: Pass;
+  request: AnalyzeRequest;
+  run: RunContext;
+}
+
+/** The line that shows a crash rarely says why it happened. Finds the errors that each crashed process logged just before. */
+export async function readExitErrors(
+  findings: readonly Ranked[],
+  context: ExitContext,
+): Promise<Map<Ranked, ExitErrors>> {
+  const found = new Map<Ranked, ExitErrors>();
+  let reread = 0;
+  for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id))) {
+    const moment = findLastMoment(finding.lead);
+    const isWanted = moment !== undefined && reread++ < MAX_REREAD;
+    const canRead = isWanted && !isPastDeadline(context.run);
+    if (isWanted && !canRead) context.run.onSkipped?.('the search for the last errors before crashes');
+    const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context)) : [];
+    const [first = listedError(finding.lead, context), ...more] = errors;
+    if (first === undefined) continue;
+    const listed = context.changes.find(({ sample }) => placeOf(sample.quote) === placeOf(first));
+    found.set(finding, {
+      lines: [{ ...first, note: EXIT_ERROR_NOTE }, ...more],
+      summary: listed && quoteRecord(listed.sample, EXIT_ERROR_CHARS),
+    });
+  }
+  return found;
+}
+
+/** Undefined if the process may have been killed. In a crash loop the second exit counts: the first often only set it off. */
+function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined {
+  const exits = timeline.downtime.flatMap((down) =>
+    down.kind === 'exit' &&
+    candidate.culprits.includes(down.node) &&
+    overlap(candidate.interval, down, REACTION_MS)
+      ? down.incarnation
+      : [],
+  );
+  const exit =
+    candidate.pattern === 'crash-loop'
+      ? (exits[1] ?? exits[0])
+      : exits.find(({ ending }) => ending !== 'abrupt');
+  if (exit === undefined) return singleRunMoment(candidate);
+  const { node, startMs, endMs, lastLine, startLine } = exit;
+  const fatal = exit.endLine && !isStatusReport(exit.endLine) ? exit.endLine : undefined;
+  const last = fatal ?? lastLine ?? startLine;
+  const exitMs = fatal?.timeMs ?? endMs;
+  const previous = timeline.incarnations.get(node)?.findLast((one) => one.startMs < startMs);
+  // Timestamps to the second can put a start after its first errors, but not before a graceful shutdown.
+  const earliestMs = previous?.ending === 'graceful' ? previous.endMs + 1 : startMs - SAME_MOMENT_MS;
+  // Errors after a fatal record are its consequences.
+  const isRecord = fatal !== undefined && !fatal.untimed && fatal.head === undefined;
+  const toMs = isRecord ? exitMs : endMs + SAME_MOMENT_MS;
+  const fromMs = Math.max(earliestMs, exitMs - REACTION_MS);
+  const around = { observer: node, fromMs, toMs: exitMs + SAME_MOMENT_MS };
+  const hasExitStatus =
+    timeline.observations.has(['process-exited'], around) &&
+    !timeline.observations.has(['killed-from-outside'], around);
+  return last && { node, last, fromMs, toMs, hasExitStatus };
+}
+
+/** In a crash loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
+function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefined {
+  const last = evidence.find(({ observation }) => observation?.signal === FIRST_LINES);
+  if (last?.timeMs === undefined) return undefined;
+  return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
+}
+
+/** What the node wrote in its last moment. A line without a timestamp has that of the record before it. */
+async function readLastRecords(
+  moment: LastMoment,
+  { built, pass, request, run }: ExitContext,
+): Promise<LogEvent[]> {
+  const file = [...pass.spans.keys()].find(({ name }) => name === moment.last.file);
+  if (file === undefined) return [];
+  const records: LogEvent[] = [];
+  let clockMs = Number.NaN;
+  const take = (event: LogEvent): undefined | false => {
+    const linesAfter = (event.line - moment.last.line) * (file.newestFirst ? -1 : 1);
+    clockMs = event.timeMs ?? clockMs;
+    const isNear = linesAfter >= -NEAR_LINES && clockMs >= moment.fromMs && clockMs <= moment.toMs;
+    if (
+      isNear &&
+      !isSystemProgram(event.program) &&
+      writerOf(built.directory, file, event)?.name === moment.node.name
+    )
+      records.push(retain(event));
+    return linesAfter > NEAR_LINES ? false : undefined;
+  };
+  const options = {
+    windows: [moment],
+    timezone: request.timezone,
+    signal: run.signal,
+    deadlineMs: run.deadlineMs,
+  };
+  await readRecords(file, pass.indexes.get(file.name), take, options);
+  return records;
+}
+
+/** The first errors with different templates. Without any, a last record that is a warning or has a line printed after it. */
+function firstErrors(
+  { node, last: { file }, hasExitStatus }: LastMoment,
+  records: readonly LogEvent[],
+): EvidenceLine[] {
+  const errors = new Map<number, EvidenceLine>();
+  for (const event of records) {
+    const offset = errorLine(event);
+    const weight = WEIGHTS[errors.size];
+    if (offset === undefined || weight === undefined) continue;
+    const { raw, rest } = event.own ?? event;
+    const text = (rest?.[offset - 1] ?? event.message).trim();
+    const isReason =
+      event.fields || givesReason(text) || (offset > 0 && offset === unhandledErrorOffset(event));
+    if (!isReason || errors.has(shapeOf(text))) continue;
+    const quoted = { file, ...quotedLine(event, offset), head: offset > 0 ? raw : undefined };
+    errors.set(shapeOf(text), { ...quoted, timeMs: timeOfLine(event, offset), node, weight });
+  }
+  const final = records.at(-1);
+  if (errors.size > 0 || final === undefined) return [...errors.values()];
+  let offset = final.level === 'warn' ? 0 : final.rest?.length === 1 ? 1 : undefined;
+  if (hasExitStatus && final.level === undefined) offset = final.rest?.length ?? 0;
+  if (offset === undefined) return [];
+  return [{ file, ...quotedLine(final, offset), timeMs: final.timeMs, node, weight: WEIGHT.cause }];
+}
+
+/** A line that ends in a colon only announces the next one. */
+function givesReason(text: string): boolean {
+  return !text.endsWith(':') && text.split(/\s+/, MIN_WORDS).length >= MIN_WORDS;
+}
+
+/** A new error that the node logged just before the crash, or its last line if that reports a failure. */
+function listedError({ candidate }: Scored, { built, changes }: ExitContext): EvidenceLine | undefined {
+  const [node] = candidate.culprits;
+  if (node === undefined) return undefined;
+  const crashMs = candidate.interval.startMs;
+  const error = changes.find(
+    ({ change, routine, severity, nodes, startMs = 0 }) =>
+      change === 'new' &&
+      !routine &&
+      isAtLeast(severity, 'error') &&
+      nodes[0] === node.name &&
+      startMs <= crashMs &&
+      crashMs - startMs <= REACTION_MS,
+  );
+  const [, streams = []] = [...built.streamsOf].find(([{ name }]) => name === node.name) ?? [];
+  const last = lastRecord(streams);
+  // A log with timestamps may end in a routine warning just before the process is killed.
+  const isLastFatal =
+    last !== undefined &&
+    isAtLeast(recordSeverity(last), last.timeMs === undefined ? 'suspect' : 'fatal') &&
+    (last.timeMs ?? crashMs) <= crashMs + REACTION_MS;
+  const quote = error?.sample.quote ?? (isLastFatal ? last.quote : undefined);
+  return quote && { ...quote, node, weight: WEIGHT.cause + 2 };
+}

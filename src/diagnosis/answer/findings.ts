@@ -1,0 +1,181 @@
+import { groupBy } from '../../common/collections.ts';
+import { iso } from '../../common/iso.ts';
+import { MAX_QUOTE_CHARS, quoteEvidence } from '../../common/safety/quote-line.ts';
+import { roleOfKey } from '../../logs/formats/json/keys.ts';
+import type { Interval } from '../evidence/time.ts';
+import { type ExitErrors, explain } from '../explain/explain.ts';
+import type { Quote } from '../explain/quotes.ts';
+import type { Ranked } from '../ranking/rank.ts';
+import { addressesIn } from '../topology/address.ts';
+import { OPAQUE_IDS } from '../topology/names.ts';
+import { givenNames, listNames, type Node } from '../topology/node.ts';
+import type { AnalyzeRequest, Evidence, Finding } from '../types.ts';
+import { deduplicateSteps, nextSteps } from './next-steps.ts';
+
+/** What findings need besides the ranking. */
+export interface FindingContext {
+  request: AnalyzeRequest;
+  analysisId: string;
+  /** The name of the only node that wrote a file; undefined if several did. */
+  writerOf?: (file: string) => string | undefined;
+  exitErrors?: ReadonlyMap<Ranked, ExitErrors>;
+  maxConfidence?: number;
+}
+
+/** The number of evidence lines that an answer usually shows. */
+const SHOWN_LINES = 5;
+/** This much of a record's first line identifies it. */
+const MAX_RECORD_CHARS = 160;
+
+/** The findings that `check` and `nodes` select. */
+export function selectFindings(ranked: readonly Ranked[], request: AnalyzeRequest): Ranked[] {
+  return ranked.filter((one) => isWanted(one, request));
+}
+
+/** The first `limit` of the selected findings in words, with the ids F1, F2, ... */
+export function buildFindings(
+  ranked: readonly Ranked[],
+  context: FindingContext,
+  limit = Infinity,
+): Finding[] {
+  const wanted = selectFindings(ranked, context.request);
+  const ids = new Map(wanted.map((one, i) => [one, `F${i + 1}`]));
+  return deduplicateSteps(wanted.slice(0, limit).map((one) => toFinding(one, ids, context)));
+}
+
+/** The first root cause, if it is serious and `check` or `nodes` exclude it. */
+export function causeOutside([first]: readonly Ranked[], context: FindingContext): Finding | undefined {
+  if (first === undefined || isWanted(first, context.request)) return undefined;
+  const { check, nodes, ...request } = context.request;
+  return buildFindings([first], { ...context, request }).find(({ role }) => role === 'root-cause');
+}
+
+function isWanted({ lead, group }: Ranked, { check, nodes }: AnalyzeRequest): boolean {
+  if (check && !check.includes(lead.pattern.category)) return false;
+  return !nodes || group.members.some((one) => one.nodes.some(({ name }) => nodes.includes(name)));
+}
+
+function toFinding(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: FindingContext): Finding {
+  const { lead, group, severity } = ranked;
+  const { candidate, pattern, isTimed } = lead;
+  const text = explain(ranked, context.exitErrors?.get(ranked));
+  const cause = ranked.cause && ids.get(ranked.cause);
+  const lines = text.quotes.map((quote) => toEvidence(quote, context));
+  const evidence = lines.map(sanitized);
+  const isMinor = severity === 'low' || severity === 'info';
+  const role =
+    ranked.background || (isMinor && !ranked.cause) ? 'background' : cause ? 'consequence' : 'root-cause';
+  const isUnconfirmed = candidate.caveats?.endUnconfirmed && text.interval.endMs !== undefined && !isMinor;
+  // A consequence ends with its cause, and needs advice of its own only if it is severe.
+  const needsAdvice = role === 'root-cause' || severity === 'critical' || severity === 'high';
+  const began = isTimed ? { startMs: candidate.interval.startMs, onset: candidate.onset } : undefined;
+  return {
+    id: ids.get(ranked) ?? '',
+    pattern: pattern.id,
+    category: pattern.category,
+    severity,
+    confidence: Math.round(Math.min(ranked.confidence, context.maxConfidence ?? 1) * 100) / 100,
+    title: text.title,
+    summary: text.summary + describeAliases(text.culprits, evidence) + describeInferences(text.quotes),
+    role,
+    ...(cause && { caused_by: [cause] }),
+    culprits: givenNames(text.culprits),
+    nodes: text.nodes.map(({ name }) => name),
+    ...(isTimed && formatInterval(text.interval)),
+    ...(isTimed && isUnconfirmed && { end_unconfirmed: true }),
+    ...(isTimed &&
+      group.kind === 'recurring' && {
+        occurrences: group.members.map((one) => formatInterval(one.candidate.interval)),
+      }),
+    evidence,
+    evidence_count: Math.max(text.support, evidence.length),
+    ...(needsAdvice && { recommendations: [...text.advice] }),
+    ...(role === 'root-cause' && { verify: [...text.verify] }),
+    next_steps: nextSteps(began, lines, { analysisId: context.analysisId, paths: context.request.paths }),
+  };
+}
+
+function formatInterval({ startMs, endMs }: Interval): { start: string; end: string | null } {
+  return { start: iso(startMs), end: endMs === undefined ? null : iso(Math.max(startMs, endMs)) };
+}
+
+function toEvidence(
+  { file, line, timeMs, writer, text, note, words, head }: Quote,
+  { writerOf }: FindingContext,
+): Evidence {
+  return {
+    file,
+    line,
+    ...(timeMs !== undefined && { time: iso(timeMs) }),
+    node: writerOf?.(file) ?? writer,
+    text,
+    ...(note !== undefined && { note }),
+    ...(words && { words }),
+    ...(head !== undefined && { record: quoteEvidence(head, MAX_RECORD_CHARS) }),
+  };
+}
+
+/** Cleaned, masked and shortened. Matched words that this changes may be a secret, and are dropped. */
+function sanitized({ words, ...line }: Evidence): Evidence {
+  const text = quoteEvidence(stripJsonHeader(line.text), MAX_QUOTE_CHARS, words);
+  return { ...line, text, ...(words !== undefined && text.includes(words) && { words }) };
+}
+
+/** Says which node the first evidence lines are assumed to mean, if they name none. */
+function describeInferences(quotes: readonly Quote[]): string {
+  const subjects = quotes.slice(0, SHOWN_LINES).flatMap(({ inferredSubject }) => inferredSubject ?? []);
+  return subjects.length === 0 ? '' : ` Lines naming no node are assumed to mean ${listNames(subjects)}.`;
+}
+
+/** Says whose address or id the first evidence lines use, if they do not name a culprit. */
+function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[]): string {
+  const aliases = culprits.slice(0, SHOWN_LINES).flatMap(({ name, hosts, ids }) => {
+    const alias = evidence
+      .slice(0, SHOWN_LINES)
+      .filter(({ node, text }) => node !== name && !text.includes(name))
+      .flatMap(({ text }) => [
+        ...addressesIn(text).map(({ host }) => host),
+        ...(text.match(OPAQUE_IDS) ?? []),
+      ])
+      .find((word) => hosts.has(word) || ids?.has(word));
+    return alias === undefined ? [] : { alias, name };
+  });
+  const phrases = [...groupBy(aliases, ({ alias }) => alias)].map(
+    ([alias, same]) => `${alias} is ${same.map(({ name }) => name).join(' and ')}`,
+  );
+  return phrases.length === 0 ? '' : ` In the evidence, ${phrases.join(', ')}.`;
+}
+
+const CONFIDENT = 0.8;
+
+/** Whether a root cause has a confidence of 0.8 or more. If none has, the answer shows more of the logs. */
+export function hasConfidentCause(findings: readonly Finding[]): boolean {
+  return findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= CONFIDENT);
+}
+
+/** Records up to this length are quoted unchanged. */
+const MAX_SHORT_CHARS = 160;
+/** A JSON member with a short string or a number, followed by another member. */
+const MEMBER = /^\s?"([\w@.-]{1,40})":\s?(?:"[^"\\]{0,80}"|[\d.]{1,30}),\s?/;
+const TRACE_KEY = /^(?:trace|span|parent_?span)[_.-]?id$/i;
+/** Keys of a higher rank, such as `status` or `peer_id`, are ambiguous and may be part of the message. */
+const MAX_HEADER_RANK = 13;
+
+/**
+ * Removes the leading header members of a long JSON record. Time and node are shown next to a quote anyway, and
+ * level, logger and trace ids would fill half of it.
+ */
+export function stripJsonHeader(line: string): string {
+  if (line.length <= MAX_SHORT_CHARS || !line.startsWith('{')) return line;
+  let rest = line.slice(1);
+  for (let member = MEMBER.exec(rest); member && isHeader(member[1] ?? ''); member = MEMBER.exec(rest))
+    rest = rest.slice(member[0].length);
+  return rest.length === line.length - 1 ? line : rest;
+}
+
+function isHeader(key: string): boolean {
+  const known = roleOfKey(key);
+  return known === undefined
+    ? TRACE_KEY.test(key)
+    : known.role !== 'message' && known.rank <= MAX_HEADER_RANK;
+}

@@ -1,0 +1,85 @@
+import { iso } from '../../common/iso.ts';
+import { traceIdInText } from '../../traces/readers/trace-ids.ts';
+import type { Onset } from '../detectors/detector.ts';
+import type { DigestRows, Evidence, Finding, NextStep } from '../types.ts';
+
+/** The time that a suggested query covers before and after the start of a fault. */
+const LOOK_AROUND_MS = 10_000;
+/** A finding that is not a root cause only suggests the context of its own lines. */
+const MAX_SECONDARY_STEPS = 1;
+
+/** The arguments that suggested calls need. */
+export interface StepContext {
+  analysisId: string;
+  /** The analyzed paths, as the caller gave them. */
+  paths: string[];
+}
+
+/** The follow-up calls for a finding: all logs at its start, the context of its key line, and a trace. */
+export function nextSteps(
+  began: { startMs: number; onset: Onset | undefined } | undefined,
+  evidence: readonly Evidence[],
+  { analysisId, paths }: StepContext,
+): NextStep[] {
+  const first = evidence[0];
+  if (!first) return [];
+  const around = linesAround(first, analysisId, `context of the key evidence line, on ${first.node}`);
+  if (began === undefined) return [around, ...traceStep(evidence, paths)];
+  const { startMs, onset } = began;
+  const fromMs = Math.min(startMs - LOOK_AROUND_MS, onset?.earliestMs ?? startMs);
+  const toMs = (onset?.latestMs ?? startMs) + LOOK_AROUND_MS;
+  const atOnset: NextStep = {
+    tool: 'query_logs',
+    arguments: { analysis_id: analysisId, since: iso(fromMs), until: iso(toMs), format: 'lines' },
+    why: 'what all nodes logged when it began',
+  };
+  return [atOnset, around, ...traceStep(evidence, paths)];
+}
+
+/** A call that reconstructs the first trace mentioned in the evidence. */
+function traceStep(evidence: readonly Evidence[], paths: string[]): NextStep[] {
+  for (const { text, node } of evidence) {
+    const traceId = traceIdInText(text);
+    if (traceId === undefined) continue;
+    const why = `trace a request logged by ${node} across all services`;
+    return [{ tool: 'reconstruct_trace', arguments: { paths, trace_id: traceId }, why }];
+  }
+  return [];
+}
+
+/** Removes repeated calls. Root causes keep all other steps, and other findings keep one. */
+export function deduplicateSteps(findings: readonly Finding[]): Finding[] {
+  const suggested = new Set<string>();
+  return findings.map((finding) => {
+    const { next_steps = [], ...rest } = finding;
+    const limit = finding.role === 'root-cause' ? next_steps.length : MAX_SECONDARY_STEPS;
+    const own = finding.role === 'root-cause' ? next_steps : [...next_steps].sort(aroundFirst);
+    const unique = own.filter((step) => {
+      const call = JSON.stringify([step.tool, step.arguments]);
+      return suggested.has(call) ? false : suggested.add(call) !== undefined;
+    });
+    return unique.length === 0 ? rest : { ...rest, next_steps: unique.slice(0, limit) };
+  });
+}
+
+function aroundFirst(a: NextStep, b: NextStep): number {
+  return Number('around' in b.arguments) - Number('around' in a.arguments);
+}
+
+/** The step for an analysis without a serious finding: the context of the most important change. */
+export function stepsWithoutFinding(digest: DigestRows, analysisId: string): NextStep[] {
+  const first = digest.changes.find(
+    ({ row, routine, isError }) => row.count > 0 && (isError || routine !== 'start-up'),
+  )?.row;
+  const why = 'context of the most important change: start here if users saw a failure';
+  return first ? [linesAround(first, analysisId, why)] : [];
+}
+
+function linesAround(
+  { file, line }: Pick<Evidence, 'file' | 'line'>,
+  analysisId: string,
+  why: string,
+): NextStep {
+  const around = { file, line, before: 10, after: 10 };
+  return { tool: 'query_logs', arguments: { analysis_id: analysisId, around }, why };
+}

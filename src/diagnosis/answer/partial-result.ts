@@ -1,0 +1,77 @@
+import { counted } from '../../common/plural.ts';
+import { describeGaps, describeReduction } from '../../input/files/capture-manifest.ts';
+import { DEFAULT_MAX_FILES } from '../../logs/find-files.ts';
+import type { Alternative } from '../explain/alternatives.ts';
+import type { LogInput } from '../reading/read-logs.ts';
+import { MAX_STREAMS } from '../scan/stream-scan.ts';
+import { MAX_VARIANTS } from '../scan/variants.ts';
+import type { Omission } from '../types.ts';
+
+/** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
+export const PARTIAL_CONFIDENCE = 0.6;
+
+/** The others are in the warnings. */
+const CAPTURES_NAMED = 2;
+
+/** What an analysis left out. */
+export interface Shortfall {
+  /** Why the result is partial, for the start of the verdict. Undefined if it is complete. */
+  reason: string | undefined;
+  /** How a source reduced the input, for the verdict. Undefined if none did. */
+  reduction: string | undefined;
+  /** Whether the time budget is a reason. */
+  isOutOfTime: boolean;
+  /** The steps that were skipped. Reading reports its own omissions. */
+  omissions: Omission[];
+}
+
+/** @param skipped the steps that the time budget left no room for */
+export function findShortfall(input: LogInput, skipped: ReadonlySet<string>): Shortfall {
+  const isOutOfTime = input.omissions.length > 0 || skipped.size > 0;
+  const reasons = [...(isOutOfTime ? [describeBudget(input)] : []), ...describeLimits(input, isOutOfTime)];
+  const omission = {
+    what: `steps skipped because the time budget ended: ${[...skipped].join('; ')}. Pass fewer files, or "since" and "until"`,
+    count: skipped.size,
+  };
+  return {
+    reason: reasons.length > 0 ? reasons.join('; ') : undefined,
+    reduction: input.found.captures.map(describeReduction).find((text) => text !== undefined),
+    isOutOfTime,
+    omissions: skipped.size > 0 ? [omission] : [],
+  };
+}
+
+function describeBudget({ pass, found }: LogInput): string {
+  const share = pass.omissions.length > 0 ? describeShare(pass.readShare) : '100%';
+  const limit = `so confidence is at most ${PARTIAL_CONFIDENCE}`;
+  if (found.isLate)
+    return `the time budget ended before all files were opened; ${share} of the opened ones was read, ${limit}`;
+  if (pass.omissions.length > 0)
+    return `the time budget ended after ${share} of the input was read, ${limit}`;
+  return `the time budget ended after ${share} of the input was read but before all steps ran (see omissions), ${limit}`;
+}
+
+/** Bytes are counted when they are fetched, so an incomplete reading can reach a share of 1. */
+function describeShare(share: number): string {
+  return share < 0.01 ? 'less than 1%' : `${Math.min(99, Math.round(share * 100))}%`;
+}
+
+function describeLimits({ pass: { scan, reports }, found }: LogInput, isOutOfTime: boolean): string[] {
+  const number = (count: number): string => count.toLocaleString('en-US');
+  const reasons = found.captures.flatMap((capture) => describeGaps(capture) ?? []).slice(0, CAPTURES_NAMED);
+  if (found.leftOut > 0) reasons.push(`only ${number(DEFAULT_MAX_FILES)} files are read (see warnings)`);
+  const files = found.unread - found.leftOut + reports.filter(({ isIncomplete }) => isIncomplete).length;
+  if (files > 0 && !isOutOfTime)
+    reasons.push(`${counted(files, 'file was', 'files were')} not read in full (see warnings)`);
+  if (scan.hasTooManyStreams)
+    reasons.push(`a log has more than ${number(MAX_STREAMS)} nodes, and the others are treated as one`);
+  if (scan.variants.isFull)
+    reasons.push(`the logs have more than ${number(MAX_VARIANTS)} templates, too many to list all changes`);
+  return reasons;
+}
+
+/** A partial analysis rules nothing out: the lines that would support an alternative may not have been seen. */
+export function leftOpen(alternative: Alternative): Alternative {
+  if (alternative.status === 'open') return alternative;
+  return { ...alternative, status: 'open', why: `less likely in what was analyzed: ${alternative.why}` };
+}

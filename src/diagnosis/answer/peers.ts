@@ -1,0 +1,78 @@
+import { groupBy } from '../../common/collections.ts';
+import { iso } from '../../common/iso.ts';
+import type { DigestInput } from '../changes/change.ts';
+import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
+import { type Observation, recordOf } from '../evidence/observation.ts';
+import { addressesIn } from '../topology/address.ts';
+import type { PeerReport } from '../types.ts';
+
+/** The connection problem for each signal, the most specific first. A record counts for the first that it matches. */
+const PROBLEMS: readonly (readonly [signal: string, problem: PeerReport['problem']])[] = [
+  ['dns-failure', 'dns'],
+  ['certificate-rejected', 'tls'],
+  ['tls-failure', 'tls'],
+  ['no-route', 'no route'],
+  ['connection-refused', 'refused'],
+  ['connect-unanswered', 'connect timeout'],
+  ['read-unanswered', 'read timeout'],
+  ['connection-reset', 'reset'],
+  ['connection-timeout', 'read timeout'],
+];
+const SIGNALS = new Set(PROBLEMS.map(([signal]) => signal));
+/** An unspecified timeout is a connect timeout if its line matches this. */
+const CONNECTING = /\b(?:connect|connecting|dial|dialing)\b|connect(?:ion )?(?:Exception|timeout|timed out)/i;
+
+/**
+ * The connection problems per observer and peer, the most frequent first. Records that name no peer are skipped.
+ * Problems reported only during startup or maintenance come last.
+ */
+export function peerReports(input: ClusterEvidence, phaseOf: DigestInput['phaseOf']): PeerReport[] {
+  const observations = input.observations.filter(
+    ({ signal, match }) => match === 'phrase' && SIGNALS.has(signal),
+  );
+  const records = groupBy(observations, (observation) =>
+    observation.head === undefined ? placeOf(observation) : recordOf(observation),
+  );
+  const reports = [...records.values()].flatMap((matches) => {
+    const [signal, problem] =
+      PROBLEMS.find(([known]) => matches.some((observation) => observation.signal === known)) ?? [];
+    const observation = matches.find((each) => each.signal === signal);
+    const to = observation && findPeer(observation);
+    if (observation === undefined || to === undefined || problem === undefined) return [];
+    const isConnectTimeout = signal === 'connection-timeout' && CONNECTING.test(observation.text);
+    return [{ observation, to, problem: isConnectTimeout ? ('connect timeout' as const) : problem }];
+  });
+  const links = groupBy(
+    reports,
+    ({ observation, to, problem }) => `${observation.observer.name}\0${to}\0${problem}`,
+  );
+  return [...links.values()]
+    .flatMap(([first, ...later]) => {
+      if (first === undefined) return [];
+      const all = [first, ...later].map(({ observation }) => observation);
+      const times = all.flatMap(({ untimed, timeMs }) => (untimed ? [] : timeMs)).sort((a, b) => a - b);
+      const [firstMs, lastMs] = [times[0], times.at(-1)];
+      const row: PeerReport = {
+        from: first.observation.observer.name,
+        to: first.to,
+        problem: first.problem,
+        count: Math.round(all.reduce((sum, { weight }) => sum + weight, 0)),
+        ...(firstMs !== undefined && { time: iso(firstMs) }),
+        ...(lastMs !== undefined && lastMs !== firstMs && { last: iso(lastMs) }),
+      };
+      return [
+        {
+          row,
+          isExpected: all.every(({ observer, timeMs }) => phaseOf(observer.name, timeMs) !== 'running'),
+        },
+      ];
+    })
+    .sort((a, b) => Number(a.isExpected) - Number(b.isExpected) || b.row.count - a.row.count)
+    .map(({ row }) => row);
+}
+
+function findPeer({ subjects, inferredSubject, observer, text, head = '' }: Observation): string | undefined {
+  const [named] = subjects;
+  if (named !== undefined && named !== inferredSubject) return named.name;
+  return addressesIn(`${text} ${head}`).find(({ host }) => !observer.hosts.has(host))?.host;
+}

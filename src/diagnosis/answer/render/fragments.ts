@@ -1,0 +1,56 @@
+import type { MarkdownStyle } from '../../../common/safety/markup.ts';
+import type { ChangeRow, Finding, NodeSummary, Omission } from '../../types.ts';
+
+/** The values of `ending` that do not read as English after "ends". */
+const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {
+  'graceful shutdown': 'with a graceful shutdown',
+  'like its siblings': 'like its peers',
+  idle: 'while idle',
+};
+
+/** A change's line and details as plain text, for both Markdown and HTML. */
+export function describeChange(row: ChangeRow): string {
+  const { text, exception, frame, field, before, during, after, note, finding } = row;
+  const details = [
+    field && `${field}: ${[before, during, after].filter((value) => value !== undefined).join(' → ')}`,
+    exception && `wrapped in ${exception}`,
+    frame && `at ${frame}`,
+    note,
+    finding && `quoted by ${finding}`,
+  ].filter(Boolean);
+  return details.length === 0 ? text : `${text} [${details.join('; ')}]`;
+}
+
+/** The nodes of a change: `a, b, c and 4 more`. */
+export function describeNodes({ nodes, node_count: count = nodes.length }: ChangeRow): string {
+  return nodes.join(', ') + (count > nodes.length ? ` and ${count - nodes.length} more` : '');
+}
+
+/** How a node's log ends, as a clause that starts with a semicolon. Empty if unknown. */
+export function describeEnding({ ending, last_line: last }: NodeSummary): string {
+  if (ending === undefined) return '';
+  const how = ENDINGS[ending] ?? ending;
+  return `; ends ${how}${last ? ` (${last.file}:${last.line}: ${last.text})` : ''}`;
+}
+
+/** The start and end of a finding, as a clause that starts with a comma. Empty if it has no time. */
+export function describeTimeSpan({ start, end, end_unconfirmed: isUnconfirmed }: Finding): string {
+  if (start === undefined) return '';
+  if (end === null) return `, from ${start}, ongoing at the end of the logs`;
+  const isMoment = end === undefined || end === start;
+  if (!isUnconfirmed) return isMoment ? `, at ${start}` : `, ${start} to ${end}`;
+  // The last error does not show a recovery.
+  return `, from ${start}${isMoment ? '' : `, last seen at ${end}`}, no recovery logged`;
+}
+
+/** What an answer left out, as Markdown, with one line for each call that shows more. */
+export function renderOmissions(omissions: readonly Omission[], style: MarkdownStyle): string {
+  const byCall = new Map<string, string[]>();
+  for (const { what, count, see } of omissions) {
+    const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
+    const items = count === undefined ? what : `${what}: ${count}`;
+    byCall.set(call, [...(byCall.get(call) ?? []), items]);
+  }
+  const lines = [...byCall].map(([call, items]) => `- ${items.join(', ')}${call}`);
+  return `Left out:\n${lines.join('\n')}`;
+}

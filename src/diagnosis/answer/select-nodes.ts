@@ -1,0 +1,52 @@
+import { UserError } from '../../common/user-error.ts';
+import type { Node } from '../topology/node.ts';
+import type { FrozenDirectory } from '../topology/node-directory.ts';
+
+/**
+ * Resolves the caller's names to node names. A node is found by its name in any case, host name, member id, address
+ * or file. `unknown` holds the names that match none.
+ * @throws UserError that lists the nodes, if no name matches.
+ */
+export function selectNodes(
+  given: readonly string[],
+  directory: FrozenDirectory,
+): { names: string[]; unknown: string[] } {
+  const names = new Set<string>();
+  const unknown: string[] = [];
+  for (const name of given) {
+    const found = nodesNamed(name, directory);
+    for (const each of found) names.add(each);
+    if (found.length === 0) unknown.push(name.trim());
+  }
+  if (names.size === 0) throw new UserError(unknownNodes(unknown, directory));
+  return { names: [...names], unknown };
+}
+
+/** The names of the nodes that a name refers to. Empty if it is unknown. */
+export function nodesNamed(given: string, directory: FrozenDirectory): string[] {
+  const trimmed = given.trim();
+  const lower = trimmed.toLowerCase();
+  const exact = directory.nodes.filter(
+    (node) =>
+      [node, node.colocated?.machine].some((one) => one?.name.toLowerCase() === lower) ||
+      logsTo(node, trimmed),
+  );
+  if (exact.length > 0) return exact.map((node) => node.name);
+  const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
+  if (atSites.length > 0) return atSites.map((node) => node.name);
+  const resolved = directory.resolve(trimmed);
+  return resolved !== undefined ? [resolved.name] : [];
+}
+
+/** Whether a node has records in a file. A stream key starts with its file name. */
+function logsTo(node: Node, file: string): boolean {
+  return node.streams.some((key) => key.split('\0')[0] === file);
+}
+
+/** The message for unknown node names. It lists the known nodes. */
+export function unknownNodes(unknown: readonly string[], directory: FrozenDirectory): string {
+  const names = directory.nodes.filter((node) => node.streams.length > 0).map((node) => node.name);
+  const more = names.length > 12 ? `, ${names.length - 12} more` : '';
+  const trimmed = unknown.slice(0, 6).map((name) => `"${name.slice(0, 60)}"`);
+  return `"nodes": no node is named ${trimmed.join(', ')}; the nodes are ${names.slice(0, 12).join(', ')}${more}`;
+}

@@ -1,0 +1,235 @@
+import { truncateText } from '../../../common/safety/quote-line.ts';
+import { jsonBytes } from '../../../common/safety/safe-output.ts';
+import { shorten } from '../../changes/record-text.ts';
+import { placeOf } from '../../evidence/evidence.ts';
+import type {
+  Analysis,
+  AnalysisAnswer,
+  ChangeRow,
+  DigestEntry,
+  DigestRows,
+  Finding,
+  Omission,
+  TemplateRow,
+} from '../../types.ts';
+import { applyCaps, type OmittedPart } from './apply-caps.ts';
+import { CAP_STEPS, START_CAPS, tightenCaps } from './size-caps.ts';
+
+export interface FitOptions {
+  detail: 'concise' | 'full';
+  /** The maximum size of the answer as JSON. */
+  maxBytes: number;
+  /** The original arguments, from which the calls in `omissions` are built. */
+  call: Record<string, unknown>;
+  /** The original arguments that only shape the output. A suggestion to repeat the call includes them. */
+  output?: Record<string, unknown>;
+}
+
+/** The upper limit of `max_bytes`. */
+export const MAX_ANSWER_BYTES = 40_000;
+/** Reserved for what is added later: the path of a report, or a mask that is longer than its secret. */
+const MARGIN_BYTES = 200;
+
+/**
+ * Fits an analysis into `maxBytes`. Other parts shrink, the least valuable first (templates, nodes, events, further
+ * evidence), until `changes` has its share. It then takes all remaining space. `omissions` lists what is missing,
+ * how much, and which call shows it.
+ */
+export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer {
+  const { digest } = analysis;
+  const { wanted, wantedBytes } = wantedEntries(digest, options);
+  let caps = START_CAPS[options.detail];
+  for (const step of [{}, ...CAP_STEPS]) {
+    caps = tightenCaps(caps, step);
+    const { answer, omitted } = applyCaps(analysis, caps);
+    const answerWith = (filled: AnalysisAnswer): AnalysisAnswer => {
+      const count = (digest?.total ?? 0) - (filled.changes?.length ?? 0);
+      return addOmissions(
+        analysis,
+        { answer: filled, omitted: count > 0 ? [{ what: 'changes', count }, ...omitted] : omitted },
+        options,
+      );
+    };
+    const roomBytes = options.maxBytes - MARGIN_BYTES - jsonBytes(answerWith(answer));
+    if (roomBytes >= Math.min(wantedBytes, (options.maxBytes * caps.changesPercent) / 100))
+      return answerWith(digest ? addDigest(answer, digest, wanted, roomBytes) : answer);
+  }
+  const { answer } = applyCaps(analysis, caps);
+  const omissions = [{ what: 'most of the answer; raise max_bytes', see: fullCall(options) }];
+  const repeats = (analysis.omissions ?? []).filter(isRepeat).map((one) => completeCall(one, options));
+  const continued = { ...answer, omissions: [...repeats, ...omissions] };
+  if (jsonBytes(continued) <= options.maxBytes) return continued;
+  const short = { ...answer, omissions };
+  if (jsonBytes(short) <= options.maxBytes) return short;
+  // Only very long names get here. Drop the evidence and truncate the names.
+  return { ...short, findings: answer.findings.map(shortenNames) };
+}
+
+function addOmissions(
+  analysis: Analysis,
+  { answer, omitted }: ReturnType<typeof applyCaps>,
+  options: FitOptions,
+): AnalysisAnswer {
+  const given = (analysis.omissions ?? []).map((omission) => completeCall(omission, options));
+  const omissions = [...given, ...omitted.map((part) => toOmission(part, analysis, options))];
+  return omissions.length > 0 ? { ...answer, omissions } : answer;
+}
+
+function shortenNames(finding: Finding): Finding {
+  const truncate = (name: string): string => truncateText(name, 60);
+  return {
+    ...finding,
+    title: truncateText(finding.title, 120),
+    evidence: [],
+    culprits: finding.culprits.slice(0, 2).map(truncate),
+    nodes: finding.nodes.slice(0, 2).map(truncate),
+  };
+}
+
+/** Adds the original arguments to a suggested `analyze_logs` call, except those that it overrides. */
+function completeCall(omission: Omission, { call, output }: FitOptions): Omission {
+  const { see } = omission;
+  if (see?.tool !== 'analyze_logs') return omission;
+  return {
+    ...omission,
+    see: { ...see, arguments: { ...call, ...(isRepeat(omission) && output), ...see.arguments } },
+  };
+}
+
+/** Whether an omission suggests the same call again, which continues the reading. */
+function isRepeat({ see }: Omission): boolean {
+  return see?.tool === 'analyze_logs' && Object.keys(see.arguments).length === 0;
+}
+
+function toOmission({ what, count }: OmittedPart, analysis: Analysis, options: FitOptions): Omission {
+  const { analysis_id } = analysis;
+  switch (what) {
+    case 'templates':
+      return { what, count, see: { tool: 'query_logs', arguments: { analysis_id, group_by: 'template' } } };
+    case 'nodes':
+    case 'files of nodes':
+      return { what, count, see: { tool: 'query_logs', arguments: { analysis_id, group_by: 'node' } } };
+    case 'evidence lines':
+      return { what, count, see: evidenceCall(analysis, options) };
+    default:
+      return { what, count, see: fullCall(options) };
+  }
+}
+
+/** A suggested query covers all nodes rather than list more than this many. */
+const MAX_QUERIED_NODES = 20;
+
+/** If the answer is already the full one, suggests a query for the lines. */
+function evidenceCall(analysis: Analysis, options: FitOptions): NonNullable<Omission['see']> {
+  const [first] = analysis.findings;
+  if (options.detail === 'concise' || first === undefined) return fullCall(options);
+  const args: Record<string, unknown> = { analysis_id: analysis.analysis_id };
+  if (first.nodes.length <= MAX_QUERIED_NODES) args.nodes = first.nodes;
+  const [since, until] = [first.start, first.end].filter((time) => typeof time === 'string').sort();
+  if (since !== undefined) args.since = since;
+  if (until !== undefined) args.until = until;
+  return { tool: 'query_logs', arguments: args };
+}
+
+/** Suggests the largest answer, or a report if this is already the largest. */
+function fullCall({ call, detail, maxBytes }: FitOptions): NonNullable<Omission['see']> {
+  const largest = detail === 'full' && maxBytes >= MAX_ANSWER_BYTES;
+  const room = largest
+    ? { report_path: 'dsdebug-report.md' }
+    : { detail: 'full', max_bytes: MAX_ANSWER_BYTES };
+  return { tool: 'analyze_logs', arguments: { ...call, ...room } };
+}
+
+/** The limit in a concise answer on changes that are neither errors nor warnings. */
+const MAX_MINOR_ROWS = 35;
+/** Enough to recognize a line that a finding quotes in full. */
+const REMINDER_CHARS = 80;
+
+/** All templates are shown if they need at most this share of the answer. */
+const MAX_COMPLETE_SHARE = 0.8;
+
+/** The entries that an answer would show if it had room, the most important first, and the bytes that they need. */
+function wantedEntries(
+  digest: DigestRows | undefined,
+  { detail, maxBytes }: { detail: 'concise' | 'full'; maxBytes: number },
+): { wanted: DigestEntry[]; wantedBytes: number } {
+  if (digest === undefined) return { wanted: [], wantedBytes: 0 };
+  const { changes, otherLines } = digest;
+  if (otherLines !== undefined) {
+    const completeBytes = jsonBytes({ changes: leadingRows(changes, maxBytes), other_lines: otherLines });
+    if (completeBytes <= maxBytes * MAX_COMPLETE_SHARE)
+      return { wanted: changes, wantedBytes: completeBytes };
+  }
+  let minor = 0;
+  const wanted = changes.filter(
+    ({ isProblem }) => isProblem || detail === 'full' || minor++ < MAX_MINOR_ROWS,
+  );
+  return { wanted, wantedBytes: jsonBytes({ changes: leadingRows(wanted, maxBytes) }) };
+}
+
+/** The rows of some entries, up to the first that exceeds `maxBytes`. Later ones cannot be shown. */
+function leadingRows(entries: readonly DigestEntry[], maxBytes: number): ChangeRow[] {
+  const rows: ChangeRow[] = [];
+  let bytes = 0;
+  for (const entry of entries) {
+    if (bytes > maxBytes) break;
+    rows.push(entry.row);
+    bytes += jsonBytes(entry.row);
+  }
+  return rows;
+}
+
+/**
+ * Adds as many changes as fit into `roomBytes`, in time order, and all other lines if they fit too. Errors and
+ * warnings are quoted in full. Other lines that a finding quotes are shortened, and template rows drop the quotes
+ * that `changes` has.
+ */
+function addDigest(
+  answer: AnalysisAnswer,
+  digest: DigestRows,
+  wanted: readonly DigestEntry[],
+  roomBytes: number,
+): AnalysisAnswer {
+  const quotedBy = quotingFindings(answer.findings);
+  const shown: Pick<DigestEntry, 'row' | 'order'>[] = [];
+  let leftBytes = roomBytes - jsonBytes({ changes: [] });
+  for (const entry of wanted) {
+    // A row with a count of 0 refers to the baseline, whose files may have the same names.
+    const finding = entry.row.count > 0 ? quotedBy.get(placeOf(entry.row)) : undefined;
+    const text = finding && !entry.isProblem ? shorten(entry.row.text, REMINDER_CHARS) : entry.row.text;
+    const row = { ...entry.row, text, ...(finding && { finding }) };
+    const bytes = jsonBytes(row) + 1;
+    if (bytes > leftBytes) break;
+    leftBytes -= bytes;
+    shown.push({ row, order: entry.order });
+  }
+  const changes = shown.sort((a, b) => a.order - b.order).map(({ row }) => row);
+  const { otherLines: other_lines = [] } = digest;
+  const isComplete = shown.length === digest.total && jsonBytes({ other_lines }) <= leftBytes;
+  const quoted = new Set(changes.map(placeOf));
+  const { verdict, analysis_id, root, templates, ...rest } = answer;
+  return {
+    verdict,
+    analysis_id,
+    root,
+    ...(changes.length > 0 && { changes }),
+    ...rest,
+    ...(isComplete && other_lines.length > 0 && { other_lines }),
+    templates: {
+      ...templates,
+      ...(templates.rare && { rare: templates.rare.map((row) => removeQuote(row, quoted)) }),
+      ...(templates.surging && { surging: templates.surging.map((row) => removeQuote(row, quoted)) }),
+    },
+  };
+}
+
+function quotingFindings(findings: readonly Finding[]): Map<string, string> {
+  return new Map(
+    findings.toReversed().flatMap(({ id, evidence }) => evidence.map((line) => [placeOf(line), id] as const)),
+  );
+}
+
+function removeQuote(row: TemplateRow, quoted: ReadonlySet<string>): TemplateRow {
+  const { file, line } = row.first;
+  return quoted.has(placeOf(row.first)) ? { ...row, first: { file, line } } : row;
+}

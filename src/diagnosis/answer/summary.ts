@@ -1,0 +1,192 @@
+import { groupBy } from '../../common/collections.ts';
+import { iso } from '../../common/iso.ts';
+import { once } from '../../common/once.ts';
+import type { FileReport } from '../../logs/event.ts';
+import { shapeOf } from '../../logs/templates/shape.ts';
+import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts';
+import type { Activity } from '../facts/activity.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
+import type { RecordSample } from '../scan/variants.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import type { Analysis, NodeSummary } from '../types.ts';
+
+/** Totals for all files and nodes. Without a confident root cause, each node's longest unusual gap is included. */
+export function summarize(
+  built: BuiltEvidence,
+  reports: readonly FileReport[],
+  endings: ReadonlyMap<Node, Ending>,
+  isConfident: boolean,
+): Analysis['summary'] {
+  const formats = new Map<string, { files: number; lines: number }>();
+  const total = { lines: 0, bytes: 0, unparsed: 0 };
+  for (const report of reports) {
+    total.lines += report.lines;
+    total.bytes += report.bytes;
+    total.unparsed += report.unparsed;
+    for (const [format, lines] of report.formats) {
+      const known = formats.get(format) ?? { files: 0, lines: 0 };
+      formats.set(format, { files: known.files + 1, lines: known.lines + lines });
+    }
+  }
+  const { startMs, endMs } = built.input;
+  const silences = groupBy(isConfident ? [] : factsOf(built.input, 'silence'), ({ node }) => node);
+  return {
+    files: reports.length,
+    lines: total.lines,
+    bytes: total.bytes,
+    events: countRecords(built),
+    unparsed_lines: total.unparsed,
+    ...(endMs > 0 && { start: iso(startMs), end: iso(endMs) }),
+    formats: [...formats]
+      .map(([format, counts]) => ({ format, ...counts }))
+      .sort((a, b) => b.lines - a.lines),
+    nodes: [...built.streamsOf].map(([node, streams]) => {
+      const silence = longestSilence(silences.get(node) ?? [], built.input.activity.get(node));
+      return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
+    }),
+  };
+}
+
+/** The number of records in the requested time. */
+function countRecords({ streamsOf }: BuiltEvidence): number {
+  let records = 0;
+  for (const streams of streamsOf.values()) for (const stream of streams) records += stream.records;
+  return records;
+}
+
+function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
+  const files = new Set<string>();
+  let lines = 0;
+  let errors = 0;
+  let warnings = 0;
+  let firstMs = Number.POSITIVE_INFINITY;
+  let lastMs = Number.NEGATIVE_INFINITY;
+  for (const stream of streams) {
+    for (const file of stream.files) files.add(file);
+    lines += stream.records;
+  }
+  for (const { activity } of streams.flatMap(factCollectors)) {
+    errors += activity.errors;
+    warnings += activity.warnings;
+    if (activity.firstMs !== undefined) firstMs = Math.min(firstMs, activity.firstMs);
+    if (activity.lastMs !== undefined) lastMs = Math.max(lastMs, activity.lastMs);
+  }
+  const timed = Number.isFinite(firstMs) && { start: iso(firstMs), end: iso(lastMs) };
+  return { node: node.name, files: [...files], lines, errors, warnings, ...timed };
+}
+
+const MIN_SILENCE_MS = 5_000;
+const MIN_SURPRISE = 1;
+const RESUME_MS = 1_000;
+/** A histogram may place a record a little before its time. */
+const SLACK_MS = 50;
+
+/** A node's longest unusual gap, and how many lines followed it. No single log line shows this. */
+function longestSilence(
+  silences: readonly FactOf<'silence'>[],
+  activity: NodeActivity | undefined,
+): NodeSummary['silence'] {
+  const [longest, ...others] = silences
+    .filter(({ gapMs, surprise, after }) => gapMs >= MIN_SILENCE_MS && surprise >= MIN_SURPRISE && after)
+    .sort((a, b) => b.gapMs - a.gapMs);
+  if (longest === undefined) return undefined;
+  const { startMs, endMs, expected } = longest;
+  return {
+    start: iso(startMs),
+    end: iso(endMs),
+    lines_expected: Math.round(expected),
+    lines_in_next_second: activity?.count(endMs - SLACK_MS, endMs + RESUME_MS) ?? 0,
+    ...(others.length > 0 && { others: others.length }),
+  };
+}
+
+/** How a node's log ends, and its last line where that is unusual. */
+export type Ending = Pick<NodeSummary, 'ending' | 'last_line'>;
+
+/** A log ends with the others if it ends within this time, or this many of its mean gaps, of the last one. */
+const END_TOLERANCE = { ms: 5_000, gaps: 10 };
+/** A log is busy if it lasts this long and has records in this many of ten equal windows. */
+const BUSY = { stretches: 6, ms: 10_000 };
+const MIN_SAME_ENDINGS = 3;
+const MAX_LAST_LINE_CHARS = 200;
+
+/** Classifies how each node's log ends. `files`: the read reports by file name. */
+export function logEndings(
+  { streamsOf, collectors, input }: BuiltEvidence,
+  timelines: readonly ClusterTimeline[],
+  files: ReadonlyMap<string, Pick<FileReport, 'endsMidLine' | 'lines'>>,
+): Map<Node, Ending> {
+  const lastIncarnation = new Map(
+    timelines.flatMap(({ incarnations }) =>
+      [...incarnations].map(([{ name }, own]) => [name, own.at(-1)] as const),
+    ),
+  );
+  const logs = [...streamsOf].flatMap(([node, streams]) => {
+    const excerpt = lastExcerpt(streams);
+    const activity = collectors.get(node)?.activity;
+    return excerpt && activity ? [{ node, excerpt, activity, last: once(() => parseSample(excerpt)) }] : [];
+  });
+  const endingLikeSiblings = once(() => {
+    const alike = [...groupBy(logs, ({ last }) => shapeOf(recordBody(last()))).values()];
+    const endsEarly = ({ activity }: (typeof logs)[number]): boolean =>
+      !endsWithOthers(activity, input.endMs);
+    return new Set(alike.filter((same) => same.length >= MIN_SAME_ENDINGS && same.every(endsEarly)).flat());
+  });
+  // If no file ends in a line break, that comes from how they were saved.
+  const allEndMidLine = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
+  const classify = (log: (typeof logs)[number]): Ending['ending'] => {
+    const { node, excerpt, last, activity } = log;
+    const stated = lastIncarnation.get(node.name)?.ending;
+    const file = files.get(excerpt.file);
+    if (stated === 'graceful') return 'graceful shutdown';
+    const isTruncated = file?.endsMidLine && file.lines === excerpt.line && !last().quote.text.endsWith('}');
+    if (isTruncated && !allEndMidLine) return 'mid-line';
+    if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
+    if (logs.length === 1 || activity.isCut || activity.lastMs === undefined) return undefined;
+    if (endsWithOthers(activity, input.endMs)) return 'with the others';
+    if (endingLikeSiblings().has(log)) return 'like its siblings';
+    return wasBusy(activity) ? 'abruptly' : 'idle';
+  };
+  return new Map(
+    logs.map((log): [Node, Ending] => {
+      const ending = classify(log);
+      if (ending !== 'abruptly' && ending !== 'mid-line') return [log.node, { ...(ending && { ending }) }];
+      const { file, line } = log.excerpt;
+      return [
+        log.node,
+        { ending, last_line: { file, line, text: quoteRecord(log.last(), MAX_LAST_LINE_CHARS) } },
+      ];
+    }),
+  );
+}
+
+/** The last record that a node wrote itself. */
+export function lastRecord(streams: readonly StreamScan[]): RecordSample | undefined {
+  const excerpt = lastExcerpt(streams);
+  return excerpt && parseSample(excerpt);
+}
+
+function lastExcerpt(streams: readonly StreamScan[]): Excerpt | undefined {
+  const [latest] = streams
+    .filter(({ isStatusStream, previousLine }) => !isStatusStream && previousLine !== undefined)
+    .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
+  if (latest?.previousLine === undefined) return undefined;
+  const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
+  return { file, line, timeMs, text: previousText.text };
+}
+
+function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsMs: number): boolean {
+  return (
+    endOfLogsMs - lastMs <= Math.max(END_TOLERANCE.ms, (END_TOLERANCE.gaps * (lastMs - firstMs)) / timed)
+  );
+}
+
+function wasBusy(activity: Activity): boolean {
+  const { firstMs = 0, lastMs = 0 } = activity;
+  const spanMs = lastMs - firstMs;
+  return spanMs >= BUSY.ms && activity.activeWindows(firstMs, lastMs, spanMs / 10).busy >= BUSY.stretches;
+}

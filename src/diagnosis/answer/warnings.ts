@@ -1,0 +1,148 @@
+import { groupBy } from '../../common/collections.ts';
+import { iso } from '../../common/iso.ts';
+import { counted } from '../../common/plural.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { findNeighbors } from '../evidence/colocated.ts';
+import type { ClusterEvidence } from '../evidence/evidence.ts';
+import { contains, type Interval } from '../evidence/time.ts';
+import { candidateTitle } from '../explain/explain.ts';
+import type { Ranked } from '../ranking/rank.ts';
+import { CONTEXT_MS } from '../reading/read-logs.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import { unfollowedFromMs } from '../scan/statements/followed-records.ts';
+import { givenNames, hasOwnLog, listNames } from '../topology/node.ts';
+import type { Evidence, Finding } from '../types.ts';
+
+const MAX_MISSING_LOGS = 4;
+/** A log that starts more than this after a fault does not cover its start. */
+const MAX_START_DELAY_MS = 3_000;
+
+/** Nodes that are started together log their first lines within this time. */
+const START_SPREAD_MS = 30_000;
+
+/**
+ * Warns of culprits whose own log is missing or starts after the fault. Without a root cause, warns of logs that
+ * lack most of the time that their peers' logs cover.
+ */
+export function missingLogWarnings(
+  findings: readonly Finding[],
+  { directory, input: { activity } }: BuiltEvidence,
+): string[] {
+  if (!findings.some(({ role }) => role === 'root-cause')) return lateLogWarnings(activity);
+  const names = directory.nodes.flatMap((node) =>
+    [node.name, ...givenNames([node])].map((name) => ({ name, node })),
+  );
+  const byName = groupBy(names, ({ name }) => name);
+  const warnings = new Map<string, string>();
+  for (const { id, role, culprits, nodes, start } of findings) {
+    if (role !== 'root-cause') continue;
+    // If a machine's logs are missing, it gets one warning for all its servers.
+    const affected = new Set(nodes);
+    const blamed = culprits.flatMap(
+      (name) =>
+        byName.get(name)?.find(({ node }) => node.name === name || affected.has(node.name))?.node ?? [],
+    );
+    for (const node of blamed.filter(({ name }) => !warnings.has(name))) {
+      const { firstMs, isTailed } = activity.get(node) ?? {};
+      // A truncated log has its own warning.
+      if (isTailed) continue;
+      // Its platform's status report shows whether it ran, and a node that never ran has no log.
+      if (!hasOwnLog(node) && node.streams.length > 0) continue;
+      if (!hasOwnLog(node))
+        warnings.set(
+          node.name,
+          `${node.name}: ${id} blames it based only on other nodes' reports; its own log is missing. Add it: ${WHY_OWN_LOG}`,
+        );
+      else if (
+        firstMs !== undefined &&
+        start !== undefined &&
+        firstMs > Date.parse(start) + MAX_START_DELAY_MS
+      )
+        warnings.set(
+          node.name,
+          `${node.name}: its log begins at ${iso(firstMs)}, after ${id} began. Add the older log (rotated, or from the previous container) if there is one: ${WHY_OWN_LOG}`,
+        );
+    }
+  }
+  return [...warnings.values()].slice(0, MAX_MISSING_LOGS);
+}
+
+/** Warns of logs that seem truncated to their last lines, and says from when all logs are complete. */
+export function truncatedLogWarnings({ tailed, input: { activity } }: BuiltEvidence): string[] {
+  const truncated = [...activity].filter(([, { isTailed }]) => isTailed);
+  if (tailed === undefined || truncated.length === 0) return [];
+  const fromMs = Math.max(...truncated.map(([, { keptFromMs }]) => keptFromMs));
+  return [
+    `${listNames(truncated.map(([node]) => node))}: exactly ${counted(tailed.lines, 'line')}, which suggests tail or an export limit. Lines before ${iso(fromMs)} are missing: fetch all logs by time (--since), from a few minutes before the incident.`,
+  ];
+}
+
+function lateLogWarnings(activity: ClusterEvidence['activity']): string[] {
+  const late = [...groupBy([...activity], ([{ cluster }]) => cluster).values()].flatMap((peers) => {
+    const startMs = Math.min(...peers.map(([, { firstMs }]) => firstMs));
+    const endMs = Math.max(...peers.map(([, { lastMs }]) => lastMs));
+    return peers.filter(([, { firstMs }]) => firstMs - startMs > Math.max(START_SPREAD_MS, endMs - firstMs));
+  });
+  if (late.length === 0) return [];
+  const names = listNames(late.map(([node]) => node));
+  return [
+    `${names}: no record before ${iso(Math.min(...late.map(([, { firstMs }]) => firstMs)))}, long after other logs of the same software begin. Add any older logs (rotated, or from the previous container): a crash would be logged there.`,
+  ];
+}
+
+const WHY_OWN_LOG = 'only it shows whether the process kept running, paused, was stopped or crashed.';
+
+const MAX_PROGRAMS = 6;
+const MAX_NAME_CHARS = 40;
+
+/** Names the co-located programs whose errors were ignored, because that classification is a heuristic. */
+export function colocatedProgramWarnings({ streamsOf, input }: BuiltEvidence): string[] {
+  const counts = new Map<string, number>();
+  for (const logs of streamsOf.values()) {
+    const neighbors = findNeighbors(logs);
+    for (const excerpt of logs.flatMap(({ excerpts }) => excerpts.all())) {
+      const isError = input.catalogue.signals.get(excerpt.signal)?.tone === 'bad';
+      const name = isError ? neighbors.writerOf(excerpt)?.split('/').at(-1) : undefined;
+      if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + excerpt.weight);
+    }
+  }
+  if (counts.size === 0) return [];
+  const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => quoteLine(name, MAX_NAME_CHARS));
+  const more = names.length > MAX_PROGRAMS ? ` and ${names.length - MAX_PROGRAMS} more` : '';
+  return [
+    `Other programs on these hosts logged problems that were not diagnosed: ${names.slice(0, MAX_PROGRAMS).join(', ')}${more}. To diagnose one of them, pass only its lines.`,
+  ];
+}
+
+const MAX_OUTSIDE_FAULTS = 2;
+
+/** Warns of evidence lines and faults outside the requested time. */
+export function outOfRangeWarnings(
+  requested: Interval,
+  outside: readonly Ranked[],
+  findings: readonly Finding[],
+): string[] {
+  const isOutside = ({ time = '' }: Evidence): boolean =>
+    time !== '' && !contains(requested, Date.parse(time), 1);
+  const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
+  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: ${CONTEXT_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
+  const faults = outside
+    .slice(0, MAX_OUTSIDE_FAULTS)
+    .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))
+    .map(
+      ({ title, startMs }) =>
+        `${startMs < requested.startMs ? 'Before' : 'After'} the requested time, from ${iso(startMs)}: ${title}. Widen "since" and "until" to see it.`,
+    );
+  return ids.length > 0 ? [quoted, ...faults] : faults;
+}
+
+/** Warns if a log has more records about tasks and shared state than are followed. */
+export function unfollowedWarnings({ streams }: LogScan): string[] {
+  const fromMs = unfollowedFromMs([...streams.values()].map(({ facts }) => facts));
+  if (fromMs === undefined) return [];
+  const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
+  return [
+    `The logs are too long to follow every task, version and progress value, so double claims, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 40,000 records.`,
+  ];
+}

@@ -1,0 +1,187 @@
+import { isSecretField, maskFields, maskSecrets } from '../../common/safety/mask-secrets.ts';
+import { MAX_QUOTE_CHARS, quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { createEvent } from '../../logs/formats/format.ts';
+import { roleOfKey } from '../../logs/formats/json/keys.ts';
+import { eventsOfText } from '../../logs/read-events.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
+import { type RecordSample, sampleOf } from '../scan/variants.ts';
+import type { RecordSeverity } from './change.ts';
+
+const TRACE_KEY =
+  /(?:^|\.)(?:(?:trace|span|parent_?span|correlation)[_.-]?(?:id|flags)|traceparent|@version|v|stream)$/i;
+const TRACE_ID_IN_TEXT = /\b(?:trace|span)[_.-]?id[:=] ?[\da-f-]{8,40}\b,? ?/gi;
+/** Keys up to this rank are always header fields. Others, such as `status` or `peer_id`, may describe the event. */
+const HEADER_RANK = 13;
+const MAX_DEPTH = 3;
+const MAX_FIELDS = 40;
+const MAX_VALUE_CHARS = 1_000;
+
+/** A record on one line: message, fields and continuation lines, without header, trace IDs and stack frames. */
+export function recordBody(sample: RecordSample): string {
+  const { message, trace, continuation } = sample;
+  const first = trace === undefined ? message : (message.split('\n', 1)[0] ?? '');
+  // In `DB_PASSWORD: x` the key is parsed as a logger name.
+  const text = !first.includes(' ') && isSecretField(sample.component ?? '', first) ? REDACTED : first;
+  const pairs = dataFields({ ...sample, fields: maskFields(sample.fields ?? {}) }).flatMap(([key, value]) => {
+    const whole = String(value);
+    const shown = whole.length > MAX_VALUE_CHARS ? maskSecrets(whole).slice(0, MAX_VALUE_CHARS) : whole;
+    if ((trace !== undefined && shown.includes('\n')) || (shown.length > 12 && text.includes(shown.trim())))
+      return [];
+    const pair = formatField(key, shown);
+    return text.includes(pair) ? [] : [pair];
+  });
+  return [[text, ...pairs].join(' '), ...continuation].join(' | ').replace(TRACE_ID_IN_TEXT, '').trim();
+}
+
+/** Formats `key=value`, quoting a value with spaces. Secrets are masked here, while their end is still known. */
+export function formatField(key: string, value: string): string {
+  if (isSecretField(key, value)) return `${key}=${REDACTED}`;
+  return `${key}=${/\s/.test(value) ? `"${value.replaceAll('"', "'")}"` : value}`;
+}
+
+/** A record's structured fields without its header fields. Nested ones get dotted keys. */
+export function dataFields(
+  record: Pick<RecordSample, 'fields' | 'message'> & Partial<Writer>,
+): [string, string | number | boolean][] {
+  const { fields, message } = record;
+  const found: [string, string | number | boolean][] = [];
+  const visit = (object: object, prefix: string, depth: number): void => {
+    for (const [name, value] of Object.entries(object)) {
+      const key = prefix + name;
+      if (found.length >= MAX_FIELDS) return;
+      if (
+        value === null ||
+        value === undefined ||
+        value === '' ||
+        value === message ||
+        isHeader(key, value, record)
+      )
+        continue;
+      if (typeof value !== 'object') found.push([key, value]);
+      else if (depth < MAX_DEPTH) visit(value, `${key}.`, depth + 1);
+    }
+  };
+  visit(fields ?? {}, '', 1);
+  return found;
+}
+
+type Writer = Pick<RecordSample, 'node' | 'component'>;
+
+/** `host=db2` is a header field only if it names the writer. Otherwise it is the subject of the record. */
+function isHeader(key: string, value: unknown, { node, component }: Partial<Writer>): boolean {
+  const known = roleOfKey(key);
+  if (known === undefined) return TRACE_KEY.test(key);
+  if (known.role === 'node' || known.role === 'component') return value === node || value === component;
+  return known.role !== 'message' && known.rank <= HEADER_RANK;
+}
+
+/** Parses a line that the scan kept only as text. */
+export function parseSample({ file, line, timeMs, text }: Excerpt): RecordSample {
+  const event = eventsOfText(text).events[0] ?? createEvent('unknown', text, {});
+  return sampleOf(file, { ...event, line, timeMs, raw: text });
+}
+
+/** Like `parseSample`, for a record that the scan kept with its message and fields. */
+export function parseKeptSample({
+  file,
+  event: { line, timeMs, raw, message, fields },
+}: KeptRecord): RecordSample {
+  return { ...parseSample({ file, line, timeMs, text: raw }), message, fields };
+}
+
+/** Most serious first. */
+const SEVERITY_ORDER: readonly RecordSeverity[] = [
+  'fatal',
+  'error',
+  'exception',
+  'warning',
+  'suspect',
+  'plain',
+];
+
+/** `java.io.IOException: ...` or `KeyError: ...` inside a message. */
+const INLINE_EXCEPTION = /\b[A-Z]\w{1,60}(?:Exception|Error)(?:: |\(\S)/;
+
+/** Generic English failure words. They rate the severity of a record and match no failure pattern. */
+export const FAILURE_WORDS =
+  /\b(?:fail(?:s|ed|ing|ure)?|error|exception|fatal|panic|abort\w{0,3}|crash\w{0,3}|kill\w{0,3}|died|dead|lost|broken|corrupt\w{0,3}|invalid|illegal|bad|refus\w{2,3}|reject\w{0,3}|denied|forbidden|timed out|expired|exceed\w{0,3}|exhausted|missing|retrying|dropp\w{2,3}|cannot|can't|could not|couldn't|unable|not (?:found|enough|allowed|responding)|no such|too (?:many|long|large|slow)|out of|un(?:reach|avail|us|recover|schedul)able|un(?:healthy|expected|defined|authorized))\b(?![=_]|: ?(?:0|false|null)\b)/i;
+
+/** Rates a record by its level, then its stack trace, then its words. */
+export function recordSeverity(sample: RecordSample, hasFailureSignal = false): RecordSeverity {
+  const { level } = sample;
+  if (level === 'fatal' || level === 'error') return level;
+  const body = recordBody(sample);
+  const isVerbose = level === 'debug' || level === 'trace';
+  if (sample.trace !== undefined || INLINE_EXCEPTION.test(body)) return isVerbose ? 'suspect' : 'exception';
+  if (level === 'warn') return 'warning';
+  return !isVerbose && (hasFailureSignal || FAILURE_WORDS.test(body)) ? 'suspect' : 'plain';
+}
+
+export function isAtLeast(severity: RecordSeverity, minimum: RecordSeverity): boolean {
+  return SEVERITY_ORDER.indexOf(severity) <= SEVERITY_ORDER.indexOf(minimum);
+}
+
+/** Text past this length is ignored. */
+const MAX_READ_CHARS = 4_000;
+const PACKAGE = /\b(?:[a-z][a-z\d_]{0,30}\.){2,12}(?=[A-Z])/g;
+const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
+const LONG_WORD = /[^\s,;=()[\]{}"]{61,}/g;
+const MAX_LOGGER_CHARS = 40;
+const HEAD_SHARE = 0.55;
+/** The minimum share of a quote that the message keeps next to a long cause. */
+const MESSAGE_SHARE = 0.4;
+
+/**
+ * Sanitizes and masks a text and shortens it to `maxChars`. Package names, UUIDs and very long words go first,
+ * then the middle, because errors and their values are usually at the ends. A failure word in the middle is kept
+ * with what follows it.
+ */
+export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): string {
+  const safe = quoteLine(text, MAX_READ_CHARS).replace(/[ \t]{2,}/g, ' ');
+  if (safe.length <= maxChars) return safe;
+  const compact = safe
+    .replace(PACKAGE, '')
+    .replace(UUID, '$1…')
+    .replace(LONG_WORD, (word) => truncateText(word, 25) + tail(word, 30));
+  if (compact.length <= maxChars) return compact;
+  const headChars = Math.floor(maxChars * HEAD_SHARE);
+  const ends = head(compact, headChars) + lastWords(compact, maxChars - headChars);
+  const failure = compact.search(FAILURE_WORDS);
+  if (failure < 0 || FAILURE_WORDS.test(ends)) return ends;
+  const third = Math.floor(maxChars / 3);
+  return head(compact, third) + head(compact.slice(failure), third) + lastWords(compact, third);
+}
+
+/** The start of a text and an ellipsis, cut at a word boundary if one is near. */
+function head(text: string, chars: number): string {
+  return truncateText(text, chars).replace(/ [^ ]{0,12}…$/, '…');
+}
+
+function lastWords(text: string, chars: number): string {
+  return tail(text, chars).replace(/^[^ ]{0,12} /, '');
+}
+
+/** The end of a text, without splitting a surrogate pair. */
+function tail(text: string, chars: number): string {
+  return text.slice(-chars).replace(/^[\udc00-\udfff]/, '');
+}
+
+/** Quotes a record for an answer: its body and the root cause of its stack trace. */
+export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
+  const body = recordBody(sample);
+  const cause = sample.trace?.cause;
+  if (cause === undefined || body.includes(cause)) return shorten(body, maxChars);
+  if (cause.includes(body) || body.startsWith('Traceback (')) return shorten(cause, maxChars);
+  const room = maxChars - ' | '.length;
+  const shortCause = shorten(cause, room - Math.min(body.length, Math.floor(room * MESSAGE_SHARE)));
+  return `${shorten(body, room - shortCause.length)} | ${shortCause}`;
+}
+
+/** Like `quoteRecord`, prefixed with the logger or source file, which is often the only mention of the subsystem. */
+export function quoteWithLogger(sample: RecordSample): string {
+  const logger = shorten((sample.component ?? '').replace(PACKAGE, ''), MAX_LOGGER_CHARS);
+  const prefix = logger.length < 2 || sample.message.includes(logger) ? '' : `${logger}: `;
+  return prefix + quoteRecord(sample, MAX_QUOTE_CHARS - prefix.length);
+}

@@ -1,0 +1,154 @@
+import { groupBy } from '../../../common/collections.ts';
+import type { Observation } from '../../evidence/observation.ts';
+import { CONNECTION_CLOSED, LEADERLESS, TIMED_OUT, UNREACHABLE } from '../../evidence/signal-groups.ts';
+import {
+  AFTERMATH_MS,
+  CLOCK_TOLERANCE_MS,
+  LONG_TIMEOUT_MS,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  STARTUP_MS,
+  TIMEOUT_MS,
+} from '../../evidence/time.ts';
+import type { ExitDowntime } from '../../timeline/downtime.ts';
+import { episodesOf } from '../../timeline/episodes.ts';
+import { isInMaintenance } from '../../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { cite, citeAll, citeLine, type EvidenceLine, type Onset, WEIGHT } from '../detector.ts';
+
+/** An unplanned exit with what the other nodes logged about it. */
+export interface Exit {
+  readonly downtime: ExitDowntime;
+  /** Records of other nodes that name it as unreachable, in time order. */
+  readonly reports: readonly Observation[];
+  /** New errors of other nodes while it was down that name nobody. */
+  readonly sideEffects: readonly Observation[];
+  /** It exited by itself right after its own calls failed, so the fault may be in what it called. */
+  readonly followsFailedCalls: boolean;
+  /** The best estimate of when it exited. */
+  readonly timeMs: number;
+  readonly onset: Onset | undefined;
+}
+
+const SIDE_EFFECTS = [
+  ...UNREACHABLE,
+  ...LEADERLESS,
+  'replication-broken',
+  'upstream-failed',
+  'failover-started',
+];
+
+/** The unplanned exits of all nodes, in time order. */
+export function exitsOf(timeline: ClusterTimeline): Exit[] {
+  const losses = groupBy(
+    timeline.outages.flatMap((outage) => outage.losses),
+    ({ during }) => during,
+  );
+  return timeline.downtime
+    .filter((downtime) => downtime.kind === 'exit')
+    .map((downtime) => {
+      const reports = sinceLastClosed(
+        (losses.get(downtime) ?? [])
+          .filter(({ subject }) => subject === downtime.node)
+          .map(({ line }) => line),
+      );
+      const sideEffects = sideEffectsOf(timeline, downtime);
+      const followsFailedCalls = exitsOnFailedCalls(timeline, downtime);
+      return {
+        downtime,
+        reports,
+        sideEffects,
+        followsFailedCalls,
+        ...timeOf(timeline, downtime, reports, sideEffects),
+      };
+    })
+    .sort((a, b) => a.timeMs - b.timeMs);
+}
+
+/** A quiet node may have run for long after its last record. Reports before the last run of closed connections are of other events. */
+function sinceLastClosed(reports: readonly Observation[]): readonly Observation[] {
+  const isClosed = ({ signal }: Observation): boolean => CONNECTION_CLOSED.includes(signal);
+  const [first] = episodesOf(reports, AFTERMATH_MS).findLast((episode) => episode.some(isClosed)) ?? [];
+  return first === undefined ? reports : reports.filter(({ timeMs }) => timeMs >= first.timeMs);
+}
+
+function exitsOnFailedCalls(
+  { observations }: ClusterTimeline,
+  { node, incarnation: { endLine } }: ExitDowntime,
+): boolean {
+  if (endLine === undefined) return false;
+  const before = { observer: node, fromMs: endLine.timeMs - REACTION_MS, toMs: endLine.timeMs };
+  return observations.has([...TIMED_OUT, 'no-route', 'connect-unanswered'], before);
+}
+
+function sideEffectsOf(
+  { observations, maintenance }: ClusterTimeline,
+  { node, startMs, endMs = startMs + AFTERMATH_MS }: ExitDowntime,
+): Observation[] {
+  const keyOf = ({ observer, signal }: Observation): string => `${observer.name} ${signal}`;
+  const unnamed = (fromMs: number, toMs: number): Observation[] =>
+    observations
+      .find(SIDE_EFFECTS, { fromMs, toMs, keywords: true })
+      .filter(
+        ({ observer, subjects, untimed, timeMs }) =>
+          observer !== node &&
+          !untimed &&
+          subjects.every(({ streams }) => streams.length === 0) &&
+          ![observer, node].some((one) => isInMaintenance(maintenance, one, timeMs)),
+      );
+  const usual = new Set(unnamed(startMs - SETTLE_MS, startMs - CLOCK_TOLERANCE_MS).map(keyOf));
+  return unnamed(startMs - SAME_MOMENT_MS / 2, endMs).filter((line) => !usual.has(keyOf(line)));
+}
+
+/**
+ * A process that left no last words exited between its last record and the first sign that it was gone. Timeouts are
+ * logged late, so the end of a busy log is the better estimate unless the sign is a closed connection.
+ */
+function timeOf(
+  timeline: ClusterTimeline,
+  downtime: ExitDowntime,
+  reports: readonly Observation[],
+  sideEffects: readonly Observation[],
+): Pick<Exit, 'timeMs' | 'onset'> {
+  const {
+    startMs,
+    incarnation: { endLine, next },
+  } = downtime;
+  if (endLine && !endLine.untimed) return { timeMs: endLine.timeMs, onset: undefined };
+  const isDown = ({ timeMs }: Observation): boolean => timeMs <= (next?.startMs ?? Infinity);
+  const report = reports.find(isDown);
+  // A failure detector names a node some time after the first errors.
+  const leadsUp = ({ timeMs }: Observation): boolean =>
+    !report || (timeMs < report.timeMs && timeMs > report.timeMs - TIMEOUT_MS);
+  const sign = sideEffects.find((line) => isDown(line) && leadsUp(line)) ?? report;
+  const latestMs = Math.max(startMs, sign?.timeMs ?? next?.startMs ?? startMs);
+  if (sign?.signal === 'connection-reset') return { timeMs: latestMs, onset: undefined };
+  const isPlausibleDelay = sign === undefined || latestMs - startMs <= LONG_TIMEOUT_MS;
+  if (sign?.signal !== 'connection-refused' && isPlausibleDelay && wasBusy(timeline, downtime))
+    return { timeMs: startMs, onset: undefined };
+  const onset = latestMs - startMs > TIMEOUT_MS ? { earliestMs: startMs, latestMs } : undefined;
+  return { timeMs: sign ? latestMs : startMs, onset };
+}
+
+/** Whether the node was logging steadily until its last record. Even a quiet one logs much while it starts. */
+function wasBusy({ activity }: ClusterTimeline, { node, startMs, incarnation }: ExitDowntime): boolean {
+  if (incarnation.startLine && startMs - incarnation.startMs < STARTUP_MS) return false;
+  for (let toMs = startMs - SAME_MOMENT_MS; toMs > startMs - SETTLE_MS; toMs -= MIN_OUTAGE_MS)
+    if (!activity.get(node)?.count(toMs - MIN_OUTAGE_MS, toMs)) return false;
+  return true;
+}
+
+/** The lines around an exit: its last words, the restart, and what the others logged. */
+export function citeExit({ downtime: { node, incarnation }, reports, sideEffects }: Exit): EvidenceLine[] {
+  const { endLine, lastLine, next } = incarnation;
+  return [
+    ...(endLine
+      ? [cite(endLine, WEIGHT.cause)]
+      : citeLine(lastLine, node, WEIGHT.key, 'last line before it went down')),
+    ...(next?.startLine ? [cite(next.startLine, WEIGHT.supporting, 'it starts again')] : []),
+    ...citeAll(reports, WEIGHT.supporting),
+    ...citeAll(sideEffects, reports.length > 0 ? WEIGHT.context : WEIGHT.supporting),
+  ];
+}

@@ -1,0 +1,120 @@
+import { groupBy } from '../../../common/collections.ts';
+import type { Observation } from '../../evidence/observation.ts';
+import { LEADERLESS } from '../../evidence/signal-groups.ts';
+import { contains, type Interval, overlap, REACTION_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import { durationOf, type Episode, endOf, episodesOf, lastOf } from '../../timeline/episodes.ts';
+import { isInMaintenance } from '../../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { arePeers, type Node } from '../../topology/node.ts';
+import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
+import { MIN_FLAPS } from './flapping.ts';
+import { ISOLATED, isSymptom, type Suspect } from './suspects.ts';
+
+/** One such record is enough: it names the network as the problem. */
+const EXPLICIT = ['link-down', 'no-route', 'partition-detected'];
+
+/** Partitions that show only in the isolated node's own log, in records that name no other node. */
+export function isolationCandidates(timeline: ClusterTimeline, suspects: readonly Suspect[]): Candidate[] {
+  const byNode = groupBy(symptomsOf(timeline), ({ observer }) => observer);
+  const episodes = new Map([...byNode].map(([node, lines]) => [node, episodesOf(lines)]));
+  const named = groupBy(
+    suspects
+      .filter(({ isCertain }) => isCertain)
+      .flatMap(({ nodes, partners, interval }) =>
+        [...nodes, ...partners].map((node) => ({ node, interval })),
+      ),
+    ({ node }) => node,
+  );
+  return [...episodes].flatMap(([node, own]) =>
+    own.flatMap((episode) => {
+      const flapping = flappingLink(timeline, episode);
+      if (flapping) return [flapping];
+      const isNamed = named
+        .get(node)
+        ?.some(({ interval }) => overlap(interval, spanOf(episode), REACTION_MS));
+      if (isNamed && !hasSignal(episode, ['link-down'])) return [];
+      if (durationOf(episode) < REACTION_MS && !hasSignal(episode, EXPLICIT)) return [];
+      return [isolated(timeline, episode, episodes)];
+    }),
+  );
+}
+
+function symptomsOf({ observations, maintenance, startMs }: ClusterTimeline): Observation[] {
+  return (
+    observations
+      .find([...ISOLATED, 'connection-timeout'], { keywords: true })
+      .filter((line) => isSymptom(line) && (line.match === 'phrase' || line.signal === 'connection-timeout'))
+      .filter(({ observer, timeMs }) => !isInMaintenance(maintenance, observer, timeMs))
+      // Interfaces go down and up while a machine boots.
+      .filter(({ signal, timeMs }) => signal !== 'link-down' || timeMs - startMs >= TIMEOUT_MS)
+  );
+}
+
+function isolated(
+  timeline: ClusterTimeline,
+  episode: Episode,
+  episodes: ReadonlyMap<Node, readonly Episode[]>,
+): Candidate {
+  const { observer: node, timeMs: startMs } = episode[0];
+  const middleMs = startMs + durationOf(episode) / 2;
+  const peers = timeline.nodes.filter((other) => arePeers(node, other));
+  const unaffected = peers.filter(
+    (peer) => !episodes.get(peer)?.some((other) => contains(spanOf(other), middleMs, REACTION_MS)),
+  );
+  return {
+    pattern: 'network-partition',
+    message: { id: 'alone', data: { unaffected } },
+    culprits: [node],
+    affected: [],
+    interval: { startMs, endMs: endOf(timeline, episode) },
+    evidence: [
+      ...citeAll(
+        episode.filter(({ signal }) => EXPLICIT.includes(signal)),
+        WEIGHT.cause,
+      ),
+      ...citeAll(
+        episode.filter(({ signal }) => !EXPLICIT.includes(signal)),
+        WEIGHT.key,
+      ),
+    ],
+    features: {
+      linkDown: hasSignal(episode, ['link-down']),
+      noRoute: hasSignal(episode, ['no-route']),
+      reported: hasSignal(episode, ['partition-detected']),
+      connectTimeouts: hasSignal(episode, ['connect-unanswered']),
+      timeouts: hasSignal(episode, ['connection-timeout']),
+      leaderless: hasSignal(episode, LEADERLESS) && unaffected.length > peers.length / 2,
+      sustained: ramp(durationOf(episode), REACTION_MS, SETTLE_MS),
+      exited: timeline.downtime.some((down) => down.kind === 'exit' && contains(down, startMs, REACTION_MS)),
+    },
+    caveats: { nonspecific: !hasSignal(episode, EXPLICIT) },
+  };
+}
+
+/** A network interface that went down and came back several times. */
+function flappingLink(timeline: ClusterTimeline, episode: Episode): Candidate | undefined {
+  const { observer, timeMs: startMs } = episode[0];
+  const downs = episode.filter(({ signal }) => signal === 'link-down');
+  if (downs.length < MIN_FLAPS) return undefined;
+  const toMs = lastOf(episode).timeMs + SETTLE_MS;
+  const ups = timeline.observations.find(['link-up'], { observer, fromMs: startMs, toMs });
+  const times = Math.min(downs.length, ups.length);
+  if (times < MIN_FLAPS) return undefined;
+  return {
+    pattern: 'membership-flapping',
+    message: { id: 'interface', data: { times } },
+    culprits: [observer],
+    affected: [],
+    interval: { startMs, endMs: endOf(timeline, ups) },
+    evidence: [...citeAll(episode, WEIGHT.key), ...citeAll(ups, WEIGHT.supporting)],
+    features: {},
+  };
+}
+
+function hasSignal(episode: Episode, signals: readonly string[]): boolean {
+  return episode.some(({ signal }) => signals.includes(signal));
+}
+
+function spanOf(episode: Episode): Interval {
+  return { startMs: episode[0].timeMs, endMs: lastOf(episode).timeMs };
+}

@@ -1,0 +1,134 @@
+import { distinct } from '../../../common/collections.ts';
+import type { Observation } from '../../evidence/observation.ts';
+import { AFTERMATH_MS, type Interval, MIN_OUTAGE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import { reportedMs, showsLostTime } from '../../timeline/downtime.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { type Candidate, citeAll, citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
+import { contextFeatures, ownFeatures, reportFeatures, successorOf } from './silence-features.ts';
+import { between, type Silence, silencesOf } from './silences.ts';
+import { sharedStalls, statedStalls } from './stalls.ts';
+
+/** Explains each gap in a node's log as a pause and, where they fit, as a crash or a partition. */
+export function pauseCandidates(timeline: ClusterTimeline): Candidate[] {
+  const silences = silencesOf(timeline);
+  return [
+    ...silences.flatMap((silence) => explanationsOf(timeline, silence)),
+    ...sharedStalls(timeline, silences),
+    ...statedStalls(timeline, silences),
+  ];
+}
+
+function explanationsOf(timeline: ClusterTimeline, silence: Silence): Candidate[] {
+  const { endMs, reports, downtime, onResume, outbound } = silence;
+  const propose = (pattern: string, id: string, features: Candidate['features']): Candidate =>
+    candidateOf(timeline, silence, { pattern, id, features });
+  const own = ownFeatures(timeline, silence);
+  if (reports.length === 0) {
+    const context = contextFeatures(timeline, silence);
+    // A log that ends unnoticed usually belongs to a finished job, unless the node's peers still have work.
+    if (endMs === undefined) return context.peersWorking ? [propose('node-crash', 'log-ended', {})] : [];
+    const hasSign =
+      own.lostTime || own.replaced || context.falseTimeout || context.wholeCluster || own.backlog > 0.5;
+    return downtime || hasSign ? [propose('process-pause', 'silent', { ...own, ...context })] : [];
+  }
+  const others = reportFeatures(timeline, silence);
+  const pause = propose('process-pause', 'silent-and-unreachable', { ...own, ...others });
+  // Without downtime the reports are the only evidence, and `partitionCandidates` explains those.
+  if (downtime === undefined) return [pause];
+  const { lostTime, backlog, lostOthersFirst, stillUnreachable } = own;
+  const { refused, connectTimeouts, noRoute, timeouts } = others;
+  const crash = propose('node-crash', 'log-stopped', {
+    refused,
+    closedFirst: reports[0]?.kind === 'closed',
+    timeouts,
+    resumed: endMs !== undefined,
+  });
+  const partition = propose('network-partition', 'no-traffic', {
+    connectTimeouts,
+    noRoute,
+    lostOthersFirst,
+    stillUnreachable,
+    ownLosses: between(outbound, silence.startMs, onResume.at(-1)?.timeMs ?? silence.startMs).length > 0,
+    refused,
+    lostTime,
+    backlog,
+  });
+  return [pause, crash, partition];
+}
+
+function candidateOf(
+  timeline: ClusterTimeline,
+  silence: Silence,
+  { pattern, id, features }: { pattern: string; id: string; features: Candidate['features'] },
+): Candidate {
+  const { node, startMs, endMs, reports, onResume, waitsFor } = silence;
+  const noticed = reports.length > 0 ? reports.map(({ line }) => line) : silence.timeouts;
+  const observers = distinct(noticed.map(({ observer }) => observer));
+  const election = successorOf(timeline, silence)?.lines.slice(0, 1) ?? [];
+  const lostMs = onResume.filter(showsLostTime).map(reportedMs)[0];
+  const isConfirmed = features.lostTime === true || features.replaced === true;
+  return {
+    pattern,
+    message: {
+      id,
+      data: { silentFrom: startMs, observers, noticedAt: noticed[0]?.timeMs, lostMs, waitsFor, isConfirmed },
+    },
+    culprits: [node],
+    affected: observers,
+    ...timesOf(silence, noticed[0] ?? election[0], lostMs),
+    evidence: [
+      ...citeGap(silence),
+      ...citeAll(noticed, WEIGHT.supporting),
+      ...citeAll(election, WEIGHT.supporting),
+      ...citeLateReports(silence),
+    ],
+    features,
+    caveats: {
+      ambiguous: pattern === 'process-pause' && !isConfirmed && features.severalPeers !== true,
+      mayBePlanned:
+        noticed.length === 0 && endMs !== undefined && !onResume.some(({ tone }) => tone === 'bad'),
+    },
+  };
+}
+
+/** A busy log dates a pause by its last line. A sparse one was silent before, so reports date it better. */
+function timesOf(
+  { startMs, endMs, downtime }: Silence,
+  firstReport: Observation | undefined,
+  lostMs: number | undefined,
+): { interval: Interval; onset?: Candidate['onset'] } {
+  const waitedMs = Math.min(AFTERMATH_MS, Math.max(MIN_OUTAGE_MS, firstReport?.attrs.ms ?? 0));
+  const noticedMs = firstReport && firstReport.timeMs - waitedMs;
+  const statedMs = endMs !== undefined && lostMs !== undefined ? endMs - lostMs : undefined;
+  const dueMs = downtime ? startMs + downtime.usualGapMs : Infinity;
+  const latestMs = Math.min(noticedMs ?? Infinity, statedMs ?? dueMs);
+  const estimateMs = latestMs === Infinity ? startMs : Math.max(startMs, latestMs);
+  const isUncertain = statedMs === undefined && (latestMs === Infinity || estimateMs - startMs > TIMEOUT_MS);
+  return {
+    interval: { startMs: estimateMs, endMs },
+    onset: isUncertain
+      ? { earliestMs: startMs, latestMs: firstReport?.timeMs ?? endMs ?? estimateMs }
+      : undefined,
+  };
+}
+
+/** The lines on either side of a gap, and what the node found wrong on resuming. */
+function citeGap({ node, downtime, onResume }: Silence): EvidenceLine[] {
+  const problems = onResume.filter((line) => line.tone === 'bad' && !showsLostTime(line));
+  return [
+    ...citeAll(onResume.filter(showsLostTime), WEIGHT.cause),
+    ...citeLine(downtime?.before, node, WEIGHT.key, 'last line before the gap'),
+    ...citeLine(downtime?.after ?? onResume[0], node, WEIGHT.key, 'first line after the gap'),
+    ...citeAll(problems, WEIGHT.supporting),
+  ];
+}
+
+/** Requests that were under way when the node resumed still fail, and it finds its old connections broken. */
+function citeLateReports({ endMs, inbound, outbound }: Silence): EvidenceLine[] {
+  if (endMs === undefined) return [];
+  const losses = [inbound, outbound].flatMap((list) => between(list, endMs + 1, endMs + MIN_OUTAGE_MS));
+  return citeAll(
+    losses.map(({ line }) => line),
+    WEIGHT.context,
+  );
+}

@@ -1,0 +1,165 @@
+import { isRequestName, isWaitName } from '../../logs/fields/names.ts';
+import { type FactOf, factsOf } from '../evidence/evidence.ts';
+import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { isStalled } from '../facts/cross-stream/queues.ts';
+import type { StreamExcerpt } from '../facts/excerpt.ts';
+import type { Pace } from '../facts/fact.ts';
+import { isInMaintenance } from '../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import {
+  type Candidate,
+  citeFact,
+  citeLine,
+  type Detector,
+  type EvidenceLine,
+  ramp,
+  WEIGHT,
+} from './detector.ts';
+import { labeledPairs, nodesNamed } from './fact-candidate.ts';
+
+/** A queue that grew between two services, measured by the message IDs in their logs, and what held it up. */
+export const backlog: Detector = {
+  id: 'backlog',
+  patterns: ['message-delay', 'message-loss', 'throughput-collapse', 'poison-message'],
+  detect: (timeline) =>
+    factsOf(timeline, 'queue')
+      .filter((queue) => !isArtifact(queue))
+      .map((queue) => explainQueue(timeline, queue)),
+};
+
+type Queue = FactOf<'queue'>;
+
+/** An instance fell behind if it processed less than this share of its usual rate. */
+const SLOW_SHARE = 0.8;
+/** A consumer that retries one message logs clearly fewer errors than there are messages waiting. */
+const ERRORS_PER_MESSAGE = 0.7;
+
+/** Whether the messages only seem to be unprocessed. */
+function isArtifact({ outcome, field, reachedDownstream }: Queue): boolean {
+  // A request that ends early never reaches the later services, and is not lost.
+  if (outcome === 'lost') return isRequestName(field);
+  // Later stages have messages that the consumer's log lacks: that log was collected earlier.
+  return outcome === 'growing' && reachedDownstream;
+}
+
+function explainQueue(timeline: ClusterTimeline, queue: Queue): Candidate {
+  const paces = laggingInstances(queue);
+  const base = measureQueue(timeline, queue, paces);
+  const as = (pattern: string, id: string): Candidate => ({
+    ...base,
+    pattern,
+    message: { ...base.message, id },
+  });
+  const isStopped = paces.every(isStalled);
+  const retries = queue.isFlood ? [] : retriesAtHead(timeline, queue, base.culprits, isStopped);
+  if (retries.length > 0)
+    return {
+      ...as('poison-message', 'head-of-line'),
+      evidence: [...retries, ...base.evidence],
+      // Pairs are quoted first and would crowd out the error.
+      pairs: base.pairs?.slice(0, 1),
+      features: { sameMessage: queue.stuckAt !== undefined },
+      caveats: { nonspecific: queue.stuckAt === undefined },
+    };
+  if (queue.outcome === 'lost') return as('message-loss', 'skipped');
+  return isStopped && !queue.isFlood
+    ? as('throughput-collapse', 'stalled-consumer')
+    : as('message-delay', 'backlog');
+}
+
+/** The instances that processed less than before, or all of them if more was sent. */
+function laggingInstances({ paces, isFlood }: Queue): Pace[] {
+  const slow = paces.filter(({ done, expected }) => done < expected * SLOW_SHARE);
+  return isFlood || slow.length === 0 ? paces : slow;
+}
+
+/** What every explanation of a queue has in common. */
+function measureQueue(
+  timeline: ClusterTimeline,
+  queue: Queue,
+  paces: readonly Pace[],
+): Omit<Candidate, 'pattern'> {
+  const { startMs, endMs, untilMs, outcome, depth, isFlood, longestWaitMs } = queue;
+  const consumers = nodesNamed(
+    timeline,
+    paces.map(({ stream }) => stream),
+  );
+  const senders = nodesNamed(timeline, queue.senders);
+  const pairs = labeledPairs(queue, ['sent', 'processed late, sent in']);
+  const sumOf = (key: 'done' | 'expected'): number =>
+    Math.round(paces.reduce((sum, pace) => sum + pace[key], 0));
+  const endsEarly = (node: Node): boolean =>
+    (timeline.activity.get(node)?.lastMs ?? untilMs) < untilMs - MIN_OUTAGE_MS;
+  const data = {
+    senders,
+    depth,
+    isFlood,
+    rate: queue.sentPerS,
+    usualRate: queue.usualPerS,
+    done: sumOf('done'),
+    expected: sumOf('expected'),
+    wait: longestWaitMs,
+    usualWait: queue.usualWaitMs,
+    drained: outcome === 'drained' ? untilMs : undefined,
+    tries: queue.stuckAt?.tries,
+  };
+  return {
+    message: { id: 'backlog', data },
+    culprits: consumers,
+    affected: [...senders, ...nodesNamed(timeline, queue.downstream)],
+    interval: { startMs, endMs: outcome === 'growing' ? undefined : endMs },
+    evidence: [
+      ...queue.unprocessed.flatMap((line) =>
+        citeStreamLine(timeline, line, WEIGHT.key, 'sent, never processed'),
+      ),
+      ...pairs.flatMap(([, processed]) => citeStreamLine(timeline, processed, WEIGHT.key)),
+    ],
+    pairs,
+    support: depth,
+    features: {
+      longWait: ramp(longestWaitMs, TIMEOUT_MS, 2 * QUIET_GAP_MS),
+      // Then the slowdown is the fault, and the backlog its symptom.
+      slowerHandler: factsOf(timeline, 'latency-shift').some(
+        (shift) => consumers.includes(shift.node) && !isWaitName(shift.field) && overlap(shift, queue),
+      ),
+      absorbedBurst: isFlood && outcome === 'drained',
+      logEndsEarly: outcome === 'growing' && consumers.every(endsEarly),
+      duringMaintenance:
+        outcome !== 'growing' &&
+        consumers.every((node) => isInMaintenance(timeline.maintenance, node, (startMs + endMs) / 2)),
+    },
+    // A consumer falls behind in any fault of its own, of its broker or of a dependency.
+    caveats: { nonspecific: true },
+  };
+}
+
+/** Lines that show a consumer retrying the first message: errors with its ID, or a steady error while nothing is processed. */
+function retriesAtHead(
+  timeline: ClusterTimeline,
+  { stuckAt, startMs, endMs, depth }: Queue,
+  consumers: readonly Node[],
+  isStopped: boolean,
+): EvidenceLine[] {
+  if (stuckAt) return citeStreamLine(timeline, stuckAt.first, WEIGHT.cause, 'first attempt');
+  const errors = factsOf(timeline, 'burst').filter(
+    (burst) =>
+      burst.level === 'error' &&
+      consumers.includes(burst.node) &&
+      Math.abs(burst.startMs - startMs) <= REACTION_MS &&
+      burst.endMs >= endMs - MIN_OUTAGE_MS,
+  );
+  const count = errors.reduce((sum, burst) => sum + burst.count, 0);
+  return isStopped && count < depth * ERRORS_PER_MESSAGE
+    ? errors.flatMap((burst) => citeFact(burst, WEIGHT.cause))
+    : [];
+}
+
+function citeStreamLine(
+  timeline: ClusterTimeline,
+  { stream, ...line }: StreamExcerpt,
+  weight: number,
+  note?: string,
+): EvidenceLine[] {
+  return nodesNamed(timeline, [stream]).flatMap((node) => citeLine(line, node, weight, note));
+}

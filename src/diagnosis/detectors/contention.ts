@@ -1,0 +1,228 @@
+import { distinct, groupBy } from '../../common/collections.ts';
+import { isIdName } from '../../logs/fields/names.ts';
+import { type FactOf, factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
+import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
+import { type Episode, endOf, episodesOf, lineCount, rangeOf } from '../timeline/episodes.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import { type Candidate, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
+import { fromFact, nodesNamed } from './fact-candidate.ts';
+import { type StatedFault, statedCandidate, statedEpisodes, statedFaults } from './stated-fault.ts';
+
+/** Contention between concurrent operations: deadlocks, lock waits, conflicts, lost updates and missed barriers. */
+export const contention: Detector = {
+  id: 'contention',
+  patterns: [
+    'distributed-deadlock',
+    'livelock',
+    'latency-spike',
+    'concurrent-update-conflict',
+    'lost-update',
+    'milestone-skew',
+  ],
+  detect: (timeline) => [
+    ...[DEADLOCK, CONFLICT, BARRIER].flatMap((fault) => statedFaults(timeline, fault)),
+    ...lockWaits(timeline),
+    ...factsOf(timeline, 'same-before').flatMap((fact) => racingUpdates(timeline, fact)),
+  ],
+};
+
+const DEADLOCK: StatedFault = {
+  pattern: 'distributed-deadlock',
+  message: 'reported',
+  signals: ['deadlock'],
+  culprit: clientOfDatabase,
+};
+const CONFLICT: StatedFault = {
+  pattern: 'concurrent-update-conflict',
+  message: 'reported',
+  signals: ['conflict'],
+  culprit: clientOfDatabase,
+  minLines: 5,
+};
+const BARRIER: StatedFault = {
+  pattern: 'milestone-skew',
+  message: 'barrier-timeout',
+  signals: ['barrier-timeout'],
+  culprit: 'subject',
+};
+const BLOCKED: StatedFault = {
+  pattern: 'latency-spike',
+  message: 'blocked-by-lock',
+  signals: ['lock-wait'],
+  culprit: 'origin',
+};
+
+/** A database only detects a deadlock or conflict. The client that logs the same error ran the transaction. */
+function clientOfDatabase(
+  { observer, signal, timeMs }: Observation,
+  { observations }: ClusterTimeline,
+): Node {
+  if (observer.kind !== 'database') return observer;
+  const near = observations.find([signal], { fromMs: timeMs - REACTION_MS, toMs: timeMs + REACTION_MS });
+  return near.find((line) => line.observer.kind !== 'database')?.observer ?? observer;
+}
+
+/** Lock waits with no reported deadlock. They are a deadlock if they form a cycle; otherwise a holder is slow. */
+function lockWaits(timeline: ClusterTimeline): Candidate[] {
+  const { observations } = timeline;
+  const isUndiagnosed = (waits: Episode): boolean =>
+    !observations.has(['deadlock'], rangeOf(waits, QUIET_GAP_MS));
+  const cycles = episodesOf(observations.find(['lock-wait']))
+    .filter(isUndiagnosed)
+    .flatMap((waits) => waitCycle(timeline, waits));
+  const blocked = statedEpisodes(timeline, BLOCKED)
+    .filter(({ episode }) => isSerious(episode) && isUndiagnosed(episode))
+    .map((stated) => statedCandidate(timeline, BLOCKED, stated));
+  const isPartOfCycle = ({ interval }: Candidate): boolean =>
+    cycles.some((cycle) => !cycle.features.singleLock && overlap(cycle.interval, interval));
+  return [...cycles, ...blocked.filter((candidate) => !isPartOfCycle(candidate))];
+}
+
+const MIN_WAITS = 4;
+
+/** A few short waits for locks are normal. */
+function isSerious(waits: Episode): boolean {
+  return lineCount(waits) >= MIN_WAITS || waits.some(({ attrs }) => (attrs.ms ?? 0) >= MIN_OUTAGE_MS);
+}
+
+/** An edge of the wait-for graph. Waiters and holders are transactions, sessions or nodes. */
+interface Wait {
+  readonly waiter: string;
+  readonly holder: string;
+  readonly line: Observation;
+}
+
+/** The holder in `held by t-9`, `"heldBy":"t-9"` or `blocked by process 9`. */
+const HOLDER =
+  /(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i;
+/** The lock in `lock=orders`, `"resource":"account/7"` or `account/7 is held by`. */
+const LOCK = [
+  /(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i,
+  /(?<![^\s"])([^\s"]{1,80}\d) is (?:held|locked) by/,
+];
+const MANY_WAITS = 30;
+const NAME = /[\w-]{1,40}/g;
+
+/** A cycle in the wait-for graph (Coffman, Elphick and Shoshani 1971). */
+function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
+  const cycle = withoutAcyclic(waitsIn(episode));
+  const lines = distinct(cycle.map(({ line }) => line));
+  const [first] = lines;
+  if (first === undefined) return [];
+  const holders = nodesNamed(
+    timeline,
+    cycle.map(({ holder }) => holder),
+  );
+  // A caller repeats the error of the node that it names.
+  const lockOwners = distinct(lines.map(({ observer, subjects }) => subjects[0] ?? observer));
+  // Waiters that release their locks and retry at once are not stuck, but they may collide again and again.
+  const retries = placesOf(timeline.observations.find(['retry'], rangeOf(episode, QUIET_GAP_MS)));
+  const isYielding =
+    lines.filter((line) => retries.has(placeOf(line)) && !line.attrs.ms).length > lines.length / 2;
+  const locks = new Set(
+    lines.flatMap(({ text }) => LOCK.flatMap((pattern) => pattern.exec(text)?.[1] ?? [])),
+  );
+  return [
+    {
+      pattern: isYielding ? 'livelock' : 'distributed-deadlock',
+      message: { id: 'wait-cycle', data: { betweenNodes: holders.length > 1 } },
+      culprits: holders.length > 1 ? holders : lockOwners,
+      affected: episode.map(({ observer }) => observer),
+      interval: {
+        startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, QUIET_GAP_MS),
+        endMs: endOf(timeline, lines),
+      },
+      evidence: [...citeAll(lines, WEIGHT.cause), ...citeAll(episode, WEIGHT.context)],
+      features: { repeats: ramp(lines.length, 2, MANY_WAITS), singleLock: locks.size === 1 },
+      // The requests that queued up during a downtime all contend at once when it ends.
+      caveats: {
+        nonspecific: isYielding || timeline.downtime.some((down) => contains(down, first.timeMs, SETTLE_MS)),
+      },
+    },
+  ];
+}
+
+/** The edges that some lines state. The waiter is the writer or another name in the line, and holds a lock itself. */
+function waitsIn(lines: readonly Observation[]): Wait[] {
+  const held = lines.flatMap((line) => {
+    const holder = HOLDER.exec(line.text)?.[1];
+    return holder === undefined ? [] : [{ holder, line }];
+  });
+  const holders = new Set(held.map(({ holder }) => holder));
+  return held.flatMap(({ holder, line }) =>
+    distinct([line.observer.name], `${line.head ?? ''} ${line.text}`.match(NAME) ?? [])
+      .filter((name) => name !== holder && holders.has(name))
+      .map((waiter) => ({ waiter, holder, line })),
+  );
+}
+
+/** Removes the waits that will end: those for a holder that waits for nobody, and so on. What remains is deadlocked. */
+function withoutAcyclic(waits: readonly Wait[]): Wait[] {
+  const byHolder = groupBy(waits, ({ holder }) => holder);
+  const pending = new Map(
+    [...groupBy(waits, ({ waiter }) => waiter)].map(([name, own]) => [name, own.length]),
+  );
+  const free = new Set([...byHolder.keys()].filter((name) => !pending.has(name)));
+  for (const name of free) {
+    for (const { waiter } of byHolder.get(name) ?? []) {
+      pending.set(waiter, (pending.get(waiter) ?? 0) - 1);
+      if (pending.get(waiter) === 0) free.add(waiter);
+    }
+  }
+  return waits.filter(({ holder }) => !free.has(holder));
+}
+
+const MIN_CONFLICTS = 2;
+
+/** Two updates of one key start from the same value, so the second overwrites the first. */
+function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): Candidate[] {
+  const { node, conflicts, keyField, beforeField, writers, excerpts } = fact;
+  if (conflicts < MIN_CONFLICTS) return [];
+  const evidence = excerpts.flatMap((line, i) =>
+    citeLine(line, nodesNamed(timeline, [writers?.[i]])[0] ?? node, WEIGHT.key),
+  );
+  return [
+    {
+      ...fromFact(fact, ['one update', 'starts from the same value as']),
+      pattern: 'lost-update',
+      message: { id: 'racing-updates', data: { conflicts, key: keyField, field: beforeField } },
+      culprits: distinct(evidence.map((line) => line.node)),
+      evidence,
+      support: conflicts,
+      features: {
+        many: ramp(conflicts, MIN_CONFLICTS, 10),
+        rolledBack: factsOf(timeline, 'bad-requests').some(
+          (bad) =>
+            bad.node === node && bad.problem === 'error' && overlap(bad, fact) && bad.count >= conflicts / 2,
+        ),
+        redelivered: isRedelivery(timeline, fact),
+        acrossRestart: isAcrossRestart(timeline, fact),
+      },
+    },
+  ];
+}
+
+/** Whether a version is logged twice only because its message arrived twice. */
+function isRedelivery(timeline: ClusterTimeline, fact: FactOf<'same-before'>): boolean {
+  return (
+    fact.beforeField === fact.afterField &&
+    factsOf(timeline, 'duplicate').some(
+      ({ node, templateId, field, extra }) =>
+        node === fact.node && templateId === fact.templateId && isIdName(field) && extra >= fact.conflicts,
+    )
+  );
+}
+
+/** Whether a restart separates the first updates from their repeats: state in memory starts over with the process. */
+function isAcrossRestart(
+  { incarnations }: ClusterTimeline,
+  { node, contrasts = [] }: FactOf<'same-before'>,
+): boolean {
+  const isSeparated = ([earlier, later]: (typeof contrasts)[number]): boolean =>
+    (incarnations.get(node) ?? []).some(
+      ({ startMs }) => startMs > (earlier.timeMs ?? Infinity) && startMs <= (later.timeMs ?? -Infinity),
+    );
+  return contrasts.length > 0 && contrasts.every(isSeparated);
+}

@@ -1,0 +1,171 @@
+import { distinct, groupBy, soleItem } from '../../common/collections.ts';
+import type { Observation } from '../evidence/observation.ts';
+import { PEER_SUSPECTED, TIMED_OUT } from '../evidence/signal-groups.ts';
+import {
+  AFTERMATH_MS,
+  contains,
+  LONG_TIMEOUT_MS,
+  overlap,
+  QUIET_GAP_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
+import { type Episode, lastOf, rangeOf } from '../timeline/episodes.ts';
+import { isInMaintenance } from '../timeline/maintenance.ts';
+import { isError } from '../timeline/observed.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import { isAddress } from '../topology/address.ts';
+import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
+import type { Candidate, Detector } from './detector.ts';
+import {
+  exitsDuring,
+  isExcerpt,
+  type StatedEpisode,
+  type StatedFault,
+  statedCandidate,
+  statedEpisodes,
+  transientInMaintenance,
+} from './stated-fault.ts';
+
+/** The lookups of all nodes form one episode, because resolvers are shared. */
+const LOOKUPS: StatedFault = {
+  pattern: 'dns-failure',
+  message: 'lookups-fail',
+  signals: ['dns-failure'],
+  culprit: () => undefined,
+  gapMs: LONG_TIMEOUT_MS,
+  features: featuresOf,
+};
+
+/** These need a working network, not a working resolver. */
+const CONTACT_LOST = [...TIMED_OUT, ...PEER_SUSPECTED, 'no-route'];
+
+/** Host names that cannot be resolved. */
+export const dns: Detector = {
+  id: 'dns',
+  patterns: ['dns-failure'],
+  detect: (timeline) =>
+    statedEpisodes(timeline, LOOKUPS).map(({ episode }) => candidateOf(episode, timeline)),
+};
+
+function candidateOf(episode: Episode, timeline: ClusterTimeline): Candidate {
+  const clients = distinct(episode.map(({ observer }) => observer));
+  const names = namesSought(episode);
+  const server = nameServerAtFault(episode, clients, timeline);
+  const span = { ...rangeOf(episode), baseline: true };
+  const nameUnknown = !server && timeline.observations.has(['name-unknown'], span);
+  const culprit =
+    server ?? (clients.length === 1 ? clients[0] : nameUnknown ? onlyTarget(episode) : undefined);
+  const data = {
+    server,
+    name: soleItem(names),
+    nameUnknown,
+    shared: !culprit && !nameUnknown,
+  };
+  return statedCandidate(timeline, { ...LOOKUPS, data: () => data }, { episode, culprit });
+}
+
+function featuresOf({ episode }: StatedEpisode, timeline: ClusterTimeline): Candidate['features'] {
+  const sinceFirstStart = hasAlwaysFailed(episode, timeline);
+  const sinceRestart = !sinceFirstStart && beginsWithRestart(episode, timeline);
+  return {
+    duringMaintenance: transientInMaintenance(episode, timeline),
+    sinceFirstStart,
+    sinceRestart,
+    exited: exitsDuring({ episode, culprit: lastOf(episode).observer }, timeline),
+    severalNames: namesSought(episode).length > 1,
+    targetDown: episode.filter((line) => seeksStoppedNode(line, timeline)).length / episode.length,
+    contactLostFirst: !sinceRestart && lostContactFirst(episode, timeline),
+  };
+}
+
+/** The host names that were looked up. An address in such a line is that of the name server. */
+function namesSought(episode: Episode): string[] {
+  const names = episode.flatMap(({ attrs, subjects }) => attrs.peer ?? subjects.map(({ name }) => name));
+  return distinct(names).filter((name) => !isAddress(name));
+}
+
+/** The one node that all lookups seek. */
+function onlyTarget(episode: Episode): Node | undefined {
+  return soleItem(episode.flatMap(({ subjects }) => subjects).filter(({ name }) => !isAddress(name)));
+}
+
+/** The name server that was down. If several clients fail, also the only one, or the only one that logged nothing. */
+function nameServerAtFault(
+  episode: Episode,
+  clients: readonly Node[],
+  timeline: ClusterTimeline,
+): Node | undefined {
+  const [startMs, endMs] = [episode[0].timeMs, lastOf(episode).timeMs];
+  const servers = timeline.nodes.filter(({ kind }) => kind === 'nameserver');
+  const down = servers.filter((server) =>
+    [
+      ...timeline.downtime.filter(({ node }) => node === server),
+      ...(timeline.maintenance.get(server) ?? []).filter(({ kind }) => kind !== 'startup'),
+    ].some((period) => overlap(period, { startMs, endMs }, SETTLE_MS)),
+  );
+  const silent = servers.filter((server) => !timeline.activity.get(server)?.count(startMs, endMs));
+  const suspects = clients.length > 1 ? [down, servers, silent] : [down];
+  return suspects.find((some) => some.length === 1)?.[0];
+}
+
+/** A container or pod that is not running has no DNS name. A line that names no host may be about any peer. */
+function seeksStoppedNode(
+  { observer, subjects, attrs, timeMs }: Observation,
+  timeline: ClusterTimeline,
+): boolean {
+  const isUnnamed = subjects.length === 0 && attrs.peer === undefined;
+  if (isUnnamed)
+    return timeline.nodes.some(
+      (node) =>
+        arePeers(node, observer) &&
+        isInMaintenance(timeline.maintenance, node, timeMs, ['restart', 'shutdown']),
+    );
+  return subjects.some(
+    (target) =>
+      hasOwnLog(target) &&
+      target.kind !== 'nameserver' &&
+      (isInMaintenance(timeline.maintenance, target, timeMs) ||
+        timeline.downtime.some((down) => down.node === target && contains(down, timeMs, TIMEOUT_MS))),
+  );
+}
+
+/** Whether a name outside the system has failed since the first start, as that of an update check does behind a firewall. */
+function hasAlwaysFailed(episode: Episode, timeline: ClusterTimeline): boolean {
+  const { observations, incarnations } = timeline;
+  const [{ observer, signal, templateId }] = episode;
+  const [firstRun] = incarnations.get(observer) ?? [];
+  if (firstRun === undefined || episode.some(({ subjects }) => subjects.some(hasOwnLog))) return false;
+  // A log that begins with errors and without a start may begin in the middle of an incident.
+  if (firstRun.startLine === undefined && (episode.some(isError) || isExcerpt(timeline))) return false;
+  return observations
+    .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, keywords: true, baseline: true })
+    .some((line) => line.templateId === templateId);
+}
+
+/** Whether each node fails from its own restart on, which may have brought a wrong name or resolver. */
+function beginsWithRestart(episode: Episode, { incarnations }: ClusterTimeline): boolean {
+  return [...groupBy(episode, ({ observer }) => observer)].every(([node, [first = episode[0]]]) =>
+    (incarnations.get(node) ?? [])
+      .slice(1)
+      .some(({ startMs }) =>
+        contains({ startMs, endMs: startMs + QUIET_GAP_MS }, first.timeMs, SAME_MOMENT_MS),
+      ),
+  );
+}
+
+/** Whether a node had lost contact with another before its first lookup failed: then the network is the cause of both. */
+function lostContactFirst(episode: Episode, { observations, maintenance }: ClusterTimeline): boolean {
+  const [{ timeMs: firstMs }] = episode;
+  const clients = new Set(episode.map(({ observer }) => observer));
+  return observations
+    .find(CONTACT_LOST, { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - SAME_MOMENT_MS })
+    .some(({ observer, subjects, timeMs }) => {
+      const ends = [observer, ...subjects];
+      return (
+        ends.some((node) => clients.has(node)) &&
+        !ends.some((node) => isInMaintenance(maintenance, node, timeMs))
+      );
+    });
+}

@@ -1,0 +1,104 @@
+import { distinct } from '../../common/collections.ts';
+import { CLOCK_TOLERANCE_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
+import { excerptOf } from '../facts/excerpt.ts';
+import type { Attempt, WorkerPool } from '../facts/tasks.ts';
+import type { Period } from '../timeline/episodes.ts';
+import { isInMaintenance } from '../timeline/maintenance.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import { type Candidate, citeLine, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';
+import { nodesNamed } from './fact-candidate.ts';
+
+/** A worker that is up and logs no error, but takes no part in the work while its peers do all of it. */
+export const idleWorker: Detector = {
+  id: 'idle-worker',
+  patterns: ['byzantine-silent-failure'],
+  detect: (timeline) =>
+    timeline.tasks.pools.flatMap((pool) =>
+      nodesNamed(timeline, pool.workers).flatMap((node) =>
+        idlePeriods(timeline, pool, node).flatMap((idle) => candidateOf(timeline, pool, node, idle)),
+      ),
+    ),
+};
+
+/** An idle period lasts at least this many times as long as a typical task. */
+const MIN_TASK_LENGTHS = 10;
+/** At its earlier share of the work, the worker would have completed at least this many tasks meanwhile. */
+const MIN_MISSED_TASKS = 8;
+/** It logs at least this many other records meanwhile. */
+const MIN_RECORDS = 2;
+
+/** The long periods in which a worker mentions no task of its pool. */
+function idlePeriods(
+  { tasks, endMs }: ClusterTimeline,
+  { attempts, usualMs }: WorkerPool,
+  { name }: Node,
+): Period[] {
+  const mentions = tasks.mentions.get(name);
+  const times = distinct(attempts.map(({ id }) => id))
+    .flatMap((id) => mentions?.get(id) ?? [])
+    .map(({ timeMs }) => timeMs)
+    .sort((a, b) => a - b);
+  return times
+    .map((startMs, i) => ({ startMs, endMs: times[i + 1] ?? endMs }))
+    .filter((period) => period.endMs - period.startMs >= Math.max(QUIET_GAP_MS, MIN_TASK_LENGTHS * usualMs));
+}
+
+function candidateOf(timeline: ClusterTimeline, pool: WorkerPool, node: Node, idle: Period): Candidate[] {
+  const done = pool.attempts.filter(({ outcome }) => outcome === 'done');
+  const before = done.filter(({ last }) => last.timeMs <= idle.startMs);
+  const meanwhile = done.filter(({ worker, last }) => worker !== node.name && contains(idle, last.timeMs));
+  const share = before.filter(({ worker }) => worker === node.name).length / Math.max(1, before.length);
+  // A worker that did all the work before has handed over to a standby.
+  if (share === 1 || share * meanwhile.length < MIN_MISSED_TASKS || !looksHealthy(timeline, node, idle))
+    return [];
+  const last = pool.attempts.findLast(
+    ({ worker, taken }) => worker === node.name && taken.timeMs <= idle.startMs,
+  );
+  const holdsTask = last !== undefined && (last.outcome === 'open' || last.last.timeMs >= idle.endMs);
+  const peers = nodesNamed(
+    timeline,
+    meanwhile.map(({ worker }) => worker),
+  );
+  const peer = peers.find(({ name }) => name === meanwhile.at(-1)?.worker);
+  return [
+    {
+      pattern: 'byzantine-silent-failure',
+      message: { id: 'idle-worker', data: { count: meanwhile.length, task: holdsTask && last.id } },
+      culprits: [node],
+      affected: peers,
+      interval: { startMs: idle.startMs, endMs: idle.endMs < timeline.endMs ? idle.endMs : undefined },
+      evidence: [
+        ...citeAttempt(last, node, 'its last task'),
+        ...(peer ? citeAttempt(meanwhile.at(-1), peer, 'a peer still works') : []),
+      ],
+      support: meanwhile.length,
+      features: { holdsTask },
+    },
+  ];
+}
+
+/** Whether a node keeps logging during a period, with no error from or about it and no planned work. */
+function looksHealthy(
+  { activity, observations, maintenance }: ClusterTimeline,
+  node: Node,
+  idle: Period,
+): boolean {
+  const range = { fromMs: idle.startMs - CLOCK_TOLERANCE_MS, toMs: idle.endMs - CLOCK_TOLERANCE_MS };
+  const lines = [
+    ...observations.find('any', { ...range, observer: node }),
+    ...observations.find('any', { ...range, subject: node }),
+  ];
+  return (
+    (activity.get(node)?.count(idle.startMs + CLOCK_TOLERANCE_MS, range.toMs) ?? 0) >= MIN_RECORDS &&
+    !isInMaintenance(maintenance, node, (idle.startMs + idle.endMs) / 2) &&
+    !lines.some(
+      ({ tone, signal }) => (tone === 'bad' && signal !== 'no-progress') || signal === 'planned-maintenance',
+    )
+  );
+}
+
+function citeAttempt(attempt: Attempt | undefined, node: Node, note: string): EvidenceLine[] {
+  const record = attempt?.last.record;
+  return citeLine(record && excerptOf(record.file, record.event), node, WEIGHT.key, note);
+}

@@ -1,0 +1,209 @@
+import { distinct, groupBy } from '../../common/collections.ts';
+import { factsOf } from '../evidence/evidence.ts';
+import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { PROBLEM } from '../scan/excerpts.ts';
+import { durationOf, type Episode, endOf, episodesOf, lineCount } from '../timeline/episodes.ts';
+import { isError, isInfo } from '../timeline/observed.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import {
+  type Candidate,
+  cite,
+  citeAll,
+  citeFact,
+  type Detector,
+  type EvidenceLine,
+  ramp,
+  WEIGHT,
+} from './detector.ts';
+import { type Rollout, rolloutsOf } from './rollouts.ts';
+import { type StatedFault, statedFaults, transientInMaintenance } from './stated-fault.ts';
+
+const VERSION_MISMATCH: StatedFault = {
+  pattern: 'version-skew',
+  message: 'incompatible-version',
+  signals: ['version-mismatch'],
+  culprit: 'subject',
+  minLines: 2,
+};
+
+const SCHEMA_MISMATCH: StatedFault = {
+  pattern: 'version-skew',
+  message: 'schema-mismatch',
+  signals: ['schema-mismatch'],
+  culprit: 'observer',
+  minLines: 3,
+  features: ({ episode }, timeline) => ({ duringMaintenance: transientInMaintenance(episode, timeline) }),
+  // A database logs the bad queries of its clients. The client is the better lead if it logs them too.
+  accepts: ({ observer, signal, timeMs }, { observations }) =>
+    observer.kind !== 'database' ||
+    !observations
+      .find([signal], { fromMs: timeMs - CLOCK_TOLERANCE_MS, toMs: timeMs + CLOCK_TOLERANCE_MS })
+      .some((other) => other.observer.kind === undefined),
+};
+
+/** Failures of one kind that begin at some point and go on. */
+interface Failures {
+  /** `mismatch`: two versions do not fit. `input`: data cannot be parsed. `code`: an exception. `other`: any error. */
+  readonly kind: 'mismatch' | 'input' | 'code' | 'other';
+  readonly nodes: readonly Node[];
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly count: number;
+  /** They name another node that has a log, which may be the one that fails. */
+  readonly namesCallee: boolean;
+  readonly evidence: readonly EvidenceLine[];
+}
+
+const KIND_OF_SIGNAL: Readonly<Record<string, Failures['kind']>> = {
+  'version-mismatch': 'mismatch',
+  'schema-mismatch': 'mismatch',
+  'unreadable-data': 'input',
+  'program-error': 'code',
+  'request-failed': 'other',
+  [PROBLEM]: 'other',
+};
+
+/** Every start causes a few errors. */
+const MIN_FAILURES = { count: 5, lastsMs: TIMEOUT_MS };
+const MANY_FAILURES = 50;
+/** An error is not new if it was logged before more than this share as often. */
+const MAX_EARLIER_SHARE = 0.2;
+
+/** Incompatible versions and schemas, and failures that begin with a new version, a restart or a reload. */
+export const release: Detector = {
+  id: 'release',
+  patterns: ['version-skew', 'faulty-release'],
+  detect: (timeline) => [
+    ...statedFaults(timeline, VERSION_MISMATCH),
+    ...statedFaults(timeline, SCHEMA_MISMATCH),
+    ...failingRollouts(timeline),
+  ],
+};
+
+function failingRollouts(timeline: ClusterTimeline): Candidate[] {
+  const rollouts = rolloutsOf(timeline);
+  if (rollouts.length === 0) return [];
+  const failures = [...newErrors(timeline), ...failedRequests(timeline)].filter(
+    ({ count, startMs, endMs }) => count >= MIN_FAILURES.count && endMs - startMs >= MIN_FAILURES.lastsMs,
+  );
+  return [...groupBy(failures, (one) => rolloutBefore(one, rollouts))].flatMap(([rollout, following]) =>
+    rollout ? candidateOf(rollout, following, timeline) : [],
+  );
+}
+
+/** The episodes of each error template that its cluster had hardly logged before. */
+function newErrors({ observations }: ClusterTimeline): Failures[] {
+  const errors = observations
+    .find(Object.keys(KIND_OF_SIGNAL), { keywords: true })
+    .filter((line) => !line.untimed && (line.signal === PROBLEM ? isError(line) : !isInfo(line)));
+  const byTemplate = groupBy(
+    errors,
+    ({ observer, signal, templateId }) => `${observer.cluster} ${signal} ${templateId}`,
+  );
+  return [...byTemplate.values()].flatMap((lines) => {
+    let earlier = 0;
+    return episodesOf(lines).flatMap((episode) => {
+      const count = lineCount(episode);
+      const isNew = earlier <= count * MAX_EARLIER_SHARE;
+      earlier += count;
+      return isNew ? failuresOf(episode, count) : [];
+    });
+  });
+}
+
+function failuresOf(episode: Episode, count: number): Failures {
+  const [{ signal, timeMs }] = episode;
+  const kind = KIND_OF_SIGNAL[signal] ?? 'other';
+  return {
+    kind,
+    nodes: distinct(episode.map(({ observer }) => observer)),
+    startMs: timeMs,
+    endMs: timeMs + durationOf(episode),
+    count,
+    namesCallee: episode.every(({ subjects }) => subjects.some(({ streams }) => streams.length > 0)),
+    evidence: citeAll(episode, kind === 'other' ? WEIGHT.key : WEIGHT.cause),
+  };
+}
+
+/** Periods in which an access log shows unusually many error responses. */
+function failedRequests(timeline: ClusterTimeline): Failures[] {
+  return [...factsOf(timeline, 'bad-requests'), ...factsOf(timeline, 'bad-route')]
+    .filter(({ problem }) => problem === 'error' || problem === 'rejected')
+    .map((fact) => ({
+      kind: 'other',
+      nodes: [fact.node],
+      startMs: fact.startMs,
+      endMs: fact.endMs,
+      count: fact.count,
+      namesCallee: false,
+      evidence: citeFact(fact, WEIGHT.supporting),
+    }));
+}
+
+/**
+ * The rollout with which some failures begin: that of their own nodes, or else that of another application. A restarted
+ * database or broker sends nothing new.
+ */
+function rolloutBefore({ nodes, startMs }: Failures, rollouts: readonly Rollout[]): Rollout | undefined {
+  const recent = rollouts.filter(({ changes }) =>
+    changes.some(
+      (change) => startMs >= change.startMs - CLOCK_TOLERANCE_MS && startMs <= change.readyMs + QUIET_GAP_MS,
+    ),
+  );
+  return (
+    recent.find(({ changes }) => changes.some(({ node }) => nodes.includes(node))) ??
+    recent.findLast(({ changes }) =>
+      changes.every(({ node, kind }) => kind !== 'reload' && node.kind === undefined),
+    )
+  );
+}
+
+function candidateOf(
+  { changes }: Rollout,
+  failures: readonly Failures[],
+  timeline: ClusterTimeline,
+): Candidate {
+  const writers = distinct(failures.flatMap(({ nodes }) => nodes));
+  const failing = changes.filter(({ node }) => writers.includes(node));
+  const blamed = failing.length > 0 ? failing : changes;
+  const culprits = distinct(blamed.map(({ node }) => node));
+  const own = failures.filter(({ nodes }) => nodes.some((node) => culprits.includes(node)));
+  const isSpecific = ({ kind }: Failures): boolean => kind !== 'other';
+  // Code that did not change fails on what the changed nodes send.
+  const isSkew =
+    failures.some(({ kind }) => kind === 'mismatch') || (!own.some(isSpecific) && failures.some(isSpecific));
+  const [first = changes[0]] = blamed;
+  const lastMs = Math.max(...failures.map(({ endMs }) => endMs));
+  const count = Math.max(...failures.map((one) => one.count));
+  const features = {
+    failures: ramp(count, MIN_FAILURES.count, MANY_FAILURES),
+    specificError: failures.some(isSpecific),
+    ownErrors: own.some(({ namesCallee }) => !namesCallee),
+    newVersion: blamed.some(({ version, kind }) => version !== undefined || kind === 'new-pod'),
+    rolledBack: blamed.some(({ nextMs }) => nextMs !== undefined && Math.abs(nextMs - lastMs) <= TIMEOUT_MS),
+    outlastsRollout: lastMs > Math.max(...changes.map(({ readyMs }) => readyMs)) + SETTLE_MS,
+  };
+  return {
+    pattern: isSkew ? 'version-skew' : 'faulty-release',
+    message: {
+      id: 'since-change',
+      data: {
+        change:
+          first.kind === 'reload' ? 'configuration reload' : first.kind === 'restart' ? 'restart' : 'rollout',
+        from: first.version?.from,
+        to: first.version?.to,
+        writers,
+        count,
+      },
+    },
+    culprits,
+    affected: writers,
+    interval: { startMs: first.startMs, endMs: endOf(timeline, [{ timeMs: lastMs }]) },
+    evidence: [
+      ...(first.line ? [cite(first.line, WEIGHT.key, 'the change')] : []),
+      ...failures.flatMap(({ evidence }) => evidence),
+    ],
+    features,
+  };
+}

@@ -1,0 +1,222 @@
+import { distinct, maxBy } from '../../../common/collections.ts';
+import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
+import type { Observation } from '../../evidence/observation.ts';
+import { TIMED_OUT } from '../../evidence/signal-groups.ts';
+import { LONG_TIMEOUT_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS } from '../../evidence/time.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { baseName } from '../../topology/names.ts';
+import { arePeers, hasOwnLog } from '../../topology/node.ts';
+import { protocolCalledIn } from '../../topology/products.ts';
+import { type Candidate, citeAll, citeFact, citeLine, type Detector, ramp, WEIGHT } from '../detector.ts';
+import {
+  calleeOrObserver,
+  calleesOf,
+  citeSymptoms,
+  deepestSymptoms,
+  groupConcurrent,
+  intervalOf,
+  isLasting,
+  isPlanned,
+  lengthOf,
+  namesUpstream,
+  nodesOf,
+  preferred,
+  type Symptom,
+  spanOf,
+  suspectsOf,
+  symptomOf,
+  symptomsIn,
+  totalOf,
+  wasDown,
+  worstRoute,
+} from './symptoms.ts';
+
+/** `responses`: a node's own request log shows server errors. `calls`: callers log that a callee returned errors. */
+type Failure = Symptom<'responses' | 'calls'> & { readonly tookMs?: number };
+
+const CALL_FAILED = ['upstream-failed', 'circuit-open'];
+/** The call did not get as far as a response, so it does not show that the callee fails. */
+const NOT_REACHED = [
+  'connection-refused',
+  'connection-timeout',
+  'no-route',
+  'dns-failure',
+  'auth-failure',
+  'tls-failure',
+];
+const MIN_FAILED_CALLS = 10;
+const MIN_SERVER_ERRORS = { count: 15, share: 0.08 };
+const MIN_UNANSWERED_CALLS = 8;
+/** A gap in a log is a silence if the normal rate would have filled it with this many records. */
+const MIN_MISSING_RECORDS = 20;
+
+/** Errors that propagate up a call chain, blamed on the service where they begin, and callees that stop responding. */
+export const cascade: Detector = {
+  id: 'cascade',
+  patterns: ['cascading-failure', 'process-pause'],
+  detect: (timeline) => [
+    ...groupConcurrent([...serverErrors(timeline), ...failedCalls(timeline)]).flatMap(
+      (group) => cascadingFailure(timeline, group) ?? [],
+    ),
+    ...silentCallees(timeline),
+  ],
+};
+
+function serverErrors(timeline: ClusterTimeline): Failure[] {
+  return factsOf(timeline, 'bad-requests')
+    .filter(
+      (fact) =>
+        fact.problem === 'error' &&
+        !namesUpstream(fact) &&
+        fact.count >= Math.max(MIN_SERVER_ERRORS.count, fact.among * MIN_SERVER_ERRORS.share) &&
+        isLasting(fact) &&
+        !isPlanned(timeline, [fact.node], fact),
+    )
+    .map((fact) => ({
+      ...symptomOf('responses', fact),
+      ...(fact.usualMs !== undefined && { tookMs: fact.tookMs }),
+    }));
+}
+
+function failedCalls(timeline: ClusterTimeline): Failure[] {
+  const { observations } = timeline;
+  const notReached = placesOf(observations.find(NOT_REACHED));
+  // The access log of a proxy shows its failed calls more exactly.
+  const lines = observations
+    .find(CALL_FAILED)
+    .filter(({ observer }) => !(observer.kind === 'proxy' && observer.datesByRequest))
+    .filter((line) => !notReached.has(placeOf(line)) && !arePeers(calleeOrObserver(line), line.observer));
+  return symptomsIn(timeline, lines, {
+    kind: 'calls',
+    minLines: MIN_FAILED_CALLS,
+    suspectOf: calleeOrObserver,
+  });
+}
+
+/** Whether the lines name no callee, so that the errors begin somewhere below the suspect. */
+function hasUnknownCallee({ kind, suspect, reporters }: Failure): boolean {
+  return kind === 'calls' && reporters.every((node) => node === suspect);
+}
+
+/** The failure that is closest to the cause, of those whose nodes call no other failing node. */
+function sourceOf(timeline: ClusterTimeline, group: readonly Failure[]): Failure | undefined {
+  const callers = new Set(group.flatMap(({ kind, reporters }) => (kind === 'calls' ? reporters : [])));
+  const callees = calleesOf(timeline, group);
+  const closest = preferred(deepestSymptoms(timeline, group), [
+    ({ suspect }) => suspect.kind !== 'proxy',
+    ({ suspect }) => callees.has(suspect),
+    // A service whose own calls fail only passes the errors on.
+    ({ suspect }) => !callers.has(suspect),
+    ({ tookMs }) => tookMs !== undefined,
+  ]);
+  // A caller's request includes that of its callee, so the deepest one fails fastest. It also fails for most requests.
+  return maxBy(closest, (failure) => (failure.tookMs === undefined ? shareOf(failure) : -failure.tookMs));
+}
+
+function shareOf({ fact }: Failure): number {
+  return fact?.kind === 'bad-requests' ? fact.count / fact.among : 0;
+}
+
+function cascadingFailure(timeline: ClusterTimeline, group: readonly Failure[]): Candidate | undefined {
+  const source = sourceOf(timeline, group);
+  if (source === undefined) return undefined;
+  const service = baseName(source.suspect.name);
+  const own = deepestSymptoms(timeline, group).filter(({ suspect }) => baseName(suspect.name) === service);
+  const culprits = suspectsOf(own);
+  const period = spanOf(own);
+  // The access logs of the tiers above show the same requests.
+  const accessLogs = factsOf(timeline, 'bad-requests').filter(
+    (fact) => fact.problem !== 'slow' && fact.problem !== 'rejected' && overlap(fact, period),
+  );
+  const affected = distinct(
+    nodesOf(group),
+    accessLogs.map(({ node }) => node),
+  );
+  const responses = own.filter(({ kind }) => kind === 'responses');
+  const range = { fromMs: period.startMs, toMs: period.endMs };
+  const timeouts = culprits.flatMap((node) => [
+    ...timeline.observations.find(TIMED_OUT, { ...range, observer: node }),
+    ...timeline.observations.find(TIMED_OUT, { ...range, subject: node }),
+  ]);
+  const count = Math.max(totalOf(responses), totalOf(own) - totalOf(responses));
+  return {
+    pattern: 'cascading-failure',
+    message: {
+      id: 'errors',
+      data: {
+        ...worstRoute(timeline, period),
+        count,
+        unknownCallee: own.some(hasUnknownCallee),
+        noLog: !culprits.some(hasOwnLog),
+        isProxy: source.suspect.kind === 'proxy',
+        healthy: timeline.nodes.filter((node) => arePeers(node, source.suspect) && !affected.includes(node)),
+      },
+    },
+    culprits,
+    affected,
+    interval: intervalOf(timeline, period),
+    evidence: [...citeSymptoms(group, own), ...accessLogs.flatMap((fact) => citeFact(fact, WEIGHT.context))],
+    support: totalOf(group),
+    features: {
+      errors: ramp(count, MIN_FAILED_CALLS, 50),
+      sustained: ramp(lengthOf(period), MIN_OUTAGE_MS, QUIET_GAP_MS),
+      propagates: affected.length > culprits.length,
+      // Errors that are timeouts point to slowness or to a lost connection.
+      timeouts: timeouts.length >= count / 2,
+      stopped: culprits.every((node) => wasDown(timeline, node, period)),
+    },
+    caveats: { nonspecific: true },
+  };
+}
+
+/** Timeouts that name no callee, blamed on the service that the caller is known to call and that was silent meanwhile. */
+function silentCallees(timeline: ClusterTimeline): Candidate[] {
+  const silences = factsOf(timeline, 'silence').filter(({ expected }) => expected >= MIN_MISSING_RECORDS);
+  const lines = timeline.observations.find(TIMED_OUT).filter(isCallToService);
+  const suspectOf = ({ observer }: Observation) => observer;
+  return symptomsIn(timeline, lines, { kind: 'timeouts', minLines: MIN_UNANSWERED_CALLS, suspectOf }).flatMap(
+    (timeouts) => {
+      const caller = timeouts.suspect;
+      const matching = silences.filter((silence) => isSilentDuring(silence, timeouts));
+      // The services that it calls later are silent too, because they get no calls.
+      const first = timeline.callGraph.get(caller)?.find((one) => matching.some(({ node }) => node === one));
+      const own = matching.filter(({ node }) => first && baseName(node.name) === baseName(first.name));
+      if (own.length === 0) return [];
+      const period = {
+        startMs: Math.max(...own.map(({ startMs }) => startMs)),
+        endMs: Math.min(...own.map(({ endMs }) => endMs)),
+      };
+      return {
+        pattern: 'process-pause',
+        message: { id: 'silent-callee', data: { caller, count: timeouts.count } },
+        culprits: distinct(own.map(({ node }) => node)),
+        affected: [caller],
+        interval: intervalOf(timeline, period),
+        evidence: [
+          ...own.flatMap(({ node, before, after }) => [
+            ...citeLine(before, node, WEIGHT.key, 'last line before the silence'),
+            ...citeLine(after, node, WEIGHT.key, 'first line after the silence'),
+          ]),
+          ...citeAll(timeouts.lines, WEIGHT.key),
+        ],
+        features: {},
+        caveats: { ambiguous: true },
+      };
+    },
+  );
+}
+
+/** A caller that waits for its database also stops calling other services, so their silence means nothing. */
+function isCallToService(line: Observation): boolean {
+  const namesNoCallee = line.subjects.every((node) => node === line.inferredSubject);
+  return namesNoCallee && protocolCalledIn(line) === undefined;
+}
+
+function isSilentDuring(silence: FactOf<'silence'>, timeouts: Symptom): boolean {
+  const delayMs = timeouts.startMs - silence.startMs;
+  return (
+    delayMs >= -REACTION_MS &&
+    delayMs <= LONG_TIMEOUT_MS &&
+    Math.abs(silence.endMs - timeouts.endMs) <= LONG_TIMEOUT_MS
+  );
+}

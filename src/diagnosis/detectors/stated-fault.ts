@@ -1,0 +1,251 @@
+import { distinct, groupBy } from '../../common/collections.ts';
+import { isAfter, type Observation } from '../evidence/observation.ts';
+import {
+  contains,
+  MAX_BACKOFF_MS,
+  MIN_OUTAGE_MS,
+  QUIET_GAP_MS,
+  SAME_MOMENT_MS,
+  SUSTAINED_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
+import { durationOf, type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
+import { endsOf, isError, isInfo } from '../timeline/observed.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import { type Candidate, cite, type EvidenceLine, type MessageData, ramp, WEIGHT } from './detector.ts';
+import { originsOf } from './error-origin.ts';
+
+/**
+ * A fault that log lines name outright, such as a full disk or a rejected password.
+ *
+ * Its finding in the pattern's YAML needs a weight for each of `CommonFeatures`. Messages can use `<count>` (lines),
+ * `<observers>` (who logged them) and `<longest:duration>` (the longest duration that they report).
+ */
+export interface StatedFault {
+  readonly pattern: string;
+  /** A key under `findings` in the pattern's YAML. */
+  readonly message: string;
+  readonly signals: readonly string[];
+  /** Signals that show that it is over. */
+  readonly recovery?: readonly string[];
+  /**
+   * Which node a line blames. `observer`: the node that wrote it. `subject`: the node that it names, or else the observer.
+   * `origin`: the observer, unless it only relays an error of another node (see `originsOf`).
+   */
+  readonly culprit: 'observer' | 'subject' | 'origin' | CulpritOf;
+  /** An episode with fewer lines is not proposed, unless the logs are only a short excerpt. Default: 1. */
+  readonly minLines?: number;
+  /** The quiet time that separates two episodes. Default: `QUIET_GAP_MS`. */
+  readonly gapMs?: number;
+  /** Whether a line counts. Default: all do. */
+  accepts?(observation: Observation, timeline: ClusterTimeline): boolean;
+  /** Features in addition to the common ones. */
+  features?(stated: StatedEpisode, timeline: ClusterTimeline): Candidate['features'];
+  /** Message data in addition to the common ones. */
+  data?(stated: StatedEpisode, timeline: ClusterTimeline): MessageData;
+}
+
+/** The node that a line blames; undefined if the logs do not show it. */
+type CulpritOf = (observation: Observation, timeline: ClusterTimeline) => Node | undefined;
+
+/** The lines of one occurrence of a fault, and the node that they blame. */
+export interface StatedEpisode {
+  readonly episode: Episode;
+  readonly culprit: Node | undefined;
+}
+
+/** The features of every stated fault. */
+export type CommonFeatures = {
+  /** 0 for the fewest lines that count, 1 for ten times as many. */
+  readonly repeats: number;
+  /** 0 for a moment, 1 for `QUIET_GAP_MS` or longer. */
+  readonly sustained: number;
+  readonly severalObservers: boolean;
+  /** A line is an error or fatal. */
+  readonly errorLevel: boolean;
+  /** All lines are at info level or below. */
+  readonly infoOnly: boolean;
+  /** The share of lines written while the observer or the node that it names was starting or stopped on purpose. */
+  readonly duringMaintenance: number;
+};
+
+const MANY_LINES_FACTOR = 10;
+/** Logs this small were picked by someone. Repeats cannot be expected, so a single line gets this value for them. */
+const EXCERPT = { nodes: 2, records: 30, lines: 300, repeats: 0.5 };
+/** An error that repeats this often for `SUSTAINED_MS` would have been logged again if the fault had lasted. */
+const STEADY_LINES = 5;
+
+/** One candidate for each episode and culprit. Keyword matches and baseline noise are included. */
+export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
+  return statedEpisodes(timeline, fault).map((stated) => statedCandidate(timeline, fault, stated));
+}
+
+/** The first half of `statedFaults`, for a detector that filters or regroups the episodes. */
+export function statedEpisodes(timeline: ClusterTimeline, fault: StatedFault): StatedEpisode[] {
+  const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
+  const matches = timeline.observations.find(signals, { keywords: true, baseline: true });
+  const lines = withoutStartupNoise(matches, timeline).filter(
+    (line) => fault.accepts?.(line, timeline) ?? true,
+  );
+  if (lines.length === 0) return [];
+  const neededLines = isExcerpt(timeline) ? 1 : minLines;
+  return [...groupBy(lines, blameOf(fault, lines, timeline))].flatMap(([culprit, blaming]) =>
+    episodesOf(blaming, gapMs)
+      .filter((episode) => lineCount(episode) >= neededLines)
+      .map((episode) => ({ episode, culprit })),
+  );
+}
+
+/** The second half of `statedFaults`. */
+export function statedCandidate(
+  timeline: ClusterTimeline,
+  fault: StatedFault,
+  stated: StatedEpisode,
+): Candidate {
+  const { episode, culprit } = stated;
+  const observers = distinct(episode.map(({ observer }) => observer));
+  const { endMs, isConfirmed, line } = endOfFault(timeline, fault, stated);
+  const longest = episode.reduce((most, { attrs }) => Math.max(most, attrs.ms ?? 0), 0) || undefined;
+  return {
+    pattern: fault.pattern,
+    message: {
+      id: fault.message,
+      data: { count: lineCount(episode), observers, longest, ...fault.data?.(stated, timeline) },
+    },
+    culprits: culprit ? [culprit] : [],
+    affected: distinct(
+      observers,
+      episode.flatMap(({ subjects }) => subjects.slice(0, 1)),
+    ),
+    interval: { startMs: (episode.find(({ untimed }) => !untimed) ?? episode[0]).timeMs, endMs },
+    evidence: [...citeEpisode(stated), ...(line ? [cite(line, WEIGHT.supporting, 'recovery')] : [])],
+    features: { ...commonFeatures(timeline, episode, fault.minLines), ...fault.features?.(stated, timeline) },
+    caveats: { endUnconfirmed: endMs !== undefined && !isConfirmed },
+  };
+}
+
+/** The common features of some lines, of which at least `minLines` are needed. */
+export function commonFeatures(timeline: ClusterTimeline, episode: Episode, minLines = 1): CommonFeatures {
+  return {
+    repeats: Math.max(
+      ramp(lineCount(episode), minLines, minLines * MANY_LINES_FACTOR),
+      isExcerpt(timeline) ? EXCERPT.repeats : 0,
+    ),
+    sustained: ramp(durationOf(episode), SAME_MOMENT_MS, QUIET_GAP_MS),
+    severalObservers: episode.some(({ observer }) => observer !== episode[0].observer),
+    errorLevel: episode.some(isError),
+    infoOnly: episode.every(isInfo),
+    duringMaintenance: shareInMaintenance(episode, timeline),
+  };
+}
+
+/** Whether the culprit's process ended without a graceful shutdown during an episode or right after it. */
+export function exitsDuring({ episode, culprit }: StatedEpisode, { downtime }: ClusterTimeline): boolean {
+  const period = { startMs: episode[0].timeMs - SAME_MOMENT_MS, endMs: lastOf(episode).timeMs + TIMEOUT_MS };
+  return downtime.some(
+    ({ kind, node, startMs }) => kind === 'exit' && node === culprit && contains(period, startMs),
+  );
+}
+
+/**
+ * Replaces `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting. Lines during a first
+ * start always count as expected, and lines during a restart only if they soon stop.
+ */
+export function transientInMaintenance(episode: Episode, timeline: ClusterTimeline): number {
+  if (durationOf(episode) <= TIMEOUT_MS) return shareInMaintenance(episode, timeline);
+  return shareInMaintenance(episode, timeline, ['startup']);
+}
+
+function shareInMaintenance(
+  episode: Episode,
+  { maintenance }: ClusterTimeline,
+  kinds?: readonly MaintenanceWindow['kind'][],
+): number {
+  const expected = episode.filter((line) =>
+    endsOf(line).some((node) => isInMaintenance(maintenance, node, line.timeMs, kinds)),
+  );
+  return expected.length / episode.length;
+}
+
+/** Whether the logs are only a few records, such as a pasted error. */
+export function isExcerpt({ nodes, activity, observations }: ClusterTimeline): boolean {
+  if (nodes.length > EXCERPT.nodes) return false;
+  let records = 0;
+  for (const log of activity.values()) records += log.count(log.firstMs, log.lastMs + SAME_MOMENT_MS);
+  // Records without timestamps are not counted in the activity.
+  return records <= EXCERPT.records && observations.all.every(({ line }) => line <= EXCERPT.lines);
+}
+
+/** Drops the keyword matches of templates that a process logs as it starts: settings and probes contain fault keywords too. */
+function withoutStartupNoise(lines: readonly Observation[], { maintenance }: ClusterTimeline): Observation[] {
+  const isWeak = (line: Observation): boolean => line.match === 'keyword' && !isError(line);
+  const atStart = lines.filter(
+    (line) => isWeak(line) && isInMaintenance(maintenance, line.observer, line.timeMs, ['startup']),
+  );
+  const noisyTemplates = new Set(atStart.map(({ templateId }) => templateId));
+  return lines.filter((line) => !(isWeak(line) && noisyTemplates.has(line.templateId)));
+}
+
+function blameOf(
+  { culprit }: StatedFault,
+  lines: readonly Observation[],
+  timeline: ClusterTimeline,
+): (line: Observation) => Node | undefined {
+  if (culprit === 'observer') return ({ observer }) => observer;
+  if (culprit === 'subject') return ({ subjects, observer }) => subjects[0] ?? observer;
+  if (culprit !== 'origin') return (line) => culprit(line, timeline);
+  const origins = originsOf(lines, timeline);
+  return (line) => origins.get(line);
+}
+
+/** Quotes the first line of each template and observer. The culprit's own lines and known phrases come first. */
+function citeEpisode({ episode, culprit }: StatedEpisode): EvidenceLine[] {
+  const firsts = groupBy(episode, ({ observer, templateId }) => `${observer.name} ${templateId}`);
+  return [...firsts.values()].flatMap((lines) =>
+    lines.map((line, i) => {
+      if (i > 0) return cite(line, WEIGHT.context);
+      if (line.match === 'keyword') return cite(line, WEIGHT.supporting);
+      return cite(line, line.observer === culprit ? WEIGHT.cause : WEIGHT.key);
+    }),
+  );
+}
+
+interface FaultEnd {
+  readonly endMs: number | undefined;
+  readonly isConfirmed: boolean;
+  readonly line?: Observation;
+}
+
+/** A fault ends with a recovery line, with the restart of a culprit that exited during it, or else with its last line. */
+function endOfFault(timeline: ClusterTimeline, fault: StatedFault, stated: StatedEpisode): FaultEnd {
+  const { episode, culprit } = stated;
+  const last = lastOf(episode);
+  const line = recoveryOf(timeline, fault, stated);
+  if (line) return { endMs: line.timeMs, isConfirmed: true, line };
+  const exited = (culprit && timeline.incarnations.get(culprit))?.findLast(
+    ({ ending, startMs, endMs }) =>
+      ending !== 'running' && startMs <= last.timeMs && Math.abs(endMs - last.timeMs) <= TIMEOUT_MS,
+  );
+  if (exited) return { endMs: exited.next && Math.max(last.timeMs, exited.next.startMs), isConfirmed: true };
+  const wasSteady = episode.length >= STEADY_LINES && durationOf(episode) >= SUSTAINED_MS;
+  return { endMs: endOf(timeline, episode), isConfirmed: wasSteady };
+}
+
+/** The first recovery line from or about the culprit after an episode, unless the fault comes back before it. */
+function recoveryOf(
+  { observations }: ClusterTimeline,
+  { recovery = [], signals }: StatedFault,
+  { episode, culprit }: StatedEpisode,
+): Observation | undefined {
+  if (recovery.length === 0 || culprit === undefined) return undefined;
+  const last = lastOf(episode);
+  const isOfCulprit = ({ observer, subjects }: Observation): boolean =>
+    observer === culprit || subjects.includes(culprit);
+  const line = observations
+    .find(recovery, { fromMs: last.timeMs, toMs: last.timeMs + MAX_BACKOFF_MS, keywords: true })
+    .find((one) => !one.untimed && isAfter(one, last) && isOfCulprit(one));
+  const between = { fromMs: last.timeMs + MIN_OUTAGE_MS, toMs: line?.timeMs };
+  return line && !observations.find(signals, between).some(isOfCulprit) ? line : undefined;
+}

@@ -1,0 +1,226 @@
+import { groupBy } from '../../common/collections.ts';
+import { isStatusReport, type Observation } from '../evidence/observation.ts';
+import { TIMED_OUT } from '../evidence/signal-groups.ts';
+import {
+  AFTERMATH_MS,
+  contains,
+  LONG_TIMEOUT_MS,
+  MAX_BACKOFF_MS,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+} from '../evidence/time.ts';
+import { CRASH_REPORT, FIRST_LINES } from '../scan/excerpts.ts';
+import { SYSTEMD } from '../scan/programs.ts';
+import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import { type Candidate, cite, citeAll, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';
+
+/** systemd logs every restart. Kubernetes reports a back-off only after several. */
+const MIN_UNIT_RESTARTS = 3;
+/** A machine that was cordoned this long before it went away was taken down on purpose. */
+const MAX_DRAIN_MS = 1_800_000;
+
+/** What Kubernetes, Docker and systemd report about the processes and machines that they manage. */
+export const supervisor: Detector = {
+  id: 'supervisor',
+  patterns: ['crash-loop', 'node-crash', 'memory-exhaustion', 'process-pause'],
+  detect(timeline) {
+    const loops = restartLoops(timeline);
+    return [
+      ...loops,
+      ...containerExits(timeline, loops),
+      ...unitExits(timeline, loops),
+      ...unstartedPods(timeline),
+      ...unreadyMachines(timeline),
+      ...hungUnits(timeline),
+    ];
+  },
+};
+
+function statusReports({ observations }: ClusterTimeline, signals: readonly string[]): Observation[] {
+  return observations.find(signals, { baseline: true }).filter(isStatusReport);
+}
+
+function episodesByNode(lines: readonly Observation[], gapMs: number): Episode[] {
+  return [...groupBy(lines, ({ observer }) => observer).values()].flatMap((own) => episodesOf(own, gapMs));
+}
+
+/** The fields that all candidates of this detector have in common. A status report is filed under the node that it describes. */
+function about(episode: Episode, endMs: number | undefined): Omit<Candidate, 'pattern' | 'message'> {
+  const [first] = episode;
+  const startMs = (episode.find(({ untimed }) => !untimed) ?? first).timeMs;
+  return {
+    culprits: [first.observer],
+    affected: [],
+    interval: { startMs, endMs },
+    evidence: citeAll(episode, WEIGHT.key),
+    features: {},
+  };
+}
+
+/** When the node of an episode first logged one of some signals after it. */
+function timeOfNext({ observations }: ClusterTimeline, episode: Episode, signal: string): number | undefined {
+  const { observer, timeMs } = lastOf(episode);
+  return observations
+    .find([signal], { observer, fromMs: timeMs, baseline: true })
+    .find(({ untimed }) => !untimed)?.timeMs;
+}
+
+/** A container or a unit that is restarted again and again. */
+function restartLoops(timeline: ClusterTimeline): Candidate[] {
+  const byUnit = timeline.observations
+    .find(['crash-loop-noted'])
+    .filter(({ program }) => program === SYSTEMD);
+  const units = episodesByNode(byUnit, AFTERMATH_MS)
+    .filter((episode) => lineCount(episode) >= MIN_UNIT_RESTARTS)
+    .map((episode) => unitRestarts(timeline, episode));
+  const containers = episodesByNode(statusReports(timeline, ['crash-loop-noted']), MAX_BACKOFF_MS);
+  return [...units, ...containers.map((episode) => backOff(timeline, episode))];
+}
+
+/** systemd restarts within a tenth of a second, so the server's own lines do not show how often it exited, only why. */
+function unitRestarts(timeline: ClusterTimeline, episode: Episode): Candidate {
+  const [{ observer, timeMs }] = episode;
+  const lastRestart = lastOf(episode).timeMs;
+  const errors = timeline.observations.find(['startup-failed', 'panic', CRASH_REPORT], {
+    observer,
+    fromMs: timeMs - MIN_OUTAGE_MS,
+    toMs: lastRestart + MIN_OUTAGE_MS,
+  });
+  const common = about(episode, timeOfNext(timeline, episode, 'process-ready'));
+  return {
+    ...common,
+    pattern: 'crash-loop',
+    message: { id: 'unit-restarts', data: { lastRestart } },
+    evidence: [...citeAll(errors, WEIGHT.cause), ...common.evidence],
+  };
+}
+
+function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
+  const common = about(episode, endOf(timeline, episode, MAX_BACKOFF_MS));
+  const exits = timeline.observations
+    .find([CRASH_REPORT, 'killed-by-probe', 'oom-killed'], { observer: episode[0].observer, baseline: true })
+    .filter((line) => isStatusReport(line) && contains(common.interval, line.timeMs, MAX_BACKOFF_MS));
+  const probe = exits.find(({ signal }) => signal === 'killed-by-probe');
+  const oomKilled = exits.some(({ signal }) => signal === 'oom-killed');
+  return {
+    ...common,
+    pattern: oomKilled ? 'memory-exhaustion' : 'crash-loop',
+    message: { id: 'back-off', data: { byProbe: probe !== undefined } },
+    interval: { ...common.interval, startMs: Math.min(common.interval.startMs, probe?.timeMs ?? Infinity) },
+    evidence: [
+      ...citeAll(exits, WEIGHT.cause),
+      ...common.evidence,
+      ...lastOutput(timeline, episode[0].observer, exits),
+    ],
+  };
+}
+
+/** The log of a container that exits at once holds one run, and its few lines say why. */
+function lastOutput(
+  { observations }: ClusterTimeline,
+  pod: Node,
+  exits: readonly Observation[],
+): EvidenceLine[] {
+  const last = observations.find([FIRST_LINES], { observer: pod }).findLast((line) => !isStatusReport(line));
+  const isNearExit =
+    last && (last.untimed || exits.some(({ timeMs }) => Math.abs(timeMs - last.timeMs) <= REACTION_MS));
+  return isNearExit ? [cite(last, WEIGHT.cause)] : [];
+}
+
+/** A container that exited with an error or was restarted by its liveness probe, outside a loop. */
+function containerExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Candidate[] {
+  const loopsOfNode = groupBy(loops, ({ culprits }) => culprits[0]);
+  const exits = statusReports(timeline, [CRASH_REPORT, 'killed-by-probe']).filter(
+    ({ observer, timeMs }) =>
+      !loopsOfNode.get(observer)?.some(({ interval }) => contains(interval, timeMs, MAX_BACKOFF_MS)),
+  );
+  // Events and tables give rounded ages, so reports of one exit differ in time.
+  return episodesByNode(exits, AFTERMATH_MS).map((episode) => ({
+    ...about(episode, timeOfNext(timeline, episode, 'process-started')),
+    pattern: 'node-crash',
+    message: {
+      id: 'reported-exit',
+      data: { byProbe: episode.some(({ signal }) => signal === 'killed-by-probe') },
+    },
+  }));
+}
+
+/** A unit whose exit only systemd reports, because the server logged nothing before it. */
+function unitExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Candidate[] {
+  const exits = timeline.observations
+    .find(['process-exited', 'process-killed'])
+    .filter(
+      ({ program, observer, timeMs }) =>
+        program === SYSTEMD &&
+        timeMs <= (timeline.activity.get(observer)?.firstMs ?? 0) &&
+        !loops.some(({ culprits }) => culprits.includes(observer)),
+    );
+  return episodesByNode(exits, AFTERMATH_MS).map((episode) => ({
+    ...about(episode, timeOfNext(timeline, episode, 'process-started')),
+    pattern: 'node-crash',
+    message: { id: 'reported-exit' },
+  }));
+}
+
+/** A pod that Kubernetes cannot schedule or start (no room, image, secret or volume), and that has not run since. */
+function unstartedPods(timeline: ClusterTimeline): Candidate[] {
+  return episodesByNode(statusReports(timeline, ['startup-failed', 'pod-unplaced']), MAX_BACKOFF_MS).flatMap(
+    (episode) => {
+      const { observer, timeMs, signal } = lastOf(episode);
+      const hasRun =
+        timeOfNext(timeline, episode, 'process-started') !== undefined ||
+        (timeline.activity.get(observer)?.lastMs ?? 0) > timeMs;
+      // A status without a timestamp describes the present.
+      if (hasRun && episode.every(({ untimed }) => !untimed)) return [];
+      const id = signal === 'pod-unplaced' ? 'unscheduled' : 'unstarted';
+      return { ...about(episode, undefined), pattern: 'crash-loop', message: { id } };
+    },
+  );
+}
+
+/** A machine that Kubernetes marks as not ready, unless it was drained or its kubelet was just starting. */
+function unreadyMachines(timeline: ClusterTimeline): Candidate[] {
+  return episodesByNode(statusReports(timeline, ['node-not-ready']), 2 * AFTERMATH_MS).flatMap((episode) => {
+    const [{ observer, timeMs }] = episode;
+    const readyMs = timeOfNext(timeline, [episode[0]], 'peer-reachable');
+    const wasDrained = timeline.observations.has(['node-cordoned'], {
+      observer,
+      fromMs: timeMs - MAX_DRAIN_MS,
+      toMs: timeMs,
+    });
+    if (wasDrained || (readyMs ?? Infinity) - timeMs < LONG_TIMEOUT_MS) return [];
+    return {
+      ...about(episode, readyMs),
+      pattern: 'node-crash',
+      message: { id: 'not-ready' },
+      onset: { earliestMs: undefined, latestMs: timeMs },
+      caveats: { ambiguous: true },
+    };
+  });
+}
+
+/** A unit that systemd killed because it did not stop or missed its watchdog. A large server may just be slow to stop. */
+function hungUnits({ observations }: ClusterTimeline): Candidate[] {
+  return episodesByNode(observations.find(['unit-hung']), AFTERMATH_MS).map((episode) => {
+    const [{ observer, timeMs }] = episode;
+    const endMs = lastOf(episode).timeMs;
+    const timeouts = observations.find(TIMED_OUT, {
+      subject: observer,
+      fromMs: timeMs - 2 * AFTERMATH_MS,
+      toMs: endMs + SAME_MOMENT_MS,
+    });
+    const common = about(episode, endMs);
+    return {
+      ...common,
+      pattern: 'process-pause',
+      message: { id: 'unit-hung' },
+      affected: timeouts.map((line) => line.observer),
+      interval: { startMs: Math.min(timeMs, timeouts[0]?.timeMs ?? timeMs), endMs },
+      evidence: [...common.evidence, ...citeAll(timeouts, WEIGHT.supporting)],
+      features: { callersTimedOut: timeouts.length > 0 },
+    };
+  });
+}

@@ -1,0 +1,63 @@
+import { distinct, groupBy } from '../../../common/collections.ts';
+import { excerptOf } from '../../facts/excerpt.ts';
+import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import type { Node } from '../../topology/node.ts';
+import { citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
+import { listIds, nodesNamed } from '../fact-candidate.ts';
+
+// Queries on the task ledger. An attempt is one time that a worker held a task.
+
+const MAX_QUOTED_ATTEMPTS = 4;
+const LAST_LINE_NOTES: Readonly<Record<Attempt['outcome'], string>> = {
+  done: 'completes the task',
+  failed: 'fails the task',
+  expired: 'the claim expires',
+  open: 'last mention of the task',
+  other: 'last mention of the task',
+};
+
+/** The attempts at each task of a pool, in time order. */
+export function attemptsByTask({ attempts }: WorkerPool): Attempt[][] {
+  return [...groupBy(attempts, ({ id }) => id).values()];
+}
+
+/** The number of tasks that a pool completed between two times. */
+export function completedBetween({ attempts }: WorkerPool, fromMs: number, toMs: number): number {
+  return attempts.filter(
+    ({ outcome, last }) => outcome === 'done' && last.timeMs > fromMs && last.timeMs < toMs,
+  ).length;
+}
+
+/** The nodes that made some attempts. For a worker that is not a node, the node that logged its claim. */
+export function workersOf(timeline: ClusterTimeline, attempts: readonly Attempt[]): Node[] {
+  const names = new Set(timeline.nodes.map(({ name }) => name));
+  return nodesNamed(
+    timeline,
+    attempts.map(({ worker, taken }) => (names.has(worker) ? worker : taken.stream)),
+  );
+}
+
+/** The nodes whose logs mention any of the tasks: workers, dispatchers and callers. */
+export function nodesMentioning({ nodes, tasks }: ClusterTimeline, attempts: readonly Attempt[]): Node[] {
+  const ids = distinct(attempts.map(({ id }) => id));
+  return nodes.filter(({ name }) => ids.some((id) => tasks.mentions.get(name)?.has(id)));
+}
+
+/** The first and the last line of each attempt. */
+export function citeAttempts(timeline: ClusterTimeline, attempts: readonly Attempt[]): EvidenceLine[] {
+  const nodes = new Map(timeline.nodes.map((node) => [node.name, node]));
+  return attempts.flatMap(({ taken, last, outcome }, i) => {
+    const weight = i < MAX_QUOTED_ATTEMPTS ? WEIGHT.key : WEIGHT.context;
+    return distinct([taken, last]).flatMap(({ stream, record }, step) => {
+      const node = nodes.get(stream);
+      const note = step === 0 ? 'takes the task' : LAST_LINE_NOTES[outcome];
+      return node ? citeLine(excerptOf(record.file, record.event), node, weight, note) : [];
+    });
+  });
+}
+
+/** `job-1, job-2, job-3 and 4 more`. */
+export function listTasks(attempts: readonly Attempt[]): string {
+  return listIds(attempts.map(({ id }) => id));
+}

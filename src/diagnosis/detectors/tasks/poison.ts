@@ -1,0 +1,177 @@
+import { distinct, groupBy } from '../../../common/collections.ts';
+import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
+import { type Observation, recordOf } from '../../evidence/observation.ts';
+import { UNREACHABLE } from '../../evidence/signal-groups.ts';
+import { MIN_OUTAGE_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
+import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
+import { durationOf, type Episode, episodesOf, lineCount } from '../../timeline/episodes.ts';
+import { isInfo } from '../../timeline/observed.ts';
+import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { asNonspecific, type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
+import { fromFact } from '../fact-candidate.ts';
+import { commonFeatures, type StatedFault, statedCandidate, statedFaults } from '../stated-fault.ts';
+import {
+  attemptsByTask,
+  citeAttempts,
+  completedBetween,
+  listTasks,
+  nodesMentioning,
+  workersOf,
+} from './attempts.ts';
+
+/** Work that fails because of its content, whoever tries it. */
+export function poisonCandidates(timeline: ClusterTimeline): Candidate[] {
+  const errors = inputErrors(timeline);
+  const byNode = groupBy(errors, ({ observer }) => observer);
+  const byCluster = groupBy(errors, ({ observer }) => observer.cluster);
+  return [
+    ...statedFaults(timeline, TOO_LARGE),
+    ...timeline.tasks.pools.flatMap((pool) => failingTasks(timeline, pool)),
+    ...factsOf(timeline, 'repeated-error').flatMap((fact) =>
+      retriedInput(timeline, fact, byNode.get(fact.node) ?? []),
+    ),
+    ...[...byCluster.values()].flatMap((own) =>
+      episodesOf(own).flatMap((episode) => badInput(timeline, episode)),
+    ),
+  ];
+}
+
+/** Four bytes of a text protocol, read as a length, exceed this. Port scanners and health checks send them. */
+const IMPLAUSIBLE_BYTES = 2 ** 28;
+
+const TOO_LARGE: StatedFault = {
+  pattern: 'poison-message',
+  message: 'too-large',
+  signals: ['too-large'],
+  culprit: 'subject',
+  minLines: 3,
+  accepts: ({ attrs }) => (attrs.n ?? 0) < IMPLAUSIBLE_BYTES,
+};
+const BAD_INPUT: StatedFault = {
+  pattern: 'poison-message',
+  message: 'bad-input',
+  signals: ['unreadable-data', 'program-error'],
+  culprit: 'observer',
+  minLines: 8,
+};
+
+/** Errors that come from the environment, not from the work. */
+const EXTERNAL_ERRORS = [
+  ...UNREACHABLE,
+  'dns-failure',
+  'upstream-failed',
+  'auth-failure',
+  'tls-failure',
+  'permission-denied',
+  'connections-exhausted',
+  'pool-exhausted',
+  'no-space',
+  'out-of-memory',
+  'quorum-lost',
+  'startup-failed',
+  'overload',
+  'lock-wait',
+  'conflict',
+  'deadlock',
+];
+/** Queues with a retry limit give up after fewer attempts. */
+const MIN_FAILURES = 6;
+/** If fewer other tasks succeed for each one that fails, the tasks are not to blame. */
+const MIN_SUCCESSES_PER_TASK = 3;
+
+/** Parse errors and exceptions about unexpected values, one for each record, unless the record also names an external error. */
+function inputErrors({ observations }: ClusterTimeline): Observation[] {
+  const errors = observations.find(BAD_INPUT.signals, { baseline: true }).filter((line) => !isInfo(line));
+  if (errors.length === 0) return [];
+  const external = new Set(observations.find(EXTERNAL_ERRORS, { baseline: true }).map(recordOf));
+  return [...groupBy(errors, recordOf)].flatMap(([record, [first]]) =>
+    first && !external.has(record) ? [first] : [],
+  );
+}
+
+/** The same tasks fail on several workers again and again, while others succeed. */
+function failingTasks(timeline: ClusterTimeline, pool: WorkerPool): Candidate[] {
+  const external = placesOf(timeline.observations.find(EXTERNAL_ERRORS, { baseline: true }));
+  const isOwnFailure = ({ outcome, last: { record } }: Attempt): boolean =>
+    outcome === 'failed' && !external.has(placeOf({ file: record.file, line: record.event.line }));
+  const failing = attemptsByTask(pool)
+    .map((attempts) => attempts.filter(isOwnFailure))
+    .filter(
+      (failed) => failed.length >= MIN_FAILURES && failed.some(({ worker }) => worker !== failed[0]?.worker),
+    );
+  const attempts = failing.flat().sort((a, b) => a.taken.timeMs - b.taken.timeMs);
+  const [startMs, endMs] = [attempts[0]?.taken.timeMs, attempts.at(-1)?.last.timeMs];
+  if (startMs === undefined || endMs === undefined) return [];
+  const succeeded = completedBetween(pool, startMs, endMs);
+  const workers = workersOf(timeline, attempts);
+  return [
+    {
+      pattern: 'poison-message',
+      message: {
+        id: 'failing-task',
+        data: { tasks: listTasks(attempts), workers, failures: attempts.length, succeeded },
+      },
+      culprits: [],
+      affected: nodesMentioning(timeline, attempts),
+      interval: { startMs, endMs },
+      evidence: citeAttempts(timeline, attempts),
+      features: {
+        repeats: ramp(attempts.length, MIN_FAILURES, 5 * MIN_FAILURES),
+        othersSucceed: succeeded >= MIN_SUCCESSES_PER_TASK * failing.length,
+      },
+    },
+  ];
+}
+
+/** A node logs the identical input error again and again, so it retries the same data. */
+function retriedInput(
+  timeline: ClusterTimeline,
+  fact: FactOf<'repeated-error'>,
+  errors: readonly Observation[],
+): Candidate[] {
+  const { node, times, startMs, endMs } = fact;
+  const [first, ...rest] = errors.filter(({ timeMs }) => timeMs >= startMs && timeMs <= endMs);
+  if (first === undefined || lineCount([first, ...rest]) < times / 2) return [];
+  const episode: Episode = [first, ...rest];
+  const base = fromFact(fact);
+  const starts = (timeline.incarnations.get(node) ?? []).filter(
+    (run) => run.startMs >= startMs && run.startMs <= endMs,
+  );
+  return [
+    {
+      ...base,
+      pattern: 'poison-message',
+      message: { id: 'retried', data: { times } },
+      evidence: citeAll(episode, WEIGHT.cause),
+      features: {
+        repeats: ramp(times, MIN_FAILURES, 5 * MIN_FAILURES),
+        parseError: episode.some(({ signal }) => signal === 'unreadable-data'),
+        duringMaintenance: commonFeatures(timeline, episode).duringMaintenance,
+        // What a process cannot read before it is ready is its own configuration or data.
+        failsToStart: starts.length > 0 && starts.every(({ readyMs }) => readyMs === undefined),
+      },
+    },
+  ];
+}
+
+/** The instances of a service begin to throw on their input. The errors do not show that it is always the same message. */
+function badInput(timeline: ClusterTimeline, episode: Episode): Candidate[] {
+  const [{ observer, timeMs }] = episode;
+  if (lineCount(episode) < (BAD_INPUT.minLines ?? 0) || durationOf(episode) < TIMEOUT_MS) return [];
+  const stated = statedCandidate(timeline, BAD_INPUT, { episode, culprit: observer });
+  const logStartMs = timeline.activity.get(observer)?.firstMs ?? timeline.startMs;
+  const workedBefore =
+    timeMs - logStartMs >= SETTLE_MS &&
+    !timeline.observations.has([episode[0].signal], { observer, toMs: timeMs - 1, baseline: true });
+  return [
+    {
+      ...asNonspecific(stated),
+      culprits: distinct(episode.map((line) => line.observer)),
+      features: {
+        ...stated.features,
+        workedBefore,
+        frequent: durationOf(episode) / lineCount(episode) <= MIN_OUTAGE_MS,
+      },
+    },
+  ];
+}

@@ -1,0 +1,239 @@
+import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import { groupBy, tally } from '../../common/collections.ts';
+import { once } from '../../common/once.ts';
+import type { LogFile } from '../../logs/event.ts';
+import { FactCollector } from '../facts/fact-collector.ts';
+import { taskLedger } from '../facts/tasks.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
+import type { Node } from '../topology/node.ts';
+import type { FrozenDirectory, NodeDirectory } from '../topology/node-directory.ts';
+import { sitesOf, withinSite } from '../topology/sites.ts';
+import { splitBaseline } from './baseline-noise.ts';
+import { colocatedServers } from './colocated.ts';
+import { coordinationOf } from './coordination/coordination.ts';
+import type { ClusterEvidence } from './evidence.ts';
+import { keywordSearch } from './keyword-matches.ts';
+import { activityOf, emptyLogs, logCoverage, type TailedLogs, tailedLogs } from './log-coverage.ts';
+import { callGraph, hasOnlyErrors, nodeFacts } from './node-facts.ts';
+import {
+  identifyNodes,
+  type NodeLogs,
+  type ScannedInput,
+  type ServiceRecords,
+  settleIdentity,
+} from './node-identity.ts';
+import { MAX_OBSERVATIONS } from './observation-budget.ts';
+import type { NodeExcerpts } from './observe.ts';
+import { serviceExcerpts, serviceLogs } from './service-logs.ts';
+import { splitSystems } from './systems.ts';
+
+/** The evidence in a scan, and what the summary needs about each node. */
+export interface BuiltEvidence {
+  /** The evidence of all nodes together. */
+  input: ClusterEvidence;
+  /** The nodes of `input`. */
+  directory: FrozenDirectory;
+  /** The evidence of each independent system. */
+  systems: readonly ClusterEvidence[];
+  streamsOf: ReadonlyMap<Node, StreamScan[]>;
+  /** The structural facts in all logs of each node. */
+  collectors: ReadonlyMap<Node, FactCollector>;
+  tailed: TailedLogs | undefined;
+}
+
+/** The evidence of one set of nodes. */
+type Collected = Omit<BuiltEvidence, 'systems' | 'tailed'>;
+
+/** The smallest budget of a system. A system may have observations that it lacked among all nodes. */
+const MIN_BUDGET = 100;
+
+/** Identifies the nodes, turns their excerpts into observations and facts, and separates independent systems. */
+export function buildEvidence(
+  scan: LogScan,
+  catalogue: Catalogue,
+  files: readonly Pick<LogFile, 'name' | 'bytes'>[] = [],
+): BuiltEvidence {
+  const texts = once(() => new Map(scan.miner.templates().map(({ id, text }) => [id, text])));
+  const templateText = (id: number): string => texts().get(scan.miner.resolve(id)) ?? '';
+  const scanned: ScannedInput = {
+    scan,
+    catalogue,
+    emptyFiles: files.flatMap(({ name, bytes }) => (bytes === 0 ? name : [])),
+    emptyLogs: emptyLogs(files),
+    templateText,
+    findKeywords: keywordSearch(catalogue, scan, templateText),
+  };
+  const streams = [...scan.streams.values()];
+  const tailed = tailedLogs(scan);
+  const logs = groupByNode(scanned, identifyNodes(scanned, streams), streams);
+  const all = collectEvidence(logs, tailed, MAX_OBSERVATIONS);
+  const sites = sitesOf(streams);
+  const observed = once(() => tally(all.input.observations.map(({ observer }) => observer)));
+
+  /** The part of the budget for some streams, in proportion to the observations of their nodes among all. */
+  const budgetOf = (own: readonly StreamScan[]): number => {
+    const nodes = new Set(own.flatMap(({ key }) => all.directory.ofStream(key) ?? []));
+    const count = [...nodes].reduce((sum, node) => sum + (observed().get(node) ?? 0), 0);
+    return Math.max(MIN_BUDGET, (MAX_OBSERVATIONS * count) / Math.max(1, all.input.observations.length));
+  };
+  /** Treats some streams as if there were no others, but keeps the names that their nodes have among all. */
+  const collectSubset = (own: readonly StreamScan[]): Collected => {
+    const directory =
+      sites.length > 0
+        ? identifyNodes({ ...scanned, emptyFiles: [] }, own.map(withinSite))
+        : identifyNodes(scanned, own);
+    for (const node of directory.nodes)
+      directory.rename(node, all.directory.ofStream(node.streams[0] ?? '')?.name ?? node.name);
+    return collectEvidence(groupByNode(scanned, directory, own), tailed, budgetOf(own));
+  };
+  const systemsOf = ({ input, streamsOf }: Collected): ClusterEvidence[] => {
+    const observations = input.observations.filter(
+      ({ match, isBaseline }) => match === 'phrase' && !isBaseline,
+    );
+    const groups = splitSystems({ ...input, observations }, streamsOf);
+    if (groups.length < 2) return [input];
+    return groups.map((nodes) => collectSubset(nodes.flatMap((node) => streamsOf.get(node) ?? [])).input);
+  };
+  const systems = sites.length > 0 ? sites.flatMap((own) => systemsOf(collectSubset(own))) : systemsOf(all);
+  return { ...all, systems, tailed };
+}
+
+function groupByNode(
+  scanned: ScannedInput,
+  directory: NodeDirectory,
+  streams: readonly StreamScan[],
+): NodeLogs {
+  const streamsOf = new Map<Node, StreamScan[]>();
+  const collectors = new Map<Node, FactCollector>();
+  const byNode = groupBy(streams, ({ key }) => directory.ofStream(key));
+  for (const node of directory.nodes.filter((each) => each.streams.length > 0)) {
+    const own = byNode.get(node) ?? [];
+    streamsOf.set(node, own);
+    collectors.set(node, mergeFacts(node, own));
+    if (own.some((stream) => stream.formats.has('access-log'))) node.datesByRequest = true;
+  }
+  return { ...scanned, directory, streamsOf, collectors };
+}
+
+function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget: number): Collected {
+  const { catalogue, streamsOf, collectors } = logs;
+  const activities = [...collectors.values()].map(({ activity }) => activity);
+  const startMs =
+    extreme(
+      Math.min,
+      activities.map(({ firstMs }) => firstMs),
+    ) ?? 0;
+  const endMs =
+    extreme(
+      Math.max,
+      activities.map(({ lastMs }) => lastMs),
+    ) ?? 0;
+  const service = new Map([...streamsOf].map(([node, own]) => [node, serviceLogs(own, endMs)]));
+  const templates = serviceFacts(service, collectors);
+  // Status reports from Kubernetes do not show that a node is running, and their absence is not a gap in its log.
+  const written = new Map(
+    [...templates].map(([node, all]) => {
+      const own = service.get(node) ?? [];
+      const logged = own.filter(({ isStatusStream }) => !isStatusStream);
+      return [node, logged.length === own.length ? all : mergeFacts(node, logged, ownFacts)];
+    }),
+  );
+  const activity = new Map(
+    [...written].flatMap(([node, { activity: own }]) =>
+      activityOf(node, own, startMs, logCoverage(own, streamsOf.get(node) ?? [], startMs, tailed)),
+    ),
+  );
+  const facts = nodeFacts(written, startMs, endMs);
+  const { directory, observations } = settleIdentity(
+    logs,
+    { startMs, templates, ...serviceRecords(logs, service, { startMs, endMs, activity }) },
+    facts,
+    budget,
+  );
+  const input: ClusterEvidence = {
+    catalogue,
+    nodes: [...streamsOf.keys()],
+    knownNodes: directory.nodes,
+    startMs,
+    endMs,
+    onlyErrors: hasOnlyErrors([...written.values()]),
+    emptyLogs: logs.emptyLogs,
+    observations,
+    wrongClocks: [],
+    facts,
+    serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
+    callGraph: callGraph(written),
+    tasks: taskLedger([...collectors.values()]),
+    coordination: coordinationOf([...written.values()], catalogue.coordination),
+    activity,
+    templateText: logs.templateText,
+  };
+  return { input, directory, streamsOf, collectors };
+}
+
+/** The logs of each node's service. */
+type ServiceLogs = ReadonlyMap<Node, readonly StreamScan[]>;
+
+/** The records of each node's service, with baseline noise set apart. */
+function serviceRecords(
+  logs: NodeLogs,
+  service: ServiceLogs,
+  { startMs, endMs, activity }: Pick<ClusterEvidence, 'startMs' | 'endMs' | 'activity'>,
+): Pick<ServiceRecords, 'baseline' | 'notable'> {
+  const baseline: NodeExcerpts[] = [];
+  const notable: NodeExcerpts[] = [];
+  for (const [observer, streams] of logs.streamsOf) {
+    const excerpts = serviceExcerpts(
+      streams,
+      service.get(observer) ?? [],
+      colocatedServers(observer, logs.streamsOf),
+    );
+    // Logs are collected at different times, so noise only has to last as long as the node's own log.
+    const own = activity.get(observer);
+    const span = { startMs: own?.keptFromMs ?? startMs, endMs: own?.lastMs ?? endMs };
+    const parts = splitBaseline(excerpts, streams, logs.catalogue, span);
+    const starts = streams.map(({ facts }) =>
+      facts.activity.hasTimestamps ? facts.activity.firstMs : undefined,
+    );
+    const firstMs = extreme(Math.min, starts);
+    baseline.push({ observer, firstMs, excerpts: parts.baseline });
+    notable.push({ observer, firstMs, excerpts: parts.notable });
+  }
+  return { baseline, notable };
+}
+
+/** The facts in the logs of each node's service, without the other programs on its machine. */
+function serviceFacts(service: ServiceLogs, collectors: NodeLogs['collectors']): Map<Node, FactCollector> {
+  return new Map(
+    [...collectors].map(([node, all]) => {
+      const own = service.get(node) ?? [];
+      const isAll = own.length === node.streams.length && own.every(({ colocatedFacts }) => !colocatedFacts);
+      return [node, isAll ? all : mergeFacts(node, own, ownFacts)];
+    }),
+  );
+}
+
+const ownFacts = ({ facts }: StreamScan): FactCollector[] => [facts];
+
+/** The facts of some streams under the name of their node. A single collector is shared instead of copied. */
+function mergeFacts(node: Node, streams: readonly StreamScan[], factsOf = factCollectors): FactCollector {
+  const parts = streams.flatMap(factsOf);
+  const [only] = parts;
+  if (only !== undefined && parts.length === 1) {
+    only.stream = node.name;
+    return only;
+  }
+  const all = new FactCollector(node.name, streams[0]?.source ?? node.name);
+  for (const part of parts) all.merge(part);
+  return all;
+}
+
+/** The minimum or maximum of the times that are known. */
+function extreme(
+  pick: (a: number, b: number) => number,
+  times: readonly (number | undefined)[],
+): number | undefined {
+  const known = times.filter((ms) => ms !== undefined);
+  return known.length > 0 ? known.reduce((a, b) => pick(a, b)) : undefined;
+}

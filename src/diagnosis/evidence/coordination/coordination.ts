@@ -1,0 +1,34 @@
+import type { CoordinationEntry } from '../../../catalog/patterns/coordination-schema.ts';
+import { once } from '../../../common/once.ts';
+import type { FactCollector } from '../../facts/fact-collector.ts';
+import type { WorkerPool } from '../../facts/tasks.ts';
+import { Vocabulary } from '../../scan/statements/vocabulary.ts';
+import { statedPools } from './claims.ts';
+import { type Regression, regressions } from './progress.ts';
+import { Records } from './records.ts';
+import { type Divergence, divergences } from './replica-states.ts';
+
+/** What the records say about shared work and shared state. Its streams are node names. */
+export interface Coordination {
+  readonly pools: readonly WorkerPool[];
+  readonly divergences: readonly Divergence[];
+  readonly regressions: readonly Regression[];
+}
+
+/** Returns a function that reads the records which the scan kept, once. It adds no work to the scan itself. */
+export function coordinationOf(
+  collectors: readonly FactCollector[],
+  words: CoordinationEntry,
+): () => Coordination {
+  const sources = collectors.flatMap(({ stream, templates }) =>
+    [...templates].map(([templateId, stats]) => ({ stream, templateId, stats })),
+  );
+  return once(() => {
+    const records = new Records(sources, new Vocabulary(words));
+    return {
+      divergences: divergences(records),
+      regressions: regressions(records),
+      pools: statedPools(records),
+    };
+  });
+}

@@ -1,0 +1,161 @@
+import { groupBy, maxBy } from '../../../common/collections.ts';
+import type { Level } from '../../../logs/event.ts';
+import { excerptOf, type StreamExcerpt } from '../../facts/excerpt.ts';
+import type { KeptRecord } from '../../facts/fields/values.ts';
+import type { TemplateStats } from '../../facts/template-stats.ts';
+import { readStatement, type Statement } from '../../scan/statements/statement.ts';
+import type { Vocabulary } from '../../scan/statements/vocabulary.ts';
+
+/** A record with what it says. */
+export interface Entry extends Statement {
+  readonly stream: string;
+  readonly templateId: number;
+  readonly level: Level | undefined;
+  /** 0 if it has no timestamp. */
+  readonly timeMs: number;
+  readonly record: KeptRecord;
+}
+
+/** The records of one template in one stream. */
+export interface Source {
+  readonly stream: string;
+  readonly templateId: number;
+  readonly stats: Pick<TemplateStats, 'kept' | 'followed' | 'missingFromMs' | 'level'>;
+}
+
+/** Some records in time order. */
+interface Selection {
+  readonly entries: readonly Entry[];
+  /** Up to this time, no record of their templates is missing. */
+  readonly untilMs: number;
+}
+
+/** This many records of a template, evenly spaced, decide whether the others are read. */
+const PROBES = 5;
+/** The number of records that are read in full. */
+const MAX_ENTRIES = 100_000;
+
+/** The records that the scan kept. Each is read at most once, and only if its template is of interest. */
+export class Records {
+  readonly vocabulary: Vocabulary;
+  readonly #templates: readonly { sources: readonly Source[]; probes: readonly Entry[] }[];
+  readonly #read = new Map<Source, Selection>();
+  #left = MAX_ENTRIES;
+
+  constructor(sources: readonly Source[], vocabulary: Vocabulary) {
+    this.vocabulary = vocabulary;
+    this.#templates = [...groupBy(sources, ({ templateId }) => templateId).values()].map((own) => ({
+      sources: own,
+      probes: this.#probe(own),
+    }));
+  }
+
+  /** Whether a template has none of its records kept, so that nothing is known about it. */
+  get hasUnknownTemplates(): boolean {
+    return this.#templates.some(({ probes }) => probes.length === 0);
+  }
+
+  /** The records of the templates in which a probe passes a test. */
+  select(test: (probe: Entry) => boolean): Selection {
+    const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
+    const unread = sources.filter((source) => !this.#read.has(source));
+    const wanted = unread.reduce((sum, { stats }) => sum + stats.kept.length + stats.followed.length, 0);
+    // The same share of each template covers about the same time.
+    const share = Math.min(1, this.#left / Math.max(1, wanted));
+    const parts = sources.map((source) => this.#read.get(source) ?? this.#readShare(source, share));
+    return {
+      entries: parts.flatMap(({ entries }) => entries).sort(compareEntries),
+      untilMs: parts.reduce((earliest, { untilMs }) => Math.min(earliest, untilMs), Infinity),
+    };
+  }
+
+  #readShare(source: Source, share: number): Selection {
+    const { kept, followed, missingFromMs } = source.stats;
+    const all = [...kept, ...followed].sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0));
+    const count = Math.ceil(all.length * share);
+    const entries = all.slice(0, count).map((record) => this.#entry(source, record));
+    const part = { entries, untilMs: Math.min(missingFromMs, all[count]?.event.timeMs ?? Infinity) - 1 };
+    this.#left = Math.max(0, this.#left - count);
+    this.#read.set(source, part);
+    return part;
+  }
+
+  #probe(sources: readonly Source[]): Entry[] {
+    const source = maxBy(sources, ({ stats }) => stats.kept.length);
+    const kept = source?.stats.kept ?? [];
+    const places = Array.from({ length: PROBES }, (_, i) =>
+      Math.round((i * (kept.length - 1)) / (PROBES - 1)),
+    );
+    return [...new Set(places)].flatMap((at) => (source && kept[at] ? this.#entry(source, kept[at]) : []));
+  }
+
+  #entry({ stream, templateId, stats: { level } }: Source, record: KeptRecord): Entry {
+    const { words, events, values, vectors } = readStatement(record.event, this.vocabulary);
+    const timeMs = record.event.timeMs ?? 0;
+    return { words, events, values, vectors, stream, templateId, level, timeMs, record };
+  }
+}
+
+/** Orders by time, and records of the same time by file and line. */
+export function compareEntries(a: Entry, b: Entry): number {
+  if (a.timeMs !== b.timeMs) return a.timeMs - b.timeMs;
+  if (a.record.file !== b.record.file) return a.record.file < b.record.file ? -1 : 1;
+  return a.record.event.line - b.record.event.line;
+}
+
+export function quote({ stream, record }: Pick<Entry, 'stream' | 'record'>): StreamExcerpt {
+  return { ...excerptOf(record.file, record.event), stream };
+}
+
+/** The values that one name has in some records. */
+export interface Slot {
+  readonly name: string;
+  readonly distinct: ReadonlySet<string>;
+  readonly isNumeric: boolean;
+}
+
+const NUMBER = /^\d+(?:\.\d+)?(?:%|[a-zµ]{1,3}|\/\d+)?$/i;
+
+/** Whether a value is a number, with or without a unit. */
+export function isNumeric(value: string): boolean {
+  return value.length <= 20 && NUMBER.test(value);
+}
+
+/** The names that most of some records have. */
+export function slotsOf(entries: readonly Entry[]): Slot[] {
+  const slots = new Map<string, { count: number; distinct: Set<string> }>();
+  for (const { values } of entries)
+    for (const [name, value] of values) {
+      const slot = slots.get(name) ?? { count: 0, distinct: new Set() };
+      slots.set(name, slot);
+      slot.count++;
+      slot.distinct.add(value);
+    }
+  return [...slots]
+    .filter(([, { count }]) => count * 2 > entries.length)
+    .map(([name, { distinct }]) => ({ name, distinct, isNumeric: [...distinct].every(isNumeric) }));
+}
+
+/** The name that tells apart the workers or replicas within one log, if the vocabulary knows it. */
+export function namedActor(
+  entries: readonly Entry[],
+  slots: readonly Slot[],
+  vocabulary: Vocabulary,
+): string | undefined {
+  const isActor = ({ name, distinct, isNumeric: isNumber }: Slot): boolean =>
+    !vocabulary.means(name, 'unrelated') &&
+    (vocabulary.means(name, 'worker') ||
+      (!isNumber && [...distinct].every((value) => vocabulary.means(value, 'worker'))));
+  const streams = new Set(entries.map(({ stream }) => stream));
+  return slots.find(
+    (slot) =>
+      slot.distinct.size > 1 &&
+      isActor(slot) &&
+      new Set(entries.map(({ stream, values }) => `${stream} ${values.get(slot.name)}`)).size > streams.size,
+  )?.name;
+}
+
+/** Whether a name stands for a place in a line where its writer is often named. */
+export function isWriterPlace(name: string): boolean {
+  return name.startsWith('@') || name === 'to' || name === 'pid';
+}

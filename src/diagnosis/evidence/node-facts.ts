@@ -1,0 +1,118 @@
+import { append, groupBy, memoize } from '../../common/collections.ts';
+import { isProblem } from '../../logs/event.ts';
+import { crossStreamFacts } from '../facts/cross-stream/compare-streams.ts';
+import { dropPerClientIds, isSharedCounter } from '../facts/cross-stream/counters.ts';
+import type { Fact } from '../facts/fact.ts';
+import type { FactCollector } from '../facts/fact-collector.ts';
+import type { RequestLog } from '../facts/requests/request-log.ts';
+import type { Span } from '../facts/requests/spans.ts';
+import { nestedCalls } from '../facts/requests/spans.ts';
+import { baseName, instancesCalled } from '../topology/names.ts';
+import type { Node } from '../topology/node.ts';
+import type { NodeFact } from './evidence.ts';
+
+/** Facts that rest on the absence of a record. A reduced log shows them only in the windows that it has in full. */
+export const ABSENCE_FACTS: ReadonlySet<Fact['kind']> = new Set([
+  'sequence-hole',
+  'missing-answer',
+  'queue',
+  'same-before',
+]);
+
+/** The structural facts between two times, of each node and across nodes. */
+export function nodeFacts(
+  collectors: ReadonlyMap<Node, FactCollector>,
+  startMs: number,
+  endMs: number,
+): NodeFact[] {
+  const all = [...collectors.values()];
+  dropPerClientIds(all);
+  const byName = new Map([...collectors.keys()].map((node) => [node.name, node]));
+  const single = [...collectors].flatMap(([node, collector]) =>
+    collector
+      .facts({ startMs, endMs })
+      .filter(({ kind }) => collector.thinned.length === 0 || !ABSENCE_FACTS.has(kind))
+      .filter((fact) => fact.kind !== 'sequence-hole' || !isSharedCounter(all, collector, fact))
+      .map((fact) => ({ ...fact, node })),
+  );
+  const crossed = compareStreams(all).flatMap((fact) => {
+    const node = byName.get(fact.stream);
+    return node ? [{ ...fact, node }] : [];
+  });
+  return [...single, ...crossed];
+}
+
+function compareStreams(all: readonly FactCollector[]): Fact[] {
+  const facts = crossStreamFacts(all, baseName);
+  const whole = all.filter(({ thinned }) => thinned.length === 0);
+  if (whole.length === all.length) return facts;
+  return [
+    ...facts.filter(({ kind }) => !ABSENCE_FACTS.has(kind)),
+    ...crossStreamFacts(whole, baseName).filter(({ kind }) => ABSENCE_FACTS.has(kind)),
+  ];
+}
+
+/**
+ * The callees of each node according to request logs: all instances of the services whose requests are nested in its
+ * own, in call order, and of those that it names as a client or proxy.
+ */
+export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>): Map<Node, Node[]> {
+  const nodes = [...written.keys()];
+  const services = [...groupBy(nodes, ({ name }) => baseName(name)).values()];
+  const logsOf = (service: readonly Node[]): RequestLog[] =>
+    service.flatMap((node) => written.get(node)?.requests ?? []);
+  const sampled = services
+    .map((service) => [service, spansOf(logsOf(service))] as const)
+    .filter(([, spans]) => spans.size > 0);
+  const nested = nestedCalls(new Map(sampled));
+  const instancesOf = memoize((name: string) => instancesCalled(name, nodes));
+  return new Map(
+    services.flatMap((service) => {
+      const names = new Set(logsOf(service).flatMap((log) => log.services()));
+      const named = [...names].flatMap(instancesOf);
+      const callees = new Set([...(nested.get(service) ?? []).flat(), ...named]);
+      for (const node of service) callees.delete(node);
+      const shared = [...callees];
+      return shared.length === 0 ? [] : service.map((node): [Node, Node[]] => [node, shared]);
+    }),
+  );
+}
+
+function spansOf(logs: readonly RequestLog[]): Map<number, Span[]> {
+  const all = new Map<number, Span[]>();
+  for (const { spans } of logs)
+    for (const [id, own] of spans.byId) for (const span of own) append(all, id, span);
+  return all;
+}
+
+const MIN_RECORDS = 10;
+/** A client's only template may be `ok=10 failed=0`. */
+const MIN_TEMPLATES = 3;
+/** Banners and runtime output have no level and pass any level filter. */
+const MAX_LEVELLESS_SHARE = 0.25;
+/**
+ * Typical arguments of `grep -i`. They are not matched against the header, where `failover` may be the program's name.
+ */
+const GREP_TERMS = /error|warn|fail|fatal|exception|panic|crit/i;
+
+/** Whether the logs were filtered to warnings and errors, by level or with grep. */
+export function hasOnlyErrors(nodes: readonly FactCollector[]): boolean {
+  const count = (of: (node: FactCollector) => number): number =>
+    nodes.reduce((sum, node) => sum + of(node), 0);
+  const records = count(({ activity }) => activity.total);
+  if (records < MIN_RECORDS) return false;
+  const problems = count(({ activity }) => activity.warnings + activity.errors);
+  const levelless = count(({ activity }) => activity.withoutLevel);
+  const isByLevel = problems + levelless === records && levelless <= records * MAX_LEVELLESS_SHARE;
+  return (
+    isByLevel || (nodes.some(({ templates }) => templates.size >= MIN_TEMPLATES) && nodes.every(looksGrepped))
+  );
+}
+
+function looksGrepped({ templates }: FactCollector): boolean {
+  return [...templates.values()].every(
+    ({ level, kept }) =>
+      isProblem(level) ||
+      kept.every(({ event }) => GREP_TERMS.test(event.message + JSON.stringify(event.fields ?? ''))),
+  );
+}

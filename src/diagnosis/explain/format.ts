@@ -1,0 +1,73 @@
+import { quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import { eventsOfText } from '../../logs/read-events.ts';
+import type { Onset } from '../detectors/detector.ts';
+import { MAX_SIGNAL_TEXT } from '../scan/excerpt-log.ts';
+
+/** `8 ms`, `0.4 s`, `25 s`, `3 min`, `2.5 h`. */
+export function duration(ms: number): string {
+  if (ms > 0 && ms < 95) return `${Math.max(1, Math.round(ms))} ms`;
+  if (ms < 90_000) return `${(ms / 1000).toFixed(ms < 10_000 ? 1 : 0)} s`;
+  return ms < 5_400_000 ? `${Math.round(ms / 60_000)} min` : `${(ms / 3_600_000).toFixed(1)} h`;
+}
+
+/** The time of day in UTC, to the second. */
+export function clock(ms: number): string {
+  return new Date(ms).toISOString().slice(11, 19);
+}
+
+/** `from 10:00:01 to 10:00:30`, `at 10:00:01`, or `from 10:00:01 on` if there is no end. */
+export function during(fromMs: number, toMs: number | undefined): string {
+  if (toMs === undefined) return `from ${clock(fromMs)} on`;
+  return clock(fromMs) === clock(toMs) ? `at ${clock(fromMs)}` : `from ${clock(fromMs)} to ${clock(toMs)}`;
+}
+
+/** A start, no more exactly than it is known: `at 10:00:30`, `between 10:00:01 and 10:00:30`, `shortly before 10:00:30`. */
+export function when(startMs: number, onset: Onset | undefined): string {
+  if (onset === undefined) return `at ${clock(startMs)}`;
+  if (onset.earliestMs === undefined) return `shortly before ${clock(onset.latestMs)}`;
+  const [from, to] = [clock(onset.earliestMs), clock(onset.latestMs)];
+  return from === to ? `at ${to}` : `between ${from} and ${to}`;
+}
+
+const BYTE_UNITS = ['bytes', 'KiB', 'MiB', 'GiB', 'TiB'];
+
+/** `512 bytes`, `1.5 MiB`. */
+export function size(bytes: number): string {
+  const power = Math.min(BYTE_UNITS.length - 1, Math.floor(Math.log2(Math.max(1, bytes)) / 10));
+  return `${amount(bytes / 1024 ** power)} ${BYTE_UNITS[power]}`;
+}
+
+/** A number with at most one decimal, and none from 10 on. */
+export function amount(value: number): string {
+  return String(Math.abs(value) < 10 ? Number(value.toFixed(1)) : Math.round(value));
+}
+
+const QUOTE_CHARS = 80;
+/** This many characters from the end of the matched phrase locate it in the parsed line. */
+const ANCHOR_CHARS = 10;
+/** Room after the matched phrase in a message that is cut at its start. */
+const TRAILING_CHARS = 15;
+
+/** The message of a line in double quotes, shortened around the matched `words`. */
+export function quoteMessage(text: string, words = ''): string {
+  // Mask before cutting: a cut can separate a secret from the key by which it is recognized.
+  const line = quoteLine(text, MAX_SIGNAL_TEXT);
+  const [event] = eventsOfText(line).events;
+  const source = event?.message ? withError(event) : line;
+  const anchor = words.slice(-ANCHOR_CHARS).trim();
+  const anchorAt = Math.max(0, source.indexOf(anchor));
+  const excess = Math.min(source.length, anchorAt + anchor.length + TRAILING_CHARS) - QUOTE_CHARS;
+  const space = source.indexOf(' ', excess);
+  const start = space >= 0 && space < anchorAt ? space + 1 : excess;
+  const shown = excess > 0 ? `…${source.slice(start)}` : source;
+  const short = truncateText(shown.replace(/\s+/g, ' ').trim(), QUOTE_CHARS).replace(/ [^ ]{0,20}…$/, '…');
+  return `"${short.replaceAll('"', "'").replace(/\.{1,3}$/, '')}"`;
+}
+
+/** Structured logs keep the cause in a field of its own: `"msg":"transfer failed","err":"deadlock detected"`. */
+function withError({ message, fields }: LogEvent): string {
+  const error: unknown = fields?.err ?? fields?.error;
+  const cause = typeof error === 'object' && error !== null && 'message' in error ? error.message : error;
+  return typeof cause === 'string' && !message.includes(cause) ? `${message}: ${cause}` : message;
+}

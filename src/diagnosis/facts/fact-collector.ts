@@ -1,0 +1,259 @@
+import type { Level, LogEvent } from '../../logs/event.ts';
+import { Activity } from './activity.ts';
+import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
+import { ColumnSet, VERY_LONG_STRIDE } from './fields/column-set.ts';
+import { findDuplicates } from './fields/duplicates.ts';
+import { findGrowth } from './fields/growth.ts';
+import { findNoProgress } from './fields/no-progress.ts';
+import type { Sequence } from './fields/sequence.ts';
+import { findLateArrivals, findSequenceHoles } from './fields/sequence-facts.ts';
+import { findFieldShifts } from './fields/shifts.ts';
+import { findLostUpdates } from './fields/update-chains.ts';
+import { findVersionFields, VersionLog } from './fields/version-log.ts';
+import { FileClock, findClockSteps } from './file-clock.ts';
+import type { Omitted } from './omitted.ts';
+import { findBursts, findRateDrops } from './rates.ts';
+import { RepeatedErrors } from './repeated-errors.ts';
+import { RequestLog } from './requests/request-log.ts';
+import { findSilences } from './silence.ts';
+import { type RecordFollower, TemplateStats } from './template-stats.ts';
+
+/** Records of further templates only count toward the stream's totals. */
+const MAX_TEMPLATES = 20_000;
+/** The number of templates whose fields are parsed, in a normal and in a long log. */
+const MAX_TEMPLATES_WITH_FIELDS = 200;
+const MAX_TEMPLATES_WITH_FIELDS_LONG = 64;
+/** After this many records in a stream, numbers are read from only every eighth record of a template. */
+const DENSE_RECORDS = 20_000;
+/** The number of records per template that are searched for a version field. */
+const PROBED = 32;
+const PROBED_SPARSE = 4;
+const PROBED_LONG = 2;
+/** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
+const ALL_ERRORS = 64;
+const ERROR_STRIDE = 7;
+/** Requests are sampled this many times more densely than numbers. */
+const REQUEST_DENSITY = 4;
+const MAX_BURSTS = 10;
+const MAX_DROPS = 10;
+/** Startup continues while this many new templates appear within two seconds. */
+const STARTUP_TEMPLATES = 3;
+const STARTUP_PAUSE_MS = 10_000;
+const MAX_STARTUP_MS = 60_000;
+
+/** The omitted records of one template. */
+export interface OmittedTemplate extends Omitted {
+  templateId: number;
+  level: Level | undefined;
+}
+
+/** Collects the timing, rates, numbers and ids of one log stream in bounded memory, and derives facts from them. */
+export class FactCollector {
+  /** The key of the stream, and later the name of its node. */
+  stream: string;
+  readonly activity = new Activity();
+  readonly templates = new Map<number, TemplateStats>();
+  /** Sequences by field name, shared by all templates. */
+  readonly sequences = new Map<string, Sequence>();
+  readonly versions = new VersionLog();
+  readonly requests: RequestLog;
+  /** The periods from which a reduced log has only some records. */
+  readonly thinned: Omitted[] = [];
+  readonly #errors = new RepeatedErrors();
+  #current: FileClock;
+  readonly #stride: number;
+  readonly #clocks: FileClock[];
+
+  /**
+   * @param stream a key that identifies the stream
+   * @param file the file name for excerpts
+   * @param stride see `strideFor`
+   */
+  constructor(stream: string, file: string, stride = 1) {
+    this.stream = stream;
+    this.#stride = stride;
+    this.requests = new RequestLog(stride < VERY_LONG_STRIDE ? 1 : stride / REQUEST_DENSITY);
+    this.#current = new FileClock(file);
+    this.#clocks = [this.#current];
+  }
+
+  /** Continues in the next file of a rotated log. */
+  switchFile(file: string): void {
+    if (file === this.#current.file) return;
+    this.#current = new FileClock(file);
+    this.#clocks.push(this.#current);
+    for (const template of this.templates.values()) template.file = file;
+  }
+
+  /**
+   * Adds the next record of the current file.
+   * @param isSample it was chosen from a period of a reduced log, so its values may be unusual for its template
+   */
+  add(event: LogEvent, templateId: number, follower?: RecordFollower, isSample = false): void {
+    this.activity.add(event.timeMs, event.level);
+    this.#current.add(event);
+    const isLong = this.#stride > 1;
+    const template = this.#statsOf(templateId);
+    const seen = template?.count ?? 0;
+    const weight = isLong && seen >= ALL_ERRORS ? ERROR_STRIDE : 1;
+    if (seen % weight === 0) this.#errors.add(event, this.#current.file, weight);
+    if (template === undefined) return;
+    if (isSample && template.isThinned) {
+      template.addWithoutValues(event);
+      return;
+    }
+    const sparse = isLong || this.activity.total > DENSE_RECORDS;
+    template.add(event, sparse, true, follower);
+    if (template.count <= (isLong ? PROBED_LONG : sparse ? PROBED_SPARSE : PROBED))
+      template.versionFields ??= findVersionFields(event);
+    const members = template.versionFields;
+    if (members && !(sparse && members.inText))
+      this.versions.add(event, members, templateId, this.#current.file);
+  }
+
+  /** Like `add`, but collects only rates, numbers and ids. */
+  addValues(event: LogEvent, templateId: number): void {
+    this.activity.add(event.timeMs, event.level);
+    const template = this.#statsOf(templateId);
+    if (template?.columns !== undefined) template.add(event, this.activity.total > DENSE_RECORDS, false);
+  }
+
+  /** Counts the omitted records of a period. `period` includes those of unknown templates. */
+  addOmitted(period: Omitted, templates: readonly OmittedTemplate[]): void {
+    let [warnings, errors] = [0, 0];
+    for (const omitted of templates) {
+      const { templateId, level, count } = omitted;
+      this.#statsOf(templateId)?.addOmitted(omitted, level);
+      if (level === 'warn') warnings += count;
+      else if (level === 'error' || level === 'fatal') errors += count;
+    }
+    this.activity.addOmitted(period, warnings, errors);
+    this.#current.addOmitted(period);
+    this.thinned.push(period);
+  }
+
+  /** Notes that records were omitted before the next one. */
+  interrupt(): void {
+    this.#current.isInterrupted = true;
+  }
+
+  /** Undefined if there are too many templates. */
+  #statsOf(templateId: number): TemplateStats | undefined {
+    const known = this.templates.get(templateId);
+    if (known !== undefined || this.templates.size >= MAX_TEMPLATES) return known;
+    const isLong = this.#stride > 1;
+    const readsFields =
+      this.templates.size < (isLong ? MAX_TEMPLATES_WITH_FIELDS_LONG : MAX_TEMPLATES_WITH_FIELDS);
+    const columns = readsFields ? new ColumnSet(this.sequences, this.#stride) : undefined;
+    const template = new TemplateStats(this.#current.file, columns, isLong);
+    this.templates.set(templateId, template);
+    return template;
+  }
+
+  /**
+   * Merges the collector of another file or chunk of the same stream, in any order. Both must use the same template
+   * ids.
+   */
+  merge(other: FactCollector): void {
+    this.activity.merge(other.activity);
+    this.versions.merge(other.versions);
+    this.requests.merge(other.requests);
+    this.#errors.merge(other.#errors);
+    for (const period of other.thinned) this.thinned.push(period);
+    for (const clock of other.#clocks) this.#clocks.push(clock);
+    for (const [id, template] of other.templates) this.#join(id, template);
+    for (const [name, sequence] of other.sequences) {
+      const own = this.sequences.get(name);
+      if (own === undefined) this.sequences.set(name, sequence);
+      else if (own !== sequence) own.merge(sequence);
+    }
+  }
+
+  #join(id: number, template: TemplateStats): void {
+    const own = this.templates.get(id);
+    if (own === undefined) this.templates.set(id, template);
+    else own.merge(template);
+  }
+
+  /** The facts of this stream. `span` is the time range of all logs. */
+  facts(span: { startMs: number; endMs: number }): Fact[] {
+    const { stream, activity } = this;
+    const clock = findClockSteps(stream, this.#clocks);
+    const facts: Fact[] = [
+      ...clock.facts,
+      ...this.#errors.facts(stream),
+      ...this.requests.facts(stream),
+      ...findSilences(
+        stream,
+        this.#clocks,
+        clock.forward,
+        activity,
+        activity.isCut ? (activity.lastMs ?? 0) : span.endMs,
+      ),
+    ];
+    for (const template of this.templates.values()) template.columns?.finishWarmUp();
+    const startMs = activity.firstMs ?? span.startMs;
+    const startedMs = this.#startedMs(startMs);
+    const bursts: BurstFact[] = [];
+    const drops: RateDropFact[] = [];
+    // Templates share sequences, so each is reported only once.
+    const reported = new Set<string>();
+    for (const [id, template] of this.templates) {
+      bursts.push(...findBursts(stream, id, template, activity, startedMs));
+      drops.push(...findRateDrops(stream, id, template, activity));
+      if (template.columns === undefined || template.columns.columns.length === 0) continue;
+      for (const fact of this.#fieldFacts(id, template.columns, startMs, reported)) {
+        if (fact.excerpts.length === 0) fact.excerpts = template.linesBetween(fact.startMs, fact.endMs, 4);
+        if (fact.excerpts.length > 0) facts.push(fact);
+      }
+    }
+    facts.push(...bursts.sort((a, b) => burstWeight(b) - burstWeight(a)).slice(0, MAX_BURSTS));
+    facts.push(...drops.sort((a, b) => b.expected - b.count - (a.expected - a.count)).slice(0, MAX_DROPS));
+    return facts;
+  }
+
+  #fieldFacts(id: number, set: ColumnSet, startMs: number, reported: Set<string>): Fact[] {
+    const { stream } = this;
+    const facts: Fact[] = [
+      ...findNoProgress(stream, id, set.columns),
+      ...findLostUpdates(stream, id, set.chain, startMs),
+    ];
+    let duplicates: DuplicateFact[] = [];
+    const idCount = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);
+    for (const column of set.columns) {
+      facts.push(...findFieldShifts(stream, id, column, startMs), ...findGrowth(stream, id, column));
+      facts.push(...(column.shares?.findHotKeys(stream, id, column.label) ?? []));
+      const found = findDuplicates(stream, id, column);
+      if (idCount(found) > idCount(duplicates)) duplicates = found;
+      if (column.sequence !== undefined && !reported.has(column.name)) {
+        reported.add(column.name);
+        facts.push(
+          ...findSequenceHoles(stream, id, column.name, column.sequence),
+          ...findLateArrivals(stream, id, column.name, column.sequence),
+        );
+      }
+    }
+    return [...facts, ...duplicates];
+  }
+
+  /** The end of startup, estimated as the time when new templates stop appearing in batches. */
+  #startedMs(startMs: number): number {
+    const times: number[] = [];
+    for (const template of this.templates.values()) times.push(template.firstMs);
+    times.sort((a, b) => a - b);
+    let startedMs = startMs;
+    for (let i = 0; i + STARTUP_TEMPLATES - 1 < times.length; i++) {
+      const timeMs = times[i] ?? 0;
+      const together = (times[i + STARTUP_TEMPLATES - 1] ?? 0) - timeMs <= 2000;
+      if (timeMs - startedMs > STARTUP_PAUSE_MS || timeMs - startMs > MAX_STARTUP_MS) break;
+      if (together) startedMs = Math.max(startedMs, timeMs);
+    }
+    return startedMs;
+  }
+}
+
+/** Ranks bursts by severity and size. */
+function burstWeight(burst: BurstFact): number {
+  const severity = burst.level === 'error' || burst.level === 'fatal' ? 3 : burst.level === 'warn' ? 2 : 1;
+  return severity * Math.log2(burst.count);
+}

@@ -1,0 +1,67 @@
+import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { FindingSpec, PatternEntry } from '../../catalog/patterns/pattern-schema.ts';
+import { distinct } from '../../common/collections.ts';
+import type { Candidate, Detector } from '../detectors/detector.ts';
+import type { Observation } from '../evidence/observation.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+
+/** A candidate with its score and its entry in the catalog. */
+export interface Scored {
+  readonly candidate: Candidate;
+  readonly detector: Pick<Detector, 'id' | 'exclusive'>;
+  readonly timeline: ClusterTimeline;
+  readonly pattern: PatternEntry;
+  readonly spec: FindingSpec;
+  /** Its culprits and the nodes that it affects. */
+  readonly nodes: readonly Node[];
+  /** 0 to 1, before it is compared with other candidates. */
+  readonly score: number;
+  /** None of its evidence matches a phrase or shows a structural fact. */
+  readonly isKeywordOnly: boolean;
+  /** Most of its evidence is baseline noise. */
+  readonly isChronic: boolean;
+  /** At least one of its evidence lines has a timestamp. */
+  readonly isTimed: boolean;
+}
+
+/** From this score on, a candidate is more likely right than wrong. */
+export const LIKELY = 0.5;
+/** The share of its score that a candidate keeps if it rests on keywords or on baseline noise. */
+const DISCOUNT = { keywords: 0.75, chronic: 0.8 };
+
+/** Scores a candidate: the weighted sum of its features, with the weights from its pattern's YAML. */
+export function scoreCandidate(
+  candidate: Candidate,
+  detector: Scored['detector'],
+  timeline: ClusterTimeline,
+): Scored {
+  const { pattern, spec } = specOf(candidate, timeline.catalogue);
+  const { evidence, pairs = [], features, culprits, affected } = candidate;
+  let sum = spec.score.base;
+  for (const [feature, value] of Object.entries(features)) sum += (spec.score[feature] ?? 0) * Number(value);
+  const shareOf = (test: (observation: Observation) => boolean): number =>
+    evidence.filter(({ observation }) => observation && test(observation)).length / evidence.length;
+  const isKeywordOnly = shareOf(({ match }) => match === 'keyword') === 1;
+  const isChronic = shareOf(({ isBaseline }) => isBaseline) > 0.5;
+  const score =
+    Math.min(1, Math.max(0, sum)) *
+    (isKeywordOnly ? DISCOUNT.keywords : 1) *
+    (isChronic ? DISCOUNT.chronic : 1);
+  const isTimed = [...evidence, ...pairs.flat()].some(({ timeMs }) => timeMs !== undefined);
+  const nodes = distinct(culprits, affected);
+  return { candidate, detector, timeline, pattern, spec, nodes, score, isKeywordOnly, isChronic, isTimed };
+}
+
+function specOf(
+  { pattern: id, message }: Candidate,
+  { patterns }: Catalogue,
+): Pick<Scored, 'pattern' | 'spec'> {
+  const pattern = patterns.get(id);
+  const spec = pattern?.findings[message.id];
+  if (pattern === undefined || spec === undefined)
+    throw new Error(
+      `the catalog has no finding "${message.id}" for "${id}": add it under "findings" in ${id}.yaml`,
+    );
+  return { pattern, spec };
+}

@@ -1,0 +1,165 @@
+import type { SeriesCounts, StepCounts } from '../../input/captures/counts.ts';
+import type { LogEvent, LogFile } from '../../logs/event.ts';
+import type { Window } from '../../logs/indexing/read-records.ts';
+import { retain } from '../../logs/lazy-event.ts';
+import { sourceOf } from '../evidence/record-source.ts';
+import type { Omitted } from '../facts/omitted.ts';
+import { isPlausibleTime } from '../facts/time-bins.ts';
+import type { LogScan, OmittedRecords } from '../scan/log-scan.ts';
+
+export type OmittedSink = Pick<LogScan, 'addOmitted' | 'expect'>;
+
+/** The omitted records of a bucket, or of a part of it between gaps. */
+interface Period extends Window {
+  cells: (Omitted & { series: SeriesCounts })[];
+}
+
+/** The stored time at the start of a line that `logEntry` wrote, to the millisecond. */
+const STAMP = /^(?:\{"time":")?(\d{4}-\d\d-\d\dT\d\d:\d\d:\d\d\.\d{3})/;
+
+/**
+ * Merges the counts of a reduced log with its records, in time order. The counts are in the times that the source
+ * stored. They are moved to the times that the records state, which may be in another zone or from a wrong clock.
+ */
+export class OmittedReplay {
+  readonly #file: LogFile;
+  readonly #range: Window;
+  readonly #sink: OmittedSink;
+  readonly #keep: (event: LogEvent) => void;
+  readonly #periods: Iterator<Period, undefined>;
+  readonly #seriesAt = new Map<number, SeriesCounts>();
+  /** The latest record of each series, and of the file. */
+  readonly #likes = new Map<SeriesCounts, LogEvent>();
+  #latest: LogEvent | undefined;
+  #pending: Period | undefined;
+  /** The stored time of the latest record, and how far its own time is ahead of that. */
+  #storedMs = Number.NEGATIVE_INFINITY;
+  #aheadMs = 0;
+  /** The own time of the latest record that directly followed another. Nothing that is omitted later precedes it. */
+  #floorMs = Number.NEGATIVE_INFINITY;
+
+  /**
+   * @param range the requested time
+   * @param keep takes the records
+   */
+  constructor(
+    file: LogFile,
+    steps: readonly StepCounts[],
+    range: Window,
+    sink: OmittedSink,
+    keep: (event: LogEvent) => void,
+  ) {
+    this.#file = file;
+    this.#range = range;
+    this.#sink = sink;
+    this.#keep = keep;
+    let firstLine = 1;
+    for (const step of steps) {
+      for (const series of step.series)
+        for (const line of series.lines) this.#seriesAt.set(firstLine + line, series);
+      firstLine += step.lines;
+    }
+    this.#periods = periodsOf(steps);
+    this.#pending = this.#periods.next().value;
+  }
+
+  /** Takes the next record of the file. */
+  readonly add = (event: LogEvent): void => {
+    const stampMs = Date.parse(`${STAMP.exec(event.raw)?.[1]}Z`);
+    const storedMs = Number.isNaN(stampMs) ? (event.timeMs ?? this.#storedMs) : stampMs;
+    const omittedUntilMs = this.#flush(storedMs);
+    const nextMs = this.#pending?.fromMs ?? Number.POSITIVE_INFINITY;
+    const isAfterOmitted = omittedUntilMs > this.#storedMs || nextMs < storedMs;
+    this.#sink.expect(isAfterOmitted, nextMs <= storedMs);
+    if (event.timeMs !== undefined && isPlausibleTime(event.timeMs)) {
+      this.#aheadMs = event.timeMs - storedMs;
+      if (!isAfterOmitted) this.#floorMs = event.timeMs;
+    }
+    this.#storedMs = storedMs;
+    const series = this.#seriesAt.get(event.line);
+    if (series !== undefined || this.#latest === undefined) this.#latest = retain(event);
+    if (series !== undefined && this.#latest !== undefined) this.#likes.set(series, this.#latest);
+    this.#keep(event);
+  };
+
+  /** Call it after the last record. */
+  end(): void {
+    this.#flush(Number.POSITIVE_INFINITY);
+  }
+
+  /** Passes on the periods that end before a stored time, and returns the end of the last. */
+  #flush(beforeMs: number): number {
+    let untilMs = Number.NEGATIVE_INFINITY;
+    while (this.#pending !== undefined && this.#pending.toMs < beforeMs) {
+      const records = this.#pending.cells.flatMap((cell) => this.#place(cell) ?? []);
+      const [first] = records;
+      if (first) this.#sink.addOmitted(this.#file.name, sourceOf(this.#file, first.like), records);
+      untilMs = this.#pending.toMs;
+      this.#pending = this.#periods.next().value;
+    }
+    return untilMs;
+  }
+
+  /** Undefined if the cell is outside the requested time, or if its rows are lines that continue other records. */
+  #place({ series, ...cell }: Period['cells'][number]): OmittedRecords | undefined {
+    const isMixed = series.lines.length === 0;
+    const like = isMixed ? this.#latest : this.#likes.get(series);
+    const endMs = cell.toMs + this.#aheadMs;
+    const startMs = Math.max(cell.fromMs + this.#aheadMs, Math.min(this.#floorMs, endMs));
+    const [fromMs, toMs] = [Math.max(startMs, this.#range.fromMs), Math.min(endMs, this.#range.toMs)];
+    if (like === undefined || toMs < fromMs || !isPlausibleTime(fromMs)) return undefined;
+    const count =
+      endMs > startMs ? Math.round((cell.count * (toMs - fromMs)) / (endMs - startMs)) : cell.count;
+    return count > 0 ? { fromMs, toMs, count, like, isMixed } : undefined;
+  }
+}
+
+/** The periods with omitted records in time order. Only those of one step are in memory. */
+function* periodsOf(steps: readonly StepCounts[]): Generator<Period, undefined> {
+  for (const step of steps) {
+    const byBucket = new Map<number, { parts: Window[]; periods: Period[] }>();
+    for (const series of step.series) {
+      for (const [i, bucket] of series.buckets.entries()) {
+        const known = byBucket.get(bucket) ?? { parts: betweenGaps(step, bucket), periods: [] };
+        byBucket.set(bucket, known);
+        divide(series, series.counts[i] ?? 0, known.parts, known.periods);
+      }
+    }
+    for (const [, { periods }] of [...byBucket].sort(([a], [b]) => a - b)) yield* periods.filter(Boolean);
+  }
+  return undefined;
+}
+
+/** The parts of a bucket that the node's gaps leave. */
+function betweenGaps({ startMs, bucketMs, gaps }: StepCounts, bucket: number): Window[] {
+  const parts: Window[] = [];
+  let fromMs = startMs + bucket * bucketMs;
+  const lastMs = fromMs + bucketMs - 1;
+  for (const [gapFromMs, gapToMs] of gaps) {
+    if (gapToMs <= fromMs || gapFromMs >= lastMs) continue;
+    if (gapFromMs >= fromMs) parts.push({ fromMs, toMs: gapFromMs });
+    fromMs = gapToMs;
+  }
+  return fromMs <= lastMs ? [...parts, { fromMs, toMs: lastMs }] : parts;
+}
+
+/** Divides the count of a series among the parts of a bucket by their lengths, and adds it to the parts' periods. */
+function divide(series: SeriesCounts, total: number, parts: readonly Window[], periods: Period[]): void {
+  const own = parts.map((part) => {
+    const [fromMs, toMs] = [Math.max(part.fromMs, series.firstMs), Math.min(part.toMs, series.lastMs)];
+    return { fromMs, toMs, length: Math.max(0, toMs - fromMs + 1) };
+  });
+  let lengthLeft = own.reduce((sum, { length }) => sum + length, 0);
+  let left = total;
+  for (const [i, { fromMs, toMs, length }] of own.entries()) {
+    const count = length === 0 ? 0 : Math.round((left * length) / lengthLeft);
+    left -= count;
+    lengthLeft -= length;
+    if (count === 0) continue;
+    const period = periods[i] ?? { fromMs, toMs, cells: [] };
+    periods[i] = period;
+    period.fromMs = Math.min(period.fromMs, fromMs);
+    period.toMs = Math.max(period.toMs, toMs);
+    period.cells.push({ series, fromMs, toMs, count });
+  }
+}

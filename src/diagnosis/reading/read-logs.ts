@@ -1,0 +1,233 @@
+import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { counted } from '../../common/plural.ts';
+import { UserError } from '../../common/user-error.ts';
+import { inferDateOrders } from '../../logs/date-orders.ts';
+import type { LogFile } from '../../logs/event.ts';
+import { DEFAULT_MAX_FILES, type FoundFiles, findFiles } from '../../logs/find-files.ts';
+import { overlap } from '../../logs/indexing/read-records.ts';
+import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
+import { describeRange, describeSpans, resolveRange } from '../../logs/time-range.ts';
+import { readTimeSpans } from '../../logs/time-spans.ts';
+import { inferTimeZones } from '../../logs/time-zones.ts';
+import type { Run } from '../baseline/compare-runs.ts';
+import { type BuiltEvidence, buildEvidence } from '../evidence/build-evidence.ts';
+import type { Interval } from '../evidence/time.ts';
+import { standardVocabulary } from '../scan/shape-catalog.ts';
+import { withTimeForNodes } from '../time-budget.ts';
+import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
+import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
+import { onlyMetrics } from './metrics-files.ts';
+import { rescanWindows } from './rescan.ts';
+import { type Pass, scanFiles } from './scan-files.ts';
+
+/** The scan and the evidence of the requested time, alone and with its context. */
+interface Reading {
+  /** The requested time only. Counts and changes come from this. */
+  pass: Pass;
+  built: BuiltEvidence;
+  /** The pass that includes the context. Undefined if no context was read. */
+  extendedPass: Pass | undefined;
+  /** The evidence that is diagnosed: that of `extendedPass` if there is one. */
+  extended: BuiltEvidence;
+}
+
+/** Everything that was read for an analysis. */
+export interface LogInput extends Reading {
+  /** The folder that file names are relative to. */
+  root: string;
+  files: readonly LogFile[];
+  /** The request, with absolute times. */
+  request: AnalyzeRequest;
+  range: TimeRange;
+  /** `range` as an interval. */
+  interval: Interval;
+  baseline: (Run & { root: string }) | undefined;
+  /** The files that were left out before reading. */
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'metrics' | 'captures'>;
+  warnings: string[];
+  omissions: Omission[];
+}
+
+/**
+ * The context read on either side of the requested time. It covers normal operation to compare with, the shutdown
+ * before a start, and the end of a gap.
+ */
+export const CONTEXT_MS = 300_000;
+
+/**
+ * Finds and scans the logs and the baseline of a request, and builds their evidence.
+ * @throws UserError if a path cannot be used, there are too many files, or no record was read.
+ */
+export async function readLogs(
+  given: AnalyzeRequest & RequestedRange,
+  context: RunContext,
+): Promise<LogInput> {
+  const found = await findFiles(given.paths, { ...context, purpose: 'diagnosis' });
+  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, given.paths);
+  checkFileLimit(found);
+  if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
+  const dated = await inferDateOrders(found.files, given.dateOrder, context);
+  const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
+  const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
+  const request: AnalyzeRequest = { ...given, ...range };
+  const reading = await readOnOneClock(files, request, withTimeForNodes(context, files));
+  const { pass } = reading;
+  const notes = {
+    warnings: [...rangeWarnings, ...found.warnings, ...pass.warnings],
+    omissions: [...pass.omissions],
+  };
+  const input = {
+    ...reading,
+    ...notes,
+    root: found.root,
+    files,
+    request,
+    range,
+    interval: { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs },
+    baseline: await readBaseline(request, context, notes),
+    found,
+  };
+  if (pass.scan.streams.size === 0) throw new UserError(await explainNoRecords(input, context));
+  return input;
+}
+
+/**
+ * Reads the logs, and reads them again with corrected times if a node's clock has a constant offset. Otherwise its
+ * records could appear to precede their causes. The first reading is kept if the time budget ends.
+ */
+async function readOnOneClock(
+  files: readonly LogFile[],
+  request: AnalyzeRequest,
+  context: RunContext,
+): Promise<Reading> {
+  const read = async (
+    logs: readonly LogFile[],
+    run: RunContext,
+    indexes?: Pass['indexes'],
+  ): Promise<Reading> => {
+    const pass = await scanFiles(logs, request, run, standardVocabulary(), indexes);
+    const built = buildEvidence(pass.scan, loadCatalogue(), files);
+    const extendedPass = await readWithContext(pass, request, run);
+    const extended = extendedPass ? buildEvidence(extendedPass.scan, loadCatalogue(), files) : built;
+    return { pass, built, extendedPass, extended };
+  };
+  const first = await read(files, context);
+  const wrong = findCorrectableClocks(first.extended);
+  if (wrong.length === 0 || first.pass.omissions.length > 0) return first;
+  const second = await read(
+    applyOffsets(first.pass.files, first.extended, wrong),
+    withoutProgress(context),
+    first.pass.indexes,
+  );
+  if (second.pass.omissions.length > 0) {
+    context.onSkipped?.('the correction of wrong clocks');
+    return first;
+  }
+  second.pass.warnings.unshift(...wrong.map(clockWarning));
+  return { ...second, extended: recordCorrections(second.extended, wrong) };
+}
+
+/** Reads the requested time again with its context. Undefined if the logs have none, or the time budget ends. */
+async function readWithContext(
+  within: Pass,
+  request: AnalyzeRequest,
+  context: RunContext,
+): Promise<Pass | undefined> {
+  const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = CONTEXT_MS } = request;
+  const wider = { ...request, sinceMs: sinceMs - aroundMs, untilMs: untilMs + aroundMs };
+  const margins = [
+    { fromMs: wider.sinceMs, toMs: sinceMs - 1 },
+    { fromMs: untilMs + 1, toMs: wider.untilMs },
+  ];
+  const hasMore = [...within.spans.values()].some((span) => margins.some((margin) => overlap(margin, span)));
+  if (aroundMs === 0 || !hasMore || within.omissions.length > 0) return undefined;
+  const pass = await scanFiles(
+    within.files,
+    wider,
+    withoutProgress(context),
+    standardVocabulary(),
+    within.indexes,
+  );
+  if (pass.omissions.length === 0) return pass;
+  context.onSkipped?.('the context around the requested time');
+  return undefined;
+}
+
+function withoutProgress(context: RunContext): RunContext {
+  return { ...context, onProgress: () => undefined };
+}
+
+/**
+ * Reads the healthy run in full, ignoring `since` and `until`. Undefined if there is none, or if the time budget ends
+ * before both runs are read: against half a run, everything looks new or missing.
+ * @throws UserError if it has no records.
+ */
+async function readBaseline(
+  request: AnalyzeRequest,
+  context: RunContext,
+  notes: { warnings: string[]; omissions: Omission[] },
+): Promise<(Run & { root: string }) | undefined> {
+  if (request.baselinePaths === undefined) return undefined;
+  const found = await findFiles(request.baselinePaths, { ...context, purpose: 'diagnosis' });
+  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, request.baselinePaths);
+  checkFileLimit(found);
+  found.files = await inferDateOrders(found.files, request.dateOrder, context);
+  const unbounded: AnalyzeRequest = { ...request };
+  delete unbounded.sinceMs;
+  delete unbounded.untilMs;
+  const complete = notes.omissions.length === 0;
+  const pass = complete ? await scanFiles(found.files, unbounded, context, standardVocabulary()) : undefined;
+  if (pass === undefined || pass.omissions.length > 0 || found.isLate) {
+    notes.omissions.push({
+      what: 'the baseline comparison: the time budget ended before both runs were read. Pass fewer files for each',
+      count: found.files.length,
+    });
+    return undefined;
+  }
+  notes.warnings.push(...found.warnings, ...pass.warnings);
+  if (pass.scan.streams.size === 0) {
+    throw new UserError(
+      `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
+    );
+  }
+  const built = buildEvidence(pass.scan, loadCatalogue());
+  built.systems = await rescanWindows(built, pass, unbounded, context);
+  return { scan: pass.scan, built, root: found.root };
+}
+
+async function explainNoRecords(
+  { pass, files, range, request, warnings }: LogInput,
+  context: RunContext,
+): Promise<string> {
+  if (pass.omissions.length > 0)
+    return 'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.';
+  const during = describeRange(range);
+  const spans = during === '' ? [] : await readTimeSpans(files, request.timezone, context);
+  const advice =
+    spans.length > 0
+      ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`
+      : 'Pass non-empty logs, or widen the time range.';
+  return (
+    `no records found in ${counted(files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
+    `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`
+  );
+}
+
+/**
+ * Refuses more logs than the limit, since an arbitrary part of them gives a misleading diagnosis. If most of the files
+ * that were opened are not logs, the analysis goes on and is marked as partial.
+ */
+export function checkFileLimit({
+  files,
+  leftOut,
+  root,
+  isLate,
+}: Pick<FoundFiles, 'files' | 'leftOut' | 'root' | 'isLate'>): void {
+  if (leftOut === 0 || (files.length <= DEFAULT_MAX_FILES / 2 && !isLate)) return;
+  const [found, limit] = [DEFAULT_MAX_FILES + leftOut, DEFAULT_MAX_FILES].map((count) =>
+    count.toLocaleString('en-US'),
+  );
+  throw new UserError(
+    `too many files: at least ${found} under ${root}, and an analysis reads at most ${limit}. Pass a subfolder, or a glob that selects the nodes or days of the incident.`,
+  );
+}

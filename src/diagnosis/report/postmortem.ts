@@ -1,0 +1,303 @@
+/** An analysis as the draft of a postmortem. The HTML and the Markdown report are both rendered from it. */
+
+import { counted, countedOf } from '../../common/plural.ts';
+import { inPlainTerms } from '../../common/safety/command-line.ts';
+import { truncateText } from '../../common/safety/quote-line.ts';
+import {
+  type Block,
+  type Detail,
+  type Inline,
+  type PageDocument,
+  section,
+  type Text,
+} from '../../pages/document.ts';
+import type { ChartData } from '../answer/chart-data.ts';
+import { describeNodes } from '../answer/render/fragments.ts';
+import { isSerious } from '../answer/render/verdict.ts';
+import type { AnalysisAnswer, Evidence, Finding, NextStep } from '../types.ts';
+import { appendix, changeLine, type ReportStyle } from './appendix.ts';
+import { type ContextLines, markedText } from './context-lines.ts';
+import { peerMatrix } from './peer-matrix.ts';
+import { isProblem, timelineCharts } from './timeline-chart.ts';
+
+const OPEN_EVIDENCE = 6;
+const OPEN_MINOR_EVIDENCE = 2;
+const OPEN_EVENTS = 25;
+const FIRST_CHANGES = 8;
+const MAX_TITLE_CHARS = 100;
+const MAX_NAMES = 12;
+
+export interface ReportInput {
+  /** Sanitized, like `charts`. */
+  answer: AnalysisAnswer;
+  charts: ChartData;
+  /** The shell command for a suggested call. Undefined if the input was pasted or piped. */
+  commandOf: ((step: NextStep) => string) | undefined;
+}
+
+export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDocument {
+  const { answer, charts } = input;
+  const { findings, summary } = answer;
+  const day = summary.start?.slice(0, 10);
+  const isOneDay = day !== undefined && summary.end?.startsWith(day) === true;
+  const clock = (time = ''): string =>
+    isOneDay && time.startsWith(day) ? time.slice(11, -1) : time.replace('T', ' ').replace('Z', '');
+  const style = { clock, lines };
+  const first = findings.find(isSerious);
+  // Evidence is linked first, so that it gets its context even in a very large report.
+  const details = findings.map((finding) => findingDetail(finding, style));
+  const span = summary.start
+    ? `, from ${isOneDay ? `${day} ` : ''}${clock(summary.start)} to ${clock(summary.end)} UTC`
+    : '';
+  const read = `${counted(summary.events, 'record')} in ${counted(summary.files, 'file')}${span}`;
+  return {
+    title: first ? `Incident report: ${truncateText(first.title, MAX_TITLE_CHARS)}` : 'Log report',
+    details,
+    blocks: [
+      ...section('Summary', 2, [
+        { paragraph: inPlainTerms(answer.verdict), lead: first?.severity ?? 'info' },
+        ...timelineCharts(answer, charts, lines),
+        {
+          paragraph: {
+            faint: `A draft by dsdebug from ${read}. Check it, and read it for secrets before you share it.`,
+          },
+        },
+      ]),
+      ...section('Impact', 2, impact(answer, style)),
+      ...section('Timeline', 2, events(answer, style)),
+      ...section('Root cause', 2, rootCause(answer, style)),
+      ...section('Evidence', 2, orElse(evidence(input, style), 'No line stands out.')),
+      ...section('Actions', 2, orElse(actions(input), 'The logs suggest none.')),
+      ...section('Open questions', 2, openQuestions(answer)),
+      ...appendix(answer, style),
+    ],
+  };
+}
+
+function orElse(blocks: Block[], text: string): Block[] {
+  return blocks.length > 0 ? blocks : [{ paragraph: text }];
+}
+
+function impact({ findings, summary }: AnalysisAnswer, style: ReportStyle): Block[] {
+  const shown = findings.filter(({ role }) => role !== 'background');
+  const rows = shown.map((finding): Text[] => [
+    [{ link: finding.id, opens: finding.id }, ` ${finding.title}`],
+    { badge: finding.severity, tone: finding.severity },
+    describePeriod(finding, style),
+    listNames(finding.nodes),
+  ]);
+  const sum = (key: 'errors' | 'warnings'): number => summary.nodes.reduce((all, node) => all + node[key], 0);
+  const totals = `${counted(summary.nodes.length, 'node')} logged ${counted(sum('errors'), 'error')} and ${counted(sum('warnings'), 'warning')}.`;
+  return [
+    { head: ['Finding', 'Severity', 'When', 'Affected nodes'], table: rows },
+    {
+      paragraph: `${rows.length > 0 ? '' : 'No impact was found. '}${totals} Add the effect on users, which was not assessed.`,
+    },
+  ];
+}
+
+function events({ timeline = [] }: AnalysisAnswer, { clock, lines }: ReportStyle): Block[] {
+  const rows = timeline.map(({ time, node, event, finding, file, line }): Text[] => [
+    clock(time),
+    node,
+    finding ? { strong: event } : event,
+    finding ? { link: finding, opens: finding } : file && line ? lines.link({ file, line }) : '',
+  ]);
+  if (rows.length === 0) return [{ paragraph: 'No start, exit or change of leader was logged.' }];
+  const head = ['Time (UTC)', 'Node', 'Event', 'Source'];
+  // A long list opens with the events around the first finding.
+  const onset = timeline.findIndex(({ finding }) => finding !== undefined);
+  const from = Math.max(0, Math.min(onset - 5, rows.length - OPEN_EVENTS));
+  const [earlier, later] = [rows.slice(0, from), rows.slice(from + OPEN_EVENTS)];
+  return [
+    { summary: counted(earlier.length, 'earlier event'), folded: [{ head, table: earlier }] },
+    ...(earlier.length > 0 ? [{ heading: 'From the onset', level: 3 as const }] : []),
+    { head, table: rows.slice(from, from + OPEN_EVENTS) },
+    { summary: counted(later.length, 'later event'), folded: [{ head, table: later }] },
+  ];
+}
+
+function rootCause({ findings, ruled_out: alternatives = [] }: AnalysisAnswer, style: ReportStyle): Block[] {
+  const roots = findings.filter(({ role }) => role === 'root-cause');
+  const others = (role: Finding['role']): Block => ({
+    list: findings
+      .filter((finding) => finding.role === role)
+      .map(
+        ({ id, title, summary, caused_by: causes = [] }): Text => [
+          { link: id, opens: id },
+          ' ',
+          { strong: title },
+          `${causes.length > 0 ? ` (caused by ${causes.join(', ')})` : ''}. ${inPlainTerms(summary)}`,
+        ],
+      ),
+  });
+  const ruledOut = alternatives.filter(({ status }) => status === 'ruled out');
+  return [
+    ...orElse(
+      roots.flatMap((finding) =>
+        section(`${finding.id} ${finding.title}`, 3, describeFinding(finding, style)),
+      ),
+      'No root cause was identified.',
+    ),
+    ...section('Consequences', 3, [others('consequence')]),
+    ...section('Background', 3, [others('background')]),
+    ...section('Alternatives that were ruled out', 3, [{ list: ruledOut.map(describeAlternative) }]),
+  ];
+}
+
+function describeFinding(finding: Finding, style: ReportStyle): Block[] {
+  const { severity, pattern, culprits, confidence, occurrences = [] } = finding;
+  const where = culprits.length > 0 ? ` on ${listNames(culprits)}` : '';
+  const facts = [
+    `${pattern}${where}`,
+    `confidence ${confidence.toFixed(2)} as the root cause`,
+    describePeriod(finding, style),
+  ];
+  const times = occurrences.map(
+    ({ start, end }) => `${style.clock(start)} to ${end === null ? 'the end' : style.clock(end)}`,
+  );
+  return [
+    { paragraph: [{ badge: severity, tone: severity }, { faint: ` ${facts.filter(Boolean).join(', ')}` }] },
+    { paragraph: inPlainTerms(finding.summary) },
+    ...(times.length > 0 ? [{ paragraph: `Occurrences: ${times.join('; ')}.` }] : []),
+  ];
+}
+
+function describeAlternative({
+  pattern,
+  culprits = [],
+  why,
+  would_tell: test,
+}: NonNullable<AnalysisAnswer['ruled_out']>[number]): Text {
+  const name = culprits.length > 0 ? `${pattern} on ${listNames(culprits)}` : pattern;
+  return [{ strong: name }, `: ${why}. To tell them apart: ${test}`];
+}
+
+function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] {
+  const { findings, changes = [], peers = [] } = answer;
+  const quoted = findings.flatMap((finding) => {
+    const { id, title, evidence: all, evidence_count: count } = finding;
+    const open = finding.role === 'root-cause' || isSerious(finding) ? OPEN_EVIDENCE : OPEN_MINOR_EVIDENCE;
+    const lines = all.map((line) => ({ source: evidenceSource(line, style), text: evidenceText(line) }));
+    const more = lines.slice(open);
+    return section(`${id} ${title}`, 3, [
+      { lines: lines.slice(0, open) },
+      {
+        summary: `${counted(more.length, 'more line')} (${countedOf(all.length, count, 'line')} quoted)`,
+        folded: [{ lines: more }],
+      },
+    ]);
+  });
+  const fresh = changes.filter(
+    (row) => row.change === 'new' && row.note === undefined && row.finding === undefined && isProblem(row),
+  );
+  const trends = charts.trends.map(({ row, sparkline }): Text[] => {
+    const values = [row.before, row.during, row.after].filter((value) => value !== undefined).join(' → ');
+    return [
+      sparkline ? { chart: 'sparkline', label: `${row.field}: ${values}`, data: sparkline } : '',
+      [{ faint: `${row.field} ` }, { strong: values }],
+      `${describeNodes(row)}${row.time ? `, from ${style.clock(row.time)}` : ''}`,
+      [style.lines.link({ ...row, words: row.field }), ' ', { code: row.text }],
+    ];
+  });
+  return [
+    ...quoted,
+    ...section('The first new errors and warnings that no finding quotes', 3, [
+      { lines: fresh.slice(0, FIRST_CHANGES).map((row) => changeLine(row, style)) },
+    ]),
+    ...section('Who could not reach whom', 3, peerMatrix(peers, style)),
+    ...section('Rates and values that moved', 3, [
+      { head: ['Over time', 'Change', 'Where', 'Line'], table: trends, chartColumn: 0 },
+    ]),
+  ];
+}
+
+function evidenceSource(line: Evidence, { clock, lines }: ReportStyle): Inline[] {
+  const facts = [clock(line.time), line.node, line.note && `(${line.note})`].filter(Boolean);
+  return [lines.link(line), { faint: ` ${facts.join(' ')}` }];
+}
+
+function evidenceText(line: Evidence): Text {
+  return line.record === undefined
+    ? markedText(line)
+    : [markedText(line), { faint: ' in ' }, { code: line.record }];
+}
+
+function findingDetail(finding: Finding, style: ReportStyle): Detail {
+  const lines = finding.evidence
+    .slice(0, OPEN_EVIDENCE)
+    .flatMap((line): Block[] => [{ paragraph: evidenceSource(line, style) }, style.lines.block(line)]);
+  return {
+    id: finding.id,
+    title: `${finding.id} ${finding.title}`,
+    blocks: [...describeFinding(finding, style), ...lines],
+  };
+}
+
+function actions({ answer, commandOf }: ReportInput): Block[] {
+  const tasks = answer.findings.flatMap(
+    ({ id, title, recommendations = [], verify: [fixed, sideEffects] = [] }) => {
+      const labeled = [
+        ...recommendations.map((text) => ['Do', text]),
+        ['Verify', fixed],
+        ['Watch for', sideEffects],
+      ];
+      const list = labeled.flatMap(([label, text]): Text[] =>
+        text ? [[{ strong: `${label}:` }, ` ${text}`]] : [],
+      );
+      return section(`${id} ${title}`, 3, [{ list, isTasks: true }]);
+    },
+  );
+  const steps = [
+    ...(answer.next_steps ?? []),
+    ...answer.findings.filter(isSerious).flatMap(({ next_steps = [] }) => next_steps),
+  ];
+  const commands = new Map(commandOf ? steps.map((step) => [commandOf(step), inPlainTerms(step.why)]) : []);
+  const blocks = Array.from(commands, ([command, why]) => ({
+    command,
+    why: `${why.charAt(0).toUpperCase()}${why.slice(1)}:`,
+  }));
+  return [...tasks, ...section('Commands to look further', 3, blocks)];
+}
+
+function openQuestions({
+  ruled_out: alternatives = [],
+  findings,
+  warnings = [],
+  omissions = [],
+}: AnalysisAnswer): Block[] {
+  const open = alternatives.filter(({ status }) => status === 'open').map(describeAlternative);
+  const unresolved = findings
+    .filter((finding) => isSerious(finding) && (finding.end === null || finding.end_unconfirmed))
+    .map(({ id, title }) => `Is ${id} over (${title})? The logs show no recovery.`);
+  const unread = [
+    ...warnings,
+    ...omissions.map(({ what, count }) => `Left out: ${what}${count ? ` (${count})` : ''}`),
+  ];
+  const blocks = [
+    ...(unresolved.length > 0 ? [{ list: unresolved }] : []),
+    ...section('Alternatives that remain possible', 3, [{ list: open }]),
+    ...section('What was not read or shown', 3, [{ list: unread.map(inPlainTerms) }]),
+  ];
+  return orElse(blocks, 'All input was read, and the analysis left no alternative open.');
+}
+
+/** `16:32:42.302 to 16:33:07.103 (25 s)` */
+function describePeriod(
+  { start, end, end_unconfirmed: isUnconfirmed }: Finding,
+  { clock }: ReportStyle,
+): string {
+  if (start === undefined) return '';
+  if (end === null) return `from ${clock(start)}, ongoing at the end of the logs`;
+  const unconfirmed = isUnconfirmed ? ', no recovery logged' : '';
+  if (end === undefined || end === start) return `at ${clock(start)}${unconfirmed}`;
+  const seconds = (Date.parse(end) - Date.parse(start)) / 1000;
+  const [value, unit] =
+    seconds < 120 ? [seconds, 's'] : seconds < 7200 ? [seconds / 60, 'min'] : [seconds / 3600, 'h'];
+  return `${clock(start)} to ${clock(end)} (${value < 10 ? Number(value.toPrecision(2)) : Math.round(value)} ${unit})${unconfirmed}`;
+}
+
+function listNames(names: readonly string[]): string {
+  const more = names.length - MAX_NAMES;
+  return names.slice(0, MAX_NAMES).join(', ') + (more > 0 ? ` and ${more} more` : '');
+}

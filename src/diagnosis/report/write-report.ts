@@ -1,0 +1,55 @@
+import { extname } from 'node:path';
+import { commandLine } from '../../common/safety/command-line.ts';
+import { writeOutput } from '../../common/safety/output-file.ts';
+import { sanitize } from '../../common/safety/safe-output.ts';
+import { absolutePattern } from '../../input/files/collect-paths.ts';
+import { streamName } from '../../input/files/open-inputs.ts';
+import { renderHtmlPage } from '../../pages/html.ts';
+import { renderMarkdownPage } from '../../pages/markdown.ts';
+import type { KeptAnalysis } from '../analysis-store.ts';
+import { fitSize } from '../answer/size/fit-size.ts';
+import type { AnalysisAnswer, Finding, NextStep, RunContext } from '../types.ts';
+import { ContextLines } from './context-lines.ts';
+import { buildPostmortem, type ReportInput } from './postmortem.ts';
+
+/** A report is written to a file, so it may hold much more than an answer. */
+const REPORT_BYTES = 1_600_000;
+
+/** Writes the report atomically to a path that `checkOutputPath` returned. */
+export async function writeReport(path: string, kept: KeptAnalysis, context: RunContext): Promise<void> {
+  const { analysis, call } = kept;
+  const fitted = fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call });
+  const safe = sanitize({ answer: withMatchedWords(fitted, analysis.findings), charts: kept.charts });
+  const lines = new ContextLines();
+  const report = buildPostmortem({ ...safe, commandOf: await commandsFor(call, context.baseFolder) }, lines);
+  if (extname(path).toLowerCase() !== '.html')
+    return writeOutput(path, renderMarkdownPage(report), 'report_path');
+  const details = [...(report.details ?? []), ...(await lines.read(kept, context))];
+  await writeOutput(path, renderHtmlPage({ ...report, details }, 'incident'), 'report_path');
+}
+
+/** An answer leaves out which words of a line matched. A report highlights them. */
+function withMatchedWords(answer: AnalysisAnswer, originals: readonly Finding[]): AnalysisAnswer {
+  const findings = answer.findings.map((finding) => {
+    const { evidence: all = [] } = originals.find(({ id }) => id === finding.id) ?? {};
+    const evidence = finding.evidence.map((quote) => {
+      const words = all.find(({ file, line }) => file === quote.file && line === quote.line)?.words;
+      return words === undefined ? quote : { ...quote, words };
+    });
+    return { ...finding, evidence };
+  });
+  return { ...answer, findings };
+}
+
+/** Commands name the logs, not the analysis, and so still work when its id has expired. */
+async function commandsFor(
+  call: KeptAnalysis['call'],
+  baseFolder: string,
+): Promise<ReportInput['commandOf']> {
+  const given = [call.paths].flat().map(String);
+  if (given.some((path) => streamName(path) !== undefined)) return undefined;
+  const paths = sanitize(await Promise.all(given.map((path) => absolutePattern(path, baseFolder))));
+  const { timezone, date_order } = call;
+  return ({ tool, arguments: own }: NextStep) =>
+    commandLine({ tool, arguments: tool === 'query_logs' ? { ...own, timezone, date_order } : own }, paths);
+}

@@ -1,0 +1,87 @@
+import { absolutePattern } from '../../input/files/collect-paths.ts';
+import { streamName } from '../../input/files/open-inputs.ts';
+import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
+import { absoluteArguments } from '../../logs/time-range.ts';
+import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
+import { type AnalysisRun, analyzeLogs } from '../analyze-logs.ts';
+import type { AnalyzeRequest, RunContext } from '../types.ts';
+import { type FileVersions, fileVersions } from './file-versions.ts';
+import { type SavedCall, saveCall } from './saved-call.ts';
+
+/**
+ * Analyzes logs, unless the store has the complete result of the same request on the same files. Either way the id of
+ * the result works in later calls, also in other processes.
+ * @param call the arguments of the tool, from which follow-up calls are built
+ * @throws UserError like `analyzeLogs`
+ */
+export async function analyzeOnce(
+  request: AnalyzeRequest & RequestedRange,
+  call: Record<string, unknown>,
+  context: RunContext & { analyses: AnalysisStore },
+): Promise<KeptAnalysis> {
+  // Taken before reading, so that a write during the analysis counts as a change.
+  const logs = await fileVersions(request.paths, context);
+  const baseline = request.baselinePaths && (await fileVersions(request.baselinePaths, context));
+  const key = resultKey(request, context.baseFolder, request.baselinePaths ? [logs, baseline] : [logs]);
+  let kept = key === undefined ? undefined : context.analyses.list().find((known) => known.key === key);
+  let range: TimeRange = request;
+  if (kept === undefined) {
+    const run = await analyzeLogs(request, context);
+    const isComplete = run.analysis.unread === undefined && !run.isOutOfTime;
+    range = run.range;
+    kept = { ...keep(run, call), ...(isComplete && key !== undefined && { key }) };
+  }
+  context.signal?.throwIfAborted();
+  kept = { ...kept, call: request.isRelative === true ? { ...call, ...absoluteArguments(range) } : call };
+  if (logs !== undefined) {
+    saveCall(kept.id, {
+      request: await savedRequest(request, range, context.baseFolder),
+      hadNodes: request.nodes !== undefined,
+      version: logs.stable,
+      ...(baseline && { baselineVersion: baseline.stable }),
+    });
+  }
+  context.analyses.put(kept);
+  return kept;
+}
+
+/** What the store keeps of a run. */
+export function keep(run: AnalysisRun, call: Record<string, unknown>): KeptAnalysis {
+  // A quoted line can be a slice that keeps a whole chunk of its file alive. Its copy is not.
+  const { analysis, charts } = structuredClone({ analysis: run.analysis, charts: run.charts });
+  return { ...run.stored, findings: analysis.findings, analysis, charts, call };
+}
+
+/** Undefined if the same request could have another result later. */
+function resultKey(
+  request: AnalyzeRequest & RequestedRange,
+  baseFolder: string,
+  versions: readonly (FileVersions | undefined)[],
+): string | undefined {
+  const exact = versions.map((version) => version?.exact);
+  if (request.isRelative === true || exact.includes(undefined)) return undefined;
+  // These two only decide how much of the result an answer shows.
+  const { detail, maxBytes, ...deciding } = request;
+  return JSON.stringify([deciding, baseFolder, exact]);
+}
+
+async function savedRequest(
+  { paths, baselinePaths, check, timezone, dateOrder, maxFindings }: AnalyzeRequest,
+  { sinceMs, untilMs }: TimeRange,
+  baseFolder: string,
+): Promise<SavedCall['request']> {
+  const absolute = (given: readonly string[]): Promise<string[]> =>
+    Promise.all(given.map((path) => absolutePattern(path, baseFolder)));
+  // The path of a paste is a digest of its text.
+  const isOnDisk = baselinePaths?.every((path) => streamName(path) === undefined);
+  return {
+    paths: await absolute(paths),
+    ...(baselinePaths && { baselinePaths: isOnDisk ? await absolute(baselinePaths) : [] }),
+    ...(check && { check }),
+    ...(sinceMs !== undefined && { sinceMs }),
+    ...(untilMs !== undefined && { untilMs }),
+    ...(timezone !== undefined && { timezone }),
+    ...(dateOrder && { dateOrder }),
+    maxFindings,
+  };
+}

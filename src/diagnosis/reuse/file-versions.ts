@@ -1,0 +1,56 @@
+import { createHash } from 'node:crypto';
+import { statSync } from 'node:fs';
+import { errorReason, GroupedWarnings } from '../../common/problems.ts';
+import { type Collected, collectPaths } from '../../input/files/collect-paths.ts';
+import { streamName } from '../../input/files/open-inputs.ts';
+import { DEFAULT_MAX_FILES } from '../../logs/find-files.ts';
+import type { RunContext } from '../types.ts';
+
+/** Digests of the state of all files under some paths. */
+export interface FileVersions {
+  count: number;
+  /** Of names, sizes and modification times. It stays the same across reboots and restores from a backup. */
+  stable: string;
+  /** Changes with any file, even if its modification time is set back. Undefined if a change could go unnoticed. */
+  exact: string | undefined;
+}
+
+/** File systems with round timestamps count in steps up to this long. A second write within a step leaves no trace. */
+const COARSE_CLOCK_MS = 2000;
+
+/**
+ * The versions of the files that an analysis of `paths` would find. It opens none of them. Undefined if a path is
+ * pasted text or a pipe.
+ * @throws UserError if a path is missing or outside the allowed folders.
+ */
+export async function fileVersions(
+  paths: readonly string[],
+  { baseFolder, mayRead, signal }: RunContext,
+): Promise<FileVersions | undefined> {
+  if (paths.some((path) => streamName(path) !== undefined)) return undefined;
+  const problems = new GroupedWarnings();
+  const options = { baseFolder, mayRead, signal, problems, maxFiles: DEFAULT_MAX_FILES };
+  return digestVersions(await collectPaths(paths, options), problems);
+}
+
+function digestVersions({ candidates, leftOut, empty }: Collected, problems: GroupedWarnings): FileVersions {
+  const stable = createHash('sha256');
+  const exact = createHash('sha256').update(JSON.stringify([leftOut, empty, problems.lines(String)]));
+  let isSettled = true;
+  for (const { path, realPath } of [...candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1))) {
+    try {
+      const { size, mtimeMs, ctimeMs, dev, ino } = statSync(realPath);
+      stable.update(`${path}\0${size}:${mtimeMs}\0`);
+      exact.update(`${path}\0${size}:${mtimeMs}:${ctimeMs}:${dev}:${ino}\0`);
+      if (ctimeMs % 10 === 0 && Date.now() - ctimeMs < COARSE_CLOCK_MS) isSettled = false;
+    } catch (error) {
+      stable.update(`${path}\0${errorReason(error)}\0`);
+      isSettled = false;
+    }
+  }
+  return {
+    count: candidates.size,
+    stable: stable.digest('hex'),
+    exact: isSettled ? exact.digest('hex') : undefined,
+  };
+}

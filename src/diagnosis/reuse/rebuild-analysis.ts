@@ -1,0 +1,81 @@
+import { UserError } from '../../common/user-error.ts';
+import { absoluteArguments } from '../../logs/time-range.ts';
+import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
+import { analyzeLogs } from '../analyze-logs.ts';
+import type { RunContext } from '../types.ts';
+import { keep } from './analyze-once.ts';
+import { fileVersions } from './file-versions.ts';
+import type { SavedCall } from './saved-call.ts';
+
+const CHANGED =
+  'The files have changed since this analysis ran. It was rebuilt from their current content, so its findings, node names and line numbers may differ.';
+const NO_BASELINE = 'This analysis was rebuilt without its baseline, which can no longer be read.';
+const ALL_NODES = 'This analysis was rebuilt for all nodes, because the cache stores no node names.';
+const PARTIAL =
+  'The time budget ended while this analysis was rebuilt, so its findings are incomplete and nodes are named after their files or streams. Repeat the call to try again.';
+
+/**
+ * Runs a saved call again under its id, within the allowed folders and the budget of `context`. The store keeps the
+ * result unless the budget cut it short.
+ * @throws UserError if the logs cannot be read.
+ */
+export async function rebuildAnalysis(
+  id: string,
+  saved: SavedCall,
+  context: RunContext & { analyses: AnalysisStore },
+): Promise<KeptAnalysis> {
+  try {
+    const kept = await runAgain(id, saved, context);
+    context.signal?.throwIfAborted();
+    if (!kept.warnings?.includes(PARTIAL)) context.analyses.put(kept);
+    return kept;
+  } catch (error) {
+    if (!(error instanceof UserError)) throw error;
+    throw new UserError(`analysis_id "${id}" cannot be rebuilt from its logs: ${error.message}`);
+  }
+}
+
+async function runAgain(id: string, saved: SavedCall, context: RunContext): Promise<KeptAnalysis> {
+  const { baselinePaths, ...withoutBaseline } = saved.request;
+  const version = (await fileVersions(saved.request.paths, context))?.stable;
+  const baselineVersion = await readableVersion(baselinePaths ?? [], context);
+  const request = baselineVersion === undefined ? withoutBaseline : saved.request;
+  const run = await analyzeLogs({ ...request, analysisId: id, detail: 'full', maxBytes: Infinity }, context);
+  const isChanged =
+    version !== saved.version || (baselineVersion ?? saved.baselineVersion) !== saved.baselineVersion;
+  const warnings = [
+    ...(run.isOutOfTime ? [PARTIAL] : []),
+    ...(isChanged ? [CHANGED] : []),
+    ...(baselinePaths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),
+    ...(saved.hadNodes ? [ALL_NODES] : []),
+  ];
+  const kept = { ...keep(run, toolArguments(request)), warnings };
+  if (warnings.length > 0) kept.analysis.warnings = [...warnings, ...(kept.analysis.warnings ?? [])];
+  // Nodes whose logs were not reached would have no name at all.
+  const { resolveNode, nodesNamed, ...withoutNames } = kept;
+  return run.isOutOfTime ? withoutNames : kept;
+}
+
+/** Undefined if the paths lead to no file that may be read. */
+async function readableVersion(paths: readonly string[], context: RunContext): Promise<string | undefined> {
+  try {
+    const versions = await fileVersions(paths, context);
+    return versions?.count === 0 ? undefined : versions?.stable;
+  } catch (error) {
+    if (error instanceof UserError) return undefined;
+    throw error;
+  }
+}
+
+function toolArguments(request: SavedCall['request']): Record<string, unknown> {
+  const { paths, check, baselinePaths, timezone, dateOrder, maxFindings } = request;
+  return {
+    paths,
+    ...absoluteArguments(request),
+    ...(check && { check }),
+    ...(baselinePaths && { baseline_paths: baselinePaths }),
+    ...(timezone !== undefined && { timezone }),
+    ...(dateOrder && { date_order: dateOrder }),
+    max_findings: maxFindings,
+  };
+}

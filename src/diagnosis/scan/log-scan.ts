@@ -1,0 +1,359 @@
+import type { SignalMatch } from '../../catalog/signals/signal.ts';
+import type { FileReport, LogEvent } from '../../logs/event.ts';
+import { hasRest, LazyEvent, retain, withOwnFields } from '../../logs/lazy-event.ts';
+import { parseStackTrace } from '../../logs/stack-trace.ts';
+import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
+import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
+import { shapeOf } from '../../logs/templates/shape.ts';
+import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
+import { strideFor } from '../facts/fields/column-set.ts';
+import { type Omitted, spread } from '../facts/omitted.ts';
+import type { SignalExcerpt } from './excerpt-log.ts';
+import { newSampling, type Sampling, shouldSample, trackBursts } from './excerpt-log.ts';
+import {
+  CRASH_REPORT,
+  endsProcess,
+  FIRST_LINES,
+  FIRST_LINES_AGAIN,
+  matchExcerpt,
+  NEW_PROCESS,
+  structuralExcerpt,
+} from './excerpts.ts';
+import type { ProgramRoles, RolesByStream } from './programs.ts';
+import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
+import { inferPreviousEnd, RestartTracker } from './restarts.ts';
+import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
+import { CoordinationFollower } from './statements/followed-records.ts';
+import {
+  countSignals,
+  factCollectors,
+  mergeStreamScans,
+  NEEDS_PREVIOUS,
+  previousRecord,
+  rateOf,
+  rememberRecord,
+  type StreamScan,
+  StreamTable,
+} from './stream-scan.ts';
+import { countOmitted, countRecord, type Variant, VariantTable, variantKind } from './variants.ts';
+
+const STABLE_PID_RECORDS = 20;
+const MAX_PID_SWITCHES = 2;
+const MAX_SHAPES = 100_000;
+const MAX_VARIANTS_PER_SHAPE = 256;
+/** Omitted records with a signal get an excerpt this often, so that an episode of them stays one. */
+const OMITTED_EXCERPT_MS = 10_000;
+const MAX_OMITTED_EXCERPTS = 8;
+
+/** Omitted records of a reduced log. */
+export interface OmittedRecords extends Omitted {
+  /** A record of their template that the log has. If they are mixed, any record of their node. */
+  like: LogEvent;
+  isMixed: boolean;
+}
+
+/**
+ * One pass over log records. It collects the templates, signals, facts and node names of each stream. Memory is
+ * bounded for any log length, and scans that share their shapes merge in any order. An indexed record is parsed only if
+ * it is the first of its shape or is sampled.
+ */
+export class LogScan {
+  readonly miner: TemplateMiner;
+  readonly #streams: StreamTable;
+  readonly streams: ReadonlyMap<string, StreamScan>;
+  readonly variants = new VariantTable();
+  readonly origins: ReadonlyMap<number, TemplateOrigin>;
+  /** Files that are sorted newest first. Their records arrive from the last line to the first. */
+  readonly reversedFiles = new Set<string>();
+  /** The lines and records of each file, regardless of the requested time range. */
+  readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
+  readonly vocabulary: ScanVocabulary;
+  readonly #catalog: ShapeCatalog;
+  readonly #stride: number;
+  /** Undefined for a long log, most of whose records are never parsed. */
+  readonly #follower: CoordinationFollower | undefined;
+  #shapes = new ShapeTable<ShapeInfo>();
+  /** The current source. `#clockMs` is its latest timestamp. */
+  #source = '';
+  #clockMs: number | undefined;
+  /** The stream of the previous record. */
+  #last: StreamScan | undefined;
+  #records = 0;
+  /** The current record is from a period of which a reduced log has only some. */
+  #isSample = false;
+  readonly #samplings = new Map<number, Sampling>();
+  readonly #restarts = new RestartTracker();
+
+  readonly #roles: RolesByStream;
+
+  /**
+   * @param bytes the input size, if known. The numbers of a long log are sampled.
+   * @param roles the program roles that an earlier pass found.
+   */
+  constructor(catalog: ShapeCatalog, bytes = 0, roles: RolesByStream = new Map()) {
+    this.#roles = roles;
+    this.#catalog = catalog;
+    this.vocabulary = catalog.vocabulary;
+    this.miner = catalog.miner;
+    this.origins = catalog.origins;
+    this.#stride = strideFor(bytes);
+    this.#follower = this.#stride === 1 ? new CoordinationFollower() : undefined;
+    this.#streams = new StreamTable(this.#stride, catalog.excerpts);
+    this.streams = this.#streams.byKey;
+  }
+
+  /** Whether the limit on streams merged some nodes. */
+  get hasTooManyStreams(): boolean {
+    return this.#streams.isFull;
+  }
+
+  /** Adds the next record of a file. `source` is the file name without its rotation suffix. */
+  add(file: string, source: string, event: LogEvent): void {
+    if (source !== this.#source) {
+      this.#source = source;
+      this.#clockMs = undefined;
+    }
+    if (event.timeMs !== undefined) this.#clockMs = event.timeMs;
+    const { program } = event;
+    const writer = this.#streams.of(file, source, event.node);
+    const roles = program === undefined ? undefined : this.#roles.get(writer.key);
+    const stream = this.#streamOf(writer, roles, program);
+    if (stream.records++ === 0)
+      stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
+    this.#records++;
+    const info = this.#infoFor(file, stream, event);
+    const { template, signals, nameSearch } = info.known;
+    info.sampling.records++;
+    this.miner.count(template);
+    const variant = this.#variantOf(event, info);
+    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs, this.#stride > 1);
+    const { names } = this.#catalog;
+    if (names.wants(nameSearch, stream.nameSearch))
+      names.read(nameSearch, stream.nameSearch, event, stream.hints);
+    if (program !== undefined) stream.programs.add(program, event, signals);
+    if (program !== undefined && stream.programs.isColocated(roles, program)) {
+      stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#stride);
+      stream.colocatedFacts.switchFile(file);
+      stream.colocatedFacts.add(withOwnFields(event), template.id);
+      this.#addSignals(stream, event, info);
+    } else this.#addServiceRecord(file, stream, event, info);
+  }
+
+  #streamOf(writer: StreamScan, roles: ProgramRoles | undefined, program: string | undefined): StreamScan {
+    const extraServer = roles?.extraServers.get(program ?? '');
+    return extraServer === undefined ? writer : this.#streams.substream(writer, extraServer.name);
+  }
+
+  /** Adds the records that a reduced log omits in one period to all counts and rates. */
+  addOmitted(file: string, source: string, all: readonly OmittedRecords[]): void {
+    const periods = new Map<FactCollector, Omitted & { templates: OmittedTemplate[] }>();
+    for (const omitted of all) {
+      const { like, fromMs, toMs, count } = omitted;
+      const writer = this.#streams.of(file, source, like.node);
+      const roles = this.#roles.get(writer.key);
+      const stream = this.#streamOf(writer, roles, like.program);
+      const isColocated = like.program !== undefined && stream.programs.isColocated(roles, like.program);
+      const facts = (isColocated && stream.colocatedFacts) || stream.facts;
+      const period = periods.get(facts) ?? { fromMs, toMs, count: 0, templates: [] };
+      periods.set(facts, period);
+      period.fromMs = Math.min(period.fromMs, fromMs);
+      period.toMs = Math.max(period.toMs, toMs);
+      period.count += count;
+      stream.records += count;
+      if (omitted.isMixed) continue;
+      const info = this.#infoFor(file, stream, like);
+      period.templates.push({ fromMs, toMs, count, templateId: info.known.template.id, level: like.level });
+      this.#countOmitted(stream, omitted, info);
+    }
+    for (const [facts, { templates, ...period }] of periods) facts.addOmitted(period, templates);
+  }
+
+  #countOmitted(stream: StreamScan, omitted: OmittedRecords, info: ShapeInfo): void {
+    const { like, count } = omitted;
+    info.sampling.records += count;
+    this.miner.count(info.known.template, count);
+    const variant = this.#variantOf(like, info);
+    if (variant !== undefined) countOmitted(variant, stream, like, omitted);
+    if (info.known.signals.length === 0) return;
+    for (const signal of info.known.signals) rateOf(stream, signal).addOmitted(omitted);
+    for (const match of this.#matchesOf(like, info)) {
+      const excerpt = matchExcerpt(match, stream, like, info, undefined, undefined);
+      spread(omitted, OMITTED_EXCERPT_MS, MAX_OMITTED_EXCERPTS, (middleMs, weight) => {
+        const timeMs = Math.round(middleMs);
+        const place = { timeMs, placedMs: timeMs, previousEnd: undefined, pid: undefined };
+        stream.excerpts.add({ ...excerpt, ...place, weight, isThinned: true });
+      });
+    }
+  }
+
+  /**
+   * Describes the next record of a reduced log.
+   * @param isAfterOmitted records were omitted between the previous record and it
+   * @param isSample it is from a period of which the log has only some records
+   */
+  expect(isAfterOmitted: boolean, isSample: boolean): void {
+    this.#isSample = isSample;
+    if (!isAfterOmitted) return;
+    for (const stream of this.streams.values()) {
+      for (const facts of factCollectors(stream)) facts.interrupt();
+      stream.previousLine = undefined;
+      stream.previousMs = undefined;
+    }
+  }
+
+  /** Like `add`, but collects only what `programRoles` needs. */
+  addProgram(file: string, source: string, event: LogEvent): void {
+    const { program } = event;
+    if (program === undefined) return;
+    const stream = this.#streams.of(file, source, event.node);
+    stream.programs.add(program, event, this.#infoFor(file, stream, event).known.signals);
+  }
+
+  /** The roles of the programs in the streams that have several. With them, another scan keeps those apart. */
+  programRoles(): RolesByStream {
+    const roles = new Map<string, ProgramRoles>();
+    for (const [key, { programs }] of this.streams) {
+      const own = programs.roles();
+      if (own) roles.set(key, own);
+    }
+    return roles;
+  }
+
+  #variantOf(event: LogEvent, { known, variants }: ShapeInfo): Variant | undefined {
+    const key = known.hasTraceField
+      ? `${event.level} ${shapeOf(parseStackTrace(event)?.cause ?? '')}`
+      : event.level;
+    let variant = variants.get(key);
+    if (variant === undefined && !variants.has(key)) {
+      const kind = known.variants.get(key) ?? variantKind(event, known.template, known.signals);
+      if (known.variants.size < MAX_VARIANTS_PER_SHAPE) known.variants.set(key, kind);
+      variant = this.variants.of(kind);
+      if (variants.size < MAX_VARIANTS_PER_SHAPE) variants.set(key, variant);
+    }
+    return variant;
+  }
+
+  /** Adds a record of the stream's own service, as opposed to a co-located process. */
+  #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    const { known } = info;
+    stream.facts.add(withOwnFields(event), known.template.id, this.#follower, this.#isSample);
+    // A sample favors rare records, so its share of failed requests is too high.
+    if (known.readRequest !== undefined && !this.#isSample)
+      stream.facts.requests.offer(known.readRequest, event, file);
+    this.#watchForRestart(stream, event, info);
+    if (hasRest(event) ? known.isCrashReport : endsProcess(event))
+      stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));
+    if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.pidsAreThreads)
+      this.#changeProcess(stream, event, info);
+    this.#addSignals(stream, event, info);
+    rememberRecord(stream, event, info);
+    this.#last = stream;
+  }
+
+  #addSignals(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    if (info.known.signals.length === 0) return;
+    // The nodes of a file share a template's sampling, which could skip all records of one of them.
+    const isFirst = countSignals(stream, event.timeMs, info.known.signals);
+    if (event.timeMs !== undefined) trackBursts(info.sampling, event.timeMs);
+    if (isFirst || shouldSample(info.sampling)) this.#addExcerpts(stream, retain(event), info);
+    info.sampling.matched++;
+  }
+
+  /**
+   * Takes over the results of a scan with the same shapes.
+   * @param isCut whether its log was not read to the end
+   */
+  merge(other: LogScan, isCut = false): void {
+    this.#streams.isFull ||= other.#streams.isFull;
+    this.variants.merge(other.variants);
+    for (const theirs of other.streams.values()) {
+      theirs.facts.activity.isCut = isCut;
+      this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs));
+    }
+  }
+
+  /** Takes its records out of the shared counts and budgets, when another scan replaces it. */
+  discard(): void {
+    for (const [id, { records }] of this.#samplings) this.miner.count({ id }, -records);
+    for (const { excerpts } of this.streams.values()) excerpts.replace([]);
+  }
+
+  #infoFor(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
+    const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+    return this.#shapes.get(shape) ?? this.#learn(shape, file, stream, retain(event));
+  }
+
+  #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
+    const known = this.#catalog.describe(shape, event);
+    const { template } = known;
+    this.#catalog.addOrigin(template, file, event);
+    stream.formats.set(event.format, (stream.formats.get(event.format) ?? 0) + 1);
+    let sampling = this.#samplings.get(template.id);
+    if (!sampling) {
+      sampling = newSampling(this.#records, this.#stride > 1);
+      this.#samplings.set(template.id, sampling);
+    }
+    const info: ShapeInfo = { known, sampling, variants: new Map() };
+    if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
+    this.#shapes.add(shape, info);
+    return info;
+  }
+
+  /** Records the templates that open a log, and their recurrences. */
+  #watchForRestart(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    if (this.#restarts.addFirstLine(stream, event, info.known.template.id)) {
+      stream.excerpts.add(this.#structuralExcerpt(FIRST_LINES, stream, event, info));
+      return;
+    }
+    const first = this.#restarts.countRecurrence(stream, info.known.template.id);
+    if (first === undefined) return;
+    const previousEnd = first === 0 ? inferPreviousEnd(stream, event.timeMs) : undefined;
+    if (first === 0) stream.lastRecurrenceMs = event.timeMs;
+    stream.excerpts.add({ ...this.#structuralExcerpt(FIRST_LINES_AGAIN, stream, event, info), previousEnd });
+  }
+
+  /**
+   * Handles a change of PID. The process is new if the previous one logged its exit, or if the previous one was
+   * the only writer for a long time and does not write again.
+   */
+  #changeProcess(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    if (stream.pidSwitches > MAX_PID_SWITCHES && stream.pendingNewProcess === undefined) return;
+    const isKnownPid = event.pid !== undefined && this.#restarts.isKnownPid(stream, event.pid);
+    if (stream.pendingNewProcess !== undefined) {
+      const isBack = event.pid === stream.pendingNewProcess.previousPid;
+      stream.pendingNewProcess = undefined;
+      if (isBack) return;
+    }
+    if (stream.previousPid === undefined || isKnownPid) return;
+    const wasSoleWriter = stream.samePidCount >= STABLE_PID_RECORDS;
+    if (!wasSoleWriter && !stream.loggedExit) stream.pidSwitches++;
+    if (stream.pidSwitches > MAX_PID_SWITCHES) return;
+    // PostgreSQL has one process per session, and each reports the server's shutdown to its client.
+    if (
+      event.format.startsWith('postgres') &&
+      (!stream.loggedExit || info.known.signals.includes('server-answer'))
+    )
+      return;
+    if (stream.loggedExit) stream.excerpts.add(this.#structuralExcerpt(NEW_PROCESS, stream, event, info));
+    else if (wasSoleWriter)
+      stream.pendingNewProcess = this.#structuralExcerpt(NEW_PROCESS, stream, event, info);
+    stream.loggedExit = false;
+  }
+
+  #structuralExcerpt(signal: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): SignalExcerpt {
+    const previous = previousRecord(stream, this.#last);
+    return structuralExcerpt(signal, stream, retain(event), info.known.template.id, this.#clockMs, previous);
+  }
+
+  #matchesOf(event: LogEvent, { known: { plain, capturing } }: ShapeInfo): readonly SignalMatch[] {
+    return capturing.length === 0 ? plain : [...plain, ...this.vocabulary.matcher.rematch(event, capturing)];
+  }
+
+  #addExcerpts(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
+    for (const match of this.#matchesOf(event, info)) {
+      const previous = NEEDS_PREVIOUS.has(match.signal) ? previousRecord(stream, this.#last) : undefined;
+      stream.excerpts.add(matchExcerpt(match, stream, event, info, this.#clockMs, previous));
+    }
+  }
+}

@@ -1,0 +1,68 @@
+import type { Rule } from '../../catalog/signals/phrase-index.ts';
+import type { SignalMatch } from '../../catalog/signals/signal.ts';
+import type { LogEvent } from '../../logs/event.ts';
+import type { RequestReader } from '../../logs/requests/served-request.ts';
+import type { Template } from '../../logs/templates/template-miner.ts';
+import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
+import { exceptionClass, exceptionLine } from '../facts/stack-traces.ts';
+import type { Sampling } from './excerpt-log.ts';
+import type { ShapeNames } from './name-search.ts';
+import type { Variant, VariantKind } from './variants.ts';
+
+/** What is computed once for all records of a shape, in any log. */
+export interface KnownShape {
+  template: Template;
+  signals: readonly string[];
+  /** The matching phrases with captures. They are matched again on each sampled record. */
+  capturing: readonly Rule[];
+  /** The other matches, taken from the first record. */
+  plain: readonly SignalMatch[];
+  nameSearch: ShapeNames;
+  /** Whether the record reports that its process exits. */
+  ends: boolean;
+  /** Whether the record has several lines and is the last of its process. */
+  isCrashReport: boolean;
+  hasTraceField: boolean;
+  readRequest: RequestReader | undefined;
+  /** Keyed by what the shape of a JSON record omits: the level and, with `hasTraceField`, the stack trace's cause. */
+  variants: Map<string | undefined, VariantKind>;
+}
+
+/** A shape in one log. */
+export interface ShapeInfo {
+  known: KnownShape;
+  sampling: Sampling;
+  /** Keyed like those of `known`. A value is undefined if the variant table was full. */
+  variants: Map<string | undefined, Variant | undefined>;
+}
+
+const EXCEPTION_SEPARATOR = ' <- ';
+
+/**
+ * The text that a record's template is mined from: the message, plus the exception class of an error with a stack
+ * trace. Frameworks log all exceptions with the same message, so a new one would hide among the usual ones.
+ */
+export function templateInput(event: LogEvent): string {
+  const { message, level } = event;
+  if (level !== 'error' && level !== 'fatal') return message;
+  const thrown = exceptionClass(event.own ?? event);
+  // Many programs begin an ordinary continuation line with `Error:`.
+  return thrown === undefined || thrown === 'Error' ? message : message + EXCEPTION_SEPARATOR + thrown;
+}
+
+/** Removes the exception class from a template, because class names cause false keyword matches. */
+export function stripExceptionClass(template: string): string {
+  const at = template.lastIndexOf(EXCEPTION_SEPARATOR);
+  return at < 0 ? template : template.slice(0, at);
+}
+
+/** The first record of a template. */
+export interface TemplateOrigin extends Excerpt {
+  /** The line of its stack trace that names the error. */
+  thrown: string | undefined;
+}
+
+export function templateOrigin(file: string, event: LogEvent): TemplateOrigin {
+  const raw = exceptionLine(event);
+  return { ...excerptOf(file, event), thrown: raw && excerptOf(file, { ...event, raw }).text };
+}

@@ -1,0 +1,97 @@
+import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import type { Rule } from '../../catalog/signals/phrase-index.ts';
+import { SignalMatcher } from '../../catalog/signals/signal-matcher.ts';
+import { isProblem, type LogEvent } from '../../logs/event.ts';
+import { createRequestReader } from '../../logs/requests/request-reader.ts';
+import { parseStackTrace } from '../../logs/stack-trace.ts';
+import { mix, ShapeTable } from '../../logs/templates/record-shape.ts';
+import { type KeptTokens, keepTokens } from '../../logs/templates/shape.ts';
+import { type Template, TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { ExcerptBudget } from './excerpt-log.ts';
+import { endsProcess, signalsExit } from './excerpts.ts';
+import { NameSearch, newShapeNames } from './name-search.ts';
+import { type KnownShape, type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
+
+const MAX_SHAPES = 100_000;
+
+/** The catalog's phrases, compiled once and shared by all scans. */
+export interface ScanVocabulary {
+  matcher: SignalMatcher;
+  kept: KeptTokens;
+}
+
+export function prepareVocabulary(matcher: SignalMatcher): ScanVocabulary {
+  return { matcher, kept: keepTokens(matcher.significantTokens) };
+}
+
+let cachedVocabulary: ScanVocabulary | undefined;
+
+/** The vocabulary of the shipped catalog. */
+export function standardVocabulary(): ScanVocabulary {
+  cachedVocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
+  return cachedVocabulary;
+}
+
+/** The shapes and templates of all logs of a pass. A shape is mined and matched once, however many logs have it. */
+export class ShapeCatalog {
+  readonly vocabulary: ScanVocabulary;
+  readonly miner = new TemplateMiner();
+  /** The earliest record of each template. */
+  readonly origins = new Map<number, TemplateOrigin>();
+  /** The allowances that all logs share. */
+  readonly names = new NameSearch();
+  readonly excerpts = new ExcerptBudget();
+  #shapes = new ShapeTable<KnownShape>();
+
+  constructor(vocabulary: ScanVocabulary) {
+    this.vocabulary = vocabulary;
+  }
+
+  /** What holds for all records with the shape of this fully parsed one. The record is not counted. */
+  describe(shape: number, event: LogEvent): KnownShape {
+    const key = mix(shape, layoutOf(event), isProblem(event.level) ? 1 : 0);
+    let known = this.#shapes.get(key);
+    if (known === undefined) {
+      known = this.#learn(event);
+      if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
+      this.#shapes.add(key, known);
+    }
+    return known;
+  }
+
+  /** Keeps a record if it is the earliest of its template so far. */
+  addOrigin({ id }: Template, file: string, event: LogEvent): void {
+    const known = this.origins.get(id);
+    if (!known || (event.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
+      this.origins.set(id, templateOrigin(file, event));
+  }
+
+  #learn(event: LogEvent): KnownShape {
+    const template = this.miner.add(templateInput(event));
+    this.miner.count(template, -1);
+    const { matcher } = this.vocabulary;
+    const found: Rule[] = [];
+    const matches = matcher.match(event, found);
+    const signals = matches.map((match) => match.signal);
+    const isCapturing = (signal: string): boolean => matcher.capturing.has(signal);
+    return {
+      template,
+      signals,
+      capturing: [...new Set(found.filter(({ signal }) => isCapturing(signal) && signals.includes(signal)))],
+      plain: matches.filter(({ signal }) => !isCapturing(signal)),
+      nameSearch: newShapeNames(),
+      ends: signalsExit(signals),
+      isCrashReport: event.rest !== undefined && endsProcess(event),
+      readRequest: createRequestReader(event),
+      hasTraceField: event.rest === undefined && parseStackTrace(event) !== undefined,
+      variants: new Map(),
+    };
+  }
+}
+
+/** Tells apart the keys of structured records. A shape omits them, but they decide how a request is read. */
+function layoutOf({ fields }: LogEvent): number {
+  let hash = 0;
+  for (const key in fields) hash = (Math.imul(hash, 31) + key.length * 256 + key.charCodeAt(0)) | 0;
+  return hash >>> 0;
+}

@@ -1,0 +1,44 @@
+import { loadCatalogue } from '../../../catalog/patterns/load-catalog.ts';
+import type { FactCollector } from '../../facts/fact-collector.ts';
+import type { RecordData } from '../../facts/fields/values.ts';
+import { MAX_FOLLOWED, type RecordFollower } from '../../facts/template-stats.ts';
+import { readStatement } from './statement.ts';
+import { type Meaning, Vocabulary } from './vocabulary.ts';
+
+/** Follows the templates that speak of tasks, progress or versions. Only one record of each template is examined. */
+export class CoordinationFollower implements RecordFollower {
+  left = MAX_FOLLOWED;
+  #vocabulary: Vocabulary | undefined;
+
+  follows(record: RecordData): boolean {
+    this.#vocabulary ??= new Vocabulary(loadCatalogue().coordination);
+    const vocabulary = this.#vocabulary;
+    const { values, vectors, events } = readStatement(record, vocabulary);
+    const names = [...values.keys()];
+    const has = (...meanings: Meaning[]): boolean =>
+      names.some((name) => vocabulary.means(name, ...meanings));
+    const isVersioned = vectors.size > 0 || has('version', 'position');
+    return (
+      has('task', 'progress', 'percent') ||
+      events.has('claim') ||
+      (events.has('advance') && [...values.values()].some((value) => value.endsWith('%'))) ||
+      (isVersioned && (has('hash', 'value') || events.has('write')))
+    );
+  }
+}
+
+/** The time from which records about tasks, progress or versions were no longer kept. Undefined if all were. */
+export function unfollowedFromMs(collectors: readonly FactCollector[]): number | undefined {
+  const follower = new CoordinationFollower();
+  const cut = collectors
+    .flatMap(({ templates }) => [...templates])
+    .filter(([, { missingFromMs, kept }]) => Number.isFinite(missingFromMs) && kept.length > 0)
+    .sort(([, a], [, b]) => a.missingFromMs - b.missingFromMs);
+  const examined = new Set<number>();
+  for (const [id, { kept, missingFromMs }] of cut) {
+    if (examined.has(id)) continue;
+    examined.add(id);
+    if (kept[0] !== undefined && follower.follows(kept[0].event)) return missingFromMs;
+  }
+  return undefined;
+}

@@ -1,0 +1,128 @@
+import { longestDurationMs } from '../../catalog/signals/captures.ts';
+import { groupBy } from '../../common/collections.ts';
+import { type FactOf, factsOf } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
+import { type Interval, MIN_OUTAGE_MS, overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import type { Node } from '../topology/node.ts';
+import type { Incarnation, Incarnations } from './incarnations.ts';
+import { isInMaintenance, type Maintenance } from './maintenance.ts';
+import type { Observed } from './observed.ts';
+
+/** Unplanned time in which a node's own log shows that it did not run. It starts at the node's last record. */
+export type Downtime = ExitDowntime | SilentDowntime;
+
+/** The process ended without a graceful shutdown. It lasts until the next incarnation is ready. */
+export interface ExitDowntime extends Interval {
+  readonly kind: 'exit';
+  readonly node: Node;
+  readonly incarnation: Incarnation;
+}
+
+/** The process logged nothing for unusually long, and did not restart. */
+export interface SilentDowntime extends Interval {
+  readonly kind: 'silence';
+  readonly node: Node;
+  /** The records on either side of the gap. */
+  readonly before: Excerpt | undefined;
+  readonly after: Excerpt | undefined;
+  /** What it logged on resuming that shows lost time. */
+  readonly onResume: readonly Observation[];
+  /** How unusual the gap is for this log: 0 if not at all, 4 if it is ten times the longest usual one. */
+  readonly surprise: number;
+  /** The usual time between two of its records, by which it may have outlived the last one. 0 if it reports the start. */
+  readonly usualGapMs: number;
+}
+
+/** A process noticed that time passed without it. */
+export const LOST_TIME: readonly string[] = [
+  'pause-noted',
+  'gc-pause',
+  'heartbeat-late',
+  'time-jump',
+  'stale-leader',
+];
+/** The times of a node's activity are exact to this much. */
+export const BIN_MS = 250;
+/** A gap must be about three times the longest usual one. */
+const MIN_SURPRISE = 2;
+
+/** Finds the downtime of all nodes, in time order. */
+export function downtimeOf(
+  observed: Observed,
+  incarnations: Incarnations,
+  maintenance: Maintenance,
+): Downtime[] {
+  const gaps = groupBy(factsOf(observed, 'silence'), ({ node }) => node);
+  const silences = observed.nodes
+    .flatMap((node) => silencesOf(observed, node, gaps.get(node) ?? []))
+    .filter((silence) => !isRestartOrShutdown(silence, incarnations, maintenance));
+  return [...exitsOf(incarnations), ...silences].sort((a, b) => a.startMs - b.startMs);
+}
+
+function exitsOf(incarnations: Incarnations): ExitDowntime[] {
+  return [...incarnations.values()]
+    .flat()
+    .filter(({ ending }) => ending !== 'running' && ending !== 'graceful')
+    .map((incarnation) => {
+      const { node, endMs, next } = incarnation;
+      return { kind: 'exit', node, incarnation, startMs: endMs, endMs: next?.readyMs ?? next?.startMs };
+    });
+}
+
+/** The gaps in a node's log that are unusual, or that end with a report of lost time. */
+function silencesOf(observed: Observed, node: Node, facts: readonly FactOf<'silence'>[]): SilentDowntime[] {
+  const reports = observed.observations.find(LOST_TIME, { observer: node }).filter(showsLostTime);
+  const unusual = facts
+    .filter(({ surprise, gapMs }) => surprise >= MIN_SURPRISE && gapMs >= MIN_OUTAGE_MS)
+    .map(({ startMs, endMs, before, after, surprise, typicalGapMs: usualGapMs }): SilentDowntime => {
+      const onResume = reports.filter(({ timeMs }) => Math.abs(timeMs - endMs) <= SAME_MOMENT_MS);
+      const interval = { startMs, endMs: after === undefined ? undefined : endMs };
+      return { kind: 'silence', node, ...interval, before, after, onResume, surprise, usualGapMs };
+    });
+  const reported: SilentDowntime[] = [];
+  for (const silence of reports.flatMap((report) => silenceBefore(observed, report))) {
+    // Several threads report the same pause.
+    const known = [...unusual, ...reported.slice(-1)];
+    if (!known.some((other) => overlap(other, silence, -BIN_MS))) reported.push(silence);
+  }
+  return [...unusual, ...reported];
+}
+
+/** The duration that a record reports: lost time, a wait or a clock difference. */
+export function reportedMs({ attrs, text }: Observation): number | undefined {
+  return attrs.ms ?? longestDurationMs(text);
+}
+
+/** Whether a record reports lost time, and more of it than a busy machine causes now and then. */
+export function showsLostTime(line: Observation): boolean {
+  return LOST_TIME.includes(line.signal) && (reportedMs(line) ?? Infinity) >= SAME_MOMENT_MS;
+}
+
+/** The time before a report of lost time, if the node logged nothing in it. Other threads may resume a moment earlier. */
+function silenceBefore({ activity }: Observed, report: Observation): SilentDowntime[] {
+  const { observer: node, timeMs: endMs, previous, untimed } = report;
+  const startMs = endMs - (reportedMs(report) ?? endMs - (previous?.timeMs ?? endMs));
+  if (untimed || endMs - startMs < REACTION_MS) return [];
+  if (activity.get(node)?.count(startMs + SAME_MOMENT_MS, endMs - SAME_MOMENT_MS) !== 0) return [];
+  const before = (previous?.timeMs ?? endMs) <= startMs + SAME_MOMENT_MS ? previous : undefined;
+  const lines = { before, after: report, onResume: [report] };
+  return [{ kind: 'silence', node, startMs, endMs, ...lines, surprise: 0, usualGapMs: 0 }];
+}
+
+/** Whether a gap in a node's log is the time between two incarnations or after the last, or planned downtime. */
+export function isRestartOrShutdown(
+  { node, startMs, endMs = Infinity }: Interval & { readonly node: Node },
+  incarnations: Incarnations,
+  maintenance: Maintenance,
+): boolean {
+  const isInGap = (timeMs: number): boolean => timeMs > startMs && timeMs <= endMs + REACTION_MS;
+  return (
+    isInMaintenance(maintenance, node, startMs + SAME_MOMENT_MS, ['restart', 'shutdown']) ||
+    (incarnations.get(node) ?? []).some(
+      (one) =>
+        (one.startLine !== undefined && isInGap(one.startMs)) ||
+        (one.ending !== 'running' && Math.abs(one.endMs - startMs) <= SAME_MOMENT_MS),
+    )
+  );
+}

@@ -1,0 +1,77 @@
+import { distinct, groupBy, soleItem } from '../../common/collections.ts';
+import { placeOf, placesOf } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
+import { TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
+import { CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, QUIET_GAP_MS } from '../evidence/time.ts';
+import type { Node } from '../topology/node.ts';
+import { type Episode, episodesOf, lastOf, rangeOf } from './episodes.ts';
+import type { LogGaps } from './log-gaps.ts';
+import type { Observed } from './observed.ts';
+
+/** What a caller would have logged if the name of a node had not disappeared. */
+interface Loss {
+  readonly signal: 'connection-refused' | 'peer-unreachable';
+  readonly subjects: readonly [Node];
+}
+
+/**
+ * Decides what each failed lookup shows. A container's name disappears with its process, and a pod's with its readiness,
+ * so such a lookup is a loss of contact with that node. Any other lookup is no evidence of a lost contact, whatever else
+ * its line says, because no connection was attempted.
+ */
+export function classifyLookups(observed: Observed, gaps: LogGaps): Observation[] {
+  const lookups = observed.observations.find(['dns-failure'], { baseline: true });
+  const losses = new Map<Observation, Loss>();
+  for (const [node, own] of groupBy(lookups, nameSought))
+    for (const episode of episodesOf(own)) {
+      const loss = node && lossBehind(observed, gaps, node, episode);
+      if (loss)
+        for (const lookup of [...episode, ...unnamedAround(observed, node, episode)])
+          losses.set(lookup, loss);
+    }
+  const unresolved = placesOf(lookups.filter((lookup) => !losses.has(lookup)));
+  return observed.observations.all
+    .filter((one) => !(UNREACHABLE.includes(one.signal) && unresolved.has(placeOf(one))))
+    .map((one) => (losses.has(one) ? { ...one, ...losses.get(one) } : one));
+}
+
+/** A name server that a lookup mentions was asked, not looked up. */
+function nameSought({ subjects }: Observation): Node | undefined {
+  return soleItem(subjects.filter(({ kind }) => kind !== 'nameserver'));
+}
+
+function lossBehind(observed: Observed, gaps: LogGaps, node: Node, lookups: Episode): Loss | undefined {
+  const [firstMs, lastMs] = [lookups[0].timeMs, lastOf(lookups).timeMs];
+  // Resolvers cache a missing name, so lookups can fail for a while after the node is back.
+  const own = gaps.get(node) ?? [];
+  const gap = own.find((each) => contains(each, firstMs, CLOCK_TOLERANCE_MS));
+  const endsWithGap = own.some((each) => lastMs >= each.startMs && lastMs <= each.endMs + LONG_TIMEOUT_MS);
+  if (gap?.kind === 'exit' && endsWithGap) return { signal: 'connection-refused', subjects: [node] };
+  const isOnlyName = lookupsAround(observed, lookups).every(
+    (lookup) => lookup.observer === node || [node, undefined].includes(nameSought(lookup)),
+  );
+  const wasUnready = (gap !== undefined && endsWithGap) || timedOutBefore(observed, node, firstMs);
+  return isOnlyName && wasUnready ? { signal: 'peer-unreachable', subjects: [node] } : undefined;
+}
+
+/** Whether a node's connections timed out, and the name server then answered that its name does not exist. */
+function timedOutBefore({ observations }: Observed, node: Node, timeMs: number): boolean {
+  const before = { fromMs: timeMs - LONG_TIMEOUT_MS, toMs: timeMs - 1 };
+  const signals = [...TIMED_OUT, 'no-route'];
+  return (
+    observations.has(['name-unknown'], { subject: node, fromMs: timeMs, toMs: timeMs + QUIET_GAP_MS }) &&
+    (observations.has(signals, { ...before, subject: node }) ||
+      observations.has(signals, { ...before, observer: node }))
+  );
+}
+
+function lookupsAround({ observations }: Observed, lookups: Episode): Observation[] {
+  return observations.find(['dns-failure'], rangeOf(lookups, CLOCK_TOLERANCE_MS));
+}
+
+/** The concurrent lookups of other nodes that do not say which name failed, if no other name does. */
+function unnamedAround(observed: Observed, node: Node, lookups: Episode): Observation[] {
+  const others = lookupsAround(observed, lookups).filter(({ observer }) => observer !== node);
+  const names = distinct(others.flatMap((lookup) => nameSought(lookup) ?? []));
+  return names.length === 1 ? others.filter((lookup) => nameSought(lookup) === undefined) : [];
+}

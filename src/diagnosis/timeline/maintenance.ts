@@ -1,0 +1,115 @@
+import { groupBy } from '../../common/collections.ts';
+import { isAfter } from '../evidence/observation.ts';
+import {
+  CLOCK_TOLERANCE_MS,
+  contains,
+  type Interval,
+  LONG_TIMEOUT_MS,
+  MIN_OUTAGE_MS,
+  SETTLE_MS,
+} from '../evidence/time.ts';
+import type { Node } from '../topology/node.ts';
+import type { Incarnation, Incarnations } from './incarnations.ts';
+import type { Handover, Leadership } from './leadership.ts';
+import type { Observed } from './observed.ts';
+
+/** A period in which errors from or about a node are expected. It includes the time that the cluster needs to settle. */
+export interface MaintenanceWindow extends Interval {
+  readonly node: Node;
+  /**
+   * `startup`: its first start, while the cluster forms. `restart`: from a graceful shutdown until it is back.
+   * `shutdown`: stopped gracefully and not restarted. `handover`: it gave up or took the lead in a planned change.
+   */
+  readonly kind: 'startup' | 'restart' | 'shutdown' | 'handover';
+}
+
+/** The maintenance windows of each node. */
+export type Maintenance = ReadonlyMap<Node, readonly MaintenanceWindow[]>;
+
+/** The kinds of window in which a node is starting or stopped on purpose. */
+export const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
+
+/** Faults on which some software shuts down in an orderly way. */
+const FORCES_SHUTDOWN = [
+  'no-route',
+  'connection-timeout',
+  'quorum-lost',
+  'partition-detected',
+  'no-space',
+  'out-of-memory',
+  'disk-error',
+  'data-corruption',
+];
+
+/** Whether a node is in maintenance at a time. By default, whether it is starting or stopped on purpose. */
+export function isInMaintenance(
+  maintenance: Maintenance,
+  node: Node,
+  timeMs: number,
+  kinds = EXPECTED_DOWN,
+): boolean {
+  return (maintenance.get(node) ?? []).some(
+    (window) => kinds.includes(window.kind) && contains(window, timeMs),
+  );
+}
+
+/** Finds the planned work: cluster formation, graceful restarts and shutdowns, and leader handovers. */
+export function maintenanceOf(
+  observed: Observed,
+  incarnations: Incarnations,
+  { handovers }: Leadership,
+): Maintenance {
+  const windows = [
+    ...[...incarnations.values()].flatMap((own) => [
+      ...startupWindow(observed, own[0]),
+      ...own.filter((one) => !isForcedToStop(observed, one)).flatMap(shutdownWindow),
+    ]),
+    ...handovers.flatMap(handoverWindows),
+  ];
+  return groupBy(
+    windows.sort((a, b) => a.startMs - b.startMs),
+    ({ node }) => node,
+  );
+}
+
+function settledMs({ startMs, readyMs = startMs }: Incarnation): number {
+  return readyMs + SETTLE_MS;
+}
+
+function startupWindow({ startMs }: Observed, first: Incarnation | undefined): MaintenanceWindow[] {
+  if (first?.startLine === undefined) return [];
+  return [
+    { kind: 'startup', node: first.node, startMs: startMs - CLOCK_TOLERANCE_MS, endMs: settledMs(first) },
+  ];
+}
+
+/**
+ * Whether a process shut itself down because of a fault. When a whole cluster is stopped, the last members lose the
+ * first, so errors do not count if another node had begun to shut down.
+ */
+function isForcedToStop({ observations }: Observed, { node, ending, endLine }: Incarnation): boolean {
+  if (ending !== 'graceful' || endLine === undefined) return false;
+  const toMs = endLine.timeMs;
+  const errors = observations.find(FORCES_SHUTDOWN, { observer: node, fromMs: toMs - MIN_OUTAGE_MS, toMs });
+  return (
+    errors.some((error) => isAfter(endLine, error)) &&
+    observations
+      .find(['process-stopping'], { fromMs: toMs - LONG_TIMEOUT_MS, toMs })
+      .every(({ observer }) => observer === node)
+  );
+}
+
+function shutdownWindow({ node, ending, endLine, endMs, next }: Incarnation): MaintenanceWindow[] {
+  if (ending !== 'graceful') return [];
+  const startMs = (endLine?.timeMs ?? endMs) - CLOCK_TOLERANCE_MS;
+  return [{ kind: next ? 'restart' : 'shutdown', node, startMs, endMs: next && settledMs(next) }];
+}
+
+function handoverWindows({ from, to, timeMs }: Handover): MaintenanceWindow[] {
+  return [from, to].map((node) => ({
+    kind: 'handover',
+    node,
+    startMs: timeMs - CLOCK_TOLERANCE_MS,
+    endMs: timeMs + SETTLE_MS,
+  }));
+}

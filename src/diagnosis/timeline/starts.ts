@@ -1,0 +1,226 @@
+import { groupBy } from '../../common/collections.ts';
+import { placeOf, placesOf } from '../evidence/evidence.ts';
+import { isAfter, type Observation } from '../evidence/observation.ts';
+import {
+  MAX_BACKOFF_MS,
+  MIN_OUTAGE_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  STARTUP_MS,
+  SUSTAINED_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
+import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../scan/excerpts.ts';
+import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
+import {
+  type Burst,
+  EXPLICIT_START,
+  exitBefore,
+  exitsBetween,
+  keywordSteps,
+  MIN_KEYWORD_STEPS,
+  repeatsFirstStart,
+  startAt,
+  startupBursts,
+} from './startup-lines.ts';
+
+const BANNER = 'process-started';
+/** A process that resumes after a pause logs these. A new one has no connection or role to lose yet. */
+const RESUME_SIGNALS = ['pause-noted', 'connection-timeout', 'connection-reset', 'leader-stepped-down'];
+
+/**
+ * The points for each sign of a restart. No single sign proves one: a component can log a banner, and a process that
+ * resumes or rejoins its cluster can repeat the first lines of its log.
+ */
+const POINTS = {
+  banner: 3,
+  ready: 1,
+  unitStarted: 2,
+  /** For each template that the log also begins with. */
+  firstLine: 1,
+  /** For each startup step that keywords suggest. */
+  keywordStep: 0.5,
+  repeatsFirstStart: 1,
+  /** The log begins with a start, and these lines have neither its first line nor a banner. */
+  unlikeFirstStart: -2,
+  /** Routine logging stops for long, and then the log's very first line recurs. */
+  interruptsRoutine: 1.5,
+  newProcess: 1.5,
+  otherPid: 1,
+  samePid: -3,
+  gap: 1,
+  longGap: 0.5,
+  exitBefore: 2,
+  resumes: -2.5,
+  unreachable: 1,
+  refused: 1,
+};
+const POINTS_NEEDED = 4;
+const MAX_KEYWORD_STEPS = 6;
+/** In a container, every start gets the same small process ids. */
+const MAX_REUSED_PID = 10;
+/** A log can have this many records before the banner of its first start. */
+const MAX_PREAMBLE_RECORDS = 40;
+
+type Signs = Partial<Record<keyof typeof POINTS, number | boolean>>;
+
+/** Finds the starts that a node's own log shows, in time order. */
+export function startsOf(log: NodeLog): Start[] {
+  const bursts = startupBursts(log);
+  const opening = bursts.find((burst) => opensLog(log, burst));
+  const signature = opening && signatureOf(log, opening);
+  const starts = opening ? [firstStart(log, opening)] : [];
+  let current = opening;
+  let rejected: Burst | undefined;
+  for (const burst of bursts.slice(opening ? bursts.indexOf(opening) + 1 : 0)) {
+    if (current && continuesStart(log, current, burst)) current = [...current, ...burst];
+    else if (
+      pointsOf({ ...signsInLines(log, burst, signature), ...signsAround(log, burst, current) }) <
+      POINTS_NEEDED
+    )
+      rejected = burst;
+    else {
+      starts.push(earliestStart(log, burst, rejected));
+      [current, rejected] = [burst, undefined];
+    }
+  }
+  return starts;
+}
+
+function withSignal(burst: Burst, signal: string): Observation[] {
+  return burst.filter((line) => line.signal === signal);
+}
+
+function has(burst: Burst, signal: string): boolean {
+  return burst.some((line) => line.signal === signal);
+}
+
+function templatesOf(lines: readonly Observation[]): Set<number> {
+  return new Set(lines.map(({ templateId }) => templateId));
+}
+
+function hasOtherPid({ pid, previousPid = pid }: Observation): boolean {
+  return pid !== undefined && pid !== previousPid;
+}
+
+/** Whether a burst belongs to a start with which the log begins. */
+function opensLog(log: NodeLog, burst: Burst): boolean {
+  const { firstMs, count } = log.activity;
+  const [first] = burst;
+  const sinceMs = first.timeMs - firstMs;
+  if (sinceMs >= SETTLE_MS) return false;
+  const isStart =
+    has(burst, BANNER) || has(burst, 'process-ready') || keywordSteps(burst) >= MIN_KEYWORD_STEPS;
+  const followsPreamble =
+    count(firstMs, first.timeMs - 1) <= MAX_PREAMBLE_RECORDS &&
+    (first.signal !== FIRST_LINES_AGAIN || has(burst, BANNER));
+  const hasRun = log
+    .lines([...EXIT_SIGNALS, 'leader-stepped-down'], firstMs, first.timeMs)
+    .some((line) => !line.untimed && isAfter(first, line));
+  return isStart && (sinceMs < MIN_OUTAGE_MS || followsPreamble) && !hasRun;
+}
+
+/** A log may hold only the latest run. There was an earlier one if the first thing that peers report is a lost connection. */
+function firstStart({ activity: { firstMs }, reports }: NodeLog, opening: Burst): Start {
+  const earlier = reports(firstMs - MAX_BACKOFF_MS, firstMs - REACTION_MS);
+  const earliest = earlier.filter((line) => line.timeMs <= (earlier[0]?.timeMs ?? 0) + SAME_MOMENT_MS);
+  const refused = placesOf(earliest.filter(({ signal }) => signal === 'connection-refused'));
+  const lost = earliest.find(
+    (line) => line.signal === 'connection-reset' && !line.untimed && !refused.has(placeOf(line)),
+  );
+  return { timeMs: firstMs, line: withSignal(opening, BANNER)[0] ?? opening[0], previousMs: lost?.timeMs };
+}
+
+/** The first lines of the node's files, up to a start. */
+function firstLinesOf(log: NodeLog, start: Burst): Observation[] {
+  return log.lines([FIRST_LINES], log.activity.firstMs, start[0].timeMs + REACTION_MS);
+}
+
+/** The templates of the first start of which a restart repeats at least one. */
+function signatureOf(log: NodeLog, opening: Burst): Set<number> {
+  const byStream = groupBy(firstLinesOf(log, opening), ({ stream }) => stream);
+  const stated = opening.filter(({ signal }) => EXPLICIT_START.includes(signal));
+  return templatesOf([...[...byStream.values()].flatMap((lines) => lines[0] ?? []), ...stated]);
+}
+
+/** A slow start, or a start of several programs, logs in several bursts. A restart would repeat the beginning. */
+function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
+  const [first] = burst;
+  const sinceMs = first.timeMs - start[0].timeMs;
+  if (sinceMs > STARTUP_MS || exitsBetween(log, start[0], first)) return false;
+  if (sinceMs < SAME_MOMENT_MS) return true;
+  const readyMs = withSignal(start, 'process-ready').at(-1)?.timeMs ?? first.timeMs;
+  const beginning = templatesOf(
+    has(start, BANNER) ? withSignal(start, BANNER) : [start[0], ...firstLinesOf(log, start)],
+  );
+  const gapMs = gapBefore(startAt(log, first));
+  const followsDowntime =
+    has(burst, BANNER) && gapMs > SETTLE_MS && log.reports(first.timeMs - gapMs, first.timeMs).length > 0;
+  const beginsAgain =
+    burst.some(({ templateId }) => beginning.has(templateId)) ||
+    (has(burst, FIRST_LINES_AGAIN) && (hasOtherPid(first) || followsDowntime));
+  return first.timeMs - readyMs <= SUSTAINED_MS && !beginsAgain;
+}
+
+function pointsOf(signs: Signs): number {
+  const points: Readonly<Record<string, number>> = POINTS;
+  return Object.entries(signs).reduce((sum, [sign, value]) => sum + (points[sign] ?? 0) * Number(value), 0);
+}
+
+/** What the lines of a burst show by themselves. */
+function signsInLines(log: NodeLog, burst: Burst, signature: ReadonlySet<number> | undefined): Signs {
+  const firstLines = withSignal(burst, FIRST_LINES_AGAIN);
+  const banner = has(burst, BANNER);
+  return {
+    banner,
+    ready: has(burst, 'process-ready'),
+    unitStarted: has(burst, 'unit-started'),
+    firstLine: templatesOf(firstLines).size,
+    repeatsFirstStart: firstLines.some((line) => repeatsFirstStart(log, line)),
+    unlikeFirstStart:
+      signature !== undefined && !banner && !burst.some(({ templateId }) => signature.has(templateId)),
+    newProcess: has(burst, NEW_PROCESS),
+    otherPid: firstLines.some(hasOtherPid),
+  };
+}
+
+/** What the gap before a burst shows, and the signs that depend on it. */
+function signsAround(log: NodeLog, burst: Burst, lastStart: Burst | undefined): Signs {
+  const [first] = burst;
+  const { timeMs, previousMs = timeMs } = startAt(log, first);
+  const gapMs = timeMs - previousMs;
+  const gap = gapMs >= MIN_GAP_MS;
+  const reports = gap ? log.reports(previousMs, timeMs) : [];
+  const exit = exitBefore(log, first, previousMs - MIN_OUTAGE_MS);
+  const withPid = burst.filter(({ pid = 0 }) => pid > MAX_REUSED_PID);
+  const losses = log.lines(
+    RESUME_SIGNALS,
+    Math.max(previousMs + 1, timeMs - MIN_GAP_MS),
+    first.timeMs + SAME_MOMENT_MS,
+  );
+  return {
+    gap,
+    longGap: gapMs >= MIN_OUTAGE_MS,
+    keywordStep:
+      (gap || exit?.signal === 'process-stopping') && Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
+    interruptsRoutine:
+      gapMs >= TIMEOUT_MS &&
+      withSignal(burst, FIRST_LINES_AGAIN).some(({ previousEnd }) => previousEnd === 'routine'),
+    samePid: !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid),
+    exitBefore:
+      first.previousEnd === 'shutdown' || (exit !== undefined && !(lastStart && isAfter(lastStart[0], exit))),
+    resumes: losses.length > 0 && !has(burst, BANNER),
+    unreachable: reports.length > 0,
+    refused: reports.some(({ signal }) => signal === 'connection-refused'),
+  };
+}
+
+/** A slow process logs a few weak signs of its start some seconds before the strong ones. The longer gap is the downtime. */
+function earliestStart(log: NodeLog, burst: Burst, before: Burst | undefined): Start {
+  const start = startAt(log, burst[0]);
+  if (!before || start.timeMs - before[0].timeMs > TIMEOUT_MS || exitsBetween(log, before[0], burst[0]))
+    return start;
+  const earlier = startAt(log, before[0]);
+  return gapBefore(earlier) > Math.max(TIMEOUT_MS, gapBefore(start)) ? earlier : start;
+}

@@ -1,0 +1,333 @@
+import { type Category, SEVERITIES, type Severity } from '../catalog/patterns/categories.ts';
+import type { Level } from '../logs/event.ts';
+import type { DateOrder } from '../logs/times/numeric-date.ts';
+import type { Routine } from './changes/change.ts';
+
+/** Severities, highest first. */
+export { SEVERITIES };
+
+/** A line that supports a claim. `text` is a verbatim part of that line (secrets masked, control characters made visible). */
+export interface Evidence {
+  /** Relative to the root of the analysis. */
+  file: string;
+  line: number;
+  /** ISO 8601 UTC, milliseconds; absent where the line carries no time. */
+  time?: string;
+  node: string;
+  text: string;
+  /** The first line of its record, if it is a continuation line. */
+  record?: string;
+  /** Why the line is quoted, if its text does not show that: `last line before the gap`. */
+  note?: string;
+  /** The part of `text` to keep when it is shortened. Internal: removed from answers. */
+  words?: string;
+}
+
+/** A suggested follow-up call. */
+export interface NextStep {
+  tool: string;
+  arguments: Record<string, unknown>;
+  why: string;
+}
+
+/** A fault, with the lines that support it. */
+export interface Finding {
+  id: string;
+  pattern: string;
+  category: Category;
+  severity: Severity;
+  /** From 0 to 1, calibrated: four in five findings at 0.8 are right. */
+  confidence: number;
+  title: string;
+  summary: string;
+  role: 'root-cause' | 'consequence' | 'background';
+  caused_by?: string[];
+  /** Where the fault is. */
+  culprits: string[];
+  /** All nodes that are affected. */
+  nodes: string[];
+  start?: string;
+  /** Null if it is ongoing at the end of the logs. */
+  end?: string | null;
+  /** `end` is the last symptom, and no recovery was logged. Never set on minor findings. */
+  end_unconfirmed?: true;
+  /** Each occurrence of a recurring fault. `start`, `end` and the evidence describe the first. */
+  occurrences?: { start: string; end: string | null }[];
+  evidence: Evidence[];
+  evidence_count: number;
+  /** What to do, in order. Set for root causes and severe findings. */
+  recommendations?: string[];
+  /** For root causes: how to confirm the fix, then which side effects to watch for. */
+  verify?: string[];
+  next_steps?: NextStep[];
+}
+
+/** A next-best explanation, and what evidence would decide. */
+interface RuledOut {
+  pattern: string;
+  culprits?: string[];
+  /** `open`: nothing in the logs contradicts it. */
+  status: 'ruled out' | 'open';
+  why: string;
+  would_tell: string;
+}
+
+export interface TimelineEntry {
+  time: string;
+  node: string;
+  event: string;
+  /** The id of the finding that it belongs to. */
+  finding?: string;
+  /** The source line. Absent for the start or end of a finding. */
+  file?: string;
+  line?: number;
+}
+
+/** A period in which a template was logged without a long gap. Times are exact to a second at best. */
+export interface TemplateBurst {
+  start: string;
+  end: string;
+  count: number;
+}
+
+export interface TemplateRow {
+  template: string;
+  count: number;
+  /**
+   * The first record. Without a confident root cause it includes `text`, the line with its variable parts, and
+   * `error`, the error in its stack trace.
+   */
+  first: { file: string; line: number; text?: string; error?: string };
+  /** The time of the first record. */
+  start?: string;
+  /** When it was logged. Set if there are several records and no confident root cause. */
+  spells?: TemplateBurst[];
+  nodes: string[];
+}
+
+/** A template whose frequency differs from the baseline's. */
+export interface TemplateChange extends TemplateRow {
+  /** The baseline's count, scaled to the length and load of this run. */
+  expected: number;
+  /** Log-likelihood ratio. One template in 1,000 exceeds 10.8 by chance. */
+  g2: number;
+  level?: string;
+}
+
+/** A duration in log lines that differs from the baseline's. */
+export interface LatencyChange {
+  template: string;
+  field: string;
+  p50_ms: number;
+  p95_ms: number;
+  baseline_p50_ms: number;
+  baseline_p95_ms: number;
+  /** The share of value pairs in which the duration is longer than in the baseline. */
+  longer_share: number;
+  /** Standard score of the rank-sum test; positive where it is longer here. */
+  z: number;
+  first: { file: string; line: number };
+  nodes: string[];
+}
+
+/** The differences from a healthy run. New templates are in `templates.new_since_baseline`. */
+export interface BaselineComparison {
+  /** The folder that the baseline's files (those in `gone`) are relative to. */
+  root: string;
+  summary: string;
+  /** Records in this run per record in the baseline. */
+  scale: number;
+  gone?: TemplateChange[];
+  surging?: TemplateChange[];
+  fading?: TemplateChange[];
+  latencies?: LatencyChange[];
+}
+
+export interface NodeSummary {
+  node: string;
+  files: string[];
+  lines: number;
+  errors: number;
+  warnings: number;
+  start?: string;
+  end?: string;
+  /** How its log ends. `idle`: early, but it hardly wrote before either; `like its siblings`: early, with the same last line as others. */
+  ending?: 'graceful shutdown' | 'abruptly' | 'mid-line' | 'with the others' | 'like its siblings' | 'idle';
+  /** Set if the log ends abruptly or mid-line. */
+  last_line?: { file: string; line: number; text: string };
+  /** Its longest unusual gap, if there is no confident root cause. `others` counts the shorter ones. */
+  silence?: {
+    start: string;
+    end: string;
+    lines_expected: number;
+    lines_in_next_second: number;
+    others?: number;
+  };
+}
+
+/** What was left out of an answer and how to see it. */
+export interface Omission {
+  what: string;
+  count?: number;
+  see?: { tool: string; arguments: Record<string, unknown> };
+}
+
+/** One difference from the system's own normal, or from the baseline. */
+export interface ChangeRow {
+  change: 'new' | 'surge' | 'stopped' | 'value';
+  /** The first and last time. For `stopped`, when it stopped and when it resumed. */
+  time?: string;
+  last?: string;
+  nodes: string[];
+  /** The number of nodes, if `nodes` is truncated. */
+  node_count?: number;
+  count: number;
+  level?: Level;
+  file: string;
+  line: number;
+  /** A sample record without its header. For a stack trace, the message and the deepest cause. */
+  text: string;
+  /** The exception that wraps that cause. */
+  exception?: string;
+  /** The innermost application frame. */
+  frame?: string;
+  field?: string;
+  before?: string;
+  during?: string;
+  after?: string;
+  /** What it was compared with, or why it may be routine. */
+  note?: string;
+  /** The finding that quotes this line. */
+  finding?: string;
+}
+
+/** A change, with the attributes that decide whether the answer and the verdict show it. */
+export interface DigestEntry {
+  row: ChangeRow;
+  /** Its line, short enough for a verdict. */
+  brief: string;
+  /** Its place in time order. */
+  order: number;
+  /** An error or an exception. */
+  isError: boolean;
+  /** An error, an exception or a warning. */
+  isProblem: boolean;
+  /** Why it is routine, if it is listed only because of its severity. */
+  routine: Routine | undefined;
+}
+
+/** The digest before the size limit is applied. */
+export interface DigestRows {
+  /** Most important first. */
+  changes: DigestEntry[];
+  /** How many changes there are. */
+  total: number;
+  /** One line of every other template. Undefined if there are too many. */
+  otherLines: string[] | undefined;
+}
+
+/** One node's reports of one connection problem with one peer. */
+export interface PeerReport {
+  from: string;
+  to: string;
+  problem: 'refused' | 'connect timeout' | 'read timeout' | 'no route' | 'dns' | 'tls' | 'reset';
+  count: number;
+  time?: string;
+  last?: string;
+}
+
+/** The result of `analyze_logs` before the size limit is applied. */
+export interface Analysis {
+  analysis_id: string;
+  /** The folder that all `file`s are relative to. */
+  root: string;
+  summary: {
+    files: number;
+    lines: number;
+    bytes: number;
+    events: number;
+    unparsed_lines: number;
+    start?: string;
+    end?: string;
+    formats: { format: string; files: number; lines: number }[];
+    nodes: NodeSummary[];
+  };
+  findings: Finding[];
+  digest?: DigestRows;
+  /** New errors that no known pattern explains, the most important first; the verdict names them. */
+  unexplained?: DigestEntry[];
+  /** The first root cause, if `check` or `nodes` exclude it from `findings`. */
+  outside?: Finding;
+  /** Why the result is partial. The verdict starts with it. */
+  unread?: string;
+  /** How a source reduced the input. The verdict ends with it. */
+  reduction?: string;
+  /** All files look like state snapshots, so the verdict gives no all-clear. */
+  onlySnapshots?: true;
+  peers?: PeerReport[];
+  /** If no finding is serious: the call to make if users still saw a failure. */
+  next_steps?: NextStep[];
+  ruled_out?: RuledOut[];
+  timeline?: TimelineEntry[];
+  templates: {
+    total: number;
+    rare?: TemplateRow[];
+    surging?: TemplateRow[];
+    new_since_baseline?: TemplateRow[];
+  };
+  /** Set if `baseline_paths` were given. */
+  baseline?: BaselineComparison;
+  warnings?: string[];
+  omissions?: Omission[];
+}
+
+/** What a caller asks of `analyze_logs`; paths are already resolved against the allowed folders. */
+export interface AnalyzeRequest {
+  paths: string[];
+  check?: Category[];
+  sinceMs?: number;
+  untilMs?: number;
+  /** The context read on either side of `sinceMs` and `untilMs`. With 0, the logs are treated as ending there. */
+  aroundMs?: number;
+  nodes?: string[];
+  baselinePaths?: string[];
+  /** IANA name for logs that carry no zone; default UTC. */
+  timezone?: string;
+  /** How dates such as `03/11/2026` are read; by default each file's evidence decides. */
+  dateOrder?: DateOrder;
+  /** The id to use in place of a new one, when an analysis is rebuilt. */
+  analysisId?: string;
+  maxFindings: number;
+  detail: 'concise' | 'full';
+  /** Size limit of the answer as JSON, bytes. */
+  maxBytes: number;
+}
+
+/** The environment of a call: path resolution, read permissions, cancellation and progress. */
+export interface RunContext {
+  /** Folder that relative paths are resolved against. */
+  baseFolder: string;
+  /** Whether a real path may be read; absent on the command line, which reads whatever its user may read. */
+  mayRead?: (realPath: string) => boolean;
+  signal?: AbortSignal;
+  /** Called at most a few times a second during a long run. */
+  onProgress?: (doneBytes: number, totalBytes: number) => void;
+  /** `performance.now()` value past which the run stops and answers with what it has. */
+  deadlineMs?: number;
+  /** Told of each step that the deadline left no time for, as a noun phrase. */
+  onSkipped?: (what: string) => void;
+  /** For tests: the size from which a file is indexed. */
+  minIndexedBytes?: number;
+}
+
+/** The answer of `analyze_logs`, within its size limit and with the verdict first. */
+export interface AnalysisAnswer
+  extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread' | 'reduction' | 'onlySnapshots'> {
+  verdict: string;
+  /** What differs from normal, in time order, whatever the findings say. */
+  changes?: ChangeRow[];
+  /** One line of every other template, if all of them fit: `file:line time (count) text`. */
+  other_lines?: string[];
+  /** Absolute path of the report that was written. */
+  report?: string;
+}

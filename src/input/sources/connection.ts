@@ -1,0 +1,58 @@
+import { maskSecrets, removeSecrets } from '../../common/safety/mask-secrets.ts';
+import { UserError } from '../../common/user-error.ts';
+import { loadKind } from './config.ts';
+import type { Environment, Source, SourceConfig, SourceKind } from './source.ts';
+
+const CHECK_TIMEOUT_MS = 15_000;
+
+/** A source that is open for one call. */
+export interface Connection {
+  kind: SourceKind;
+  source: Source;
+  receivedBytes: number;
+  /** Removes the source's credentials, and anything else that looks like a secret, from a message. */
+  scrub(text: string): string;
+}
+
+/** @throws UserError if the configuration is unusable */
+export async function connect(
+  config: SourceConfig,
+  env: Environment,
+  signal: AbortSignal,
+): Promise<Connection> {
+  const kind = await loadKind(config);
+  const secrets: string[] = [];
+  const connection: Connection = {
+    kind,
+    receivedBytes: 0,
+    scrub: (text) => maskSecrets(removeSecrets(text, secrets)),
+    source: kind.open(config, {
+      env,
+      signal,
+      onBytes(bytes) {
+        connection.receivedBytes += bytes;
+      },
+      addSecret: (secret) => void secrets.push(secret),
+    }),
+  };
+  return connection;
+}
+
+/** Tests a source for `doctor`. Never throws. */
+export async function checkSource(
+  config: SourceConfig,
+  env: Environment,
+): Promise<{ ok: boolean; text: string }> {
+  const signal = AbortSignal.timeout(CHECK_TIMEOUT_MS);
+  const label = `source ${config.name} (${config.kind})`;
+  let connection: Connection | undefined;
+  try {
+    connection = await connect(config, env, signal);
+    return { ok: true, text: `${label}: ${connection.scrub(await connection.source.check())}` };
+  } catch (error) {
+    const said = error instanceof Error ? error.message : String(error);
+    const isLate = signal.aborted && !(error instanceof UserError);
+    const problem = isLate ? `no answer within ${CHECK_TIMEOUT_MS / 1000} s; check its address` : said;
+    return { ok: false, text: `${label}: ${(connection?.scrub ?? maskSecrets)(problem)}` };
+  }
+}

@@ -1,0 +1,223 @@
+/** Stores the pages of a source as a capture, until the window, a limit or the time budget ends. */
+
+import { basename } from 'node:path';
+import { counted } from '../../common/plural.ts';
+import { errorCode } from '../../common/problems.ts';
+import { truncateText } from '../../common/safety/quote-line.ts';
+import { UserError } from '../../common/user-error.ts';
+import { CaptureWriter, MAX_CAPTURE_FILES } from '../captures/capture-writer.ts';
+import { pruneCaptures, type StoredCapture } from '../captures/retention.ts';
+import type { CaptureSettings } from '../captures/settings.ts';
+import type { Manifest } from '../files/capture-manifest.ts';
+import { hashSource } from './config.ts';
+import { type Connection, connect } from './connection.ts';
+import type { Cursor, Environment, Page, SourceConfig } from './source.ts';
+
+const MAX_GAPS = 200;
+const MAX_WARNINGS = 10;
+const MAX_MESSAGE_CHARS = 700;
+/** The share of the time budget that is left for flushing the capture to disk. */
+const COMMIT_SHARE = 0.1;
+const OUT_OF_TIME = 'the time budget ended';
+
+export interface FetchJob {
+  config: SourceConfig;
+  asked: Manifest['asked'];
+  /** For this call. */
+  maxRecords: number;
+  /** The capture to continue. */
+  earlier?: StoredCapture;
+}
+
+export interface FetchContext {
+  env: Environment;
+  settings: CaptureSettings;
+  signal?: AbortSignal | undefined;
+  deadlineMs?: number | undefined;
+  onProgress?: ((doneBytes: number, totalBytes: number) => void) | undefined;
+}
+
+/** What the pages so far have said, besides their records. */
+type Notes = Pick<Manifest, 'missing' | 'more_missing' | 'warnings' | 'reduced'> & {
+  cursor: Cursor | undefined;
+};
+
+/** Why a fetch ended early. */
+interface Cut {
+  why: string;
+  /** Whether the source failed, rather than a limit being reached. */
+  isFailure?: boolean;
+}
+
+/**
+ * What arrived before a failure, a cancellation or a limit is kept, and the manifest says where to continue.
+ * @throws UserError if nothing arrived or the capture cannot be written
+ */
+export async function fetchCapture(job: FetchJob, context: FetchContext): Promise<StoredCapture> {
+  const { config, earlier } = job;
+  const stop = stopSignal(context);
+  let writer: CaptureWriter | undefined;
+  try {
+    const connection = await connect(config, context.env, stop.signal);
+    pruneCaptures(context.settings);
+    writer = new CaptureWriter(context.settings.folder, earlier ? basename(earlier.path) : newName(config));
+    if (earlier) await writer.continueFrom(earlier.manifest);
+    const {
+      missing = [],
+      more_missing = 0,
+      warnings = [],
+      reduced,
+      cut: earlierCut,
+    } = earlier?.manifest ?? {};
+    const notes: Notes = { missing, more_missing, warnings, reduced, cursor: earlierCut?.cursor };
+    const bytesBefore = writer.bytes;
+    const cut = await storePages(connection, writer, notes, job, { ...context, signal: stop.signal });
+    if (writer.bytes === bytesBefore && cut?.isFailure) throw new UserError(`${config.name}: ${cut.why}`);
+    // A search that was cut before its first match is kept, so that it can go on.
+    if (writer.bytes === 0 && !(cut && notes.cursor)) throw nothingFetched(job, connection, notes, cut);
+    const manifest = buildManifest(job, connection, writer, notes, cut);
+    await writer.commit(manifest);
+    pruneCaptures(context.settings);
+    return { path: writer.path, manifest };
+  } catch (error) {
+    if (!(error instanceof Error && 'syscall' in error)) throw error;
+    throw new UserError(
+      `The capture cannot be written in ${context.settings.folder} (${errorCode(error)}), so this call stored nothing. Free some space there, or set DSDEBUG_CACHE to another folder.`,
+    );
+  } finally {
+    stop.release();
+    writer?.discard();
+  }
+}
+
+/** Aborts on cancellation, shortly before the deadline, and on `release`, which ends requests still in flight. */
+function stopSignal({ signal, deadlineMs }: FetchContext): { signal: AbortSignal; release(): void } {
+  const controller = new AbortController();
+  const leftMs = ((deadlineMs ?? Infinity) - performance.now()) * (1 - COMMIT_SHARE);
+  const timer =
+    leftMs < 2 ** 31 ? setTimeout(() => controller.abort(OUT_OF_TIME), Math.max(0, leftMs)) : undefined;
+  return {
+    signal: AbortSignal.any([controller.signal, ...(signal ? [signal] : [])]),
+    release() {
+      clearTimeout(timer);
+      controller.abort();
+    },
+  };
+}
+
+async function storePages(
+  { source, scrub }: Connection,
+  writer: CaptureWriter,
+  notes: Notes,
+  { asked, maxRecords }: FetchJob,
+  { settings, signal, onProgress }: FetchContext,
+): Promise<Cut | undefined> {
+  const maxBytes = settings.limitBytes / 2;
+  const lastRecord = writer.records + maxRecords;
+  const pages = source.fetch({
+    sinceMs: Date.parse(asked.since),
+    untilMs: Date.parse(asked.until) + 1,
+    selector: asked.selector,
+    maxRecords,
+    ...(notes.cursor && { cursor: notes.cursor }),
+  });
+  const stopped = (): Cut => ({
+    why: signal?.reason === OUT_OF_TIME ? OUT_OF_TIME : 'the fetch was canceled',
+  });
+  let isWriting = false;
+  try {
+    for await (const page of pages) {
+      isWriting = true;
+      const limit = writer.append(page.entries, maxBytes);
+      isWriting = false;
+      if (limit === 'files')
+        return { why: `a capture holds at most ${counted(MAX_CAPTURE_FILES, 'file')}; narrow the selector` };
+      if (limit === 'bytes')
+        return {
+          why: `a capture holds at most ${Number((maxBytes / 2 ** 20).toPrecision(4))} MiB; narrow the window or the selector, or raise DSDEBUG_CAPTURES_MB`,
+        };
+      takeNotes(notes, page, scrub);
+      onProgress?.(writer.bytes, page.progress ? Math.round(writer.bytes / page.progress) : maxBytes);
+      if (page.isLast) return undefined;
+      if (writer.records >= lastRecord)
+        return { why: `the limit of ${counted(maxRecords, 'record')} was reached` };
+      if (signal?.aborted) return stopped();
+    }
+    return undefined;
+  } catch (error) {
+    if (isWriting) throw error;
+    if (signal?.aborted) return stopped();
+    const message = scrub(error instanceof Error ? error.message : String(error));
+    const why = error instanceof UserError ? message : `its answer could not be processed: ${message}`;
+    return { why: truncateText(why, MAX_MESSAGE_CHARS), isFailure: true };
+  }
+}
+
+function takeNotes(notes: Notes, page: Page, scrub: Connection['scrub']): void {
+  const clean = (text: string): string => truncateText(scrub(text), MAX_MESSAGE_CHARS);
+  notes.cursor = page.cursor;
+  notes.reduced = page.reduction ?? notes.reduced;
+  for (const gap of page.missing ?? []) {
+    const what = clean(gap.what);
+    const why = clean(gap.why);
+    if (notes.missing.some((known) => known.what === what && known.why === why)) continue;
+    if (notes.missing.length < MAX_GAPS) notes.missing.push({ what, why });
+    else notes.more_missing++;
+  }
+  const warnings = new Set([...notes.warnings, ...(page.warnings ?? []).map(clean)]);
+  notes.warnings = [...warnings].slice(0, MAX_WARNINGS);
+}
+
+function buildManifest(
+  { config, asked, earlier }: FetchJob,
+  { kind, receivedBytes }: Connection,
+  { records, files }: CaptureWriter,
+  { cursor, ...notes }: Notes,
+  cut: Cut | undefined,
+): Manifest {
+  if (records === 0 && cut === undefined) notes.warnings.push(`No records were found. ${kind.emptyHelp}`);
+  if (Date.parse(asked.until) > Date.now() + 60_000)
+    notes.warnings.push('The window ends in the future, so records that arrive later are not included.');
+  return {
+    format: 1,
+    source: config.name,
+    kind: config.kind,
+    source_hash: hashSource(config),
+    signal: kind.signal,
+    asked,
+    fetched_at: new Date().toISOString(),
+    records,
+    received_bytes: receivedBytes + (earlier?.manifest.received_bytes ?? 0),
+    complete: cut === undefined && notes.missing.length === 0,
+    ...notes,
+    warnings: [...new Set(notes.warnings)],
+    ...(cut && { cut: { why: cut.why, cursor } }),
+    files,
+  };
+}
+
+function nothingFetched(
+  { config, asked }: FetchJob,
+  { kind }: Connection,
+  notes: Notes,
+  cut?: Cut,
+): UserError {
+  if (cut)
+    return new UserError(
+      `Nothing came from ${config.name} before the fetch ended: ${cut.why}. Try a shorter window or a narrower "selector".`,
+    );
+  const remarks = [...notes.missing.map(({ what, why }) => `Missing: ${what} (${why}).`), ...notes.warnings];
+  return new UserError(
+    [
+      `${config.name} returned no ${kind.signal} from ${asked.since} to ${asked.until}.`,
+      kind.emptyHelp,
+      ...remarks.slice(0, 3),
+    ].join(' '),
+  );
+}
+
+/** `prod-20261102T100000-k3f9`. Short, since it is repeated in every later call. */
+function newName({ name }: SourceConfig): string {
+  const time = new Date().toISOString().slice(0, 19).replace(/[-:]/g, '');
+  return `${name}-${time}-${Math.random().toString(36).slice(2, 6)}`;
+}

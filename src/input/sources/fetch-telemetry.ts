@@ -1,0 +1,89 @@
+/** The `fetch_telemetry` tool: lists the sources, starts a fetch or continues one. */
+
+import { basename } from 'node:path';
+import { UserError } from '../../common/user-error.ts';
+import { listCaptures, type StoredCapture } from '../captures/retention.ts';
+import { captureSettings } from '../captures/settings.ts';
+import { describeCapture, type FetchAnswer, listSources } from './answer.ts';
+import { HOW_TO_CONFIGURE, hashSource } from './config.ts';
+import { type FetchContext, type FetchJob, fetchCapture } from './fetch-capture.ts';
+import type { SourceConfig } from './source.ts';
+
+const DEFAULT_WINDOW_MS = 3_600_000;
+
+export interface FetchArguments {
+  source?: string | undefined;
+  /** Both ends are inclusive. */
+  sinceMs?: number | undefined;
+  untilMs?: number | undefined;
+  selector?: string | undefined;
+  maxRecords?: number | undefined;
+  /** The path of a cut capture. */
+  resume?: string | undefined;
+}
+
+export async function fetchTelemetry(
+  args: FetchArguments,
+  sources: readonly SourceConfig[],
+  run: Omit<FetchContext, 'env' | 'settings'>,
+): Promise<FetchAnswer> {
+  const { source, resume, maxRecords = Infinity } = args;
+  if (source === undefined && resume === undefined)
+    return listSources(sources, sources.length > 0 ? listCaptures(captureSettings().folder) : []);
+  const settings = captureSettings();
+  const job =
+    resume === undefined
+      ? { config: sourceNamed(source ?? '', sources), asked: askedFor(args) }
+      : continuation(args, captureNamed(resume, settings.folder), sources);
+  return describeCapture(await fetchCapture({ ...job, maxRecords }, { ...run, env: process.env, settings }));
+}
+
+function sourceNamed(name: string, sources: readonly SourceConfig[]): SourceConfig {
+  const config = sources.find((candidate) => candidate.name === name);
+  if (config !== undefined) return config;
+  const problem = /^[\w.-]{1,40}$/.test(name)
+    ? `There is no source '${name}'.`
+    : '"source" takes the name of a configured source, never an address.';
+  const known = sources.map((other) => other.name).join(', ');
+  throw new UserError(
+    `${problem} ${known ? `Sources: ${known}.` : `None is configured. ${HOW_TO_CONFIGURE}`}`,
+  );
+}
+
+function askedFor({ untilMs = Date.now(), sinceMs, selector = '' }: FetchArguments): FetchJob['asked'] {
+  const startMs = sinceMs ?? untilMs - DEFAULT_WINDOW_MS;
+  const [since = '', until = ''] = [startMs, untilMs].map((ms) => new Date(Math.floor(ms)).toISOString());
+  if (startMs > untilMs)
+    throw new UserError(`"since" (${since}) is in the future. Times without a zone are UTC.`);
+  if (startMs < 0 || untilMs >= Date.UTC(2100, 0))
+    throw new UserError(`"since" and "until" must be between 1970 and 2099, not ${since} and ${until}.`);
+  return { since, until, selector: selector.trim() };
+}
+
+function captureNamed(path: string, folder: string): StoredCapture {
+  const capture = listCaptures(folder).find((stored) => basename(stored.path) === basename(path));
+  if (capture !== undefined) return capture;
+  throw new UserError(
+    `"resume" must be the path of a capture in ${folder}. This one does not exist or has expired; fetch the window again.`,
+  );
+}
+
+function continuation(
+  { source, sinceMs, untilMs, selector }: FetchArguments,
+  earlier: StoredCapture,
+  sources: readonly SourceConfig[],
+): Omit<FetchJob, 'maxRecords'> {
+  const { manifest } = earlier;
+  if ((sinceMs ?? untilMs ?? selector) !== undefined)
+    throw new UserError(
+      '"resume" keeps the window and selector of its capture. Leave out "since", "until" and "selector".',
+    );
+  if (manifest.cut === undefined)
+    throw new UserError(`The fetch of ${earlier.path} has finished, so there is nothing to continue.`);
+  const config = sourceNamed(source ?? manifest.source, sources);
+  if (hashSource(config) !== manifest.source_hash)
+    throw new UserError(
+      `The capture came from '${manifest.source}' with another address or other options. Configure it as before, or fetch the window again.`,
+    );
+  return { config, asked: manifest.asked, earlier };
+}

@@ -1,0 +1,307 @@
+/** The one HTTP client of all sources: credentials, CA files, proxies, retries, redirects and size limits. */
+
+import { readFileSync } from 'node:fs';
+import { unescape as percentDecode } from 'node:querystring';
+import { pipeline, type Readable, Transform } from 'node:stream';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { createGunzip } from 'node:zlib';
+import { Agent, type Dispatcher, EnvHttpProxyAgent, request } from 'undici';
+import { isSecretName, removeSecrets } from '../../common/safety/mask-secrets.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { SourceContext } from './source.ts';
+
+const ATTEMPTS = 4;
+const FIRST_DELAY_MS = 250;
+/** A server that asks for a longer pause is not waited for. */
+const MAX_DELAY_MS = 60_000;
+const MAX_REDIRECTS = 3;
+const MAX_BODY_BYTES = 128 * 2 ** 20;
+const MAX_ERROR_BYTES = 64 * 2 ** 10;
+const RETRIED = new Set([408, 429, 502, 503, 504]);
+const REDIRECTS = new Set([301, 302, 303, 307, 308]);
+const TRANSIENT =
+  /^(?:ECONNRESET|ECONNREFUSED|EPIPE|ETIMEDOUT|EAI_AGAIN|UND_ERR_(?:SOCKET|\w+_TIMEOUT|RES_\w+))$/;
+const LOOPBACK = /^(?:localhost|127(?:\.\d+){3}|\[::1\])$/;
+
+/** A server and how to sign in. Empty values count as absent. */
+export interface Endpoint {
+  /** May have a path prefix, and `user:password@`, which wins over `user` and `password`. */
+  url: string;
+  user?: string | undefined;
+  password?: string | undefined;
+  /** Sent as `Authorization: SCHEME TOKEN`; wins over `user` and `password`. */
+  token?: string | undefined;
+  /** Default `Bearer`. */
+  tokenScheme?: string;
+  headers?: Readonly<Record<string, string | undefined>>;
+  /** Paths of PEM files. */
+  caFile?: string | undefined;
+  certFile?: string | undefined;
+  keyFile?: string | undefined;
+  /** The variables that hold the credentials, for the advice after HTTP 401 or 403. */
+  credentialVariables: string;
+}
+
+export interface HttpRequest {
+  /** Default GET, or POST if there is a body. */
+  method?: 'GET' | 'POST' | 'DELETE';
+  /** Appended to the endpoint's path. The caller encodes untrusted segments. */
+  path: string;
+  query?: Readonly<Record<string, string | readonly string[] | undefined>>;
+  /** Text is sent as it is, `URLSearchParams` as a form, and other objects as JSON. */
+  body?: string | object;
+  /** Releases something on the server: sent once, briefly, even if the fetch was aborted. */
+  isCleanup?: boolean;
+}
+
+/** A response that is not a success. */
+export class HttpError extends UserError {
+  readonly status: number;
+  /** The start of the response. */
+  readonly body: string;
+
+  constructor(message: string, status: number, body: string) {
+    super(message);
+    this.status = status;
+    this.body = body;
+  }
+}
+
+/** A response that is larger than the client holds in memory. A smaller page may work. */
+export class ResponseTooLarge extends UserError {}
+
+/** Requests to one server. Every request must be safe to repeat. Throws `UserError`, or the reason of an abort. */
+export class HttpClient {
+  readonly #base: URL;
+  readonly #headers: Record<string, string>;
+  readonly #dispatcher: Dispatcher;
+  readonly #endpoint: Endpoint;
+  readonly #context: SourceContext;
+  readonly #secrets: string[] = [];
+
+  constructor(endpoint: Endpoint, context: SourceContext) {
+    this.#endpoint = endpoint;
+    this.#context = context;
+    this.#base = parseUrl(endpoint.url);
+    const addSecret = (secret: string): void => {
+      this.#secrets.push(secret);
+      context.addSecret(secret);
+    };
+    const headers = { ...endpoint.headers, authorization: authorization(endpoint, this.#base, addSecret) };
+    this.#headers = { 'accept-encoding': 'gzip', 'user-agent': 'dsdebug' };
+    for (const [name, value] of Object.entries(headers)) if (value) this.#headers[name] = value;
+    this.#base.username = '';
+    this.#base.password = '';
+    this.#dispatcher = createDispatcher(endpoint, this.#base, context);
+  }
+
+  /** The parsed response. Integers above 2^53 lose precision: ask for them as strings, or use `text`. */
+  async json(call: HttpRequest): Promise<unknown> {
+    const text = await this.text(call);
+    try {
+      return JSON.parse(text);
+    } catch {
+      throw new UserError(
+        `The server's answer is not JSON; check the URL and the kind of the source. It starts with: ${this.#excerpt(text)}`,
+      );
+    }
+  }
+
+  /** The whole response. A response that breaks off is requested again. */
+  text(call: HttpRequest): Promise<string> {
+    return this.#retry(call, (body) => readText(body, MAX_BODY_BYTES));
+  }
+
+  /** The response as it arrives. Throws if it breaks off. */
+  async *stream(call: HttpRequest): AsyncGenerator<Buffer> {
+    const body = await this.#retry(call, async (opened) => opened);
+    try {
+      yield* body;
+    } catch (error) {
+      this.#context.signal.throwIfAborted();
+      throw new UserError(`The server's answer broke off (${describe(error)}).`);
+    }
+  }
+
+  async #retry<Result>(call: HttpRequest, read: (body: Readable) => Promise<Result>): Promise<Result> {
+    const signal = call.isCleanup ? AbortSignal.timeout(2000) : this.#context.signal;
+    for (let attempt = 1; ; attempt++) {
+      const isFinal = attempt === ATTEMPTS || call.isCleanup === true;
+      let delayMs = FIRST_DELAY_MS * 2 ** (attempt - 1) * (1 + Math.random() / 2);
+      try {
+        const { status, body, retryAfterMs } = await this.#send(call, signal);
+        if (status < 300) return await read(body);
+        const text = await readText(body, MAX_ERROR_BYTES).catch(() => '');
+        if (isFinal || !RETRIED.has(status) || retryAfterMs > MAX_DELAY_MS)
+          throw this.#refusal(status, text, retryAfterMs);
+        delayMs = Math.max(delayMs, retryAfterMs);
+      } catch (error) {
+        signal.throwIfAborted();
+        if (error instanceof UserError) throw error;
+        if (isFinal || !TRANSIENT.test(codeOf(error)))
+          throw new UserError(
+            `The request to the server failed (${describe(error)}). Check that it runs, and its address and CA file; dsdebug doctor tests each source.`,
+          );
+      }
+      await sleep(delayMs, undefined, { signal });
+    }
+  }
+
+  async #send(
+    call: HttpRequest,
+    signal: AbortSignal,
+  ): Promise<{ status: number; body: Readable; retryAfterMs: number }> {
+    const payload = encodeBody(call.body);
+    let url = this.#urlOf(call);
+    for (let redirects = 0; ; redirects++) {
+      const { statusCode, headers, body } = await request(url, {
+        method: call.method ?? (payload ? 'POST' : 'GET'),
+        headers: { ...this.#headers, ...(payload && { 'content-type': payload.type }) },
+        body: payload?.text ?? null,
+        dispatcher: this.#dispatcher,
+        signal,
+      });
+      if (!REDIRECTS.has(statusCode)) {
+        const retryAfterMs = parseRetryAfter(String(headers['retry-after'] ?? ''), Date.now());
+        return { status: statusCode, body: this.#decode(body, headers['content-encoding']), retryAfterMs };
+      }
+      await body.dump();
+      url = redirectTarget(url, String(headers.location ?? ''), redirects);
+    }
+  }
+
+  #urlOf({ path, query = {} }: HttpRequest): URL {
+    const url = new URL(this.#base);
+    url.pathname = `${url.pathname.replace(/\/$/, '')}${path}`;
+    for (const [name, values = []] of Object.entries(query))
+      for (const value of [values].flat()) url.searchParams.append(name, value);
+    return url;
+  }
+
+  #decode(body: Readable, encoding: unknown): Readable {
+    const { onBytes } = this.#context;
+    const counter = new Transform({
+      transform(chunk: Buffer, _encoding, done): void {
+        onBytes(chunk.length);
+        done(null, chunk);
+      },
+    });
+    // The last stream is destroyed with any error, so its reader sees it.
+    const ignore = (): void => {};
+    return encoding === 'gzip'
+      ? pipeline(body, counter, createGunzip(), ignore)
+      : pipeline(body, counter, ignore);
+  }
+
+  /** Credentials are removed first, since a part of one would not be recognized later. */
+  #excerpt(text: string): string {
+    return removeSecrets(text, this.#secrets).slice(0, 500).replace(/\s+/g, ' ').trim();
+  }
+
+  #refusal(status: number, body: string, retryAfterMs: number): HttpError {
+    let advice = '';
+    if (status === 401 || status === 403)
+      advice = ` Check the credentials in ${this.#endpoint.credentialVariables}.`;
+    else if (retryAfterMs > 0) advice = ` It asks to try again in ${Math.ceil(retryAfterMs / 1000)} s.`;
+    const said = body.trim() === '' ? '.' : `: ${this.#excerpt(body)}`;
+    return new HttpError(`The server answered HTTP ${status}${said}${advice}`, status, body);
+  }
+}
+
+/** The pause that a `Retry-After` header asks for, given as seconds or as a date. 0 if it is neither. */
+export function parseRetryAfter(header: string, nowMs: number): number {
+  const delayMs = /^\d+$/.test(header) ? Number(header) * 1000 : Date.parse(header) - nowMs;
+  return Math.max(0, delayMs || 0);
+}
+
+function parseUrl(text: string): URL {
+  const url = URL.canParse(text) ? new URL(text) : undefined;
+  if (url?.protocol === 'http:' || url?.protocol === 'https:') return url;
+  throw new UserError(
+    `The source has ${text === '' ? 'no' : 'an invalid'} address. Configure it as NAME=KIND:URL, with a URL that starts with http:// or https://.`,
+  );
+}
+
+function authorization(
+  endpoint: Endpoint,
+  url: URL,
+  addSecret: SourceContext['addSecret'],
+): string | undefined {
+  for (const [name, value] of url.searchParams) if (isSecretName(name)) addSecret(value);
+  const hasLogin = url.username !== '';
+  for (const secret of [endpoint.token, endpoint.password, url.password]) if (secret) addSecret(secret);
+  if (endpoint.token && !hasLogin) return `${endpoint.tokenScheme ?? 'Bearer'} ${endpoint.token.trim()}`;
+  const user = hasLogin ? percentDecode(url.username) : endpoint.user;
+  const password = (hasLogin && percentDecode(url.password)) || endpoint.password || '';
+  if (!user) return undefined;
+  const encoded = Buffer.from(`${user}:${password}`).toString('base64');
+  addSecret(password);
+  addSecret(encoded);
+  return `Basic ${encoded}`;
+}
+
+/** Honors `HTTP_PROXY`, `HTTPS_PROXY` and `NO_PROXY`, except for this machine's own addresses. */
+function createDispatcher(endpoint: Endpoint, url: URL, { env }: SourceContext): Dispatcher {
+  const tls = {
+    ...(endpoint.caFile && { ca: readPem(endpoint.caFile) }),
+    ...(endpoint.certFile && { cert: readPem(endpoint.certFile) }),
+    ...(endpoint.keyFile && { key: readPem(endpoint.keyFile) }),
+  };
+  if (LOOPBACK.test(url.hostname)) return new Agent({ connect: tls });
+  return new EnvHttpProxyAgent({
+    connect: tls,
+    requestTls: tls,
+    httpProxy: env.http_proxy ?? env.HTTP_PROXY ?? '',
+    httpsProxy: env.https_proxy ?? env.HTTPS_PROXY ?? '',
+    noProxy: env.no_proxy ?? env.NO_PROXY ?? '',
+  });
+}
+
+function readPem(path: string): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    throw new UserError(`The certificate or key file ${path} cannot be read (${codeOf(error)}).`);
+  }
+}
+
+/** Credentials go with a redirected request, so it must stay on the same scheme, host and port. */
+function redirectTarget(from: URL, location: string, redirects: number): URL {
+  const to = URL.canParse(location, from.href) ? new URL(location, from) : undefined;
+  if (to?.origin !== from.origin)
+    throw new UserError(
+      `The server redirects to ${to?.origin ?? 'an invalid address'}, which is refused. If that is the right address, configure it as the source's URL; if it is a login page, configure credentials.`,
+    );
+  if (redirects >= MAX_REDIRECTS)
+    throw new UserError(`The server redirects more than ${MAX_REDIRECTS} times. Check the source's URL.`);
+  return to;
+}
+
+function encodeBody(body: HttpRequest['body']): { type: string; text: string } | undefined {
+  if (body === undefined) return undefined;
+  if (typeof body === 'string') return { type: 'text/plain; charset=utf-8', text: body };
+  if (body instanceof URLSearchParams) return { type: 'application/x-www-form-urlencoded', text: `${body}` };
+  return { type: 'application/json', text: JSON.stringify(body) };
+}
+
+async function readText(body: Readable, maxBytes: number): Promise<string> {
+  const chunks: Buffer[] = [];
+  let bytes = 0;
+  for await (const chunk of body) {
+    bytes += chunk.length;
+    if (bytes > maxBytes)
+      throw new ResponseTooLarge(
+        `The server's answer is larger than ${maxBytes / 2 ** 20} MiB. Narrow "selector" or the time window.`,
+      );
+    chunks.push(chunk);
+  }
+  return Buffer.concat(chunks).toString('utf8');
+}
+
+function codeOf(error: unknown): string {
+  return error instanceof Error && 'code' in error ? String(error.code) : '';
+}
+
+function describe(error: unknown): string {
+  return (error instanceof Error && error.message) || codeOf(error) || 'unknown error';
+}

@@ -1,0 +1,189 @@
+/** Read-only queries over ClickHouse's HTTP interface, which end in all rows or in an error. */
+
+import { StringDecoder } from 'node:string_decoder';
+import { z } from 'zod';
+import { UserError } from '../../../../common/user-error.ts';
+import { HttpClient } from '../../http.ts';
+import type { Environment, SourceConfig, SourceContext } from '../../source.ts';
+
+const MAX_ROW_CHARS = 64 * 2 ** 20;
+const MAX_EXCEPTION_CHARS = 4096;
+
+/** Settings that let a query succeed with a part of its rows, and the values that prevent it. */
+const STRICT_SETTINGS: ReadonlyMap<string, string> = new Map([
+  ['skip_unavailable_shards', '0'],
+  ['limit', '0'],
+  ['offset', '0'],
+  ...'read result timeout group_by sort set distinct transfer join'
+    .split(' ')
+    .map((stage): [string, string] => [`${stage}_overflow_mode`, 'throw']),
+  ['read_overflow_mode_leaf', 'throw'],
+  ['timeout_overflow_mode_leaf', 'throw'],
+]);
+
+/** Settings that save work, sent if the server knows them and the user may set them. */
+const HELPFUL_SETTINGS: ReadonlyMap<string, string> = new Map([
+  ['enable_http_compression', '1'],
+  ['http_zlib_compression_level', '1'],
+  ['cancel_http_readonly_queries_on_client_close', '1'],
+]);
+
+const Setting = z.object({ name: z.string(), value: z.string() });
+
+/** Text as an SQL string. Old servers have no query parameters. */
+export function literal(text: string): string {
+  return `'${escapeText(text)}'`;
+}
+
+/** A name as one SQL identifier. */
+export function identifier(name: string): string {
+  return `\`${escapeText(name)}\``;
+}
+
+function escapeText(text: string): string {
+  return text.replace(/[\\'`]|[^ -\uffff]/g, (char) =>
+    char === '\\' ? '\\\\' : `\\x${char.charCodeAt(0).toString(16).padStart(2, '0')}`,
+  );
+}
+
+/** Queries have no `FORMAT` clause. Select 64-bit integers with `toString`: servers differ in how they send them. */
+export class ClickHouseClient {
+  readonly #http: HttpClient;
+  readonly #database: string | undefined;
+  #settings: Promise<Record<string, string>> | undefined;
+
+  constructor({ address, options }: SourceConfig, context: SourceContext) {
+    const { env } = context;
+    this.#database = options.database || env.CLICKHOUSE_DATABASE || undefined;
+    this.#http = new HttpClient(
+      {
+        url: address || addressFrom(env),
+        user: env.CLICKHOUSE_USER || (env.CLICKHOUSE_PASSWORD && 'default'),
+        password: env.CLICKHOUSE_PASSWORD,
+        caFile: env.CLICKHOUSE_CA_CERT,
+        credentialVariables: 'CLICKHOUSE_USER and CLICKHOUSE_PASSWORD',
+      },
+      context,
+    );
+  }
+
+  /** The rows of a query in batches, as they arrive. @throws UserError, possibly after some batches */
+  async *stream<Row>(sql: string, row: z.ZodType<Row>): AsyncGenerator<Row[]> {
+    this.#settings ??= this.#chooseSettings();
+    yield* this.#run(sql, row, await this.#settings);
+  }
+
+  /** All rows of a query with a small result. */
+  all<Row>(sql: string, row: z.ZodType<Row>): Promise<Row[]> {
+    return collect(this.stream(sql, row));
+  }
+
+  /** A server rejects settings that it does not know, and every setting from a user with `readonly=1`. */
+  async #chooseSettings(): Promise<Record<string, string>> {
+    const names = ['readonly', ...STRICT_SETTINGS.keys(), ...HELPFUL_SETTINGS.keys()].map(literal);
+    const sql = `SELECT name, value FROM system.settings WHERE name IN (${names.join(', ')})`;
+    const rows = await collect(this.#run(sql, Setting, {}));
+    const current = new Map(rows.map(({ name, value }) => [name, value]));
+    const readonly = current.get('readonly');
+    if (readonly === undefined)
+      throw new UserError(
+        "The server did not list ClickHouse's settings. Check the URL and the kind of the source.",
+      );
+    const unsafe = [...STRICT_SETTINGS].filter(([name, value]) => (current.get(name) ?? value) !== value);
+    if (readonly === '1') {
+      if (unsafe.length === 0) return {};
+      const listed = unsafe.map(([name]) => `${name}=${current.get(name)}`).join(', ');
+      throw new UserError(
+        `The ClickHouse user's profile lets queries drop rows without an error (${listed}), and readonly=1 forbids changing that. Remove this from the profile, or give the user readonly=2.`,
+      );
+    }
+    return {
+      ...Object.fromEntries([...HELPFUL_SETTINGS].filter(([name]) => current.has(name))),
+      ...Object.fromEntries(unsafe),
+      // A Distributed table can have its own value, which only an explicit setting overrides.
+      skip_unavailable_shards: '0',
+      ...(readonly === '0' && { readonly: '2' }),
+    };
+  }
+
+  async *#run<Row>(
+    sql: string,
+    row: z.ZodType<Row>,
+    settings: Record<string, string>,
+  ): AsyncGenerator<Row[]> {
+    const query = { database: this.#database, ...settings };
+    const decoder = new StringDecoder('utf8');
+    let rest = '';
+    /** Everything from the first line that is not a row. */
+    let failure: string | undefined;
+    try {
+      for await (const chunk of this.#http.stream({ path: '/', query, body: `${sql} FORMAT JSONEachRow` })) {
+        const text = decoder.write(chunk);
+        if (failure !== undefined) {
+          failure = `${failure}${text}`.slice(-MAX_EXCEPTION_CHARS);
+          if (failure.length === MAX_EXCEPTION_CHARS) break;
+          continue;
+        }
+        const lines = text.split('\n');
+        lines[0] = `${rest}${lines[0]}`;
+        rest = lines.pop() ?? '';
+        if (rest.length > MAX_ROW_CHARS)
+          throw new UserError(
+            `A row is larger than ${MAX_ROW_CHARS / 2 ** 20} MiB. Exclude it with "selector".`,
+          );
+        const rows = parseRows(lines, row);
+        if (rows.length < lines.length) failure = [...lines.slice(rows.length), rest].join('\n');
+        if (rows.length > 0) yield rows;
+      }
+    } catch (error) {
+      // Newer servers break the connection after they have sent the exception.
+      if (!(error instanceof UserError) || (failure === undefined && !rest.includes('DB::'))) throw error;
+    }
+    if (failure !== undefined || rest !== '') throw failureOf(failure ?? rest);
+  }
+}
+
+/** The rows up to the first line that is not one. */
+function parseRows<Row>(lines: readonly string[], row: z.ZodType<Row>): Row[] {
+  const rows: Row[] = [];
+  try {
+    for (const line of lines) {
+      const value: unknown = JSON.parse(line);
+      if (typeof value === 'object' && value !== null && 'exception' in value) break;
+      rows.push(row.parse(value));
+    }
+  } catch {
+    // The caller reports the line.
+  }
+  return rows;
+}
+
+/** A query that fails after its first rows has HTTP status 200, and its exception at the end of the body. */
+function failureOf(tail: string): UserError {
+  const start = tail.search(/Code: \d+[.,] /);
+  const said = tail.slice(Math.max(start, 0)).slice(0, 500).replace(/\s+/g, ' ').trim();
+  return new UserError(
+    start >= 0
+      ? `ClickHouse failed during the query: ${said}`
+      : `The server's answer is not the rows that were asked for. Check that the URL is ClickHouse's HTTP interface. It sent: ${said}`,
+  );
+}
+
+async function collect<Row>(batches: AsyncIterable<Row[]>): Promise<Row[]> {
+  const all: Row[][] = [];
+  for await (const batch of batches) all.push(batch);
+  return all.flat();
+}
+
+/** A bare host gets TLS unless it is this machine or has the plain port, so that no password is sent openly by default. */
+function addressFrom(env: Environment): string {
+  const host = env.CLICKHOUSE_URL || env.CLICKHOUSE_HOST || '';
+  if (host === '' || host.includes('://')) return host;
+  const ownPort = /:(\d+)$/.exec(host)?.[1];
+  const name = ownPort ? host.slice(0, -ownPort.length - 1) : host;
+  const port = ownPort ?? env.CLICKHOUSE_PORT;
+  const isPlain = env.CLICKHOUSE_SECURE
+    ? /^(?:false|0|no)$/i.test(env.CLICKHOUSE_SECURE)
+    : port === '8123' || (port !== '8443' && /^(?:localhost|127\.0\.0\.1|\[::1\])$/.test(name));
+  return isPlain ? `http://${name}:${port || 8123}` : `https://${name}:${port || 8443}`;
+}

@@ -1,0 +1,241 @@
+/**
+ * The queries of one step of a reduction. None reads the table in a subquery without grouping it there, so the shards of
+ * a Distributed table do the work. They use only functions that ClickHouse 18.16 has.
+ */
+
+import { z } from 'zod';
+import { groupBy } from '../../../../common/collections.ts';
+import { type ClickHouseClient, literal } from './client.ts';
+import type { Choice, Counts, Histogram, NodeCounts, Series } from './reduce-choice.ts';
+import { orderRows, Row, selectRows, toNanos } from './rows.ts';
+import type { LogTable } from './table.ts';
+
+/** A template is a text without the words that have a digit. It is cut after masking, where lengths no longer vary. */
+const VARIABLE = '[0-9A-Za-z_.-]*[0-9][0-9A-Za-z_.-]*';
+const TEXT_BYTES = 1_000;
+const TEMPLATE_BYTES = 300;
+/** The class of an HTTP status stays in the template, so that failed requests are counted apart. */
+const STATUS_CLASS = '(?:tatus(?:_?[cC]ode)?"?[=: ]+"?|HTTP/[0-9.]+" )([45])[0-9][0-9]';
+/** So does the number of digits of a duration, which makes a tenfold slowdown a change of template. */
+const DURATION = '(?:uration|atency|lapsed|took)[A-Za-z_]*"?[=: ]+"?([0-9]+)';
+const PROBLEM_LEVEL = '(?i)\\b(?:warn|warning|err|error|severe|crit|critical|fatal|panic|[WEF][0-9]{4})\\b';
+
+/** An analysis tells this many nodes apart. */
+export const MAX_NODES = 2_000;
+const MAX_SERIES_PER_NODE = 2_000;
+/** A series with at most this many records is rare. */
+const MAX_RARE_RECORDS = 50;
+const MAX_RARE_PROBLEMS = 500;
+const MAX_BUCKETS = 512;
+const MIN_BUCKETS = 8;
+/** Gaps are found between time slots. The server holds one group for each node and slot. */
+const MIN_SLOT_MS = 250;
+const MAX_SLOT_GROUPS = 2_000_000;
+/** The analysis compares a silence with the next longest gaps. */
+const GAPS_PER_NODE = 12;
+const SAMPLE_ONE_IN = 64;
+/** A query may have 256 KiB by default. */
+const MAX_LISTED = 9_000;
+/** Of identical records, and of those of a template that share the time at the end of a gap, this many are fetched. */
+const ROWS_PER_EDGE = 4;
+
+/** Bounds on the counts of one step. */
+export interface CountLimits {
+  series: number;
+  /** The number of buckets in all series together. */
+  cells: number;
+}
+
+const number = z.coerce.number();
+const histogram = {
+  _h: number,
+  _r: number,
+  _b: number,
+  _a: number,
+  _z: number,
+  _c: z.tuple([z.array(number), z.array(number)]),
+};
+const NodeRow = z.object({ ...histogram, _n: z.string(), _g: z.array(z.tuple([number, number])) });
+const SeriesRow = z.object({
+  ...histogram,
+  _o: number,
+  _p: number,
+  _e: z.array(number),
+  _i: z.array(number),
+});
+const ChosenRow = Row.extend({ _s: number });
+
+/** A row, and in `_s` the hash of its series. */
+export type ChosenRow = z.infer<typeof ChosenRow>;
+
+/** Counts and fetches the records between two times. */
+export class StepQueries {
+  readonly #client: ClickHouseClient;
+  readonly #table: LogTable;
+  readonly #lengthMs: number;
+  readonly #source: string;
+  /** SQL for the time since the start, and for hashes of 48 bits, which JavaScript does not round. */
+  readonly #ms: string;
+  readonly #nodeHash: string;
+  readonly #rowHash: string;
+  /** Costs more than all else, so only one query computes it for every record. */
+  readonly #seriesHash: string;
+
+  constructor(client: ClickHouseClient, table: LogTable, startMs: number, endMs: number, selector: string) {
+    this.#client = client;
+    this.#table = table;
+    this.#lengthMs = endMs - startMs;
+    this.#source = `FROM ${table.from} WHERE ${table.where(toNanos(startMs), toNanos(endMs), selector)}`;
+    this.#ms = `toUInt64(intDiv(${table.timeNs} - ${toNanos(startMs)}, 1000000))`;
+    this.#nodeHash = `bitShiftRight(cityHash64(${table.node}), 16)`;
+    this.#rowHash = `bitShiftRight(cityHash64(${table.node}, ${table.timeNs}, ${table.text}), 16)`;
+    const text = `substring(${table.text}, 1, ${TEXT_BYTES})`;
+    const template = `substring(replaceRegexpAll(${text}, ${literal(VARIABLE)}, '0'), 1, ${TEMPLATE_BYTES})`;
+    const status = `extract(${text}, ${literal(STATUS_CLASS)})`;
+    const digits = `length(extract(${text}, ${literal(DURATION)}))`;
+    this.#seriesHash = `bitShiftRight(cityHash64(${table.node}, ${table.level}, ${template}, ${status}, ${digits}), 16)`;
+  }
+
+  /** The busiest nodes, and their series within the limits: problems first, then the most frequent. */
+  async count(limits: CountLimits): Promise<Counts & { hasMoreNodes: boolean }> {
+    const { slotMs, bucketMs } = await this.#chooseWidths(limits);
+    const all = await this.#countNodes(slotMs, bucketMs);
+    const nodes = all.slice(0, MAX_NODES);
+    const series = await this.#countSeries(nodes, bucketMs, limits);
+    const buckets = Math.ceil(this.#lengthMs / bucketMs);
+    return { nodes, series, bucketMs, buckets, hasMoreNodes: all.length > nodes.length };
+  }
+
+  /** A sample shows how many series are frequent enough to fill their buckets. */
+  async #chooseWidths({ cells }: CountLimits): Promise<{ slotMs: number; bucketMs: number }> {
+    const [sample] = await this.#client.all(
+      `SELECT uniq(${this.#nodeHash}) AS _ds_nodes, uniq(${this.#seriesHash}) AS _ds_series ${this.#source} AND rand() % ${SAMPLE_ONE_IN} = 0`,
+      z.object({ _ds_nodes: number, _ds_series: number }),
+    );
+    const { _ds_nodes: nodes = 1, _ds_series: series = 1 } = sample ?? {};
+    const buckets = Math.max(MIN_BUCKETS, Math.min(MAX_BUCKETS, cells / Math.max(1, series)));
+    const slotMs =
+      MIN_SLOT_MS * Math.max(1, Math.ceil((this.#lengthMs * nodes) / MAX_SLOT_GROUPS / MIN_SLOT_MS));
+    // Whole seconds, because some tables have no finer times.
+    const unitMs = (slotMs * 1000) / MIN_SLOT_MS;
+    return { slotMs, bucketMs: unitMs * Math.ceil(this.#lengthMs / buckets / unitMs) };
+  }
+
+  async #countNodes(slotMs: number, bucketMs: number): Promise<NodeCounts[]> {
+    const { node, text } = this.#table;
+    const slots = `SELECT ${node} AS _n, min(${this.#ms}) AS _ds_first, max(${this.#ms}) AS _ds_last, count() AS _ds_rows,
+      sum(length(${text})) AS _ds_bytes ${this.#source} GROUP BY _n, intDiv(${this.#ms}, ${slotMs})`;
+    const gaps = `arrayMap((_ds_to, _ds_from) -> (toInt64(_ds_to - _ds_from), _ds_from),
+      arrayPopFront(arraySort(groupArray(_ds_first))), arrayPopBack(arraySort(groupArray(_ds_last))))`;
+    const rows = await this.#client.all(
+      `SELECT _n, bitShiftRight(cityHash64(_n), 16) AS _h, sum(_ds_rows) AS _r, sum(_ds_bytes) AS _b, min(_ds_first) AS _a,
+        max(_ds_last) AS _z, sumMap([toUInt16(intDiv(_ds_first, ${bucketMs}))], [toFloat64(_ds_rows)]) AS _c,
+        arraySlice(arrayReverseSort(${gaps}), 1, ${GAPS_PER_NODE}) AS _g
+      FROM (${slots}) GROUP BY _n ORDER BY _r DESC, _h LIMIT ${MAX_NODES + 1}`,
+      NodeRow,
+    );
+    return rows.map((row) => ({
+      ...toHistogram(row),
+      hash: row._h,
+      name: row._n,
+      gaps: row._g.map(([lengthMs, fromMs]): [number, number] => [fromMs, fromMs + lengthMs]),
+    }));
+  }
+
+  async #countSeries(nodes: readonly NodeCounts[], bucketMs: number, limits: CountLimits): Promise<Series[]> {
+    const { text, level, timeNs } = this.#table;
+    const example = `concat(any(${level}), ' ', any(substring(${text}, 1, ${TEXT_BYTES})))`;
+    const sql = `SELECT ${this.#seriesHash} AS _h, any(${this.#nodeHash}) AS _o, count() AS _r, sum(length(${text})) AS _b,
+        min(${this.#ms}) AS _a, max(${this.#ms}) AS _z,
+        match(${example}, ${literal(`${STATUS_CLASS}|${PROBLEM_LEVEL}`)}) AS _p,
+        [argMin(${this.#rowHash}, ${timeNs}), argMax(${this.#rowHash}, ${timeNs})] AS _e,
+        if(_r <= if(_p, ${MAX_RARE_PROBLEMS}, ${MAX_RARE_RECORDS}), groupArray(${MAX_RARE_PROBLEMS})(${this.#rowHash}), emptyArrayUInt64()) AS _i,
+        sumMap([toUInt16(intDiv(${this.#ms}, ${bucketMs}))], [toFloat64(1)]) AS _c
+      ${this.#source} GROUP BY _h ORDER BY _p DESC, _r DESC, _h LIMIT ${MAX_SERIES_PER_NODE} BY _o LIMIT ${limits.series}`;
+    const byHash = new Map(nodes.map((node) => [node.hash, node]));
+    const series: Series[] = [];
+    // The width of the buckets rests on an estimate, which leaves out the rare series.
+    let cellsLeft = 2 * limits.cells + MIN_BUCKETS * limits.series;
+    for await (const rows of this.#client.stream(sql, SeriesRow)) {
+      for (const row of rows) {
+        const node = byHash.get(row._o);
+        cellsLeft -= row._c[0].length + row._i.length;
+        if (cellsLeft < 0) return series;
+        if (node)
+          series.push({
+            ...toHistogram(row),
+            hash: row._h,
+            node,
+            isProblem: row._p === 1,
+            ends: row._e,
+            all: row._i,
+          });
+      }
+    }
+    return series;
+  }
+
+  /**
+   * The chosen rows, the first and last of each series and node, and those at the ends of each gap. Rows of one query
+   * are in time order. `query` numbers the queries, which may send the same rows.
+   */
+  async *rows(counts: Counts, choice: Choice): AsyncGenerator<{ query: number; rows: ChosenRow[] }> {
+    const listed = listConditions(counts, choice);
+    const windows = choice.windows.map(({ from, to, nodes }) => {
+      const hashes = nodes.map(({ hash }) => hash).join(',');
+      return `(_ds_ms >= ${from * counts.bucketMs} AND _ds_ms < ${(to + 1) * counts.bucketMs} AND _ds_node IN (${hashes}))`;
+    });
+    for (let query = 0; query === 0 || query * MAX_LISTED < listed.length; query++) {
+      const part = groupBy(listed.slice(query * MAX_LISTED, (query + 1) * MAX_LISTED), ({ key }) => key);
+      const among = (key: Listed['key']): string[] => {
+        const values = part.get(key)?.map(({ value }) => value);
+        return values ? [`${key} IN (${values.join(',')})`] : [];
+      };
+      const whole = (query === 0 && windows.join(' OR ')) || '_ds_ms < 0';
+      const wanted = ['_ds_whole', '_ds_listed', ...among('_ds_node + _ds_ms')].join(' OR ');
+      const sql = `WITH ${this.#ms} AS _ds_ms, ${this.#nodeHash} AS _ds_node, ${this.#rowHash} AS _ds_row,
+          (${whole}) AS _ds_whole, (${among('_ds_row')[0] ?? '_ds_ms < 0'}) AS _ds_listed
+        ${selectRows(this.#table)}, ${this.#seriesHash} AS _s ${this.#source} AND (${wanted})
+        ${orderRows(this.#table)} LIMIT ${ROWS_PER_EDGE} BY multiIf(_ds_whole, rand64(), _ds_listed, _ds_row, _s + _ds_ms)`;
+      for await (const rows of this.#client.stream(sql, ChosenRow)) yield { query, rows };
+    }
+  }
+}
+
+/** A value that an SQL expression has in wanted rows. A hash plus a time is as distinct as a hash. */
+interface Listed {
+  key: '_ds_row' | '_ds_node + _ds_ms';
+  value: number;
+}
+
+function listConditions({ nodes, series, bucketMs }: Counts, { rare, windows, gaps }: Choice): Listed[] {
+  const windowsOf = groupBy(
+    windows.flatMap(({ from, to, nodes: own }) => own.map((node) => ({ from, to, node }))),
+    ({ node }) => node,
+  );
+  const isWhole = (node: NodeCounts, fromMs: number, toMs = fromMs): boolean =>
+    windowsOf.get(node)?.some(({ from, to }) => fromMs >= from * bucketMs && toMs < (to + 1) * bucketMs) ===
+    true;
+  return [
+    ...series.flatMap((one): Listed[] => {
+      if (isWhole(one.node, one.firstMs, one.lastMs)) return [];
+      return Array.from(new Set(rare.has(one) ? one.all : one.ends), (value) => ({ key: '_ds_row', value }));
+    }),
+    ...nodes.flatMap((node) =>
+      [...new Set([node.firstMs, node.lastMs, ...(gaps.get(node) ?? []).flat()])].flatMap((ms): Listed[] =>
+        isWhole(node, ms) ? [] : [{ key: '_ds_node + _ds_ms', value: node.hash + ms }],
+      ),
+    ),
+  ];
+}
+
+function toHistogram({
+  _r,
+  _b,
+  _a,
+  _z,
+  _c: [buckets, counts],
+}: Omit<z.infer<typeof NodeRow>, '_n' | '_g'>): Histogram {
+  const byBucket = new Map(buckets.map((bucket, i) => [bucket, counts[i] ?? 0]));
+  return { records: _r, bytes: _b, firstMs: _a, lastMs: _z, counts: byBucket };
+}

@@ -1,0 +1,277 @@
+/** Finds the time, node, text, level and fields of a log table, as SQL expressions. */
+
+import { z } from 'zod';
+import { UserError } from '../../../../common/user-error.ts';
+import type { SourceConfig } from '../../source.ts';
+import { type ClickHouseClient, identifier, literal } from './client.ts';
+import { selectorConditions } from './selector.ts';
+
+export const TABLE_OPTIONS = [
+  'database',
+  'table',
+  'time',
+  'time_unit',
+  'node',
+  'message',
+  'level',
+  'fields',
+  'order',
+] as const;
+
+/** The columns and map keys that are tried if no option names one, best first. Case and underscores do not matter. */
+const DEFAULTS = {
+  time: 'Timestamp @timestamp time ts event_time_microseconds event_time datetime',
+  node: `ResourceAttributes.k8s.pod.name ResourceAttributes.container.name ResourceAttributes.host.name
+    ResourceAttributes.service.instance.id pod_name pod node node_name host hostname instance container_name
+    ServiceName service app`,
+  message: 'Body message msg log line text',
+  level: 'SeverityText level severity log_level',
+  fields: 'TraceId SpanId ScopeName LogAttributes',
+  order: '',
+};
+
+const SECOND_NS = 1_000_000_000n;
+const DAY_SECONDS = 86_400n;
+const UNITS_NS: ReadonlyMap<string, bigint> = new Map([
+  ['s', SECOND_NS],
+  ['ms', 1_000_000n],
+  ['us', 1000n],
+  ['ns', 1n],
+]);
+
+const ColumnRow = z.object({ name: z.string(), type: z.string(), default_expression: z.string() });
+type Column = z.infer<typeof ColumnRow>;
+
+/** A column, or a key in a Map or JSON column. */
+interface Reference {
+  name: string;
+  sql: string;
+  /** Without `LowCardinality` and `Nullable`. */
+  type: string;
+  /** The value as a String that is never NULL. */
+  text: string;
+}
+
+/** A log table. Strings are SQL. Aliases hide columns in ClickHouse, so start those of a query with `_ds_`. */
+export interface LogTable {
+  /** The table's name, for messages. */
+  name: string;
+  from: string;
+  /** Int64 nanoseconds since the epoch. */
+  timeNs: string;
+  /** Strings that are never NULL. `node` is never empty. */
+  node: string;
+  text: string;
+  level: string;
+  /** The Kubernetes namespace, if the table has it. */
+  namespace?: string | undefined;
+  /** Each is a String, or if `isMap` a Map or JSON column whose members are the fields. */
+  fields: readonly { name: string; sql: string; isMap: boolean }[];
+  /** What orders the rows of one timestamp, such as an offset in the file. May be empty. */
+  order: readonly string[];
+  /**
+   * The condition for a selector and a window that includes its start but not its end. The primary key can use it.
+   * @throws UserError if the selector is unusable
+   */
+  where(sinceNs: bigint, untilNs: bigint, selector: string): string;
+}
+
+/** Asks the server for the table's columns. @throws UserError if the table or a column that it needs is absent */
+export async function describeTable(
+  client: ClickHouseClient,
+  options: SourceConfig['options'],
+): Promise<LogTable> {
+  const name = options.table || 'otel_logs';
+  const dot = name.indexOf('.');
+  const from = (dot < 0 ? [name] : [name.slice(0, dot), name.slice(dot + 1)]).map(identifier).join('.');
+  const columns = await client.all(`DESCRIBE TABLE ${from}`, ColumnRow).catch((error: unknown) => {
+    if (!(error instanceof UserError) || !/Code: (?:60|81)\b/.test(error.message)) throw error;
+    throw new UserError(
+      `ClickHouse has no table '${name}' in that database. Name the table in the source: NAME=clickhouse:URL#table=DATABASE.TABLE.`,
+    );
+  });
+  const listed = `Its columns: ${columns
+    .map((column) => column.name)
+    .join(', ')
+    .slice(0, 900)}.`;
+  const resolve = (reference: string): Reference => {
+    const found = findReference(columns, reference);
+    if (found) return found;
+    throw new UserError(
+      `The table '${name}' has no column '${reference.slice(0, 100)}'. Write a key of a map as COLUMN.KEY. ${listed}`,
+    );
+  };
+  const choose = (role: keyof typeof DEFAULTS): Reference[] =>
+    options[role]
+      ? options[role].split(',').map((reference) => resolve(reference.trim()))
+      : DEFAULTS[role].split(/\s+/).flatMap((reference) => findReference(columns, reference) ?? []);
+  const lacks = (role: string): UserError =>
+    new UserError(
+      `The ${role} column of the table '${name}' is not known. Name it in the source: NAME=clickhouse:URL#${role}=COLUMN. ${listed}`,
+    );
+
+  const [time] = choose('time');
+  if (!time) throw lacks('time');
+  const messages = choose('message');
+  if (messages.length === 0) throw lacks('message');
+  const nodes = choose('node');
+  if (nodes.length === 0) throw lacks('node');
+  const levels = choose('level').map(({ text }) => text);
+  const severity = options.level ? undefined : findReference(columns, 'SeverityNumber');
+  if (severity) levels.push(severityName(severity.sql));
+
+  const clock = await clockOf(client, from, time, options.time_unit);
+  const service = options.node ? undefined : findReference(columns, 'ServiceName');
+  const roles = {
+    node: firstFilled([...nodes.map((node) => nodeName(node, service)), "'unknown'"]),
+    message: firstFilled(messages.map(({ text }) => text)),
+    level: firstFilled(levels),
+  };
+  const textOf = (reference: string): string =>
+    (reference === 'node' || reference === 'message' || reference === 'level') &&
+    !findReference(columns, reference)
+      ? roles[reference]
+      : resolve(reference).text;
+  return {
+    name,
+    from,
+    timeNs: clock.timeNs,
+    node: roles.node,
+    text: roles.message,
+    level: roles.level,
+    namespace: (
+      findReference(columns, 'ResourceAttributes.k8s.namespace.name') ?? findReference(columns, 'namespace')
+    )?.text,
+    fields: choose('fields').map((field) => {
+      const isMap = hasKeys(field.type);
+      return { name: field.name, sql: isMap ? field.sql : field.text, isMap };
+    }),
+    order: choose('order').map(({ sql }) => sql),
+    where(sinceNs, untilNs, selector): string {
+      const first = clampSeconds(sinceNs / SECOND_NS);
+      const last = clampSeconds(untilNs / SECOND_NS + 1n);
+      return [
+        `${time.sql} >= ${clock.valueAt(first)} AND ${time.sql} < ${clock.valueAt(last)}`,
+        ...derivedBounds(columns, time, first, last),
+        `${clock.timeNs} >= ${sinceNs} AND ${clock.timeNs} < ${untilNs}`,
+        ...selectorConditions(selector, textOf),
+      ].join(' AND ');
+    },
+  };
+}
+
+function findReference(columns: readonly Column[], reference: string): Reference | undefined {
+  const fold = (name: string): string => name.toLowerCase().replaceAll('_', '');
+  const find = (name: string): Column | undefined =>
+    columns.find((column) => column.name === name) ??
+    columns.find((column) => fold(column.name) === fold(name));
+  const whole = find(reference);
+  if (whole) {
+    const sql = identifier(whole.name);
+    const isString = whole.type === 'String' || whole.type === 'LowCardinality(String)';
+    return { name: whole.name, sql, type: bareType(whole), text: isString ? sql : asText(sql) };
+  }
+  const dot = reference.indexOf('.');
+  const parent = dot > 0 ? find(reference.slice(0, dot)) : undefined;
+  if (!parent || !hasKeys(parent.type)) return undefined;
+  const key = reference.slice(dot + 1);
+  const sql = `${identifier(parent.name)}${parent.type.startsWith('Map') ? `[${literal(key)}]` : `.${identifier(key)}`}`;
+  // The plain expression lets the server use a skipping index on the map.
+  return { name: key, sql, type: 'String', text: /^Map.*, String\)$/.test(parent.type) ? sql : asText(sql) };
+}
+
+function bareType({ type }: Column): string {
+  return type.replace(/^(?:LowCardinality\(|Nullable\()+/, '');
+}
+
+function hasKeys(type: string): boolean {
+  return /^(?:Map\(|JSON)/.test(type);
+}
+
+function asText(sql: string): string {
+  return `ifNull(toString(${sql}), '')`;
+}
+
+function firstFilled(texts: readonly string[]): string {
+  if (texts.length <= 1) return texts[0] ?? "''";
+  const cases = texts.slice(0, -1).map((text) => `${text} != '', ${text}`);
+  return `multiIf(${cases.join(', ')}, ${texts.at(-1)})`;
+}
+
+/** A host may run several services, and an instance id does not say of which: those nodes are `service@host`. */
+function nodeName({ name, text }: Reference, service: Reference | undefined): string {
+  if (!service || (name !== 'host.name' && name !== 'service.instance.id')) return text;
+  const isEnough = `${text} = '' OR ${service.text} = '' OR position(${text}, ${service.text}) > 0`;
+  return `if(${isEnough}, ${text}, concat(${service.text}, '@', ${text}))`;
+}
+
+/** OpenTelemetry has four severity numbers for each name. */
+function severityName(sql: string): string {
+  const names = "['', 'TRACE', 'DEBUG', 'INFO', 'WARN', 'ERROR', 'FATAL']";
+  return `${names}[intDiv(toUInt8(ifNull(${sql}, 0)) + 7, 4)]`;
+}
+
+/** To the range of `DateTime`. */
+function clampSeconds(seconds: bigint): bigint {
+  if (seconds < 0n) return 0n;
+  return seconds > 0xffff_ffffn ? 0xffff_ffffn : seconds;
+}
+
+/** Bounds on columns that are computed from the time, such as `TimestampTime`: the key often has those instead. */
+function derivedBounds(columns: readonly Column[], time: Reference, first: bigint, last: bigint): string[] {
+  return columns.flatMap(({ name, default_expression }) => {
+    const between = (low: string, high: string): string => `${identifier(name)} BETWEEN ${low} AND ${high}`;
+    if (!time.type.startsWith('DateTime')) return [];
+    if (default_expression === `toDateTime(${time.name})`)
+      return between(`toDateTime(${first})`, `toDateTime(${last})`);
+    if (default_expression !== `toDate(${time.name})`) return [];
+    // The column's time zone may differ from the server's.
+    const day = (seconds: bigint): string => `toDate(toDateTime(${clampSeconds(seconds)}, 'UTC'))`;
+    return between(day(first - DAY_SECONDS), day(last + DAY_SECONDS));
+  });
+}
+
+interface Clock {
+  timeNs: string;
+  /** The column's value at a Unix time. */
+  valueAt(seconds: bigint): string;
+}
+
+async function clockOf(
+  client: ClickHouseClient,
+  from: string,
+  time: Reference,
+  unit?: string,
+): Promise<Clock> {
+  const value = `assumeNotNull(${time.sql})`;
+  if (time.type.startsWith('DateTime'))
+    return {
+      timeNs: time.type.startsWith('DateTime64')
+        ? `toUnixTimestamp64Nano(${value})`
+        : `(toInt64(toUInt32(${value})) * ${SECOND_NS})`,
+      valueAt: (seconds) => `toDateTime(${seconds})`,
+    };
+  if (!/^(?:U?Int(?:32|64)|Float64)\b/.test(time.type))
+    throw new UserError(
+      `The time column '${time.name}' has the type ${time.type}. Expected DateTime, DateTime64 or a number since the epoch. Name another in the source: NAME=clickhouse:URL#time=COLUMN.`,
+    );
+  const unitNs = UNITS_NS.get(unit || (await guessUnit(client, from, time)));
+  if (unitNs === undefined)
+    throw new UserError(`The option time_unit is '${unit}'. Expected s, ms, us or ns.`);
+  return {
+    timeNs: `toInt64(${value} * ${unitNs})`,
+    valueAt: (seconds) => `${(seconds * SECOND_NS) / unitNs}`,
+  };
+}
+
+/** Dates from 1973 to 5138 have a different magnitude in each unit. */
+async function guessUnit(client: ClickHouseClient, from: string, { sql }: Reference): Promise<string> {
+  const [row] = await client.all(
+    `SELECT toString(${sql}) AS _ds_time FROM ${from} WHERE ${sql} > 100000000 LIMIT 1`,
+    z.object({ _ds_time: z.coerce.number() }),
+  );
+  const value = row?._ds_time ?? 0;
+  if (value < 1e11) return 's';
+  if (value < 1e14) return 'ms';
+  return value < 1e17 ? 'us' : 'ns';
+}

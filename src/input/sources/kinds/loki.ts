@@ -1,0 +1,335 @@
+/** Logs from Grafana Loki, through `query_range`. Loki has no cursor, so pages are cut between timestamps. */
+
+import * as z from 'zod';
+import { UserError } from '../../../common/user-error.ts';
+import type { Entry, Missing } from '../../captures/entry.ts';
+import { formatNanos, logEntry } from '../../captures/log-entry.ts';
+import { HttpClient, HttpError, ResponseTooLarge } from '../http.ts';
+import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
+
+/** Loki's default for `max_entries_limit_per_query`. */
+const PAGE_ENTRIES = 5000;
+const MIN_RANGE_NS = 1_000_000_000n;
+/** Bounds on splitting one timestamp by stream: requests, values in a matcher, and characters added to the query. */
+const MAX_SPLITS = 200;
+const MAX_SPLIT_VALUES = 32;
+const MAX_MATCHER_CHARS = 3000;
+
+const LOG_QUERY = /^[\s(]*\{/;
+const ENTRY_LIMIT = /max entries limit[^(]{0,80}\(\d{1,12} > (\d{1,12})\)/;
+const RANGE_TOO_LONG =
+  /time range exceeds the limit|too many bytes|too large to execute|max number of chunks/;
+const PAGE_TOO_LARGE = /larger than (?:the )?max/;
+const PARTIAL = /partial|incomplete|truncat|fail|error|limit/i;
+
+/** The labels that Promtail, Alloy, Fluent Bit, the Docker driver and OTLP use, in order of preference. */
+const NAMESPACE = ['namespace', 'k8s_namespace_name', 'namespace_name', 'kubernetes_namespace_name'];
+const POD = ['pod', 'k8s_pod_name', 'pod_name', 'kubernetes_pod_name'];
+const CONTAINER = ['container', 'k8s_container_name', 'container_name', 'kubernetes_container_name'];
+const HOST = ['instance', 'host', 'hostname', 'host_name', 'node', 'node_name', 'service_instance_id'];
+const PROGRAM = ['unit', 'app', 'application', 'service', 'service_name', 'job'];
+/** Not `detected_level`, which is Loki's guess from the words of the line. */
+const LEVEL = ['severity_text', 'level', 'severity'];
+/** Structured metadata that describes the sender or the transport, not the record. */
+const NOT_A_FIELD =
+  /^(?:k8s|host|os|process|container|cloud|service|telemetry|severity|observed|detected)_|^(?:flags$|__)/;
+
+const labelsSchema = z.record(z.string(), z.string());
+const streamsSchema = z.object({
+  warnings: z.array(z.string()).nullish(),
+  data: z.object({
+    resultType: z.literal('streams'),
+    result: z.array(
+      z.object({
+        stream: labelsSchema,
+        values: z.array(
+          z.tuple([
+            z.string().regex(/^\d{1,19}$/),
+            z.string(),
+            z.object({ structuredMetadata: labelsSchema.optional() }).optional(),
+          ]),
+        ),
+      }),
+    ),
+  }),
+});
+const namesSchema = z.object({ status: z.literal('success'), data: z.array(z.string()).nullish() });
+/** The next timestamp, and how many of its records were written. */
+const cursorSchema = z.object({ startNs: z.string().regex(/^\d+$/), skip: z.int().nonnegative() });
+
+type Labels = Readonly<Record<string, string>>;
+
+interface Row {
+  timeNs: bigint;
+  line: string;
+  stream: Labels;
+  /** The same for all rows of a stream. */
+  streamKey: string;
+  metadata: Labels | undefined;
+}
+
+/** Rows in the order of time, then of streams. */
+interface Batch {
+  rows: Row[];
+  /** Whether the limit was reached, so that more may follow. */
+  isFull: boolean;
+}
+
+export const lokiSource: SourceKind = {
+  signal: 'logs',
+  selectorHelp: 'A LogQL log query, such as {namespace="shop"} or {app="etcd"} |= "error".',
+  emptyHelp:
+    "Check the label values, the tenant, and that the window lies within Loki's retention and max_query_lookback; without a selector the labels are listed.",
+  options: ['tenant', 'node'],
+  open: (config, context) => new Loki(config, context),
+};
+
+class Loki implements Source {
+  readonly #http: HttpClient;
+  readonly #nodeLabels: readonly string[];
+  #limit = PAGE_ENTRIES;
+  /** What the next page reports. */
+  #missing: Missing[] = [];
+  #warnings: string[] = [];
+
+  constructor({ address, options }: SourceConfig, context: SourceContext) {
+    const { env } = context;
+    this.#nodeLabels = options.node?.split(',').map((name) => name.trim()) ?? [];
+    this.#http = new HttpClient(
+      {
+        url: address || env.LOKI_ADDR || '',
+        user: env.LOKI_USERNAME,
+        password: env.LOKI_PASSWORD,
+        token: env.LOKI_BEARER_TOKEN,
+        caFile: env.LOKI_CA_CERT_PATH,
+        certFile: env.LOKI_CLIENT_CERT_PATH,
+        keyFile: env.LOKI_CLIENT_KEY_PATH,
+        headers: {
+          'x-scope-orgid': options.tenant ?? env.LOKI_ORG_ID,
+          // Keeps structured metadata and parsed labels out of the stream's labels.
+          'x-loki-response-encoding-flags': 'categorize-labels',
+        },
+        credentialVariables:
+          'LOKI_BEARER_TOKEN or LOKI_USERNAME and LOKI_PASSWORD, and the tenant in LOKI_ORG_ID',
+      },
+      context,
+    );
+  }
+
+  async check(): Promise<string> {
+    const names = await this.#labelNames({});
+    return `Loki, recent labels: ${names.slice(0, 12).join(', ') || 'none'}`;
+  }
+
+  async *fetch(request: FetchRequest): AsyncGenerator<Page> {
+    const sinceNs = toNanos(request.sinceMs);
+    const untilNs = toNanos(request.untilMs);
+    await this.#requireLogQuery(request.selector, sinceNs, untilNs);
+    const cursor = cursorSchema.parse(request.cursor ?? { startNs: `${sinceNs}`, skip: 0 });
+    let startNs = BigInt(cursor.startNs);
+    let { skip } = cursor;
+    let rangeNs = untilNs - startNs;
+    for (let room = request.maxRecords; startNs < untilNs && room > 0; ) {
+      if (startNs + rangeNs > untilNs) rangeNs = untilNs - startNs;
+      const endNs = startNs + rangeNs;
+      const part = await this.#readPart(request.selector, startNs, endNs).catch((error: unknown) => {
+        if (error instanceof HttpError && RANGE_TOO_LONG.test(error.body) && rangeNs > MIN_RANGE_NS) return;
+        throw error;
+      });
+      if (part === undefined) {
+        rangeNs /= 2n;
+        continue;
+      }
+      const written = part.rows.slice(0, skip).filter(({ timeNs }) => timeNs === startNs).length;
+      const rows = part.rows.slice(written, written + room);
+      const end = written + rows.length;
+      const next = part.rows[end];
+      room -= rows.length;
+      startNs = next?.timeNs ?? part.endNs;
+      skip = next === undefined ? 0 : end - part.rows.findIndex(({ timeNs }) => timeNs === startNs);
+      yield {
+        entries: rows.map((row) => this.#toEntry(row)),
+        cursor: { startNs: `${startNs}`, skip },
+        isLast: startNs >= untilNs,
+        missing: this.#missing.splice(0),
+        warnings: [...new Set(this.#warnings.splice(0))],
+        progress: Number(startNs - sinceNs) / Number(untilNs - sinceNs),
+      };
+    }
+  }
+
+  async #requireLogQuery(selector: string, sinceNs: bigint, untilNs: bigint): Promise<void> {
+    if (LOG_QUERY.test(selector)) return;
+    if (selector.trim() !== '')
+      throw new UserError(
+        `"selector" is not a log query. It must start with a stream selector in braces, such as {app="etcd"}. Of a metric query such as rate({app="etcd"}[5m]), pass only the log query inside.`,
+      );
+    const names = await this.#labelNames({ start: `${sinceNs}`, end: `${untilNs}` });
+    throw new UserError(
+      `Loki needs a "selector", such as {${names[0] ?? 'app'}=~".+"}. Labels in this window: ${names.slice(0, 40).join(', ') || 'none'}.`,
+    );
+  }
+
+  async #labelNames(query: Record<string, string>): Promise<string[]> {
+    const answer = namesSchema.safeParse(await this.#http.json({ path: '/loki/api/v1/labels', query }));
+    if (!answer.success) throw notLoki();
+    return (answer.data.data ?? []).filter((name) => !name.startsWith('__'));
+  }
+
+  /** All rows from `startNs` up to the returned `endNs`, which lies after it. */
+  async #readPart(query: string, startNs: bigint, endNs: bigint): Promise<{ rows: Row[]; endNs: bigint }> {
+    const batch = await this.#query(query, startNs, endNs);
+    const lastNs = batch.rows.at(-1)?.timeNs;
+    if (!batch.isFull || lastNs === undefined) return { rows: batch.rows, endNs };
+    // The limit may have cut the last timestamp, so that is left to the next part.
+    if (lastNs > startNs) return { rows: batch.rows.filter(({ timeNs }) => timeNs < lastNs), endNs: lastNs };
+    return { rows: await this.#readTimestamp(query, startNs, batch), endNs: startNs + 1n };
+  }
+
+  /** Reads a timestamp that fills a page. Pairs of opposite matchers divide its streams until each part fits. */
+  async #readTimestamp(query: string, timeNs: bigint, first: Batch): Promise<Row[]> {
+    const parts: Row[][] = [];
+    const pending = [{ matchers: [] as string[], batch: first }];
+    let splits = 0;
+    for (let part = pending.pop(); part !== undefined; part = pending.pop()) {
+      const { matchers, batch } = part;
+      const maySplit = batch.isFull && splits++ < MAX_SPLITS && `${matchers}`.length < MAX_MATCHER_CHARS;
+      const halves = maySplit ? oppositeMatchers(batch.rows, matchers) : [];
+      for (const half of halves) {
+        const narrowed = query.replace('{', () => `{${[...matchers, half].join(',')},`);
+        pending.push({
+          matchers: [...matchers, half],
+          batch: await this.#query(narrowed, timeNs, timeNs + 1n),
+        });
+      }
+      if (halves.length > 0) continue;
+      parts.push(batch.rows);
+      if (batch.isFull)
+        this.#missing.push({
+          what: `records at ${formatNanos(timeNs)} beyond the first ${batch.rows.length} of ${batch.rows[0]?.streamKey.slice(0, 200)}`,
+          why: 'Loki cannot page within one timestamp. Divide the fetch with line filters, such as |= "text" and != "text".',
+        });
+    }
+    return parts.flat().sort(compareRows);
+  }
+
+  /** One request, repeated with a lower limit if the server refuses its size. */
+  async #query(query: string, startNs: bigint, endNs: bigint): Promise<Batch> {
+    const limit = this.#limit;
+    let json: unknown;
+    try {
+      json = await this.#http.json({
+        path: '/loki/api/v1/query_range',
+        query: { query, start: `${startNs}`, end: `${endNs}`, limit: `${limit}`, direction: 'forward' },
+      });
+    } catch (error) {
+      const body = error instanceof HttpError ? error.body : '';
+      const isTooLarge = error instanceof ResponseTooLarge || PAGE_TOO_LARGE.test(body);
+      const lower = isTooLarge ? Math.floor(limit / 2) : Number(ENTRY_LIMIT.exec(body)?.[1]);
+      if (!(lower > 0 && lower < limit)) throw error;
+      this.#limit = lower;
+      return this.#query(query, startNs, endNs);
+    }
+    const answer = streamsSchema.safeParse(json);
+    if (!answer.success) throw notLoki();
+    for (const warning of answer.data.warnings ?? []) {
+      const why = `Loki warned: ${warning.slice(0, 300)}`;
+      if (PARTIAL.test(warning)) this.#missing.push({ what: 'some records', why });
+      else this.#warnings.push(why);
+    }
+    const rows = answer.data.data.result.flatMap(({ stream, values }) => {
+      const pairs = Object.entries(stream).map(([name, value]) => `${name}=${JSON.stringify(value)}`);
+      const streamKey = `{${pairs.sort().join(',')}}`;
+      return values.map(([time, line, extra]) => ({
+        timeNs: BigInt(time),
+        line,
+        stream,
+        streamKey,
+        metadata: extra?.structuredMetadata,
+      }));
+    });
+    const inRange = rows.filter(({ timeNs }) => timeNs >= startNs && timeNs < endNs);
+    const isFull = rows.length >= limit;
+    if (isFull && inRange.length < rows.length)
+      throw new UserError(
+        'The server filled a page with records outside the requested time range, so it cannot be paged. Check whether a proxy rounds "start" and "end".',
+      );
+    return { rows: inRange.sort(compareRows), isFull };
+  }
+
+  #toEntry({ timeNs, line, stream, metadata }: Row): Entry {
+    const labels = metadata === undefined ? stream : { ...metadata, ...stream };
+    const path = pathOf(labels, this.#nodeLabels);
+    const level = firstOf(labels, LEVEL);
+    const fields = Object.entries(metadata ?? {}).filter(
+      ([name, value]) => !NOT_A_FIELD.test(name) && !LEVEL.includes(name) && !path.includes(value),
+    );
+    const entry = logEntry({
+      node: path.at(-1) ?? '',
+      timeNs,
+      text: line,
+      ...(level !== undefined && { level }),
+      ...(fields.length > 0 && { fields: Object.fromEntries(fields) }),
+    });
+    return { ...entry, file: [...path.slice(0, -1), ...entry.file] };
+  }
+}
+
+/** Where a record belongs: `namespace/pod/container`, `host/program`, or what there is of these. */
+function pathOf(labels: Labels, nodeLabels: readonly string[]): string[] {
+  const chosen = nodeLabels.flatMap((name) => firstOf(labels, [name]) ?? []);
+  if (chosen.length > 0) return [chosen.join('-')];
+  const pod = firstOf(labels, POD);
+  // Docker's container names start with a slash.
+  const container = firstOf(labels, CONTAINER)?.replace(/^\//, '');
+  const program =
+    labels.filename
+      ?.replace(/\.log$/, '')
+      .split('/')
+      .at(-1) || firstOf(labels, PROGRAM);
+  const parts =
+    pod === undefined
+      ? [firstOf(labels, HOST), container ?? program]
+      : [firstOf(labels, NAMESPACE), pod, container];
+  const path = [...new Set(parts.flatMap((part) => part || []))];
+  return path.length > 0 ? path : [Object.values(labels).join('-') || 'unknown'];
+}
+
+function firstOf(labels: Labels, names: readonly string[]): string | undefined {
+  for (const name of names) if (Object.hasOwn(labels, name) && labels[name] !== '') return labels[name];
+  return undefined;
+}
+
+/** Two matchers that divide the streams by the label with the most values. None if every label has been tried. */
+function oppositeMatchers(rows: readonly Row[], used: readonly string[]): string[] {
+  const valuesByName = new Map<string, Set<string>>();
+  for (const stream of new Set(rows.map((row) => row.stream)))
+    for (const [name, value] of Object.entries(stream))
+      if (/^[a-zA-Z_]\w*$/.test(name))
+        valuesByName.set(name, (valuesByName.get(name) ?? new Set()).add(value));
+  for (const [name, values] of [...valuesByName].sort(([, a], [, b]) => b.size - a.size)) {
+    const half = [...values].slice(0, Math.min(Math.ceil(values.size / 2), MAX_SPLIT_VALUES));
+    const pattern = JSON.stringify(
+      half.map((value) => value.replace(/[\\.+*?()|[\]{}^$]/g, '\\$&')).join('|'),
+    );
+    const pair = [`${name}=~${pattern}`, `${name}!~${pattern}`];
+    if (!pair.some((matcher) => used.includes(matcher))) return pair;
+  }
+  return [];
+}
+
+/** Rows of one stream and time keep the server's order. */
+function compareRows(a: Row, b: Row): number {
+  if (a.timeNs !== b.timeNs) return a.timeNs < b.timeNs ? -1 : 1;
+  return a.streamKey === b.streamKey ? 0 : a.streamKey < b.streamKey ? -1 : 1;
+}
+
+function toNanos(ms: number): bigint {
+  return BigInt(Math.round(ms)) * 1_000_000n;
+}
+
+function notLoki(): UserError {
+  return new UserError(
+    "The answer is not that of a Loki log query. Check that the source's URL is Loki's address without /loki/api/v1, and that the selector is no metric query.",
+  );
+}

@@ -1,0 +1,131 @@
+/** Logs in OpenSearch or Elasticsearch. */
+
+import { createHash } from 'node:crypto';
+import { z } from 'zod';
+import { counted } from '../../../../common/plural.ts';
+import type { Missing } from '../../../captures/entry.ts';
+import { logEntry } from '../../../captures/log-entry.ts';
+import type { FetchRequest, Page, SourceKind } from '../../source.ts';
+import { NamespaceClashes } from '../namespace-clashes.ts';
+import { type Hit, SearchClient } from './client.ts';
+import { DOCUMENT_OPTIONS, documentReader, type LogDocument, type ReadDocument } from './documents.ts';
+import { keyOf, type Scanned, scan } from './scan.ts';
+
+/** The most documents of one millisecond that wait for the rest of it, to be sorted together. */
+const MAX_HELD = 20_000;
+const DIGEST_CHARS = 10;
+
+/**
+ * A millisecond, and the joined digests of its documents that were stored. Sort keys are no use here: they hold only
+ * within one point in time, and that has expired when a fetch is continued.
+ */
+const Position = z.object({ timeMs: z.number(), stored: z.string() });
+type Position = z.infer<typeof Position>;
+
+export const opensearchSource: SourceKind = {
+  signal: 'logs',
+  selectorHelp: 'A Lucene query, such as kubernetes.namespace:prod AND NOT log.level:debug.',
+  emptyHelp: 'A field that does not exist matches nothing; try without "selector" or with a wider window.',
+  options: ['index', 'time', ...DOCUMENT_OPTIONS],
+  open(config, context) {
+    const client = new SearchClient(config, context);
+    return {
+      async *fetch(request): AsyncGenerator<Page> {
+        const { timeField, warnings } = await client.describe(config.options.time);
+        const start = Position.parse(request.cursor ?? { timeMs: request.sinceMs, stored: '' });
+        const view = await client.openPointInTime();
+        try {
+          const batches = scan(view, { ...request, timeField, sinceMs: start.timeMs });
+          yield* toPages(batches, documentReader(config.options, timeField), start, request, warnings);
+        } finally {
+          await view.close();
+        }
+      },
+      async check(): Promise<string> {
+        const { indices, timeField } = await client.describe(config.options.time);
+        await (await client.openPointInTime()).close();
+        const server = await client.identify();
+        const name = server
+          ? `${server.product.name} ${server.version}`.trim()
+          : 'OpenSearch or Elasticsearch';
+        return `${name}, ${counted(indices, 'index', 'indices')} in ${client.index}, time field ${timeField}`;
+      },
+    };
+  },
+};
+
+interface Found {
+  hit: Hit;
+  document: LogDocument;
+}
+
+/** Orders the documents within each millisecond, leaves out those of an earlier call, and keeps the position. */
+async function* toPages(
+  batches: AsyncIterable<Scanned>,
+  read: ReadDocument,
+  start: Position,
+  { maxRecords }: FetchRequest,
+  warnings: readonly string[],
+): AsyncGenerator<Page> {
+  const earlier = new Set(start.stored.match(new RegExp(`.{${DIGEST_CHARS}}`, 'g')));
+  const clashes = new NamespaceClashes();
+  let position = start;
+  let held: Found[] = [];
+  let received = 0;
+  let room = maxRecords;
+  for await (const { hits, total, isLast } of batches) {
+    received += hits.length;
+    const missing: Missing[] = [];
+    for (const hit of hits) {
+      if (hit.sort[0] === start.timeMs && earlier.has(digestOf(hit))) continue;
+      if (hit._source) held.push({ hit, document: read(hit._source, hit.sort[0]) });
+      else if (missing.length === 0)
+        missing.push({
+          what: `documents of the index ${hit._index}`,
+          why: 'The index does not store _source.',
+        });
+    }
+    const lastMs = held.at(-1)?.hit.sort[0];
+    const end =
+      isLast || held.length > MAX_HELD ? held.length : held.findIndex(({ hit }) => hit.sort[0] === lastMs);
+    const ready = held.slice(0, Math.max(end, 0)).sort(compare).slice(0, room);
+    const isCut = ready.length < end;
+    held = held.slice(ready.length);
+    room -= ready.length;
+    position = advance(position, ready);
+    if (isLast && received < total)
+      missing.push({
+        what: counted(total - received, 'document'),
+        why: 'The server counted them but did not send them.',
+      });
+    for (const { document } of ready) clashes.add(document.node, document.namespace);
+    const lacking = new Set(ready.flatMap(({ document }) => document.lacks));
+    yield {
+      entries: ready.map(({ document }) => logEntry(document)),
+      cursor: position,
+      isLast: isLast && !isCut,
+      missing,
+      warnings: [...warnings, ...clashes.warnings, ...[...lacking].map(explain)],
+      progress: received < total ? received / total : 1,
+    };
+    if (room === 0) return;
+  }
+}
+
+function compare({ document: a }: Found, { document: b }: Found): number {
+  return Number(a.timeNs - b.timeNs) || a.order - b.order;
+}
+
+function advance(position: Position, stored: readonly Found[]): Position {
+  const timeMs = stored.at(-1)?.hit.sort[0] ?? position.timeMs;
+  const digests = stored.flatMap(({ hit }) => (hit.sort[0] === timeMs ? digestOf(hit) : []));
+  return { timeMs, stored: `${timeMs === position.timeMs ? position.stored : ''}${digests.join('')}` };
+}
+
+function digestOf(hit: Hit): string {
+  return createHash('sha256').update(keyOf(hit)).digest('base64url').slice(0, DIGEST_CHARS);
+}
+
+function explain(role: string): string {
+  return `Some documents have no known ${role} field. Name it in the source: NAME=opensearch:URL#${role}=FIELD.`;
+}

@@ -1,0 +1,331 @@
+import { dirname, join, relative, sep } from 'node:path';
+import { counted } from '../common/plural.ts';
+import { GroupedWarnings } from '../common/problems.ts';
+import { UserError } from '../common/user-error.ts';
+import { findCaptureFolders, isCaptureMetadata } from '../input/files/capture-layout.ts';
+import type { Capture } from '../input/files/capture-manifest.ts';
+import { type Collected, collectPaths } from '../input/files/collect-paths.ts';
+import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
+import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
+import type { LogFile } from './event.ts';
+import { END_BYTES, fileHead, filePart } from './formats/probe/file-ends.ts';
+import { isMetricsFile } from './formats/probe/metrics.ts';
+import { beginsWithStatus, isStatusReport } from './states/status-report.ts';
+
+export const DEFAULT_MAX_FILES = 20_000;
+/** The share of a time budget that opening and unpacking may take; the rest is for reading. */
+const UNPACKING_SHARE = 0.6;
+const ARCHIVE_EXTENSION = /\.(?:zip|tar(?:\.(?:gz|bz2|xz|zst))?|t[gx]z|tbz2?|tzst)(?=\/)/gi;
+const REASONS_SHOWN = 5;
+
+export interface FindOptions {
+  /** Folder that relative paths are resolved against. */
+  baseFolder: string;
+  /** Whether a path may be read, both as given and with links resolved. By default anything may, including stdin. */
+  mayRead?: (realPath: string) => boolean;
+  signal?: AbortSignal;
+  /** `performance.now()` value at which the caller has to answer; unpacking stops well before it. */
+  deadlineMs?: number;
+  /** Files beyond this number are left out, and a warning says how many; default 20,000. */
+  maxFiles?: number;
+  /**
+   * `diagnosis` sets files of metrics apart, even if the caller names them; there may then be no log. `metrics` returns
+   * every text file, since scrapes look like copies of each other.
+   */
+  purpose?: 'diagnosis' | 'metrics';
+}
+
+/** A file of metrics that was set apart. */
+export interface MetricsPath {
+  name: string;
+  /** What another call can pass to read it. */
+  path: string;
+}
+
+export interface FoundFiles {
+  /** The deepest folder that all files are under. */
+  root: string;
+  /** Sorted by path, rotated files oldest first. Includes empty files. */
+  files: LogFile[];
+  /** Empty unless the purpose is `diagnosis`. */
+  metrics: MetricsPath[];
+  /** The captures that the files belong to. `warnings` says what they lack. */
+  captures: Capture[];
+  warnings: string[];
+  /** The number of possible logs that were left out: unreadable, not allowed, or beyond the limit. */
+  unread: number;
+  /** How many of those are beyond the limit on files. */
+  leftOut: number;
+  /** Whether the time budget left a file unopened or an archive partly unpacked. */
+  isLate: boolean;
+}
+
+/**
+ * Finds the logs under paths: files, folders (recursively), globs, archives and paths into them, pasted text and pipes
+ * (`-`, `/dev/stdin`, `/dev/fd/N`). Binary files are skipped. Configuration, notes, copies, unreadable archives and
+ * links out of the allowed folders are skipped with a warning. A file reached in two ways is returned once.
+ * @throws UserError if a path is missing or outside the allowed folders, or if nothing can be read
+ */
+export async function findFiles(paths: readonly string[], options: FindOptions): Promise<FoundFiles> {
+  if (paths.length === 0) throw new UserError('No paths given. Pass at least one file, folder or glob.');
+  const { baseFolder, mayRead, signal, purpose, maxFiles = DEFAULT_MAX_FILES } = options;
+  const streams = streamsIn(paths);
+  const problems = new GroupedWarnings();
+  const onDisk = paths.filter((path) => !streams.has(path));
+  const collected = await collectPaths(onDisk, { baseFolder, mayRead, signal, maxFiles, problems });
+  const nowMs = performance.now();
+  const deadlineMs = nowMs + ((options.deadlineMs ?? Infinity) - nowMs) * UNPACKING_SHARE;
+  const opener = new InputOpener({ mayRead, signal, deadlineMs, problems });
+  for (const candidate of [...collected.candidates.values()].sort((a, b) => (a.path < b.path ? -1 : 1)))
+    await opener.addFile(candidate);
+  for (const [path, name] of streams) await opener.addStream(path, name);
+  collected.leftOut += opener.texts.splice(maxFiles).length;
+
+  const inputs = dropCaptureMetadata(opener.texts, problems);
+  const metrics = new Set(purpose === 'diagnosis' ? findMetrics(inputs, signal) : []);
+  const others = inputs.filter((file) => !metrics.has(file));
+  const texts =
+    purpose === 'metrics'
+      ? others
+      : dropCopies(dropNonLogs(others, problems, signal), signal, (path) =>
+          problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
+        );
+  if (metrics.size === 0 && !texts.some((file) => file.bytes > 0))
+    throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
+
+  const rooted = texts.length > 0 ? texts : [...metrics];
+  const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
+  const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
+  const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
+  const { captures, warnings } = await readCaptures(origins, mayRead);
+  return {
+    root,
+    captures,
+    files: inReadingOrder(texts, nameOf),
+    metrics: Array.from(metrics, ({ path }) => ({ name: nameOf(path), path })),
+    unread: problems.unread + collected.leftOut,
+    leftOut: collected.leftOut,
+    isLate: opener.isLate,
+    warnings: [
+      ...warnings,
+      ...collected.empty,
+      ...leftOutWarning(collected, maxFiles),
+      ...problems.lines(nameOf),
+    ],
+  };
+}
+
+function dropCaptureMetadata(texts: readonly TextFile[], problems: GroupedWarnings): TextFile[] {
+  return texts.filter(({ path, origin, named }) => {
+    if (named || !isCaptureMetadata(path)) return true;
+    if (path !== origin)
+      problems.add(
+        'not read from an archive, so the capture may be incomplete or reduced; unpack it first',
+        path,
+      );
+    return false;
+  });
+}
+
+async function readCaptures(
+  paths: readonly string[],
+  mayRead: FindOptions['mayRead'],
+): Promise<Pick<FoundFiles, 'captures' | 'warnings'>> {
+  const folders = findCaptureFolders(paths);
+  if (folders.length === 0) return { captures: [], warnings: [] };
+  const { captureWarnings, readManifest } = await import('../input/files/capture-manifest.ts');
+  const captures = folders.map((folder) => ({ folder, manifest: readManifest(folder, mayRead) }));
+  return { captures, warnings: captures.flatMap(captureWarnings) };
+}
+
+/** The paths that stand for pipes and pasted text, each with its name. */
+function streamsIn(paths: readonly string[]): Map<string, string> {
+  const streams = new Map<string, string>();
+  for (const path of new Set(paths)) {
+    const name = streamName(path);
+    if (name === undefined) continue;
+    if ([...streams.values()].includes(name))
+      throw new UserError(`Two paths would both be read as "${name}". Pass only one of them.`);
+    streams.set(path, name);
+  }
+  return streams;
+}
+
+/** A file named `.log` is not examined unless the caller named it, since there may be thousands. */
+function findMetrics(texts: readonly TextFile[], signal: AbortSignal | undefined): TextFile[] {
+  return texts.filter((file) => {
+    signal?.throwIfAborted();
+    return (file.named || !file.path.endsWith('.log')) && isMetricsFile(file, fileHead(file));
+  });
+}
+
+/** Drops text files that are not logs, unless the caller named them. */
+function dropNonLogs(
+  texts: readonly TextFile[],
+  problems: GroupedWarnings,
+  signal: AbortSignal | undefined,
+): TextFile[] {
+  const { nameOf } = asUnpacked(texts);
+  return texts.filter((file) => {
+    signal?.throwIfAborted();
+    const isOther = !file.named && isNonLog(file, nameOf(file));
+    if (isOther)
+      problems.addSkipped(
+        'not a log (configuration, notes, code or metrics), skipped unless passed explicitly',
+        file.path,
+      );
+    return !isOther;
+  });
+}
+
+/**
+ * Names the files as if each archive had been unpacked to a folder of its name. Nodes and rotation are derived from
+ * these names, so that an archive gives the same answer as its content.
+ */
+function asUnpacked(texts: readonly TextFile[]): { root: string; nameOf: (file: TextFile) => string } {
+  const origins = texts.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
+  const streamFolder = commonFolder(origins);
+  const pathOf = ({ path, origin, stream }: TextFile): string =>
+    stream === undefined ? path : join(streamFolder, stream, path.slice(origin.length));
+  const root = commonFolder(texts.map(pathOf));
+  const nameOf = (file: TextFile): string => {
+    const name = nameUnder(root, pathOf(file));
+    return file.path === file.origin ? name : name.replace(ARCHIVE_EXTENSION, '');
+  };
+  return { root: root.replaceAll(sep, '/'), nameOf };
+}
+
+function inReadingOrder(texts: readonly TextFile[], nameOf: (path: string) => string): LogFile[] {
+  const unpacked = asUnpacked(texts);
+  const names = new Set(texts.map(unpacked.nameOf));
+  const ranked: { file: LogFile; rotation: Rotation }[] = texts.map((text) => {
+    const { path, content, bytes, modifiedMs } = text;
+    const rotation = readRotation(unpacked.nameOf(text), (name) => names.has(name), unpacked.root);
+    return {
+      file: { path, content, bytes, modifiedMs, name: nameOf(path), source: rotation.source },
+      rotation,
+    };
+  });
+  ranked.sort((a, b) => compareRotations(a.rotation, b.rotation));
+  return ranked.map(({ file }) => file);
+}
+
+/** The name of a stream, or of a member of the archive that came through it; undefined for other paths. */
+function streamedName(path: string, streams: ReadonlyMap<string, string>): string | undefined {
+  for (const [origin, name] of streams) {
+    if (path === origin || path.startsWith(origin + sep))
+      return name + path.slice(origin.length).replaceAll(sep, '/');
+  }
+  return undefined;
+}
+
+function commonFolder(paths: readonly string[]): string {
+  let common = dirname(paths[0] ?? sep);
+  for (const path of paths) {
+    while (common !== dirname(common) && !path.startsWith(common.endsWith(sep) ? common : common + sep)) {
+      common = dirname(common);
+    }
+  }
+  return common;
+}
+
+function nameUnder(root: string, path: string): string {
+  // Most paths start with the root, and `relative` is slow.
+  const name = path.startsWith(root + sep) ? path.slice(root.length + 1) : relative(root, path);
+  return name.startsWith('..') ? path : name.replaceAll(sep, '/');
+}
+
+function leftOutWarning({ leftOut }: Collected, maxFiles: number): string[] {
+  if (leftOut === 0) return [];
+  return [
+    `More than ${counted(maxFiles, 'file')}: at least ${counted(leftOut, 'was', 'were')} skipped. Narrow the paths to read them.`,
+  ];
+}
+
+function nothingToRead(
+  paths: readonly string[],
+  texts: readonly TextFile[],
+  collected: Collected,
+  problems: GroupedWarnings,
+  wanted: string,
+): UserError {
+  const reasons = [...collected.empty.slice(0, REASONS_SHOWN), ...problems.lines((path) => path)];
+  if (texts.length > 0 && texts.every(({ stream }) => stream !== undefined))
+    reasons.push(
+      `The pipe is empty: check that the command before it prints the ${wanted} to standard output.`,
+    );
+  else if (texts.length > 0) reasons.push(`Found ${counted(texts.length, 'empty text file')}.`);
+  else if (reasons.length === 0)
+    reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
+  if (wanted === 'metrics')
+    reasons.push('Pass CSV or TSV, Prometheus text or JSON, or OTLP metrics JSON with data in it.');
+  const shown = paths.slice(0, REASONS_SHOWN).join(', ') + (paths.length > REASONS_SHOWN ? ', ...' : '');
+  return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
+}
+
+/** Configuration, notes, code and keys, by extension or by their folder in a support bundle. */
+const NON_LOG_NAME =
+  /\.(?:conf|cfg|cnf|config|ini|toml|ya?ml|properties|env|hcl|tf|service|md|rst|html?|css|[cm]?js|ts|py|rb|go|rs|java|sh|sql|pem|crt|key|prom)$|(?:^|\/)(?:etc|proc|sys)\/|(?:^|\/)(?:README|LICENSE|Dockerfile|Makefile)[^/]{0,20}$/i;
+/** The text format of Prometheus. */
+const METRICS = /^# (?:HELP|TYPE) \w/;
+const CLOCK = /\d\d:\d\d:\d\d|(?<![\w.])1\d{9}/;
+/** A file is a log if this share of its first lines has a time, whatever its name: `etcd.service`, `mail.example.sh`. */
+const TIMED_SHARE = 0.25;
+
+/**
+ * Whether a text file is not a log. Configuration and notes mention failures that never happened.
+ * @param name its path below the folder that holds all files
+ */
+function isNonLog(file: Pick<LogFile, 'path' | 'bytes' | 'content'>, name: string): boolean {
+  if (/\.log$/.test(name)) return false;
+  const head = fileHead(file);
+  if (beginsWithStatus(head) && isStatusReport(file)) return false;
+  if (!NON_LOG_NAME.test(name)) return METRICS.test(head);
+  const lines = head.split('\n').filter((line) => line.trim() !== '');
+  return lines.filter((line) => CLOCK.test(line)).length < lines.length * TIMED_SHARE;
+}
+
+/** Shorter files may be equal by chance. */
+const MIN_BYTES = 256;
+/** Shorter prefixes may be equal by chance, when two nodes start within a second. */
+const MIN_PREFIX_BYTES = 2_048;
+/** Thousands of logs may start with the same banner, so each is compared only with those nearest in size. */
+const MAX_COMPARED = 8;
+
+type Sized = Pick<LogFile, 'path' | 'bytes' | 'content'>;
+
+/**
+ * Drops files that equal another file or a prefix of it: logs that were collected twice, possibly while growing. Among
+ * equal files the shortest path is kept. Comparing both ends is enough, since timestamps make different logs differ
+ * there.
+ */
+function dropCopies<File extends Sized>(
+  files: readonly File[],
+  signal: AbortSignal | undefined,
+  onCopy: (path: string) => void,
+): File[] {
+  const copies = new Set<File>();
+  const byBeginning = new Map<string, File[]>();
+  for (const file of files.toSorted((a, b) => b.bytes - a.bytes || a.path.length - b.path.length)) {
+    if (file.bytes < MIN_BYTES) break;
+    signal?.throwIfAborted();
+    const beginning = filePart(file, 0, MIN_BYTES);
+    if (beginning.length < MIN_BYTES) continue;
+    const kept = byBeginning.get(beginning) ?? [];
+    if (kept.slice(-MAX_COMPARED).some((other) => isCopy(file, other))) copies.add(file);
+    else kept.push(file);
+    byBeginning.set(beginning, kept);
+  }
+  return files.filter((file) => {
+    if (copies.has(file)) onCopy(file.path);
+    return !copies.has(file);
+  });
+}
+
+function isCopy(file: Sized, other: Sized): boolean {
+  if (file.bytes !== other.bytes && file.bytes < MIN_PREFIX_BYTES) return false;
+  const length = Math.min(END_BYTES, file.bytes);
+  return [file.bytes - length, 0].every(
+    (from) => filePart(file, from, length) === filePart(other, from, length),
+  );
+}

@@ -1,0 +1,100 @@
+import { detectCompression } from '../../input/files/compression.ts';
+import { type Located, type OpenContent, openContent, readPart } from '../../input/files/content.ts';
+import { type ReadBytesOptions, readText } from '../../input/files/read-bytes.ts';
+import { type Spool, SpoolError } from '../../input/files/spool.ts';
+import type { LogFile } from '../event.ts';
+
+/** The text of a log file, readable at any position. */
+export interface LogText extends Located {
+  bytes: number;
+  /** The size and modification time of the stored file. */
+  stored: { bytes: number; modifiedMs: number };
+  /** False if decompression stopped at the deadline. */
+  isComplete: boolean;
+  /** Why the text ends early, worded to follow the file's name. */
+  problem?: string;
+}
+
+/** Decompressed files, for as long as an analysis refers to them. */
+const decompressed = new WeakMap<object, { version: string | undefined; text: LogText }>();
+
+/** Undefined if the file cannot be opened, which a sequential reading then reports. */
+export function inspect(file: Located): (Pick<OpenContent, 'size' | 'modifiedMs'> & Stored) | undefined {
+  try {
+    const content = openContent(file);
+    try {
+      const { size, modifiedMs, version } = content;
+      const isCompressed = detectCompression(readPart(content, 0, 16)) !== undefined;
+      return { size, modifiedMs, version, isCompressed };
+    } finally {
+      content.close();
+    }
+  } catch {
+    return undefined;
+  }
+}
+
+interface Stored {
+  version: string | undefined;
+  isCompressed: boolean;
+}
+
+/**
+ * The file itself, or a temporary copy of its text if it is compressed. Undefined if it cannot be opened or the copy does
+ * not fit.
+ */
+export async function logText(
+  file: LogFile,
+  spool: Spool,
+  options: ReadBytesOptions & { deadlineMs: number },
+): Promise<LogText | undefined> {
+  const found = inspect(file);
+  if (found === undefined) return undefined;
+  const { path, content } = file;
+  const stored = { bytes: found.size, modifiedMs: found.modifiedMs };
+  if (!found.isCompressed)
+    return { path, ...(content && { content }), bytes: found.size, stored, isComplete: true };
+  const known = decompressed.get(content ?? file);
+  if (known !== undefined && known.version === found.version) return known.text;
+  const start = spool.size;
+  let isComplete = true;
+  try {
+    const append = (chunk: Buffer): boolean => {
+      spool.append(chunk);
+      isComplete = performance.now() <= options.deadlineMs;
+      return isComplete;
+    };
+    const problem = await readText(file, append, options);
+    const text: LogText = {
+      path,
+      content: spool.contentFrom(start, found.modifiedMs),
+      bytes: spool.size - start,
+      stored,
+      isComplete,
+      ...(problem !== undefined && { problem }),
+    };
+    if (isComplete) decompressed.set(content ?? file, { version: found.version, text });
+    return text;
+  } catch (error) {
+    if (!(error instanceof SpoolError)) throw error;
+    spool.truncate(start);
+    return undefined;
+  }
+}
+
+/**
+ * Fills a buffer from a position, as far as there are bytes. The file is opened for each read, so that thousands can be
+ * read in turns.
+ * @throws where the file cannot be opened
+ */
+export function readAt(text: Located, position: number, buffer: Buffer): Buffer {
+  const content = openContent(text);
+  try {
+    let filled = 0;
+    for (let more = 1; more > 0 && filled < buffer.length; filled += more)
+      more = content.readSync(buffer.subarray(filled), position + filled).length;
+    return buffer.subarray(0, filled);
+  } finally {
+    content.close();
+  }
+}

@@ -1,0 +1,354 @@
+import { counted, plural } from '../../common/plural.ts';
+import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { StoredAnalysis } from '../../diagnosis/analysis-store.ts';
+import type { Omission, RunContext } from '../../diagnosis/types.ts';
+import { inferDateOrders } from '../date-orders.ts';
+import type { RequestedRange } from '../parse-time.ts';
+import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
+import type { DateOrder } from '../times/numeric-date.ts';
+import { compactText, RepeatFolder } from './compact-lines.ts';
+import { DataProfile, FieldCatalog } from './empty-result.ts';
+import type { TextSearch } from './filters.ts';
+import { type NamedTest, passes, type RecordFilters, recordTests } from './filters.ts';
+import { fitGroups, fitRecords, type QueryAnswer, showRows } from './fit-answer.ts';
+import { findFile, type LogSource, sourceFromAnalysis, sourceFromPaths } from './log-source.ts';
+import { type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
+import { readAround, type Stop, scanRecords } from './read-records.ts';
+import type { QueryRecord } from './record-fields.ts';
+import type { Grouping } from './record-groups.ts';
+import { FieldSummary, MAX_GROUPS, RecordGroups } from './record-groups.ts';
+import { type Position, parseGroupCursor, RecordPage } from './record-page.ts';
+import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './record-row.ts';
+
+const MAX_WARNINGS = 10;
+const UNREAD_HINT = 'The time budget ran out before any matching record was read; see "omissions".';
+
+/** What a caller asks of `query_logs`. */
+export interface QueryRequest extends RecordFilters, RequestedRange {
+  /** An earlier analysis, or paths. */
+  from: StoredAnalysis | { paths: readonly string[] };
+  around?: { file: string; line: number; before: number; after: number };
+  groupBy?: Grouping;
+  /** A numeric field to summarize, overall and for each group. */
+  stats?: string;
+  /** Fields to show in place of the text of each record. */
+  fields?: readonly string[];
+  format?: 'records' | 'lines';
+  /** The maximum number of records, lines or groups. */
+  limit: number;
+  cursor?: string;
+  timezone?: string;
+  /** How dates such as `03/11/2026` are read; by default as in the analysis, or by each file's evidence. */
+  dateOrder?: DateOrder;
+  /** Size limit of the answer as JSON, bytes. */
+  maxBytes: number;
+  /** The original arguments, from which follow-up calls are built. */
+  call: Record<string, unknown>;
+}
+
+/** A request whose time range is absolute. */
+interface ResolvedRequest extends QueryRequest {
+  cursorSuffix?: string;
+  /** Warnings about how the range was resolved. */
+  rangeWarnings?: string[];
+}
+
+/** Collects the matching records of a scan and writes the result into the answer. */
+interface Collector {
+  add(record: QueryRecord, position: Position): void;
+  /** Adds statistics, warnings and omissions. Runs before `fit`, which needs their size. */
+  finish(answer: QueryAnswer, warnings: string[], omissions: Omission[]): void;
+  /** Adds as many records, lines or groups as the size limit allows. */
+  fit(answer: QueryAnswer): void;
+}
+
+/**
+ * Finds records by node, level, time, text, template, trace or field; counts or summarizes them by group; or shows
+ * the lines around one. Reads large files through their index, in bounded memory. Records of several files are merged by time, those of one file
+ * keep their order.
+ * @throws UserError for a problem that the caller can fix.
+ */
+export async function queryLogs(request: QueryRequest, context: QueryContext): Promise<QueryAnswer> {
+  const source =
+    'paths' in request.from
+      ? await sourceFromPaths(request.from.paths, context, request.dateOrder)
+      : sourceFromAnalysis(request.from);
+  if (request.timezone !== undefined) source.timezone = request.timezone;
+  if (request.dateOrder !== undefined && !('paths' in request.from))
+    source.files = await inferDateOrders(source.files, request.dateOrder, context);
+  return request.around === undefined
+    ? queryRecords(source, await resolveRequest(request, source, context), context)
+    : queryAround(source, request.around, request, context);
+}
+
+/** Resolves a relative range once: suggested calls and cursors carry the result, so that all pages have the same range. */
+async function resolveRequest(
+  request: QueryRequest,
+  source: LogSource,
+  context: RunContext,
+): Promise<ResolvedRequest> {
+  const cursor = request.cursor === undefined ? undefined : splitCursor(request.cursor);
+  const positioned = { ...request, ...(cursor && { cursor: cursor.position }) };
+  if (request.isRelative !== true) return positioned;
+  const { range, warnings } = await resolveRange(
+    cursor?.range ?? request,
+    source.files,
+    source.timezone,
+    context,
+  );
+  return {
+    ...positioned,
+    ...range,
+    call: { ...request.call, ...absoluteArguments(range) },
+    cursorSuffix: cursorSuffix(range),
+    rangeWarnings: warnings,
+  };
+}
+
+async function queryAround(
+  source: LogSource,
+  around: NonNullable<QueryRequest['around']>,
+  request: QueryRequest,
+  context: QueryContext,
+): Promise<QueryAnswer> {
+  const file = findFile(source, around.file);
+  const window = { first: Math.max(1, around.line - around.before), last: around.line + around.after };
+  const asLines = request.format === 'lines';
+  const { rows, warnings, stopped } = await readAround(
+    source,
+    file,
+    [window],
+    context,
+    asLines ? compactText : undefined,
+  );
+  const answer: QueryAnswer = { root: source.root, records: [], total: rows.length };
+  const layout = { asLines, withFile: false };
+  showRows(answer, rows, layout);
+  if (warnings.length > 0) answer.warnings = warnings;
+  else if (rows.length === 0)
+    answer.hint = stopped ? UNREAD_HINT : `${file.name} ends before line ${window.first}.`;
+  const unread = stopped === undefined ? [] : [budgetOmission(stopped, request.call)];
+  if (unread.length > 0) answer.omissions = unread;
+  if (!('paths' in request.from) && source.warnings.length > 0)
+    answer.warnings = [...source.warnings, ...warnings];
+  let { first, last } = window;
+  let shown = rows;
+  while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {
+    // Drop the line farthest from the requested one.
+    if (around.line - first > last - around.line) first += 1;
+    else last -= 1;
+    shown = rows.filter((row) => row.line >= first && row.line <= last);
+    showRows(answer, shown, layout);
+    answer.omissions = [
+      ...unread,
+      {
+        what: 'outer context lines (lower "around.before" and "around.after", or raise "max_bytes")',
+        count: rows.length - shown.length,
+      },
+    ];
+  }
+  return answer;
+}
+
+async function queryRecords(
+  source: LogSource,
+  request: ResolvedRequest,
+  context: QueryContext,
+): Promise<QueryAnswer> {
+  const catalog = new FieldCatalog();
+  const { tests, search } = await recordTests({ ...request, ...resolveNodes(request) }, catalog);
+  const profile = new DataProfile(tests.map((test) => test.name));
+  const { groupBy, stats, fields, where, sinceMs, untilMs } = request;
+  const collector =
+    groupBy !== undefined || stats !== undefined
+      ? groupCollector(request, catalog)
+      : recordCollector(request, catalog, search, source.files.length > 1);
+  const indexed = source.files.filter((file) => file.newestFirst !== true);
+  const indexes = await queryIndexes(indexed, source.timezone, context);
+  const hasRange = (sinceMs ?? untilMs) !== undefined;
+  const options = {
+    indexes,
+    window: hasRange ? { fromMs: sinceMs ?? -Infinity, toMs: untilMs ?? Infinity } : undefined,
+    asLines: isPlainTextSearch(request),
+    readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
+    // A wrong zone changes which records a time range selects. An analysis has already warned of it.
+    warnAboutZone: 'paths' in request.from && hasRange,
+  };
+  let total = 0;
+  const scan = await scanRecords(source, options, context, (record, position) => {
+    profile.add(record.event, record.node);
+    if (!passes(tests, record, profile)) return;
+    total += 1;
+    collector.add(record, position);
+  });
+
+  const { nodes } = resolveNodes(request);
+  if (scan.hasSkipped && !scan.stopped && (total === 0 || unknownNodes(nodes, profile, total).length > 0))
+    await completeProfile(profile, tests, source, indexes, context);
+
+  const answer: QueryAnswer = { root: source.root, records: [], total };
+  const asked = request.isRelative === true ? ` The requested time range was ${describeRange(request)}.` : '';
+  if (scan.stopped !== undefined && profile.records === 0) answer.hint = UNREAD_HINT;
+  else if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
+  const warnings = [...unknownNodes(nodes, profile, total), ...assumedUnits(tests)];
+  const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
+  collector.finish(answer, warnings, omissions);
+  warnings.push(...(request.rangeWarnings ?? []), ...source.warnings, ...scan.warnings);
+  if (warnings.length > 0) answer.warnings = warnings.slice(0, MAX_WARNINGS);
+  if (warnings.length > MAX_WARNINGS)
+    omissions.push({
+      what: 'more warnings (pass fewer paths to see them)',
+      count: warnings.length - MAX_WARNINGS,
+    });
+  if (omissions.length > 0) answer.omissions = omissions;
+  collector.fit(answer);
+  return answer;
+}
+
+/** Adds the records outside the time range to a profile. That takes their times and labels, but not their text. */
+async function completeProfile(
+  profile: DataProfile,
+  tests: readonly NamedTest[],
+  source: LogSource,
+  { byName }: QueryIndexes,
+  context: RunContext,
+): Promise<void> {
+  const leading = tests.slice(0, tests.findLastIndex(({ isTime }) => isTime) + 1);
+  profile.restart(leading.length);
+  await scanRecords(source, { indexes: { byName, onRead() {} } }, context, (record) => {
+    profile.add(record.event, record.node);
+    passes(leading, record, profile);
+  });
+}
+
+function recordCollector(
+  request: QueryRequest,
+  catalog: FieldCatalog,
+  search: TextSearch | undefined,
+  withFile: boolean,
+): Collector {
+  const { fields } = request;
+  const page = new RecordPage<RecordRow>(request.limit, request.cursor);
+  const folder = request.format === 'lines' ? new RepeatFolder(page, fields, search) : undefined;
+  const toRow = (record: QueryRecord): RecordRow => {
+    const row = fields ? fieldsRow(record, fields) : recordRow(record.file, record.event, record.node);
+    return { ...row, ...hiddenMatches(record.event, row.text ?? '', search) };
+  };
+  const keep = (record: QueryRecord): (() => RecordRow) => {
+    const kept = record.retain();
+    return () => toRow(kept);
+  };
+  return {
+    add(record, position) {
+      for (const name of fields ?? []) if (!catalog.has(name)) catalog.read(record, name);
+      if (folder !== undefined) folder.add(record, position);
+      else page.offer(position, () => keep(record));
+    },
+    finish(answer, warnings) {
+      folder?.flush();
+      const missing = fields?.filter((name) => !catalog.has(name)) ?? [];
+      if (answer.total === 0 || missing.length === 0) return;
+      if (missing.length === fields?.length) answer.hint = catalog.describeMissing(missing);
+      else warnings.push(catalog.describeMissing(missing));
+    },
+    fit(answer) {
+      if (answer.hint === undefined)
+        fitRecords(answer, page, request, { asLines: folder !== undefined, withFile });
+    },
+  };
+}
+
+function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector {
+  const { groupBy, stats, cursor } = request;
+  if (groupBy === undefined && cursor !== undefined)
+    throw new UserError('"stats" without "group_by" has a single result; omit "cursor"');
+  const offset = cursor === undefined ? 0 : parseGroupCursor(cursor);
+  const summary = stats === undefined ? undefined : new FieldSummary(stats, catalog);
+  const groups = groupBy && new RecordGroups(groupBy, catalog, summary);
+  return {
+    add(record) {
+      const value = summary?.add(record);
+      groups?.add(record, value);
+    },
+    finish(answer, warnings, omissions) {
+      if (answer.total === 0) return;
+      if (groupBy?.by === 'field' && !catalog.has(groupBy.name)) answer.hint = catalog.describe(groupBy.name);
+      if (groups !== undefined && groups.overflow > 0) {
+        const what = `records in groups beyond the first ${MAX_GROUPS} (narrow the query or use a larger "bucket")`;
+        omissions.push({ what, count: groups.overflow });
+      }
+      if (summary === undefined) return;
+      const { field, skipped } = summary;
+      const row = summary.row();
+      if (row !== undefined) answer.stats = row;
+      else answer.hint ??= `${skipped > 0 ? '"stats" needs numbers. ' : ''}${catalog.describe(field)}`;
+      if (row !== undefined && skipped > 0)
+        warnings.push(
+          `"stats" skipped ${counted(skipped, 'value')} of '${field}' (not numeric, or in a different unit).`,
+        );
+    },
+    fit(answer) {
+      if (groups !== undefined && answer.hint === undefined) fitGroups(answer, groups, offset, request);
+    },
+  };
+}
+
+/** The requested nodes, resolved to the names of the analysis where possible. */
+function resolveNodes({ from, nodes }: QueryRequest): { nodes?: string[] } {
+  if (nodes === undefined) return {};
+  const named = 'paths' in from ? undefined : from.nodesNamed;
+  return {
+    nodes: nodes.flatMap((name) => {
+      const found = named?.(name) ?? [];
+      return found.length > 0 ? found : [name];
+    }),
+  };
+}
+
+/** A plain text search covers every line of a status report, not only those that describe an event. */
+function isPlainTextSearch({ text, nodes, levels, sinceMs, untilMs }: RecordFilters): boolean {
+  return text !== undefined && [nodes, levels, sinceMs, untilMs].every((filter) => filter === undefined);
+}
+
+/** Where the scan stopped, and the call that reads the rest. */
+function budgetOmission({ file, line, unread, isResumable }: Stop, call: Record<string, unknown>): Omission {
+  const what = `everything after ${file.name} line ${line}: the time budget ran out.`;
+  if (isResumable)
+    return {
+      what: `${what} The index is kept, so the same call gets further. Files not read completely`,
+      count: unread.length,
+      see: { tool: 'query_logs', arguments: call },
+    };
+  const { analysis_id, cursor, ...filters } = call;
+  const paths = unread.slice(0, 20).map((other) => other.path);
+  return {
+    what: `${what} Files not read completely`,
+    count: unread.length,
+    see: { tool: 'query_logs', arguments: { ...filters, paths } },
+  };
+}
+
+/** If a `where` condition removed the last records, its field is described first. */
+function explainEmpty(tests: readonly NamedTest[], profile: DataProfile, catalog: FieldCatalog): string {
+  const field = tests.find((test) => test.name === profile.blockingFilter())?.condition?.field;
+  return field === undefined ? profile.explain() : `${catalog.describe(field)} ${profile.explain()}`;
+}
+
+function assumedUnits(tests: readonly NamedTest[]): string[] {
+  return tests.flatMap(({ name, condition }) =>
+    condition?.assumedUnit === undefined
+      ? []
+      : `${name}: values without a unit were read as ${condition.assumedUnit}; use a number without a unit to compare them as written.`,
+  );
+}
+
+function unknownNodes(nodes: readonly string[] | undefined, profile: DataProfile, total: number): string[] {
+  if (nodes === undefined || total === 0) return [];
+  const known = new Set(profile.nodes().map((node) => node.toLowerCase()));
+  const unknown = nodes.filter((node) => !known.has(node.toLowerCase()));
+  if (unknown.length === 0) return [];
+  return [
+    `unknown ${plural(unknown.length, 'node')}: ${unknown.join(', ')}; known nodes: ${profile.nodes().slice(0, 12).join(', ')}`,
+  ];
+}

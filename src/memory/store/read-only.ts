@@ -1,0 +1,145 @@
+import {
+  accessSync,
+  constants,
+  existsSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+import { plural } from '../../common/plural.ts';
+import { UserError } from '../../common/user-error.ts';
+import { Database } from './database.ts';
+import type { Connection, Driver } from './driver.ts';
+import { storeFault } from './driver.ts';
+import { isSetAside } from './set-aside.ts';
+
+/** Suffixes of the files in which SQLite keeps changes that are not yet part of the database file. */
+const JOURNALS = ['-wal', '-journal'];
+const SNAPSHOT_ATTEMPTS = 5;
+
+/** Why an existing database cannot be written; undefined where it can, or does not exist. */
+export function whyReadOnly(path: string): string | undefined {
+  if (isSetAside(path)) return 'it is a damaged file that was set aside';
+  if (!existsSync(path)) return undefined;
+  const real = realpathSync(path);
+  const refusal = writeRefusal(real);
+  if (refusal === 'EROFS') return 'it is on a read-only file system';
+  if (refusal !== undefined) return 'this user has no write permission for the file';
+  const canWrite = (name: string): boolean => writeRefusal(name) === undefined;
+  if (canWrite(dirname(real)) || (canWrite(`${real}-wal`) && canWrite(`${real}-shm`))) return undefined;
+  return 'this user has no write permission for its folder, where SQLite keeps its journal';
+}
+
+function writeRefusal(path: string): string | undefined {
+  try {
+    accessSync(path, constants.W_OK);
+    return undefined;
+  } catch (error) {
+    return error instanceof Error && 'code' in error ? String(error.code) : 'EACCES';
+  }
+}
+
+/**
+ * Opens an existing database without changing it or leaving files beside it. To read a database in WAL mode SQLite needs
+ * its `-wal` and `-shm` files; where they cannot be created (a read-only folder, a full disk) the result is a snapshot,
+ * which is current for as long as {@link fileVersion} stays the same. With `salvage` a truncated file, which SQLite
+ * otherwise refuses to open, is opened too.
+ */
+export function connectReadOnly(driver: Driver, path: string, salvage = false): Database {
+  const real = realpathSync(path);
+  const hasWal = existsSync(`${real}-wal`);
+  if (hasWal ? existsSync(`${real}-shm`) : whyReadOnly(path) === undefined) {
+    // A writable connection would checkpoint an existing log on closing; a read-only one cannot remove a log it created.
+    const options = { readOnly: hasWal, mustExist: true, unsafe: salvage };
+    try {
+      return restrict(new Database(driver.open(real, options)), salvage);
+    } catch (error) {
+      const fault = storeFault(error);
+      if (fault !== 'read-only' && fault !== 'unreachable' && fault !== 'full') throw error;
+    }
+  }
+  return restrict(new Database(snapshot(driver, real, salvage), true), salvage);
+}
+
+/** Forbids writing and reads the header, so that a connection that cannot work fails here. */
+function restrict(db: Database, salvage: boolean): Database {
+  try {
+    if (salvage) db.pragma('writable_schema = ON');
+    db.pragma('query_only = ON');
+    db.pragma('trusted_schema = OFF');
+    db.pragma('user_version');
+    return db;
+  } catch (error) {
+    db.close();
+    throw error;
+  }
+}
+
+/** A value that changes whenever an existing database or one of its journals is written or replaced. */
+export function fileVersion(path: string): string {
+  const real = realpathSync(path);
+  return ['', ...JOURNALS]
+    .map((suffix) => statSync(real + suffix, { throwIfNoEntry: false }))
+    .map((stat) => `${stat?.ino}:${stat?.size}:${stat?.ctimeMs}`)
+    .join();
+}
+
+/** A database with its journal applied. No lock is held, so it is opened again if it changed meanwhile. */
+function snapshot(driver: Driver, path: string, unsafe: boolean): Connection {
+  for (let attempt = 0; attempt < SNAPSHOT_ATTEMPTS; attempt += 1) {
+    const version = fileVersion(path);
+    const journals = JOURNALS.filter((suffix) => statSync(path + suffix, { throwIfNoEntry: false })?.size);
+    const connection =
+      journals.length === 0
+        ? driver.openSnapshot(path, { unsafe })
+        : recoverCopy(driver, path, journals, unsafe);
+    if (fileVersion(path) === version) return connection;
+    connection.close();
+  }
+  throw new UserError(`The memory at ${path} kept changing while it was read. Try again.`);
+}
+
+/** Lets SQLite apply the journals to a private copy of the database, and returns a snapshot of that copy. */
+function recoverCopy(driver: Driver, path: string, journals: readonly string[], unsafe: boolean): Connection {
+  const files = ['', ...journals].map((suffix) => ({ suffix, bytes: readFileSync(path + suffix) }));
+  let folder: string | undefined;
+  const removeCopy = (): void => {
+    try {
+      if (folder !== undefined) rmSync(folder, { recursive: true, force: true });
+      folder = undefined;
+    } catch {
+      // Windows cannot delete an open file. It is deleted when the snapshot is closed.
+    }
+  };
+  try {
+    folder = mkdtempSync(join(tmpdir(), 'dsdebug-'));
+    const copy = join(folder, 'copy.db');
+    for (const { suffix, bytes } of files) writeFileSync(copy + suffix, bytes);
+    const writer = driver.open(copy, {});
+    try {
+      writer.exec('PRAGMA wal_checkpoint(TRUNCATE)');
+    } finally {
+      writer.close();
+    }
+    const reader = driver.openSnapshot(copy, { unsafe });
+    return {
+      ...reader,
+      close() {
+        reader.close();
+        removeCopy();
+      },
+    };
+  } catch (error) {
+    if (storeFault(error) === 'damaged') throw error;
+    throw new UserError(
+      `The memory at ${path} has changes in its ${journals.join(' and ')} ${plural(journals.length, 'file')}. Reading them needs a temporary copy, which failed (${error instanceof Error ? error.message : String(error)}). Set TMPDIR to a writable folder with free space.`,
+    );
+  } finally {
+    removeCopy();
+  }
+}

@@ -1,0 +1,215 @@
+import { fileURLToPath } from 'node:url';
+import { describe, expect, it } from 'vitest';
+import { renderMatches } from '../../../src/catalog/matching/answer.ts';
+import { type MatchRequest, matchPatterns } from '../../../src/catalog/matching/match-patterns.ts';
+import { createMatcher } from '../../../src/catalog/matching/matcher.ts';
+import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+
+const matcher = createMatcher(readCatalogue(fileURLToPath(new URL('../../../patterns', import.meta.url))));
+const match = (request: Partial<MatchRequest>) =>
+  matchPatterns(matcher, { limit: 5, maxBytes: 16_000, ...request });
+const first = (request: Partial<MatchRequest>) => match(request).matches?.[0];
+
+const FLAPPING = [
+  '10:00:00 seed gossip: node-2 is now DOWN',
+  '10:00:12 seed gossip: node-2 is now UP',
+  '10:01:40 seed gossip: node-2 is now DOWN',
+  '10:01:52 seed gossip: node-2 is now UP',
+].join('\n');
+
+describe('matchPatterns', () => {
+  it.each([
+    { symptoms: 'node is up but does not take part, the log shows java.net.UnknownHostException' },
+    {
+      symptoms: 'The process is alive and passes health checks but does not participate in the quorum',
+      logs: 'java.net.UnknownHostException: zk-1.zk',
+    },
+    { symptoms: 'Requests time out' },
+  ])('has no clear match where only the wording fits the first pattern: $symptoms', (request) => {
+    expect(match(request).verdict).toBe('weak');
+  });
+
+  it('has a clear match for an error that names the failure', () => {
+    const { verdict, matches } = match({ logs: 'java.net.UnknownHostException: zk-1.zk' });
+    expect([verdict, matches?.[0]?.pattern]).toEqual(['match', 'dns-failure']);
+  });
+
+  it.each([
+    [
+      'a process that takes the lease of its group',
+      [
+        'I0403 06:25:56.899467       1 leaderelection.go:205] attempting to acquire leader lease  ops/scheduler...',
+        'I0403 06:26:14.145302       1 leaderelection.go:214] successfully acquired lease ops/scheduler',
+        'I0403 06:26:15.234291       1 plugins.go:103] No cloud provider specified.',
+      ],
+    ],
+    [
+      'a consumer that leaves its group and one that joins it',
+      [
+        '[2026-11-20 10:00:22,974] INFO [GroupCoordinator 1]: Member c-1 has left group orders through explicit LeaveGroup',
+        '[2026-11-20 10:00:24,989] INFO [GroupCoordinator 1]: Dynamic member with unknown member id joins group orders',
+      ],
+    ],
+  ])('has no match for normal cluster operation: %s', (_name, lines) => {
+    expect(match({ logs: lines.join('\n') }).verdict).toBe('none');
+  });
+
+  it.each([
+    ['writes vanish after failover', 'lost-update'],
+    ['two pods both think they are primary', 'split-brain'],
+    ['everything hangs but CPU is idle', 'distributed-deadlock'],
+    ['the same email was sent twice', 'message-duplication'],
+    ['cluster has no leader', 'quorum-loss'],
+  ])('recognizes a plain-language description: %s', (symptoms, pattern) => {
+    const answer = match({ symptoms });
+    expect(answer.verdict).not.toBe('none');
+    expect(answer.matches?.[0]?.pattern).toBe(pattern);
+  });
+
+  it.each([
+    'there is a typo in my config file',
+    'please add dark mode to the web interface',
+    'how do I configure replication?',
+    'the upgrade went fine',
+    'this message should be logged at debug',
+    'kafka',
+    'Nothing crashed, no message was lost and no node was down.',
+    'Add a metric for the replication lag of each standby.',
+    'feat(pool): make the number of retries configurable. Retries are now limited to five.',
+    'Document what happens when the quorum is lost.',
+    'The lag metric keeps its last value after the partition was reassigned; incorrect metric.',
+  ])('has no match for: %s', (symptoms) => {
+    const answer = match({ symptoms });
+    expect(answer.verdict).toBe('none');
+    expect((answer.matches ?? []).filter(({ score }) => score > 0.5)).toEqual([]);
+    expect(answer.hint).toContain('analyze_logs');
+  });
+
+  it.each([
+    ['Two pods both think they are primary. Please add a check for that.', 'split-brain'],
+    ['Add a node to the ring. Then acknowledged writes are missing on the new node.', 'lost-update'],
+  ])('finds a failure next to a change request: %s', (symptoms, pattern) => {
+    const answer = match({ symptoms });
+    expect(answer.verdict).not.toBe('none');
+    expect(answer.matches?.[0]?.pattern).toBe(pattern);
+  });
+
+  it('treats a single role change without errors as healthy', () => {
+    const role =
+      'INFO ha.ZKFailoverController: Successfully transitioned NameNode at nn1/10.0.0.1:8020 to active state';
+    expect(match({ logs: role }).verdict).toBe('none');
+    expect(match({ logs: `${role}\nERROR two masters detected` }).verdict).not.toBe('none');
+  });
+
+  it('quotes matches verbatim with their location', () => {
+    const symptoms = 'We upgraded on Monday.\nSince then a message is delivered twice.';
+    expect(first({ symptoms })?.matched[0]).toMatchObject({
+      where: 'symptoms',
+      quote: 'Since then a message is delivered twice.',
+    });
+    const logs = 'all is well\n2026-03-01 10:00:01 FATAL:  sorry, too many clients already';
+    expect(first({ logs })?.pattern).toBe('connection-exhaustion');
+    expect(first({ logs })?.matched[0]).toMatchObject({
+      signal: 'connections-exhausted',
+      where: 'logs:2',
+      quote: expect.stringContaining('sorry'),
+    });
+  });
+
+  it('reads errors that are quoted in a description', () => {
+    const symptoms = 'Since noon the app only says "FATAL: sorry, too many clients already".';
+    expect(first({ symptoms })?.pattern).toBe('connection-exhaustion');
+  });
+
+  it('recognizes a sequence of events across lines', () => {
+    const shape = first({ logs: FLAPPING });
+    expect(shape?.pattern).toBe('membership-flapping');
+    expect(shape?.matched.map(({ signal }) => signal)).toContain('members repeatedly leave and rejoin');
+    const once = match({ logs: FLAPPING.split('\n').slice(0, 1).join('\n') });
+    expect(once.matches?.flatMap(({ matched }) => matched.map(({ signal }) => signal))).not.toContain(
+      'members repeatedly leave and rejoin',
+    );
+  });
+
+  it('combines symptoms and logs', () => {
+    const symptoms = 'The node froze for some seconds and then went on.';
+    const logs =
+      '10:00:01 INFO Detected pause in JVM or host machine (eg GC): pause of approximately 38211ms';
+    const alone = first({ logs });
+    const both = first({ symptoms, logs });
+    expect(both?.pattern).toBe('process-pause');
+    expect(both?.score).toBeGreaterThanOrEqual(alone?.score ?? 1);
+  });
+
+  it('takes the findings of an analysis as evidence, its root cause first', () => {
+    const finding = { title: 'disk of db-1 full', evidence: [{ text: 'No space left on device' }] };
+    const findings = [
+      { ...finding, id: 'F1', pattern: 'disk-full', role: 'root-cause' as const, confidence: 0.9 },
+      { ...finding, id: 'F2', pattern: 'node-crash', role: 'consequence' as const, confidence: 0.9 },
+    ];
+    const [cause, effect] = match({ findings }).matches ?? [];
+    expect(cause).toMatchObject({ pattern: 'disk-full', matched: [{ where: 'F1' }] });
+    expect(effect).toMatchObject({ pattern: 'node-crash', matched: [{ where: 'F2' }] });
+    expect(match({ findings: [] }).verdict).toBe('none');
+  });
+
+  it('gives checks and advice for a match, but not for a low-scoring pattern', () => {
+    const split = first({ symptoms: 'two masters at the same time, both take writes' });
+    expect(split).toMatchObject({ pattern: 'split-brain', name: 'Split brain', category: 'consensus' });
+    expect(split?.missing?.length).toBeGreaterThan(1);
+    expect(split?.rules_out?.length).toBeGreaterThan(1);
+    expect(split?.mitigations?.length).toBeGreaterThan(1);
+    expect(split?.incidents?.[0]?.url).toMatch(/^https:/);
+    const faint = match({ symptoms: 'our node was replaced by a larger one last week' });
+    expect(faint.verdict).toBe('none');
+    for (const each of faint.matches ?? []) expect(each.mitigations).toBeUndefined();
+  });
+
+  it('respects the category and the limit', () => {
+    const symptoms = 'after the failover the writes are gone and two nodes claim to be leader';
+    const consensus = match({ symptoms, category: 'consensus', limit: 2 }).matches ?? [];
+    expect(consensus.length).toBeLessThanOrEqual(2);
+    expect(new Set(consensus.map(({ category }) => category))).toEqual(new Set(['consensus']));
+  });
+
+  it('respects the size limit and reports omissions', () => {
+    const symptoms = 'two masters, writes lost, messages twice, the disk is full and the network was cut';
+    const whole = match({ symptoms, limit: 20, maxBytes: 40_000 });
+    const short = match({ symptoms, limit: 20, maxBytes: 3400 });
+    expect(whole.omissions).toBeUndefined();
+    expect(Buffer.byteLength(JSON.stringify(short))).toBeLessThanOrEqual(3400);
+    expect(short.omissions?.[0]?.what).toContain('max_bytes');
+    expect(short.matches?.map(({ pattern }) => pattern)).toEqual(
+      whole.matches?.map(({ pattern }) => pattern).slice(0, short.matches?.length),
+    );
+    const least = match({ symptoms, limit: 20, maxBytes: 1000 });
+    expect(Buffer.byteLength(JSON.stringify(least))).toBeLessThanOrEqual(1000);
+    expect(least.omissions?.at(-1)?.count).toBeGreaterThan(0);
+    const [omission] = match({ logs: 'x\n'.repeat(600_000) }).omissions ?? [];
+    expect(omission).toMatchObject({ count: 200_000, what: expect.stringContaining('analyze_logs') });
+  });
+
+  it('cleans and masks what it quotes', () => {
+    const logs = '10:00:00 ERROR \u001b[31mtoo many open files\u001b[0m password=hunter2hunter2';
+    const quotes = (match({ logs }).matches ?? []).flatMap(({ matched }) =>
+      matched.map(({ quote }) => quote),
+    );
+    expect(quotes.length).toBeGreaterThan(0);
+    expect(quotes.join('\n')).not.toMatch(/\u001b|hunter2/);
+  });
+});
+
+describe('renderMatches', () => {
+  it('renders the facts of the answer', () => {
+    const answer = match({ symptoms: 'two masters at the same time', logs: FLAPPING });
+    const text = renderMatches(answer);
+    for (const { pattern, name, score, matched, mitigations = [] } of answer.matches ?? []) {
+      for (const word of [pattern, name, String(score), ...mitigations]) expect(text).toContain(word);
+      for (const { quote, where, signal } of matched) {
+        expect(text).toContain(quote);
+        expect(text).toContain(where);
+        expect(text).toContain(signal);
+      }
+    }
+  });
+});

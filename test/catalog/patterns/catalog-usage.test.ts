@@ -1,0 +1,33 @@
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
+import { expect, it } from 'vitest';
+import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+
+const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
+const { patterns, signals, hints } = readCatalogue(join(ROOT, 'patterns'));
+
+/** The string literals that could be ids, for each source file. */
+const literalsByFile = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts'))
+  .map((file) => readFileSync(join(ROOT, 'src', file), 'utf8'))
+  .map((source) => new Set([...source.matchAll(/'([a-z\d-]+)'/g)].map(([, literal]) => literal)));
+
+function isNamedInSource(...ids: string[]): boolean {
+  return literalsByFile.some((literals) => ids.every((id) => literals.has(id)));
+}
+
+it('has only findings whose message id a source file names along with their pattern', () => {
+  const unused = [...patterns.values()].flatMap(({ id, findings }) =>
+    Object.keys(findings)
+      .filter((message) => !isNamedInSource(id, message))
+      .map((message) => `${id}/${message}`),
+  );
+  expect(unused).toEqual([]);
+});
+
+it('has only signals that a source file, a pattern or a keyword rule names', () => {
+  const references = [...patterns.values()].flatMap((pattern) => [...pattern.signals, ...pattern.reasons]);
+  const referenced = new Set([...references, ...hints].map(({ signal }) => signal));
+  expect([...signals.keys()].filter((id) => !referenced.has(id) && !isNamedInSource(id))).toEqual([]);
+});

@@ -1,0 +1,52 @@
+import { describe, expect, it } from 'vitest';
+import {
+  blockMedians,
+  countBelow,
+  densestInterval,
+  normalScore,
+  quantileOfSorted,
+  robustSpread,
+  stepSpread,
+  withoutSorted,
+} from '../../../src/common/statistics/robust.ts';
+
+const of = (...values) => Float64Array.from(values);
+
+describe('robust statistics', () => {
+  it('takes quantiles by nearest rank, also where the product is inexact', () => {
+    const hundred = Float64Array.from({ length: 100 }, (_, i) => i + 1);
+    expect([0, 0.07, 0.5, 1].map((share) => quantileOfSorted(hundred, share))).toEqual([1, 7, 50, 100]);
+    expect(quantileOfSorted(of(), 0.5)).toBeNaN();
+  });
+
+  it('measures spread without regard to an outlier or a step', () => {
+    expect(robustSpread(of(9, 10, 11, 9, 1e9), 10)).toBeCloseTo(1.4826);
+    expect(stepSpread(of(1, 2, 1, 501, 502, 501))).toBeCloseTo(1.4826);
+    expect(stepSpread(of(1))).toBe(0);
+  });
+
+  it('takes the medians of blocks of even and odd length', () => {
+    expect(blockMedians(of(4, 1, 3, 2, 9, 7, 8, 5, 6), 2)).toEqual(of(2.5, 7));
+  });
+
+  it('removes one copy of each value of a subset', () => {
+    expect(withoutSorted(of(1, 2, 2, 2, 3), of(2, 2, 3))).toEqual(of(1, 2));
+  });
+
+  it('counts the values below one that repeats', () => {
+    expect([0, 2, 9].map((value) => countBelow(of(1, 2, 2, 3), value))).toEqual([0, 1, 4]);
+  });
+
+  it('bridges a short dip but not a long one', () => {
+    expect(densestInterval(of(5, 0, 0, 0, 5, 5, 0, 5, 5, 0), 1, 1)).toEqual({ from: 4, to: 9 });
+    expect(densestInterval(of(0, 1), 1, 1)).toEqual({ from: 0, to: 0 });
+  });
+
+  it.each([
+    [4.604, 4],
+    [3.169, 10],
+    [2.75, 30],
+  ])('maps the 99.5%% point of t, %f with %i degrees, to that of the normal distribution', (t, degrees) => {
+    expect(normalScore(t, degrees)).toBeCloseTo(2.576, 1);
+  });
+});

@@ -1,0 +1,155 @@
+import { describe, expect, it } from 'vitest';
+import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
+import { finalOrigins } from '../../../src/diagnosis/baseline/template-stats.ts';
+import type { Analysis } from '../../../src/diagnosis/types.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { REQUEST, scanLogs } from '../../synthetic/diagnose-logs.ts';
+import { every, service } from '../../synthetic/write-log.ts';
+
+const START = `
+  0 info "starting server"
+  0.1 warn "option legacy_mode is deprecated"
+  0.2 info "plugins loaded"`;
+const WORK = every(1, 1, 120, 'info "request done" "n":#');
+
+async function analyze(...blocks: string[]): Promise<Analysis> {
+  const folder = temporaryFolder({ 'api.log': service('api')(START, WORK, ...blocks) });
+  return (await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: folder })).analysis;
+}
+
+const rareTemplates = ({ templates }: Analysis): string[] =>
+  (templates.rare ?? []).map(({ template }) => template);
+
+describe('rare templates without a finding', () => {
+  it('exclude startup lines, including warnings', async () => {
+    expect(rareTemplates(await analyze())).toEqual([]);
+  });
+
+  it('list warnings before other new lines, the earliest first', async () => {
+    const analysis = await analyze(
+      '40.5 info "price list changed hands"',
+      '70.5 warn "ledger looks odd"',
+      '50.5 warn "tariff has no zone"',
+    );
+    expect(rareTemplates(analysis)).toEqual([
+      'tariff has no zone',
+      'ledger looks odd',
+      'price list changed hands',
+    ]);
+    expect(analysis.templates.rare?.[0]?.start).toBe('2026-11-20T10:00:50.500Z');
+  });
+
+  it('list a multi-line report once, and no separator lines', async () => {
+    const analysis = await analyze(
+      '40.5 warn "**********"',
+      '50.5 warn "tariff has no zone"',
+      '50.5 warn "ledger looks odd"',
+    );
+    expect(rareTemplates(analysis)).toEqual(['tariff has no zone']);
+  });
+
+  it('include new repeated lines, warnings first', async () => {
+    const analysis = await analyze(
+      every(9, 40.5, 100, 'warn "tariff has no zone"'),
+      every(9, 41.5, 100, 'info "price list changed hands"'),
+    );
+    expect(rareTemplates(analysis)).toEqual(['tariff has no zone', 'price list changed hands']);
+  });
+
+  it('recognize an error by its text at info level', async () => {
+    const analysis = await analyze(
+      '40.5 info "price list changed hands"',
+      '60.5 info "cannot build the bridge: broken pipe"',
+    );
+    expect(rareTemplates(analysis)[0]).toBe('cannot build the bridge: broken pipe');
+  });
+
+  it('list a new warning before one that occurs from the start', async () => {
+    const analysis = await analyze(
+      every(20, 0.5, 120, 'warn "tariff has no zone"'),
+      '70.5 warn "ledger looks odd"',
+    );
+    expect(rareTemplates(analysis)).toEqual(['ledger looks odd', 'tariff has no zone']);
+  });
+});
+
+describe('rare templates with a confident cause', () => {
+  it('are those near its time, except its key line', async () => {
+    const analysis = await analyze(
+      '30.5 warn "ledger looks odd"',
+      '70.5 error "write failed: no space left on device"',
+      every(0.1, 70.6, 71, 'error "cannot create journal: no space left on device"'),
+      '71.5 warn "tariff has no zone"',
+      every(1, 72.5, 78, 'warn "cache entry looks odd"'),
+    );
+    expect(analysis.findings[0]?.pattern).toBe('disk-full');
+    expect(rareTemplates(analysis)).toEqual(['tariff has no zone']);
+  });
+});
+
+describe('the next step without a finding', () => {
+  it('leads to the first new warning', async () => {
+    const { next_steps, templates } = await analyze('70.5 warn "ledger looks odd"');
+    const line = templates.rare?.[0]?.first.line;
+    expect(next_steps?.[0]?.arguments.around).toMatchObject({ file: 'api.log', line });
+  });
+
+  it('is absent if all warnings are from startup', async () => {
+    const { next_steps } = await analyze();
+    expect(next_steps).toBeUndefined();
+  });
+});
+
+describe('without a confident cause', () => {
+  const ODD = 'warn "tariff looks odd" "zone":"z#"';
+
+  it('a template includes its first line', async () => {
+    const [row] = (await analyze(every(1, 50.5, 53, ODD))).templates.rare ?? [];
+    expect(row?.first.text).toContain('"zone":"z1"');
+  });
+
+  it('an intermittent warning has several bursts, and a continuous one has one', async () => {
+    const bursts = async (...blocks: string[]) =>
+      (await analyze(...blocks)).templates.rare?.[0]?.spells?.map(({ start, count }) => [
+        start.slice(14, 19),
+        count,
+      ]);
+    expect(await bursts(every(1, 30.5, 34, ODD), every(1, 50.5, 53, ODD))).toEqual([
+      ['00:30', 4],
+      ['00:50', 3],
+    ]);
+    expect(await bursts(every(8, 30.5, 80, ODD))).toEqual([['00:30', 7]]);
+  });
+
+  it('a new frequent template is shown even at info level', async () => {
+    const { templates } = await analyze(every(0.5, 50.2, 90, 'info "caller sent to the annex"'));
+    expect(templates.surging?.map(({ template }) => template)).toContain('caller sent to the annex');
+  });
+
+  it("a node's summary includes its unusual gap, if it has one", async () => {
+    const work = (from: number, to: number, stepS = 1): string =>
+      every(stepS, from, to, 'info "request done"');
+    const folder = temporaryFolder({
+      'api.log': service('api')(work(0, 120)),
+      'db.log': service('db')(work(0, 61), work(69, 69.5, 0.1), work(70.5, 120)),
+    });
+    const { summary } = (await analyzeLogs({ ...REQUEST, paths: ['.'] }, { baseFolder: folder })).analysis;
+    expect(summary.nodes.map(({ silence }) => silence)).toEqual([
+      undefined,
+      expect.objectContaining({
+        start: '2026-11-20T10:01:00.000Z',
+        end: '2026-11-20T10:01:09.000Z',
+        lines_in_next_second: 5,
+      }),
+    ]);
+  });
+});
+
+it('names all streams of a file that wrote a template, and no other', () => {
+  const lines = ['db1 db: session opened', 'db2 db: session opened', 'db3 db: checkpoint is complete'];
+  const scan = scanLogs({ 'a.log': lines.map((line) => `Mar  1 10:00:00 ${line}\n`).join('') });
+  const nodes = [...finalOrigins(scan).values()].map(({ streams }) =>
+    [...streams].map((key) => key.slice(-3)),
+  );
+  expect(nodes).toEqual([['db1', 'db2'], ['db3']]);
+});

@@ -1,0 +1,94 @@
+import { describe, expect, it } from 'vitest';
+import type { Detector } from '../../../src/diagnosis/detectors/detector.ts';
+import { renderAll } from '../../../src/diagnosis/explain/messages.ts';
+import type { Scored } from '../../../src/diagnosis/ranking/score.ts';
+import type { Finding } from '../../../src/diagnosis/types.ts';
+import { diagnosisOf, type Logs } from '../../synthetic/diagnose-logs.ts';
+import { atSecond } from '../../synthetic/write-log.ts';
+
+/** Logs in which a pattern is the first root cause. */
+interface Firing {
+  name: string;
+  logs: Logs;
+  pattern: string;
+  /** In any order; not checked if absent. */
+  culprits?: string[];
+  /** The second at which it begins, within `withinS` (default 10); undefined for logs without timestamps. */
+  startS: number | undefined;
+  withinS?: number;
+  /** With `false`, the pattern may be any finding. */
+  first?: boolean;
+}
+
+/** A near miss: none of the detector's patterns is likely. */
+interface Quiet {
+  name: string;
+  logs: Logs;
+  /** Nothing is wrong at all: no finding of any pattern is high or critical. */
+  healthy?: boolean;
+  /** Check only these of the detector's patterns. */
+  patterns?: string[];
+}
+
+const LIKELY = 0.5;
+
+/** Runs a detector's table of cases through the whole diagnosis, on a frozen timeline. */
+export function describeDetector(
+  detector: Detector,
+  { fires, quiet }: { fires: readonly Firing[]; quiet: readonly Quiet[] },
+): void {
+  describe(detector.id, () => {
+    it.each(fires)(
+      'reports $pattern: $name',
+      ({ logs, pattern, culprits, startS, withinS = 10, first = true }) => {
+        const findings = checkedFindings(logs);
+        const context = `found:\n${findings.map(summarize).join('\n')}`;
+        const found = first ? findings[0] : findings.find((finding) => finding.pattern === pattern);
+        expect(detector.patterns).toContain(pattern);
+        expect(found?.pattern, context).toBe(pattern);
+        if (first) expect(found?.role, context).toBe('root-cause');
+        if (culprits) expect(found?.culprits?.toSorted(), context).toEqual(culprits.toSorted());
+        const offMs = Math.abs(Date.parse(found?.start ?? '') - atSecond(startS ?? 0));
+        if (startS === undefined) expect(found?.start).toBeUndefined();
+        else expect(offMs, context).toBeLessThanOrEqual(withinS * 1_000);
+        expect(found?.summary).not.toBe('');
+        expect(found?.evidence.length).toBeGreaterThan(0);
+        for (const { file, line, text } of found?.evidence ?? [])
+          expect(logs[file]?.split('\n')[line - 1]).toContain(text.replace(/^…|…$/g, ''));
+      },
+    );
+
+    it.each(quiet)('stays quiet: $name', ({ logs, healthy, patterns = detector.patterns }) => {
+      const reported = checkedFindings(logs).filter(({ severity, pattern, confidence }) =>
+        healthy
+          ? severity === 'critical' || severity === 'high'
+          : patterns.includes(pattern) && confidence >= LIKELY,
+      );
+      expect(reported.map(summarize)).toEqual([]);
+    });
+  });
+}
+
+/** The findings of some logs. Every candidate, also one that loses, must fit its entry in the catalog. */
+function checkedFindings(logs: Logs): Finding[] {
+  const { candidates, findings } = diagnosisOf(logs);
+  expect([...new Set(candidates.flatMap(mismatchesOf))]).toEqual([]);
+  return findings;
+}
+
+/** Scoring treats a missing feature as 0 and leaves out incomplete sentences, so neither mistake shows otherwise. */
+function mismatchesOf({ candidate, spec }: Scored): string[] {
+  const { pattern, message, features } = candidate;
+  const unusedWeights = Object.keys(spec.score).filter((name) => name !== 'base' && !(name in features));
+  const incomplete = (['title', 'summary'] as const).filter(
+    (key) => renderAll(spec[key], candidate).length === 0,
+  );
+  return [
+    ...unusedWeights.map((name) => `has a weight for "${name}", which the candidate does not emit`),
+    ...incomplete.map((key) => `has no ${key} that the candidate can fill in`),
+  ].map((problem) => `${pattern}/${message.id} ${problem}`);
+}
+
+function summarize({ role, pattern, culprits, start, confidence, title }: Finding): string {
+  return `${role} ${pattern} [${culprits}] ${start} ${confidence} ${title}`;
+}

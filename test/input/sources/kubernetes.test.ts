@@ -1,0 +1,174 @@
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it, onTestFinished, vi } from 'vitest';
+import { keepStatus } from '../../../src/input/sources/kinds/kubernetes/describe.ts';
+import { kubernetesSource } from '../../../src/input/sources/kinds/kubernetes/index.ts';
+import { drain, sourceContext } from './harness.ts';
+
+const root = mkdtempSync(join(tmpdir(), 'kubectl-'));
+afterAll(() => rmSync(root, { recursive: true }));
+
+const WINDOW = { sinceMs: Date.parse('2026-11-02T10:00:00Z'), untilMs: Date.parse('2026-11-02T11:00:00Z') };
+const LINE = '2026-11-02T10:00:01.000000000Z hello';
+
+/** A shell script in kubectl's place, with running pods of the given names. `logs` is what it does for that verb. */
+function fakeKubectl(logs: string, pods = ['web-0']) {
+  const folder = mkdtempSync(join(root, 'bin-'));
+  const containerStatuses = [{ name: 'app', state: { running: { startedAt: '2026-11-02T10:00:00Z' } } }];
+  const items = pods.map((name) => ({
+    metadata: { name, namespace: 'shop', uid: 'u' },
+    spec: {},
+    status: { containerStatuses },
+  }));
+  const script = `#!/bin/sh
+cd ${folder}
+echo "$*" >> calls
+case "$1 $*" in
+  logs*) echo $$ >> pids; ${logs} ;;
+  get*pods*) echo '${JSON.stringify({ items })}' ;;
+  get*) echo '{"items":[]}' ;;
+esac`;
+  const kubectl = join(folder, 'kubectl');
+  writeFileSync(kubectl, script, { mode: 0o755 });
+  const read = (name: string) => readFileSync(join(folder, name), 'utf8').trim().split('\n');
+  return { options: { kubectl }, calls: () => read('calls'), pids: () => read('pids').map(Number) };
+}
+
+const fetchWith = (config: object, request = {}) =>
+  drain(kubernetesSource, config, { ...WINDOW, ...request }, process.env);
+
+function isRunning(pid: number): boolean {
+  try {
+    return process.kill(pid, 0);
+  } catch {
+    return false;
+  }
+}
+
+describe('the configuration', () => {
+  it.each([
+    [{ address: 'https://cluster.example' }, /name of a context/],
+    [{ options: { namespace: '--all-namespaces' } }, /Expected a name/],
+    [{ options: { namespace: 'a,,b' } }, /Expected a name/],
+    [{ options: { kubectl: join(root, 'none') } }, /none was not found. Install kubectl/],
+    [{ options: { kubectl: root } }, /cannot be run \(EACCES\)/],
+    [{ options: { kubectl: 'echo' } }, /did not print the expected JSON/],
+  ])('%j is refused', async (config, message) => {
+    await expect(fetchWith(config)).rejects.toThrow(message);
+  });
+});
+
+describe('kubectl', () => {
+  it('only reads, and gets the context, the selector and names as values', async () => {
+    const { options, calls } = fakeKubectl(`echo '${LINE}'`);
+    const { files, missing } = await fetchWith({ address: '-x', options }, { selector: '--raw=/' });
+    expect(files).toEqual({ 'shop_web-0_u/app/0.log': [LINE] });
+    expect(missing).toEqual([]);
+    expect(calls()[0]).toBe('get --context=-x pods --selector=--raw=/ --output=json');
+    for (const call of calls())
+      expect(call).toMatch(/^get --context=-x |^(describe|logs) --context=-x .* -- web-0$/);
+  });
+
+  it.each(['a=$(id)', 'a=b;c', 'a\0', 'a\nb', 'a'.repeat(5000)])(
+    'is not started for selector %#',
+    async (selector) => {
+      const { options, calls } = fakeKubectl('');
+      await expect(fetchWith({ options }, { selector })).rejects.toThrow(/no label has/);
+      expect(calls).toThrow(/ENOENT/);
+    },
+  );
+
+  it('cannot wait for input', async () => {
+    const { options } = fakeKubectl('read name || { echo "error: EOF" >&2; exit 1; }');
+    await expect(fetchWith({ options })).rejects.toThrow('kubectl logs failed: error: EOF.');
+  });
+
+  it('fails the fetch if it is killed', async () => {
+    const { options } = fakeKubectl(`echo '${LINE}'; kill -9 $$`);
+    await expect(fetchWith({ options })).rejects.toThrow('It ended with SIGKILL');
+  });
+
+  it.each(['an abort', 'the record limit'])('runs four at a time, and all end with %s', async (cause) => {
+    const names = ['a', 'b', 'c', 'd', 'e', 'f'];
+    const { options, pids } = fakeKubectl(
+      `case "$*" in *' a') echo '${LINE}' ;; *) exec sleep 600 ;; esac`,
+      names,
+    );
+    const controller = new AbortController();
+    const config = { name: 'test', kind: 'kubernetes', address: '', options };
+    const source = kubernetesSource.open(config, sourceContext(process.env, controller.signal));
+    const fetchAll = async () => {
+      for await (const { entries } of source.fetch({ ...WINDOW, selector: '', maxRecords: Infinity })) {
+        if (entries.length === 0) continue;
+        await vi.waitFor(() => expect(pids()).toHaveLength(4), 20_000);
+        if (cause === 'an abort') controller.abort(new Error('stop'));
+        else throw new Error('stop');
+      }
+    };
+    await expect(fetchAll()).rejects.toThrow('stop');
+    await vi.waitFor(() => expect(pids().filter(isRunning)).toEqual([]), 20_000);
+    expect(pids()).toHaveLength(4);
+  });
+});
+
+describe('a log', () => {
+  it('may end without a line feed', async () => {
+    const { files, missing } = await fetchWith(fakeKubectl(`printf '${LINE}'`));
+    expect(Object.values(files)).toEqual([[LINE]]);
+    expect(missing).toEqual([]);
+  });
+
+  it('is cut within a line only with a warning', async () => {
+    const long = `printf '${LINE}'; head -c 5000000 /dev/zero | tr '\\0' x; echo; echo '${LINE}'`;
+    const { files, warnings } = await fetchWith(fakeKubectl(long));
+    expect(
+      Object.values(files)
+        .flat()
+        .map(({ length }) => length),
+    ).toEqual([4 * 2 ** 20, LINE.length]);
+    expect(warnings).toContainEqual(expect.stringContaining('cut at 4 MiB'));
+  });
+
+  it('is missing if its machine hangs, and the others still come', async () => {
+    const kubectl = fakeKubectl(`case "$*" in *' b') exec sleep 600 ;; *) echo '${LINE}' ;; esac`, [
+      'a',
+      'b',
+    ]);
+    const config = { name: 'test', kind: 'kubernetes', address: '', options: kubectl.options };
+    const source = kubernetesSource.open(config, sourceContext(process.env));
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+    onTestFinished(() => void vi.useRealTimers());
+    const missing = [];
+    for await (const page of source.fetch({ ...WINDOW, selector: '', maxRecords: Infinity })) {
+      if (page.entries.length > 0) vi.advanceTimersByTime(25_000);
+      missing.push(...(page.missing ?? []));
+    }
+    expect(missing).toEqual([{ what: 'log of shop/b container app', why: 'Nothing came for 25 s.' }]);
+  });
+
+  it('is not read far beyond the window', async () => {
+    const { files } = await fetchWith(
+      fakeKubectl(`echo '${LINE}'; exec yes '2026-11-02T12:00:00.000000000Z later'`),
+    );
+    expect(Object.values(files)).toEqual([[LINE]]);
+  });
+});
+
+describe('a description', () => {
+  const KEPT = ['Name:  web-0', 'Containers:', '  app:', '    State:  Terminated', '      Reason:  Error'];
+
+  it.each([
+    ['a field that a later kubectl adds', ['    Token:  s3cret', '      Reason:  s3cret']],
+    ['a section that a later kubectl adds', ['Credentials:  s3cret', '  key:  s3cret']],
+    ['a message of several lines', ['      Message:  s3cret', 's3cret', '    at s3cret', 'Error: s3cret']],
+    ['a volume', ['Volumes:', '  data:', '    Options:  s3cret']],
+  ])('loses %s', (_, lines) => {
+    expect(keepStatus([...KEPT, ...lines].join('\n'))).toBe(KEPT.join('\n'));
+  });
+
+  it('keeps the exit code after a message of several lines', () => {
+    const text = [...KEPT, '      Message:  a', 'Error: b', '      Exit Code:  2'].join('\r\n');
+    expect(keepStatus(text).split('\n')).toEqual([...KEPT, '      Exit Code:  2']);
+  });
+});

@@ -1,0 +1,221 @@
+import { appendFileSync, mkdtempSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { gzipSync } from 'node:zlib';
+import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import type { StoredAnalysis } from '../../../src/diagnosis/analysis-store.ts';
+import { sourceOf } from '../../../src/diagnosis/evidence/record-source.ts';
+import type { LogFile } from '../../../src/logs/event.ts';
+import { findFiles } from '../../../src/logs/find-files.ts';
+import { FileIndex } from '../../../src/logs/indexing/file-index.ts';
+import type { IndexOptions } from '../../../src/logs/indexing/index-files.ts';
+import { IndexedText } from '../../../src/logs/indexing/indexed-text.ts';
+import type { QueryAnswer } from '../../../src/logs/query/fit-answer.ts';
+import { type QueryRequest, queryLogs } from '../../../src/logs/query/query-logs.ts';
+import { LOGS, PLAIN_LOG, RECORDS, START_MS, STEP_MS, traceAt } from './generated-logs.ts';
+
+type Query = Partial<QueryRequest>;
+
+const folder = mkdtempSync(join(tmpdir(), 'indexed-queries-'));
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
+afterEach(() => vi.restoreAllMocks());
+
+function write(name: string, content: string | Buffer): string {
+  writeFileSync(join(folder, name), content);
+  return name;
+}
+
+const paths = Object.entries(LOGS).map(([name, text]) => write(name, text));
+const at = (record: number): number => START_MS + record * STEP_MS;
+const WINDOW = { sinceMs: at(2_000), untilMs: at(2_050) };
+
+function query(request: Query, indexing: Partial<IndexOptions> = {}): Promise<QueryAnswer> {
+  return queryLogs(
+    { from: { paths }, limit: 20, maxBytes: 16_000, call: { paths }, ...request },
+    { baseFolder: folder, indexing: { minBytes: 0, threads: 0, ...indexing } },
+  );
+}
+
+/** The answer through the index, which must equal the one without it. */
+async function bothWays(request: Query): Promise<QueryAnswer> {
+  const answer = await query(request);
+  expect(answer).toEqual(await query(request, { minBytes: Number.POSITIVE_INFINITY }));
+  return answer;
+}
+
+async function analysisOf(name: string, changes: Partial<LogFile> = {}): Promise<StoredAnalysis> {
+  const { root, files } = await findFiles([name], { baseFolder: folder });
+  return {
+    id: 'a1',
+    root,
+    files: files.map((file) => ({ ...file, ...changes })),
+    resolveNode: (file, event) => event.node ?? sourceOf(file, event),
+  };
+}
+
+describe('a query through the index', () => {
+  it('has an index of several blocks for each generated log', async () => {
+    const tables = vi.spyOn(FileIndex.prototype, 'table');
+    await query({});
+    const indexes = new Set(tables.mock.contexts as FileIndex[]);
+    expect([...indexes].map(({ blocks }) => blocks.length > 1)).toEqual(paths.map(() => true));
+  });
+
+  it.each<Query>([
+    {},
+    { levels: ['error', 'warn'], nodes: ['API-1', 'store'] },
+    WINDOW,
+    { ...WINDOW, nodes: ['api-0', 'nobody'] },
+    { sinceMs: at(3_990), timezone: 'Europe/Berlin' },
+    { text: 'CONNECTION refused by 10.0.1.' },
+    { text: '/request 1\\d+ served|Walrus/' },
+    { text: '/lease (?:renewed|lost) for (orders|BILLING)$/i', format: 'lines' },
+    { text: 'B.java', format: 'lines' },
+    { traceId: traceAt(1_234).toUpperCase().replace(/^.{8}/, '$&-') },
+    { template: 'request <*> served in <*> ms' },
+    { template: 'request <*>5 served in 1<*>' },
+    { template: 'peers <*>, <*> are up' },
+    { template: 'flushed segment s…', exclude: ['size=3', '/s1\\d\\d /'] },
+    { exclude: ['lease renewed for <*>', 'served'], groupBy: { by: 'template' } },
+    { groupBy: { by: 'template' }, limit: 50 },
+    { groupBy: { by: 'node' } },
+    { groupBy: { by: 'level' }, ...WINDOW },
+    { groupBy: { by: 'time', bucketMs: 30_000 }, stats: 'took_ms' },
+    { groupBy: { by: 'field', name: 'http.status' }, where: ['TOOK_MS>50'] },
+    { where: ['size>=30kB'], fields: ['size', 'node', 'nothing'] },
+  ])('finds the same as without it: %j', async (request) => {
+    const { total, next_cursor } = await bothWays(request);
+    expect(total).toBeGreaterThan(0);
+    if (next_cursor !== undefined) await bothWays({ ...request, cursor: next_cursor });
+  });
+
+  it.each([
+    ['api.jsonl', 'zebra'],
+    ['api.jsonl', 'giraffe'],
+    ['api.jsonl', '/var/otter said "no"\tthen'],
+    ['api.jsonl', 'café'],
+    ['api.jsonl', '超时'],
+    ['api.jsonl', '连接'],
+    ['api.jsonl', 'koala'],
+    ['api.jsonl', '/wasp/i'],
+    ['api.jsonl', '700000'],
+    ['api.jsonl', 'purge /badger'],
+    ['store.log', 'walrus'],
+    ['store.log', 'panther'],
+    ['store.log', 'lemur seen twice'],
+    ['store.log', 'value: "[REDACTED]"'],
+    ['pod.log', 'penguin'],
+    ['pod.log', 'flamingo'],
+  ])('finds text in %s that parsing reveals: %s', async (name, text) => {
+    expect((await bothWays({ from: { paths: [name] }, text })).total).toBeGreaterThan(0);
+  });
+
+  it.each<Query>([
+    { text: 'unicorn' },
+    { levels: ['warn'], ...WINDOW, nodes: ['store'], text: 'unicorn' },
+    { sinceMs: at(2 * RECORDS) },
+    { untilMs: at(100), where: ['http.state=1'] },
+    { template: 'lease lost <*>', groupBy: { by: 'node' } },
+  ])('explains an empty result in the same way: %j', async (request) => {
+    expect((await bothWays(request)).hint).toContain('No match in');
+  });
+
+  it.each<[string, Partial<LogFile>]>([
+    ['store.log', { clockAheadMs: 150_000 }],
+    ['store.log', { joins: [1_000, 2_060] }],
+    ['store.log', { repeatedLines: 2_040 }],
+    ['store.log', { newestFirst: true }],
+    ['doubled.log', { isDoubled: true }],
+  ])('applies what an analysis found out about %s: %j', async (name, changes) => {
+    const from = await analysisOf(name, changes);
+    for (const request of [
+      { groupBy: { by: 'node' } } as const,
+      WINDOW,
+      { untilMs: at(1_000), text: 'lease' },
+    ])
+      await bothWays({ from, ...request });
+  });
+
+  it('follows a file that grew, was rotated and was deleted', async () => {
+    const path = join(folder, write('live.log', PLAIN_LOG));
+    const request = { from: await analysisOf('live.log'), text: 'request 15 ' };
+    expect((await bothWays(request)).total).toBe(1);
+    appendFileSync(path, PLAIN_LOG);
+    expect((await bothWays(request)).total).toBe(2);
+    renameSync(path, `${path}.1`);
+    write('live.log', LOGS['store.log']);
+    expect((await bothWays(request)).total).toBe(1);
+    rmSync(path);
+    expect((await bothWays(request)).warnings?.[0]).toContain('could not be read');
+  });
+
+  it('reads a compressed file, and reports one that is cut off', async () => {
+    const bytes = gzipSync(LOGS['store.log']);
+    await bothWays({ from: { paths: [write('whole.log.gz', bytes)] }, text: 'walrus' });
+    const from = { paths: [write('cut.log.gz', bytes.subarray(0, bytes.length - 500))] };
+    expect((await bothWays({ from, text: 'walrus' })).warnings?.join()).toContain('truncated or corrupt');
+  });
+});
+
+describe('the work of a query', () => {
+  const from = { paths: [write('plain.jsonl', PLAIN_LOG)] };
+  /** Three nodes at four levels. */
+  const LABELS = 12;
+  const MAX_SHAPES = 20;
+
+  async function workOf(request: Query): Promise<{ parsed: number; tables: number }> {
+    await query({ from: request.from ?? from, limit: 1 });
+    const parsed = vi.spyOn(IndexedText.prototype, 'parseAll');
+    const tables = vi.spyOn(FileIndex.prototype, 'table');
+    const kept = (): never => expect.unreachable('the vocabulary is needed only for indexing');
+    await query({ from, limit: 5, ...request }, { kept });
+    return { parsed: parsed.mock.calls.length, tables: tables.mock.calls.length };
+  }
+
+  it.each<[Query, number]>([
+    [{ text: 'unicorn' }, 0],
+    [{ text: '/uni(corn|verse)s? \\d+/' }, 0],
+    [{ groupBy: { by: 'node' }, levels: ['info'] }, 0],
+    [{ groupBy: { by: 'time', bucketMs: 1_000 }, nodes: ['api-1'] }, 0],
+    [{ traceId: traceAt(3_000) }, 1],
+    [{ text: 'connection refused' }, 5],
+    [{ groupBy: { by: 'template' } }, MAX_SHAPES],
+    [{ template: 'request <*> served in <*> ms' }, MAX_SHAPES],
+    // The first values of a field are parsed for examples.
+    [{ where: ['http.status>=500'], stats: 'took_ms' }, 250],
+  ])('is one parsed record per label, and few more: %j', async (request, more) => {
+    expect((await workOf(request)).parsed).toBeLessThanOrEqual(LABELS + more);
+  });
+
+  it('is one block for a short time range', async () => {
+    expect((await workOf(WINDOW)).tables).toBe(1);
+  });
+
+  it('is one block for the lines around a distant one', async () => {
+    const long = { paths: [write('long.log', LOGS['store.log'].repeat(6))] };
+    const around = (line: number): Query => ({
+      from: long,
+      around: { file: 'long.log', line, before: 9, after: 9 },
+    });
+    expect((await workOf(around(22_000))).tables).toBe(1);
+    for (const line of [20_310, 22_000, 24_085, 30_000]) await bothWays(around(line));
+  });
+});
+
+describe('an index that the deadline left incomplete', () => {
+  it('gives a partial answer, which the same call completes', async () => {
+    const call = { paths: [write('partial.jsonl', PLAIN_LOG)] };
+    const request = { from: call, call };
+    const none = await query(request, { deadlineMs: 0 });
+    expect(none.hint).toContain('time budget');
+    const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
+    const onShare = (_: LogFile, share: number): void => void (share > 0 && clock.mockReturnValue(2));
+    const some = await query(request, { deadlineMs: 1, onShare });
+    expect(some.total).toBeGreaterThan(0);
+    expect(some.omissions?.[0]).toMatchObject({
+      what: expect.stringContaining(`after partial.jsonl line ${some.total}:`),
+      see: { tool: 'query_logs', arguments: call },
+    });
+    expect((await bothWays(request)).total).toBe(RECORDS);
+  });
+});

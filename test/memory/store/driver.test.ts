@@ -1,0 +1,112 @@
+import { copyFileSync, existsSync, readdirSync, writeFileSync } from 'node:fs';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { Database } from '../../../src/memory/store/database.ts';
+import type { OpenOptions } from '../../../src/memory/store/driver.ts';
+import { storeFault } from '../../../src/memory/store/driver.ts';
+import { connectReadOnly } from '../../../src/memory/store/read-only.ts';
+import { temporaryMemory } from '../temporary-memory.ts';
+import { connect, driver } from './connect.ts';
+
+function open(path: string, options?: OpenOptions): Database {
+  const db = connect(path, options);
+  onTestFinished(() => db.close());
+  return db;
+}
+
+/** A database in WAL mode with one table. Its name has the characters that are special in a URI. */
+function setUp() {
+  const { folder, path } = temporaryMemory('a b?#%41.db');
+  const db = open(path);
+  db.exec('PRAGMA journal_mode = WAL; CREATE TABLE t (n INTEGER)');
+  const add = (n: number) => db.run('INSERT INTO t VALUES (?)', n);
+  return { folder, path, db, add };
+}
+
+function faultOf(work: () => unknown): string | undefined {
+  try {
+    work();
+    return 'no error';
+  } catch (error) {
+    return storeFault(error);
+  }
+}
+
+describe(`the driver ${driver.name}`, () => {
+  it.runIf(process.execArgv.includes('--no-addons'))('is node:sqlite when addons are refused', () => {
+    expect(driver.name).toBe('node:sqlite');
+  });
+
+  it('returns one statement in every shape and ignores unused named parameters', () => {
+    const { db, add } = setUp();
+    expect(add(7)).toEqual({ changes: 1, lastInsertRowid: 1 });
+    const query = ["SELECT n, 'é😀' AS text FROM t WHERE n = @n", { n: 7, unused: null }] as const;
+    expect(db.arrays(...query)).toEqual([[7, 'é😀']]);
+    expect(db.all(...query)).toEqual([{ n: 7, text: 'é😀' }]);
+    expect(db.column(...query)).toEqual([7]);
+    expect(db.value('SELECT n FROM t WHERE n = ?', 8)).toBeUndefined();
+  });
+
+  it('rolls back a failed transaction, and only the savepoint of a nested one', () => {
+    const { db, add } = setUp();
+    const fail = (n: number) => () =>
+      db.transaction(() => {
+        add(n);
+        throw new Error('stop');
+      });
+    expect(fail(1)).toThrow('stop');
+    db.transaction(() => {
+      add(2);
+      expect(fail(3)).toThrow('stop');
+      db.transaction(() => add(4));
+    });
+    expect(db.column('SELECT n FROM t')).toEqual([2, 4]);
+  });
+
+  it('takes the write lock when a transaction begins', () => {
+    const { path, db } = setUp();
+    const other = open(path);
+    expect(other.pragma('busy_timeout')).toBe(5000);
+    other.pragma('busy_timeout = 0');
+    expect(db.transaction(() => faultOf(() => other.transaction(() => {})))).toBe('busy');
+  });
+
+  it('classifies errors', () => {
+    const { folder, path, db } = setUp();
+    expect(faultOf(() => open(path, { readOnly: true }).exec('DELETE FROM t'))).toBe('read-only');
+    expect(faultOf(() => open(`${folder}/missing.db`, { mustExist: true }))).toBe('unreachable');
+    expect(existsSync(`${folder}/missing.db`)).toBe(false);
+    writeFileSync(`${folder}/junk.db`, 'junk '.repeat(999));
+    expect(faultOf(() => open(`${folder}/junk.db`).pragma('user_version'))).toBe('damaged');
+    db.pragma('max_page_count = 2');
+    expect(faultOf(() => db.transaction(() => db.exec('INSERT INTO t VALUES (zeroblob(99999))')))).toBe(
+      'full',
+    );
+    expect(faultOf(() => db.exec('SELECT * FROM no_table'))).toBeUndefined();
+  });
+
+  it('creates no files for a snapshot and never shows later writes in it', () => {
+    const { folder, path, db, add } = setUp();
+    add(1);
+    db.close();
+    const snapshot = new Database(driver.openSnapshot(path, {}));
+    onTestFinished(() => snapshot.close());
+    expect(snapshot.column('SELECT n FROM t')).toEqual([1]);
+    expect(readdirSync(folder)).toHaveLength(1);
+    const writer = open(path, { mustExist: true });
+    writer.exec('INSERT INTO t VALUES (zeroblob(99999))');
+    writer.close();
+    if (driver.name === 'node:sqlite') expect(faultOf(() => snapshot.column('SELECT n FROM t'))).toBe('busy');
+    else expect(snapshot.column('SELECT n FROM t')).toEqual([1]);
+  });
+
+  it('reads the changes in a write-ahead log that was copied without its index', () => {
+    const { folder, path, add } = setUp();
+    add(1);
+    for (const suffix of ['', '-wal']) copyFileSync(path + suffix, `${folder}/copy.db${suffix}`);
+    const before = readdirSync(folder);
+    const copy = connectReadOnly(driver, `${folder}/copy.db`);
+    expect(copy.column('SELECT n FROM t')).toEqual([1]);
+    copy.close();
+    expect(readdirSync(folder)).toEqual(before);
+  });
+});
