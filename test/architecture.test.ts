@@ -3,166 +3,76 @@ import { dirname, join, normalize } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 
-/** The layers that each layer may import, besides itself. A layer is a folder or a top-level file of `src`. */
-const MAY_IMPORT: Record<string, readonly string[]> = {
-  'cli.ts': ['commands', 'server.ts', 'tools', 'analysis', 'safety', 'logs'],
-  'server.ts': ['service', 'tools', 'resources', 'prompts', 'safety', 'logs'],
-  service: ['tools', 'resources', 'analysis', 'safety', 'logs'],
-  'index.ts': ['library', 'logs'],
-  library: ['tools', 'sources', 'analysis', 'memory', 'store', 'logs'],
-  commands: [
-    'server.ts',
-    'service',
-    'tools',
-    'sources',
-    'captures',
-    'analysis',
-    'memory',
-    'store',
-    'templates',
-    'patterns',
-    'safety',
-    'cache',
-    'logs',
+/**
+ * For each folder, its parts from the highest to the lowest. A part imports only from parts in later rows, so those
+ * in one row are independent. Folders that are not listed have no inner order.
+ */
+const LAYERS = {
+  '.': [
+    ['cli.ts', 'index.ts'],
+    ['app'],
+    ['diagnosis', 'memory'],
+    ['catalog', 'traces', 'metrics', 'state', 'histories'],
+    ['logs', 'pages'],
+    ['input'],
+    ['common'],
   ],
-  resources: ['analysis', 'memory', 'patterns', 'safety', 'logs'],
-  prompts: ['logs'],
-  tools: [
-    'analysis',
-    'traces',
-    'histories',
-    'state',
-    'sources',
-    'report',
-    'metrics',
-    'matching',
-    'memory',
-    'store',
-    'patterns',
-    'safety',
-    'logs',
+  app: [['commands', 'library'], ['server.ts'], ['service'], ['tools', 'resources', 'prompts']],
+  diagnosis: [
+    ['reuse', 'report'],
+    ['analyze-logs.ts', 'open-log-source.ts'],
+    ['analysis-store.ts', 'diagnose-in-time.ts'],
+    ['answer'],
+    ['reading'],
+    ['explain', 'baseline', 'time-budget.ts'],
+    ['ranking', 'types.ts'],
+    ['detectors'],
+    ['timeline'],
+    ['evidence', 'changes'],
+    ['scan'],
+    ['facts', 'topology'],
   ],
-  traces: ['pages', 'statistics', 'templates', 'safety', 'logs'],
-  metrics: ['pages', 'statistics', 'safety', 'logs'],
-  sources: ['captures', 'statistics', 'safety', 'logs'],
-  captures: ['cache', 'logs'],
-  report: ['analysis', 'pages', 'changes', 'statistics', 'safety', 'logs'],
-  browser: ['pages'],
-  pages: ['safety'],
-  state: ['safety', 'logs'],
-  histories: ['statistics', 'safety', 'logs'],
-  indexing: ['templates', 'cache', 'statistics', 'logs'],
-  analysis: [
-    'indexing',
-    'pages',
-    'captures',
-    'explain',
-    'ranking',
-    'detectors',
-    'timeline',
-    'evidence',
-    'changes',
-    'traces',
-    'scan',
-    'facts',
-    'topology',
-    'signals',
-    'templates',
-    'patterns',
-    'statistics',
-    'safety',
-    'cache',
-    'logs',
-  ],
-  matching: ['signals', 'patterns', 'safety', 'logs'],
-  explain: [
-    'ranking',
-    'detectors',
-    'timeline',
-    'evidence',
-    'changes',
-    'scan',
-    'facts',
-    'topology',
-    'templates',
-    'patterns',
-    'statistics',
-    'safety',
-    'logs',
-  ],
-  ranking: [
-    'detectors',
-    'timeline',
-    'evidence',
-    'changes',
-    'scan',
-    'topology',
-    'templates',
-    'patterns',
-    'statistics',
-    'logs',
-  ],
-  detectors: [
-    'timeline',
-    'evidence',
-    'scan',
-    'facts',
-    'topology',
-    'signals',
-    'templates',
-    'statistics',
-    'logs',
-  ],
-  timeline: ['evidence', 'scan', 'facts', 'topology', 'signals', 'templates', 'statistics', 'logs'],
-  evidence: ['scan', 'facts', 'topology', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
-  changes: ['scan', 'facts', 'statistics', 'safety', 'logs'],
-  scan: ['facts', 'topology', 'signals', 'templates', 'patterns', 'statistics', 'logs'],
-  facts: ['statistics', 'logs'],
-  topology: ['patterns', 'statistics', 'safety', 'logs'],
-  signals: ['patterns', 'logs'],
-  templates: ['safety', 'logs'],
-  memory: ['store', 'patterns', 'safety', 'logs'],
-  store: ['logs'],
-  patterns: ['logs'],
-  logs: [],
-  statistics: [],
-  cache: ['logs'],
-  safety: ['logs'],
+  catalog: [['matching'], ['signals'], ['patterns']],
+  input: [['sources'], ['captures'], ['files']],
 };
 /** The entry points: the command line, the library, worker threads, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [
-  'indexing/index-worker.ts',
+  'logs/indexing/index-worker.ts',
   'cli.ts',
   'index.ts',
-  'service/worker.ts',
-  'patterns/compile-catalogue.ts',
+  'app/service/worker.ts',
+  'catalog/patterns/compile-catalog.ts',
 ];
 /** Used only by the catalog's tests, to explain why a phrase does not match. */
-const TEST_ONLY = ['signals/explain-miss.ts'];
+const TEST_ONLY = ['catalog/signals/explain-miss.ts'];
 /** Restricted imports: the module, the files that may import it, and the reason. */
 const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [
     /^@modelcontextprotocol\//,
-    /^(server\.ts|cli\.ts|commands\/|tools\/)/,
+    /^(cli\.ts|app\/(server\.ts|commands\/|tools\/))/,
     'only the entry layers use the protocol',
   ],
-  [/^pino$/, /^(server\.ts|cli\.ts|commands\/|tools\/)/, 'only the entry layers log'],
-  [/^(picocolors|cli-progress)$/, /^(cli\.ts|commands\/)/, 'color is for terminals'],
-  [/^@observablehq\//, /^browser\//, 'charts are drawn in the browser'],
-  [/^yaml$/, /^patterns\//, 'the built program parses no YAML'],
-  [/^better-sqlite3$/, /^store\//, 'only the store uses SQL'],
-  [/^env-paths$/, /^(store|cache)\//, 'only the store and the cache use the folders of the user'],
+  [/^pino$/, /^(cli\.ts|app\/(server\.ts|commands\/|tools\/))/, 'only the entry layers log'],
+  [/^(picocolors|cli-progress)$/, /^(cli\.ts|app\/commands\/)/, 'color is for terminals'],
+  [/^@observablehq\//, /^pages\/browser\//, 'charts are drawn in the browser'],
+  [/^yaml$/, /^catalog\/patterns\//, 'the built program parses no YAML'],
+  [/^better-sqlite3$/, /^memory\/store\//, 'only the store uses SQL'],
+  [
+    /^env-paths$/,
+    /^(memory\/store|common\/cache)\//,
+    'only the store and the cache use the folders of the user',
+  ],
   [
     /^(fzstd|xxhash-wasm|unbzip2-stream\/.*|xz-decompress|yauzl|tar\/.*)$/,
-    /^logs\/files\//,
+    /^input\/files\//,
     'bytes are read in one place',
   ],
-  [/^@secretlint\//, /^safety\/secrets\/secretlint-rules\.ts$/, 'its rules are loaded on demand'],
+  [/^@secretlint\//, /^common\/safety\/secrets\/secretlint-rules\.ts$/, 'its rules are loaded on demand'],
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
-  [/^node:child_process$/, /^sources\/kinds\/kubernetes\/kubectl\.ts$/, 'only kubectl is started'],
-  [/^undici$/, /^sources\/http\.ts$/, 'all requests go through one client'],
+  [/^node:child_process$/, /^input\/sources\/kinds\/kubernetes\/kubectl\.ts$/, 'only kubectl is started'],
+  [/^undici$/, /^input\/sources\/http\.ts$/, 'all requests go through one client'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'all requests go through one client'],
-  [/^node:net$/, /^topology\/address\.ts$/, 'used only to parse addresses'],
+  [/^node:net$/, /^diagnosis\/topology\/address\.ts$/, 'used only to parse addresses'],
   [/^typescript$/, /^$/, 'TypeScript 7 has no API for JavaScript'],
 ];
 const MAX_LINES = 500;
@@ -196,37 +106,34 @@ function resolveImport(file: SourceFile, specifier: string): string | undefined 
   return specifier.startsWith('.') ? normalize(join(dirname(file.name), specifier)) : undefined;
 }
 
-const layerName = (name: string): string => name.split('/')[0] ?? name;
+/** The part of a folder that a file is in; undefined for a file outside it. */
+function partOf(folder: string, name: string): string | undefined {
+  if (folder === '.') return name.split('/')[0];
+  return name.startsWith(`${folder}/`) ? name.slice(folder.length + 1).split('/')[0] : undefined;
+}
 
-describe('layers', () => {
-  it('are all in the table', () => {
-    expect(
-      [...new Set(files.map((file) => layerName(file.name)))].filter((layer) => !MAY_IMPORT[layer]),
-    ).toEqual([]);
+describe.each(Object.entries(LAYERS))('the parts of %s', (folder, rows) => {
+  const rowOf = (part: string): number => rows.findIndex((row) => row.includes(part));
+
+  it('are those in the table', () => {
+    const parts = new Set(files.flatMap((file) => partOf(folder, file.name) ?? []));
+    expect([...parts].sort()).toEqual(rows.flat().sort());
   });
 
-  it('import only from the layers below them', () => {
+  it('import only from the parts below them', () => {
     const wrong = files.flatMap((file) =>
       file.imports.flatMap((specifier) => {
         const target = resolveImport(file, specifier);
-        if (target === undefined || layerName(target) === layerName(file.name)) return [];
-        return MAY_IMPORT[layerName(file.name)]?.includes(layerName(target))
-          ? []
-          : `${file.name} imports ${target}`;
+        const [from, to] = [partOf(folder, file.name), target && partOf(folder, target)];
+        if (from === undefined || to === undefined || from === to) return [];
+        return rowOf(from) < rowOf(to) ? [] : `${file.name} imports ${target}`;
       }),
     );
     expect(wrong).toEqual([]);
   });
+});
 
-  it('have no cycle in the table', () => {
-    const cyclic = Object.entries(MAY_IMPORT).filter(([layer, imported]) => {
-      const reached = new Set(imported);
-      for (const next of reached) for (const below of MAY_IMPORT[next] ?? []) reached.add(below);
-      return reached.has(layer);
-    });
-    expect(cyclic).toEqual([]);
-  });
-
+describe('layers', () => {
   it('keep detectors independent: only the registry imports one', () => {
     const detectors = files
       .filter(({ text }) => /^export const \w+: Detector\b/m.test(text))
@@ -234,7 +141,7 @@ describe('layers', () => {
     const importers = files.filter((file) =>
       file.imports.some((name) => detectors.includes(resolveImport(file, name) ?? '')),
     );
-    expect(importers.map(({ name }) => name)).toEqual(['detectors/registry.ts']);
+    expect(importers.map(({ name }) => name)).toEqual(['diagnosis/detectors/registry.ts']);
   });
 });
 
@@ -262,7 +169,7 @@ describe('imports', () => {
 
   it('reach every file from an entry point', () => {
     const byName = new Map(files.map((file) => [file.name, file]));
-    const pageScripts = [...byName.keys()].filter((name) => name.startsWith('browser/pages/'));
+    const pageScripts = [...byName.keys()].filter((name) => name.startsWith('pages/browser/pages/'));
     const reached = new Set<string>();
     const visit = (name: string): void => {
       const file = byName.get(name);
@@ -280,7 +187,7 @@ describe('output', () => {
     const wrong = files.filter(
       (file) =>
         /\bprocess\.stdout\b|from 'node:process'/.test(withoutComments(file.text)) &&
-        !/^(cli\.ts|commands\/)/.test(file.name),
+        !/^(cli\.ts|app\/commands\/)/.test(file.name),
     );
     expect(wrong.map((file) => file.name)).toEqual([]);
   });

@@ -38,9 +38,9 @@ function runInChild(request) {
 async function work({ jobs, leaveOut }) {
   const { tuneEngine } = await import('../../dist/app/commands/tune-engine.js');
   tuneEngine();
-  const { loadCatalogue } = await import('../../dist/catalog/patterns/load-catalog.js');
+  const { loadCatalog } = await import('../../dist/catalog/patterns/load-catalog.js');
   const { analyzeLogs } = await import('../../dist/diagnosis/analyze-logs.js');
-  removeSignatures(loadCatalogue(), leaveOut);
+  removeSignatures(loadCatalog(), leaveOut);
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-'));
   const answers = [];
   try {
@@ -65,8 +65,8 @@ async function work({ jobs, leaveOut }) {
   process.send(answers, () => process.exit(0));
 }
 
-function removeSignatures(catalogue, systems) {
-  for (const { phrases } of catalogue.signals.values()) for (const system of systems) delete phrases[system];
+function removeSignatures(catalog, systems) {
+  for (const { phrases } of catalog.signals.values()) for (const system of systems) delete phrases[system];
 }
 
 async function analyzeOne(analyzeLogs, request, baseFolder, name) {

@@ -1,3 +1,4 @@
+import type { RunContext } from '../common/run-context.ts';
 import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
@@ -13,7 +14,7 @@ import { type LogInput, readLogs } from './reading/read-logs.ts';
 import { rescanWindows } from './reading/rescan.ts';
 import { TimeBudget } from './time-budget.ts';
 import type { ClusterTimeline } from './timeline/timeline.ts';
-import type { Analysis, AnalyzeRequest, RunContext } from './types.ts';
+import type { Analysis, AnalyzeRequest } from './types.ts';
 
 /** An analysis, and what later calls need from it. */
 export interface AnalysisRun {

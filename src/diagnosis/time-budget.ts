@@ -1,4 +1,4 @@
-import type { RunContext } from './types.ts';
+import type { RunContext } from '../common/run-context.ts';
 
 /** The share of the budget after which each stage stops. The rest is for ranking and for building the answer. */
 const STAGE_ENDS = { reading: 0.75, rereading: 0.82, diagnosis: 0.93 };

@@ -1,4 +1,5 @@
 import { type Category, SEVERITIES, type Severity } from '../catalog/patterns/categories.ts';
+import type { Omission } from '../common/omission.ts';
 import type { Level } from '../logs/event.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { Routine } from './changes/change.ts';
@@ -165,13 +166,6 @@ export interface NodeSummary {
   };
 }
 
-/** What was left out of an answer and how to see it. */
-export interface Omission {
-  what: string;
-  count?: number;
-  see?: { tool: string; arguments: Record<string, unknown> };
-}
-
 /** One difference from the system's own normal, or from the baseline. */
 export interface ChangeRow {
   change: 'new' | 'surge' | 'stopped' | 'value';
@@ -301,23 +295,6 @@ export interface AnalyzeRequest {
   detail: 'concise' | 'full';
   /** Size limit of the answer as JSON, bytes. */
   maxBytes: number;
-}
-
-/** The environment of a call: path resolution, read permissions, cancellation and progress. */
-export interface RunContext {
-  /** Folder that relative paths are resolved against. */
-  baseFolder: string;
-  /** Whether a real path may be read; absent on the command line, which reads whatever its user may read. */
-  mayRead?: (realPath: string) => boolean;
-  signal?: AbortSignal;
-  /** Called at most a few times a second during a long run. */
-  onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** `performance.now()` value past which the run stops and answers with what it has. */
-  deadlineMs?: number;
-  /** Told of each step that the deadline left no time for, as a noun phrase. */
-  onSkipped?: (what: string) => void;
-  /** For tests: the size from which a file is indexed. */
-  minIndexedBytes?: number;
 }
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */

@@ -1,4 +1,5 @@
 import { skipSpaces } from '../common/chars.ts';
+import { SecretPairs } from '../common/safety/secrets/secret-names.ts';
 import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import { MAX_PROBED_BYTES } from './file-context.ts';
@@ -8,7 +9,6 @@ import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
 import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
 import { isW3cDirective, parseW3cHeader } from './formats/tables/w3c.ts';
-import { SecretPairs } from './formats/text/secrets.ts';
 
 /** Receives a line or a joined table row, with the number of its first line. */
 type TextReceiver = (text: string, line: number) => boolean;

@@ -1,6 +1,6 @@
 import { iso } from '../common/iso.ts';
+import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
-import type { RunContext } from '../diagnosis/types.ts';
 import type { LogFile } from './event.ts';
 import type { TimeOfDay } from './parse-time.ts';
 import { checkOrder, type RequestedRange, type TimeRange } from './parse-time.ts';

@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { UserError } from '../common/user-error.ts';
 import { readMemory } from './connection.ts';
 import { isObject } from './content.ts';
@@ -65,7 +65,7 @@ function loadDetails(store: Store, id: string): MemoryDetails {
 
 function linkTitle({ kind, target }: Link, titles: ReadonlyMap<string, string>): string | undefined {
   if (kind === 'memory') return titles.get(target);
-  return kind === 'pattern' ? loadCatalogue().patterns.get(target)?.title : undefined;
+  return kind === 'pattern' ? loadCatalog().patterns.get(target)?.title : undefined;
 }
 
 /** A known issue of a module, with the memory that states it. */

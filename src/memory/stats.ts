@@ -1,5 +1,5 @@
 import { statSync } from 'node:fs';
-import { loadCatalogue } from '../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { readMemory } from './connection.ts';
 import type { Store } from './store/open.ts';
 import {
@@ -57,7 +57,7 @@ export async function memoryStats(
 function computeStats(store: Store, span: Span, nowMs: number): MemoryStats {
   const { db } = store;
   const times = resolutionTimes(db, span);
-  const slugs = [...loadCatalogue().patterns.keys()];
+  const slugs = [...loadCatalog().patterns.keys()];
   return {
     ...countTotals(db, span, nowMs),
     byType: countBy(db, 'type', span),

@@ -1,10 +1,11 @@
 import { describe, expect, it } from 'vitest';
+import type { RunContext } from '../../src/common/run-context.ts';
 import { UserError } from '../../src/common/user-error.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 import { renderVerdict } from '../../src/diagnosis/answer/render/verdict.ts';
 import { cite } from '../../src/diagnosis/detectors/detector.ts';
 import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
-import type { Analysis, AnalyzeRequest, RunContext } from '../../src/diagnosis/types.ts';
+import type { Analysis, AnalyzeRequest } from '../../src/diagnosis/types.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { REQUEST, timelineOf } from '../synthetic/diagnose-logs.ts';
 import { CRASH, FULL_DISK, PAUSE } from '../synthetic/incidents.ts';

@@ -1,4 +1,5 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
+import type { RunContext } from '../../src/common/run-context.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 import { renderVerdict } from '../../src/diagnosis/answer/render/verdict.ts';
 import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
@@ -6,7 +7,7 @@ import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
 import { checkFileLimit } from '../../src/diagnosis/reading/read-logs.ts';
 import { MAX_STREAMS } from '../../src/diagnosis/scan/stream-scan.ts';
 import { TimeBudget, withTimeForNodes } from '../../src/diagnosis/time-budget.ts';
-import type { Analysis, RunContext } from '../../src/diagnosis/types.ts';
+import type { Analysis } from '../../src/diagnosis/types.ts';
 import { DEFAULT_MAX_FILES } from '../../src/logs/find-files.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';

@@ -7,7 +7,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import * as z from 'zod';
 import { labelledIncidents } from '../../eval/scripts/labelled-incidents.mjs';
 import { missReports } from '../../eval/scripts/miss-report.mjs';
-import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const TRUTH = z.strictObject({
@@ -46,7 +46,7 @@ describe('labels of the project’s recordings', () => {
       expect([truth.culprits, truth.start]).toEqual([[], null]);
       return;
     }
-    const { patterns } = loadCatalogue();
+    const { patterns } = loadCatalog();
     expect([truth.pattern, ...truth.also].filter((slug) => !patterns.has(slug))).toEqual([]);
     expect(truth.culprits.length).toBeGreaterThan(0);
     expect(Date.parse(truth.end ?? '')).toBeGreaterThan(Date.parse(truth.start ?? ''));

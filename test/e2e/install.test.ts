@@ -168,7 +168,7 @@ describe('the tarball', { timeout: 0 }, () => {
 
   it('holds no sources, tests, labels or unbundled modules', () => {
     const unused =
-      /^(src|test|lab|hosts)\/|truth\.json$|^dist\/(?!browser\/|chunks\/|types\/|cli\.js|index\.js|catalogue\.json)/;
+      /^(src|test|eval|packaging)\/|truth\.json$|^dist\/(?!browser\/|chunks\/|types\/|cli\.js|index\.js|catalogue\.json)/;
     expect(files.filter((path) => unused.test(path))).toEqual([]);
   });
 

@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { check } from 'recheck';
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { regexLiterals } from './regex-literals.ts';
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
@@ -106,7 +106,7 @@ describe('regular expressions', () => {
 
   it('are linear in the product catalog', { timeout: 600_000 }, async () => {
     const { compileProducts } = await import('../../src/diagnosis/topology/products.ts');
-    const { products } = loadCatalogue();
+    const { products } = loadCatalog();
     const built = await captureConstructed('patterns/products.yaml', () => compileProducts(products));
     expect(built.length).toBeGreaterThan(products.servers.length);
     expect(await findNonlinear(built)).toEqual([]);

@@ -102,7 +102,7 @@ describe('the README of the lab', () => {
   });
 
   it('calls scenarios that exist', () => {
-    const calls = [...README.matchAll(/^node lab\/run\.mjs (\S+) (\S+) \//gm)];
+    const calls = [...README.matchAll(/^node eval\/lab\/run\.mjs (\S+) (\S+) \//gm)];
     expect(calls.length).toBeGreaterThan(0);
     for (const [, script, scenario = ''] of calls) {
       const named = systems.find((candidate) => candidate.script === script);

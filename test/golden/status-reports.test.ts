@@ -7,8 +7,8 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import { queryLogs } from '../../src/logs/query/query-logs.ts';
 import { analyzeFiles } from '../diagnosis/analyze-files.ts';
+import { runQuery } from '../logs/query/run-query.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'status-'));
@@ -124,7 +124,7 @@ it('finds any line of a status by its text', async () => {
     maxBytes: 16_384,
     call: {},
   };
-  expect((await queryLogs(request, { baseFolder: logsOf('killed') })).total).toBe(6);
+  expect((await runQuery(request, { baseFolder: logsOf('killed') })).total).toBe(6);
 });
 
 it('names the one failing pod among thousands', async () => {

@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { buildFindings } from '../../src/diagnosis/answer/findings.ts';
 import { type Candidate, cite } from '../../src/diagnosis/detectors/detector.ts';
 import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
@@ -18,8 +18,8 @@ const TEST_MESSAGE = {
   advice: { lasting: 'run <command>' },
   against: { 'no-refused': 'no connection to <node> was refused' },
 };
-const real = loadCatalogue();
-const catalogue = {
+const real = loadCatalog();
+const catalog = {
   ...real,
   patterns: new Map(
     [...real.patterns].map(([id, entry]) => [
@@ -62,7 +62,7 @@ export function ranking(
   { exclusive = false, observations, ...context }: Options = {},
 ): Ranking {
   const nodes = [...new Set(candidates.flatMap(({ culprits, affected }) => [...culprits, ...affected]))];
-  const timeline = timelineWith(nodes, observations, catalogue);
+  const timeline = timelineWith(nodes, observations, catalog);
   const detector = { id: 'test', patterns: [], exclusive, detect: () => deepFreeze(candidates) };
   return rank([timeline], detect(timeline, [detector]), context);
 }

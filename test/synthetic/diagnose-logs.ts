@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { SignalMatcher } from '../../src/catalog/signals/signal-matcher.ts';
 import { buildFindings } from '../../src/diagnosis/answer/findings.ts';
 import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
@@ -28,7 +28,7 @@ let vocabulary: ScanVocabulary | undefined;
 
 /** The vocabulary of the real catalog, built once per test file. */
 export function realVocabulary(): ScanVocabulary {
-  vocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
+  vocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalog()));
   return vocabulary;
 }
 
@@ -55,7 +55,7 @@ export function findingsOf(scan: LogScan, files: Parameters<typeof buildEvidence
 }
 
 function diagnoseScan(scan: LogScan, files: Parameters<typeof buildEvidence>[2]): Diagnosis {
-  const timelines = buildEvidence(scan, loadCatalogue(), files).systems.map(frozenTimeline);
+  const timelines = buildEvidence(scan, loadCatalog(), files).systems.map(frozenTimeline);
   const candidates = timelines.flatMap((timeline) => detect(timeline, DETECTORS));
   const { findings } = rank(timelines, candidates);
   return { candidates, findings: buildFindings(findings, { request: REQUEST, analysisId: 'an-test' }) };
@@ -80,7 +80,7 @@ export function scanLogs(
 }
 
 export function buildLogs(logs: Logs): BuiltEvidence {
-  return buildEvidence(scanLogs(logs), loadCatalogue());
+  return buildEvidence(scanLogs(logs), loadCatalog());
 }
 
 export function evidenceOf(logs: Logs): ClusterEvidence {

@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
 import { buildTimeline, type ClusterTimeline } from '../../src/diagnosis/timeline/timeline.ts';
 import type { Node } from '../../src/diagnosis/topology/node.ts';
@@ -34,7 +34,7 @@ export function observed(
     level: 'warn',
     templateId: 1,
     weight: 1,
-    tone: loadCatalogue().signals.get(signal)?.tone ?? 'neutral',
+    tone: loadCatalog().signals.get(signal)?.tone ?? 'neutral',
     match: 'phrase',
     isBaseline: false,
     observer,
@@ -48,7 +48,7 @@ export function observed(
 export function timelineWith(
   nodes: Node[],
   observations: Observation[] = [],
-  catalogue = loadCatalogue(),
+  catalog = loadCatalog(),
 ): ClusterTimeline {
   const [firstMs, lastMs] = [atSecond(0), atSecond(120)];
   const activity = {
@@ -62,7 +62,7 @@ export function timelineWith(
     firstAfter: (ms: number) => (ms > lastMs ? undefined : Math.max(ms, firstMs)),
   };
   return buildTimeline({
-    catalogue,
+    catalog,
     nodes,
     knownNodes: nodes,
     startMs: firstMs,

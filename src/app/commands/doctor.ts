@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { checkCache } from '../../common/cache/health-check.ts';
 import { builtFile } from '../../common/package-files.ts';
 import { counted } from '../../common/plural.ts';
@@ -32,7 +32,7 @@ export const command = defineCommand({
     const allowed = allowedFolders(input.positionals, process.env);
     const checks: Check[] = [
       nodeCheck(node),
-      catalogueCheck(),
+      catalogCheck(),
       ...folderChecks(allowed),
       ...(await checkMemory()),
       ...checkCache(),
@@ -74,9 +74,9 @@ function nodeCheck(node: string): Check {
   };
 }
 
-function catalogueCheck(): Check {
+function catalogCheck(): Check {
   try {
-    const { patterns, signals } = loadCatalogue();
+    const { patterns, signals } = loadCatalog();
     let cases = 0;
     for (const { cases: own } of signals.values()) cases += own.says.length + own.silent.length;
     return {

@@ -1,13 +1,13 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
 import { packageFile } from '../../common/package-files.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { AnalysisStore } from '../../diagnosis/analysis-store.ts';
 import { findAnalysis } from '../../diagnosis/reuse/restore-analysis.ts';
-import type { RunContext } from '../../diagnosis/types.ts';
 import { answerGet } from '../../memory/answers.ts';
 import { getMemories, listTitles } from '../../memory/get.ts';
 import { renderGet } from '../../memory/render.ts';
@@ -48,27 +48,27 @@ const patterns: ResourceProvider = {
     'One known failure: its symptoms, what contradicts it, similar patterns, what to collect and what to do.',
   listed: false,
   names: () =>
-    [...loadCatalogue().patterns.values()].map(({ id, title, summary }) => ({
+    [...loadCatalog().patterns.values()].map(({ id, title, summary }) => ({
       name: id,
       title,
       description: summary,
     })),
   read: (slug) => {
-    const entry = loadCatalogue().patterns.get(slug);
+    const entry = loadCatalog().patterns.get(slug);
     return entry && renderPattern(entry);
   },
 };
 
-const catalogue: ResourceProvider = {
+const catalog: ResourceProvider = {
   uri: 'dsdebug://patterns',
-  title: 'Catalogue of failure patterns',
+  title: 'Catalog of failure patterns',
   description: 'All known failures by area, one line each.',
   listed: true,
   names: () => [
-    { name: '', title: 'Catalogue of failure patterns', description: 'All known failures by area.' },
+    { name: '', title: 'Catalog of failure patterns', description: 'All known failures by area.' },
   ],
   read: () => {
-    const entries = [...loadCatalogue().patterns.values()];
+    const entries = [...loadCatalog().patterns.values()];
     const areas = [...new Set(entries.map(({ category }) => category))].sort();
     const sections = areas.map((area) =>
       [
@@ -199,7 +199,7 @@ async function memoryNames(typed: string): Promise<ResourceName[]> {
 
 /** All providers, in the order of `resources/list`. */
 export const RESOURCES: readonly ResourceProvider[] = [
-  catalogue,
+  catalog,
   patterns,
   reference,
   checklists,

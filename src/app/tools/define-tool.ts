@@ -1,7 +1,7 @@
 import type { z } from 'zod';
+import type { RunContext } from '../../common/run-context.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import type { AnalysisStore } from '../../diagnosis/analysis-store.ts';
-import type { RunContext } from '../../diagnosis/types.ts';
 import type { SourceConfig } from '../../input/sources/source.ts';
 
 /** What a tool may use: the run's limits, and the analyses that later calls refer to. */

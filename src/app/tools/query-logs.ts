@@ -38,6 +38,7 @@ export const queryLogsTool = defineTool({
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler(args, context) {
     const { queryLogs } = await import('../../logs/query/query-logs.ts');
+    const { openLogSource } = await import('../../diagnosis/open-log-source.ts');
     const { restoreAnalysis } = await import('../../diagnosis/reuse/restore-analysis.ts');
     const { renderRecords } = await import('../../logs/query/render.ts');
     const { parseRequestedRange } = await import('../../logs/parse-time.ts');
@@ -66,8 +67,8 @@ export const queryLogsTool = defineTool({
         ? await restoreAnalysis(args.analysis_id ?? '', context, REBUILD_SHARE)
         : { paths: args.paths };
     const answer = await queryLogs(
+      await openLogSource(from, { timezone, dateOrder: args.date_order }, context),
       {
-        from,
         ...(args.nodes && { nodes: args.nodes }),
         ...(args.levels && { levels: parseLevels(args.levels) }),
         ...parseRequestedRange(
@@ -86,8 +87,6 @@ export const queryLogsTool = defineTool({
         ...(args.fields && { fields: splitNames(args.fields) }),
         ...(args.format && { format: args.format }),
         ...(args.cursor !== undefined && { cursor: args.cursor }),
-        ...(timezone !== undefined && { timezone }),
-        ...(args.date_order && { dateOrder: args.date_order }),
         limit,
         maxBytes: clampMaxBytes(max_bytes),
         call: limit === 50 ? call : { ...call, limit },

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../patterns/catalog.ts';
+import type { Catalog } from '../patterns/catalog.ts';
 import type { SignalHit } from './read-log.ts';
 
 /** A part of the input that supports a pattern. */
@@ -61,7 +61,7 @@ const MAX_SIGNAL_WEIGHT = 3;
  * Scales each signal's catalog weight by its specificity: the more patterns a signal supports, the less it counts
  * for each.
  */
-export function weighSignals({ patterns }: Pick<Catalogue, 'patterns'>): SignalWeights {
+export function weighSignals({ patterns }: Pick<Catalog, 'patterns'>): SignalWeights {
   const bySignal = new Map<string, Map<string, SignalWeight>>();
   for (const { id, signals } of patterns.values()) {
     for (const { signal, weight, times } of signals) {
@@ -93,7 +93,7 @@ const NOTHING_BAD_FACTOR = 0.34;
 export function signalEvidence(
   hits: readonly SignalHit[],
   weights: SignalWeights,
-  signals: Catalogue['signals'],
+  signals: Catalog['signals'],
   locate: (hit: SignalHit) => string,
 ): Evidence[] {
   const first = new Map<string, SignalHit>();

@@ -33,7 +33,7 @@ const HINT =
 /** Ranks the catalog's failure patterns by the evidence in symptoms, a log excerpt and findings. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
   const { scored, passages, records } = scoreRequest(matcher, request);
-  const { patterns } = matcher.catalogue;
+  const { patterns } = matcher.catalog;
   const { category } = request;
   const ranked = scored.filter(
     ({ pattern, score }) =>
@@ -103,8 +103,8 @@ function explain(
   shown: readonly ScoredPattern[],
   passages: readonly Passage[],
 ): PatternMatch {
-  const entry = matcher.catalogue.patterns.get(pattern);
-  if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalogue`);
+  const entry = matcher.catalog.patterns.get(pattern);
+  if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalog`);
   const others = new Set(shown.map((each) => each.pattern));
   return {
     pattern,

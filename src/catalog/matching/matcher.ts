@@ -1,5 +1,5 @@
-import type { Catalogue } from '../patterns/catalog.ts';
-import { loadCatalogue } from '../patterns/load-catalog.ts';
+import type { Catalog } from '../patterns/catalog.ts';
+import { loadCatalog } from '../patterns/load-catalog.ts';
 import { SignalMatcher } from '../signals/signal-matcher.ts';
 import { type SignalWeights, weighSignals } from './evidence.ts';
 import { SymptomIndex } from './symptom-index.ts';
@@ -8,7 +8,7 @@ import { WordFit } from './word-fit.ts';
 
 /** The catalog with the indexes that match it against text. */
 export interface Matcher {
-  catalogue: Catalogue;
+  catalog: Catalog;
   vocabulary: Vocabulary;
   symptoms: SymptomIndex;
   words: WordFit;
@@ -17,15 +17,15 @@ export interface Matcher {
 }
 
 /** Takes a few hundred milliseconds, so the result should be reused. */
-export function createMatcher(catalogue: Catalogue): Matcher {
-  const vocabulary = new Vocabulary(catalogue.words);
+export function createMatcher(catalog: Catalog): Matcher {
+  const vocabulary = new Vocabulary(catalog.words);
   return {
-    catalogue,
+    catalog,
     vocabulary,
-    symptoms: new SymptomIndex(catalogue.patterns.values(), catalogue.ordinary, vocabulary),
-    words: new WordFit(catalogue, vocabulary),
-    signals: new SignalMatcher(catalogue),
-    signalWeights: weighSignals(catalogue),
+    symptoms: new SymptomIndex(catalog.patterns.values(), catalog.ordinary, vocabulary),
+    words: new WordFit(catalog, vocabulary),
+    signals: new SignalMatcher(catalog),
+    signalWeights: weighSignals(catalog),
   };
 }
 
@@ -33,6 +33,6 @@ let loaded: Matcher | undefined;
 
 /** The matcher for the built-in catalog, created on first use. */
 export function loadMatcher(): Matcher {
-  loaded ??= createMatcher(loadCatalogue());
+  loaded ??= createMatcher(loadCatalog());
   return loaded;
 }

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../patterns/catalog.ts';
+import type { Catalog } from '../patterns/catalog.ts';
 import {
   type Evidence,
   type FindingEvidence,
@@ -39,13 +39,13 @@ export function scoreRequest(
   matcher: Matcher,
   { symptoms = '', logs = '', findings = [] }: MatchInput,
 ): { scored: ScoredPattern[]; passages: Passage[]; records: number } {
-  const { signals, signalWeights, words, vocabulary, catalogue } = matcher;
+  const { signals, signalWeights, words, vocabulary, catalog } = matcher;
   const description = symptoms.slice(0, MAX_SYMPTOM_CHARS);
   const passages = readText(description, vocabulary);
   const log = readLog(
     logs.slice(0, MAX_LOG_CHARS),
     signals,
-    (signal) => catalogue.signals.get(signal)?.tone === 'bad',
+    (signal) => catalog.signals.get(signal)?.tone === 'bad',
   );
   const reports = passages.filter(({ isRequest }) => !isRequest);
   const quoted = findQuotedSignals(description, reports, signals);
@@ -53,10 +53,10 @@ export function scoreRequest(
   const evidence: Evidence[] = [
     ...symptomEvidence(matcher, description, passages),
     ...scaled(
-      signalEvidence(quoted, signalWeights, catalogue.signals, () => 'symptoms'),
+      signalEvidence(quoted, signalWeights, catalog.signals, () => 'symptoms'),
       QUOTED_SIGNAL_FACTOR,
     ),
-    ...signalEvidence(log.hits, signalWeights, catalogue.signals, inLog),
+    ...signalEvidence(log.hits, signalWeights, catalog.signals, inLog),
     ...sequenceEvidence(log.hits, inLog),
     ...findingEvidence(findings),
   ];
@@ -64,7 +64,7 @@ export function scoreRequest(
   for (const [pattern, fit] of words.fit(joinMessages(log.messages)))
     fits.set(pattern, (fits.get(pattern) ?? 0) + fit * EXCERPT_FIT_FACTOR);
   const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
-  return { scored: scorePatterns(catalogue, evidence, fits, requestShare), passages, records: log.records };
+  return { scored: scorePatterns(catalog, evidence, fits, requestShare), passages, records: log.records };
 }
 
 /** The beginnings of the first messages, as one text. */
@@ -119,7 +119,7 @@ const SPECIFIC = { units: 2, share: 0.75 };
  * @param requestShare the share of the description's sentences that request a change
  */
 export function scorePatterns(
-  catalogue: Catalogue,
+  catalog: Catalog,
   evidence: readonly Evidence[],
   fits: ReadonlyMap<string, number>,
   requestShare = 0,
@@ -133,7 +133,7 @@ export function scorePatterns(
     sums.set(each.pattern, (sums.get(each.pattern) ?? 0) + each.weight);
   }
   const totals: [pattern: string, total: number][] = [];
-  for (const [id, entry] of catalogue.patterns) {
+  for (const [id, entry] of catalog.patterns) {
     const own = sums.get(id) ?? 0;
     const fit = fits.get(id);
     if (own === 0 && fit === undefined) continue;
@@ -144,8 +144,8 @@ export function scorePatterns(
   totals.sort(([a, totalA], [b, totalB]) => totalB - totalA || (a < b ? -1 : 1));
   const first = totals[0]?.[1] ?? 0;
   const typical = totals[TYPICAL_RANK - 1]?.[1] ?? 0;
-  const max = maxValue(catalogue.patterns.keys(), sums);
-  const doubt = ordinaryLogOdds(catalogue, sums, fits) - FAILURE.requestShare * requestShare;
+  const max = maxValue(catalog.patterns.keys(), sums);
+  const doubt = ordinaryLogOdds(catalog, sums, fits) - FAILURE.requestShare * requestShare;
   let last = 1;
   return totals.map(([pattern, total]) => {
     const failed = logistic((FAILURE.evidence * (max + (sums.get(pattern) ?? 0))) / 2 - doubt);
@@ -160,7 +160,7 @@ export function scorePatterns(
 
 /** The log-odds that the input is about an ordinary topic, before the evidence for patterns. */
 function ordinaryLogOdds(
-  { patterns, ordinary }: Catalogue,
+  { patterns, ordinary }: Catalog,
   sums: ReadonlyMap<string, number>,
   fits: ReadonlyMap<string, number>,
 ): number {

@@ -35,7 +35,7 @@ export function symptomEvidence(matcher: Matcher, text: string, passages: readon
     weight:
       each.weight *
       (1 + EXPLAINED_GAIN * (explained.get(each.pattern) ?? 0)) *
-      (matcher.catalogue.patterns.has(each.pattern) ? 1 : ordinaryShare),
+      (matcher.catalog.patterns.has(each.pattern) ? 1 : ordinaryShare),
   }));
 }
 

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../patterns/catalog.ts';
+import type { Catalog } from '../patterns/catalog.ts';
 import { readText } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
 import { stem } from './vocabulary.ts';
@@ -26,7 +26,7 @@ export class WordFit {
   readonly #descriptions: WordModel;
   readonly #accounts: WordModel;
 
-  constructor({ patterns, ordinary }: Pick<Catalogue, 'patterns' | 'ordinary'>, vocabulary: Vocabulary) {
+  constructor({ patterns, ordinary }: Pick<Catalog, 'patterns' | 'ordinary'>, vocabulary: Vocabulary) {
     this.#vocabulary = vocabulary;
     const distinctions = new Map<string, string[]>();
     for (const { confusable } of patterns.values())

@@ -7,7 +7,7 @@ import type { HintEntry, SignalEntry } from './signal-schema.ts';
 import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
 /** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */
-export interface Catalogue {
+export interface Catalog {
   signals: ReadonlyMap<string, SignalEntry>;
   /** Derived from `signals`. Only a compiled catalog has it. */
   phraseSummary?: PhraseSummary;
@@ -24,7 +24,7 @@ export interface Catalogue {
 }
 
 /** The catalog as one JSON file. It is validated at build time, not at startup. */
-interface CompiledCatalogue {
+interface CompiledCatalog {
   format: typeof FORMAT;
   signals: SignalEntry[];
   phraseSummary: PhraseSummary;
@@ -37,21 +37,21 @@ interface CompiledCatalogue {
   calibration?: Calibration | undefined;
 }
 
-const FORMAT = 'dsdebug catalogue 5';
+const FORMAT = 'dsdebug catalog 5';
 
-/** Serializes a catalog for `catalogueFromJson`. */
-export function catalogueToJson(catalogue: Catalogue): string {
-  const compiled: CompiledCatalogue = {
+/** Serializes a catalog for `catalogFromJson`. */
+export function catalogToJson(catalog: Catalog): string {
+  const compiled: CompiledCatalog = {
     format: FORMAT,
-    signals: [...catalogue.signals.values()],
-    phraseSummary: summarizePhrases(catalogue.signals.values()),
-    hints: catalogue.hints,
-    patterns: [...catalogue.patterns.values()],
-    words: catalogue.words,
-    products: catalogue.products,
-    coordination: catalogue.coordination,
-    ordinary: catalogue.ordinary,
-    calibration: catalogue.calibration,
+    signals: [...catalog.signals.values()],
+    phraseSummary: summarizePhrases(catalog.signals.values()),
+    hints: catalog.hints,
+    patterns: [...catalog.patterns.values()],
+    words: catalog.words,
+    products: catalog.products,
+    coordination: catalog.coordination,
+    ordinary: catalog.ordinary,
+    calibration: catalog.calibration,
   };
   return JSON.stringify(compiled).replace(NON_ASCII, escapeChar);
 }
@@ -63,13 +63,11 @@ function escapeChar(char: string): string {
   return `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
-/** Parses the output of `catalogueToJson`. @throws Error for any other input */
-export function catalogueFromJson(json: string): Catalogue {
+/** Parses the output of `catalogToJson`. @throws Error for any other input */
+export function catalogFromJson(json: string): Catalog {
   const compiled: unknown = JSON.parse(json);
-  if (!isCompiledCatalogue(compiled)) {
-    throw new Error(
-      `The compiled catalogue is not in format "${FORMAT}". Rebuild the project: npm run build.`,
-    );
+  if (!isCompiledCatalog(compiled)) {
+    throw new Error(`The compiled catalog is not in format "${FORMAT}". Rebuild the project: npm run build.`);
   }
   return {
     signals: new Map(compiled.signals.map((entry) => [entry.signal, entry])),
@@ -84,7 +82,7 @@ export function catalogueFromJson(json: string): Catalogue {
   };
 }
 
-function isCompiledCatalogue(value: unknown): value is CompiledCatalogue {
+function isCompiledCatalog(value: unknown): value is CompiledCatalog {
   return (
     typeof value === 'object' &&
     value !== null &&

@@ -1,27 +1,27 @@
 import { realpathSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { builtFile, packageFile } from '../../common/package-files.ts';
-import { catalogueToJson } from './catalog.ts';
-import { CatalogueError, checkReferences, readCatalogue } from './read-catalog.ts';
+import { catalogToJson } from './catalog.ts';
+import { CatalogError, checkReferences, readCatalog } from './read-catalog.ts';
 
 /**
  * Validates the catalog in a folder and writes it to one JSON file.
- * @throws CatalogueError with all problems, without writing anything
+ * @throws CatalogError with all problems, without writing anything
  */
-export function compileCatalogue(folder: string, target: string): void {
-  const catalogue = readCatalogue(folder);
-  const problems = checkReferences(catalogue);
-  if (problems.length > 0) throw new CatalogueError(problems);
-  writeFileSync(target, catalogueToJson(catalogue));
+export function compileCatalog(folder: string, target: string): void {
+  const catalog = readCatalog(folder);
+  const problems = checkReferences(catalog);
+  if (problems.length > 0) throw new CatalogError(problems);
+  writeFileSync(target, catalogToJson(catalog));
 }
 
 /** `node dist/catalog/patterns/compile-catalog.js [FOLDER]`: a step of the build. */
 function main(): void {
   const folder = process.argv[2] ?? fileURLToPath(packageFile('patterns'));
   try {
-    compileCatalogue(folder, fileURLToPath(builtFile('catalogue.json')));
+    compileCatalog(folder, fileURLToPath(builtFile('catalogue.json')));
   } catch (error) {
-    if (!(error instanceof CatalogueError)) throw error;
+    if (!(error instanceof CatalogError)) throw error;
     process.stderr.write(`${error.message}\n`);
     process.exitCode = 1;
   }

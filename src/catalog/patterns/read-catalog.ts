@@ -4,7 +4,7 @@ import { LineCounter, parseDocument } from 'yaml';
 import type * as z from 'zod';
 import { counted } from '../../common/plural.ts';
 import { calibrationFile } from './calibration-schema.ts';
-import type { Catalogue } from './catalog.ts';
+import type { Catalog } from './catalog.ts';
 import { CATEGORIES } from './categories.ts';
 import { coordinationFile } from './coordination-schema.ts';
 import { type FindingSpec, type PatternEntry, patternFile } from './pattern-schema.ts';
@@ -13,24 +13,24 @@ import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
 
 /** An invalid catalog. The message has one line per problem. */
-export class CatalogueError extends Error {
-  override readonly name = 'CatalogueError';
+export class CatalogError extends Error {
+  override readonly name = 'CatalogError';
   readonly problems: readonly string[];
 
   constructor(problems: readonly string[]) {
-    super(`The pattern catalogue has ${counted(problems.length, 'problem')}:\n${problems.join('\n')}`);
+    super(`The pattern catalog has ${counted(problems.length, 'problem')}:\n${problems.join('\n')}`);
     this.problems = problems;
   }
 }
 
 /**
- * Reads all YAML files of a catalogue folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
+ * Reads all YAML files of a catalog folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
  * `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and `calibration.yaml`; the last six may be
  * missing.
  * References between entries are not followed here; see `checkReferences`.
- * @throws CatalogueError that names file, line, entry and key of each problem
+ * @throws CatalogError that names file, line, entry and key of each problem
  */
-export function readCatalogue(folder: string): Catalogue {
+export function readCatalog(folder: string): Catalog {
   const problems: string[] = [];
   for (const name of foldersIn(folder)) {
     if (name === 'signals' || CATEGORIES.some((category) => category === name)) continue;
@@ -44,7 +44,7 @@ export function readCatalogue(folder: string): Catalogue {
   const coordination = readOne(folder, 'coordination.yaml', coordinationFile, problems);
   const ordinary = readOne(folder, 'ordinary.yaml', ordinaryFile, problems);
   const calibration = readOne(folder, 'calibration.yaml', calibrationFile, problems);
-  if (problems.length > 0) throw new CatalogueError(problems);
+  if (problems.length > 0) throw new CatalogError(problems);
   return {
     signals,
     hints: hints ?? [],
@@ -115,17 +115,15 @@ function yamlFiles(folder: string): string[] {
 }
 
 /** One problem for each reference from a pattern or hint to a signal, pattern or feature that does not exist. */
-export function checkReferences(catalogue: Catalogue): string[] {
-  const problems = catalogue.hints.flatMap(({ signal }, index) =>
-    catalogue.signals.has(signal)
-      ? []
-      : `hints.yaml: [${index}].signal: no signal ${signal} in signals/*.yaml`,
+export function checkReferences(catalog: Catalog): string[] {
+  const problems = catalog.hints.flatMap(({ signal }, index) =>
+    catalog.signals.has(signal) ? [] : `hints.yaml: [${index}].signal: no signal ${signal} in signals/*.yaml`,
   );
-  for (const pattern of catalogue.patterns.values()) {
+  for (const pattern of catalog.patterns.values()) {
     const name = `${pattern.category}/${pattern.id}.yaml`;
     for (const key of ['signals', 'reasons'] as const)
       pattern[key].forEach(({ signal }, index) => {
-        if (!catalogue.signals.has(signal))
+        if (!catalog.signals.has(signal))
           problems.push(`${name}: ${key}[${index}].signal: no signal ${signal} in signals/*.yaml`);
       });
     const slugs = [
@@ -136,23 +134,21 @@ export function checkReferences(catalogue: Catalogue): string[] {
       })),
     ];
     pattern.cases.confusable.forEach(({ expect: slug }, index) => {
-      if (!catalogue.patterns.has(slug))
-        problems.push(`${name}: cases.confusable[${index}].expect: no pattern ${slug} in the catalogue`);
+      if (!catalog.patterns.has(slug))
+        problems.push(`${name}: cases.confusable[${index}].expect: no pattern ${slug} in the catalog`);
     });
     for (const { slug, key } of slugs) {
       if (slug === pattern.id) problems.push(`${name}: ${key}: names the pattern itself`);
-      else if (!catalogue.patterns.has(slug))
-        problems.push(`${name}: ${key}: no pattern ${slug} in the catalogue`);
+      else if (!catalog.patterns.has(slug))
+        problems.push(`${name}: ${key}: no pattern ${slug} in the catalog`);
     }
     for (const [id, finding] of Object.entries(pattern.findings))
-      problems.push(
-        ...checkFinding(finding, catalogue).map((problem) => `${name}: findings.${id}.${problem}`),
-      );
+      problems.push(...checkFinding(finding, catalog).map((problem) => `${name}: findings.${id}.${problem}`));
   }
   return problems;
 }
 
-function checkFinding(finding: FindingSpec, { patterns }: Catalogue): string[] {
+function checkFinding(finding: FindingSpec, { patterns }: Catalog): string[] {
   const { score, against = {}, includes = [], reasons_of: reasonsOf } = finding;
   const problems: string[] = [];
   for (const key of Object.keys(against)) {

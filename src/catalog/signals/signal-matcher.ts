@@ -1,7 +1,7 @@
 import type { LogEvent } from '../../logs/event.ts';
 import { isProblem } from '../../logs/event.ts';
 import { isReplayed } from '../../logs/formats/ceph.ts';
-import type { Catalogue } from '../patterns/catalog.ts';
+import type { Catalog } from '../patterns/catalog.ts';
 import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts';
 import { CanonicalLine } from './canonical-line.ts';
 import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
@@ -45,7 +45,7 @@ export class SignalMatcher {
   readonly #canceled = new Set<string>();
   readonly #bad = new Set<string>();
 
-  constructor({ signals, phraseSummary }: Pick<Catalogue, 'signals' | 'phraseSummary'>) {
+  constructor({ signals, phraseSummary }: Pick<Catalog, 'signals' | 'phraseSummary'>) {
     const { anchors, significantTokens, capturing } = phraseSummary ?? summarizePhrases(signals.values());
     const uses: PhraseUse[] = [];
     const addPhrase = (source: string, signal: string, cancels: boolean) =>

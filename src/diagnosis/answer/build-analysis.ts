@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import type { Omission } from '../../common/omission.ts';
 import { profileTemplates } from '../baseline/template-stats.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
@@ -7,7 +8,7 @@ import type { Ranking } from '../ranking/rank.ts';
 import { metricsSteps, metricsWarnings } from '../reading/metrics-files.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { Analysis, Omission } from '../types.ts';
+import type { Analysis } from '../types.ts';
 import { type ChangeList, digestEntry, digestRows } from './digest.ts';
 import { listEvents } from './event-list.ts';
 import {

@@ -77,7 +77,7 @@ function digestInput(
     variants: [...scan.variants.byKey.values()],
     finalId,
     phaseOf,
-    isFailureSignal: (signal) => built.input.catalogue.signals.get(signal)?.tone === 'bad',
+    isFailureSignal: (signal) => built.input.catalog.signals.get(signal)?.tone === 'bad',
     reference,
   };
 }

@@ -1,3 +1,4 @@
+import type { RunContext } from '../../common/run-context.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
 import { readRecords } from '../../logs/indexing/read-records.ts';
@@ -22,7 +23,7 @@ import { quotedLine } from '../scan/excerpt-log.ts';
 import { FIRST_LINES } from '../scan/excerpts.ts';
 import { isSystemProgram } from '../scan/programs.ts';
 import type { Node } from '../topology/node.ts';
-import type { AnalyzeRequest, RunContext } from '../types.ts';
+import type { AnalyzeRequest } from '../types.ts';
 import { lastRecord } from './summary.ts';
 
 /** The note on the line that says why a process exited. */

@@ -1,3 +1,4 @@
+import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import { describeGaps, describeReduction } from '../../input/files/capture-manifest.ts';
 import { DEFAULT_MAX_FILES } from '../../logs/find-files.ts';
@@ -5,7 +6,6 @@ import type { Alternative } from '../explain/alternatives.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import { MAX_STREAMS } from '../scan/stream-scan.ts';
 import { MAX_VARIANTS } from '../scan/variants.ts';
-import type { Omission } from '../types.ts';
 
 /** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
 export const PARTIAL_CONFIDENCE = 0.6;

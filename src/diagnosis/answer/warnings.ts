@@ -102,7 +102,7 @@ export function colocatedProgramWarnings({ streamsOf, input }: BuiltEvidence): s
   for (const logs of streamsOf.values()) {
     const neighbors = findNeighbors(logs);
     for (const excerpt of logs.flatMap(({ excerpts }) => excerpts.all())) {
-      const isError = input.catalogue.signals.get(excerpt.signal)?.tone === 'bad';
+      const isError = input.catalog.signals.get(excerpt.signal)?.tone === 'bad';
       const name = isError ? neighbors.writerOf(excerpt)?.split('/').at(-1) : undefined;
       if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + excerpt.weight);
     }

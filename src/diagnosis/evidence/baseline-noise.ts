@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { TimeBins } from '../facts/time-bins.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
@@ -34,7 +34,7 @@ interface Span {
 export function splitBaseline(
   excerpts: readonly SignalExcerpt[],
   streams: readonly StreamScan[],
-  { signals }: Catalogue,
+  { signals }: Catalog,
   span: Span,
 ): { baseline: SignalExcerpt[]; notable: SignalExcerpt[] } {
   const baseline: SignalExcerpt[] = [];

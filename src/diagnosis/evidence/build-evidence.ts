@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { groupBy, tally } from '../../common/collections.ts';
 import { once } from '../../common/once.ts';
 import type { LogFile } from '../../logs/event.ts';
@@ -51,18 +51,18 @@ const MIN_BUDGET = 100;
 /** Identifies the nodes, turns their excerpts into observations and facts, and separates independent systems. */
 export function buildEvidence(
   scan: LogScan,
-  catalogue: Catalogue,
+  catalog: Catalog,
   files: readonly Pick<LogFile, 'name' | 'bytes'>[] = [],
 ): BuiltEvidence {
   const texts = once(() => new Map(scan.miner.templates().map(({ id, text }) => [id, text])));
   const templateText = (id: number): string => texts().get(scan.miner.resolve(id)) ?? '';
   const scanned: ScannedInput = {
     scan,
-    catalogue,
+    catalog,
     emptyFiles: files.flatMap(({ name, bytes }) => (bytes === 0 ? name : [])),
     emptyLogs: emptyLogs(files),
     templateText,
-    findKeywords: keywordSearch(catalogue, scan, templateText),
+    findKeywords: keywordSearch(catalog, scan, templateText),
   };
   const streams = [...scan.streams.values()];
   const tailed = tailedLogs(scan);
@@ -117,7 +117,7 @@ function groupByNode(
 }
 
 function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget: number): Collected {
-  const { catalogue, streamsOf, collectors } = logs;
+  const { catalog, streamsOf, collectors } = logs;
   const activities = [...collectors.values()].map(({ activity }) => activity);
   const startMs =
     extreme(
@@ -152,7 +152,7 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
     budget,
   );
   const input: ClusterEvidence = {
-    catalogue,
+    catalog,
     nodes: [...streamsOf.keys()],
     knownNodes: directory.nodes,
     startMs,
@@ -165,7 +165,7 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
     serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
     callGraph: callGraph(written),
     tasks: taskLedger([...collectors.values()]),
-    coordination: coordinationOf([...written.values()], catalogue.coordination),
+    coordination: coordinationOf([...written.values()], catalog.coordination),
     activity,
     templateText: logs.templateText,
   };
@@ -192,7 +192,7 @@ function serviceRecords(
     // Logs are collected at different times, so noise only has to last as long as the node's own log.
     const own = activity.get(observer);
     const span = { startMs: own?.keptFromMs ?? startMs, endMs: own?.lastMs ?? endMs };
-    const parts = splitBaseline(excerpts, streams, logs.catalogue, span);
+    const parts = splitBaseline(excerpts, streams, logs.catalog, span);
     const starts = streams.map(({ facts }) =>
       facts.activity.hasTimestamps ? facts.activity.firstMs : undefined,
     );

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Fact } from '../facts/fact.ts';
@@ -9,7 +9,7 @@ import type { Observation } from './observation.ts';
 
 /** Everything that the logs of one system show, with names resolved to nodes and all times on one clock. */
 export interface ClusterEvidence {
-  readonly catalogue: Catalogue;
+  readonly catalog: Catalog;
   /** The nodes that have a log. */
   readonly nodes: readonly Node[];
   /** The same, and the nodes that are only mentioned. */

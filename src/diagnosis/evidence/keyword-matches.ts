@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { longestDurationMs } from '../../catalog/signals/captures.ts';
 import { quotedDataStart } from '../../catalog/signals/exclusions.ts';
 import { hintMatcher } from '../../catalog/signals/keyword-matcher.ts';
@@ -45,14 +45,14 @@ export type KeywordSearch = (
  * one per scan.
  */
 export function keywordSearch(
-  catalogue: Catalogue,
+  catalog: Catalog,
   { vocabulary, miner }: Pick<LogScan, 'vocabulary' | 'miner'>,
   templateText: (id: number) => string,
 ): KeywordSearch {
-  const matchesOf = keywordMatcher(catalogue, vocabulary);
+  const matchesOf = keywordMatcher(catalog, vocabulary);
   const wordsOfTemplate = memoize((id: number) => stripExceptionClass(templateText(id)));
   return (collectors, phrases) => {
-    const isNew = noveltyTest(phrases, catalogue.signals);
+    const isNew = noveltyTest(phrases, catalog.signals);
     return [...collectors].map(([observer, { templates, activity }]) => {
       const excerpts: SignalExcerpt[] = [];
       const stream = observer.streams[0] ?? '';
@@ -96,7 +96,7 @@ export function keywordSearch(
  */
 function noveltyTest(
   phrases: readonly Observation[],
-  signals: Catalogue['signals'],
+  signals: Catalog['signals'],
 ): (excerpt: SampledLine['excerpt'], templateId: number, match: KeywordMatch) => boolean {
   const specific = phrases.filter(
     ({ tone, signal }) =>
@@ -233,7 +233,7 @@ const LOCK_SIGNAL = 'lock-wait';
  * match.
  */
 function keywordMatcher(
-  { hints, signals }: Catalogue,
+  { hints, signals }: Catalog,
   { matcher, kept }: ScanVocabulary,
 ): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
   const hintIn = hintMatcher(hints.filter(({ signal }) => signal !== START_SIGNAL));

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
 import { WARM_UP } from '../facts/fields/column-set.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -26,7 +26,7 @@ import { type NodeExcerpts, type ObserveContext, observe, upstreamResolver } fro
 /** A finished scan, and what is derived from it once for all nodes and systems. */
 export interface ScannedInput {
   scan: LogScan;
-  catalogue: Catalogue;
+  catalog: Catalog;
   /** Empty files also show which nodes exist. */
   emptyFiles: readonly string[];
   emptyLogs: readonly EmptyLog[];
@@ -55,7 +55,7 @@ export interface ServiceRecords {
 
 /** Groups streams into nodes and gives these the names and addresses in their identity hints. */
 export function identifyNodes(
-  { scan, catalogue: { signals }, emptyFiles }: ScannedInput,
+  { scan, catalog: { signals }, emptyFiles }: ScannedInput,
   streams: readonly HintedStream[],
 ): NodeDirectory {
   const templatesOf = (key: string): number[] => {
@@ -82,14 +82,14 @@ export function settleIdentity(
   facts: readonly NodeFact[],
   budget: number,
 ): { directory: FrozenDirectory; observations: Observation[] } {
-  const { scan, catalogue, directory, streamsOf } = logs;
+  const { scan, catalog, directory, streamsOf } = logs;
   const { startMs, templates } = records;
   const { notable, baseline } = limitPhrases(records.notable, records.baseline, budget);
   const servers = new Map([...streamsOf].map(([node, own]) => [node, detectServer(own)]));
   const nodeOfKind = describeNodes(logs, notable, servers);
   const context: ObserveContext = {
     directory,
-    catalogue,
+    catalog,
     nodeOfKind,
     upstreamOf: upstreamResolver(directory, streamsOf),
     hasProxy: directory.nodes.some(({ kind }) => kind === 'proxy'),

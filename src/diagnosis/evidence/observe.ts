@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { findLayout } from '../../logs/requests/access-logs.ts';
 import { isOwnResponse } from '../../logs/requests/request-reader.ts';
 import { isRequest } from '../../logs/requests/served-request.ts';
@@ -28,7 +28,7 @@ export interface NodeExcerpts {
 /** What is needed to resolve the names in a record. */
 export interface ObserveContext {
   directory: NodeDirectory;
-  catalogue: Catalogue;
+  catalog: Catalog;
   /** The node that a text refers to by its kind ("the database"). */
   nodeOfKind: (text: string) => Node | undefined;
   /** The leader that a node follows at a time. */
@@ -86,7 +86,7 @@ export function observe(
         timeMs: excerpt.placedMs ?? firstMs ?? context.startMs,
         position: context.reversedFiles.has(excerpt.file) ? -excerpt.line : excerpt.line,
         untimed: excerpt.timeMs === undefined,
-        tone: context.catalogue.signals.get(excerpt.signal)?.tone ?? 'neutral',
+        tone: context.catalog.signals.get(excerpt.signal)?.tone ?? 'neutral',
         subjects: named.filter((node) => node !== observer),
         named,
         match,
@@ -162,10 +162,7 @@ function resolveSubjects(
   const callee =
     named.length > 1 && isAboutPeer(context, excerpt) ? calleeIn(context, text, observer) : undefined;
   if (callee !== undefined) return named.filter((node) => node === callee || node === observer);
-  if (
-    named.some((node) => node !== observer) ||
-    context.catalogue.signals.get(excerpt.signal)?.tone !== 'bad'
-  )
+  if (named.some((node) => node !== observer) || context.catalog.signals.get(excerpt.signal)?.tone !== 'bad')
     return named;
   const implied =
     (LEADER_WORD.test(text) && !NO_LEADER.test(text)
@@ -260,5 +257,5 @@ export function upstreamResolver(
 }
 
 function isAboutPeer(context: ObserveContext, excerpt: SignalExcerpt): boolean {
-  return context.catalogue.signals.get(excerpt.signal)?.about === 'peer';
+  return context.catalog.signals.get(excerpt.signal)?.about === 'peer';
 }

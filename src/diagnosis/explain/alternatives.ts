@@ -78,14 +78,14 @@ function distinction(found: PatternEntry, other: PatternEntry): string {
 /** The patterns that the catalog lists as confusable. Those that some line supports come first. */
 function lookAlikes(winner: Selected): Alternative[] {
   const { culprits, interval } = winner.candidate;
-  const { catalogue, observations } = winner.timeline;
+  const { catalog, observations } = winner.timeline;
   const whose = `from or about ${listNames(culprits)} at that time`;
   const range = {
     fromMs: interval.startMs - MIN_OUTAGE_MS,
     toMs: (interval.endMs ?? Infinity) + MIN_OUTAGE_MS,
   };
   const checked = winner.pattern.confusable.map(({ pattern, tell }) => {
-    const signals = distinguishingSignals(catalogue.patterns.get(pattern), winner.pattern);
+    const signals = distinguishingSignals(catalog.patterns.get(pattern), winner.pattern);
     const lines = observations
       .find(signals, range)
       .filter(({ observer, subjects }) => [observer, ...subjects].some((node) => culprits.includes(node)));

@@ -84,15 +84,15 @@ function reasonOf({
   spec,
   timeline,
 }: Scored): { reason: Reason; line: EvidenceLine } | undefined {
-  const { observations, catalogue } = timeline;
+  const { observations, catalog } = timeline;
   const { reasons = [] } =
-    spec.reasons_of === undefined ? pattern : (catalogue.patterns.get(spec.reasons_of) ?? {});
+    spec.reasons_of === undefined ? pattern : (catalog.patterns.get(spec.reasons_of) ?? {});
   if (reasons.length === 0) return undefined;
   const records = new Set(
     candidate.evidence.flatMap(({ observation }) => (observation ? recordOf(observation) : [])),
   );
   for (const reason of reasons) {
-    const isAboutSelf = catalogue.signals.get(reason.signal)?.about === 'self';
+    const isAboutSelf = catalog.signals.get(reason.signal)?.about === 'self';
     const matches = observations
       .find([reason.signal], { baseline: true })
       .filter(

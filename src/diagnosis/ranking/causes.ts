@@ -72,7 +72,7 @@ function isKnownEffect(cause: Scored, effect: Scored): boolean {
   if (effect.candidate.caveats?.nonspecific) return true;
   if (to.role === 'local' || (to.role !== 'symptom' && cause.score < effect.score)) return false;
   return from.causes.some((id) => {
-    const between = cause.timeline.catalogue.patterns.get(id);
+    const between = cause.timeline.catalog.patterns.get(id);
     return between?.role !== 'local' && between?.causes.includes(to.id);
   });
 }

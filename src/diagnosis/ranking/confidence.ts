@@ -79,7 +79,7 @@ export function featuresOf(
 
 /** How often a finding with these features is right: a logistic regression with the weights in `calibration.yaml`. */
 export function confidenceOf(features: ConfidenceFeatures, { timeline }: Scored): number {
-  const { calibration } = timeline.catalogue;
+  const { calibration } = timeline.catalog;
   if (calibration === undefined) return features.score;
   let logOdds = calibration.bias;
   for (const [name, value] of Object.entries(features)) logOdds += (calibration.weights[name] ?? 0) * value;

@@ -1,4 +1,4 @@
-import type { Catalogue } from '../../catalog/patterns/catalog.ts';
+import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import type { FindingSpec, PatternEntry } from '../../catalog/patterns/pattern-schema.ts';
 import { distinct } from '../../common/collections.ts';
 import type { Candidate, Detector } from '../detectors/detector.ts';
@@ -36,7 +36,7 @@ export function scoreCandidate(
   detector: Scored['detector'],
   timeline: ClusterTimeline,
 ): Scored {
-  const { pattern, spec } = specOf(candidate, timeline.catalogue);
+  const { pattern, spec } = specOf(candidate, timeline.catalog);
   const { evidence, pairs = [], features, culprits, affected } = candidate;
   let sum = spec.score.base;
   for (const [feature, value] of Object.entries(features)) sum += (spec.score[feature] ?? 0) * Number(value);
@@ -55,7 +55,7 @@ export function scoreCandidate(
 
 function specOf(
   { pattern: id, message }: Candidate,
-  { patterns }: Catalogue,
+  { patterns }: Catalog,
 ): Pick<Scored, 'pattern' | 'spec'> {
   const pattern = patterns.get(id);
   const spec = pattern?.findings[message.id];

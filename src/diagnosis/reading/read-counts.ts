@@ -1,11 +1,11 @@
 import { join } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { StepCounts } from '../../input/captures/counts.ts';
 import { findCaptureFolders, META_FOLDER } from '../../input/files/capture-layout.ts';
 import { fileContent, type OpenContent } from '../../input/files/content.ts';
 import type { LogFile } from '../../logs/event.ts';
-import type { RunContext } from '../types.ts';
 
 const CHUNK_BYTES = 2 ** 20;
 /** A line holds the counts of one node in one step. */

@@ -1,5 +1,7 @@
-import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogFile } from '../../logs/event.ts';
@@ -14,7 +16,7 @@ import { type BuiltEvidence, buildEvidence } from '../evidence/build-evidence.ts
 import type { Interval } from '../evidence/time.ts';
 import { standardVocabulary } from '../scan/shape-catalog.ts';
 import { withTimeForNodes } from '../time-budget.ts';
-import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
+import type { AnalyzeRequest } from '../types.ts';
 import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
 import { onlyMetrics } from './metrics-files.ts';
 import { rescanWindows } from './rescan.ts';
@@ -106,9 +108,9 @@ async function readOnOneClock(
     indexes?: Pass['indexes'],
   ): Promise<Reading> => {
     const pass = await scanFiles(logs, request, run, standardVocabulary(), indexes);
-    const built = buildEvidence(pass.scan, loadCatalogue(), files);
+    const built = buildEvidence(pass.scan, loadCatalog(), files);
     const extendedPass = await readWithContext(pass, request, run);
-    const extended = extendedPass ? buildEvidence(extendedPass.scan, loadCatalogue(), files) : built;
+    const extended = extendedPass ? buildEvidence(extendedPass.scan, loadCatalog(), files) : built;
     return { pass, built, extendedPass, extended };
   };
   const first = await read(files, context);
@@ -190,7 +192,7 @@ async function readBaseline(
       `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );
   }
-  const built = buildEvidence(pass.scan, loadCatalogue());
+  const built = buildEvidence(pass.scan, loadCatalog());
   built.systems = await rescanWindows(built, pass, unbounded, context);
   return { scan: pass.scan, built, root: found.root };
 }

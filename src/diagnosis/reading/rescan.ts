@@ -1,3 +1,4 @@
+import type { RunContext } from '../../common/run-context.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isGaugeName } from '../../logs/fields/names.ts';
@@ -17,7 +18,7 @@ import type { Excursion } from '../facts/fields/series.ts';
 import { templateInput } from '../scan/record-template.ts';
 import type { Node } from '../topology/node.ts';
 import type { FrozenDirectory } from '../topology/node-directory.ts';
-import type { AnalyzeRequest, RunContext } from '../types.ts';
+import type { AnalyzeRequest } from '../types.ts';
 import { isPastDeadline } from './scan-file.ts';
 import type { Pass } from './scan-files.ts';
 import { sortedByTime } from './time-filters.ts';

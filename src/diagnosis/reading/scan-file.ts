@@ -1,11 +1,12 @@
 import { counted, plural } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import type { StepCounts } from '../../input/captures/counts.ts';
 import type { FileReport, FileTiming, LogEvent, LogFile } from '../../logs/event.ts';
 import type { FileIndex } from '../../logs/indexing/file-index.ts';
 import { type ReadRecordsOptions, readRecords, type Window } from '../../logs/indexing/read-records.ts';
 import { TimeOrder } from '../../logs/time-order.ts';
 import { sourceOf } from '../evidence/record-source.ts';
-import type { AnalyzeRequest, RunContext } from '../types.ts';
+import type { AnalyzeRequest } from '../types.ts';
 import { ConcatenationDetector, DuplicateDetector } from './file-layout.ts';
 import { OmittedReplay, type OmittedSink } from './omitted-records.ts';
 import { canSort, sortedByTime, withinTime } from './time-filters.ts';

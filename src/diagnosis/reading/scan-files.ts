@@ -1,6 +1,8 @@
 import { userCache } from '../../common/cache/cache.ts';
 import { groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
+import type { Omission } from '../../common/omission.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import type { FileReport, LogFile } from '../../logs/event.ts';
 import { groupWarnings } from '../../logs/group-warnings.ts';
 import type { FileIndex } from '../../logs/indexing/file-index.ts';
@@ -11,7 +13,7 @@ import { isStatusReport } from '../../logs/states/status-report.ts';
 import { LogScan } from '../scan/log-scan.ts';
 import { dropRoutineRecurrences } from '../scan/routine-openings.ts';
 import { type ScanVocabulary, ShapeCatalog } from '../scan/shape-catalog.ts';
-import type { AnalyzeRequest, Omission, RunContext } from '../types.ts';
+import type { AnalyzeRequest } from '../types.ts';
 import { readCounts } from './read-counts.ts';
 import { bridgeFileBorders, groupRotated } from './rotation.ts';
 import type { FilePass } from './scan-file.ts';

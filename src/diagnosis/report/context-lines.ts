@@ -1,14 +1,14 @@
 /** Reads the lines around those that a report quotes, and makes a detail of each. */
 
 import { groupBy } from '../../common/collections.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
-import { sourceFromAnalysis } from '../../logs/query/log-source.ts';
 import { readAround } from '../../logs/query/read-records.ts';
 import type { RecordRow } from '../../logs/query/record-row.ts';
 import type { Block, Detail, Inline, Line } from '../../pages/document.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';
 import { FAILURE_WORDS } from '../changes/record-text.ts';
-import type { RunContext } from '../types.ts';
+import { sourceFromAnalysis } from '../open-log-source.ts';
 
 const AROUND = 4;
 const MAX_PLACES = 400;

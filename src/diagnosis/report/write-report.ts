@@ -1,4 +1,5 @@
 import { extname } from 'node:path';
+import type { RunContext } from '../../common/run-context.ts';
 import { commandLine } from '../../common/safety/command-line.ts';
 import { writeOutput } from '../../common/safety/output-file.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
@@ -8,7 +9,7 @@ import { renderHtmlPage } from '../../pages/html.ts';
 import { renderMarkdownPage } from '../../pages/markdown.ts';
 import type { KeptAnalysis } from '../analysis-store.ts';
 import { fitSize } from '../answer/size/fit-size.ts';
-import type { AnalysisAnswer, Finding, NextStep, RunContext } from '../types.ts';
+import type { AnalysisAnswer, Finding, NextStep } from '../types.ts';
 import { ContextLines } from './context-lines.ts';
 import { buildPostmortem, type ReportInput } from './postmortem.ts';
 

@@ -1,10 +1,11 @@
+import type { RunContext } from '../../common/run-context.ts';
 import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
 import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
 import { absoluteArguments } from '../../logs/time-range.ts';
 import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
 import { type AnalysisRun, analyzeLogs } from '../analyze-logs.ts';
-import type { AnalyzeRequest, RunContext } from '../types.ts';
+import type { AnalyzeRequest } from '../types.ts';
 import { type FileVersions, fileVersions } from './file-versions.ts';
 import { type SavedCall, saveCall } from './saved-call.ts';
 

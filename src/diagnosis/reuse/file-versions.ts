@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 import { statSync } from 'node:fs';
 import { errorReason, GroupedWarnings } from '../../common/problems.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { type Collected, collectPaths } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
 import { DEFAULT_MAX_FILES } from '../../logs/find-files.ts';
-import type { RunContext } from '../types.ts';
 
 /** Digests of the state of all files under some paths. */
 export interface FileVersions {

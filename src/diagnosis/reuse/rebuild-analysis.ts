@@ -1,8 +1,8 @@
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import { absoluteArguments } from '../../logs/time-range.ts';
 import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
 import { analyzeLogs } from '../analyze-logs.ts';
-import type { RunContext } from '../types.ts';
 import { keep } from './analyze-once.ts';
 import { fileVersions } from './file-versions.ts';
 import type { SavedCall } from './saved-call.ts';

@@ -1,7 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
-import type { RunContext } from '../types.ts';
 
 type StoreContext = RunContext & { analyses: AnalysisStore };
 

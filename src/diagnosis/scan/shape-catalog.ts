@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import type { Rule } from '../../catalog/signals/phrase-index.ts';
 import { SignalMatcher } from '../../catalog/signals/signal-matcher.ts';
 import { isProblem, type LogEvent } from '../../logs/event.ts';
@@ -28,7 +28,7 @@ let cachedVocabulary: ScanVocabulary | undefined;
 
 /** The vocabulary of the shipped catalog. */
 export function standardVocabulary(): ScanVocabulary {
-  cachedVocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalogue()));
+  cachedVocabulary ??= prepareVocabulary(new SignalMatcher(loadCatalog()));
   return cachedVocabulary;
 }
 

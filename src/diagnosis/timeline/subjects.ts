@@ -39,7 +39,7 @@ const RULES: readonly Rule[] = [
 export function inferSubjects(observed: Observed, gaps: LogGaps): Observation[] {
   const inferences = RULES.map((rule) => rule(observed, gaps));
   return observed.observations.all.map((observation) => {
-    const isAboutSelf = observed.catalogue.signals.get(observation.signal)?.about === 'self';
+    const isAboutSelf = observed.catalog.signals.get(observation.signal)?.about === 'self';
     if (observation.subjects.length > 0 || isAboutSelf) return observation;
     for (const infer of inferences) {
       const subject = infer(observation);

@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import type { ProductsEntry } from '../../catalog/patterns/product-schema.ts';
 import { parseRegexEntry } from '../../catalog/patterns/regex-entry.ts';
 
@@ -37,7 +37,7 @@ let compiled: Products | undefined;
 
 /** The products in the catalog, compiled on first use. */
 export function products(): Products {
-  compiled ??= compileProducts(loadCatalogue().products);
+  compiled ??= compileProducts(loadCatalog().products);
   return compiled;
 }
 

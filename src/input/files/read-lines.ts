@@ -1,4 +1,4 @@
-import type { LogFile } from '../../logs/event.ts';
+import type { Located } from './content.ts';
 import { lineWarnings } from './line-decoder.ts';
 import { type LineReceiver, LineSplitter } from './line-splitter.ts';
 import { type ReadBytesOptions, readText } from './read-bytes.ts';
@@ -34,7 +34,7 @@ export interface LinesReport {
  * @throws the reason of the signal when aborted, and what `onLine` throws
  */
 export async function readLines(
-  file: LogFile,
+  file: Located & { name: string },
   onLine: LineReceiver,
   options: ReadLinesOptions = {},
 ): Promise<LinesReport> {

@@ -1,6 +1,6 @@
+import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
-import type { Omission } from '../../diagnosis/types.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
 import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';
 import { groupCursor, type RecordPage } from './record-page.ts';

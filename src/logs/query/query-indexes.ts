@@ -1,9 +1,9 @@
 import { userCache } from '../../common/cache/cache.ts';
-import { standardVocabulary } from '../../diagnosis/scan/shape-catalog.ts';
-import type { RunContext } from '../../diagnosis/types.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import type { LogFile } from '../event.ts';
 import type { FileIndex } from '../indexing/file-index.ts';
 import { type IndexOptions, indexFiles } from '../indexing/index-files.ts';
+import type { LogSource } from './log-source.ts';
 
 /** The share of a query's time in which files are indexed. The rest is for reading what was indexed. */
 const INDEXING_SHARE = 0.7;
@@ -22,7 +22,7 @@ export interface QueryIndexes {
 /** Opens the indexes of the large files, and builds what is missing as far as the time budget allows. */
 export async function queryIndexes(
   files: readonly LogFile[],
-  timezone: string | undefined,
+  { timezone, kept }: LogSource,
   { signal, deadlineMs = Number.POSITIVE_INFINITY, onProgress, indexing }: QueryContext,
 ): Promise<QueryIndexes> {
   const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
@@ -34,7 +34,7 @@ export async function queryIndexes(
   };
   const { byName } = await indexFiles(files, {
     cache: userCache(),
-    kept: () => standardVocabulary().kept,
+    kept,
     timezone,
     signal,
     deadlineMs: performance.now() + (deadlineMs - performance.now()) * INDEXING_SHARE,

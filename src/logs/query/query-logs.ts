@@ -1,18 +1,16 @@
+import type { Omission } from '../../common/omission.ts';
 import { counted, plural } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { StoredAnalysis } from '../../diagnosis/analysis-store.ts';
-import type { Omission, RunContext } from '../../diagnosis/types.ts';
-import { inferDateOrders } from '../date-orders.ts';
 import type { RequestedRange } from '../parse-time.ts';
 import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
-import type { DateOrder } from '../times/numeric-date.ts';
 import { compactText, RepeatFolder } from './compact-lines.ts';
 import { DataProfile, FieldCatalog } from './empty-result.ts';
 import type { TextSearch } from './filters.ts';
 import { type NamedTest, passes, type RecordFilters, recordTests } from './filters.ts';
 import { fitGroups, fitRecords, type QueryAnswer, showRows } from './fit-answer.ts';
-import { findFile, type LogSource, sourceFromAnalysis, sourceFromPaths } from './log-source.ts';
+import { findFile, type LogSource } from './log-source.ts';
 import { type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
 import { readAround, type Stop, scanRecords } from './read-records.ts';
 import type { QueryRecord } from './record-fields.ts';
@@ -26,8 +24,6 @@ const UNREAD_HINT = 'The time budget ran out before any matching record was read
 
 /** What a caller asks of `query_logs`. */
 export interface QueryRequest extends RecordFilters, RequestedRange {
-  /** An earlier analysis, or paths. */
-  from: StoredAnalysis | { paths: readonly string[] };
   around?: { file: string; line: number; before: number; after: number };
   groupBy?: Grouping;
   /** A numeric field to summarize, overall and for each group. */
@@ -38,9 +34,6 @@ export interface QueryRequest extends RecordFilters, RequestedRange {
   /** The maximum number of records, lines or groups. */
   limit: number;
   cursor?: string;
-  timezone?: string;
-  /** How dates such as `03/11/2026` are read; by default as in the analysis, or by each file's evidence. */
-  dateOrder?: DateOrder;
   /** Size limit of the answer as JSON, bytes. */
   maxBytes: number;
   /** The original arguments, from which follow-up calls are built. */
@@ -69,14 +62,11 @@ interface Collector {
  * keep their order.
  * @throws UserError for a problem that the caller can fix.
  */
-export async function queryLogs(request: QueryRequest, context: QueryContext): Promise<QueryAnswer> {
-  const source =
-    'paths' in request.from
-      ? await sourceFromPaths(request.from.paths, context, request.dateOrder)
-      : sourceFromAnalysis(request.from);
-  if (request.timezone !== undefined) source.timezone = request.timezone;
-  if (request.dateOrder !== undefined && !('paths' in request.from))
-    source.files = await inferDateOrders(source.files, request.dateOrder, context);
+export async function queryLogs(
+  source: LogSource,
+  request: QueryRequest,
+  context: QueryContext,
+): Promise<QueryAnswer> {
   return request.around === undefined
     ? queryRecords(source, await resolveRequest(request, source, context), context)
     : queryAround(source, request.around, request, context);
@@ -130,8 +120,7 @@ async function queryAround(
     answer.hint = stopped ? UNREAD_HINT : `${file.name} ends before line ${window.first}.`;
   const unread = stopped === undefined ? [] : [budgetOmission(stopped, request.call)];
   if (unread.length > 0) answer.omissions = unread;
-  if (!('paths' in request.from) && source.warnings.length > 0)
-    answer.warnings = [...source.warnings, ...warnings];
+  if (source.isAnalyzed && source.warnings.length > 0) answer.warnings = [...source.warnings, ...warnings];
   let { first, last } = window;
   let shown = rows;
   while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {
@@ -157,7 +146,7 @@ async function queryRecords(
   context: QueryContext,
 ): Promise<QueryAnswer> {
   const catalog = new FieldCatalog();
-  const { tests, search } = await recordTests({ ...request, ...resolveNodes(request) }, catalog);
+  const { tests, search } = await recordTests({ ...request, ...resolveNodes(request, source) }, catalog);
   const profile = new DataProfile(tests.map((test) => test.name));
   const { groupBy, stats, fields, where, sinceMs, untilMs } = request;
   const collector =
@@ -165,7 +154,7 @@ async function queryRecords(
       ? groupCollector(request, catalog)
       : recordCollector(request, catalog, search, source.files.length > 1);
   const indexed = source.files.filter((file) => file.newestFirst !== true);
-  const indexes = await queryIndexes(indexed, source.timezone, context);
+  const indexes = await queryIndexes(indexed, source, context);
   const hasRange = (sinceMs ?? untilMs) !== undefined;
   const options = {
     indexes,
@@ -173,7 +162,7 @@ async function queryRecords(
     asLines: isPlainTextSearch(request),
     readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
     // A wrong zone changes which records a time range selects. An analysis has already warned of it.
-    warnAboutZone: 'paths' in request.from && hasRange,
+    warnAboutZone: !source.isAnalyzed && hasRange,
   };
   let total = 0;
   const scan = await scanRecords(source, options, context, (record, position) => {
@@ -183,7 +172,7 @@ async function queryRecords(
     collector.add(record, position);
   });
 
-  const { nodes } = resolveNodes(request);
+  const { nodes } = resolveNodes(request, source);
   if (scan.hasSkipped && !scan.stopped && (total === 0 || unknownNodes(nodes, profile, total).length > 0))
     await completeProfile(profile, tests, source, indexes, context);
 
@@ -295,9 +284,8 @@ function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector
 }
 
 /** The requested nodes, resolved to the names of the analysis where possible. */
-function resolveNodes({ from, nodes }: QueryRequest): { nodes?: string[] } {
+function resolveNodes({ nodes }: QueryRequest, { nodesNamed: named }: LogSource): { nodes?: string[] } {
   if (nodes === undefined) return {};
-  const named = 'paths' in from ? undefined : from.nodesNamed;
   return {
     nodes: nodes.flatMap((name) => {
       const found = named?.(name) ?? [];

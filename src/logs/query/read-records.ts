@@ -1,6 +1,6 @@
+import type { RunContext } from '../../common/run-context.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import type { RunContext } from '../../diagnosis/types.ts';
 import type { LogEvent, LogFile } from '../event.ts';
 import { type FileWarnings, groupWarnings } from '../group-warnings.ts';
 import type { FileIndex } from '../indexing/file-index.ts';
@@ -170,7 +170,7 @@ export async function readAround(
   };
   const { timezone } = source;
   const isFar = windows.some(({ first }) => first > MAX_SEQUENTIAL_LINES);
-  const index = isFar ? (await queryIndexes([file], timezone, context)).byName.get(file.name) : undefined;
+  const index = isFar ? (await queryIndexes([file], source, context)).byName.get(file.name) : undefined;
   // Show the lines as they are in the file, even if it is reversed or duplicated.
   const report = await readRecords({ ...file, newestFirst: false, isDoubled: false }, index, collect, {
     asLines: true,

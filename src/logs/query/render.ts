@@ -1,7 +1,7 @@
+import { renderOmissions } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { codeBlock } from '../../common/safety/markup.ts';
-import { renderOmissions } from '../../diagnosis/answer/render/fragments.ts';
 import type { StatsRow } from './field-stats.ts';
 import type { QueryAnswer } from './fit-answer.ts';
 import type { GroupRow } from './record-groups.ts';

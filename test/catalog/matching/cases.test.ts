@@ -2,10 +2,10 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { matchPatterns } from '../../../src/catalog/matching/match-patterns.ts';
 import { createMatcher } from '../../../src/catalog/matching/matcher.ts';
-import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
-const catalogue = readCatalogue(fileURLToPath(new URL('../../../patterns', import.meta.url)));
-const matcher = createMatcher(catalogue);
+const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));
+const matcher = createMatcher(catalog);
 /** Below this a pattern is no match. */
 const NO_MATCH = 0.4;
 
@@ -23,7 +23,7 @@ function ranked({ symptoms = '', logs = '' }: Text): [pattern: string, score: nu
 const nameOf = ({ symptoms, logs }: Text): string => (symptoms ?? logs ?? '').slice(0, 90);
 const named = <T extends Text>(cases: readonly T[]) => cases.map((each) => ({ ...each, name: nameOf(each) }));
 
-describe.each([...catalogue.patterns.values()])('$category/$id', ({ id, cases }) => {
+describe.each([...catalog.patterns.values()])('$category/$id', ({ id, cases }) => {
   it.each(named(cases.fires))('is the first match of: $name', (text) => {
     const [first] = ranked(text);
     expect(first?.[0]).toBe(id);

@@ -4,7 +4,7 @@ import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
 import { matchPatterns } from '../../../src/catalog/matching/match-patterns.ts';
 import { createMatcher } from '../../../src/catalog/matching/matcher.ts';
-import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
 const report = z.strictObject({
   id: z.string(),
@@ -19,8 +19,8 @@ const REPORTS = readFileSync(new URL('labeled-reports.jsonl', import.meta.url), 
   .split('\n')
   .filter((line) => line !== '')
   .map((line) => report.parse(JSON.parse(line)));
-const catalogue = readCatalogue(fileURLToPath(new URL('../../../patterns', import.meta.url)));
-const matcher = createMatcher(catalogue);
+const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));
+const matcher = createMatcher(catalog);
 
 const failures = REPORTS.filter(({ truth }) => truth.length > 0);
 const ordinary = REPORTS.filter(({ truth }) => truth.length === 0);
@@ -38,8 +38,8 @@ function rankOf(each: z.infer<typeof report>): number {
 const idsOf = (reports: readonly { id: string }[]): string[] => reports.map(({ id }) => id);
 
 describe('labeled reports', () => {
-  it('name patterns that the catalogue has, and no report twice', () => {
-    const unknown = REPORTS.flatMap(({ truth }) => truth).filter((slug) => !catalogue.patterns.has(slug));
+  it('name patterns that the catalog has, and no report twice', () => {
+    const unknown = REPORTS.flatMap(({ truth }) => truth).filter((slug) => !catalog.patterns.has(slug));
     expect(unknown).toEqual([]);
     expect(new Set(idsOf(REPORTS)).size).toBe(REPORTS.length);
     expect(failures.length).toBeGreaterThanOrEqual(60);

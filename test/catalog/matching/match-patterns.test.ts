@@ -3,9 +3,9 @@ import { describe, expect, it } from 'vitest';
 import { renderMatches } from '../../../src/catalog/matching/answer.ts';
 import { type MatchRequest, matchPatterns } from '../../../src/catalog/matching/match-patterns.ts';
 import { createMatcher } from '../../../src/catalog/matching/matcher.ts';
-import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
-const matcher = createMatcher(readCatalogue(fileURLToPath(new URL('../../../patterns', import.meta.url))));
+const matcher = createMatcher(readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url))));
 const match = (request: Partial<MatchRequest>) =>
   matchPatterns(matcher, { limit: 5, maxBytes: 16_000, ...request });
 const first = (request: Partial<MatchRequest>) => match(request).matches?.[0];

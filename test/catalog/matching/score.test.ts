@@ -10,9 +10,9 @@ import type { SignalHit } from '../../../src/catalog/matching/read-log.ts';
 import { scorePatterns } from '../../../src/catalog/matching/score.ts';
 import { Vocabulary } from '../../../src/catalog/matching/vocabulary.ts';
 import { WordFit } from '../../../src/catalog/matching/word-fit.ts';
-import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
-const catalogue = readCatalogue(fileURLToPath(new URL('../../../patterns', import.meta.url)));
+const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));
 const evidence = (pattern: string, weight: number): Evidence => ({
   pattern,
   weight,
@@ -20,7 +20,7 @@ const evidence = (pattern: string, weight: number): Evidence => ({
   quote: 'a quote',
   where: 'symptoms',
 });
-const scored = (...found: Evidence[]) => scorePatterns(catalogue, found, new Map());
+const scored = (...found: Evidence[]) => scorePatterns(catalog, found, new Map());
 
 describe('scorePatterns', () => {
   it('puts the pattern with more evidence first, and scores it from 0 to 1', () => {
@@ -47,12 +47,12 @@ describe('scorePatterns', () => {
 });
 
 describe('signals', () => {
-  const weights = weighSignals(catalogue);
+  const weights = weighSignals(catalog);
   const speak = (...signals: string[]) =>
     signalEvidence(
       signals.map((signal, index) => ({ signal, line: index + 1, text: signal, stream: '' })),
       weights,
-      catalogue.signals,
+      catalog.signals,
       ({ line }) => `logs:${line}`,
     );
   const weightFor = (pattern: string, ...signals: string[]) =>
@@ -64,7 +64,7 @@ describe('signals', () => {
     const own = weights.get('clock-difference')?.get('clock-skew')?.weight ?? 0;
     const shared = weights.get('request-timeout')?.get('latency-spike')?.weight ?? 0;
     const given = (pattern: string, signal: string) =>
-      catalogue.patterns.get(pattern)?.signals.find((each) => each.signal === signal)?.weight ?? 1;
+      catalog.patterns.get(pattern)?.signals.find((each) => each.signal === signal)?.weight ?? 1;
     expect(shared / given('latency-spike', 'request-timeout')).toBeLessThan(
       own / given('clock-skew', 'clock-difference'),
     );
@@ -137,7 +137,7 @@ describe('sequenceEvidence', () => {
   });
 });
 
-const words = new WordFit(catalogue, new Vocabulary(catalogue.words));
+const words = new WordFit(catalog, new Vocabulary(catalog.words));
 const bestOf = (text: string) =>
   [...words.fit(text)].filter(([, fit]) => fit === 0).map(([subject]) => subject);
 
@@ -152,7 +152,7 @@ describe('WordFit', () => {
   });
 
   it('fits all patterns equally if no word is in the catalog', () => {
-    expect(bestOf('').length).toBe(catalogue.patterns.size + catalogue.ordinary.length);
+    expect(bestOf('').length).toBe(catalog.patterns.size + catalog.ordinary.length);
     expect(bestOf('Zwölf Boxkämpfer jagen Viktor').length).toBe(bestOf('').length);
   });
 

@@ -43,7 +43,7 @@ ${more}`;
 
 /** Calls `use` with a folder that holds these files, and removes it afterwards. */
 export function withFolder<T>(files: Record<string, string>, use: (folder: string) => T): T {
-  const folder = mkdtempSync(join(tmpdir(), 'catalogue-'));
+  const folder = mkdtempSync(join(tmpdir(), 'catalog-'));
   try {
     for (const [name, text] of Object.entries(files)) {
       mkdirSync(dirname(join(folder, name)), { recursive: true });

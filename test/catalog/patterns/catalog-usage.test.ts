@@ -2,10 +2,10 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { expect, it } from 'vitest';
-import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
 const ROOT = fileURLToPath(new URL('../../..', import.meta.url));
-const { patterns, signals, hints } = readCatalogue(join(ROOT, 'patterns'));
+const { patterns, signals, hints } = readCatalog(join(ROOT, 'patterns'));
 
 /** The string literals that could be ids, for each source file. */
 const literalsByFile = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })

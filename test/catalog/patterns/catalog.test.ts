@@ -1,26 +1,26 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { checkReferences, readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 import { explainMiss } from '../../../src/catalog/signals/explain-miss.ts';
 import type { Rule } from '../../../src/catalog/signals/phrase-index.ts';
 import { SignalMatcher } from '../../../src/catalog/signals/signal-matcher.ts';
 import { recordOf } from '../signals/signals-fixture.ts';
 
-const catalogue = readCatalogue(fileURLToPath(new URL('../../../patterns', import.meta.url)));
-const matcher = new SignalMatcher(catalogue);
+const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));
+const matcher = new SignalMatcher(catalog);
 
 it('has no dangling references', () => {
-  expect(checkReferences(catalogue)).toEqual([]);
+  expect(checkReferences(catalog)).toEqual([]);
 });
 
 it('words objections as clauses, because an answer joins them with semicolons', () => {
-  const findings = [...catalogue.patterns.values()].flatMap((pattern) => Object.values(pattern.findings));
+  const findings = [...catalog.patterns.values()].flatMap((pattern) => Object.values(pattern.findings));
   const objections = findings.flatMap(({ against = {} }) => Object.values(against));
   expect(objections.filter((text) => /^[A-Z](?![A-Z])|\.$/.test(text))).toEqual([]);
 });
 
 it('gives the same matches on a rematch', () => {
-  const records = [...catalogue.signals.values()].flatMap(({ cases }) => cases.says.map(recordOf));
+  const records = [...catalog.signals.values()].flatMap(({ cases }) => cases.says.map(recordOf));
   for (const record of records) {
     const found: Rule[] = [];
     const matches = matcher.match(record, found);
@@ -29,7 +29,7 @@ it('gives the same matches on a rematch', () => {
 });
 
 it('matches each literal phrase against its own text', () => {
-  const missed = [...catalogue.signals.values()].flatMap(({ signal, phrases }) =>
+  const missed = [...catalog.signals.values()].flatMap(({ signal, phrases }) =>
     Object.values(phrases)
       .flat()
       .filter((phrase) => {
@@ -43,7 +43,7 @@ it('matches each literal phrase against its own text', () => {
   expect(missed).toEqual([]);
 });
 
-describe.each([...catalogue.signals.values()])('signal $signal', (entry) => {
+describe.each([...catalog.signals.values()])('signal $signal', (entry) => {
   const stated = (text: string) =>
     matcher.match(recordOf(text)).find(({ signal }) => signal === entry.signal);
 

@@ -1,13 +1,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { catalogueFromJson } from '../../../src/catalog/patterns/catalog.ts';
-import { compileCatalogue } from '../../../src/catalog/patterns/compile-catalog.ts';
+import { catalogFromJson } from '../../../src/catalog/patterns/catalog.ts';
+import { compileCatalog } from '../../../src/catalog/patterns/compile-catalog.ts';
 import { summarizePhrases } from '../../../src/catalog/patterns/phrase-summary.ts';
-import { readCatalogue } from '../../../src/catalog/patterns/read-catalog.ts';
+import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 import { patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
 
-it('writes a catalogue that reads back the same', () => {
+it('writes a catalog that reads back the same', () => {
   const files = {
     'signals/a.yaml': SIGNALS,
     'node/a.yaml': patternText('a', 'b'),
@@ -15,9 +15,9 @@ it('writes a catalogue that reads back the same', () => {
   };
   withFolder(files, (folder) => {
     const target = join(folder, 'catalogue.json');
-    compileCatalogue(folder, target);
-    const source = readCatalogue(folder);
-    expect(catalogueFromJson(readFileSync(target, 'utf8'))).toEqual({
+    compileCatalog(folder, target);
+    const source = readCatalog(folder);
+    expect(catalogFromJson(readFileSync(target, 'utf8'))).toEqual({
       ...source,
       phraseSummary: summarizePhrases(source.signals.values()),
     });
@@ -28,11 +28,11 @@ it('writes nothing if a reference is dangling', () => {
   const files = { 'node/a.yaml': patternText('a', 'b'), 'node/b.yaml': patternText('b', 'a') };
   withFolder(files, (folder) => {
     const target = join(folder, 'catalogue.json');
-    expect(() => compileCatalogue(folder, target)).toThrow(/2 problem.*\n.*no signal connection-refused/);
+    expect(() => compileCatalog(folder, target)).toThrow(/2 problem.*\n.*no signal connection-refused/);
     expect(existsSync(target)).toBe(false);
   });
 });
 
 it('rejects a file in another format', () => {
-  expect(() => catalogueFromJson('{"signals":[]}')).toThrow(/not in format/);
+  expect(() => catalogFromJson('{"signals":[]}')).toThrow(/not in format/);
 });

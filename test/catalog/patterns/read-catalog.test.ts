@@ -1,19 +1,15 @@
 import { describe, expect, it } from 'vitest';
-import {
-  CatalogueError,
-  checkReferences,
-  readCatalogue,
-} from '../../../src/catalog/patterns/read-catalog.ts';
+import { CatalogError, checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 import { patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
 
 /** The problems that reading a folder with these files reports. */
 function problemsOf(files: Record<string, string>): readonly string[] {
   return withFolder(files, (folder) => {
     try {
-      readCatalogue(folder);
+      readCatalog(folder);
       return [];
     } catch (error) {
-      if (error instanceof CatalogueError) return error.problems;
+      if (error instanceof CatalogError) return error.problems;
       throw error;
     }
   });
@@ -24,13 +20,13 @@ it('reads signals and patterns, takes the category from the folder, and fills in
     'signals/network.yaml': SIGNALS,
     'node/node-crash.yaml': patternText('node-crash', 'split'),
   };
-  const { signals, patterns } = withFolder(files, readCatalogue);
+  const { signals, patterns } = withFolder(files, readCatalog);
   expect(signals.get('connection-refused')).toMatchObject({ tone: 'bad', about: 'peer', unless: [] });
   expect(patterns.get('node-crash')).toMatchObject({ category: 'node', causes: [], references: [] });
 });
 
 it('reads an empty folder and ignores other files', () => {
-  const { signals, patterns } = withFolder({ 'README.md': '# x', 'signals/notes.txt': 'x' }, readCatalogue);
+  const { signals, patterns } = withFolder({ 'README.md': '# x', 'signals/notes.txt': 'x' }, readCatalog);
   expect([signals.size, patterns.size]).toEqual([0, 0]);
 });
 
@@ -135,7 +131,7 @@ it('refuses a folder that is not a category', () => {
 });
 
 function referenceProblems(files: Record<string, string>): string[] {
-  return checkReferences(withFolder(files, readCatalogue));
+  return checkReferences(withFolder(files, readCatalog));
 }
 
 it('accepts valid references', () => {
@@ -157,9 +153,9 @@ it('reports a hint with an unknown signal', () => {
 it('reports unknown signals, unknown patterns and a pattern that names itself', () => {
   expect(referenceProblems({ 'node/a.yaml': patternText('a', 'c', 'causes: [a]') })).toEqual([
     'node/a.yaml: signals[0].signal: no signal connection-refused in signals/*.yaml',
-    'node/a.yaml: cases.confusable[0].expect: no pattern c in the catalogue',
+    'node/a.yaml: cases.confusable[0].expect: no pattern c in the catalog',
     'node/a.yaml: causes[0]: names the pattern itself',
-    'node/a.yaml: confusable[0].pattern: no pattern c in the catalogue',
+    'node/a.yaml: confusable[0].pattern: no pattern c in the catalog',
   ]);
 });
 

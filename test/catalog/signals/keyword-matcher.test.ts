@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { hintMatcher } from '../../../src/catalog/signals/keyword-matcher.ts';
 
-const { hints } = loadCatalogue();
+const { hints } = loadCatalog();
 const find = hintMatcher(hints);
 const hintIn = (message: string): string | undefined => find(message)?.signal;
 

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { canonicalText } from '../../../src/catalog/patterns/phrase.ts';
 import type { Rule } from '../../../src/catalog/signals/phrase-index.ts';
 import type { SignalMatch } from '../../../src/catalog/signals/signal.ts';
@@ -213,9 +213,9 @@ describe('expandErrorCode', () => {
 });
 
 it('rules a signal out by its `unless` phrases, and within logged settings', () => {
-  const catalogue = loadCatalogue();
-  const matcher = new SignalMatcher(catalogue);
-  const plain = catalogue.signals.get('no-space')?.unless.find((source) => /^[\w ]+$/.test(source));
+  const catalog = loadCatalog();
+  const matcher = new SignalMatcher(catalog);
+  const plain = catalog.signals.get('no-space')?.unless.find((source) => /^[\w ]+$/.test(source));
   expect(matcher.rulesOut('no-space', `disk full: ${plain}`)).toBe(true);
   expect(matcher.rulesOut('no-space', 'no space left on device')).toBe(false);
   expect(matcher.rulesOut('no-space', 'loaded config={"text": "no space left on device"}')).toBe(true);

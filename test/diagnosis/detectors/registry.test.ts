@@ -1,8 +1,8 @@
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { DETECTORS } from '../../../src/diagnosis/detectors/registry.ts';
 
-const { patterns } = loadCatalogue();
+const { patterns } = loadCatalog();
 const detected = new Set(DETECTORS.flatMap((detector) => detector.patterns));
 
 describe('the detectors', () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { buildEvidence } from '../../../src/diagnosis/evidence/build-evidence.ts';
 import { MAX_OBSERVATIONS } from '../../../src/diagnosis/evidence/observation-budget.ts';
 import { LogScan } from '../../../src/diagnosis/scan/log-scan.ts';
@@ -39,7 +39,7 @@ describe('the evidence of hundreds of nodes', () => {
     const [count, errors] = [400, 60];
     const logs = ring(count, errors);
     logs['db-399.log'] += `\n${stamp(errors + 1)} ERROR write failed: no space left on device`;
-    const { nodes, observations } = buildEvidence(scanEach(logs), loadCatalogue()).input;
+    const { nodes, observations } = buildEvidence(scanEach(logs), loadCatalog()).input;
     expect(nodes).toHaveLength(count);
     expect(observations.length).toBeLessThanOrEqual(MAX_OBSERVATIONS);
     const refusals = observations.filter(({ signal }) => signal === 'connection-refused');

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { buildEvidence } from '../../../src/diagnosis/evidence/build-evidence.ts';
 import { diagnoseLogs, type Logs, scanLogs } from '../../synthetic/diagnose-logs.ts';
 import { etcd, every, redis, service } from '../../synthetic/write-log.ts';
@@ -32,7 +32,7 @@ const shop = (...names: string[]): Logs =>
   );
 
 const systemsOf = (logs: Logs): string[][] =>
-  buildEvidence(scanLogs(logs), loadCatalogue())
+  buildEvidence(scanLogs(logs), loadCatalog())
     .systems.map(({ nodes }) => nodes.map(({ name }) => name).sort())
     .sort();
 

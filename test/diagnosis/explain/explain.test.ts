@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { type Candidate, cite } from '../../../src/diagnosis/detectors/detector.ts';
 import { quoteMessage } from '../../../src/diagnosis/explain/format.ts';
 import { render } from '../../../src/diagnosis/explain/messages.ts';
@@ -43,7 +43,7 @@ describe('a message', () => {
 });
 
 describe('advice', () => {
-  const { patterns } = loadCatalogue();
+  const { patterns } = loadCatalog();
   const advice = (more: Partial<Candidate> = {}, options = {}, pattern = 'quorum-loss') =>
     findingsFor([candidate(pattern, db2, [10, 40], 0.9, more)], options)[0]?.recommendations ?? [];
   const lasting = { interval: { startMs: atSecond(10), endMs: undefined } };

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { loadCatalogue } from '../../../src/catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { productsFile } from '../../../src/catalog/patterns/product-schema.ts';
 import { ACCEPTING, ownAddressesIn, servedPortsIn } from '../../../src/diagnosis/topology/identity-hints.ts';
 import { clientIn, stripIncidentalNames } from '../../../src/diagnosis/topology/mentions.ts';
@@ -133,7 +133,7 @@ it.each([
 );
 
 describe('products.yaml', () => {
-  const { own_addresses, listening_ports, request_clients, incidental_names } = loadCatalogue().products;
+  const { own_addresses, listening_ports, request_clients, incidental_names } = loadCatalog().products;
   const examplesOf = (phrases: readonly { examples: string[] }[]): string[] =>
     phrases.flatMap(({ examples }) => examples);
 

@@ -11,8 +11,9 @@ import { FileIndex } from '../../../src/logs/indexing/file-index.ts';
 import type { IndexOptions } from '../../../src/logs/indexing/index-files.ts';
 import { IndexedText } from '../../../src/logs/indexing/indexed-text.ts';
 import type { QueryAnswer } from '../../../src/logs/query/fit-answer.ts';
-import { type QueryRequest, queryLogs } from '../../../src/logs/query/query-logs.ts';
+import type { QueryRequest } from '../../../src/logs/query/query-logs.ts';
 import { LOGS, PLAIN_LOG, RECORDS, START_MS, STEP_MS, traceAt } from './generated-logs.ts';
+import { runQuery } from './run-query.ts';
 
 type Query = Partial<QueryRequest>;
 
@@ -30,7 +31,7 @@ const at = (record: number): number => START_MS + record * STEP_MS;
 const WINDOW = { sinceMs: at(2_000), untilMs: at(2_050) };
 
 function query(request: Query, indexing: Partial<IndexOptions> = {}): Promise<QueryAnswer> {
-  return queryLogs(
+  return runQuery(
     { from: { paths }, limit: 20, maxBytes: 16_000, call: { paths }, ...request },
     { baseFolder: folder, indexing: { minBytes: 0, threads: 0, ...indexing } },
   );

@@ -2,8 +2,9 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { type QueryRequest, queryLogs } from '../../../src/logs/query/query-logs.ts';
+import type { QueryRequest } from '../../../src/logs/query/query-logs.ts';
 import { type Grouping, parseGrouping } from '../../../src/logs/query/record-groups.ts';
+import { runQuery } from './run-query.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'query-'));
 
@@ -33,7 +34,7 @@ beforeAll(() => {
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
 function query(request: Partial<QueryRequest> & { from?: QueryRequest['from'] }) {
-  return queryLogs(
+  return runQuery(
     { from: { paths: ['logs'] }, limit: 50, maxBytes: 16_000, call: { paths: ['logs'] }, ...request },
     { baseFolder: folder },
   );
@@ -193,7 +194,7 @@ describe('queryLogs', () => {
   });
 
   it('stops at the time budget and says where', async () => {
-    const answer = await queryLogs(
+    const answer = await runQuery(
       { from: { paths: ['logs'] }, limit: 50, maxBytes: 16_000, call: {} },
       { baseFolder: folder, deadlineMs: performance.now() - 1 },
     );

@@ -1,5 +1,5 @@
-import { KEY_QUALIFIERS, PASSWORD_WORDS } from '../../../logs/formats/text/secrets.ts';
 import { type Span, textAt } from './redaction.ts';
+import { KEY_QUALIFIERS, PASSWORD_WORDS } from './secret-names.ts';
 import {
   endOfSecret,
   isNumber,

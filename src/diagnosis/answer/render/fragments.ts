@@ -1,5 +1,4 @@
-import type { MarkdownStyle } from '../../../common/safety/markup.ts';
-import type { ChangeRow, Finding, NodeSummary, Omission } from '../../types.ts';
+import type { ChangeRow, Finding, NodeSummary } from '../../types.ts';
 
 /** The values of `ending` that do not read as English after "ends". */
 const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {
@@ -41,16 +40,4 @@ export function describeTimeSpan({ start, end, end_unconfirmed: isUnconfirmed }:
   if (!isUnconfirmed) return isMoment ? `, at ${start}` : `, ${start} to ${end}`;
   // The last error does not show a recovery.
   return `, from ${start}${isMoment ? '' : `, last seen at ${end}`}, no recovery logged`;
-}
-
-/** What an answer left out, as Markdown, with one line for each call that shows more. */
-export function renderOmissions(omissions: readonly Omission[], style: MarkdownStyle): string {
-  const byCall = new Map<string, string[]>();
-  for (const { what, count, see } of omissions) {
-    const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
-    const items = count === undefined ? what : `${what}: ${count}`;
-    byCall.set(call, [...(byCall.get(call) ?? []), items]);
-  }
-  const lines = [...byCall].map(([call, items]) => `- ${items.join(', ')}${call}`);
-  return `Left out:\n${lines.join('\n')}`;
 }

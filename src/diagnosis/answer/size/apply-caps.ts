@@ -123,7 +123,7 @@ function keepFindings(findings: readonly Finding[], caps: SizeCaps, omitted: Omi
 /** A concise answer leaves out findings under this confidence. */
 const MIN_CONCISE_CONFIDENCE = 0.2;
 
-/** In a concise answer a line is quoted by one finding, and only the first root cause carries the catalogue's advice. */
+/** In a concise answer a line is quoted by one finding, and only the first root cause carries the catalog's advice. */
 function removeRepeats(findings: readonly Finding[], caps: SizeCaps): readonly Finding[] {
   if (caps.everything) return findings;
   const first = findings.find(({ role }) => role === 'root-cause') ?? findings[0];

@@ -1,3 +1,4 @@
+import type { Omission } from '../../../common/omission.ts';
 import { truncateText } from '../../../common/safety/quote-line.ts';
 import { jsonBytes } from '../../../common/safety/safe-output.ts';
 import { shorten } from '../../changes/record-text.ts';
@@ -9,7 +10,6 @@ import type {
   DigestEntry,
   DigestRows,
   Finding,
-  Omission,
   TemplateRow,
 } from '../../types.ts';
 import { applyCaps, type OmittedPart } from './apply-caps.ts';

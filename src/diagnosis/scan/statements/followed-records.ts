@@ -1,4 +1,4 @@
-import { loadCatalogue } from '../../../catalog/patterns/load-catalog.ts';
+import { loadCatalog } from '../../../catalog/patterns/load-catalog.ts';
 import type { FactCollector } from '../../facts/fact-collector.ts';
 import type { RecordData } from '../../facts/fields/values.ts';
 import { MAX_FOLLOWED, type RecordFollower } from '../../facts/template-stats.ts';
@@ -11,7 +11,7 @@ export class CoordinationFollower implements RecordFollower {
   #vocabulary: Vocabulary | undefined;
 
   follows(record: RecordData): boolean {
-    this.#vocabulary ??= new Vocabulary(loadCatalogue().coordination);
+    this.#vocabulary ??= new Vocabulary(loadCatalog().coordination);
     const vocabulary = this.#vocabulary;
     const { values, vectors, events } = readStatement(record, vocabulary);
     const names = [...values.keys()];

@@ -21,8 +21,8 @@ import {
   TAB,
   UNDERSCORE,
 } from '../../../common/chars.ts';
+import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { levelBetween } from '../text/levels.ts';
-import { isSecretName } from '../text/secrets.ts';
 import { isUppercaseLevelAt } from './levels.ts';
 import { type HeaderState, takeProcess } from './state.ts';
 

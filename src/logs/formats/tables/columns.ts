@@ -1,5 +1,5 @@
+import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
 import { roleOfKey } from '../json/keys.ts';
-import { isSecretName } from '../text/secrets.ts';
 
 /** The columns of a table. */
 export interface TableHeader {

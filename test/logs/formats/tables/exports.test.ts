@@ -1,9 +1,9 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import { queryLogs } from '../../../../src/logs/query/query-logs.ts';
 import { eventsOfText } from '../../../../src/logs/read-events.ts';
 import { analyzeFiles } from '../../../diagnosis/analyze-files.ts';
 import { temporaryFolder } from '../../../input/files/temporary-folder.ts';
+import { runQuery } from '../../query/run-query.ts';
 import { expectSamples } from '../expect-samples.ts';
 import { readFile } from '../read-file.ts';
 
@@ -22,7 +22,7 @@ function recordsOf(text: string) {
 
 async function query(text: string, fields?: string[], name = 'export.csv') {
   const request = { from: { paths: [name] }, limit: 20, maxBytes: 16_000, call: {} };
-  return queryLogs(
+  return runQuery(
     { ...request, ...(fields && { fields }) },
     { baseFolder: temporaryFolder({ [name]: text }) },
   );

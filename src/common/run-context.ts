@@ -1,0 +1,16 @@
+/** The environment of a call: path resolution, read permissions, cancellation and progress. */
+export interface RunContext {
+  /** Folder that relative paths are resolved against. */
+  baseFolder: string;
+  /** Whether a real path may be read; absent on the command line, which reads whatever its user may read. */
+  mayRead?: (realPath: string) => boolean;
+  signal?: AbortSignal;
+  /** Called at most a few times a second during a long run. */
+  onProgress?: (doneBytes: number, totalBytes: number) => void;
+  /** `performance.now()` value past which the run stops and answers with what it has. */
+  deadlineMs?: number;
+  /** Told of each step that the deadline left no time for, as a noun phrase. */
+  onSkipped?: (what: string) => void;
+  /** For tests: the size from which a file is indexed. */
+  minIndexedBytes?: number;
+}
