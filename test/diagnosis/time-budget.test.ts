@@ -1,9 +1,9 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import type { RunContext } from '../../src/common/run-context.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
-import { renderVerdict } from '../../src/diagnosis/answer/render/verdict.ts';
 import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
 import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
+import { renderVerdict } from '../../src/diagnosis/explain/verdict.ts';
 import { checkFileLimit } from '../../src/diagnosis/reading/read-logs.ts';
 import { MAX_STREAMS } from '../../src/diagnosis/scan/stream-scan.ts';
 import { TimeBudget, withTimeForNodes } from '../../src/diagnosis/time-budget.ts';

@@ -152,7 +152,7 @@ const analyses: ResourceProvider = {
   async names(context) {
     const kept = context.analyses.list();
     if (kept.length === 0) return [];
-    const { renderVerdict } = await import('../../diagnosis/answer/render/verdict.ts');
+    const { renderVerdict } = await import('../../diagnosis/explain/verdict.ts');
     return kept.map(({ id, root, analysis }) => ({
       name: id,
       title: `Analysis of ${root}`,

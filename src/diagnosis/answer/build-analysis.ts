@@ -4,13 +4,14 @@ import { profileTemplates } from '../baseline/template-stats.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
+import { listEvents } from '../explain/event-list.ts';
+import { isSerious } from '../explain/verdict.ts';
 import type { Ranking } from '../ranking/rank.ts';
 import { metricsSteps, metricsWarnings } from '../reading/metrics-files.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Analysis } from '../types.ts';
 import { type ChangeList, digestEntry, digestRows } from './digest.ts';
-import { listEvents } from './event-list.ts';
 import {
   buildFindings,
   causeOutside,
@@ -21,7 +22,6 @@ import {
 import { stepsWithoutFinding } from './next-steps.ts';
 import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from './partial-result.ts';
 import { peerReports } from './peers.ts';
-import { isSerious } from './render/verdict.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
 import { findSnapshots } from './snapshot-files.ts';
 import { logEndings, summarize } from './summary.ts';

@@ -4,6 +4,7 @@ import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '../../pages/charts.ts';
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import { isSerious } from '../explain/verdict.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -11,7 +12,6 @@ import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { ChangeRow, Finding } from '../types.ts';
 import { digestEntry } from './digest.ts';
-import { isSerious } from './render/verdict.ts';
 
 const RATE_BINS = 120;
 const MIN_BIN_MS = 500;

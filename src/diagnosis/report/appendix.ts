@@ -2,7 +2,7 @@
 
 import { counted } from '../../common/plural.ts';
 import { type Block, section, type Text } from '../../pages/document.ts';
-import { describeChange, describeEnding, describeNodes } from '../answer/render/fragments.ts';
+import { describeChange, describeEnding, describeNodes } from '../explain/fragments.ts';
 import type { AnalysisAnswer, BaselineComparison, ChangeRow, TemplateRow } from '../types.ts';
 import { type ContextLines, markedText } from './context-lines.ts';
 

@@ -12,8 +12,8 @@ import {
   type Text,
 } from '../../pages/document.ts';
 import type { ChartData } from '../answer/chart-data.ts';
-import { describeNodes } from '../answer/render/fragments.ts';
-import { isSerious } from '../answer/render/verdict.ts';
+import { describeNodes } from '../explain/fragments.ts';
+import { isSerious } from '../explain/verdict.ts';
 import type { AnalysisAnswer, Evidence, Finding, NextStep } from '../types.ts';
 import { appendix, changeLine, type ReportStyle } from './appendix.ts';
 import { type ContextLines, markedText } from './context-lines.ts';

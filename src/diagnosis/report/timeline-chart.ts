@@ -5,7 +5,7 @@ import { truncateText } from '../../common/safety/quote-line.ts';
 import type { Lane, TimelineChart } from '../../pages/charts.ts';
 import type { Block } from '../../pages/document.ts';
 import { type ChartData, periodsOf } from '../answer/chart-data.ts';
-import { describeChange } from '../answer/render/fragments.ts';
+import { describeChange } from '../explain/fragments.ts';
 import type { AnalysisAnswer, ChangeRow } from '../types.ts';
 import type { ContextLines } from './context-lines.ts';
 

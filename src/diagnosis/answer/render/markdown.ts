@@ -1,6 +1,7 @@
 import { renderOmissions } from '../../../common/omission.ts';
 import { counted, countedOf } from '../../../common/plural.ts';
 import { escapeLineStart, type MarkdownStyle, PLAIN_STYLE } from '../../../common/safety/markup.ts';
+import { describeChange, describeEnding, describeNodes, describeTimeSpan } from '../../explain/fragments.ts';
 import type {
   AnalysisAnswer,
   BaselineComparison,
@@ -16,7 +17,6 @@ import type {
   TemplateRow,
   TimelineEntry,
 } from '../../types.ts';
-import { describeChange, describeEnding, describeNodes, describeTimeSpan } from './fragments.ts';
 
 /**
  * An analysis as compact Markdown: the verdict, the findings with evidence, advice and next calls, the changes and

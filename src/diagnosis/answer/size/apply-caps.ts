@@ -1,4 +1,6 @@
 import { quoteEvidence, quoteLine, truncateText } from '../../../common/safety/quote-line.ts';
+import { limitEvents } from '../../explain/event-list.ts';
+import { renderVerdict } from '../../explain/verdict.ts';
 import type {
   Analysis,
   AnalysisAnswer,
@@ -9,8 +11,6 @@ import type {
   TemplateRow,
   TimelineEntry,
 } from '../../types.ts';
-import { limitEvents } from '../event-list.ts';
-import { renderVerdict } from '../render/verdict.ts';
 import type { SizeCaps } from './size-caps.ts';
 
 /** The number of items left out of one part of an answer. */

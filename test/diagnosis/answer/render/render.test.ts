@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { renderMarkdown } from '../../../../src/diagnosis/answer/render/markdown.ts';
-import { renderVerdict } from '../../../../src/diagnosis/answer/render/verdict.ts';
 import { fitSize } from '../../../../src/diagnosis/answer/size/fit-size.ts';
+import { renderVerdict } from '../../../../src/diagnosis/explain/verdict.ts';
 import type { Finding } from '../../../../src/diagnosis/types.ts';
 import { sampleAnalysis, sampleFinding } from '../../sample-analysis.ts';
 

@@ -1,4 +1,4 @@
-import type { ChangeRow, Finding, NodeSummary } from '../../types.ts';
+import type { ChangeRow, Finding, NodeSummary } from '../types.ts';
 
 /** The values of `ending` that do not read as English after "ends". */
 const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {

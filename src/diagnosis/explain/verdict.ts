@@ -1,9 +1,9 @@
-import { groupBy } from '../../../common/collections.ts';
-import { counted, plural } from '../../../common/plural.ts';
-import { shorten } from '../../changes/record-text.ts';
-import { AFTERMATH_MS } from '../../evidence/time.ts';
-import type { Analysis, DigestEntry, Finding } from '../../types.ts';
-import { GRACEFUL_SHUTDOWN } from '../event-list.ts';
+import { groupBy } from '../../common/collections.ts';
+import { counted, plural } from '../../common/plural.ts';
+import { shorten } from '../changes/record-text.ts';
+import { AFTERMATH_MS } from '../evidence/time.ts';
+import type { Analysis, DigestEntry, Finding } from '../types.ts';
+import { GRACEFUL_SHUTDOWN } from './event-list.ts';
 import { describeTimeSpan } from './fragments.ts';
 
 const MAX_OTHER_CAUSES = 5;

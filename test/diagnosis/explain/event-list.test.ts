@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
-import { limitEvents, listEvents } from '../../../src/diagnosis/answer/event-list.ts';
 import type { Observation } from '../../../src/diagnosis/evidence/observation.ts';
+import { limitEvents, listEvents } from '../../../src/diagnosis/explain/event-list.ts';
 import type { Finding } from '../../../src/diagnosis/types.ts';
 import { nodeOf, observed, timelineWith } from '../../synthetic/observations.ts';
 import { atSecond } from '../../synthetic/write-log.ts';
