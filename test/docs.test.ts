@@ -24,7 +24,7 @@ const DOCUMENTS = [
 ].flatMap((folder) => namesIn(folder, '.md').map((name) => join(folder, name)));
 const CHECKLISTS = DOCUMENTS.filter((path) => path.startsWith('reference/checklists'));
 const PATTERNS = CATEGORIES.flatMap((category) =>
-  namesIn(`patterns/${category}`, '.yaml').map((name) => ({ category, slug: name.slice(0, -5) })),
+  namesIn(`patterns/${category}`, '.symptoms.yaml').map((name) => ({ category, slug: name.split('.')[0] })),
 );
 const README = read('README.md');
 const TOOLS_PAGE = read('docs/tools.md');

@@ -4,40 +4,6 @@ status: stable
 severity: high
 summary: Two running nodes have the same id or name, usually because one is a clone; the second is rejected, or they keep evicting each other.
 aliases: [conflicting node ID, same server_uuid, duplicate broker id, cloned machine]
-symptoms:
-  - conflicting node ID
-  - duplicate node id
-  - duplicate broker id
-  - duplicate server name
-  - same server_uuid
-  - same server_id
-  - node name conflict
-  - same myid
-accounts:
-  - We cloned the virtual machine with its data folder, and the clone is refused because of a conflicting node ID.
-  - Both replicas were restored from one snapshot with its auto.cnf, and have the same server_uuid.
-  - The template writes the same server_id on each replica, and the source serves only the one that came last.
-  - Two brokers were given the same broker.id, and the second cannot register.
-  - The myid file was copied along with the rest, and the server gets a connection request with its own ID.
-  - The image was made after the agent had run once, so every instance of the group has the same node-id file.
-  - Containers on one host derive their node ID from the host, and only the first can join.
-  - The new data node has the storage ID of the one it was copied from, and the name node lists only one of the two.
-  - I copied the data path to seed a second node, and the master says that it has a node with the same id already.
-  - Two servers have the same server_name, and their routes are closed with a duplicate name.
-  - Both machines are called localhost, and the gossip reports a name conflict between two addresses.
-  - A node was restored from a snapshot while the original was still running.
-  - nodes.conf was copied to the new shard, and the address of one node id flips between two machines.
-  - The list of members shows one entry whose address changes every few seconds between two hosts.
-  - Two routers have the same router id, and each flushes the announcements of the other.
-  - The clones share /etc/machine-id, from which the daemon makes its identity.
-  - The stateful set gives every pod ordinal zero as its id, because the script that cuts it from the host name is broken.
-  - The blue and the green deployment run with the same instance id at once.
-  - After deleting the id file of the clone and restarting it, it got a fresh UUID and joined.
-  - The replica stops with the error that source and replica have equal server ids.
-  - The controller answers the registration with duplicate broker registration for as long as the twin runs.
-  - Three agents run, and the catalogue shows two, since two of them share an identity.
-  - The inventory has the same node number for two hosts after a merge of two branches.
-  - The old machine was switched on again after its successor had taken over its name and its id.
 signals:
   - { signal: id-in-use, from: culprit, weight: 3 }
 expects:

@@ -4,31 +4,6 @@ status: stable
 severity: medium
 summary: An exception or fatal error that is new in the logs and that no other pattern explains.
 aliases: [unexplained exception, new exception]
-symptoms:
-  - a new exception type appears in the logs
-  - background thread died from an uncaught exception while the process stays up
-  - stack trace that was never logged before
-accounts:
-  - Since noon the log has a null pointer exception that we have never seen before, and the service keeps running.
-  - A scheduler thread threw an illegal state exception and ended. The process is up, but nothing is scheduled any more.
-  - There is a Python traceback in the worker's log that ends in a key error in our own code.
-  - One endpoint throws a type error, cannot read properties of undefined, and the stack trace points into the handler.
-  - An index out of bounds exception is thrown in the compaction code, caught, logged, and thrown again on the next run.
-  - The handler prints an unhandled promise rejection with a long stack trace. Last week's logs have no such exception.
-  - A class cast exception appears in a background task. I cannot find the stack trace in any bug report.
-  - An assertion error was logged with its stack trace, and the thread pool swallowed it.
-  - We get a concurrent modification exception from an iterator in the metrics reporter, a few times an hour.
-  - The recover middleware logs a nil pointer dereference with the goroutine's stack, and the server goes on.
-  - Our exception tracker opened a new issue for an attribute error in the export job.
-  - The innermost frame of the traceback is our parser, which raises a value error for an empty string.
-  - A number format exception is the deepest cause, wrapped in two runtime exceptions.
-  - The uncaught exception handler printed a stack overflow error from a recursive method.
-  - Ruby raises a no method error for nil in one controller, and the backtrace is new to us.
-  - A division by zero exception is thrown while the report is computed. The code path had never run in production.
-  - An illegal argument exception from a library fills the error log, always with the same stack frames.
-  - The timer task threw an unsupported operation exception once and was never run again.
-  - I only have this stack trace. The exception is not documented, and I do not know which bug throws it.
-  - A null reference exception is raised in an event handler of the .NET service and logged as unhandled.
 expects:
   - the exception does not occur earlier in the logs, nor in those of a healthy run
   - work that passes through the throwing code fails or stops from then on

@@ -9,7 +9,7 @@ const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const LAB = join(ROOT, 'eval/lab');
 const README = readFileSync(join(LAB, 'README.md'), 'utf8');
 const SLUGS = CATEGORIES.flatMap((category) =>
-  readdirSync(join(ROOT, 'patterns', category)).map((name) => name.replace('.yaml', '')),
+  readdirSync(join(ROOT, 'patterns', category)).map((name) => name.split('.')[0]),
 );
 const Pattern = z.string().refine((slug) => SLUGS.includes(slug), 'is not a pattern of the catalog');
 const Command = z.custom<(...arguments_: unknown[]) => unknown>((value) => typeof value === 'function');

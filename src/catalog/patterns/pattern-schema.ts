@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import { CATEGORIES } from './categories.ts';
+import type { Category } from './categories.ts';
 import { slug } from './signal-schema.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
@@ -88,8 +88,6 @@ export const patternFile = z
       ),
     summary: text,
     aliases: texts.describe('Other common names'),
-    symptoms: z.array(text).min(1, 'needs at least one symptom').describe('Short phrases people use'),
-    accounts: texts.describe('Varied longer descriptions, a sentence or two each'),
     signals: z
       .array(
         z.strictObject({
@@ -147,7 +145,14 @@ export const patternFile = z
   })
   .describe('A failure pattern');
 
-/** A failure pattern with the category of its folder. */
-const patternEntry = patternFile.extend({ category: z.enum(CATEGORIES) });
+/** The content of the `<slug>.symptoms.yaml` next to a pattern's file. */
+export const symptomsFile = z
+  .strictObject({
+    symptoms: z.array(text).min(1, 'needs at least one symptom').describe('Short phrases people use'),
+    accounts: texts.describe('Varied longer descriptions, a sentence or two each'),
+  })
+  .describe('How people describe a failure pattern');
 
-export type PatternEntry = z.infer<typeof patternEntry>;
+/** A failure pattern: its two files, and the category of their folder. */
+export type PatternEntry = z.infer<typeof patternFile> &
+  z.infer<typeof symptomsFile> & { category: Category };

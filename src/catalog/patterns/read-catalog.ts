@@ -7,7 +7,7 @@ import { calibrationFile } from './calibration-schema.ts';
 import type { Catalog } from './catalog.ts';
 import { CATEGORIES } from './categories.ts';
 import { coordinationFile } from './coordination-schema.ts';
-import { type FindingSpec, type PatternEntry, patternFile } from './pattern-schema.ts';
+import { type FindingSpec, type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { hintsFile, type SignalEntry, signalFile } from './signal-schema.ts';
 import { ordinaryFile, wordsFile } from './word-schema.ts';
@@ -24,9 +24,9 @@ export class CatalogError extends Error {
 }
 
 /**
- * Reads all YAML files of a catalog folder: `signals/*.yaml`, `<category>/<slug>.yaml`, `hints.yaml`,
- * `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and `calibration.yaml`; the last six may be
- * missing.
+ * Reads all YAML files of a catalog folder: `signals/*.yaml`, `<category>/<slug>.yaml` with its
+ * `<slug>.symptoms.yaml`, `hints.yaml`, `words.yaml`, `products.yaml`, `coordination.yaml`, `ordinary.yaml` and
+ * `calibration.yaml`; the last six may be missing.
  * References between entries are not followed here; see `checkReferences`.
  * @throws CatalogError that names file, line, entry and key of each problem
  */
@@ -72,7 +72,7 @@ function readSignals(folder: string, problems: string[]): Map<string, SignalEntr
   const definedIn = new Map<string, string>();
   for (const file of yamlFiles(join(folder, 'signals'))) {
     const name = `signals/${file}`;
-    const entries = readYaml(signalFile, name, readFileSync(join(folder, name), 'utf8'), problems) ?? [];
+    const entries = readOne(folder, name, signalFile, problems) ?? [];
     for (const entry of entries) {
       const earlier = definedIn.get(entry.signal);
       if (earlier !== undefined)
@@ -87,16 +87,27 @@ function readSignals(folder: string, problems: string[]): Map<string, SignalEntr
 function readPatterns(folder: string, problems: string[]): Map<string, PatternEntry> {
   const patterns = new Map<string, PatternEntry>();
   for (const category of CATEGORIES) {
-    for (const file of yamlFiles(join(folder, category))) {
+    const files = yamlFiles(join(folder, category));
+    for (const file of files) {
       const name = `${category}/${file}`;
-      const pattern = readYaml(patternFile, name, readFileSync(join(folder, name), 'utf8'), problems);
-      if (pattern === undefined) continue;
-      if (`${pattern.id}.yaml` !== file)
+      const stem = file.replace(/(?:\.symptoms)?\.yaml$/, '');
+      const companion = `${stem}.symptoms.yaml`;
+      if (file === companion) {
+        if (!files.includes(`${stem}.yaml`))
+          problems.push(`${name}: has no pattern ${stem}.yaml next to it; rename or remove the file`);
+        continue;
+      }
+      if (!files.includes(companion))
+        problems.push(`${name}: needs ${companion} next to it, with the pattern's symptoms and accounts`);
+      const pattern = readOne(folder, name, patternFile, problems);
+      const symptoms = readOne(folder, `${category}/${companion}`, symptomsFile, problems);
+      if (pattern === undefined || symptoms === undefined) continue;
+      if (pattern.id !== stem)
         problems.push(`${name}: id is ${pattern.id}; the file must be called ${pattern.id}.yaml`);
       const other = patterns.get(pattern.id);
       if (other !== undefined)
         problems.push(`${name}: pattern ${pattern.id} is already defined in ${other.category}`);
-      patterns.set(pattern.id, { ...pattern, category });
+      patterns.set(pattern.id, { ...pattern, ...symptoms, category });
     }
   }
   return patterns;

@@ -22,7 +22,6 @@ title: A pattern
 status: stable
 severity: high
 summary: What it is.
-symptoms: [nothing answers]
 signals: [{ signal: connection-refused, from: peer, weight: 2 }]
 expects: [callers are refused, the port is closed]
 contradicts: [callers are answered]
@@ -39,6 +38,11 @@ cases:
   quiet: [{ symptoms: all is well }, { logs: connection accepted }]
   confusable: [{ symptoms: it is slow, expect: ${near} }]
 ${more}`;
+}
+
+/** Both files of a small valid pattern, such as `node/a`. */
+export function patternFiles(path: string, text: string): Record<string, string> {
+  return { [`${path}.yaml`]: text, [`${path}.symptoms.yaml`]: 'symptoms: [nothing answers]' };
 }
 
 /** Calls `use` with a folder that holds these files, and removes it afterwards. */

@@ -5,13 +5,13 @@ import { catalogFromJson } from '../../../src/catalog/patterns/catalog.ts';
 import { compileCatalog } from '../../../src/catalog/patterns/compile-catalog.ts';
 import { summarizePhrases } from '../../../src/catalog/patterns/phrase-summary.ts';
 import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
-import { patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
+import { patternFiles, patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
 
 it('writes a catalog that reads back the same', () => {
   const files = {
     'signals/a.yaml': SIGNALS,
-    'node/a.yaml': patternText('a', 'b'),
-    'node/b.yaml': patternText('b', 'a'),
+    ...patternFiles('node/a', patternText('a', 'b')),
+    ...patternFiles('node/b', patternText('b', 'a')),
   };
   withFolder(files, (folder) => {
     const target = join(folder, 'catalogue.json');
@@ -25,7 +25,10 @@ it('writes a catalog that reads back the same', () => {
 });
 
 it('writes nothing if a reference is dangling', () => {
-  const files = { 'node/a.yaml': patternText('a', 'b'), 'node/b.yaml': patternText('b', 'a') };
+  const files = {
+    ...patternFiles('node/a', patternText('a', 'b')),
+    ...patternFiles('node/b', patternText('b', 'a')),
+  };
   withFolder(files, (folder) => {
     const target = join(folder, 'catalogue.json');
     expect(() => compileCatalog(folder, target)).toThrow(/2 problem.*\n.*no signal connection-refused/);

@@ -3,7 +3,7 @@ import { expect, it } from 'vitest';
 import * as z from 'zod';
 import { calibrationFile } from '../../../src/catalog/patterns/calibration-schema.ts';
 import { coordinationFile } from '../../../src/catalog/patterns/coordination-schema.ts';
-import { patternFile } from '../../../src/catalog/patterns/pattern-schema.ts';
+import { patternFile, symptomsFile } from '../../../src/catalog/patterns/pattern-schema.ts';
 import { productsFile } from '../../../src/catalog/patterns/product-schema.ts';
 import { hintsFile, signalFile } from '../../../src/catalog/patterns/signal-schema.ts';
 import { ordinaryFile, wordsFile } from '../../../src/catalog/patterns/word-schema.ts';
@@ -13,6 +13,7 @@ it.each([
   ['signals.schema.json', signalFile],
   ['hints.schema.json', hintsFile],
   ['pattern.schema.json', patternFile],
+  ['symptoms.schema.json', symptomsFile],
   ['words.schema.json', wordsFile],
   ['products.schema.json', productsFile],
   ['coordination.schema.json', coordinationFile],

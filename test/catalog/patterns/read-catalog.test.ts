@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { CatalogError, checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
-import { patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
+import { patternFiles, patternText, SIGNALS, withFolder } from './catalog-fixture.ts';
 
 /** The problems that reading a folder with these files reports. */
 function problemsOf(files: Record<string, string>): readonly string[] {
@@ -18,11 +18,17 @@ function problemsOf(files: Record<string, string>): readonly string[] {
 it('reads signals and patterns, takes the category from the folder, and fills in defaults', () => {
   const files = {
     'signals/network.yaml': SIGNALS,
-    'node/node-crash.yaml': patternText('node-crash', 'split'),
+    ...patternFiles('node/node-crash', patternText('node-crash', 'split')),
   };
   const { signals, patterns } = withFolder(files, readCatalog);
   expect(signals.get('connection-refused')).toMatchObject({ tone: 'bad', about: 'peer', unless: [] });
-  expect(patterns.get('node-crash')).toMatchObject({ category: 'node', causes: [], references: [] });
+  expect(patterns.get('node-crash')).toMatchObject({
+    category: 'node',
+    causes: [],
+    references: [],
+    symptoms: ['nothing answers'],
+    accounts: [],
+  });
 });
 
 it('reads an empty folder and ignores other files', () => {
@@ -78,8 +84,10 @@ describe('names file, line, entry and key', () => {
   });
 
   it('for a pattern too', () => {
-    expect(problemsOf({ 'node/a.yaml': patternText('a', 'b', 'severety: low\ncauses: [No Slug]') })).toEqual([
-      'node/a.yaml:23: causes[0]: must be lower-case words joined by hyphens, such as peer-unreachable',
+    expect(
+      problemsOf(patternFiles('node/a', patternText('a', 'b', 'severety: low\ncauses: [No Slug]'))),
+    ).toEqual([
+      'node/a.yaml:22: causes[0]: must be lower-case words joined by hyphens, such as peer-unreachable',
       'node/a.yaml:1: unknown key "severety"',
     ]);
   });
@@ -99,13 +107,15 @@ describe('names file, line, entry and key', () => {
     [', { logs: connection refused }', '', 'cases.fires: needs at least two cases'],
     [', { logs: connection accepted }', '', 'cases.quiet: needs at least two cases'],
   ])('for a pattern that lacks a part: %s', (part, instead, problem) => {
-    const [found, ...more] = problemsOf({ 'node/a.yaml': patternText('a', 'b').replace(part, instead) });
+    const [found, ...more] = problemsOf(patternFiles('node/a', patternText('a', 'b').replace(part, instead)));
     expect(found).toContain(problem);
     expect(more).toEqual([]);
   });
 
   it('for all files at once', () => {
-    expect(problemsOf({ 'signals/a.yaml': '[]', 'signals/b.yaml': 'x', 'node/a.yaml': '' })).toHaveLength(3);
+    expect(
+      problemsOf({ 'signals/a.yaml': '[]', 'signals/b.yaml': 'x', ...patternFiles('node/a', '') }),
+    ).toHaveLength(3);
   });
 });
 
@@ -114,18 +124,49 @@ it('refuses a signal or a pattern that is defined twice', () => {
     'signals/b.yaml: signal connection-refused is already defined in signals/a.yaml',
   ]);
   expect(
-    problemsOf({ 'node/a.yaml': patternText('a', 'c'), 'liveness/a.yaml': patternText('a', 'c') }),
+    problemsOf({
+      ...patternFiles('node/a', patternText('a', 'c')),
+      ...patternFiles('liveness/a', patternText('a', 'c')),
+    }),
   ).toHaveLength(1);
 });
 
 it('refuses a pattern whose file has another name', () => {
-  expect(problemsOf({ 'node/a.yaml': patternText('b', 'c') })).toEqual([
+  expect(problemsOf(patternFiles('node/a', patternText('b', 'c')))).toEqual([
     'node/a.yaml: id is b; the file must be called b.yaml',
   ]);
 });
 
+describe('the symptoms of a pattern', () => {
+  const files = patternFiles('node/a', patternText('a', 'b'));
+
+  it('must exist', () => {
+    expect(problemsOf({ 'node/a.yaml': patternText('a', 'b') })).toEqual([
+      "node/a.yaml: needs a.symptoms.yaml next to it, with the pattern's symptoms and accounts",
+    ]);
+  });
+
+  it('must have their pattern in the same folder', () => {
+    expect(problemsOf({ ...files, 'liveness/a.symptoms.yaml': 'symptoms: [it hangs]' })).toEqual([
+      'liveness/a.symptoms.yaml: has no pattern a.yaml next to it; rename or remove the file',
+    ]);
+  });
+
+  it('are validated under their own file name', () => {
+    expect(problemsOf({ ...files, 'node/a.symptoms.yaml': 'accounts: [It hung.]\nsymptoms: []' })).toEqual([
+      'node/a.symptoms.yaml:2: symptoms: needs at least one symptom',
+    ]);
+  });
+
+  it("are refused in the pattern's own file", () => {
+    expect(problemsOf(patternFiles('node/a', patternText('a', 'b', 'accounts: [It hung.]')))).toEqual([
+      'node/a.yaml:1: unknown key "accounts"',
+    ]);
+  });
+});
+
 it('refuses a folder that is not a category', () => {
-  expect(problemsOf({ 'nodes/a.yaml': patternText('a', 'c') })).toEqual([
+  expect(problemsOf(patternFiles('nodes/a', patternText('a', 'c')))).toEqual([
     'nodes/: is not a category; valid categories are consensus, message-ordering, state-sync, network-partition, performance, liveness, node',
   ]);
 });
@@ -137,8 +178,8 @@ function referenceProblems(files: Record<string, string>): string[] {
 it('accepts valid references', () => {
   const files = {
     'signals/a.yaml': SIGNALS,
-    'node/a.yaml': patternText('a', 'b', 'causes: [b]'),
-    'node/b.yaml': patternText('b', 'a'),
+    ...patternFiles('node/a', patternText('a', 'b', 'causes: [b]')),
+    ...patternFiles('node/b', patternText('b', 'a')),
   };
   expect(referenceProblems(files)).toEqual([]);
 });
@@ -151,7 +192,7 @@ it('reports a hint with an unknown signal', () => {
 });
 
 it('reports unknown signals, unknown patterns and a pattern that names itself', () => {
-  expect(referenceProblems({ 'node/a.yaml': patternText('a', 'c', 'causes: [a]') })).toEqual([
+  expect(referenceProblems(patternFiles('node/a', patternText('a', 'c', 'causes: [a]')))).toEqual([
     'node/a.yaml: signals[0].signal: no signal connection-refused in signals/*.yaml',
     'node/a.yaml: cases.confusable[0].expect: no pattern c in the catalog',
     'node/a.yaml: causes[0]: names the pattern itself',
@@ -170,8 +211,8 @@ it('reports a finding that names unknown features and patterns', () => {
   ];
   const files = {
     'signals/a.yaml': SIGNALS,
-    'node/a.yaml': patternText('a', 'b', `findings: { failed: { ${finding.join(', ')} } }`),
-    'node/b.yaml': patternText('b', 'a'),
+    ...patternFiles('node/a', patternText('a', 'b', `findings: { failed: { ${finding.join(', ')} } }`)),
+    ...patternFiles('node/b', patternText('b', 'a')),
   };
   expect(referenceProblems(files)).toEqual([
     'node/a.yaml: findings.failed.against.no-repeats: no feature repeats in score',

@@ -1,0 +1,146 @@
+symptoms:
+  - busy but no progress
+  - the same message is redelivered for ever
+  - two workers keep yielding to each other
+  - two agents hand a task to each other again and again
+  - agents delegate to each other in an infinite loop
+  - attempts rise and nothing completes
+  - elections or reconciliations repeat without result
+  - message returns to the queue each time
+  - two controllers undo each other
+  - job restarted for ever without finishing
+  - optimistic transactions abort each other
+  - malformed message makes the consumer crash and the next one gets it again
+  - a message that fails is redelivered without end and blocks the queue
+  - queue is stuck behind one bad message
+  - two nodes keep taking over from each other
+  - task is retried for ever and never succeeds
+  - reconcile loop never settles
+  - CPU at 100 percent and nothing is finished
+  - controllers fight over the same object
+  - infinite redelivery loop
+  - request bounces between nodes without being served
+  - transactions restart each other again and again
+  - starving waiter never gets its turn
+  - endless reconnect and disconnect between two nodes
+  - restart of the job repeats the same failure for ever
+  - snapshot or sync starts over each time before it ends
+  - rebuild begins again from zero each time
+  - task is rejected and requeued in a tight loop
+  - two operators overwrite each other
+  - retries without progress use all CPU
+  - election without a winner
+  - compaction never catches up
+  - consumer crashes on the same message again and again
+  - workflow is retried for days
+  - two agents hand the task back and forth and never finish
+  - endless loop of handing over
+  - the same broken message is tried for ever
+  - always fails at the same entry, starts again and fails there again
+  - both sides correct each other without end
+  - it works all the time and gets nothing done
+  - an item that cannot be parsed blocks everything behind it
+  - supervisor calls the same agent again with an empty message
+  - two controllers keep changing the field back
+  - job is put back into the queue each time and never completes
+  - agents talk to each other for ever and cost a lot of tokens
+  - consumer dies on one record, restarts and reads it again
+  - conversation does not end, each one delegates to the other
+  - each fix creates the next conflict
+  - infinite loop between two services
+  - the limit of turns is reached without a result
+  - supervisor is stuck in an endless loop with its subagents
+  - reconcile loop triggers itself
+  - message that always fails is redelivered immediately
+  - infinite recursion of events between two systems
+  - transactions abort each other over and over
+  - agents repeat the same tool call
+  - rebalance never finishes because it starts again
+  - sync loop between two devices
+  - same step is executed for ever
+accounts:
+  - 'It is very busy and gets nowhere: both transactions abort, try again and abort each other again.'
+  - Two controllers change the same field back and forth for ever.
+  - The agents hand the task to each other, again and again, and no one does it.
+  - One process makes way for the other and the other does the same, and so they dance in circles at full CPU.
+  - The reconciler updates the object, that triggers the reconciler, and it never ends.
+  - Autoscaler adds a machine, the other component removes it, all day long.
+  - The assistant calls the same tool with the same arguments in an endless loop until it runs into the step limit.
+  - The pod is evicted, placed on the same host and evicted again, hundreds of times.
+  - Two peers try to connect to each other at once, both drop the connection for the other's sake, and start anew.
+  - A shard is moved from A to B because A is full, then from B to A because B is full.
+  - The election candidates always start at the same moment, split the votes and do it all over.
+  - CPU at hundred percent, lots of log lines, not a single job finished.
+  - Our operator and the deployment tool fight over the number of replicas.
+  - The writer and the critic keep sending the text to each other and never agree that it is done.
+  - Each retry makes the compare and swap of the others fail, so under contention none ever wins.
+  - Both clients detect a conflict, roll back, wait for the same time and collide again.
+  - Two versions of the operator are installed and each one sets the label back to what it wants.
+  - A service with requeue on error processes the same object thousands of times a second and never finishes with it.
+  - The planner sends the task back to the coder because of a missing test; the coder sends it back because of a missing plan. Fifty rounds.
+  - Max iterations reached. The agent did nothing but list the same directory.
+  - Pods are scheduled, preempted by a pod with the same priority, scheduled again...
+  - The balancer moves regions all the time, and as soon as it's done it moves them back.
+  - 'The consumer group is always rebalancing: one joins, which makes another one leave and join, and nothing is consumed.'
+  - Autoscaling goes up to ten and down to two every five minutes, without end.
+  - The two replicas send each other the same update for ever, since each one regards it as a new change.
+  - Neither candidate gets a majority because all of them start their campaign at the same time, round after round.
+  - The sync client uploads, the server changes the file's date, the client downloads it and uploads again.
+  - Threads spin with trylock and release, so that none of them ever gets both locks.
+  - 'DHCP server and device never agree: offer, decline, offer, decline.'
+  - The two replicas correct each other's change without end.
+  - Each of them sees that the other one wants the lock, lets go, and both try again at the same time.
+  - The controller deletes the pod that the other controller has just created, over and over.
+  - The job is retried at once, fails at once, and the worker has no time for anything else.
+  - 'Everyone is very polite: the agents keep asking one another who should begin.'
+  - The agent edits the file, the formatter changes it back, the agent edits it again.
+  - CPU is high, the log runs quickly, and the counter of finished work doesn't move.
+  - Two rules move the same mail back and forth between two folders.
+  - Rebalance triggers rebalance triggers rebalance.
+  - After each abort the transactions start anew in the same order and collide again.
+  - The reconcile loop updates the status, which is an event that starts the reconcile loop.
+  - Two load balancers each send the request to the other one until the hop limit is reached.
+  - The scheduler evicts A for B and then B for A.
+  - The cluster is always busy with moving shards and never done with it.
+  - The two bots reply to each other's comments, two hundred comments by now.
+  - The tests fail, it changes the code, the same tests fail, it changes the code back.
+  - A second refresh starts while the first is still running, and neither gets to save. So the same training data is fetched again and again.
+  - Nobody does anything with the volumes, yet the controllers keep updating the same objects and reject each other's update, hundreds of times an hour.
+  - I add up a value on both sites. Each one sends its new sum to the other, which adds it and sends it back, and the number explodes.
+  - If both fighters are cowards, each steps back before the other, round after round, and the match has no end.
+  - The assistant lists the integrations, gets an empty list, and lists them again. I stopped it when the bill got interesting.
+  - It was supposed to write a file. Instead it had the directory shown to it eleven times, with the same output each time.
+  - It says "you're right, I'll submit now", is told that there was no tool call, apologises, and says that it'll submit now.
+  - Nineteen minutes and four million tokens for running the same linter over and over, though it succeeded at the first try.
+  - I even told it that it's repeating the same grep. It agreed and ran the same grep.
+  - The planner is nudged to go on whenever it's idle, makes the same call as before, is idle, and is nudged. The plan hasn't grown by a line.
+  - The web search returns nothing useful, so the worker searches once more with the same words, and the script we wanted isn't even begun.
+  - My laptop syncs, so the phone notices a change and syncs, so the laptop notices a change and syncs. No note has been touched since lunch.
+  - One folder job uploads the subfolder, the other job downloads it into that same subfolder, and so I get syncme/syncme/syncme without end.
+  - I copy my work calendar to the private one and the private one to work. By now each dentist appointment exists forty times, and counting.
+  - 'Two Windows PCs alternate: one uploads the saved mails, the other downloads and uploads them once more, until the new day dawns.'
+  - Device A tells B that there's news, B syncs and thereby changes something, which is news for A. They've been at it all night.
+  - Machine B only downloads the profile, but afterwards machine A wants to sync it again, then B. Both icons keep spinning.
+  - One appointment from a subscribed calendar is regarded as changed every minute and sent to my phone, whose battery is empty by noon.
+  - I start a second consumer, and from then on both only leave and rejoin the group. The thousand messages stay where they are.
+  - Two instances of the same program, and they redistribute the partitions between them for ever without reading anything.
+  - The group is at generation 45 million. It's reorganised every eight milliseconds and nobody consumes.
+  - Twenty consumers are handed exactly the partitions that they had before, object to that, and the distribution begins anew.
+  - '"Consumer group is rebalancing" is all I''ve seen since this morning. Three consumers are running and ten thousand messages are waiting.'
+  - Every three seconds it asks to join the group because the group is already being rearranged, and this asking rearranges the group.
+  - Since the broker update each member that joins makes the other one rejoin, ten times a second, and my test never gets its message.
+  - Once in a while our consumer gives up its partitions, waits for new ones, gives up again, and so on until we restart it.
+  - A pod is thrown off the expensive machine so that it may go to a cheap one; there's none, so it goes back, and an hour later it's thrown off again.
+  - One component says that this machine is too full and removes the pod. The other one thinks that this machine is the best place for it.
+  - Twelve copies on four machines are "duplicates", so some of them are removed at each run, and are of course created again.
+  - My big pod overloads whichever machine it's on, and so it's moved on every five minutes. It never gets past loading its data.
+  - 'At night the load is low, but the number of pods doesn''t go down: what one tool shuts down, another one has rescheduled in the meantime.'
+  - Most of our machines are in one zone. The pod is taken out of there for the sake of balance, and is put straight back there.
+  - Two of three API pods were on one host. One was restarted all night long, since it always came back to the very same host.
+  - My bot mentioned another bot, which answered, which mine took as a question. Several hundred posts of pure nonsense.
+  - Someone typed "what?", so bot one repeated the comment, which made bot two convert the currency again, which someone found funny.
+  - The history of that page has an edit every four minutes all night, each adding two characters to the same reference.
+  - '"No action needed, @reviewer" – "Acknowledged, no action taken" – "No action needed, @reviewer". 39 rounds and nearly eight dollars.'
+  - I asked the bot to add itself to the list, it thanked itself, and so it goes on. I had to lock the conversation.
+  - One aborts the other, but before it can use that, the other has restarted and taken the key again. At some point both run out of attempts.
+  - Four threads are busy at full load restarting the same insert, since the page that they wait for will never be free again.

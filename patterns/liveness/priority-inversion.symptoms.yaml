@@ -1,0 +1,99 @@
+symptoms:
+  - high priority requests wait behind low priority ones
+  - heartbeats wait behind bulk work
+  - a low priority job holds the lock that the urgent one needs
+  - backup or import starves the liveness heartbeats
+  - heartbeat thread is blocked by a long running handler
+  - heartbeats are late while a bulk job has the threads
+  - health checks queue behind user requests
+  - background work starves foreground requests
+  - urgent work is starved by batch jobs
+  - priorities are ignored in the queue
+  - a big report keeps the heartbeats from being sent
+  - urgent jobs wait behind thousands of unimportant ones
+  - backup traffic delays the votes of the cluster
+  - health check is answered too late because bulk work fills the threads
+  - small requests starve behind a long one
+accounts:
+  - An urgent request has to wait since a nightly batch job holds the lock it needs.
+  - The mails with login codes sit behind a newsletter to a million people in the same queue.
+  - Heartbeats go over the same connection as the big file transfers and come too late.
+  - Small interactive queries stand in line behind huge reports.
+  - High priority jobs are not started because the low ones have taken all the slots and never end.
+  - The health probe is served by the same threads as the heavy requests and so the healthy pod gets killed.
+  - Reindexing takes all the workers and what users are waiting for comes last.
+  - Housekeeping holds a table lock, and paying customers wait until it has finished.
+  - We gave it the highest priority and still it's done after everything else.
+  - While a backup is running the node doesn't get round to answering its peers, and is thrown out.
+  - The realtime thread waits for a mutex of a background thread that never gets the processor.
+  - Password resets take an hour when somebody has started a bulk import.
+  - Control commands are processed after the whole backlog of telemetry, so I can't even stop it.
+  - Lease renewals and normal writes go through the same queue, and during a bulk load the renewals are late.
+  - The event that stops the machine is queued behind thousands of log uploads.
+  - Interactive notebooks wait for hours because the cluster is filled with overnight training.
+  - A low priority thread has the spinlock and is never scheduled, so the high priority one hangs.
+  - Vacuum on a big table blocks a tiny update that customers wait for.
+  - The kubelet can't report its status since its requests are throttled behind those of a chatty controller.
+  - 'One worker for all queues: the critical queue is only looked at when the default one is empty.'
+  - Health checks time out whenever a report is generated, as both use the same pool.
+  - The raft heartbeat sits in the send buffer behind a snapshot of several gigabytes.
+  - Priorities are set per queue but prefetch has already taken a hundred unimportant ones.
+  - The alarm mails come after the weekly digest was sent to everybody.
+  - Preemption is off, and the urgent pod stays pending while test jobs hold the GPUs.
+  - Admin requests get a 503 because the server is busy with crawlers.
+  - The orchestrator gives the quick fix to the agent that's in the middle of a refactoring of three hours.
+  - The important things have to wait for the unimportant ones.
+  - The heartbeat is sent by the thread that also writes the big files, so it's late and the node gets expelled.
+  - Somebody's test run blocks production jobs.
+  - One long export and nobody can log in.
+  - The urgent message is at the end of a queue with a million others.
+  - Background indexing makes foreground searches wait.
+  - There's only one lane for everything, and trucks are in it.
+  - The lock is held by a clean-up job that gets hardly any processor time.
+  - The monitoring reports the node as dead whenever a backup is running; it's only too busy to answer.
+  - Emergency fixes can't be deployed as the pipeline is full of nightly builds.
+  - VIP customers are served after the bulk mailing.
+  - Membership messages are stuck behind data in the same socket.
+  - A job with the highest rank waits for a resource that one with the lowest rank has.
+  - Quick questions to the assistant wait for its big research task.
+  - Starting the computing cluster takes a second but has to wait until hundreds of thumbnails have been drawn, as they're all in one queue.
+  - The worker takes a thousand unimportant jobs at once. An important one that's added a moment later isn't looked at before all of these are done.
+  - We want to load 24,000 directories that nobody's in a hurry for, and it would keep all colleagues from getting their own few in this week.
+  - Whenever someone starts a huge import, people who add a single book wait until the next day, though they expect it within the hour.
+  - I ran a migration over 250,000 posts. Until all had been indexed again, payments and notifications got nowhere.
+  - My mail to the assistant is left lying because both of its slots are taken by a background research that nobody is waiting for.
+  - I've marked the job as high, and still it waits for the low one that has just started and needs an hour.
+  - Urgent builds jump to the front of the main queue, and then they stand at the end of the line again at the machine.
+  - 'As long as the branch offices are synchronising, one can''t publish a security update: all workers are taken.'
+  - 15,000 tasks with five ranks, and the ones that should come first are somewhere in the middle, so those which need them fail.
+  - With 10,000 requests a minute everything's fine. With 35,000 the pod, which is working at full speed, is killed because its probe isn't answered.
+  - With more than two dozen agents the server is shot every fourteen minutes. It's healthy, it only can't spare a thread for the question whether it's alive.
+  - Our containers are strained but working, and under the load test the cluster restarts them as they don't reply to the health question in time.
+  - CPU at 7 percent, and yet the pod is reported as unhealthy for seconds whenever many requests are in flight.
+  - Forty people render maps, the trivial ping has to queue behind them, and the pod is restarted in the middle of their work.
+  - During a big import the health page of the database needs more than twenty seconds, and so the pod is restarted, which makes the import even worse.
+  - 'The question "are you alive" needs a database connection, and long queries have them all. Result: the pod is restarted and the queries are lost.'
+  - A server that's far behind is sent a huge package, and as long as this lasts no sign of life goes out to it.
+  - One member is extremely far behind. Each ping to it carries everything that it missed, so normal commands of our users run into their timeout.
+  - In the middle of shuffling a terabyte some machines are declared dead. They aren't, they're just too busy to say so.
+  - From my parents' house with its slow line I send a large array to the cluster, and my machine is thrown out while it's still uploading.
+  - '"Scheduled sending of heartbeat was delayed" whenever our service calculates something big, and then the other nodes drop it.'
+  - If a role calculates for more than ten seconds before its first message, the partner takes it for dead and ends the session.
+  - I add an index to a table of one gigabyte, and until it's finished I can't even open another window for a tiny query.
+  - When new mails are being indexed I click on delete, and nothing happens for seconds. What I do should come first.
+  - Someone has his 2,000 files indexed, and meanwhile nobody can even load the start page.
+  - A search would take milliseconds, but for the eight minutes in which the code is read in again I can't do one.
+  - The mail for a new password leaves after the marketing mails, and the link in it has expired by then.
+  - My one-line fix waits sixteen hours for a build machine, since I had pushed a bunch of experiments just before.
+  - Every morning the automatic version updates start dozens of builds, just when the humans want to get their changes in.
+  - At night our tests take a few minutes. During the day they wait for hours because other teams of the organisation have all of the machines.
+  - 'Production ran on an old build for two and a half hours: the release gave up waiting as the test runs of other branches had all the runners.'
+  - The weekly tidying up of a huge statistics table locks it for many minutes, and everyone who only wants to look at one machine has to wait.
+  - A batch job works on a map's table, someone deletes this map, and from then on nobody can open his dashboard until the job is through.
+  - 35 thousand unimportant jobs sit waiting on each agent and take up its limit. The important physics runs are created but never handed in.
+  - A colleague uploaded a big stack of documents, and now my "copying the project" screen spins until the text of every one has been indexed.
+  - Someone exports a huge CSV and the next person can't get the PDF of an invoice, though that would take two seconds.
+  - While the database tidies up its files in the background, even a simple info command from a client gets no answer within a second.
+  - Files are reserved for a big clean-up that nobody is in a hurry for and that hasn't even started. Meanwhile our writes stall because of them.
+  - I want a single sentence encoded and have to wait until someone else's file with a million sentences is through.
+  - When the generators and repository syncs are running, the web page seems to hang. A click gets its turn after hundreds of background calls.

@@ -1,0 +1,135 @@
+symptoms:
+  - messages arrive seconds or minutes late
+  - consumer lag grows
+  - slow consumer
+  - deliveries delayed by seconds
+  - consumers do not get messages for minutes
+  - slow consumers are disconnected
+  - backlog builds up
+  - write deadline exceeded towards a client
+  - queue drains slowly
+  - messages are delivered late
+  - event arrives hours after it was sent
+  - consumer lag keeps growing
+  - consumer is too slow and falls behind
+  - delivery stalls for a minute and then all come at once
+  - queue backlog grows faster than it drains
+  - messages stay pending until a restart
+  - watch events arrive late
+  - notification is late by minutes
+  - subscriber receives nothing for a while and then a burst
+  - queue is not assigned to any consumer and the backlog grows
+  - backlog grows after a restart
+  - pending messages pile up
+  - events show up only after a restart of the consumer
+  - delivery is paused for minutes
+  - slow subscriber holds back the others
+  - consumer stops fetching and lags behind
+  - updates reach other clients after a long time
+  - lag of a partition grows
+  - propagation to other regions takes minutes
+  - scheduled tasks start late
+  - stream falls behind its source
+  - mails go out hours after they were queued
+  - messages need several seconds from one client to the other
+  - notifications come in late, then all together
+  - events show up in the dashboard half an hour late
+  - chat is laggy since we run several instances
+  - everything arrives but long after it was sent
+  - the backlog in the topic grows and consumers are hours behind
+  - sensor values reach the server with minutes of delay
+  - last message stays in the buffer until another one is sent
+  - webhooks are called much later than the event
+  - subscriber gets a burst after minutes of silence
+  - time between publish and receive has risen from milliseconds to ten seconds
+  - reminders fire late
+  - queue latency alert
+  - slow consumer holds back everyone else on the channel
+  - it takes ages until a command reaches the device
+  - consumer lag is at several million and rising
+  - a message sits in the queue for twenty minutes although workers are free
+  - fetch waits until its timeout although there are records
+  - push notifications are delivered in batches with long breaks
+  - end-to-end latency of the stream is minutes
+  - messages are held back until the slow consumer has been cut off
+  - delayed delivery after the broker was restarted
+  - event is handled long after it was raised
+  - alerts arrive an hour after the fact
+  - replication of topics to the other cluster takes hours
+accounts:
+  - Push notifications arrive two hours late, all in one go.
+  - The events do get here, just much later than they were sent.
+  - My consumer is a million records behind and what it handles is from yesterday.
+  - The e-mail with the code comes when the code has already run out.
+  - It takes minutes from publishing until the subscriber gets it, though both are idle.
+  - Sensor readings arrive in clumps instead of one per second.
+  - Chat messages show up with a delay that grows during the day.
+  - The queue has a backlog and new orders are processed in the evening.
+  - A small packet is held back for 40 ms each time, since the other side waits before it confirms.
+  - Alerts reached the phone long after the incident was over.
+  - The stream stops for a while and then catches up with a burst.
+  - Scheduled jobs start later and later, today it was twenty minutes.
+  - Changes in one region are seen in the other after five minutes instead of a second.
+  - The agent reads its inbox only every hour, so replies come when nobody needs them.
+  - Consumer lag grows by thousands per minute; at the moment we are six hours behind.
+  - 'Nagle and delayed ack: every small request takes 40 ms longer.'
+  - Webhooks reach us with a delay of up to an hour on Mondays.
+  - Messages stay in the outbox table until the poller wakes up, which it does only every five minutes.
+  - Jobs wait in the queue for twenty minutes before a worker begins with them, although each takes only a second.
+  - The linger and batch settings keep a single event back until more come.
+  - The stream processor emits the window only when the next event arrives, so the last result is always late.
+  - We send a push at nine, some people get it at noon.
+  - Delivery is slow as there's one consumer and a hundred thousand unread items.
+  - SMS with the code takes ten minutes.
+  - Notifications from the database arrive in bundles instead of immediately.
+  - The agent's answer to a question came when the matter had long been settled.
+  - Telemetry is buffered on the gateway and shows up in the cloud much later.
+  - It comes, but hours later.
+  - The consumer can't keep pace and is further behind every day.
+  - Nothing for a minute, then everything together.
+  - The alarm was late.
+  - What I send now is read this evening.
+  - It sits in the outbox until somebody triggers it.
+  - The queue grows and grows, so new entries wait longer and longer.
+  - The reminder for nine o'clock came at eleven.
+  - Half an hour passes between the order and its confirmation.
+  - I'm about to give a talk, need a new password, and the mail arrives ten minutes later, when the talk has begun.
+  - I had already created a second account when the "forgot password" mail for the first one was finally in my inbox.
+  - The test mail from the settings comes at once. The one for a lost password takes about fifteen minutes.
+  - This morning I got a pile of notifications about bookings that I'd handled yesterday.
+  - By the time the mail with the reset link gets here, the link is no longer valid.
+  - Mails through my alias take up to four hours. They do come, but the login codes in them are useless.
+  - We thought that the reset mails weren't sent at all. They are; you just have to wait for a very long time.
+  - Some of my users get the push hours later, or only when they open the app. For most of them it's there at once.
+  - When we notify everyone at the same time, those at the end of the list get it a quarter of an hour after it's been marked as delivered.
+  - My phone rings for a chat message that I answered at the computer this morning.
+  - I put the app into the background and have a colleague write to me. His messages are all there when I look, but the phone reports them much later.
+  - I sent my friend three messages, one by one. For minutes nothing, then his phone showed all three in the same second.
+  - The reminder to drink comes every fifteen minutes. If the phone has been lying around, I get six of them as soon as I pick it up.
+  - Our alarms go to a channel, a hundred an hour. What my phone displays is always what happened an hour ago, and that goes on half the night.
+  - Somebody replies to my comment, and I hear of it half an hour later together with five others.
+  - A message from 9:12 was announced on my phone at 13:40. It has an excellent connection.
+  - Four hours between sending and arriving. Our users are told in the evening that their lunch is ready.
+  - The errors themselves are shown at once, but the statistics about them are from this morning and fall behind by the hour.
+  - One of the internal queues grows by a few thousand an hour and never shrinks, and its reader is running.
+  - The first message needs 80 seconds to its processor, the second one 150, and the third even longer, on an idle machine.
+  - Since the update it takes more than thirty seconds from pressing the switch until the lamp hears of it.
+  - My device has four inputs. If they all change at once, I'm told of the last one after four seconds.
+  - The light goes on immediately, but the house control still displays it as off for five seconds.
+  - Values from the thermometer are here quickly, yet what I send to the relay is carried out five to ten seconds later, sometimes.
+  - I walk past the motion sensor, and the light goes on when I'm already out of the hall. With the previous version that was instant.
+  - With a single sender everything's there immediately. With a hundred of them my subscriber is 15 seconds behind, and each message has only thirty bytes.
+  - I tap on "close curtains" and they may move at once or after fifteen seconds, it's a lottery.
+  - After I've pressed the button ten times or so nothing happens for a while, and then the lamp goes on and off on its own until it has caught up.
+  - 'I logged it: the command was published at :04 and the socket clicked at :11. The air is free and the server is idle.'
+  - The mails about new posts should go out every five minutes. We got them the next day.
+  - A note that I wrote in the afternoon is to be mailed at nine in the evening. It came at 22:22.
+  - Forty mails with wrong addresses are tried again and again first, so a real ticket's mail leaves a quarter of an hour late.
+  - I let the program send an application at eight in the morning. The employer got it in the afternoon.
+  - Our letter of appointment was accepted by the service within a second, and the veteran had it on his phone more than four hours later.
+  - Most of the forms reach our sales people at once, but some only after 45 minutes, behind the rebuilding of the search index.
+  - The queue is empty and the worker has nothing to do, and still it takes more than a minute until the job that I've added starts.
+  - I create a job without any delay, and it's put among the delayed ones and starts when it pleases.
+  - There are two machines just waiting for work, and each job waits between one and three seconds for them.
+  - Teachers who register stare at "we've sent you a code" for half a minute before the mail is even handed over.
+  - Turning a picture takes milliseconds. Our users sometimes wait five minutes to see it turned.

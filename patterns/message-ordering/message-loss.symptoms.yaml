@@ -1,0 +1,166 @@
+symptoms:
+  - messages disappear
+  - event dropped after several attempts
+  - gaps in the sequence of messages
+  - consumer did not get a message that was published
+  - messages accepted and then dropped
+  - consumer misses messages after a rebalance
+  - offsets skipped
+  - events missing after a restart
+  - watch events missed
+  - subscriber gets nothing for minutes and the messages are gone
+  - messages are lost
+  - some messages never arrive
+  - consumer skips messages
+  - events dropped because the buffer is full
+  - acknowledged messages are gone after a crash
+  - offset committed before processing, so messages are lost
+  - messages missing after failover of the broker
+  - queue is empty after the node was deleted
+  - subscription misses updates while disconnected
+  - message is acknowledged but never stored
+  - events are silently dropped
+  - everything in the queue is lost
+  - updates sent while offline are not delivered
+  - reader does not see part of the events
+  - stream has missing sequence numbers
+  - progress is committed for work that was never done
+  - no subscriber ever sees the message
+  - messages are not delivered after a reconnect
+  - subscription silently stops receiving
+  - consumer never gets messages that were stored
+  - first messages after startup are lost
+  - message is dropped when the queue is full
+  - watch misses events
+  - change notifications are missing
+  - peer ignores everything after a lost message
+  - sync message carries no changes
+  - offline changes are never sent
+  - events published during a failover are lost
+  - consumer skips to the end
+  - messages expire before they are read
+  - fire and forget publish is lost
+  - dead letter queue is empty and messages are gone
+  - replication of events stops silently
+  - watch stops after a leader change
+  - watcher no longer gets events
+  - watch has to be started again
+  - jobs in progress are lost when a worker crashes
+  - a job is never started
+  - task is orphaned
+  - some events never reach the other service
+  - published ten, received seven
+  - what was sent while the subscriber was offline is gone
+  - data sent during the reconnect never arrives
+  - the queue was not empty before the crash, now it is
+  - order is in the shop but never got to the warehouse
+  - log lines are missing in the central store
+  - consumer jumps over a range of offsets
+  - job was enqueued and never executed
+  - the broker confirmed the message, nobody ever saw it
+  - change event is not published when the broker is down at that moment
+  - no error anywhere but part of the data is missing at the other end
+  - messages in the persistent session vanished with the node
+  - with two server instances only half of the messages get through
+  - packets dropped when the buffer overflowed
+  - watcher does not get told of some changes
+  - updates made without connection are not sent later
+  - metrics have holes since the collector restarted
+  - retention deleted records before they were read
+  - producer gets no error, the topic has less records than sent
+  - stream lost messages after a server was replaced
+  - consumer group starts at latest and skips what came meanwhile
+  - acked but not there after the power failure
+  - replies never reach the requester
+  - subscription after reconnect misses what was published in between
+  - the exchange has no binding and drops it silently
+  - queue was deleted together with its node
+  - changes between snapshot and stream are missing
+  - events are not sent because the process died after the database commit
+  - invalidations get lost and the cache keeps old entries
+  - informer missed a delete event
+  - telemetry gaps whenever the agent restarts
+  - some of the numbered test messages are missing at the subscriber
+accounts:
+  - We publish a hundred and only ninety-seven get to the other end. No error on either side.
+  - The event was never seen by the subscriber, because it was reconnecting at that moment.
+  - What was still in memory when the broker went down is gone.
+  - The call returned without an exception but the record is nowhere in the topic.
+  - The server throws away what a slow reader does not take in time.
+  - We miss some log lines in the central store since the agent's buffer overflows.
+  - The listener was attached a moment too late and the first signal was missed.
+  - The queue was emptied by the restart, nothing had been written to disk.
+  - The old messages were deleted by retention before our consumer had read them.
+  - The worker takes the job off the list and dies, and the job is lost with it.
+  - UDP datagrams get dropped under load and the metrics have holes.
+  - The order was confirmed to the customer but never reached the warehouse.
+  - A message with no matching queue is silently discarded by the exchange.
+  - The child agent's report did not make it to the parent, which goes on without it.
+  - Acknowledged before it was processed; then an exception, and now nobody has it.
+  - Some webhooks never come.
+  - We send with acks=1, the leader dies, and the last second of records is missing afterwards.
+  - Redis pub/sub doesn't keep anything for clients that are away for a moment.
+  - About one in a thousand requests never shows up on the other side; the producer says that all was fine.
+  - The queue isn't durable, so a restart of RabbitMQ empties it.
+  - Commit happened before processing. When the consumer crashed, these records were never handled.
+  - Log shipper drops lines if its buffer is full.
+  - The callback for the last event in the batch is never called.
+  - The watch was re-established after a reconnect, and what changed in between has never been reported to us.
+  - When I unsubscribe and subscribe again, some updates are missed.
+  - Messages over a certain size never get there, without any error.
+  - Events sent during the failover are neither in the old nor in the new broker.
+  - The tasks I sent while no worker was online have been lost.
+  - The subagent finished but its result never reached the main one, which says it got nothing.
+  - Some events just don't arrive.
+  - The broker said ok, and still nothing is in the queue.
+  - The notification got lost while the receiver was restarting.
+  - Of the 500 mails 12 were never sent and there's no trace of them.
+  - What was in the buffer at the moment of the crash is lost.
+  - The listener misses whatever is sent before it is ready.
+  - The job was accepted and then vanished.
+  - Some readings of the sensor are missing in the database.
+  - The message was thrown away because the queue was full.
+  - It was confirmed too early and therefore never tried again.
+  - The update never reached the other service, which still waits for it.
+  - We only get the last of several quick events, the ones before are swallowed.
+  - Between two polls things happen that we never hear about.
+  - Their endpoint was down for a few seconds, and our partner never learned of that one booking; nothing tried to tell him later.
+  - For two of our phone numbers some incoming chats don't trigger the callback. Nothing in the logs, as if nobody had written.
+  - All ten subscriptions are listed as active. In several hours of streaming not a single request has hit our URL.
+  - Somebody mentioned the bot in a comment and it didn't react. All the other mentions from that morning were answered.
+  - The SMS shows up in the dashboard, but our ticket system, which should be called for each one, doesn't know about it.
+  - The transaction log of our integration has no entries since the fourth of the month, though the agents have changed many listings.
+  - Ten quotes sent before the broker was restarted arrived. Ten sent afterwards are nowhere, and the publisher got no exception.
+  - I can still publish to my queue after the namespace moved, but nothing comes out on the other side any more.
+  - I stopped a subscriber while it still had forty letters in hand, and after its restart these forty were gone.
+  - I wrote to a friend in airplane mode. My phone says delivered; five minutes after we were both online she still has nothing.
+  - When I open the chat app again in the evening, what people wrote to me during the day isn't there.
+  - Once the screen has been dark for five minutes I appear as online to everybody, yet what they write then never shows up.
+  - Typed three replies in the tunnel, they were in the thread. Back on the mobile network they vanished and nobody received them.
+  - My colleague sent me seventy lines overnight. In the middle of the conversation there's a hole of about ten.
+  - If my wife is out of range when I write, she doesn't get it later either, even when we sit next to each other.
+  - We run on cheap machines that may be taken away. The file being converted at that moment is neither in the queue nor among the failed.
+  - I configured three retries. But when the worker is shut down hard, the report it was making is in no registry afterwards.
+  - I had two hundred entries waiting, killed the workers, and now the list is empty and hardly anything was done.
+  - monit restarts our workers when they use too much memory, and every time one video less gets encoded than was uploaded.
+  - '"Worker 2 died, restarting", says the log. The thumbnail it was working on is never made and nobody reports an error.'
+  - A helper dropped out while its input was being copied, and at the end one of the thousand results is missing.
+  - I write one number per second into the file. In the search index 29 and 30 are absent, just where the file was renamed.
+  - The forwarder was off for ten minutes. The access log of these ten minutes had been archived by then and can't be found in Kibana.
+  - wc gives 320001 lines in my files and 318503 on the receiving end.
+  - Entries written in the minute when the nightly cron renames the file are in yesterday's file but not on the dashboard.
+  - Search was down for a while. It's back, I restarted the pipeline too, but that period is simply blank in the charts.
+  - The helper computed the right number, I can see it. The coordinator which had asked for it insists that it got no answer.
+  - If I go on chatting while a background task runs, the "done" note for that task never appears in Telegram.
+  - When a helper hits its time limit the main assistant isn't told, and it keeps saying that the research is still in progress.
+  - After delegating, the bot seems dead for good. The child had been turned down as the queue was full, but who asked never heard.
+  - The reviewer is marked as completed, used 120 thousand tokens, and the session that ordered the review holds no text from it.
+  - The coder opened its pull request an hour ago and sits idle, but no "finished" mail came to the orchestrator's inbox.
+  - Our loader sends one line, waits for the ok, sends the next. After the broker's slow disk incident the first few lines following the restart are absent.
+  - I piped files into the cluster and killed one broker meanwhile. Between five and ten percent didn't come out at the other end, exit code zero.
+  - Over ten days about fifty out of a million strings are missing, and for each of them my callback had reported success.
+  - The log claims that A and B were both stored at position 1. Only B can be read.
+  - My opponent had moved while my browser was offline for a minute; the board never showed it until I reloaded the page.
+  - I switched Wi-Fi off and on during the call. Bettina had joined in between, and I neither see nor hear her.
+  - The tutor's screen was offline for a bit. New tickets that students filed then aren't in his list, though the connection is green again.
+  - The app reconnects by itself, but what I was written in those two minutes appears only if I close and open it.

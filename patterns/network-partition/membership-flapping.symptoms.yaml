@@ -1,0 +1,135 @@
+symptoms:
+  - node goes down and up every few seconds
+  - consumer group rebalances all the time
+  - member failed and alive again and again
+  - replica disconnects and reconnects repeatedly
+  - sdown and -sdown alternate
+  - agents marked failed and alive again
+  - group rebalances again and again
+  - heartbeat session expired and the member rejoins
+  - endpoints added and removed repeatedly
+  - live members are thrown out again and again
+  - link of one node up and down
+  - member is marked failed and soon alive again
+  - nodes leave and rejoin the cluster again and again
+  - nodes go down and up in a loop
+  - consumer group rebalances constantly
+  - consumers rejoin their group in a loop
+  - heartbeats fail during a rebalance
+  - coordinator does not know the member any more
+  - healthy members are marked failed
+  - node status toggles between ready and not ready
+  - member dropped from the cluster and joins again
+  - connections to the cluster drop and come back all the time
+  - daemon wrongly marked down
+  - coordinator marked dead repeatedly
+  - sessions expire and are renewed all the time
+  - peers disconnect and reconnect every few minutes
+  - node removed from the list and registers again
+  - member is removed although it is alive
+  - node is evicted and registers again
+  - workers lose and regain their connection
+  - peers connect and disconnect in a loop
+  - pods go between ready and not ready
+  - consumer leaves and rejoins the group in a loop
+  - session is established and dropped repeatedly
+  - service instances appear and disappear in the registry
+  - daemon is marked down and up again
+  - neighbour goes up and down
+  - lease of a worker expires and is taken again
+  - agents time out and reconnect
+  - rebalance storm
+  - cluster view changes all the time
+  - silo declared dead although it runs
+  - frequent reconnects of nodes
+  - suspicion of live members
+  - slow node is thrown out and joins again
+  - nodes go from ready to not ready and back every few minutes
+  - a server leaves the cluster and is back ten seconds later, all day long
+  - members are marked down although they run, then up again
+  - disks are reported as failed, come back, are reported again
+  - workers disappear from the list and register again
+  - node is removed for missed heartbeats and rejoins
+  - agents alternate between failed and alive
+  - the number of members changes every minute
+  - backends drop in and out of the load balancer
+  - instance is deregistered and registered in a loop
+  - gossip says dead, alive, dead, alive
+  - storage daemon wrongly marked down again and again
+  - client joins and is thrown out of the group in turns
+  - neighbour goes down and up every half minute
+  - group membership changes constantly
+  - heartbeat failed because the group is rebalancing
+  - node lost, node found, node lost
+  - suspect and alive messages alternate for healthy agents
+  - peers are evicted under load and come back
+  - kubelet stopped posting node status, then posts it again
+  - the session of the worker expires every hour and it registers again
+  - OSDs marked down but still running
+  - ring changes all the time and data is moved around
+  - upstream alternates between healthy and unhealthy
+  - link state of the neighbour changes constantly
+accounts:
+  - The node leaves and comes back every thirty seconds.
+  - In the member list a server is alive, then failed, then alive again.
+  - The kubelet says not ready, a minute later ready, and so on all night. The pods are moved each time.
+  - Gossip marks healthy hosts as down and takes it back at once.
+  - Consumers are thrown out of the group and join it again, and every time all work is handed out anew.
+  - The load balancer adds and removes the same backend continually.
+  - Workers are reported missing and then back, without having been restarted.
+  - The broker's session with the registry expires several times per hour and it registers anew.
+  - Peers connect and disconnect in a loop.
+  - One agent is shown as offline and online by turns.
+  - The cluster size goes 5, 4, 5, 4, 5 in the logs.
+  - A device is constantly going offline and online again in the dashboard.
+  - On the busy machine the heartbeat is late now and then, so it's removed and has to join again.
+  - Instances vanish from the service registry and reappear a few seconds later.
+  - 'memberlist: Suspect node has failed, no acks received. A second later: alive. This goes on all day for all nodes.'
+  - NodeNotReady and NodeReady alternate every few minutes, and pods are evicted for no reason.
+  - The consumer is kicked from the group because its poll takes too long, rejoins, and is kicked again.
+  - Cassandra marks a neighbour as DOWN and UP again every 30 seconds.
+  - The Erlang nodes disconnect and connect with each other, always after a minute.
+  - The health check is just on the edge, so the target is healthy, unhealthy, healthy.
+  - Eureka removes and adds our instance in a constant rhythm.
+  - The worker "missed heartbeat from" its colleague, then sees it again, all night.
+  - Swarm says that a node is down, then ready, then down; the containers on it never stop.
+  - Consul agent leaves and joins in a cycle, nobody restarts it.
+  - The device drops off Wi-Fi for a second now and then, and each time the hub reports it as removed and added.
+  - TaskManager lost and registered again, several times per hour.
+  - 'Elasticsearch: node-left, node-join, node-left. Shards are moved each time.'
+  - Slave servers of the build system go offline and come back online continuously.
+  - The workloads on that host are about to be removed, then it's cancelled, then they are about to be removed again. All afternoon.
+  - kubectl shows one machine as fine, three minutes later as unavailable, a minute later as fine. The containers on it have been up for weeks.
+  - Since the upgrade two of our eighteen machines can't decide whether they are available. The other sixteen are quiet.
+  - Each time that the new worker drops out there's a CPU spike on it, and then it's accepted again until the next one.
+  - The machine with the full disk cleans up a little, is taken in again, fills up, is thrown out; the scheduler moves things each time.
+  - The socket in the kitchen is reported as gone for five seconds, then it's there again. My rules fire each time.
+  - I get a push message that the shutter can't be reached, and a minute later another one that it can. Ten pairs a day.
+  - Twenty readers share the topic. They get their shares, half a minute later all has to be handed out anew, and nothing is read in between.
+  - One reader is stopped and started within seconds, and each time all the others stand still for half a minute.
+  - The readers that got no partition leave and apply again, so the ones at work are interrupted several times per hour.
+  - With one instance all is fine. When I start the second one both are told again and again that they must rejoin.
+  - After the broker upgrade our old clients are dismissed and taken in without pause; the generation number is above nine thousand.
+  - In the list the build machine changes between "Disconnected" and "Idle" every second or so.
+  - Some customers' computers, mostly on mobile routers, go grey and blue in our remote desk all day, while TeamViewer gets to them at any time.
+  - I watch the list of machines and the entries pop up and vanish like bubbles. None of these PCs has been switched off.
+  - 15:07 disconnected, 15:07 connected, 17:05 disconnected, 17:05 connected, and after that every two minutes. The server itself is up since March.
+  - The two alert servers lose each other every few minutes and find each other again, and whenever they do we get the alarms once more.
+  - With two thousand hosts there's always somebody "failed" and one second later "joined". None of them has a problem that we can find.
+  - Our services sign on with the registry, are struck off after a while though they run, sign on again, and so forth.
+  - The instances renew their lease every five seconds as they should, and still they get removed now and then and come back into the list.
+  - The console should show two of two servers healthy in every region; every time I refresh, another region says zero of two.
+  - The shared address wanders between the two proxies several times per hour, as the check fails for a second and then passes.
+  - When the check takes a bit longer the service is taken out, half a minute later it's in again, and visitors get errors at each change.
+  - The monitor opens an alert and clears it two minutes later, all night long; one server behind the balancer fails now and then.
+  - While the scheduler has a lot to do it declares workers dead that are computing happily, moves their work, and then greets them as new.
+  - The machine had nothing heavy to do and was struck off for silence, reported in, was struck off again.
+  - For a week the bridge has been changing from connected to disconnected almost every second, and all my lamps with it.
+  - One of the thermometers is available for half a minute, unavailable for half a minute, and so on. The others next to it are steady.
+  - While the street had no internet all my switches went grey for thirty seconds every three minutes, though they are local.
+  - 'Front door: unavailable. Twelve seconds later: closed. Four minutes later: unavailable. That''s my whole logbook.'
+  - The little temperature tags drop out and come in again many times an hour, with fresh batteries in them.
+  - The radio stick keeps dropping its socket and taking it up again since the last update, until I pull its plug.
+  - Since the new version the list of connected friends is emptied and filled about every ten seconds.
+  - Even with just two simple computers in the network they lose touch with each other far too easily and must be introduced anew.
+  - My two browsers are linked by a relay. Every thirty seconds they part for a tenth of a second, and what was said then is missing.

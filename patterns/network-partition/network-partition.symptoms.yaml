@@ -1,0 +1,139 @@
+symptoms:
+  - nodes cannot reach each other although all of them run
+  - node isolated from the cluster
+  - connections to one node time out from everywhere
+  - no route to host between nodes
+  - cluster split in two halves
+  - replica lost its connection and came back later
+  - heartbeats lost in both directions
+  - nodes of the cluster cannot talk to each other
+  - a poor link to one site stops everything
+  - services lose endpoints while their instances run
+  - overlay network broken between hosts
+  - network is unreachable
+  - nodes time out on each other after a network change
+  - network between the nodes is cut
+  - nodes lose contact with each other
+  - cable is pulled between the nodes
+  - after the network failure the nodes do not see each other
+  - one node is isolated from the rest
+  - link between two data centres is down
+  - nodes cannot talk to each other
+  - control plane cannot reach the nodes
+  - the cluster is split in two
+  - members unreachable after a switch failure
+  - packets dropped between zones
+  - no traffic between pods on different hosts
+  - remote site is cut off
+  - connection between the sites lost for a while
+  - firewall blocks the cluster port
+  - network outage
+  - pods on two hosts have no network between them
+  - routes to other hosts are missing
+  - overlay network is broken between hosts
+  - traffic between zones is blocked
+  - node loses its network interface
+  - members do not find each other
+  - connection between sites is interrupted
+  - one data centre is cut off
+  - nodes form separate groups after a network outage
+  - VPN or tunnel between the sites is down
+  - cross-node traffic times out
+  - security rules block the port between nodes
+  - agents lose their connection to the server
+  - network glitch disconnects nodes
+  - packet loss between the nodes
+  - route flaps or is withdrawn
+  - one machine cannot reach any of the others, but it runs
+  - the link between the two sites was broken for some minutes
+  - a switch failed and half of the servers were cut off
+  - servers in one zone lost contact with the rest
+  - workers cannot reach the control plane
+  - a firewall change separated the nodes
+  - node is isolated and its cache shut itself down
+  - the VPN between the offices is down and the cluster fell apart
+  - pods on different hosts cannot talk to each other
+  - all peers time out at once from this one host
+  - cable was pulled from one server
+  - overlay network does not work on the new node
+  - connection refused or timed out to all other members since the router change
+  - cluster lost a member because of the network, the process was fine
+  - database cannot be reached from this subnet any more
+  - heartbeats do not get through between the data centres
+  - edge device lost its connection to the servers
+  - dial tcp i/o timeout to every peer from one machine
+  - nodes in the second data centre are all reported down at once
+  - host has no network after the update, its processes are fine
+  - the cluster was cut in two by a broken uplink
+  - packets are dropped on one worker and its pods reach nobody
+  - a chaos test that blocks traffic to one node
+  - wrong MTU, large packets never get through between the hosts
+  - lost connection to the control plane, applications keep running
+  - replicated table becomes read-only when the connection is gone
+  - DDoS cuts the nodes off from one another
+  - routing table has an unreachable entry for the other subnet
+accounts:
+  - The line between the two offices was down and the servers on either side could not see each other.
+  - After the switch was replaced half of the nodes have no contact with the other half.
+  - The nodes in zone b can't be reached from the rest, but they are up and running.
+  - All processes are alive, they just don't hear from one another any more.
+  - We pulled the network plug of one server for a test.
+  - Someone changed the security group, and since then the members time out when they dial each other.
+  - i/o timeout on every connection to the other data centre.
+  - The VPN tunnel broke and the remote site went on alone.
+  - No route to host from three of the machines.
+  - 'One node is shut off from the others: connection attempts to port 2380 run into a timeout.'
+  - The replica lost its connection to the primary although both work.
+  - The agents in the second region can't reach the coordinator.
+  - RabbitMQ says that it has detected a partitioned network and stops.
+  - The overlay network does not work between the hosts, containers see only those on their own.
+  - Everything was unreachable for five minutes while the provider had trouble with its backbone.
+  - After blocking the traffic with iptables the follower knocks in vain.
+  - The brokers in the two racks lost sight of each other for ten minutes after a switch had failed.
+  - 'dial tcp 10.0.0.12:7000: i/o timeout, for all members in the other subnet. They run fine and say the same of us.'
+  - 'net split: half of the servers on one side, half on the other.'
+  - The cloud provider had a network incident and our zones couldn't communicate.
+  - I block port 2380 between the members to see what happens.
+  - Pods on different hosts can't talk, flannel has lost its routes.
+  - We disconnected a node from the network for a few minutes and it was seen as failed by the others.
+  - 'Chaos test: cut the minority off, wait for a minute, reconnect.'
+  - Mnesia reports running_partitioned_network.
+  - The remote office can't reach the headquarters; both have power and all servers are up.
+  - The members can't establish a connection to each other after the firewall update.
+  - Follower 3 is isolated and its log doesn't move, though its process is alive.
+  - Our peers have zero connections since we changed the router.
+  - The link between the data centres is down and replication is waiting.
+  - Connection timed out on each attempt to reach the master, from every worker in that segment.
+  - Three hosts, one virtual network. A container can ping those on its own host and nobody on the two others.
+  - I have opened all the ports from the manual, the hosts are listed as ready, and still nothing gets from a container here to one over there.
+  - The services run on both machines but every call from one machine to the other hangs, until I restart docker on both.
+  - '"No route to host" whenever the second pod happens to run on another machine than the first one.'
+  - What runs on the third machine can't get to the first two and they can't get to it. The third goes on working with what it has.
+  - The sensors publish fine while they are on the same machine as the broker. Moved to the other machine they can't connect.
+  - Two virtual servers at the same provider, both healthy, and no packet gets across between the workloads of the one and the other.
+  - I cut the first server off from the two others. I had expected a short break, but all three clients stood still for a long time.
+  - With iptables I blocked everything between one of the three servers and the rest. The report then says that the whole thing is unavailable.
+  - Five brokers were started while the first two could only talk to each other and the last three likewise. Now I have a pair and a trio.
+  - We install three brokers, and by luck they are together or there's a group of two and a loner, each happily taking messages.
+  - A new server that was started while the line was down took itself for the first and wrote itself alone into the list.
+  - My node says "connecting to peer" and "failed to connect" by turns, and the last block it knows is half an hour old.
+  - It had no neighbour left and went on mining and sending its blocks to nobody.
+  - The money is in my wallet, but the program finds no one to talk with and I can't send anything.
+  - When the main line is cut I can't get to my rented server any more, though both ends are up and the mobile line works.
+  - A replica was unplugged from the network, and every commit on the main site took noticeably longer, since it was waited for.
+  - We disconnect one validator for a round, let the others go on, and look how it does without them.
+  - Our customers' copies haven't got anything since the replica was given a new address, which the firewall in the cloud doesn't let through.
+  - Since I redeployed, the third database counts the votes of the others, gets "no route to host", and gives up after a minute.
+  - From the controller I can't ping the switch nor any machine behind it. The switch itself is on.
+  - The controller was rebooted, and since then the login machine and the compute containers are strangers to each other.
+  - I blocked the network of the main database. All three list it as unreachable, it's running by itself, and no one takes over.
+  - Site 1 was cut off from the two others. Its database was up and every order that was entered there just hung.
+  - The host with the primary was separated from the rest of the cluster, and the applications on that host went on writing into it.
+  - The other data centre went dark for us. Our database is healthy and alone, and waits with each commit for a colleague who can't be reached.
+  - 'On the first machine the status says "online: first, offline: second". On the second it''s the other way round, and both are running.'
+  - Each of the two database hosts calls its partner unclean and offline, since we turned the firewall on.
+  - Eight virtual servers that should share their block lists, all can be pinged, and not one gets through to another on port 7777.
+  - From one minute to the next our four machines were two pairs. Each pair knows its partner and thinks the other pair is off.
+  - I drop all traffic between A and the two others by firewall rules, in and out. A goes on running and is still on their list.
+  - 'The second database server can''t join: the first has sent it the same packet again and again for ten minutes and got no reply, until we opened the firewall.'
+  - For half an hour our workers couldn't reach the store in the other data centre after a change to the private network; both were up.

@@ -1,0 +1,135 @@
+symptoms:
+  - clocks of the nodes differ by seconds
+  - timestamps in the future
+  - events seem to happen before their cause
+  - token not yet valid
+  - clock jumped backwards
+  - node shuts down because its clock is off
+  - future timestamps spread through the cluster
+  - leases expire too early on one host
+  - node believes others are dead because its time is wrong
+  - time synchronisation stopped
+  - too big clock offset
+  - clocks of the servers differ
+  - system time is wrong on one node
+  - node stops itself because of the time difference
+  - time of a server is ahead of the others
+  - NTP is not running
+  - clock offset too large
+  - token not yet valid because of the clock
+  - time jumped backwards
+  - lease or cache expires early because of the wrong clock
+  - one machine has the wrong time
+  - last write wins picks the wrong one because of clocks
+  - clocks are not synchronised
+  - node rejects requests because of its time
+  - time of the machine jumps
+  - signature expired because of the time difference
+  - hybrid clock too far ahead
+  - timestamps are out of order between nodes
+  - time zone or NTP fault
+  - lease is judged by two different clocks
+  - clock drift detected
+  - future timestamp
+  - time on one server is several minutes off
+  - messages from the future are refused
+  - certificates are not valid yet because the clock is wrong
+  - tokens are rejected although they were made a moment ago
+  - the machines do not agree on the time
+  - ntp was not running on the new host
+  - entries get timestamps of tomorrow
+  - after the virtual machine was resumed its clock was behind
+  - lock expires too early on one host since its time is ahead
+  - nightly job ran on both servers because their time differs
+  - monitors complain about the time difference
+  - node refuses to start, its time is too far from the others
+  - slot number is ahead of the current one
+  - logs of two machines are shifted by three minutes
+  - clock skew detected on two monitors
+  - too big clock skew, server exits
+  - JWT used before issued
+  - request time too skewed
+  - hosts are not synchronised by NTP
+  - time jumped back after a reboot
+  - lease is judged by two clocks that differ
+  - hybrid clock ahead of physical time
+accounts:
+  - The clocks of the two machines are five minutes apart.
+  - Tokens are refused since they were issued in the future.
+  - After the laptop had slept its time was wrong and all signatures were rejected.
+  - One of the servers is an hour ahead, so its records always win.
+  - NTP was not running on the new host.
+  - The events are sorted wrongly because each machine has its own idea of what time it is.
+  - Negative durations appear in the traces.
+  - The virtual machine was resumed and its clock was still that of yesterday.
+  - Sessions end at once on one server, as it believes that it is already tomorrow.
+  - Request time too skewed, says the object store.
+  - The node shut itself down because its time is too far off from that of the majority.
+  - The job scheduled for noon runs at 11:57 on one host and at noon on the rest.
+  - Two-factor codes never work on that box.
+  - The date was set back by hand and since then the locks do not run out.
+  - The container host drifts by some seconds a day.
+  - Leap second, and then high CPU and odd timers everywhere.
+  - 'Cassandra: a delete has no effect as the other node''s time is some seconds ahead.'
+  - 'CockroachDB node terminated: clock synchronization error, this node is more than 500ms away from at least half of the known nodes.'
+  - JWT not valid yet. The issuer's server runs 90 seconds fast.
+  - AWS SignatureDoesNotMatch / RequestTimeTooSkewed since the host's time is off.
+  - After hibernation the guest thinks it's still Friday.
+  - 'Kerberos: Clock skew too great.'
+  - 'ceph: clock skew detected on mon.b.'
+  - Heartbeats look as if they were from the future and the worker is considered dead.
+  - Jobs are triggered twice, since one of the two schedulers has a clock that is a minute slow.
+  - The cache entries expire immediately on one machine because of its wrong date.
+  - Certificates are "not yet valid" on the Raspberry Pi, which begins in 1970 after each boot.
+  - The lease is already over on one host while it's still valid on the other one.
+  - Timestamps of the logs from the two hosts don't fit together, the answer is logged before the question.
+  - When daylight saving time began everything planned for 2:30 went wrong.
+  - chronyd had stopped weeks ago and nobody noticed the drift.
+  - One of the machines believes that it's tomorrow.
+  - The time on the device was wrong and so it was refused.
+  - The newest entry has an older date than the one before it.
+  - Two servers, two opinions on what time it is.
+  - After the time was corrected by ten minutes all sessions were gone.
+  - The token is from the future.
+  - The time jumped back and the timer waits for hours.
+  - Since the battery was changed the logs are dated 2015.
+  - The one with the fast clock always wins.
+  - The host doesn't synchronise its time.
+  - 'One colleague can''t log in: "The token was issued in the future". On the computer next to hers it works.'
+  - A user moves the time of his PC by ten minutes, and our page throws him out right after the login.
+  - Phones that are a second or two ahead of our server are turned away at the door.
+  - Some people lose access to the shared document at once after joining; their laptops show a time that isn't ours.
+  - The script that signs in as our app fails on one build host only, with a complaint about "issued at". That host is eight seconds early.
+  - A surgery's system is refused by the hospital now and then; its server room has a time of its own, three minutes off.
+  - The client considers its ticket valid for another minute, the server has thrown it away already, and the two argue until the client is restarted.
+  - A statement that was signed just now is refused as not valid yet. The two machines differ by a few hundred milliseconds.
+  - After the night in standby apt-get in my containers says that the release file isn't valid yet.
+  - My laptop says Saturday morning, date in the container says Friday evening, since I closed the lid.
+  - On one of two identical notebooks the containers live ninety minutes in the past, and updates can't be fetched.
+  - I leave the PC alone for a while, it dozes off, and afterwards the entries that my app writes are dated too early.
+  - What I edit on my phone is replaced by the older text from the server each time. The phone is an hour off.
+  - Dozens of "conflicted copy" files after the battery was flat. The history says that I changed them "1 decade ago".
+  - Three thousand copies of one note! It stopped when I corrected the time on the Linux machine, which was an hour ahead.
+  - One server regularly declares tasks of the other dead that were reported alive ten seconds ago. By its own reckoning that was two minutes ago.
+  - One of the instances had jumped an hour ahead, ran the nightly job, planned the next one by its own time, and a run was left out.
+  - A lock that should hold for a minute on all servers is free after forty seconds on one of them and after eighty on another.
+  - A replica that runs three minutes early takes over a mailbox import which its colleague is still in the middle of.
+  - My simulations are killed after half a minute as "not seen alive", always those on the machine whose time is behind.
+  - The virtual host corrected the time of one guest by some minutes, and that moment it was thrown out of the group for silence.
+  - Both operators believe that they may make changes; in one data centre the other's permission has run out, in the other one it hasn't.
+  - Plugins can't be installed on the little board. Unpacking complains that all files are from the future, since it starts in January 1970.
+  - My camera names the recordings 1970-01-01 after each reboot, and the old ones are overwritten.
+  - In the van without internet the tracker writes positions with last week's date until it gets a network.
+  - Freshly flashed, and curl, apt and everything else says "not valid yet". The board thinks it's July 2014.
+  - The receiver can't talk to our https service from the field. In the workshop with network it can.
+  - The anonymising box doesn't get into the network after power-on, but if I wait ten minutes and start the service again it does.
+  - The first start on the small board fails as the package keys were "created in the future".
+  - On three of our sites the six-digit codes from the phone stopped being accepted overnight. They're all on the same host.
+  - The login code from my phone is only taken if I type it in the very first seconds. My phone is half a minute behind.
+  - 'I enter the code: invalid. I enter the same code a few seconds later and am let in.'
+  - I can't turn on the second factor from my PC, whose time is a bit ahead; from the tablet it works with the same app.
+  - '"Invalid code! Server time: 20:02", it says, and on my wall it''s nearly ten past.'
+  - Half of the codes that the one machine generates are refused by the other one, and they don't agree on the minute either.
+  - One database server believed for a minute that it was next month, and all the data with a lifetime of two weeks was gone.
+  - The time service died on one of our fifteen servers. It ran ahead a little, and each server that it talked to shut itself down.
+  - I restarted the host and its database doesn't stay up in the group any more, with a message about an offset to the others.

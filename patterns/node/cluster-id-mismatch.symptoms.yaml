@@ -1,0 +1,40 @@
+symptoms:
+  - cluster ID mismatch
+  - cluster uuid mismatch
+  - cluster name mismatch
+  - system identifier differs
+  - system ID mismatch
+  - inconsistent cluster id
+  - incompatible clusterIDs
+  - replica set IDs do not match
+accounts:
+  - I wiped the data folder of a member and started it with the state new, and all the others ignore its requests because of its cluster ID.
+  - The broker exits at once since the cluster ID in its meta.properties is not the one that ZooKeeper has.
+  - After the name node was formatted again, the data nodes shut down with incompatible clusterIDs.
+  - Somebody ran initdb on the standby instead of taking a base backup, and its system identifier is not the primary's.
+  - Patroni ends with a system ID mismatch since the database was created anew and the old key is still in etcd.
+  - The node bootstrapped a cluster of its own at its first start, and now its cluster UUID is rejected when it joins.
+  - The template of the staging environment was rolled out to one server, and its peers reject its cluster name.
+  - The pod came up on a volume that an earlier installation had left, with the cluster id of that installation.
+  - Each controller was formatted with a random UUID of its own, and they refuse each other's votes.
+  - rs.initiate was run on two members, and the heartbeats say that the replica set IDs do not match.
+  - An address was reused, and members of the old cluster keep calling a machine that has another cluster ID now.
+  - The gossip of the new node is dropped because its cluster_name is still Test Cluster.
+  - We restored each member from the snapshot with another initial cluster token.
+  - The ZooKeeper of the compose file has no volume, so it makes up a new cluster ID at every start and the broker keeps the old one.
+  - The replica made its own replica set UUID since it could not reach a writable master at its first start.
+  - The store was initialised by another placement driver and holds the id of that one.
+  - The monitor has another fsid than the one in the configuration.
+  - init was run twice behind a load balancer, and half of the nodes hold another cluster ID.
+  - The disk of a node of the test cluster was attached to a production machine by mistake.
+  - The archive holds WAL files of a different database system, from before the primary was initialised again.
+  - The saved cluster name in the system keyspace is not the configured name.
+  - The error went away when I emptied the stale data directory and added the member with the state existing.
+  - The chart was installed again under the same name, and the old claims still hold the former identity.
+  - The machine image was made after the service had run once, so each clone starts as the founder of a cluster.
+  - The handshake fails because the remote cluster name is not the local cluster name.
+  - The log says that the node belongs to a different cluster and prints two long identifiers.
+  - The journal nodes have another namespace ID than the newly formatted name node.
+  - The operator generated a new cluster ID when its resource was recreated, and the volumes have the previous one.
+  - A typo in the group name keeps one server out, and the others log the two names side by side.
+  - pg_controldata prints two different system identifiers on the two servers.

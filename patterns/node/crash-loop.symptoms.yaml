@@ -1,0 +1,120 @@
+symptoms:
+  - pod in CrashLoopBackOff
+  - service restarts every few seconds
+  - process exits right after start
+  - start request repeated too quickly
+  - pods restart all the time
+  - server never gets past its start
+  - container restarts with a damaged data file
+  - repeated restarts after an upgrade
+  - node cannot start after an address or configuration change
+  - process restarts again and again
+  - container keeps crashing at start
+  - crashes again right after each restart
+  - service never comes up, restarts every few seconds
+  - broker always shuts down after start
+  - server fails at start and the supervisor restarts it
+  - panics at every start
+  - node crashes on replay of its log
+  - fails at every start
+  - cannot start any more after a crash
+  - container exits right after start
+  - restart count goes up
+  - dies during replay of the log on start
+  - fails its startup check and is restarted
+  - panics on a corrupt record at every start
+  - pod never becomes ready and is restarted
+  - pod is restarted again and again and never gets ready
+  - service dies a few seconds after each start
+  - restart count is at 50 after two days
+  - starts, fails with the same error, starts again
+  - systemd gives up after too many restarts
+  - the container is in a restart loop since the update
+  - former primary aborts at every start
+  - CrashLoopBackOff after changing the configuration
+  - comes up, cannot reach the database, exits, comes up
+  - operator is started anew every few hours and always ends with the same line
+  - boots, panics, boots
+  - supervisor keeps starting the process
+  - never becomes ready, gets killed by the probe and tried again
+  - agent does not start, exit code 1 each time
+  - back-off restarting failed container
+  - the operator restarts with leader election lost every night
+  - container fails on start with the same exception each time
+  - broker cannot start and is restarted endlessly
+  - process flaps between starting and exited
+  - main process exited, scheduled restart job
+  - upgrade leaves the pods restarting
+  - consumer is unhealthy and restarts over and over
+accounts:
+  - The pod never gets ready, it ends after a few seconds and is started anew, eighty times by now.
+  - 'It doesn''t come up any more: each start ends with the same exception.'
+  - CrashLoopBackOff since I changed the config map.
+  - The service is restarted by systemd until systemd gives up.
+  - Since the upgrade the container exits with code 1 directly after launch, again and again.
+  - After the power cut the database won't start as it can't read its own files.
+  - It fails on start, waits, tries again, fails. The log has only the same twenty lines repeated.
+  - docker ps always says "Restarting (1) 5 seconds ago".
+  - The liveness probe kills it before it has finished loading, so it begins from zero each time.
+  - The node dies when it reads its log at boot and I can't get it up.
+  - The number of restarts grows by one every five minutes.
+  - The process can't bind its port and the supervisor tries for ever.
+  - A damaged file stops the broker at every start.
+  - It can't find its secret and exits, over and over.
+  - The agent process ends immediately after being launched and its parent launches it anew.
+  - Every start ends with "address already in use" and the supervisor tries again.
+  - The container comes up, reads its config, throws and exits. Kubernetes says BackOff.
+  - After the unclean shutdown the broker can't load its index files and quits at each attempt.
+  - I upgraded, and now the pod has Restart Count 112.
+  - The node gets killed by its liveness probe while it replays its log, so it never completes.
+  - Exit code 1, restarting in 10 seconds. Exit code 1, restarting in 10 seconds.
+  - The server refuses to start since its data directory was made by a newer version, and systemd keeps trying.
+  - A missing environment variable makes the worker exit right at the beginning.
+  - Elasticsearch exits at once as vm.max_map_count is too low; compose starts it anew all the time.
+  - The mon daemon aborts on an assert on every boot, I can't get it running any more.
+  - Start request repeated too quickly, refusing to start.
+  - Migration fails at startup, so none of the new pods becomes ready.
+  - It cannot join the cluster and therefore exits, gets started, cannot join...
+  - The init container fails for ever.
+  - The supervisor restarts the child five times in a second and then gives up itself.
+  - It doesn't start any more.
+  - It starts, fails, starts, fails.
+  - At each start the same error.
+  - It comes up for a few seconds and is gone again, all the time.
+  - Our game server goes down and comes up ten to fifteen times a day since the latest game patch, and I can't see a pattern.
+  - The build runner wants to update itself, quits for it, comes up with the old version, and wants to update itself.
+  - It downloads its update, stops, gets recreated without the update, downloads it, and after some rounds Rancher says "Crashed".
+  - After clicking on "update" the new one never stays up for more than a few seconds, and I have no button to go back.
+  - I went from 2.4 to 2.5. Now the network agent on each host waits for its data store, gives up, terminates, and begins again.
+  - 63 restarts in four hours for the new release on staging; the site is only up because the previous one hasn't been taken away.
+  - I moved the release to the newer chart. etcd-0 is at "exit code 1" for the ninth time and the two others wait for it.
+  - The job which should install the name service after the upgrade has failed nine times in twenty minutes, each time at the same line.
+  - The step that prepares the database before the web part gets started has been pulled and run four times within a minute, without success.
+  - I deployed a fix for the pod that keeps failing, and it keeps failing, since the fixed version isn't given to a pod that isn't healthy.
+  - We updated the operator from 0.5 to 0.6, and since then one member of each Mongo set never gets past its startup check.
+  - The operator was fine until the version of last Tuesday. It now says hello in the log, prints a long trace, and says hello again.
+  - The log service receives a stop, enters "failed", is started, four minutes later receives a stop, until the limit is reached.
+  - My journal is filled with "no such file", "scheduling restart", "starting", "no such file", every ten seconds.
+  - I mistyped the path to the program, and the machine can't even shut down now because it's so busy starting it.
+  - The little console shows the logo, goes black, shows the logo. I've written the newest image on two cards.
+  - I installed another recovery and the phone has been starting itself up ever since, it never reaches the lock screen.
+  - Patched the image as described. It counts down five seconds, reboots, counts down five seconds.
+  - The phone comes up, I enter my PIN, it restarts. I enter my PIN, it restarts.
+  - I hold the power button to get out of it, but it turns itself off and on faster than I can hold.
+  - Once the app has been restarted for failing its health check it never gets up again; each new try is ended after the first check already.
+  - It needs forty seconds to load here, and after thirty it's taken for dead and begins from scratch.
+  - Somebody entered a path for the health check that doesn't exist, so the shop's frontend is shot down every half minute although it works.
+  - On the smaller cloud machines the database container is terminated while it's still creating its tables, and the next try finds a half-made directory.
+  - I installed the dashboard without changing anything. It can be used for about three minutes, then it's replaced, use it for three minutes...
+  - Since the supervisor update the editor add-on is "unhealthy, restarting" every nine seconds, and my page reloads with it.
+  - The file editor is found failed, cleaned up, started, and found failed half a minute after; the log holds nothing else since breakfast.
+  - '"Supervisor is down", "starting services", "supervisor is down": that''s how it has gone since the update of Thursday.'
+  - I press install, the box reboots, comes up with the old version, offers the update, and reboots when I try again.
+  - The database says that its folder has invalid permissions, deletes what it has made, and a quarter of a minute later says it again.
+  - Everything is up but the db container, which stands at "Restarting" with two lines about chmod and chown being denied.
+  - I rebooted the small computer today. My car log is unavailable, as its Postgres has status "Restarting (126) 35 seconds ago" whenever I look.
+  - After stop and start of our registry the database wants to create itself anew in a folder that isn't empty, gives up, and wants to create itself anew.
+  - I updated my feed reader. Each of its two databases stops right at the beginning with "wrong ownership", every second or so.
+  - The installation never finishes, for it waits for a database container that is forever being started.
+  - Since a health check was added last week the service doesn't stay up for more than a minute, and without the check it does.
+  - 'Several times a day: "exited with code 132, restarting". The lights don''t react until it''s up again.'

@@ -1,0 +1,47 @@
+symptoms:
+  - data file is corrupt
+  - checksum of a stored block does not match
+  - crc of a record is wrong
+  - invalid page in a table
+  - database file is damaged after a power loss
+  - log segment is corrupt and cannot be repaired
+  - index file is corrupted on one node
+  - scrub finds damaged blocks
+  - bit rot on a disk
+  - torn write after a power failure
+  - snapshot file is damaged and cannot be loaded
+accounts:
+  - After the power failure one member says that its log is damaged and will not start.
+  - Reading one table always fails at the same block with a checksum error.
+  - The weekly scrub found blocks on one disk whose checksums are wrong.
+  - The machine was reset, and now the end of the log file is full of zeroes.
+  - Compaction stops at one damaged file, each time the same.
+  - The server cannot load its dump, the file is said to have a bad format.
+  - A few flipped bits on an old drive, and a page of the table can no longer be read.
+  - The filesystem reports checksum errors for one file of the database.
+  - The dump fails halfway with an invalid page header.
+  - We pulled the plug on the test box, and the store has been unreadable since.
+  - The hypervisor crashed, and the embedded database panics over a page out of bounds.
+  - One shard is marked as corrupt because the footer of a segment file is wrong.
+  - The RAID controller lost its cache battery and we found garbage in the data files.
+  - Faulty memory wrote damaged pages to disk for a week.
+  - The repair tool threw away the damaged blocks, and some rows went with them.
+  - fsck moved half of the data folder to lost+found.
+  - The SD card wore out and the files on it are garbled.
+  - A table is marked as crashed and should be repaired.
+  - The restored backup has the same damaged block as the original.
+  - The append-only file has junk in its middle and loading it aborts.
+  - An sstable fails its checksum and the node shuts its transports.
+  - A deep scrub says that one copy of an object has a bad digest.
+  - The volume was mounted by two machines at once, which wrecked the files.
+  - Somebody copied the data folder while it was being written, and the copy is torn.
+  - The file has the right size but holds only zero bytes after the outage.
+  - SMART shows unreadable sectors, just where the broken segment lies.
+  - The magic number at the head of the snapshot file is wrong.
+  - The storage engine says that the disk image is malformed.
+  - The index is damaged, and rebuilding it from the table mended the queries.
+  - We deleted the corrupt segment by hand and the broker came up again.
+  - The firmware of these SSDs acknowledges writes that a power cut then tears.
+  - The manifest of the key-value store is truncated and names files that are not there.
+  - A checksum over the stored block differs from the one that was written beside it.
+  - Wiping the damaged member and letting it copy from the others was the only cure.

@@ -1,0 +1,50 @@
+symptoms:
+  - input/output error on the data volume
+  - file system was remounted read-only
+  - read-only file system
+  - kernel reports I/O errors of the device
+  - drive is faulty
+  - journal of the file system was aborted
+  - volume was detached under the running process
+accounts:
+  - The kernel remounted the data volume read-only after an error, and the database cannot open its files.
+  - Every fsync on one machine returns an input/output error, though the disk is half empty.
+  - The drive dropped off the bus and dmesg is full of I/O errors.
+  - After the storage node rebooted, the volume of the pod is a read-only file system until it is mounted anew.
+  - The iSCSI session timed out, ext4 aborted its journal and nothing can be written since.
+  - One worker answers erofs to each write and stays in the cluster.
+  - SMART says the drive is failing, and the server marks it as faulty.
+  - The RAID controller kicked out two drives, and the array has answered with I/O errors since.
+  - The NVMe drive vanished from the machine until it was power cycled.
+  - XFS shut its file system down after a metadata I/O error.
+  - The cloud provider reports the block volume as impaired, and the instance cannot touch a file on it.
+  - Somebody detached the volume while it was mounted.
+  - The broker took its log directory offline after an input/output error of the drive.
+  - A data node reports one failed volume, and ls on that mount point gives an I/O error.
+  - The SD card has worn out and mounts only read-only.
+  - mount shows ro for the data partition, though fstab says rw.
+  - touch fails with read-only file system on a partition that is a third full.
+  - A loose SATA cable makes the kernel reset the link to the drive again and again.
+  - Both paths to the SAN went away, and multipath failed the queued I/O.
+  - The drive reports medium errors and its count of pending sectors grows.
+  - The SSD reached the end of its life and locked itself read-only.
+  - The object store took a faulty drive offline and heals onto the spare.
+  - The storage daemon aborts with an unexpected EIO from its block device.
+  - The hypervisor lost its datastore, and the guests remounted their root file systems read-only.
+  - btrfs forced the file system read-only after errors of the device.
+  - The ZFS pool is suspended because too many devices are faulted.
+  - The USB enclosure disconnects under load and the mount is left dead.
+  - The kernel logs blk_update_request with an I/O error for sdb, sector after sector.
+  - The database panics on a failed fsync, and dmesg shows the controller timing out.
+  - After fsck and a remount the volume was writable for a day, then it turned read-only again.
+  - The data centre swapped the broken drive and the I/O errors were gone.
+  - A firmware bug bricked the SSDs of one batch after the same number of hours.
+  - The persistent volume gives input/output errors inside the pod until it is attached anew.
+  - The backplane of one server is defective, and its drives drop out one by one.
+  - SQLite says disk I/O error, and so does cat on the same file.
+  - The operating system returns error 5 for a write to the redo log.
+  - The hardware monitor shows an amber light and a predicted failure for the drive in bay three.
+  - The thin pool went into read-only mode after its metadata device failed.
+  - The local scratch disk of the instance died, and it is scheduled for retirement.
+  - Superblock writes fail with an I/O error and the journal is aborted.
+  - 'The disk is not full and not slow: it is simply gone from lsblk.'

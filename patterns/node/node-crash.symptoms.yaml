@@ -1,0 +1,136 @@
+symptoms:
+  - process died unexpectedly
+  - node went down unexpectedly
+  - panic or segmentation fault
+  - kill -9
+  - database was not shut down properly
+  - connection refused from one node
+  - process terminates itself on an internal check
+  - process dies right after it changes role
+  - server stops with a fatal error
+  - process ends with exit code 137 or 139
+  - broker stopped after an I/O error
+  - nil pointer dereference
+  - server crashed
+  - node died
+  - process terminates itself
+  - machine lost power
+  - broker aborts
+  - segmentation fault
+  - one machine stops responding
+  - node went down and others took over
+  - server exits with a fatal error
+  - instance was terminated
+  - panic in the server
+  - one server is suddenly gone
+  - host failed
+  - process was killed
+  - unexpected exit
+  - daemon dies under load
+  - power outage of one host
+  - kernel panic
+  - one pod was killed
+  - server process ended by a signal
+  - node is gone after a hardware fault
+  - shuts itself down after an error
+  - assertion fails and the process ends
+  - instance stopped unexpectedly
+  - nil pointer crash
+  - server process is gone, nobody stopped it
+  - segmentation fault and the daemon was dead
+  - machine rebooted by itself in the night
+  - database aborts with an assertion
+  - panic with a stack trace, then the process ended
+  - a server died and its users were thrown out
+  - host lost power
+  - service exits a few minutes after the start
+  - broker terminated with a fatal error
+  - JVM crashed and left a core file
+  - one of the nodes has disappeared after a hardware fault
+  - region server left in the evening without a shutdown message
+  - exits with signal 9
+  - the container ended and was not started again
+  - SIGSEGV in the broker
+  - panic nil pointer dereference and the node is gone
+  - process terminated with a fatal assertion
+  - the machine went down with a kernel panic
+  - actor died unexpectedly
+  - daemon exited after an unhandled exception
+  - server stops itself after an internal error
+  - node is down after the power failure
+  - aborted with a core dump
+  - one server is dead and does not come back
+accounts:
+  - The server process is simply gone since last night, without a word in its log.
+  - It died with a segmentation fault when I dropped a table.
+  - One of the machines lost its power supply.
+  - The daemon panics with a stack trace as soon as I send this request.
+  - One broker ended with a fatal error, the two others are fine.
+  - Host rebooted by itself at four in the morning.
+  - The database aborted on a failed assertion and was started again by the supervisor, now it runs.
+  - The spot instance was taken away by the provider in the middle of the work.
+  - Core dumped.
+  - Someone tripped over the cable and the box went dark.
+  - The JVM crashed with a problematic frame in native code.
+  - The process was killed by signal 9 and came back a minute later.
+  - An unhandled exception ended the worker.
+  - A kernel panic took down the hypervisor with four of our guests.
+  - The node exits when it takes over the role of leader.
+  - A race in the code makes the server fall over about once a week.
+  - 'panic: runtime error: invalid memory address or nil pointer dereference. The node is then gone.'
+  - Redis crashed by signal 11, here is the bug report it printed.
+  - The second server has been powered off by a fault in its supply and has not come back.
+  - 'fatal error: concurrent map iteration and map write.'
+  - The broker shuts itself down after an I/O error on its log directory.
+  - Running this query makes the server exit immediately, "server closed the connection unexpectedly".
+  - 'etcd member exits with a panic: tocommit is out of range.'
+  - One of the virtual machines was terminated by the host system.
+  - I kill one node with kill -9 to see how the others take it.
+  - The worker process exited prematurely with SIGKILL.
+  - Assertion failed, core dumped, and the rest of the cluster works on without it.
+  - The instance stopped at 4:12 without any line about a shutdown.
+  - After a hardware fault the machine rebooted.
+  - The leader crashes when I remove a member.
+  - Uncaught exception in a thread took the whole JVM down.
+  - It's dead.
+  - The server went down in the night.
+  - The process ended with an error and isn't there any more.
+  - One machine failed.
+  - It fell over without any warning.
+  - One of our analysis servers fell over last night, printed a long trace with "signal 11", and the rest of the day was normal.
+  - It went down in the evening in the middle of some report. We ran all the reports of that hour again and it survived each of them.
+  - Three of our database machines dropped dead within the same minute, all with a core file.
+  - A client sorted the list of orders, and that moment the database ended all sessions "because of crash of another server process".
+  - While it was playing back the last changes the server aborted on a check in its own code and left a core behind.
+  - The search was gone on all three machines at a time. Each has a trace at the end of its log, and no one had touched them.
+  - We rebooted the machine two times in a row. After the second one the database aborted, while its neighbours went on serving.
+  - Reading is fine. When I try to update my table the server ends at once with an error in its thread pool.
+  - We took one machine out on purpose, and a few minutes later a different one dumped core.
+  - Now and then one of the search machines gets an "x" in the list and is back after some minutes. It had fallen over while copying memory.
+  - 'The assistant stopped in the middle of an answer: "connection closed". Its background service had ended without a line, and three seconds later there was a new one.'
+  - Ordinary entries, ordinary entries, and then suddenly the greeting that it prints on start. What ended it before isn't recorded anywhere.
+  - No new snapshots since Thursday. The program that makes them isn't in the process list any more, its log stops in mid-week.
+  - 'I ask for its status: alive, 40 seconds up. I ask again: not running. No event, no report, nothing in its log.'
+  - For 21 seconds nothing listened on port 4400; the service that should have been there has no exit entry.
+  - Our main daemon dies about once a week and is back within a second, so I notice it only by the changed process id.
+  - I killed the second validator with -9 to see what happens. What happened is that the first one went down as well, with a trace.
+  - At height 18 the elected leader ended with a nil pointer in its database part, and the other three waited for its block.
+  - The fourth machine had only applied for membership. When I stopped it with ctrl-c it blew up instead of saying goodbye.
+  - 'I start my node and it''s over after a second: "panic: runtime error" and forty lines of code addresses.'
+  - A panic in the voting part, the rest of the program keeps answering, and my transactions vanish with a strange message.
+  - One of our validators crashed again last night, this time with another trace than the week before. The chain went on with the remaining ones.
+  - Node stopped at 1:32, last entry is a built block and then a panic. I started the service again and it works.
+  - About half of my training runs end after an hour or two with "Host EC2 terminated".
+  - What becomes of my pipeline if Amazon takes the machine away in the middle of the build?
+  - The cheap machines were reclaimed at night; their names are still in the host list, and the big job never got its fourth part back.
+  - The machine was taken away twenty minutes ago, GitHub still shows the step as in progress with a spinning wheel.
+  - A quarter of our builds break off without a test having failed, because the host under them is reclaimed.
+  - The training was at epoch 40 when the cloud shut the instance down, and nobody started it again.
+  - My run says "worker offline" since the night. The rented computer it was on had been given to somebody who pays more.
+  - We were outbid for the compute hosts at noon, all of them went away at once, and the genome run failed.
+  - I create a table, put an index on it and delete the index. "Connection terminated", and the server has stopped without a word.
+  - It can be started, but the moment that somebody connects it's killed by signal 6 with a failed check.
+  - With two hundred thousand rows in the table, deleting its index ends the entire database; with a hundred rows it doesn't.
+  - Dropping my test database right after creating a table in it takes the MySQL server down.
+  - While we were stopping and starting other machines one table server died by itself and left a core file, which we have seen just once.
+  - One "create index" and psql says that the server closed the connection; it isn't running any more.

@@ -1,0 +1,138 @@
+symptoms:
+  - too many clients already
+  - remaining connection slots are reserved
+  - too many open files
+  - timeout waiting for a connection from the pool
+  - connection leak
+  - reset reason overflow
+  - sockets or file handles leak
+  - client library fails on too many clients
+  - several applications on one database server are refused together
+  - accept fails
+  - clients are refused since the limit is reached
+  - connections stay idle and are never released
+  - too many connections
+  - pool is exhausted and callers wait
+  - no free connection in the pool
+  - active connections climb to the maximum
+  - sorry, too many clients already
+  - connections are leaked and never returned
+  - attempt to borrow a connection runs into a timeout
+  - ephemeral ports used up
+  - max_connections reached
+  - number of sockets grows until accept fails
+  - each worker opens its own connections and the limit is exceeded
+  - connections piling up
+  - all connections in use
+  - limit of connections reached
+  - client opens new connections and never closes them
+  - connection count grows until new ones are refused
+  - accept failed because of too many files
+  - every request opens a connection
+  - pool timeout
+  - waiting for a free connection
+  - new connections are rejected at the limit
+  - goroutines or threads pile up waiting for a connection
+  - idle connections take all slots
+  - proxy opens more backend connections than the database allows
+  - sockets in TIME_WAIT or CLOSE_WAIT pile up
+  - all worker threads are taken
+  - no more sessions allowed
+  - new users are turned away as the database has no free connections
+  - application waits for a connection from the pool and gives up
+  - too many open files, the server does not accept anybody
+  - thousands of sockets in CLOSE_WAIT
+  - number of handles only goes up until the process ends
+  - proxy cannot open new sockets
+  - maximum number of clients reached
+  - every request opens a connection and never closes it
+  - cannot assign requested address when connecting
+  - pool exhausted, no connection within thirty seconds
+  - login fails with too many sessions
+  - after some hours the service refuses connections until it is restarted
+  - pending requests overflow, circuit breaker open
+  - ulimit for descriptors reached
+  - all slots of the server are taken by idle clients
+  - broker rejects clients since the limit per address is reached
+  - pool timeout while waiting for a free connection
+  - service leaks sockets to its upstream
+  - ephemeral ports are used up by short connections
+  - max_connections reached after adding more pods
+  - ERR max number of clients reached
+  - out of file descriptors
+  - each worker holds ten connections and the server allows a hundred
+  - upstream overflow 503
+  - connections are not returned to the pool after an error
+  - conntrack table is full
+accounts:
+  - Sorry, too many clients already.
+  - After some hours no new connection can be opened and we have to restart the application.
+  - Every request waits thirty seconds for a connection from the pool and then fails.
+  - The server has run out of file descriptors.
+  - Each lambda opens its own connection and the database has only a hundred.
+  - Thousands of sockets in TIME_WAIT, and no ports left.
+  - We forgot to give the connections back in the error path.
+  - Redis says that the max number of clients is reached.
+  - The more workers we start, the more of them can't reach the database any more.
+  - All the slots are taken by idle sessions.
+  - 'accept: too many open files.'
+  - The proxy can't open more connections to its backend.
+  - Users can't log in at peak time since everything is occupied.
+  - Old connections are never closed and their number rises until nothing works.
+  - The NAT gateway has no free ports for outgoing traffic.
+  - Timeout acquiring a connection; the pool is probably full.
+  - 'FATAL: remaining connection slots are reserved for non-replication superuser connections.'
+  - 'HikariPool: Connection is not available, request timed out after 30000ms.'
+  - Too many open files in the proxy when more than a thousand devices are connected.
+  - Each request creates a new client object that's never closed; after a day no further one can be opened.
+  - QueuePool limit of size 5 overflow 10 reached.
+  - ERR max number of clients reached.
+  - 'cannot assign requested address: all the local ports are in use.'
+  - 'MySQL: Too many connections, after we had scaled the workers up.'
+  - Long transactions hold on to the connections and everyone else waits.
+  - MongoDB refuses new connections, there are 20000 of them from one app.
+  - Idle connections from dead clients are never cleaned away, so the limit is reached after a week.
+  - Every serverless function opens its own, and the database can't take more.
+  - Out of sockets. netstat shows thousands in CLOSE_WAIT.
+  - The pool is empty since one endpoint takes a connection and forgets to return it.
+  - The load balancer has reached its maximum of concurrent connections.
+  - Each time I click through the pages of my dashboard some more sessions remain at the database, all doing nothing.
+  - Our city data APIs answer with 500 again. Doubling the limit to 200 only moved the day on which it happened.
+  - A customer opens a page a few times and closes it, and soon nobody in his company can query the database as its 100 sessions are taken.
+  - 'I can''t even get into the production database from the command line: the last slots are kept for the superuser.'
+  - In class some students ran scanners against the exercise site. Everyone was locked out until Tomcat was restarted, with hundreds of hung database sessions.
+  - For three days in a row the nightly refresh has stopped for two hours, with the database saying that no slots remain; restarting it helps.
+  - Since the build of 3 August our staging app holds 57 sessions it never uses, and the other tenants of that database can't get in.
+  - People close the browser tab without logging out. By the afternoon the admin tool can't reach any database, it merely spins.
+  - With one editor window open I count 120 sessions on the server under my name.
+  - The counsellors were thrown out of the youth chat and couldn't log on for a quarter of an hour; the log has 100 MB of "accept EMFILE".
+  - At about 420 people online our web chat lets nobody else in, with processor and memory almost unused.
+  - The game server dies as soon as the five hundredth player arrives.
+  - There are 1500 viewers, yet the process holds 20000 descriptors; they remain when a viewer closes his window. At the limit it drops everybody.
+  - A little script on a Raspberry Pi asks some meters every minute. After two days all connects fail at once, and after restarting the script all is well.
+  - 'I restart my laptop a few times while the phone app stays on, and the phone app crashes: it opens 256 ports at each attempt to find its peer.'
+  - Users log in and out all day, each login starts a little listener. In the evening none can be opened any more.
+  - The front end doesn't open any files, and still it fails at looking up the backend's name with "too many open files".
+  - Reading features is fine. After about ten edits every further PUT hangs for some minutes.
+  - 'With 45 projects scanned, the metrics stop updating at eight each morning: "connection is not available" after thirty seconds. Only a restart of the container helps.'
+  - If I put the whole load on at once, all twenty are in use within seconds and nothing moves; with a slow ramp five are enough for the same load.
+  - Since we changed the pooling library, a test with twenty users leaves Tomcat unusable even after the test has ended.
+  - Calls began to fail at 9:53. The pool statistics say total 16, active 16, idle 0, waiting 57.
+  - Now and then our cloud app can't get a client for the database and we have to restart it; some reports hold on to theirs for minutes.
+  - A request that needs a second, separate transaction inside the first gets stuck for ever as soon as ten arrive together.
+  - Our desktop users on the east coast start at nine, and when those on the west coast come in as well, the program hangs for everybody.
+  - 'With 62 computing units started for the workshop, all services lost their database: "sorry, too many clients".'
+  - The scan site shows errors whenever it's scaled to its maximum of five copies, and never with two.
+  - During updates of the match servers the database turns people away at 200 and we had to give it more room.
+  - His pods wouldn't start because the court database took nobody in. Raising the maximum to 3000 hadn't helped, something doesn't hang up.
+  - During a routine rollout of our website, the single sign-on of completely different apps went down; they live on the same database server.
+  - I can't go beyond five copies of the API server, the sixth fails in its first step with "slots are reserved".
+  - The ticket system goes up and down all day with a message on reserved slots, though we're a team of six.
+  - My home cloud locks itself out every few days because it opens more sessions than its database permits.
+  - Eleven pods of the automation server work together; with the twelfth all of them crash.
+  - A page that opens a thousand sockets in a loop is enough to make our server answer with "internal server error" to all.
+  - My load script gets to client number 1020 or so, then each attempt fails with an unclear error.
+  - At 309 simultaneous function calls the cache begins to answer that it has reached its number of clients, though its own graphs look calm.
+  - Just three developers use the test endpoint, and the free cache with its thirty places is already occupied.
+  - Each call of our game manager makes a new queue object, and in the end the queue server lets nobody in.
+  - Works on my machine; on the small hosting plan the three queues of my app need more places at the key store than it has.

@@ -1,0 +1,130 @@
+symptoms:
+  - no space left on device
+  - database space exceeded
+  - node turned read-only
+  - broker stopped because its log directory failed
+  - disk usage at 100 percent
+  - process cannot start again after the disk was full
+  - log or data directory full
+  - runaway logging fills the disk
+  - process aborts on a full volume
+  - old segments or logs are not deleted
+  - inodes used up
+  - disk is full
+  - volume ran full
+  - no space left
+  - node is read-only because the disk is full
+  - flood stage watermark exceeded
+  - log directories failed
+  - storage quota exceeded
+  - data volume filled up and the broker stopped
+  - WAL fills the disk
+  - write fails as the volume has no space
+  - out of disk space
+  - retention does not delete old data and the disk fills
+  - disk fills with logs
+  - storage of the broker is used up
+  - write-ahead log grows until the disk is full
+  - snapshots fill the disk
+  - replication slot keeps old segments and the disk fills
+  - compaction fails for lack of space
+  - partition at 100 percent
+  - node evicted because of disk pressure
+  - no room left on the volume
+  - database refuses writes because of the quota
+  - tombstones and old versions fill the disk
+  - nothing is stored any more because the volume has no room
+  - index is read-only and new entries are refused
+  - log server does not show anything new since the partition reached its limit
+  - server does not start, no space left
+  - old files are never cleaned up and the drive is at 100 percent
+  - indexing stopped at the watermark
+  - database went into read-only mode after the quota was used up
+  - container evicted for using too much storage
+  - logs ate the whole drive
+  - broker blocks producers because free space is low
+  - backup filled the data partition
+  - cannot write the journal, device is full
+  - no new data in the dashboards, the search cluster blocks writes
+  - compaction needs more room than there is
+  - out of inodes although df shows free space
+  - write failed, No space left on device
+  - index read-only allow delete
+  - mvcc database space exceeded, only reads are possible
+  - WAL directory grew until the server stopped
+  - log dir failed because of a full volume
+  - persistent volume is full and the pod does not start
+  - old snapshots were not removed
+  - node has disk pressure
+  - MISCONF unable to persist to disk
+  - broker free disk alarm
+accounts:
+  - There's no room left on the volume and nothing can be written.
+  - Old logs were never removed and now the partition is at 100%.
+  - The index was switched to read only since the machine is nearly out of space.
+  - A replication slot that no one uses keeps all the WAL and the drive is filling up.
+  - No space left on device, but df says there's plenty. It was the inodes.
+  - The database ran into its storage quota and takes no more writes.
+  - Docker images have eaten the whole disk.
+  - Pods get evicted because of disk pressure.
+  - Temporary files of a big query used up everything.
+  - The broker stopped since its log directory is full.
+  - We ran out of storage over the weekend.
+  - The alarm for free disk space went off and publishers are blocked.
+  - Deleted files are still open and so their space isn't given back.
+  - Backups pile up on the same volume as the data.
+  - The quota of my persistent volume is used up.
+  - 'ENOSPC: no space left on device, write.'
+  - 'Elasticsearch: flood stage watermark exceeded, index read-only, allow delete.'
+  - 'etcd: mvcc: database space exceeded. Nothing can be written until it''s compacted.'
+  - The WAL directory has grown to 400 GB as archiving fails.
+  - 'RabbitMQ: disk resource limit alarm, publishers are blocked.'
+  - The broker went down since /var/lib/kafka is at 100%.
+  - Our CI machine has no more room because of old images and caches.
+  - 'PANIC: could not write to file "pg_wal/xlogtemp": No space left on device.'
+  - Journals and core dumps filled the root partition overnight.
+  - The node has the condition DiskPressure and removes pods.
+  - The binlogs are never purged.
+  - Compaction needs as much free room again as the data has, and that isn't there.
+  - We have reached the storage limit of the plan and are now in read-only mode.
+  - The debug log was left on and ate all of the volume.
+  - Out of inodes, due to millions of tiny session files.
+  - Over the Christmas break the library catalogue began to fail. The root partition was taken by many gigabytes of the application's own messages.
+  - The nightly packing of messages hasn't run since the power cut in November, and now the home server has nothing left to write to.
+  - Every few weeks the web server won't start until I delete some huge text files that our app has written.
+  - The project only says "down for maintenance" to its volunteers. It turned out that nobody had emptied /var for a year.
+  - Staging hasn't imported any documents for days; old attachments take up the whole machine.
+  - After rebooting the switch, several of its containers stayed down. /var/log was at 100 percent.
+  - The script that drops old call records fails with "duplicate partition name", and within days the capture server can't store any more calls.
+  - Half a year of records is missing; that was when a single enormous text file had taken the professor's whole data drive.
+  - The test logs can't be uploaded any more, the folder at our provider takes no new files since no one has ever removed any.
+  - My validator stopped following the chain. I added storage to the machine, but it's still broken from the moment it had none.
+  - 'Nearly at the end of the download it dies, with 60 GB as well as with 100 GB: no space left on device.'
+  - The node program on my home PC has been stopping for days, and Windows shows drive C in red.
+  - The chain data grows by 150 GB a day. Every fourth day I have to do something or else the node stands still.
+  - On staging the process runs on cheerfully, but its height hasn't changed since last night, when df reached 100.
+  - After the first download there was plenty of room. A week later it had all been eaten and the node crashed.
+  - Two nodes on a server with 80 GB went out of sync. I deleted a lot, but they still think they can't write.
+  - 'The log is flooded with orphan blocks. The one real message is far above: it failed to write block file 4.'
+  - Some builds for the other processor type break in the middle of compiling, always when writing an object file; a retry may pass.
+  - 'Our pipeline can''t build the main image any more: mkdir in the cache directory is refused. Nobody has ever pruned that cache.'
+  - Whenever the old layers aren't reused, the build machine has to hold both sets and gives up.
+  - The build agent couldn't even write its own diagnostic file, so the job ended without any log.
+  - The image builds twice in one job, and the second time the runner's 14 GB aren't enough.
+  - On my iPad the notes arrive, but what I write there isn't sent, and the console mentions a quota.
+  - The sync icon turned as always, yet what I had written since eleven o'clock wasn't in the cloud. The browser's allowance for the extension was used up.
+  - After one week of notes the add-on takes no more and I can only export and delete.
+  - 'Since I pasted a longer text, the notes don''t reach my other computer: HTTP 507.'
+  - A vault with 200 notes goes to the phone, the one with 800 fails while making the plan.
+  - Of my 250 notes the desktop showed only two this morning. On the phone they were all there. My laptop's drive had filled up overnight.
+  - A banner says that some notes couldn't be synced because my 5 MB are taken.
+  - Release builds of the two service images fail nearly every time while copying a layer, debug builds only sometimes.
+  - The heavy image fails at random, and the job's log is missing altogether since the machine had nowhere to put it.
+  - The database pod was down with its volume at 100 percent. I enlarged it, and a few days later the same; two of the standbys had long stopped fetching.
+  - Each midnight the journal volume of the primary grows towards its 90 GB as long as the broken standby isn't deleted by hand.
+  - Since we publish our court data to a subscriber there are mountains of journal files on the main server, and one test subscriber no longer exists.
+  - The standby keeps every old journal file since the last version, until it can't write any more, and then commits on the primary hang as well.
+  - After restoring one table of 20 GB, the old segments aren't removed from the leader and the server has hardly any room left.
+  - My development cluster crashed because its backups fail and so nothing in the journal directory is ever deleted.
+  - Pull requests that touch an early line of the Dockerfile fail to build, all the others pass. The runner simply can't hold a full rebuild.
+  - Our code hosting's database used 132 of its 150 GB for the journal alone, and the tables are tiny.

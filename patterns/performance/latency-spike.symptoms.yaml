@@ -1,0 +1,136 @@
+symptoms:
+  - requests suddenly slow
+  - p99 latency went up
+  - operations take too long
+  - queries slow for some seconds
+  - a call exceeded its deadline by far
+  - application slow at moments
+  - writes take seconds in a burst
+  - requests slow around a background job
+  - tail latency high at regular times
+  - requests take much longer than usual
+  - response time rises sharply
+  - queries take seconds instead of milliseconds
+  - sporadic slow requests
+  - deadline exceeded
+  - high latency for some minutes
+  - writers wait for a long time
+  - operations take seconds
+  - timeouts under load
+  - slow responses at certain times
+  - everything becomes slow
+  - calls are delayed by seconds
+  - client waits minutes for an answer
+  - slow queries
+  - calls take far longer than configured
+  - operation hangs for seconds and then succeeds
+  - sudden rise of response times
+  - commands are slow while a snapshot runs
+  - requests time out now and then
+  - write latency is high
+  - reads get slow when a node is down
+  - slow start of requests after idle time
+  - timeouts occur at peak hours
+  - service answers slowly
+  - API calls take tens of seconds
+  - long tail of slow requests
+  - slow queries after a node left
+  - everything works but suddenly takes ten times as long
+  - requests that need 20 ms take five seconds for a minute or so
+  - page is slow every full hour
+  - now and then a query hangs for seconds
+  - response times went up after the change
+  - the 99th percentile jumps while the average is fine
+  - simple statement is slow on some days
+  - operations wait for seconds without load on the machines
+  - cheap page times out in bursts
+  - API calls are slow since yesterday
+  - requests took too long to execute
+  - client sees timeouts for short periods
+  - commits take seconds at peak time
+  - calls to one service are slow, the others are normal
+  - sporadic slow responses
+  - p99 goes from 10 ms to 3 s for some minutes
+  - intermittent slow queries
+  - slow for a moment after each deployment
+  - apply request took too long
+  - slow heartbeat took seconds
+  - requests through the new proxy take ten seconds
+  - deadline exceeded on calls that are normally fast
+  - compactions cause pauses of seconds for clients
+  - a trivial select takes seconds now and then
+  - read loop processing time warning
+accounts:
+  - Normally an answer takes 20 ms, since noon it's two seconds.
+  - Every few minutes some requests are very slow, then it's fine again.
+  - The site feels sluggish in the afternoon.
+  - Queries that were fast yesterday need half a minute today.
+  - The 99th percentile jumped after the deploy.
+  - p50 is fine, the slowest one percent takes ages.
+  - Each call takes a bit longer since we moved to the new region.
+  - Compaction runs and all reads become slow for that time.
+  - The first request after a quiet period takes ten seconds.
+  - The page loads slowly for some people.
+  - An added hop to another service made every click slower.
+  - The API needs longer and longer to answer under normal traffic.
+  - Response times go up once an hour, exactly when the backup begins.
+  - Search is slow when the cache is cold.
+  - Users complain that it's slow, nothing fails.
+  - The commit takes 400 ms instead of 5.
+  - After the upgrade p99 went from 30 ms to 900 ms.
+  - Once in a while a simple GET needs five seconds, no errors.
+  - Search takes much longer when a merge is running.
+  - Requests are slow for the first minutes after each deploy.
+  - Since the service calls two others one after another, each page takes twice as long.
+  - Queries take 10 times as long on the new cluster.
+  - Users report that the site is slow between 9 and 10.
+  - The mean is good, but every hundredth call takes more than a second.
+  - Writing a key normally takes 2 ms; every few minutes it takes 500.
+  - Reads get slow when there are many tombstones.
+  - The planner chose a bad index and the query takes minutes now.
+  - Round trips to the other region make the checkout slow.
+  - A noisy neighbour on the host makes our response times jump.
+  - The API answers, only it takes for ever since yesterday.
+  - Opening a conversation takes longer and longer because the whole history is loaded.
+  - For some minutes everything takes much longer.
+  - It works, but it's slow today.
+  - Now and then a click needs ten seconds.
+  - The answers come late, without errors.
+  - It has been noticeably slower since the weekend.
+  - The slowest requests got much slower, the rest didn't change.
+  - At a thousand messages a second nearly all are answered at once, and one in ten thousand takes ages, regularly.
+  - A few times an hour our game server is sluggish for some moments; players notice, the error counter doesn't.
+  - Asking for one product usually takes 20 ms, and now and then 600. In the traces the time goes into converting the currency.
+  - Shortly after starting, an avatar is delivered in 31 ms on average; some hours later it's 689.
+  - All my monitors show odd peaks at almost exactly 2520 ms, at different times, though the sites feel fine.
+  - The user guide takes 350 ms, except for every fifth minute, when it takes 1250.
+  - Creating a log session is mostly quick, but I've seen customers wait 25 seconds for it.
+  - The same upload through the same gateway is sometimes five times slower than an hour before, which ruins our performance goals.
+  - If I press "log visit" on a cache's page I look at an empty window for half a minute. Every other page is there instantly.
+  - The search engine's console says that downloading a page from my shop takes three times as long since the last module update.
+  - Sometimes my little website makes me wait five to ten seconds before anything is visible, on a server that has nothing else to do.
+  - I click on "About" and for several seconds I can't tell whether the click did anything; colleagues in another office don't see it.
+  - After clicking on a link the browser says "waiting" for twenty or thirty seconds, then the entire page appears at once.
+  - The wiki stays blank for about a minute, and with several tabs open it's worse.
+  - Right after signing up, the tab spins for more than ten seconds. I can't make it happen on purpose.
+  - I cloned our video site to a newer server; the old one needs two seconds for the front page, the copy eight.
+  - Opening my repository's report means waiting between 8 and 15 seconds every time.
+  - The first couple of pages after a restart are painfully slow, later ones are okay.
+  - When the app store hasn't been used for a while, the list of programs takes ten seconds to come.
+  - A new user's very first click needs up to seven seconds, which makes a bad impression.
+  - The first visit in the morning is so slow that I thought the service was down again. It did come up in the end.
+  - Reads normally take 5 ms in the worst case; as long as the nightly backup runs it's 12, and writes are four times slower.
+  - I started a manual clean-up of the storage on the test cluster, and simple selects went up to ten seconds.
+  - The benchmark is fine for twenty minutes, then reads become many times slower at the moment when the engine begins to merge its files.
+  - Exactly one minute after the start there's a peak in the duration of reads, then it's smooth again. Three nightly runs show it, my laptop doesn't.
+  - Taking a snapshot makes our reads jump, the more data the worse, and faster drives make no difference.
+  - Housekeeping takes six seconds on my idle cluster; now and then some statements in it drag on for minutes.
+  - After the rollout of the sidecars the slowest five percent of our web shop's requests take seconds instead of milliseconds.
+  - On the old platform a request took 10 to 20 ms. We moved to the new one and the same code needs up to 80.
+  - 'I call the same page again and again: 0.04 seconds, 10.05, 10.07, 0.04. It''s just the virtual machine, the pod always answers quickly.'
+  - Going through the API proxy costs 12 ms more for each call than asking my service directly. Is that normal?
+  - Through the node port the bookshop answers in a few ms, through the gateway it needs more than two seconds.
+  - A few arbitrary calls of our front end stay pending for exactly 20 seconds and then succeed. It began when the gateway was put in between.
+  - Asking the partner's server from inside the cluster takes 20 ms, from a machine outside just 5.
+  - The same select takes three times as long on the cluster that was merely flushed after loading as on the one that was tidied up.
+  - After we had put the proxy in front, calls to the old services began to take about a second longer each, though these hadn't been touched.

@@ -1,0 +1,26 @@
+symptoms:
+  - transaction id wraparound
+  - sequence reached its maximum value
+  - auto increment overflow
+  - integer primary key overflow
+  - no ip addresses available
+  - subnet ran out of addresses
+  - maximum shards open
+  - limit of total fields exceeded
+  - series limit exceeded
+accounts:
+  - The id column is a 32-bit integer, and its sequence has come to 2147483647; every insert fails and reads go on.
+  - The auto-increment counter is at the end of its type, and each new row gets the same id and is refused.
+  - A forgotten replication slot kept vacuum from freezing old rows, until the database refused commands to avoid wraparound.
+  - Autovacuum had been switched off for one table years ago, and the age of its transaction ids reached two billion.
+  - New pods stay in ContainerCreating, since the range of the machine has no free IP address; most are reserved for pods that are gone.
+  - The subnet is a /24, and the autoscaler's new machines get no address.
+  - The DHCP pool has no free leases after the conference guests came.
+  - We make an index a day, and at midnight the cluster had a thousand shards for each node and took no new one.
+  - Dynamic mapping made a field of every user id, until the index had its thousand fields and refused documents.
+  - A label with request ids made so many series that the tenant is at its limit, and new metrics are dropped.
+  - The namespace has used up its resource quota, and the replica set can create no more pods.
+  - One folder of the file system has a million entries, and the name node allows no more.
+  - Each deploy left its consumers behind, and the stream now has as many as its account may have.
+  - The account's quota of instances in that region is used up, so the group does not scale out.
+  - Upserts that end in a conflict burn a number of the sequence each, so it ran out though the table is small.

@@ -1,0 +1,132 @@
+symptoms:
+  - node froze for some seconds and then continued
+  - long garbage collection
+  - heartbeats missed because of a pause
+  - virtual machine was suspended or migrated
+  - process did not answer but was not restarted
+  - busy event loop lets deadlines pass
+  - virtual machine suspended and resumed
+  - process was stopped by a signal or a debugger
+  - node ousted from the cluster after a collection
+  - no heartbeats for a minute and then back
+  - process hung for tens of seconds
+  - garbage collection takes very long and the node is removed
+  - process hangs during collection and heartbeats are not sent
+  - machine is suspended and resumed
+  - node was frozen for a while
+  - stop-the-world pause
+  - event loop is blocked
+  - process is too busy to answer in time
+  - virtual machine paused
+  - process stalls for minutes and then wakes up
+  - clock jumped since last heartbeat
+  - laptop or VM sleeps and then continues
+  - worker stalls and loses its lease
+  - CPU starvation delays heartbeats
+  - heartbeat thread was delayed
+  - node stalls for a while and is thrown out of the group
+  - long pause of the virtual machine
+  - thread blocked for seconds
+  - process is stopped and continued
+  - host froze
+  - JVM pause longer than the session timeout
+  - scheduler did not run the process for seconds
+  - blocked main thread delays everything
+  - live migration freezes the node
+  - wake-up after suspend confuses the cluster
+  - node unresponsive during a dump or compaction
+  - server does not respond while it forks
+  - program stood still for half a minute and went on as if nothing had happened
+  - long garbage collection makes the server lose its session
+  - the others thought it was dead, but it was only collecting garbage
+  - virtual machine was frozen during the backup
+  - with a large heap the node drops out of the cluster from time to time
+  - no log line for forty seconds, then everything at once
+  - laptop was closed and the client did not notice
+  - event loop was blocked and heartbeats were not sent
+  - a long computation keeps the interpreter lock and the worker is declared dead
+  - session expired although the coordination service is fine and idle
+  - stopped the process with a signal and continued it later
+  - host was paused for a live migration
+  - worker does not answer while it computes
+  - we slept much longer than we wanted
+  - cpu throttling lets the process stand still
+  - jobs fail since their executors do not react for a while
+  - stop-the-world collection of 40 seconds
+  - JvmPauseMonitor detected a pause
+  - event loop unresponsive for several seconds
+  - hypervisor stole the cpu and the node missed its heartbeats
+  - node was suspended and believes that nothing has happened
+  - timeouts although network is fine, the process was busy collecting
+  - swapping makes the server freeze
+  - blocked the event loop and lost the lock
+  - processes were frozen with SIGSTOP
+  - snapshot of the virtual machine stops it for 20 seconds
+accounts:
+  - The JVM stopped for twenty seconds to collect garbage and was thrown out of the cluster.
+  - Everything stands still for some seconds and then goes on as if nothing had happened.
+  - The virtual machine was moved to another host and froze during that.
+  - The process got no CPU for ten seconds; its watchdog complained.
+  - Stop the world pauses get longer and longer.
+  - The event loop was blocked by a big computation and no heartbeat was sent.
+  - My laptop went to sleep, and when it woke up the session was lost.
+  - The log has a hole of 40 seconds, with no restart.
+  - Someone sent SIGSTOP to it, later SIGCONT.
+  - All requests hang at the same moment, and then they are all answered together.
+  - The hypervisor stole the processor from our guest.
+  - The container is throttled and stops for moments.
+  - While the backup makes a snapshot of the machine the database does not answer.
+  - A synchronous call in the handler stops the whole server until it returns.
+  - Swapping froze the host for a minute.
+  - GC pause of 35 seconds, ZooKeeper session expired, region server gone.
+  - Node.js event loop blocked for 8 seconds by parsing a large JSON; clients got disconnected.
+  - vMotion of the virtual machine made the member miss its heartbeats.
+  - We have slept 12034 ms instead of 1000 ms.
+  - The log stops for a minute and continues with all timers firing at once.
+  - 'Docker pause / unpause: afterwards the node thinks that it''s still the leader.'
+  - CPU throttling by the cgroup freezes the process for parts of each second.
+  - Transparent huge pages cause stalls of some seconds.
+  - Saving the RDB file forks the process and it doesn't answer during that.
+  - JVM safepoint takes long since a thread is in a big copy loop.
+  - The laptop was closed during the run, and after opening it the worker had lost its lease.
+  - I attached a debugger, and while it sat at the breakpoint the others declared it dead.
+  - The hypervisor suspended the guest for its backup.
+  - Everything in the process halts at the same instant, also the heartbeats, and resumes 20 seconds later.
+  - A synchronous disk write on the main thread stops all clients.
+  - It stood still for half a minute and then went on.
+  - Everything froze for a moment.
+  - The process was asleep and didn't notice.
+  - The little monitor next to our brokers has to be restarted every few days, always after the coordination server was busy with its garbage for some seconds.
+  - Since I turned on removal of duplicates, brokers drop out one after another; their collection log shows full runs at the same seconds.
+  - The test machine says that it hasn't heard from the coordinator for 416 seconds, in all its processes at the same instant, and then everything goes on.
+  - Our table servers ignore state changes for a while after each long collection, since they come back with another session id than the one the messages are for.
+  - The balancing tool loses its connection to the coordinator whenever its own heap clean-up takes more than half a minute.
+  - If I close the lid with our web app open, every timer that it sets after I open the lid again fires instantly.
+  - I had been away for a day, opened the laptop and was told at once to take a break from working.
+  - Messages that were meant to delete themselves at noon were still there in the evening on the tablet that had been dozing in my bag.
+  - When I wake my laptop in the morning, log rotation, disk trimming and a few other jobs all start in the same second and it hardly reacts.
+  - Each morning after hibernation the browser thinks that I haven't looked at any tab for hours, unloads all of them together and freezes.
+  - The chat bot was mute for 43 minutes and its scheduled jobs were skipped. It had been writing one large history file in the meantime, with the processor idle.
+  - As soon as the autocomplete sends a megabyte of suggestions to one user, nobody else's messages are received.
+  - If one client uploads a large folder over a slow line, everybody else gets nothing from the server for two minutes.
+  - Every time one tablet leaves the wifi, the whole control panel stands still for the others, some seconds later it carries on.
+  - When all the editors connect at once in the morning, the server doesn't answer even its health check for a while, and then it answers everything.
+  - For as long as a machine snapshot is being taken, our ERP server is simply not there; users get it back in the middle of their typing.
+  - I switch to another app for three minutes, come back, and the built-in streaming server is shown as offline. Its log jumps from 15:29 to 15:32 and continues.
+  - With the screen locked the phone sends no more pings, and the chat server throws it out every thirty seconds.
+  - I only went to my password manager to copy something. When I returned, the terminal session on my phone had been closed by the server.
+  - The film stops for good if I lock the phone and unlock it again, the little server inside the app doesn't come back to its viewers.
+  - Messages of the night arrive together at the moment when I turn on the phone's screen.
+  - I looked at another app while the agent was working. On return it seemed dead, so I sent my request again, and then it was done twice.
+  - A request that normally takes 2 ms now and then takes 80, and it's always all the requests of that container in the same moment. Outside of a container it never happens.
+  - Our service uses a tenth of its allowance and is still held up for tens of milliseconds many times a minute, everything in it together.
+  - Each app does its work in the first part of a second and then stands still until the next second begins.
+  - 'When containers are created and removed in bulk, the guest freezes for seconds: no logins are accepted, its load shows 97 percent idle, and all its cores stop in step.'
+  - Close to its memory limit the database made no progress any more, without an error and without being killed; it seemed to be asleep.
+  - My handler works for five seconds on each message, and during that time the client doesn't even answer a ping, so the server disconnects it.
+  - 'I asked for a save in the background and then for one small value: the answer came 27 seconds later.'
+  - Between "Saving..." and "Background saving started" there are 97 seconds without a line, and then the replica complains that it hasn't heard anything.
+  - Every fifteen minutes our application finds no good replicas to write to. It lasts ten seconds, during which the key store does nothing at all.
+  - While the journal is being rewritten, not even the info command gets an answer. Afterwards they all do, together.
+  - Our bidding calls must return in 50 ms. They do, apart from the moments in which the cache takes its snapshot, when all of them miss that.
+  - Once an hour there's a hole of exactly one second in everything the cache does, and only on the rented machines.

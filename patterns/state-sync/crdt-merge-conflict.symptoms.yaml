@@ -1,0 +1,83 @@
+symptoms:
+  - CRDT replicas do not converge after they exchanged all updates
+  - deleted items of a CRDT come back
+  - tombstones grow without bound
+  - CRDT document grows although its content is deleted
+  - tombstones are collected before every replica has seen them
+  - CRDT gives different documents on two replicas
+  - CRDT database becomes larger and larger with deletes
+  - shared document differs between two users although all changes were exchanged
+  - deleted text comes back after merging
+  - document gets bigger and bigger although its text is short
+  - list items are doubled after both went online
+  - merged document lacks the words of one user
+accounts:
+  - Both were offline and typed at the same place, and now the text is mixed.
+  - After merging, the deleted item is back in the list.
+  - Each device shows another result of the same set of edits.
+  - The counters of the replicas do not give the same sum once they have exchanged everything.
+  - Two people moved the same folder and now it's inside of itself.
+  - The list has its elements in a different order for each participant.
+  - The tombstones were removed too early, and old entries return.
+  - Concurrent formatting and deletion leave strange characters in the note.
+  - Siblings pile up for one key since no one resolves them.
+  - After a sync two versions of the same note exist with "conflicted copy" in the name.
+  - Undo in the collaborative editor removes what the other one wrote.
+  - Letters of both authors are woven into one another.
+  - The merged state depends on who came first, it shouldn't.
+  - 'Yjs: after both have been offline the lists on the two clients aren''t the same.'
+  - 'Automerge: concurrent inserts at the same index are interleaved.'
+  - The set has an element again that was removed, because another replica had added it concurrently.
+  - The counter shows different totals on the two devices even after they have exchanged all updates.
+  - Riak returns several siblings for one key and the application shows just one.
+  - Moving a node in the tree on both sides leads to a cycle.
+  - Deleted text comes back after merging an old client.
+  - The map merges field by field and gives a combination that nobody has entered.
+  - 'Merging isn''t commutative: A into B gives another result than B into A.'
+  - The collaborative board shows the shape at different places for the two users, permanently.
+  - When two users format and delete the same range, the document is broken after synchronising.
+  - Both have received all changes and still see different documents.
+  - Deleted entries return from a device that had been offline for long.
+  - The markers of deleted items are never removed, and the document has grown to 200 MB.
+  - We typed at the same spot and now the words are mixed.
+  - The merged list has things twice.
+  - Two translators had each cleared a verse while they had no connection. Back online the chapter has that verse twice.
+  - One of us was offline and both pressed Enter in the middle of the same sentence. After reconnecting the second half stands there twice.
+  - I changed a single word on the train, my colleague changed the same word in the office. After syncing, the whole paragraph from there on is repeated.
+  - After two hours of random inserts and removals I stop all clients and wait, yet one element sits at another position on the second server.
+  - Both nodes have the identical history graph, but for key k1 one returns the first peer's value and the other returns the second peer's.
+  - Two phones set the order status in the same millisecond. Each of them keeps showing its own value, however often they sync.
+  - We add and delete log entries all day, hardly any are left, and the database still gets bigger and bigger.
+  - Deleting a paragraph makes the saved file larger rather than smaller, and after a year of editing the page opens very slowly.
+  - My script replaces one and the same line again and again. The document always contains a single line, but its memory use never stops rising.
+  - Overwriting the same ten keys in a shared map in a loop eats all of the machine's RAM, although the map stays at ten entries.
+  - A fresh document is quick. After weeks of writing and rewriting by the team the same two pages are sluggish to type in.
+  - We get rid of a folder in the shared drive, and some days later a colleague switches on her laptop and all of it is there again.
+  - My phone is sometimes off for a week. When it's back, photos that I had sorted out on the PC are sent to the PC again.
+  - An old tablet came online after three weeks and within seconds brought 600 notes back that we'd removed from the vault during a clean-up.
+  - When we type in different lines of one file at the same time, some letters land in the wrong place, and even after a pause our two screens don't agree.
+  - 'Put the cursors of two browsers at the same spot and press delete in both: from then on the texts are not alike any more.'
+  - On the phone I moved the note "Trips" under "Summer", on the laptop "Summer" under "Trips". After syncing both are gone from the list.
+  - Alice dragged folder A into B while Bob dragged B into A. Now neither can be reached from the top of the tree.
+  - We both rearranged the same checklist in the same second. It has all of its items for both of us, though in another sequence on each screen.
+  - I joined two paragraphs while she was deleting the second. For me its text is still there, for her it isn't, and syncing doesn't change that.
+  - After one user splits a paragraph and another deletes it at the same moment, half of it survives for one of them only.
+  - I removed the first entry of the list while my colleague edited it; after the merge the entry is back with his text in it.
+  - Each peer filled its own list and then we merged. I expected six entries, and there are only the three of one side, sometimes mine, sometimes his.
+  - I pasted a new numbered list below another. My colleague's screen joins the two into one list with continuing numbers, mine keeps them apart.
+  - Since we added nodes, the database process dies for lack of memory; before that the log has "too many siblings" with 101 versions of the same object.
+  - A dozen writers upload to the same few file names all day. The stored manifest of each name gets larger and larger until reads take seconds.
+  - Two clients take turns in saving one key, without any failure, and yet the store keeps a hundred values for it side by side.
+  - When my colleague and I draw an arrow at the same time, one of the arrows is cut off half-way and the boards don't match afterwards.
+  - In workshops with many people the whiteboard looks different for every participant, and whoever closes it last decides what is saved.
+  - I wrote a sentence, she replaced one word in it. When I undo and redo, her word and my old one stand next to each other.
+  - I typed a line, half an hour later a colleague put a word in the middle of it. My Ctrl+Z deleted his word as well.
+  - Pressing undo in my window deletes the paragraph that the other person has just typed in hers.
+  - Two of us typed at the start of the same line at the very same moment, and one letter now stands there twice.
+  - As soon as a second browser opens the page, the template text appears twice in both editors.
+  - We reformat the file on saving. If two people save at once, the whole source code is in the file two times.
+  - Two colleagues opened a brand-new file from the meeting invitation in the same second; the agenda was in it twice from the beginning.
+  - A dozen people share the folder and are never all online at once. Whatever we delete from it turns up again some weeks later.
+  - I had thrown out half of the photos on the laptop. When I turned on the phone, which had been off, all of them returned everywhere.
+  - We dragged the same shape by turns, and now neither of us can undo any of his own moves.
+  - Two of us opened a new document at once, each browser began one of its own, and now our edits and cursors don't line up.

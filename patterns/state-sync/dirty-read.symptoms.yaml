@@ -1,0 +1,130 @@
+symptoms:
+  - read returned a value that was rolled back
+  - uncommitted data visible
+  - aborted or intermediate data read
+  - checker finds anomalies of isolation
+  - transactions see parts of others
+  - snapshot or repeatable read is violated
+  - uncommitted value appears and vanishes
+  - transaction reads data of another that was not committed
+  - reader sees only part of a transaction
+  - a read misses one of two writes of a transaction
+  - fractured reads
+  - read of uncommitted data
+  - isolation level is violated
+  - write skew or anomalies at repeatable read
+  - snapshot shows half of a transaction
+  - aborted write is visible
+  - value read and later rolled back
+  - read sees a value that was never committed
+  - long fork
+  - transactions observe each other halfway
+  - a query returns rows of a transaction in progress
+  - repeatable read is not repeatable
+  - two reads in one transaction differ
+  - phantom rows
+  - a read-only transaction sees an impossible state
+  - snapshot isolation anomaly
+  - prefix of a transaction is visible
+  - read committed is violated
+  - sum of all balances is not constant
+  - reads of several rows do not fit together
+  - balance check gives another total
+  - a rejected write becomes visible later
+  - writes that failed on some replicas are not rolled back
+  - query shows a row that was never committed
+  - another session sees my changes before I commit
+  - report contained an order that was rolled back a moment later
+  - reading within a transaction gives values of an unfinished one
+  - sum over two accounts is wrong while a transfer is in progress
+  - data appeared and was gone again after the other side aborted
+  - phantom rows from an aborted transaction
+  - isolation is broken, half of a transaction is visible
+  - second select in the same transaction returns something else
+  - reader gets a value that the writer took back
+  - snapshot contains part of a later transaction
+  - consumer reads records of a transaction that was aborted
+  - two selects in one transaction do not fit together
+  - uncommitted insert can be seen by others
+  - jepsen finds reads of aborted writes
+  - read committed returns data of a running transaction
+  - consumers see records before the transaction is finished
+  - report counts rows that were never committed
+  - fractured reads in the consistency test
+  - read skew in a snapshot isolation test
+  - an abandoned commit leaves its row visible
+  - standby shows a change that was undone on the primary
+  - intermediate state of a batch can be queried
+accounts:
+  - The report counts an order that was rolled back later.
+  - I can see rows of a transaction that hasn't been committed.
+  - 'The other session reads half of the transfer: money has left one account and isn''t on the other yet.'
+  - The consumer gets records of an aborted transaction.
+  - The file was read while it was being written, so only its first part was there.
+  - The value I read never officially existed.
+  - During the import users see incomplete data.
+  - Read uncommitted was the default, and the sums were wrong.
+  - The reader sees the new header and the old body.
+  - The backup contains a state in the middle of a change.
+  - The sum over all accounts is not constant while transfers are running.
+  - The job started with a configuration which was only half written.
+  - The other connection sees the row before I have committed.
+  - With read uncommitted the dashboard shows payments that were never made.
+  - The sum of both accounts is wrong for a moment in the middle of the transfer.
+  - The consumer isn't set to read_committed and handles records of transactions that were aborted.
+  - A reader opens the file while it's still being uploaded and gets half of it.
+  - The first half of the query sees the state before the change, the second half the state after it.
+  - The index shows documents of a batch which was then rolled back.
+  - The backup has the order but not its items.
+  - The exporter reads the table during the reload and writes an empty file.
+  - 'Raft: a value was read that was later not committed, it had been only on the leader.'
+  - Snapshot isolation is violated, the checker finds G1a.
+  - 'Config reload in the middle of writing: it reads a truncated file.'
+  - It read something that was taken back a moment later.
+  - The report contains figures that were never final.
+  - Others see my changes before I have finished.
+  - A half-written file was processed.
+  - It used data from an operation that failed in the end.
+  - If the producer waits a little before it aborts, our consumer gets the message anyway, although it should only see committed ones.
+  - By default our stream job also counts records that the sender had withdrawn in the end, so the totals are too high.
+  - The Go service reads more records than the console tool with read-committed; the surplus all belongs to batches that the producer had cancelled.
+  - Flink rolled back its checkpoint, and the records of that attempt still turned up in our reader.
+  - Of three transactions the second was cancelled, but the reader hands us the records of all three.
+  - A script picks up the exported JSON files as soon as they appear, and now and then it fails on one that ends in the middle of a line.
+  - Under load a GET sometimes throws a JSON parse error. A few milliseconds later the same file is perfectly fine.
+  - The test polls the log that the child process is appending to, and once in fifty runs it stumbles on half a line.
+  - If I press save in the camera's web page just when the daemon starts, it complains that the settings file is broken; looking at it, it isn't.
+  - Opening the trace while the program is still running crashes the viewer at the last record.
+  - The worker began building a workspace whose creation had failed and been undone; there is no such row in the database.
+  - Creating the user fails in the end and nobody is there in the list, but the person had already received the mail to set a password.
+  - The terminal reported a paid ticket, so we handed out the goods, and a second later came the message that this payment had never gone through.
+  - If I open my profile while my scores are still being imported, the page crashes because half of the things it refers to aren't there yet.
+  - The import broke off with an error, yet the analysts were already working with the first few thousand events from it.
+  - The export holds a session whose workspace is missing; somebody was just creating both when I pressed the button.
+  - We restored last night's backup, and there are order lines that point to orders which aren't in the other table.
+  - Backup ran while the load job was writing. In the restored database there are rows of a transaction that the system has never heard of.
+  - Two accounts with 10 each and transfers between them all day. Once in a while a client reads a total of 17.
+  - All accounts together always hold 50000, but while transfers are running my reader sometimes adds them up to 49160.
+  - I count the rows twice within one transaction, and the second time there are exactly fifty more, the size of the batch that another connection is just storing.
+  - We only move money from one account to another, nothing fails, and the dashboard's total is 97 one moment and 103 the next.
+  - The same report asked for twice in one transaction gives two different turnovers when somebody is loading data at that time.
+  - I drop a two-hour video into the watched folder, and the editing program imports it after ten seconds, as a clip that doesn't play.
+  - A customer uploads 2 GB, and our sync copies the file to the other server as soon as its name is there, with a fraction of the content.
+  - The notification of a new clip comes at the start of the render and not at its end; importing it then freezes the editor.
+  - We refill the price table inside a transaction. Visitors of the shop see an empty list until it's done.
+  - The queue's counter reports messages that nobody has sent in the end, and receivers wake up for them in vain.
+  - To get rid of deadlocks we read without locks now, and the booking page showed a course as full whose last booking was cancelled in the same moment.
+  - After I'd changed the remote view so that it doesn't wait for locks, the copied table has sales that don't exist in the original.
+  - Our package mirror needs twenty minutes to publish. Machines that update in that time complain that the lists don't match their checksums.
+  - I updated just as they were putting out a release, and the package list was four bytes longer than the index next to it said.
+  - The measuring station takes a minute to export its data, and our uploader has stored the file after ten seconds, with the end missing.
+  - On my slow laptop the stacking program grabs each new photo from the telescope too early and stumbles over a picture that's cut off.
+  - I drop a big spreadsheet into the folder, and the annotator says that the info sheet is missing. It's in there, at the end of the file.
+  - The printer shows a wrong file size, and so a wrong progress, when I put the model into the watched folder over the network.
+  - One agent was asked to summarise a module while another was rewriting it, and the summary describes a file that ends in the middle of a function.
+  - The name server reloaded its host list at the same second in which the list was being written, and knew only the first few hosts.
+  - We replace all thousand documents in one statement, over and over. A search in between finds sometimes 0, 155 or 566 of them.
+  - While the administrator rebuilds the index, our clerks see a form list with a third of the forms and think that the rest is lost.
+  - The shop got its welcome mail, but its registration had failed at the last step and there's no such shop.
+  - The producer took its batch back, and the reader on the other side has handled these records all the same.
+  - A command failed and everything was undone, yet the message "customer created" went out to the other services.

@@ -1,0 +1,86 @@
+symptoms:
+  - full resync in a loop
+  - replica asks for a full resync again as soon as the last one ends
+  - follower receives one snapshot after the other and never catches up
+  - snapshot is outdated when it arrives
+  - log is truncated while the snapshot is being sent
+  - new replica cannot be created because the log segment has been removed by the time the copy is done
+  - replication buffer overflows during every full sync
+  - leader sends the same snapshot over and over
+  - base backup takes longer than the log is kept
+  - full synchronisation starts again and again under write load
+  - partial resync is not possible for lack of backlog, every time
+  - the follower gets one snapshot after another and never catches up
+  - by the time the copy has arrived it is too old to go on from
+  - full sync starts over and over
+  - new replica downloads everything again each time
+accounts:
+  - The follower gets a snapshot, isn't finished in time, and gets another one.
+  - The new node starts the full copy over and over and never becomes a member.
+  - Each time the transfer has reached ninety percent it begins anew.
+  - By the time the replica has loaded the dump the log has moved on, so it needs the next dump.
+  - Full resynchronisation every few minutes.
+  - The state transfer fails on the joiner and is requested again at once.
+  - The replica asks the master for a complete copy again and again, and the master forks each time.
+  - The initial sync restarts from scratch after ten hours.
+  - Snapshots are sent to a member that can't use them, endlessly.
+  - The output buffer limit closes the connection in the middle of the sync and it starts again.
+  - It downloads the same checkpoint repeatedly.
+  - The leader is busy only with snapshots for one slow member.
+  - etcd sends a snapshot to the follower every few seconds, it never gets as far as normal replication.
+  - 'Redis: full resync from master, connection lost, full resync from master.'
+  - The follower's log is always too old when the snapshot has been installed.
+  - SST fails at the joiner, it restarts and asks for another state transfer.
+  - The replica needs longer for the dump than the oplog lasts, and the initial sync begins again.
+  - client-output-buffer-limit reached, replica dropped in the middle of the transfer, starts again.
+  - The joining broker downloads everything, fails on the last file and downloads everything again.
+  - Bootstrapping the replica never completes, each attempt starts at zero.
+  - 'Sync from peer: 98%... restarting.'
+  - Each time the receiver restarts while loading, the sender has to produce a new copy.
+  - Log is compacted faster than the slow follower can read.
+  - It copies everything, is too late, and copies everything again.
+  - The new replica has been loading for a week, always from the start.
+  - By the time the copy is there it's of no use any more.
+  - The full sync repeats itself without end.
+  - The leader has thrown away the entries that the follower would need after its snapshot.
+  - Each attempt ends shortly before the goal and the next one starts at zero.
+  - With our traffic the new replica of the 8 GB database never gets ready. The master saves a dump, sends it, drops the line for its full buffer, and saves the next.
+  - As long as few writes come in, the slave is all right. In the evening peak it's cut off, asks for everything, is cut off while loading, asks for everything.
+  - We've raised the buffer from 256 MB to 2 GB and the master still throws its slave out every five minutes and writes a fresh dump for it.
+  - The replica wanted only what it had missed, but the master keeps just 1 MB of that. So it gets the whole data set, and meanwhile misses more than 1 MB.
+  - 'After the upgrade the slave can''t be filled any more: at around 268 MB of waiting changes the connection ends and the transfer has to be done again.'
+  - A server that had been off for two days came back. The leader no longer has the entries it asks for and tries to hand it a whole state, in vain, again and again.
+  - One broker was too far back to use the state that was handed to it. Its neighbour offers entry 65, it wants 51, and so they go on for hours.
+  - For a week the log has repeated "pivot became stale, moving" every thirteen minutes, and each time the repair of the state begins at the root.
+  - Three days for the first part, 24 days for the second with no end. By the time I have patched one state, the network is at another.
+  - My classic node aims at a block, fetches what belongs to it, learns that it's too old by then and aims at a newer one. The hardware is more than enough.
+  - Block download shows 100% since Sunday. The other line says that fourteen thousand nodes are pending, goes to nearly zero, and is at fourteen thousand again.
+  - I was offline for some months, and now it's throwing away what it has fetched every quarter of an hour to fetch a more recent one.
+  - It downloads states for twelve hours and then nothing more comes, as the others have deleted what belongs to the block I started from. So I begin with a later one.
+  - On the test network the quick sync ends after a day. On the main one, with a block every two seconds, our machines are never through with it.
+  - Three weeks ago a fresh sync took one day. Now I'm on my third attempt, and whichever version I use it hangs around in the healing phase for ever.
+  - Cloning the big database takes all night. In the morning the standby starts, needs a log file of yesterday evening, it's gone, and I can clone it again.
+  - The copy for the second server runs for hours and fails at the very end because the logs written since its start have been deleted; then the keeper begins a new copy.
+  - One of the two database pods has been "still starting up as a standby" for days. What it needs next was already cleaned away on the primary.
+  - The second pod is re-created from a copy, can't go on from there since the first has removed those files in the meantime, and gets re-created.
+  - 'Loading 500 GB and copying at the same time doesn''t work: after three hours the copy ends with a missing log file and the job starts over.'
+  - Two nodes are fine, the third is at its four-hundredth attempt to fetch all the data from them.
+  - After a short restart it didn't use the thousands of chunks it had; there was a newer state on offer and it counts from zero again.
+  - 'Nobody can finish making a snapshot: with the short history we keep, the state is pruned before all accounts are in, and the next attempt fares no better.'
+  - In the cluster with much data the replicas report "down" by turns. Each of them asks for changes from an offset that the master has just dropped, and waits for the next dump.
+  - Of our four masters one is always loading the data of another. As soon as it's through, the next connection has run over its limit and needs everything too.
+  - In a test of a few minutes a single range was applied as a whole 73 times on node 4.
+  - A new copy is sent over, and while it's under way the log behind it is shortened, so that it must be sent once more.
+  - A third of the CPU goes into packing up the same nine ranges; one of them has been packed almost ten thousand times since the log was rotated.
+  - Moving the range to another store fails since its log is too large by then, it's tried again at once, five times, and the log only gets larger.
+  - Our state takes longer to send and restore than the leader needs for ten thousand further writes, so a restarted server is never let back in.
+  - I restart a pod for twenty seconds, and it always needs complete copies in place of the few changes it has missed, also when hardly anything is written.
+  - After a short break the replica needs everything. The dump freezes the master, roles are swapped, and now the former master needs everything from the new one.
+  - Every second the leader offers its whole state to the three followers and each refuses; the single entries that they'd need are gone.
+  - Since the upgrade a restarted replica of our 24 GB shard is disconnected shortly before it has it all, and asks for it again.
+  - 'We load a lot of data, and the new copy that should relieve the busy node never gets ready: "stale, generate again", for an hour now.'
+  - The part that is to be moved splits so often that none of the files sent for it can be used, and they fill the disk.
+  - The node that was down can't take so many files at once, drops some, and the leader has to write all of these anew, until our queries are throttled.
+  - A customer's leader sends one broker the same big file in a tight loop, and the broker can't accept it.
+  - Copying the tables and building the indexes takes so long that the changes made since the start are overwritten by then, and I can copy once more.
+  - The node was off for a good while. Since then it aims at a recent state, the aim moves on before everything is there, and it never gets in step.

@@ -1,0 +1,98 @@
+symptoms:
+  - two agents claimed the same task
+  - two workers pick the same job at the same time
+  - one task is assigned to two agents
+  - both workers saw the task as free and started it
+  - a job is executed by two daemons because of a race
+  - optimistic locking lets two claims through
+  - version check is missing when a task is claimed
+  - claim is read first and written later without a condition
+  - several agents work on one ticket without knowing of each other
+  - work is done twice because the claim is not atomic
+  - two pull requests for one task by different agents
+  - two workers took the same job from the table
+  - both agents started on the same ticket
+  - a free slot was given to two clients
+  - selecting and marking the row are two steps and someone came in between
+  - two machines process one item at the same time
+accounts:
+  - Two workers do the same job at the same time.
+  - Both agents took the same ticket and wrote two solutions.
+  - The job was picked up by a second runner while the first one was still at it.
+  - The lock expired during the long task, so another process began with it too.
+  - The cron job runs on both servers and they get in each other's way.
+  - select for update was missing and so two processes got the same row.
+  - Two pods process the same file from the bucket.
+  - A message became visible again while it was still being worked on, and a second consumer took it.
+  - The build ran twice in parallel on two machines.
+  - Both instances believe that partition 4 is theirs.
+  - Two subagents were given the same part of the work.
+  - The booking was assigned to two drivers.
+  - Each scheduler starts the workflow, so it's there twice.
+  - Both schedulers picked up the same DAG run, and the task was executed by two workers in parallel.
+  - The visibility timeout ran out during processing, hence a second worker started with the same job.
+  - 'GET the next open job, then UPDATE it to taken: two workers can get the same one in between.'
+  - The Redis lock had a TTL of 30 seconds and the job took 45.
+  - Quartz fires the trigger on both nodes.
+  - After the rebalance the old owner still works on the partition that has been given to the new one.
+  - Two runners check out the same build.
+  - Both replicas of the operator create the backup at the same time.
+  - Two agents were woken by the same ticket and each opened a pull request for it.
+  - The nightly import was running on two servers and the rows got mixed.
+  - The worker was thought dead and its task given away, but it was only slow and completed it as well.
+  - Two drivers were sent to the same customer.
+  - A second instance took over the singleton while the first was still active.
+  - The leader assigned one shard to two nodes.
+  - Both looked for the next free job, both found number 17, and both did it.
+  - There was no lock between reading the list and marking the entry.
+  - Two workers grabbed the same row.
+  - The ticket was free when each of the two agents looked, and so each of them took it.
+  - Two cron daemons, one script, two backups at the same time.
+  - Two instances of the service start up and both run the migration.
+  - Two processes began with the same upload, the result is garbled.
+  - The same order is picked by two people in the warehouse as the screen did not show that it was taken.
+  - With more than one runner some pipelines are executed by two of them.
+  - The lease was too short for the job and the next one thought that it was free.
+  - Both subagents chose the same file to work on.
+  - After scaling to two replicas each reminder is handled by both.
+  - The flag that says "taken" is written too late.
+  - We start 200 array jobs on the cluster. For some keys two of them report "reserved" and compute the same result side by side.
+  - The less is left to do, the more often two of my daemons fetch the same record before either has set it to locked.
+  - With two task workers on one SQLite file, the log shows the same task number beginning in both within a millisecond.
+  - Some of our WordPress jobs run on two servers simultaneously though each entry has a "running" state that should prevent it.
+  - I started a second delivery worker by hand to speed things up, and customers received the warning about their certificate from both.
+  - Two processes report on one and the same task, each thinking that it's been given to it.
+  - Group leaders get three attendance reminders in the same second, one from each web server as it turns out. Started by hand it's one.
+  - On my laptop the nightly function runs once, on the hosting platform twice at the same moment. I only ever scheduled it once.
+  - Since we've scaled the annotation service to four, project owners are reminded four times a day.
+  - The morning briefing is written by three agents in parallel in three new sessions, exactly as many as we have copies of the app.
+  - Every mail leaves our village server four times. We have four web processes, maybe that's connected.
+  - With three main nodes the ten-minute workflow is executed twice each time. Restarting all of them helped.
+  - There's one scheduler entry, once a minute, and the log says "starting" twice, a few milliseconds apart.
+  - Someone scaled the scheduler to three for safety, and now invoices that should be created once a month exist three times.
+  - Five pull requests are waiting for me and they're byte for byte the same; each agent had begun with that task for itself.
+  - Within seven minutes two bots repaired the same error from the same alert, and their changes touch the same three lines.
+  - Three fixing agents chose the notification bug from the list, each for two dollars, since it's listed as open until one of them is merged.
+  - Issue 1942 was taken by two contributors eight minutes apart. Both got their approval before anyone noticed.
+  - I spent an evening on the lock screen bug, sent my patch, and found that four others had been working on it at the same time.
+  - Our triage bot notes that somebody is already on it, and then writes a solution of its own anyway.
+  - With several developer agents I see more than one of them start on the same file although the work had been divided.
+  - Checking the DNS of all domains takes longer than five minutes here, and then a second worker begins to check them as well.
+  - A task of ours needs over an hour. After sixty minutes another process starts it from the beginning while the first is still busy.
+  - Simulations run for two days; on the second day I find the same one on a second machine. With a sleep of some minutes it doesn't happen.
+  - Some customers get their weekly report twice, when the archiving from cron and the one from the browser happen to overlap.
+  - Both servers paused for garbage collection, and both came out of it convinced that the nightly job was theirs.
+  - If the task is very quick, the second pod, whose clock is a moment later, runs it right after the first did.
+  - Two teachers reserved the projector at the same second, both saw the green confirmation, and one of them stood there without it.
+  - I had two clients in my waiting room for the 10 o'clock appointment, both with a confirmation mail.
+  - When tickets go on sale, seat 14C is sometimes sold to two people who pay at the same time.
+  - Two members arrived this morning with a valid booking for the same desk.
+  - The auditorium was promised to the drama club and the robotics club for the same evening; the requests came in within a second.
+  - Two customers pick the last window of the day, and the technician has to be in two gardens at 4 pm.
+  - The calendar shows two confirmed calls at 15:00 with the same adviser, entered three seconds after one another.
+  - At the racing simulator two visitors were given rig number 2 for the same hour, one by the chat and one at the counter.
+  - My colleague and I both pressed "resume" on the failed workflow before a worker had fetched it, and it's running twice now.
+  - In busy hours two visitors can both choose the 14:30 slot, as it only disappears once one of them has sent the form.
+  - The issue is five days old and has four pull requests by now, each made as if there were no other.
+  - The main branch breaks, and minutes later there are two fixes for it from two agents.
+  - One of my daily scheduled prompts has run exactly twice on each of the last thirty days, and both runs do the whole work.
