@@ -55,7 +55,11 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [/^pino$/, /^(cli\.ts|app\/(server\.ts|commands\/|tools\/))/, 'only the entry layers log'],
   [/^(picocolors|cli-progress)$/, /^(cli\.ts|app\/commands\/)/, 'color is for terminals'],
   [/^@observablehq\//, /^pages\/browser\//, 'charts are drawn in the browser'],
-  [/^yaml$/, /^catalog\/patterns\//, 'the built program parses no YAML'],
+  [
+    /^js-yaml$/,
+    /^(catalog\/patterns\/read-yaml|state\/read\/yaml)\.ts$/,
+    'only catalog sources and snapshots are YAML',
+  ],
   [/^better-sqlite3$/, /^memory\/store\//, 'only the store uses SQL'],
   [
     /^env-paths$/,

@@ -1,8 +1,8 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { load } from 'js-yaml';
 import { describe, expect, it } from 'vitest';
-import { parse } from 'yaml';
 import { z } from 'zod';
 import { TOOLS } from '../src/app/tools/index.ts';
 import { parseInput } from '../src/app/tools/parse-input.ts';
@@ -152,7 +152,7 @@ describe('SKILL.md', () => {
   it('has the front matter that hosts read, within their limits', () => {
     const { name, description } = z
       .strictObject({ name: z.string(), description: z.string() })
-      .parse(parse(head));
+      .parse(load(head));
     expect(name).toBe('distributed-systems-debugging');
     expect(description.length).toBeLessThanOrEqual(1024);
   });

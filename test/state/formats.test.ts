@@ -3,7 +3,6 @@ import fc from 'fast-check';
 import { dump } from 'js-yaml';
 import { create } from 'tar';
 import { describe, expect, it } from 'vitest';
-import { stringify } from 'yaml';
 import { compareState } from '../../src/index.ts';
 import { parseJsonDocuments } from '../../src/state/read/json.ts';
 import { parseYamlDocuments } from '../../src/state/read/yaml.ts';
@@ -185,7 +184,7 @@ describe('the fast path for YAML', () => {
       .flatMap((value) => [
         dump(value),
         dump(value, { seqNoIndent: true, flowLevel: 2 }).replaceAll('\n', '\r\n'),
-        stringify(value, { indent: 4 }),
+        dump(value, { indent: 4, quoteStyle: 'double' }),
       ]);
     expect(dumps.filter(check).length).toBeGreaterThan(dumps.length / 2);
   });

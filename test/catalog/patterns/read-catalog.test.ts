@@ -77,7 +77,12 @@ describe('names file, line, entry and key', () => {
       SIGNALS.replace("silent: ['connection accepted']", 'silent: []'),
       'cases.silent: needs at least one near miss',
     ],
-    [SIGNALS.replace('- signal', '- signal: ['), 'signals/a.yaml: '],
+    [SIGNALS.replace('- signal', '- signal: ['), 'signals/a.yaml:3:3: deficient indentation'],
+    [SIGNALS.replace('about: peer', 'tone: good'), 'signals/a.yaml:5:3: duplicated mapping key'],
+    [
+      SIGNALS + SIGNALS.replace("['connection accepted']", "\n      - accepted\n      - ''"),
+      'signals/a.yaml:22: entry 2 (connection-refused), cases.silent[1]: must not be empty',
+    ],
   ])('%#', (text, problem) => {
     const problems = problemsOf({ 'signals/a.yaml': text });
     expect(problems.join('\n')).toContain(problem);

@@ -3,8 +3,8 @@ import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import { loadAll } from 'js-yaml';
 import { onTestFinished } from 'vitest';
-import { parse } from 'yaml';
 import type { startKubernetes } from './kubernetes.ts';
 import { serverFolder } from './process.ts';
 
@@ -52,7 +52,7 @@ export async function replayRecording(
       }),
     );
   }
-  for (const { metadata, involvedObject, ...event } of parse(read('events.yaml'))?.items ?? []) {
+  for (const { metadata, involvedObject, ...event } of loadAll(read('events.yaml'))[0]?.items ?? []) {
     const { kind, name, uid } = involvedObject;
     await cluster.addEvent(scenario, { kind, name, uid: uids.get(uid) ?? uid }, event);
   }
