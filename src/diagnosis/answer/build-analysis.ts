@@ -2,7 +2,7 @@ import { randomBytes } from 'node:crypto';
 import type { Omission } from '../../common/omission.ts';
 import { profileTemplates } from '../baseline/template-stats.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import { emptyLogs, emptyLogWarnings } from '../evidence/log-coverage.ts';
+import { emptyLogs } from '../evidence/log-coverage.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { listEvents } from '../explain/event-list.ts';
 import { isSerious } from '../explain/verdict.ts';
@@ -28,6 +28,7 @@ import { logEndings, summarize } from './summary.ts';
 import { templateReport } from './template-report.ts';
 import {
   colocatedProgramWarnings,
+  emptyLogWarnings,
   missingLogWarnings,
   outOfRangeWarnings,
   truncatedLogWarnings,

@@ -26,9 +26,6 @@ import type { Node } from '../topology/node.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { lastRecord } from './summary.ts';
 
-/** The note on the line that says why a process exited. */
-const EXIT_ERROR_NOTE = 'error before exit';
-
 const CRASHES = new Set(['node-crash', 'crash-loop']);
 /** The number of findings for which a file is read again. */
 const MAX_REREAD = 3;
@@ -76,7 +73,7 @@ export async function readExitErrors(
     if (first === undefined) continue;
     const listed = context.changes.find(({ sample }) => placeOf(sample.quote) === placeOf(first));
     found.set(finding, {
-      lines: [{ ...first, note: EXIT_ERROR_NOTE }, ...more],
+      lines: [{ ...first, note: 'exit-error' }, ...more],
       summary: listed && quoteRecord(listed.sample, EXIT_ERROR_CHARS),
     });
   }

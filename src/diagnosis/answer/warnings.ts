@@ -4,7 +4,7 @@ import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { findNeighbors } from '../evidence/colocated.ts';
-import type { ClusterEvidence } from '../evidence/evidence.ts';
+import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
 import { contains, type Interval } from '../evidence/time.ts';
 import { candidateTitle } from '../explain/explain.ts';
 import type { Ranked } from '../ranking/rank.ts';
@@ -92,6 +92,18 @@ function lateLogWarnings(activity: ClusterEvidence['activity']): string[] {
 }
 
 const WHY_OWN_LOG = 'only it shows whether the process kept running, paused, was stopped or crashed.';
+
+const MAX_EMPTY_LOGS = 4;
+
+/** A warning about empty logs, because their nodes may appear nowhere else in the answer. */
+export function emptyLogWarnings(empty: readonly EmptyLog[]): string[] {
+  if (empty.length === 0) return [];
+  const named = empty.slice(0, MAX_EMPTY_LOGS).map(({ file }) => file);
+  const more = empty.length > MAX_EMPTY_LOGS ? ` and ${empty.length - MAX_EMPTY_LOGS} more` : '';
+  return [
+    `${named.join(', ')}${more}: empty. If a process should log there, check whether it ever started or logs elsewhere.`,
+  ];
+}
 
 const MAX_PROGRAMS = 6;
 const MAX_NAME_CHARS = 40;

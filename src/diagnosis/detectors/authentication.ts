@@ -8,7 +8,7 @@ import { endsOf, isError } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isPublicAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
-import { type Candidate, type Detector, ramp } from './detector.ts';
+import { type Candidate, type Detector, ramp, term } from './detector.ts';
 import {
   isExcerpt,
   type StatedFault,
@@ -36,7 +36,7 @@ const REJECTED: StatedFault = {
     afterOutage: endsOutage(episode, timeline),
   }),
   data: ({ episode, culprit }) => ({
-    what: episode.every(({ signal }) => signal === 'tls-failure') ? 'TLS handshakes' : 'logins',
+    what: term(episode.every(({ signal }) => signal === 'tls-failure') ? 'tls-handshakes' : 'logins'),
     others: distinct(episode.flatMap(endsOf)).filter((node) => node !== culprit && hasOwnLog(node)),
   }),
 };

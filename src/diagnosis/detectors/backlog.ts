@@ -4,6 +4,7 @@ import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '.
 import { isStalled } from '../facts/cross-stream/queues.ts';
 import type { StreamExcerpt } from '../facts/excerpt.ts';
 import type { Pace } from '../facts/fact.ts';
+import type { Note } from '../facts/note.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
@@ -16,7 +17,7 @@ import {
   ramp,
   WEIGHT,
 } from './detector.ts';
-import { labeledPairs, nodesNamed } from './fact-candidate.ts';
+import { nodesNamed, pairsOf } from './fact-candidate.ts';
 
 /** A queue that grew between two services, measured by the message IDs in their logs, and what held it up. */
 export const backlog: Detector = {
@@ -86,7 +87,7 @@ function measureQueue(
     paces.map(({ stream }) => stream),
   );
   const senders = nodesNamed(timeline, queue.senders);
-  const pairs = labeledPairs(queue, ['sent', 'processed late, sent in']);
+  const pairs = pairsOf(queue, 'late-processing');
   const sumOf = (key: 'done' | 'expected'): number =>
     Math.round(paces.reduce((sum, pace) => sum + pace[key], 0));
   const endsEarly = (node: Node): boolean =>
@@ -110,10 +111,8 @@ function measureQueue(
     affected: [...senders, ...nodesNamed(timeline, queue.downstream)],
     interval: { startMs, endMs: outcome === 'growing' ? undefined : endMs },
     evidence: [
-      ...queue.unprocessed.flatMap((line) =>
-        citeStreamLine(timeline, line, WEIGHT.key, 'sent, never processed'),
-      ),
-      ...pairs.flatMap(([, processed]) => citeStreamLine(timeline, processed, WEIGHT.key)),
+      ...queue.unprocessed.flatMap((line) => citeStreamLine(timeline, line, WEIGHT.key, 'never-processed')),
+      ...pairs.flatMap(({ lines: [, processed] }) => citeStreamLine(timeline, processed, WEIGHT.key)),
     ],
     pairs,
     support: depth,
@@ -141,7 +140,7 @@ function retriesAtHead(
   consumers: readonly Node[],
   isStopped: boolean,
 ): EvidenceLine[] {
-  if (stuckAt) return citeStreamLine(timeline, stuckAt.first, WEIGHT.cause, 'first attempt');
+  if (stuckAt) return citeStreamLine(timeline, stuckAt.first, WEIGHT.cause, 'first-attempt');
   const errors = factsOf(timeline, 'burst').filter(
     (burst) =>
       burst.level === 'error' &&
@@ -159,7 +158,7 @@ function citeStreamLine(
   timeline: ClusterTimeline,
   { stream, ...line }: StreamExcerpt,
   weight: number,
-  note?: string,
+  note?: Note,
 ): EvidenceLine[] {
   return nodesNamed(timeline, [stream]).flatMap((node) => citeLine(line, node, weight, note));
 }

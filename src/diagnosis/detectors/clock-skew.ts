@@ -132,8 +132,8 @@ function steppedClock(timeline: ClusterTimeline, node: Node, steps: readonly Ste
 function citeStep({ node, jumpMs, excerpts }: Step): Candidate['evidence'] {
   const [before, after]: readonly (Excerpt | undefined)[] = excerpts;
   return [
-    ...citeLine(before, node, WEIGHT.key, 'last line before the clock jump'),
-    ...citeLine(after, node, WEIGHT.cause, `the clock jumped ${jumpMs < 0 ? 'back' : 'forward'}`),
+    ...citeLine(before, node, WEIGHT.key, 'before-jump'),
+    ...citeLine(after, node, WEIGHT.cause, jumpMs < 0 ? 'jumped-back' : 'jumped-forward'),
   ];
 }
 
@@ -154,7 +154,7 @@ function temporaryOffset(timeline: ClusterTimeline, fact: FactOf<'clock-offset'>
     {
       pattern: 'clock-skew',
       message: { id: 'offset', data: { offsetMs, other: fact.other, pairs: fact.pairs } },
-      ...fromFact(fact, ['on one clock', 'on another clock, same ID as']),
+      ...fromFact(fact, 'clock-offset'),
       features: {
         large: ramp(offsetMs, CLOCK_TOLERANCE_MS, AFTERMATH_MS),
         waiting: isSlower ? 1 : ramp(waits.length, 1, 5),

@@ -185,7 +185,7 @@ function racingUpdates(timeline: ClusterTimeline, fact: FactOf<'same-before'>): 
   );
   return [
     {
-      ...fromFact(fact, ['one update', 'starts from the same value as']),
+      ...fromFact(fact, 'lost-update'),
       pattern: 'lost-update',
       message: { id: 'racing-updates', data: { conflicts, key: keyField, field: beforeField } },
       culprits: distinct(evidence.map((line) => line.node)),

@@ -69,7 +69,7 @@ function templateOf({ observer, templateId }: Observation): string {
 function repeatedIds(timeline: ClusterTimeline, fact: FactOf<'duplicate'>): Candidate[] {
   const { ids, extra, field } = fact;
   if (ids < MIN_IDS) return [];
-  const base = fromFact(fact, ['first occurrence', 'duplicate of']);
+  const base = fromFact(fact, 'duplicate');
   const redeliveries = linesDuring(timeline, REDELIVERED, fact);
   const timeouts = linesDuring(timeline, ['request-timeout'], fact).filter(({ subjects }) =>
     subjects.includes(fact.node),
@@ -138,7 +138,10 @@ function unhandledIds(timeline: ClusterTimeline, fact: FactOf<'missing-answer'>)
       },
       culprits: isSenderSpecific && senders.length > 0 ? senders : [node],
       affected: [node, ...senders],
-      evidence: base.evidence.map((line) => ({ ...line, note: `never reached ${node.name}` })),
+      evidence: base.evidence.map((line) => ({
+        ...line,
+        note: { kind: 'never-reached', receiver: node.name },
+      })),
       support: missing,
       features: {
         many: ramp(missing, MIN_IDS, MANY_IDS),
@@ -158,7 +161,7 @@ function outOfOrder(timeline: ClusterTimeline, fact: FactOf<'out-of-order'>): Ca
   const { node, late, among, places, field, sentBy } = fact;
   // Requests are numbered when they start and logged when they end.
   if (node.datesByRequest || (sentBy === undefined && isRequestName(field))) return [];
-  const base = fromFact(fact, ['arrived first', 'belongs before']);
+  const base = fromFact(fact, 'reordering');
   const reported = linesDuring(timeline, ['message-reordered'], fact);
   return [
     {
@@ -186,7 +189,7 @@ function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'late-transfer'>):
   const isSameTime = (other: NodeFact): boolean => other.node === node && overlap(other, fact);
   return [
     {
-      ...fromFact(fact, ['sent', 'arrival of']),
+      ...fromFact(fact, 'late-arrival'),
       pattern: 'message-delay',
       message: {
         id: 'late-arrivals',

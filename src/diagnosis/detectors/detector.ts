@@ -1,7 +1,8 @@
 import type { NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import type { Interval } from '../evidence/time.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
+import type { Contrast, Excerpt } from '../facts/excerpt.ts';
+import type { Note, PairKind } from '../facts/note.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 
@@ -28,8 +29,7 @@ export interface Candidate {
   readonly onset?: Onset | undefined;
   /** All lines that it explains. Those with the highest weight are quoted. */
   readonly evidence: readonly EvidenceLine[];
-  /** Pairs of lines that are evidence only together, such as an id and its repetition; the earlier line first. */
-  readonly pairs?: readonly (readonly [PairedLine, PairedLine])[] | undefined;
+  readonly pairs?: readonly Pair[] | undefined;
   /** The number of supporting records, if it is higher than the evidence shows. */
   readonly support?: number | undefined;
   /** What was observed for and against it: booleans, or numbers from 0 to 1. */
@@ -60,13 +60,34 @@ export interface Onset {
 
 /** Values for a message's placeholders. A sentence is left out if one of its values is undefined, false or empty. */
 export type MessageData = Readonly<
-  Record<string, string | number | boolean | Node | readonly Node[] | Excerpt | undefined>
+  Record<string, string | number | boolean | Node | readonly Node[] | Excerpt | Phrase | undefined>
 >;
 
-/** One line of a pair, with the name of the node that wrote it. */
-export type PairedLine = Excerpt & { readonly stream: string };
+/** A value that takes words of its own, which `explain/phrases.ts` has. A string is only for text from a log. */
+export type Phrase =
+  | { readonly phrase: 'term'; readonly term: Term }
+  /** `otherwise` stands in if none of the ids can be shown. */
+  | { readonly phrase: 'ids'; readonly ids: readonly string[]; readonly otherwise?: Term }
+  | { readonly phrase: 'servers'; readonly names: readonly string[]; readonly hasMore: boolean };
 
-/** A line that supports a candidate. `note` is a short label for a line whose text does not show why it is quoted. */
+export type Term =
+  | 'tls-handshakes'
+  | 'logins'
+  | 'reload'
+  | 'restart'
+  | 'rollout'
+  | 'version'
+  | 'progress'
+  | 'unnamed-server'
+  | 'unnamed-field';
+
+/** Two lines that are evidence only together, such as an id and its repetition. */
+export interface Pair {
+  readonly kind: PairKind;
+  readonly lines: Contrast;
+}
+
+/** A line that supports a candidate. */
 export interface EvidenceLine extends Excerpt {
   readonly node: Node;
   /** One of `WEIGHT`. */
@@ -89,7 +110,7 @@ export const WEIGHT = {
 } as const;
 
 /** An observation as evidence. */
-export function cite(observation: Observation, weight: number, note?: string): EvidenceLine {
+export function cite(observation: Observation, weight: number, note?: Note): EvidenceLine {
   const { file, quoted = observation, untimed, writtenMs, timeMs, observer } = observation;
   return {
     file,
@@ -119,7 +140,7 @@ export function citeLine(
   excerpt: Excerpt | undefined,
   node: Node,
   weight: number,
-  note?: string,
+  note?: Note,
 ): EvidenceLine[] {
   return excerpt === undefined ? [] : [{ ...excerpt, node, weight, ...(note !== undefined && { note }) }];
 }
@@ -127,6 +148,16 @@ export function citeLine(
 /** The sample lines of a structural fact as evidence. */
 export function citeFact({ excerpts, node }: NodeFact, weight: number): EvidenceLine[] {
   return excerpts.flatMap((excerpt) => citeLine(excerpt, node, weight));
+}
+
+/** A fixed term as message data. */
+export function term(id: Term): Phrase {
+  return { phrase: 'term', term: id };
+}
+
+/** Ids from a log as message data. */
+export function idList(ids: readonly string[]): Phrase {
+  return { phrase: 'ids', ids };
 }
 
 /** Marks a candidate as one that any other fault at the same time explains. */

@@ -1,6 +1,7 @@
 import { distinct } from '../../common/collections.ts';
 import { CLOCK_TOLERANCE_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
 import { excerptOf } from '../facts/excerpt.ts';
+import type { Note } from '../facts/note.ts';
 import type { Attempt, WorkerPool } from '../facts/tasks.ts';
 import type { Period } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
@@ -69,8 +70,8 @@ function candidateOf(timeline: ClusterTimeline, pool: WorkerPool, node: Node, id
       affected: peers,
       interval: { startMs: idle.startMs, endMs: idle.endMs < timeline.endMs ? idle.endMs : undefined },
       evidence: [
-        ...citeAttempt(last, node, 'its last task'),
-        ...(peer ? citeAttempt(meanwhile.at(-1), peer, 'a peer still works') : []),
+        ...citeAttempt(last, node, 'last-task'),
+        ...(peer ? citeAttempt(meanwhile.at(-1), peer, 'peer-works') : []),
       ],
       support: meanwhile.length,
       features: { holdsTask },
@@ -98,7 +99,7 @@ function looksHealthy(
   );
 }
 
-function citeAttempt(attempt: Attempt | undefined, node: Node, note: string): EvidenceLine[] {
+function citeAttempt(attempt: Attempt | undefined, node: Node, note: Note): EvidenceLine[] {
   const record = attempt?.last.record;
   return citeLine(record && excerptOf(record.file, record.event), node, WEIGHT.key, note);
 }

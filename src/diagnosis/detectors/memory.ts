@@ -3,7 +3,7 @@ import { isAboutChildProcess } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { type Candidate, cite, citeFact, type Detector, ramp, WEIGHT } from './detector.ts';
-import { labeledPairs } from './fact-candidate.ts';
+import { pairsOf } from './fact-candidate.ts';
 import { exitsDuring, type StatedFault, statedFaults } from './stated-fault.ts';
 
 type Growth = FactOf<'growth'>;
@@ -95,7 +95,7 @@ function leakOf(growth: Growth, timeline: ClusterTimeline): Candidate {
     affected: [],
     interval: { startMs, endMs: fellBack || hasLeveledOff ? endMs : undefined },
     evidence: citeFact(growth, WEIGHT.key),
-    pairs: labeledPairs(growth, ['before the growth', 'higher than']),
+    pairs: pairsOf(growth, 'growth'),
     features: {
       growth: ramp(to / from, MIN_GROWTH.factor, CLEAR_FACTOR),
       monotone: ramp(monotone, MIN_GROWTH.monotone, 1),

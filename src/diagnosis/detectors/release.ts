@@ -14,6 +14,7 @@ import {
   type Detector,
   type EvidenceLine,
   ramp,
+  term,
   WEIGHT,
 } from './detector.ts';
 import { type Rollout, rolloutsOf } from './rollouts.ts';
@@ -189,8 +190,7 @@ function candidateOf(
     message: {
       id: 'since-change',
       data: {
-        change:
-          first.kind === 'reload' ? 'configuration reload' : first.kind === 'restart' ? 'restart' : 'rollout',
+        change: term(first.kind === 'reload' || first.kind === 'restart' ? first.kind : 'rollout'),
         from: first.version?.from,
         to: first.version?.to,
         writers,
@@ -201,7 +201,7 @@ function candidateOf(
     affected: writers,
     interval: { startMs: first.startMs, endMs: endOf(timeline, [{ timeMs: lastMs }]) },
     evidence: [
-      ...(first.line ? [cite(first.line, WEIGHT.key, 'the change')] : []),
+      ...(first.line ? [cite(first.line, WEIGHT.key, 'change')] : []),
       ...failures.flatMap(({ evidence }) => evidence),
     ],
     features,

@@ -175,7 +175,7 @@ function staleVersions(fact: FactOf<'stale-version'>): Candidate {
   return {
     pattern: 'stale-read',
     message: { id: 'older-versions', data: { stale, among, field } },
-    ...fromFact(fact, ['newer version', 'older version than']),
+    ...fromFact(fact, 'stale-version'),
     support: stale,
     features: { repeats: ramp(stale, 2, 20) },
   };

@@ -1,10 +1,11 @@
 import type { Fall, Regression } from '../evidence/coordination/progress.ts';
 import type { Divergence } from '../evidence/coordination/replica-states.ts';
 import { factsOf } from '../evidence/evidence.ts';
-import type { StreamExcerpt } from '../facts/excerpt.ts';
+import type { Contrast } from '../facts/excerpt.ts';
+import type { PairKind } from '../facts/note.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { type Candidate, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
-import { labeledPairs, listIds, nodesNamed, type PairNotes } from './fact-candidate.ts';
+import { type Candidate, citeLine, type Detector, idList, ramp, term, WEIGHT } from './detector.ts';
+import { nodesNamed, pairsOf } from './fact-candidate.ts';
 
 /** State that the records themselves show to be wrong: replicas that differ at one version, and values that go back. */
 export const sharedState: Detector = {
@@ -15,8 +16,6 @@ export const sharedState: Detector = {
     ...timeline.coordination().regressions.flatMap((one) => fallingValue(timeline, one)),
   ],
 };
-
-type Pair = readonly [StreamExcerpt, StreamExcerpt];
 
 const MAX_CITED_PAIRS = 50;
 const MANY = 10;
@@ -32,7 +31,7 @@ function divergentReplicas(timeline: ClusterTimeline, divergence: Divergence): C
   const outliers = conflicts.flatMap((conflict) => conflict.outliers);
   const replicas = outliers.map(({ replica }) => replica);
   const named = nodesNamed(timeline, replicas);
-  const cited = citePairs(timeline, conflicts, ['one replica', 'same version, other data than']);
+  const cited = citePairs(timeline, conflicts, 'divergence');
   return [
     {
       ...cited,
@@ -43,9 +42,9 @@ function divergentReplicas(timeline: ClusterTimeline, divergence: Divergence): C
           count: conflicts.length,
           total: conflicts.length + agreed,
           agreed,
-          field: listIds([field]) || 'value',
-          replicas: listIds(replicas),
-          objects: listIds(conflicts.map(({ object }) => object)),
+          field: { phrase: 'ids', ids: [field], otherwise: 'unnamed-field' },
+          replicas: idList(replicas),
+          objects: idList(conflicts.map(({ object }) => object)),
         },
       },
       culprits:
@@ -77,7 +76,7 @@ function fallingValue(
   const isStaleRead =
     !isStated && factsOf(timeline, 'stale-version').some((fact) => fact.templateId === templateId);
   if (first === undefined || (measure === 'version' && (isReordered || isStaleRead))) return [];
-  const cited = citePairs(timeline, falls, ['before', 'lower than']);
+  const cited = citePairs(timeline, falls, 'regression');
   return [
     {
       ...cited,
@@ -85,12 +84,12 @@ function fallingValue(
       message: {
         id: 'went-down',
         data: {
-          what: measure === 'version' ? 'a version' : 'progress',
+          what: term(measure === 'version' ? 'version' : 'progress'),
           count: falls.length,
           before: String(first.from),
           after: String(first.to),
           rises,
-          objects: listIds(falls.map(({ object }) => object)),
+          objects: idList(falls.map(({ object }) => object)),
         },
       },
       culprits: cited.affected,
@@ -113,8 +112,8 @@ function spansRestart(timeline: ClusterTimeline, { lines: [before, after] }: Fal
 /** What a candidate takes from pairs of lines in time order. */
 function citePairs(
   timeline: ClusterTimeline,
-  cases: readonly { readonly lines: Pair }[],
-  notes: PairNotes,
+  cases: readonly { readonly lines: Contrast }[],
+  kind: PairKind,
 ): Pick<Candidate, 'affected' | 'interval' | 'evidence' | 'pairs' | 'support'> {
   const pairs = cases.map(({ lines }) => lines);
   const affected = nodesNamed(
@@ -132,7 +131,7 @@ function citePairs(
       const node = affected.find(({ name }) => name === stream);
       return node ? citeLine(line, node, i < 4 ? WEIGHT.key : WEIGHT.context) : [];
     }),
-    pairs: labeledPairs({ contrasts }, notes),
+    pairs: pairsOf({ contrasts }, kind),
     support: 2 * pairs.length,
   };
 }

@@ -151,8 +151,6 @@ function opensWithStart({ excerpts }: StreamScan): boolean {
   return excerpts.all().some(({ signal, line }) => line <= OPENING_LINES && START_SIGNALS.includes(signal));
 }
 
-const MAX_NAMED = 4;
-
 /**
  * The empty logs of nodes that have no other log: `db1.log` next to `db2.log`, or everything under `db1/`, but not
  * `db1.err` next to `db1.log`.
@@ -165,16 +163,6 @@ export function emptyLogs(files: readonly Pick<LogFile, 'name' | 'bytes'>[]): Em
     if (place.endsWith('/') && written.has(place.slice(0, -1))) return [];
     return { file: first.name, owner: place.split('/').findLast((part) => part !== '') ?? place };
   });
-}
-
-/** A warning about empty logs, because their nodes may appear nowhere else in the answer. */
-export function emptyLogWarnings(empty: readonly EmptyLog[]): string[] {
-  if (empty.length === 0) return [];
-  const named = empty.slice(0, MAX_NAMED).map(({ file }) => file);
-  const more = empty.length > MAX_NAMED ? ` and ${empty.length - MAX_NAMED} more` : '';
-  return [
-    `${named.join(', ')}${more}: empty. If a process should log there, check whether it ever started or logs elsewhere.`,
-  ];
 }
 
 /** A file's folder, or for a top-level file its name up to the first dot. */

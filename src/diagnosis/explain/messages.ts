@@ -1,16 +1,17 @@
 import { maxBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
-import type { Candidate, EvidenceLine, MessageData } from '../detectors/detector.ts';
+import type { Candidate, EvidenceLine, MessageData, Phrase } from '../detectors/detector.ts';
 import { placesOf } from '../evidence/evidence.ts';
 import { lineCount } from '../timeline/episodes.ts';
 import { listNames } from '../topology/node.ts';
 import { amount, clock, duration, during, quoteMessage, size, when } from './format.ts';
+import { describePhrase } from './phrases.ts';
 import { matchedWords } from './quotes.ts';
 
 /** `<name>`, `<name:format>` or `<name:count:noun>`. A flag, `<name?>` or `<!name?>`, prints nothing. */
 const PLACEHOLDER = /<(!?)([a-z][a-zA-Z]*)(\?|:[^<>]{1,60})?>/g;
 /** These begin with a lowercase word, which is capitalized at the start of a sentence. */
-const PHRASES = new Set(['onset', 'during', 'lines']);
+const CAPITALIZED = new Set(['onset', 'during', 'lines']);
 
 const NUMBER_FORMATS: Readonly<Record<string, (value: number) => string>> = {
   duration,
@@ -39,7 +40,8 @@ export function render(template: string, candidate: Candidate, extra: MessageDat
   const data = { ...candidate.message.data, ...extra };
   let isComplete = true;
   const text = template.replace(PLACEHOLDER, (_, not: string, name: string, suffix = '', at: number) => {
-    const value = name in data ? data[name] : (BUILT_IN[name] ?? (() => candidate.features[name]))(candidate);
+    const given = name in data ? data[name] : (BUILT_IN[name] ?? (() => candidate.features[name]))(candidate);
+    const value = typeof given === 'object' && 'phrase' in given ? describePhrase(given) : given;
     if (suffix === '?') {
       isComplete &&= (Array.isArray(value) ? value.length > 0 : Boolean(value)) === (not === '');
       return '';
@@ -47,7 +49,7 @@ export function render(template: string, candidate: Candidate, extra: MessageDat
     const shown = show(value, suffix.slice(1));
     isComplete &&= shown !== '';
     const isFirst = template.slice(0, at).replace(/<!?\w+\?>/g, '') === '';
-    return isFirst && PHRASES.has(name) ? shown.charAt(0).toUpperCase() + shown.slice(1) : shown;
+    return isFirst && CAPITALIZED.has(name) ? shown.charAt(0).toUpperCase() + shown.slice(1) : shown;
   });
   return isComplete ? text : undefined;
 }
@@ -57,7 +59,7 @@ export function renderAll(templates: string | readonly string[] | undefined, can
   return [templates ?? []].flat().flatMap((template) => render(template, candidate) ?? []);
 }
 
-function show(value: MessageData[string], format: string): string {
+function show(value: Exclude<MessageData[string], Phrase>, format: string): string {
   if (value === undefined || typeof value === 'boolean') return '';
   if (typeof value === 'string') return value;
   if (typeof value === 'number') {

@@ -1,12 +1,14 @@
 import { maxBy } from '../../common/collections.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
-import type { EvidenceLine, PairedLine } from '../detectors/detector.ts';
+import type { EvidenceLine, Pair } from '../detectors/detector.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { Node } from '../topology/node.ts';
+import { describeNote, describePair } from './notes.ts';
 
 /** A line to quote. */
-export interface Quote extends Excerpt {
+export interface Quote extends Omit<Excerpt, 'note'> {
+  readonly note?: string | undefined;
   /** The name of the node that wrote it. */
   readonly writer: string;
   /** The first line of its record, if it is a later one. */
@@ -37,13 +39,8 @@ export function matchedWords(
 }
 
 /** The lines to quote, best first: pairs, then the other lines by weight, preferring those that add something. */
-export function chooseQuotes(
-  evidence: readonly EvidenceLine[],
-  pairs: readonly (readonly PairedLine[])[],
-): Quote[] {
-  // The later line of a pair comes first: its note refers to the other.
-  const paired = pairs.slice(0, MAX_PAIRS).flatMap((pair) => pair.toReversed());
-  const chosen = eachOnce(paired.map(({ stream, ...line }) => ({ ...line, writer: stream, weight: 0 })));
+export function chooseQuotes(evidence: readonly EvidenceLine[], pairs: readonly Pair[]): Quote[] {
+  const chosen = eachOnce(pairs.slice(0, MAX_PAIRS).flatMap(pairQuotes));
   const singles = evidence
     .toSorted((a, b) => b.weight - a.weight)
     .slice(0, MAX_CONSIDERED)
@@ -61,10 +58,19 @@ export function chooseQuotes(
   return chosen;
 }
 
+/** The later line of a pair comes first: its note refers to the other. */
+function pairQuotes(pair: Pair): Omit<Weighted, 'shape'>[] {
+  const notes = describePair(pair);
+  return pair.lines
+    .map(({ stream, ...line }, i) => ({ ...line, note: notes[i], writer: stream, weight: 0 }))
+    .reverse();
+}
+
 function toQuote(line: EvidenceLine): Omit<Weighted, 'shape'> {
-  const { node, observation, head = observation?.head, ...rest } = line;
+  const { node, note, observation, head = observation?.head, ...rest } = line;
   return {
     ...rest,
+    note: note && describeNote(note),
     writer: node.name,
     head,
     words: matchedWords(line),

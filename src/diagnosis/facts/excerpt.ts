@@ -1,5 +1,6 @@
 import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
+import type { Note } from './note.ts';
 
 /** A quoted log line. `text` is a verbatim part of it, at most 800 characters. */
 export interface Excerpt {
@@ -7,8 +8,7 @@ export interface Excerpt {
   line: number;
   timeMs: number | undefined;
   text: string;
-  /** Why it is quoted, if the text does not make that obvious. */
-  note?: string | undefined;
+  note?: Note | undefined;
   /** The line of its stack trace that names the exception, if it was kept. */
   errorLine?: Excerpt | undefined;
 }

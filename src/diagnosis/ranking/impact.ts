@@ -85,7 +85,7 @@ function examine({ candidate }: Scored): {
   writers: number;
 } {
   const lines = candidate.evidence.toSorted((a, b) => b.weight - a.weight).slice(0, MAX_LINES_EXAMINED);
-  const paired = candidate.pairs?.flat() ?? [];
+  const paired = candidate.pairs?.flatMap(({ lines }) => lines) ?? [];
   // A continuation line has the level of its record.
   const samples = lines.map((line) => {
     const sample = parseSample(line);

@@ -48,7 +48,9 @@ export function scoreCandidate(
     Math.min(1, Math.max(0, sum)) *
     (isKeywordOnly ? DISCOUNT.keywords : 1) *
     (isChronic ? DISCOUNT.chronic : 1);
-  const isTimed = [...evidence, ...pairs.flat()].some(({ timeMs }) => timeMs !== undefined);
+  const isTimed = [...evidence, ...pairs.flatMap(({ lines }) => lines)].some(
+    ({ timeMs }) => timeMs !== undefined,
+  );
   const nodes = distinct(culprits, affected);
   return { candidate, detector, timeline, pattern, spec, nodes, score, isKeywordOnly, isChronic, isTimed };
 }

@@ -144,10 +144,8 @@ function wasBusy({ activity }: ClusterTimeline, { node, startMs, incarnation }: 
 export function citeExit({ downtime: { node, incarnation }, reports, sideEffects }: Exit): EvidenceLine[] {
   const { endLine, lastLine, next } = incarnation;
   return [
-    ...(endLine
-      ? [cite(endLine, WEIGHT.cause)]
-      : citeLine(lastLine, node, WEIGHT.key, 'last line before it went down')),
-    ...(next?.startLine ? [cite(next.startLine, WEIGHT.supporting, 'it starts again')] : []),
+    ...(endLine ? [cite(endLine, WEIGHT.cause)] : citeLine(lastLine, node, WEIGHT.key, 'before-down')),
+    ...(next?.startLine ? [cite(next.startLine, WEIGHT.supporting, 'restart')] : []),
     ...citeAll(reports, WEIGHT.supporting),
     ...citeAll(sideEffects, reports.length > 0 ? WEIGHT.context : WEIGHT.supporting),
   ];

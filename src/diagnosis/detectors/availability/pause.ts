@@ -117,8 +117,8 @@ function citeGap({ node, downtime, onResume }: Silence): EvidenceLine[] {
   const problems = onResume.filter((line) => line.tone === 'bad' && !showsLostTime(line));
   return [
     ...citeAll(onResume.filter(showsLostTime), WEIGHT.cause),
-    ...citeLine(downtime?.before, node, WEIGHT.key, 'last line before the gap'),
-    ...citeLine(downtime?.after ?? onResume[0], node, WEIGHT.key, 'first line after the gap'),
+    ...citeLine(downtime?.before, node, WEIGHT.key, 'before-gap'),
+    ...citeLine(downtime?.after ?? onResume[0], node, WEIGHT.key, 'after-gap'),
     ...citeAll(problems, WEIGHT.supporting),
   ];
 }

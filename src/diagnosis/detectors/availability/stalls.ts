@@ -106,8 +106,8 @@ function sharedStall(timeline: ClusterTimeline, group: readonly Silence[]): Cand
       interval,
       evidence: [
         ...group.flatMap(({ node, downtime }) => [
-          ...citeLine(downtime?.before, node, WEIGHT.key, 'last line before the gap'),
-          ...citeLine(downtime?.after, node, WEIGHT.key, 'first line after the gap'),
+          ...citeLine(downtime?.before, node, WEIGHT.key, 'before-gap'),
+          ...citeLine(downtime?.after, node, WEIGHT.key, 'after-gap'),
         ]),
         ...citeAll(timeouts, WEIGHT.supporting),
       ],

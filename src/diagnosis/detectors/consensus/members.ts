@@ -82,7 +82,7 @@ function ofDowntime(downtime: Downtime, losses: readonly ContactLoss[]): Absence
   const { endLine, lastLine } = downtime.incarnation;
   const last = endLine
     ? [cite(endLine, WEIGHT.key)]
-    : citeLine(lastLine, node, WEIGHT.supporting, 'last line');
+    : citeLine(lastLine, node, WEIGHT.supporting, 'last-line');
   return [{ node, kind: 'down', startMs, endMs, evidence: [...last, ...evidence] }];
 }
 

@@ -82,7 +82,7 @@ function overlappingTerms(
       interval: { startMs, endMs: endLine?.timeMs },
       evidence: [
         ...citeAll(term.lines, WEIGHT.key),
-        ...(before?.lines.slice(0, 1) ?? []).map((line) => cite(line, WEIGHT.key, 'previous leader')),
+        ...(before?.lines.slice(0, 1) ?? []).map((line) => cite(line, WEIGHT.key, 'previous-leader')),
         ...(endLine ? [cite(endLine, WEIGHT.key)] : []),
         ...citeAll(conflicts, WEIGHT.key),
         ...citeAll(lost, WEIGHT.context),

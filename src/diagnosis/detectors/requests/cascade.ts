@@ -194,8 +194,8 @@ function silentCallees(timeline: ClusterTimeline): Candidate[] {
         interval: intervalOf(timeline, period),
         evidence: [
           ...own.flatMap(({ node, before, after }) => [
-            ...citeLine(before, node, WEIGHT.key, 'last line before the silence'),
-            ...citeLine(after, node, WEIGHT.key, 'first line after the silence'),
+            ...citeLine(before, node, WEIGHT.key, 'before-silence'),
+            ...citeLine(after, node, WEIGHT.key, 'after-silence'),
           ]),
           ...citeAll(timeouts.lines, WEIGHT.key),
         ],

@@ -9,7 +9,7 @@ import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { baseName } from '../../topology/names.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
-import { labeledPairs } from '../fact-candidate.ts';
+import { pairsOf } from '../fact-candidate.ts';
 import {
   calleeOrObserver,
   calleesOf,
@@ -223,7 +223,7 @@ function latencySpike(timeline: ClusterTimeline, group: readonly Slowness[]): Ca
     affected: [...nodesOf(group), ...accessLogs.map(({ node }) => node)],
     interval: intervalOf(timeline, period),
     evidence: [...citeSymptoms(group, own), ...accessLogs.flatMap((fact) => citeFact(fact, WEIGHT.context))],
-    pairs: measured?.fact && labeledPairs(measured.fact, ['typical', 'slower than']),
+    pairs: measured?.fact && pairsOf(measured.fact, 'slowdown'),
     support: totalOf(group),
     features,
     caveats: { nonspecific: !isSlowItself || features.stopped },

@@ -5,7 +5,15 @@ import { upstreamsOf } from '../../timeline/dependencies.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { serviceCalled } from '../../topology/names.ts';
 import { listNames, type Node } from '../../topology/node.ts';
-import { type Candidate, citeFact, type Detector, type MessageData, WEIGHT } from '../detector.ts';
+import {
+  type Candidate,
+  citeFact,
+  type Detector,
+  type MessageData,
+  type Phrase,
+  term,
+  WEIGHT,
+} from '../detector.ts';
 import {
   type AccessFact,
   groupConcurrent,
@@ -97,14 +105,19 @@ function upstreamCandidates(
   group: readonly BadRequests[],
 ): Candidate[] {
   const culprits = upstreamsOf(timeline, source);
-  const name = upstreamName(source, culprits);
-  const same = group.filter((fact) => upstreamName(fact, upstreamsOf(timeline, fact)) === name);
+  const upstream = upstreamOf(source, culprits);
+  const key = upstreamKey(timeline, source);
+  const same = group.filter((fact) => upstreamKey(timeline, fact) === key);
   const keptLogging = culprits.length > 0 && culprits.every((node) => logsDuring(timeline, node, source));
   return (UPSTREAM_PATTERNS[source.problem] ?? []).map((pattern, rank) => ({
     pattern,
     message: {
       id: 'upstream',
-      data: { ...describe(source), ...worstRoute(timeline, source), upstream: name ?? 'a server' },
+      data: {
+        ...describe(source),
+        ...worstRoute(timeline, source),
+        upstream: upstream ?? term('unnamed-server'),
+      },
     },
     culprits,
     affected: group.map(({ node }) => node),
@@ -113,7 +126,7 @@ function upstreamCandidates(
     support: totalOf(group),
     features: {
       typical: rank === 0,
-      named: name !== undefined,
+      named: upstream !== undefined,
       rare: source.count < source.among * RARE_SHARE,
       keptLogging,
     },
@@ -121,18 +134,26 @@ function upstreamCandidates(
   }));
 }
 
-/** The backend by the name of its node, otherwise as the access log spells it. */
-function upstreamName(
-  { service, servers, healthyServers }: AccessFact,
-  nodes: readonly Node[],
-): string | undefined {
-  if (nodes.length > 0) return listNames(nodes);
-  return (healthyServers.length === 0 && serviceCalled(service)) || listOf(servers);
+/** The backend by its nodes, otherwise as the access log spells it. */
+function upstreamOf(fact: AccessFact, nodes: readonly Node[]): readonly Node[] | Phrase | undefined {
+  return nodes.length > 0 ? nodes : serverList(loggedNames(fact));
 }
 
-function listOf(names: readonly string[]): string | undefined {
-  const more = names.length > MAX_NAMES ? ' and others' : '';
-  return names.length === 0 ? undefined : names.slice(0, MAX_NAMES).join(', ') + more;
+function loggedNames({ service, servers, healthyServers }: AccessFact): readonly string[] {
+  const called = healthyServers.length === 0 && serviceCalled(service);
+  return called ? [called] : servers;
+}
+
+/** Equal for facts whose backends a message would name alike. */
+function upstreamKey(timeline: ClusterTimeline, fact: AccessFact): string {
+  const names = loggedNames(fact);
+  const listed = names.slice(0, MAX_NAMES).join() + (names.length > MAX_NAMES ? '+' : '');
+  return listNames(upstreamsOf(timeline, fact)) || listed;
+}
+
+function serverList(names: readonly string[]): Phrase | undefined {
+  if (names.length === 0) return undefined;
+  return { phrase: 'servers', names: names.slice(0, MAX_NAMES), hasMore: names.length > MAX_NAMES };
 }
 
 /** The nodes that served the requests: the upstreams if the log names any, otherwise its writer. */
@@ -152,7 +173,7 @@ function describe(fact: AccessFact): MessageData {
     tookMs,
     usualMs,
     retried: retried || undefined,
-    healthy: listOf(healthyServers),
+    healthy: serverList(healthyServers),
   };
 }
 
@@ -215,7 +236,7 @@ function rejections(timeline: ClusterTimeline): Candidate[] {
     const culprits = serversOf(timeline, fact);
     return {
       pattern,
-      message: { id: 'rejected-requests', data: { ...describe(fact), server: upstreamName(fact, culprits) } },
+      message: { id: 'rejected-requests', data: { ...describe(fact), server: upstreamOf(fact, culprits) } },
       culprits,
       affected: [fact.node],
       interval: intervalOf(timeline, fact),

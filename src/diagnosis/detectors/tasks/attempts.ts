@@ -1,20 +1,21 @@
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { excerptOf } from '../../facts/excerpt.ts';
+import type { Note } from '../../facts/note.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
-import { citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
-import { listIds, nodesNamed } from '../fact-candidate.ts';
+import { citeLine, type EvidenceLine, idList, type Phrase, WEIGHT } from '../detector.ts';
+import { nodesNamed } from '../fact-candidate.ts';
 
 // Queries on the task ledger. An attempt is one time that a worker held a task.
 
 const MAX_QUOTED_ATTEMPTS = 4;
-const LAST_LINE_NOTES: Readonly<Record<Attempt['outcome'], string>> = {
-  done: 'completes the task',
-  failed: 'fails the task',
-  expired: 'the claim expires',
-  open: 'last mention of the task',
-  other: 'last mention of the task',
+const LAST_LINE_NOTES: Readonly<Record<Attempt['outcome'], Note>> = {
+  done: 'task-done',
+  failed: 'task-failed',
+  expired: 'claim-expired',
+  open: 'task-last-seen',
+  other: 'task-last-seen',
 };
 
 /** The attempts at each task of a pool, in time order. */
@@ -51,13 +52,13 @@ export function citeAttempts(timeline: ClusterTimeline, attempts: readonly Attem
     const weight = i < MAX_QUOTED_ATTEMPTS ? WEIGHT.key : WEIGHT.context;
     return distinct([taken, last]).flatMap(({ stream, record }, step) => {
       const node = nodes.get(stream);
-      const note = step === 0 ? 'takes the task' : LAST_LINE_NOTES[outcome];
+      const note = step === 0 ? 'task-taken' : LAST_LINE_NOTES[outcome];
       return node ? citeLine(excerptOf(record.file, record.event), node, weight, note) : [];
     });
   });
 }
 
-/** `job-1, job-2, job-3 and 4 more`. */
-export function listTasks(attempts: readonly Attempt[]): string {
-  return listIds(attempts.map(({ id }) => id));
+/** The tasks of some attempts as message data. */
+export function listTasks(attempts: readonly Attempt[]): Phrase {
+  return idList(attempts.map(({ id }) => id));
 }

@@ -51,7 +51,7 @@ function stalledCounter(fact: FactOf<'no-progress'>): Candidate[] {
   const countsAttempts = !isFailureName(growing) && gaugeKind(growing) !== 'backlog';
   return [
     {
-      ...fromFact(fact, ['start of the stall', 'no progress since']),
+      ...fromFact(fact, 'no-progress'),
       pattern: 'livelock',
       message: { id: 'stalled-counter', data: { growing, stuck, grownBy } },
       features: { countsAttempts },

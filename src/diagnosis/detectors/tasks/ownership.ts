@@ -8,8 +8,8 @@ import type { Episode } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
-import { asNonspecific, type Candidate, citeLine, ramp, WEIGHT } from '../detector.ts';
-import { fromFact, labeledPairs, listIds, nodesNamed } from '../fact-candidate.ts';
+import { asNonspecific, type Candidate, citeLine, idList, ramp, WEIGHT } from '../detector.ts';
+import { fromFact, nodesNamed, pairsOf } from '../fact-candidate.ts';
 import { type StatedFault, statedFaults } from '../stated-fault.ts';
 import {
   attemptsByTask,
@@ -193,7 +193,7 @@ function overlappingClaims(
           count: overlaps.length,
           total: tasks.length,
           tasks: listTasks(attempts),
-          workers: listIds(attempts.map(({ worker }) => worker)),
+          workers: idList(attempts.map(({ worker }) => worker)),
           twice: twice > 0 && twice,
           after: afterMs,
           usual: isLate && pool.usualMs,
@@ -203,7 +203,7 @@ function overlappingClaims(
       affected: distinct(workersOf(timeline, attempts), nodesMentioning(timeline, attempts)),
       interval: { startMs, endMs },
       evidence: citeAttempts(timeline, attempts),
-      pairs: labeledPairs({ contrasts }, ['first claim', 'claims the same task as']),
+      pairs: pairsOf({ contrasts }, 'double-claim'),
       features: {
         many: ramp(overlaps.length, MIN_OVERLAPS, 10 * MIN_OVERLAPS),
         exclusive,
@@ -230,7 +230,7 @@ function sharedIds(timeline: ClusterTimeline, fact: FactOf<'shared-id'>): Candid
       Math.abs((timeline.activity.get(peer)?.firstMs ?? Infinity) - startMs) <= MIN_OUTAGE_MS);
   return [
     {
-      ...fromFact(fact, ['first with this ID', 'same ID as']),
+      ...fromFact(fact, 'same-id'),
       pattern: 'task-double-claim',
       message: { id: 'shared-ids', data: { ids, field, apart: apartMs } },
       culprits: workers,
@@ -269,7 +269,7 @@ function orphans(timeline: ClusterTimeline, pool: WorkerPool, held: readonly Aba
           count: held.length,
           total: attemptsByTask(pool).length,
           tasks: listTasks(held),
-          workers: listIds(held.map(({ worker }) => worker)),
+          workers: idList(held.map(({ worker }) => worker)),
           exit: first.exitMs,
           idle: untilMs - startMs,
           usual: pool.usualMs,

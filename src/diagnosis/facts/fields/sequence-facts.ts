@@ -1,7 +1,8 @@
 import { median } from '../../../common/statistics/quantile.ts';
+import type { Excerpt } from '../excerpt.ts';
 import type { OutOfOrderFact, SequenceHoleFact } from '../fact.ts';
 import { groupEpisodes } from '../time-bins.ts';
-import type { Hole, LateArrival, Sequence } from './sequence.ts';
+import type { LateArrival, Sequence } from './sequence.ts';
 
 const MIN_VALUES = 30;
 const MIN_LATE = 5;
@@ -49,7 +50,7 @@ function reordering(
     endMs: last.timeMs,
     excerpts: episode
       .slice(0, 8)
-      .map(({ excerpt, value, passedBy }) => ({ ...excerpt, note: `${value} after ${passedBy}` })),
+      .map(({ excerpt, value, passedBy }) => ({ ...excerpt, note: { kind: 'overtaken', value, passedBy } })),
     late: episode.length,
     among,
     places,
@@ -80,7 +81,9 @@ export function findSequenceHoles(
     let missing = 0;
     for (const hole of episode) missing += hole.to - hole.from + 1;
     const excerpts = episode
-      .flatMap((hole) => (hole.after === undefined ? [] : { ...hole.after, note: lacking(hole) }))
+      .flatMap(({ after, from, to }): Excerpt[] =>
+        after ? [{ ...after, note: { kind: 'after-hole', from, to } }] : [],
+      )
       .slice(0, 8);
     const shared = {
       startMs: Math.min(first.fromMs, first.toMs),
@@ -95,8 +98,4 @@ export function findSequenceHoles(
   }
   if (within > (sequence.count / density) * MAX_HOLEY) return [];
   return facts.slice(0, MAX_EPISODES);
-}
-
-function lacking({ from, to }: Hole): string {
-  return `${from === to ? from : `${from} to ${to}`} missing before it`;
 }

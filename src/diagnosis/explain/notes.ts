@@ -1,0 +1,66 @@
+import type { Pair } from '../detectors/detector.ts';
+import type { LineRole, Note, PairKind } from '../facts/note.ts';
+
+const ROLES: Readonly<Record<LineRole, string>> = {
+  'last-line': 'last line',
+  'before-down': 'last line before it went down',
+  'exit-error': 'error before exit',
+  restart: 'it starts again',
+  'before-gap': 'last line before the gap',
+  'after-gap': 'first line after the gap',
+  'before-silence': 'last line before the silence',
+  'after-silence': 'first line after the silence',
+  recovery: 'recovery',
+  change: 'the change',
+  'previous-leader': 'previous leader',
+  'before-jump': 'last line before the clock jump',
+  'jumped-back': 'the clock jumped back',
+  'jumped-forward': 'the clock jumped forward',
+  'task-taken': 'takes the task',
+  'task-done': 'completes the task',
+  'task-failed': 'fails the task',
+  'claim-expired': 'the claim expires',
+  'task-last-seen': 'last mention of the task',
+  'last-task': 'its last task',
+  'peer-works': 'a peer still works',
+  'first-attempt': 'first attempt',
+  'never-processed': 'sent, never processed',
+};
+
+/** The note on the later line is followed by the place of the earlier one. */
+const PAIRS: Readonly<Record<PairKind, readonly [earlier: string, later: string]>> = {
+  'no-progress': ['start of the stall', 'no progress since'],
+  'double-claim': ['first claim', 'claims the same task as'],
+  'same-id': ['first with this ID', 'same ID as'],
+  divergence: ['one replica', 'same version, other data than'],
+  regression: ['before', 'lower than'],
+  growth: ['before the growth', 'higher than'],
+  'clock-offset': ['on one clock', 'on another clock, same ID as'],
+  'lost-update': ['one update', 'starts from the same value as'],
+  slowdown: ['typical', 'slower than'],
+  'stale-version': ['newer version', 'older version than'],
+  duplicate: ['first occurrence', 'duplicate of'],
+  reordering: ['arrived first', 'belongs before'],
+  'late-arrival': ['sent', 'arrival of'],
+  'late-processing': ['sent', 'processed late, sent in'],
+};
+
+/** The words for the note on a single line. */
+export function describeNote(note: Note): string {
+  if (typeof note === 'string') return ROLES[note];
+  switch (note.kind) {
+    case 'never-reached':
+      return `never reached ${note.receiver}`;
+    case 'overtaken':
+      return `${note.value} after ${note.passedBy}`;
+    case 'after-hole':
+      return `${note.from === note.to ? note.from : `${note.from} to ${note.to}`} missing before it`;
+  }
+}
+
+/** The notes on the lines of a pair. The later one refers to the earlier line, which a short answer may leave out. */
+export function describePair({ kind, lines: [earlier, later] }: Pair): [earlier: string, later: string] {
+  const [first, second] = PAIRS[kind];
+  const where = earlier.file === later.file ? '' : ` of ${earlier.stream}`;
+  return [first, `${second} line ${earlier.line}${where}`];
+}

@@ -1,0 +1,52 @@
+/** Why a line is quoted, if its text does not show that. `explain/notes.ts` has the words. */
+export type Note =
+  | LineRole
+  | { readonly kind: 'never-reached'; readonly receiver: string }
+  | { readonly kind: 'overtaken'; readonly value: number; readonly passedBy: number }
+  | { readonly kind: 'after-hole'; readonly from: number; readonly to: number };
+
+/** The notes that need no data. */
+export type LineRole =
+  // Processes
+  | 'last-line'
+  | 'before-down'
+  | 'exit-error'
+  | 'restart'
+  | 'before-gap'
+  | 'after-gap'
+  | 'before-silence'
+  | 'after-silence'
+  | 'recovery'
+  | 'change'
+  | 'previous-leader'
+  // Clocks
+  | 'before-jump'
+  | 'jumped-back'
+  | 'jumped-forward'
+  // Tasks and messages
+  | 'task-taken'
+  | 'task-done'
+  | 'task-failed'
+  | 'claim-expired'
+  | 'task-last-seen'
+  | 'last-task'
+  | 'peer-works'
+  | 'first-attempt'
+  | 'never-processed';
+
+/** What two lines show side by side. */
+export type PairKind =
+  | 'no-progress'
+  | 'double-claim'
+  | 'same-id'
+  | 'divergence'
+  | 'regression'
+  | 'growth'
+  | 'clock-offset'
+  | 'lost-update'
+  | 'slowdown'
+  | 'stale-version'
+  | 'duplicate'
+  | 'reordering'
+  | 'late-arrival'
+  | 'late-processing';
