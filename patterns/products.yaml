@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=products.schema.json
-# Product names, and the log phrases that identify nodes. See "Products" in README.md.
+# Product names, and the log phrases that identify nodes or capture a value. See "Products" in README.md.
 
 # Data stores come first and their helpers last. A server and the program that starts and stops it are one entry:
 # PostgreSQL and Patroni, Corosync and Pacemaker.
@@ -84,6 +84,18 @@ servers:
   - { name: keepalived, prefixes: [keepalived] }
 
 client_tools: [ctl, consumer, producer, connect, exporter, backup, dump, template, dashboards, application, '/cli(?:ent)?(?![a-z])/i']
+
+# Operating system programs. They keep logging whatever happens to the host's service.
+system_programs:
+  - '/^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|[\w-]{1,40}[-_]exporter|rsyslogd|sd-pam|u?mount|agetty|amazon-ssm-agent|google_guest_agent)\)?$/i'
+
+# Mail, monitoring and management agents. Most hosts run them, and few as their main service.
+agents:
+  - '/(?:^|\/)(?:postfix|exim4?|sendmail|collectd|telegraf|munin|monit|snmpd|fail2ban|zabbix_agent|nrpe|puppet|chef|salt-minion|filebeat|metricbeat|promtail|fluent-bit|datadog|chronyd|ntpd)(?![a-z])/i'
+
+# Units that ship with a distribution. Some fail every day.
+stock_units:
+  - '/fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/'
 
 companions: { sentinel: 26379, pgbouncer: 6432, patroni: 8008, proxysql: 6033 }
 
@@ -280,3 +292,51 @@ incidental_names:
     examples:
       - '"host":"db1,db2,db3"'
       - 'hosts=db1:5432,db2:5432'
+
+# Phrases that capture a value. Each example maps a text to the value in it.
+captures:
+  session:
+    # ZooKeeper servers refer to a client by this id.
+    - regex: '/ session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i'
+      examples:
+        'Session establishment complete, sessionid = 0x10001830d9b0002': '0x10001830d9b0002'
+  leader_address:
+    - regex: '/(?<![a-z])(?:master|primary|leader)(?: server: connection to server at "[\w.-]{1,60}" \(|[^\w\n]{1,8}(?:with address: \/)?)(<ipv4>(?:[: ]\d{2,5})?)/i'
+      examples:
+        'Connecting to MASTER 10.0.0.2:6379': '10.0.0.2:6379'
+        'primary server: connection to server at "db" (10.0.0.2), port 5432': '10.0.0.2'
+  leader_name:
+    - regex: '/(?<![a-z])to (?:master|primary|leader) ([a-z][\w.-]{0,120}:\d{2,5})(?!\w)/i'
+      examples:
+        'Connecting to MASTER cache-0.cache:6379': 'cache-0.cache:6379'
+  shard:
+    # Not `region=eu-west-1`, which is where a member runs.
+    - regex: '/(?<![a-z])(?:region(?![=:" ]{1,4}[a-z])|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["'']?([\w./-]{0,60}\d)/i'
+      examples:
+        'became leader region_id=42': '42'
+        'leader for partition orders-3': 'orders-3'
+        'group: g1': 'g1'
+    # A quorum queue of RabbitMQ.
+    - regex: '/(?<![a-z])queue ''([^'']{1,120})''/i'
+      examples:
+        'queue ''orders'' in vhost ''/'': detected a new leader': 'orders'
+  lock:
+    - regex: '/(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i'
+      examples:
+        'lock=orders': 'orders'
+        '"resource":"account/7"': 'account/7'
+    - regex: '/(?<![^\s"])([^\s"]{1,80}\d) is (?:held|locked) by/'
+      examples:
+        'account/7 is held by t-9': 'account/7'
+  lock_holder:
+    - regex: '/(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i'
+      examples:
+        'held by t-9': 't-9'
+        '"heldBy":"t-9"': 't-9'
+        'blocked by process 9': '9'
+  process:
+    - regex: '/process \d{1,8} \(([^)]{1,40})\)|(?:kernel|systemd\[1\]): (?:\[[ \d.]{3,20}\] )?([\w@.-]{1,80})[[:]/'
+      examples:
+        'Killed process 812 (etcd)': 'etcd'
+        'kernel: etcd[812]: segfault': 'etcd'
+        'systemd[1]: etcd.service: A process of this unit has been killed': 'etcd.service'

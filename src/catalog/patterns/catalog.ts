@@ -37,7 +37,7 @@ interface CompiledCatalog {
   calibration?: Calibration | undefined;
 }
 
-const FORMAT = 'dsdebug catalog 5';
+const FORMAT = 'dsdebug catalog 6';
 
 /** Serializes a catalog for `catalogFromJson`. */
 export function catalogToJson(catalog: Catalog): string {

@@ -54,6 +54,12 @@ const phrase = z.strictObject({
   examples: z.array(word).min(1).describe('Log text that it matches'),
 });
 
+const captures = (what: string) =>
+  z
+    .array(phrase.extend({ examples: z.record(word, word).describe('Log text → the value in it') }))
+    .default([])
+    .describe(what);
+
 /** Content of `patterns/products.yaml`. */
 export const productsFile = z
   .strictObject({
@@ -64,6 +70,9 @@ export const productsFile = z
     client_tools: terms
       .default([])
       .describe('Text in the name of a program that only uses the server that it is named after'),
+    system_programs: terms.default([]).describe('The syslog tags of operating system programs'),
+    agents: terms.default([]).describe('The names of mail, monitoring and management agents'),
+    stock_units: terms.default([]).describe('The names of systemd units that ship with a distribution'),
     companions: z
       .record(slug, port)
       .default({})
@@ -86,7 +95,19 @@ export const productsFile = z
       .default([])
       .describe('Phrases that capture the client of a request that the writer served'),
     incidental_names: z.array(phrase).default([]).describe('Text with names that the record is not about'),
+    captures: z
+      .strictObject({
+        session: captures("The writer's session id, by which servers refer to it"),
+        leader_address: captures('The address of the leader that the writer follows'),
+        leader_name: captures('The host and port of that leader, in a line without addresses'),
+        shard: captures('The shard, partition or replication group that a record is about'),
+        lock: captures('The lock that a record waits for'),
+        lock_holder: captures('Who holds that lock'),
+        process: captures('The process or unit that a kernel or systemd record is about'),
+      })
+      .prefault({})
+      .describe('Phrases that capture a value, by what the value is'),
   })
-  .describe('Product names and the log phrases that identify nodes');
+  .describe('Product names and the log phrases that identify nodes or capture a value');
 
 export type ProductsEntry = z.infer<typeof productsFile>;

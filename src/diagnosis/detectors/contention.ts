@@ -6,6 +6,7 @@ import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS 
 import { type Episode, endOf, episodesOf, lineCount, rangeOf } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
+import { capturedIn } from '../topology/products.ts';
 import { type Candidate, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
 import { fromFact, nodesNamed } from './fact-candidate.ts';
 import { type StatedFault, statedCandidate, statedEpisodes, statedFaults } from './stated-fault.ts';
@@ -94,14 +95,6 @@ interface Wait {
   readonly line: Observation;
 }
 
-/** The holder in `held by t-9`, `"heldBy":"t-9"` or `blocked by process 9`. */
-const HOLDER =
-  /(?:held|blocked|owned|locked|taken)[ _]?by"?[ :=]{1,3}"?(?:(?:process|transaction|txn|session|worker|client|owner|thread) )?([\w-]{1,40})/i;
-/** The lock in `lock=orders`, `"resource":"account/7"` or `account/7 is held by`. */
-const LOCK = [
-  /(?<![a-z])(?:resource|lock|key)(?:_?(?:name|id|key))?(?:": ?"|=)([^\s",]{1,80})/i,
-  /(?<![^\s"])([^\s"]{1,80}\d) is (?:held|locked) by/,
-];
 const MANY_WAITS = 30;
 const NAME = /[\w-]{1,40}/g;
 
@@ -121,9 +114,7 @@ function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
   const retries = placesOf(timeline.observations.find(['retry'], rangeOf(episode, QUIET_GAP_MS)));
   const isYielding =
     lines.filter((line) => retries.has(placeOf(line)) && !line.attrs.ms).length > lines.length / 2;
-  const locks = new Set(
-    lines.flatMap(({ text }) => LOCK.flatMap((pattern) => pattern.exec(text)?.[1] ?? [])),
-  );
+  const locks = new Set(lines.flatMap(({ text }) => capturedIn(text, 'lock')));
   return [
     {
       pattern: isYielding ? 'livelock' : 'distributed-deadlock',
@@ -147,7 +138,7 @@ function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
 /** The edges that some lines state. The waiter is the writer or another name in the line, and holds a lock itself. */
 function waitsIn(lines: readonly Observation[]): Wait[] {
   const held = lines.flatMap((line) => {
-    const holder = HOLDER.exec(line.text)?.[1];
+    const [holder] = capturedIn(line.text, 'lock_holder');
     return holder === undefined ? [] : [{ holder, line }];
   });
   const holders = new Set(held.map(({ holder }) => holder));

@@ -5,6 +5,7 @@ import { isStructuralSignal, NEW_PROCESS } from '../scan/excerpts.ts';
 import { isSupervisor, isSystemProgram, SYSTEMD } from '../scan/programs.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { SystemdUnits } from '../scan/systemd-units.ts';
+import { capturedIn, products } from '../topology/products.ts';
 import { ALONE, type ColocatedServers, findNeighbors, serviceWords } from './colocated.ts';
 import { placeOf, placesOf } from './evidence.ts';
 
@@ -121,19 +122,11 @@ function isSystemReport({ signal, program }: SignalExcerpt): boolean {
   return isSupervisor(program) && !isStructuralSignal(signal);
 }
 
-/** `Killed process 812 (etcd)`, `etcd[812]: segfault`, `etcd.service: A process of this unit has been killed`. */
-const PROCESS =
-  /process \d{1,8} \(([^)]{1,40})\)|(?:kernel|systemd\[1\]): (?:\[[ \d.]{3,20}\] )?([\w@.-]{1,80})[[:]/;
-
 /** The process or unit that a kernel or systemd record is about. Empty for other records. */
 function processIn(excerpt: SignalExcerpt): string {
-  const [, killed, first] = (isSystemReport(excerpt) && PROCESS.exec(excerpt.text)) || [];
-  return killed ?? first ?? '';
+  return isSystemReport(excerpt) ? (capturedIn(excerpt.text, 'process')[0] ?? '') : '';
 }
 
-/** Units that ship with a distribution. Some fail every day. */
-const STOCK_UNITS =
-  /fwupd|motd|apt-daily|logrotate|man-db|snapd|user@\d|session-\w{1,12}\.scope|fstrim|e2scrub|sysstat|certbot|ua-timer|packagekit|unattended-upgr|dnf-makecache/;
 const MIN_LETTERS = 4;
 const ROUTINE_EVENTS = new Set<UnitEvent | undefined>(['started', 'stopping']);
 const START_SIGNALS = new Set(['process-started', NEW_PROCESS]);
@@ -172,7 +165,7 @@ function serviceUnitTest(
   return (excerpt) => {
     const reported = messageOf(excerpt).toLowerCase();
     // systemd's `process-ready` lines are about its own sockets.
-    if (STOCK_UNITS.test(reported) || excerpt.signal === 'process-ready') return false;
+    if (products().isStockUnit(reported) || excerpt.signal === 'process-ready') return false;
     // Match only the unit's name. The rest is the same for all units: `Main process exited, code=exited, status=1`.
     const unit = unitOf(excerpt);
     const named = unit.toLowerCase() || reported;

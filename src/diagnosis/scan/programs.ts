@@ -5,9 +5,6 @@ import { hasMembershipSignals } from '../topology/machines.ts';
 import { type KnownServer, products, serverNamed } from '../topology/products.ts';
 import { SystemdUnits } from './systemd-units.ts';
 
-/** Operating system programs. They keep logging whatever happens to the host's service. */
-const SYSTEM_PROGRAM =
-  /^(?:\/usr\/s?bin\/|\()?(?:systemd(?:-[a-z-]{1,30})?|init|kernel|crond?|anacron|atd|sshd(?:-session)?|sudo|su|runuser|login|auditd?|audispd|dbus-(?:daemon|broker)|polkitd|snapd|dhclient|networkmanager|cloud-init|fwupd|packagekit|logrotate|smartd|irqbalance|multipathd|[\w-]{1,40}[-_]exporter|rsyslogd|sd-pam|u?mount|agetty|amazon-ssm-agent|google_guest_agent)\)?$/i;
 const LIFECYCLE_SIGNALS = new Set([...START_SIGNALS, 'process-stopping']);
 const MAX_PROGRAMS = 200;
 /** Fewer records show no regular pattern. */
@@ -49,7 +46,7 @@ export function isSupervisor(tag: string | undefined): boolean {
 
 /** Whether a syslog tag belongs to an operating system program. */
 export function isSystemProgram(tag: string | undefined): boolean {
-  return tag !== undefined && SYSTEM_PROGRAM.test(tag);
+  return tag !== undefined && products().isSystemProgram(tag);
 }
 
 /**
@@ -250,9 +247,6 @@ export interface ProgramStats {
   signals: ReadonlySet<string>;
 }
 
-/** Mail, monitoring and management agents. Most hosts run them, and few as their main service. */
-const KNOWN_AUXILIARY =
-  /(?:^|\/)(?:postfix|exim4?|sendmail|collectd|telegraf|munin|monit|snmpd|fail2ban|zabbix_agent|nrpe|puppet|chef|salt-minion|filebeat|metricbeat|promtail|fluent-bit|datadog|chronyd|ntpd)(?![a-z])/i;
 /** The service logs at least this many times the records and distinct signals of an auxiliary program. */
 const SERVICE_FACTOR = 2;
 
@@ -268,17 +262,15 @@ export function isAuxiliary(program: ProgramStats, all: readonly ProgramStats[])
     (other) =>
       other.signals.size >= Math.max(SERVICE_FACTOR, SERVICE_FACTOR * program.signals.size) &&
       other.records >= SERVICE_FACTOR * program.records &&
-      (KNOWN_AUXILIARY.test(program.name) || !KNOWN_AUXILIARY.test(other.name)),
+      (products().isAgent(program.name) || !products().isAgent(other.name)),
   );
 }
 
 /** Whether a program is a known agent, and another one is a known server or logs at least as much. */
 export function isKnownAuxiliary({ name, records }: ProgramStats, all: readonly ProgramStats[]): boolean {
   return (
-    KNOWN_AUXILIARY.test(name) &&
-    all.some(
-      (other) => isKnownServer(other) || (!KNOWN_AUXILIARY.test(other.name) && other.records >= records),
-    )
+    products().isAgent(name) &&
+    all.some((other) => isKnownServer(other) || (!products().isAgent(other.name) && other.records >= records))
   );
 }
 
@@ -289,11 +281,11 @@ export function isKnownAuxiliary({ name, records }: ProgramStats, all: readonly 
 export function strongestPrograms(all: readonly ProgramStats[]): ProgramStats[] {
   const alike = groupBy(
     all,
-    (one) => `${isKnownServer(one)} ${KNOWN_AUXILIARY.test(one.name)} ${one.signals.size}`,
+    (one) => `${isKnownServer(one)} ${products().isAgent(one.name)} ${one.signals.size}`,
   );
   return [...alike.values()].flatMap((group) => maxBy(group, ({ records }) => records) ?? []);
 }
 
 function isKnownServer({ name }: ProgramStats): boolean {
-  return serverNamed(name) !== undefined && !KNOWN_AUXILIARY.test(name);
+  return serverNamed(name) !== undefined && !products().isAgent(name);
 }

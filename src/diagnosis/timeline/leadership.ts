@@ -11,6 +11,7 @@ import {
   SETTLE_MS,
 } from '../evidence/time.ts';
 import { arePeers, type Node } from '../topology/node.ts';
+import { capturedIn } from '../topology/products.ts';
 import type { Observed } from './observed.ts';
 
 /** A node's time as leader, primary or master. */
@@ -167,16 +168,12 @@ function followsFailure(
   );
 }
 
-/** `region_id=42`, `partition orders-3`, `group: g1`; not `region=eu-west-1`, which is where a member runs. */
-const NUMBERED_SHARD =
-  /(?<![a-z])(?:region(?![=:" ]{1,4}[a-z])|partition|shard|range|tablet|group)(?:[-_ ]?id)?"?(?:[=:] ?| )["']?([\w./-]{0,60}\d)/i;
-const NAMED_SHARD = /(?<![a-z])queue '([^']{1,120})'/i;
 /** Nobody wins this many elections of one group in the same moment. */
 const SIMULTANEOUS_CLAIMS = 4;
 
 /** The shard, partition or replication group that a record is about, if it names one. */
 export function shardOf({ attrs, text }: Observation): string | undefined {
-  return attrs.word ?? (NUMBERED_SHARD.exec(text) ?? NAMED_SHARD.exec(text))?.[1];
+  return attrs.word ?? capturedIn(text, 'shard')[0];
 }
 
 /** Drops the records about the leaders of shards, since every member leads some shards at all times. */

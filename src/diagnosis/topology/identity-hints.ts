@@ -8,7 +8,7 @@ import {
   maskIpv6,
   unmapped,
 } from './address.ts';
-import { products } from './products.ts';
+import { capturedIn, products } from './products.ts';
 
 /** What a stream logs about its own identity and about the names and addresses of other nodes. */
 export interface IdentityHints {
@@ -42,8 +42,6 @@ const SELF_PREFILTER =
 /** `I'm 2b13d8312ca4`, `this node is db-2`. The name must contain a digit. */
 const SELF_IN_SENTENCE =
   /(?<![a-z])(?:i'm|i am|(?:my|this|local) (?:node|server|member|broker|peer|instance)?(?: ?id)? ?(?:is|=|:)) ?"?(?=[^\s",;]{0,40}\d)([\w.@-]{3,64})(?![\w@-])/gi;
-/** `sessionid = 0x10001830d9b0002`: ZooKeeper servers refer to a client by this id. */
-const SESSION = / session ?id(?: =)? (0x[0-9a-f]{8,16})(?!\w)/i;
 /** The key in `self` for session ids. Unlike with other keys, all values are the stream's own. */
 export const SESSIONS = 'sessions';
 /** `member failed: elm 10.0.0.2`, `elm: 10.0.0.2:7946`, `elm[10.0.0.2]` (mail), `elm[user@10.0.0.2]` (IRC): a word directly before an address. */
@@ -82,11 +80,6 @@ const MAX_NAME_LEAD = 80;
 /** `remote-peer-id: 8e9e05c52164694d`: the id of another member. */
 const PEER_ID =
   /(?:peer|member|node|remote|server|replica|store)(?:[-_ .](?:peer|member|node|server))?[-_ .]?id"?\s{0,2}[:=]\s{0,2}"?([0-9a-f]{8,40})(?![\w-])/gi;
-/** `Connecting to MASTER 10.0.0.1:6379`, `primary server: connection to server at "db" (10.0.0.1), port 5432`. */
-const UPSTREAM =
-  /(?<![a-z])(?:master|primary|leader)(?: server: connection to server at "[\w.-]{1,60}" \(|[^\w\n]{1,8}(?:with address: \/)?)(\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?:[: ]\d{2,5})?)/i;
-/** `Connecting to MASTER cache-0.cache:6379`: the same by name. */
-const NAMED_UPSTREAM = /(?<![a-z])to (?:master|primary|leader) ([a-z][\w.-]{0,120}:\d{2,5})(?!\w)/i;
 
 export function newIdentityHints(): IdentityHints {
   return {
@@ -135,14 +128,14 @@ function readLine(hints: IdentityHints, line: string, timeMs: number): HintKind 
     own.add(value);
     count(countsFor(hints.self, 'called'), value, MAX_VALUES);
   }
-  const session = SESSION.exec(line)?.[1];
+  const [session] = capturedIn(line, 'session');
   if (session !== undefined) count(countsFor(hints.self, SESSIONS), session, MAX_VALUES);
   const addresses = addressesIn(line);
   for (const [key, host] of addresses.length > 0 ? ownAddressesIn(line) : []) {
     own.add(host);
     count(countsFor(hints.self, key), host, MAX_VALUES);
   }
-  const upstream = (addresses.length > 0 ? UPSTREAM : NAMED_UPSTREAM).exec(line)?.[1];
+  const [upstream] = capturedIn(line, addresses.length > 0 ? 'leader_address' : 'leader_name');
   if (upstream !== undefined && hints.upstreams.length < MAX_UPSTREAMS)
     hints.upstreams.push({ address: upstream, timeMs });
   for (const { host, port } of addresses) {

@@ -23,6 +23,9 @@ interface Products {
   /** The names of the servers whose instances are mostly clients. */
   readonly mostlyClients: ReadonlySet<string>;
   readonly isClientTool: TextTest;
+  readonly isSystemProgram: TextTest;
+  readonly isAgent: TextTest;
+  readonly isStockUnit: TextTest;
   readonly companions: readonly (readonly [word: string, port: number])[];
   readonly protocols: readonly { name: string; isServer: TextTest; namesLibrary: TextTest }[];
   readonly namesHttpClient: TextTest;
@@ -31,6 +34,7 @@ interface Products {
   readonly listeningPorts: readonly RegExp[];
   readonly requestClients: readonly RegExp[];
   readonly incidentalNames: readonly RegExp[];
+  readonly captures: ReadonlyMap<string, readonly RegExp[]>;
 }
 
 let compiled: Products | undefined;
@@ -55,6 +59,9 @@ export function compileProducts(entry: ProductsEntry): Products {
       .map(({ name, signatures }) => ({ server: name, isIn: anyOf(signatures, '') })),
     mostlyClients: new Set(entry.servers.filter((server) => server.mostly_clients).map(({ name }) => name)),
     isClientTool: anyOf(entry.client_tools, 'i'),
+    isSystemProgram: anyOf(entry.system_programs, 'i'),
+    isAgent: anyOf(entry.agents, 'i'),
+    isStockUnit: anyOf(entry.stock_units, 'i'),
     companions: Object.entries(entry.companions),
     protocols: entry.protocols.map(({ name, servers, libraries }) => ({
       name,
@@ -73,7 +80,23 @@ export function compileProducts(entry: ProductsEntry): Products {
     listeningPorts: entry.listening_ports.flatMap(({ regex }) => regexOf(regex, 'g')),
     requestClients: entry.request_clients.flatMap(({ regex }) => regexOf(regex)),
     incidentalNames: entry.incidental_names.flatMap(({ regex }) => regexOf(regex, 'g')),
+    captures: new Map(
+      Object.entries(entry.captures).map(([kind, phrases]) => [
+        kind,
+        phrases.flatMap(({ regex }) => regexOf(regex)),
+      ]),
+    ),
   };
+}
+
+/** The values of one kind in a text: one for each phrase that matches, in the order of the catalog. */
+export function capturedIn(text: string, kind: keyof ProductsEntry['captures']): string[] {
+  const values: string[] = [];
+  for (const phrase of products().captures.get(kind) ?? []) {
+    const value = phrase.exec(text)?.slice(1).find(Boolean);
+    if (value !== undefined) values.push(value);
+  }
+  return values;
 }
 
 /** The regular expression of an entry; none for a plain string. */

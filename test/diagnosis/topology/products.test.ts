@@ -3,7 +3,12 @@ import { loadCatalog } from '../../../src/catalog/patterns/load-catalog.ts';
 import { productsFile } from '../../../src/catalog/patterns/product-schema.ts';
 import { ACCEPTING, ownAddressesIn, servedPortsIn } from '../../../src/diagnosis/topology/identity-hints.ts';
 import { clientIn, stripIncidentalNames } from '../../../src/diagnosis/topology/mentions.ts';
-import { compileProducts, serverBySignature, serverNamed } from '../../../src/diagnosis/topology/products.ts';
+import {
+  capturedIn,
+  compileProducts,
+  serverBySignature,
+  serverNamed,
+} from '../../../src/diagnosis/topology/products.ts';
 import { evidenceOf, nodeNamed } from '../../synthetic/diagnose-logs.ts';
 import { every, log4j, mysql } from '../../synthetic/write-log.ts';
 
@@ -133,7 +138,8 @@ it.each([
 );
 
 describe('products.yaml', () => {
-  const { own_addresses, listening_ports, request_clients, incidental_names } = loadCatalog().products;
+  const { own_addresses, listening_ports, request_clients, incidental_names, captures } =
+    loadCatalog().products;
   const examplesOf = (phrases: readonly { examples: string[] }[]): string[] =>
     phrases.flatMap(({ examples }) => examples);
 
@@ -155,6 +161,16 @@ describe('products.yaml', () => {
 
   it.each(examplesOf(incidental_names))('removes a name from %s', (text) =>
     expect(stripIncidentalNames(text)).not.toBe(text),
+  );
+
+  it.each(Object.entries(captures))(
+    'captures the %s in its examples, and in no other kind of line',
+    (kind, phrases) => {
+      const examples = phrases.flatMap(({ examples }) => Object.entries(examples));
+      expect(examples).not.toEqual([]);
+      for (const [text, value] of examples) expect(capturedIn(text, kind)[0], text).toBe(value);
+      expect(capturedIn('order 17 placed from 10.0.0.9 in region=eu-west-1', kind)).toEqual([]);
+    },
   );
 
   it('matches plain strings literally, and entries in slashes as regular expressions', () => {
