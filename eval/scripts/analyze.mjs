@@ -49,9 +49,7 @@ async function work({ jobs, leaveOut }) {
       for (const file of variant.files) link(join(incident.logs, file), join(logs, file));
       const request = {
         paths: [logs],
-        maxFindings: 10,
-        detail: 'concise',
-        maxBytes: 16_384,
+        max_findings: 10,
         // `untilMs` simulates logs that end there, so no context is read beyond it.
         aroundMs: 0,
         ...(variant.untilMs !== undefined && { untilMs: variant.untilMs }),

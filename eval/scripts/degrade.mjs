@@ -96,7 +96,7 @@ function machineRank(files, file, first) {
 
 /** The restart times of each file's process, rounded down to seconds, from an analysis of the intact logs. */
 async function findRestarts(logs) {
-  const request = { paths: [logs], maxFindings: 1, detail: 'concise', maxBytes: 16_384 };
+  const request = { paths: [logs], max_findings: 1 };
   const { analysis, timelines } = await analyzeLogs(request, { baseFolder: logs });
   const restarted = timelines
     .flatMap(({ incarnations }) => [...incarnations])

@@ -1,7 +1,8 @@
 import { type Category, SEVERITIES, type Severity } from '../catalog/patterns/categories.ts';
 import type { Omission } from '../common/omission.ts';
 import type { Level } from '../logs/event.ts';
-import type { DateOrder } from '../logs/times/numeric-date.ts';
+import type { TimeRange } from '../logs/parse-time.ts';
+import type { AnalyzeArguments } from './arguments.ts';
 import type { Routine } from './changes/change.ts';
 
 /** Severities, highest first. */
@@ -275,26 +276,16 @@ export interface Analysis {
   omissions?: Omission[];
 }
 
-/** What a caller asks of `analyze_logs`; paths are already resolved against the allowed folders. */
-export interface AnalyzeRequest {
+/** The arguments of `analyze_logs` that decide its result, and the range that `since` and `until` stand for. */
+export interface AnalyzeRequest
+  extends Omit<AnalyzeArguments, 'text' | 'detail' | 'max_bytes' | 'report_path'>,
+    TimeRange {
+  /** Pasted text has a path too. */
   paths: string[];
-  check?: Category[];
-  sinceMs?: number;
-  untilMs?: number;
   /** The context read on either side of `sinceMs` and `untilMs`. With 0, the logs are treated as ending there. */
   aroundMs?: number;
-  nodes?: string[];
-  baselinePaths?: string[];
-  /** IANA name for logs that carry no zone; default UTC. */
-  timezone?: string;
-  /** How dates such as `03/11/2026` are read; by default each file's evidence decides. */
-  dateOrder?: DateOrder;
   /** The id to use in place of a new one, when an analysis is rebuilt. */
   analysisId?: string;
-  maxFindings: number;
-  detail: 'concise' | 'full';
-  /** Size limit of the answer as JSON, bytes. */
-  maxBytes: number;
 }
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */

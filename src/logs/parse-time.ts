@@ -1,3 +1,4 @@
+import { nearestName } from '../common/nearest-name.ts';
 import { UserError } from '../common/user-error.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { localClock, wallClockMs } from './times/zones.ts';
@@ -93,6 +94,20 @@ export function parseTimeRange(since?: string, until?: string): TimeRange {
   throw new UserError(
     `"${sinceTimeOfDay ? 'since' : 'until'}" needs a date, not only "${timeOfDay.text}"; expected a time such as "today ${timeOfDay.text}" or 2026-11-02T10:00:00Z`,
   );
+}
+
+/** The canonical name of the argument `timezone`. Throws a `UserError` unless this machine knows the zone. */
+export function checkTimezone(name: string | undefined): string | undefined {
+  if (name === undefined) return undefined;
+  try {
+    return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
+  } catch {
+    const shown = name.slice(0, 60);
+    const near = nearestName(shown, Intl.supportedValuesOf('timeZone'));
+    throw new UserError(
+      `"timezone" is not an IANA zone: "${shown}"; ${near ? `did you mean ${near}?` : 'expected one such as Europe/Berlin or UTC'}`,
+    );
+  }
 }
 
 /** Which end of a range a time is. An end includes all of the unit that was named: `until 10:00` includes 10:00:59. */

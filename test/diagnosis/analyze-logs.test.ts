@@ -101,7 +101,7 @@ describe('an analysis', () => {
   it('lists rare templates and those absent from the baseline', async () => {
     const odd = `${healthy['api.log']}${service('api')('60 info "licence file changed hands" "by":"ann"')}`;
     const baseline = temporaryFolder(healthy);
-    const { templates } = await analyze({ ...healthy, 'api.log': odd }, { baselinePaths: [baseline] });
+    const { templates } = await analyze({ ...healthy, 'api.log': odd }, { baseline_paths: [baseline] });
     expect(templates.rare?.map((row) => row.first)).toContainEqual(
       expect.objectContaining({ file: 'api.log', line: 61 }),
     );
@@ -110,8 +110,8 @@ describe('an analysis', () => {
   });
 
   it('says how many findings were left out, and how to see them', async () => {
-    const all = await analyze(crash, { maxFindings: 50 });
-    const one = await analyze(crash, { maxFindings: 1 });
+    const all = await analyze(crash, { max_findings: 50 });
+    const one = await analyze(crash, { max_findings: 1 });
     expect(one.findings).toHaveLength(1);
     if (all.findings.length > 1)
       expect(one.omissions?.[0]).toMatchObject({

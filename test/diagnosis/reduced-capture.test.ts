@@ -67,7 +67,7 @@ async function capture({ times = HOUR, gaps = [], aheadMs = 0, textAt }: Log): P
 }
 
 async function analyze(path: string) {
-  return (await analyzeLogs({ paths: [path], maxFindings: 5 }, { baseFolder: folder })).analysis;
+  return (await analyzeLogs({ paths: [path], max_findings: 5 }, { baseFolder: folder })).analysis;
 }
 
 describe('a reduced capture', () => {

@@ -9,7 +9,7 @@ export interface Alarm {
 
 /** The high and critical findings for a folder or file. */
 export async function alarmsIn(path: string): Promise<Alarm[]> {
-  const request = { paths: [path], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
+  const request = { paths: [path], max_findings: 10 };
   const { analysis } = await analyzeLogs(request, { baseFolder: tmpdir() });
   return analysis.findings
     .filter(({ severity }) => severity === 'critical' || severity === 'high')

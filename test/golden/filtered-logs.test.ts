@@ -24,7 +24,7 @@ describe('logs that were filtered to warnings and errors', () => {
       const lines = readFileSync(join(logs, file), 'utf8').split('\n');
       writeFileSync(join(out, file), `${banner}${lines.filter((line) => kept.test(line)).join('\n')}\n`);
     }
-    const request = { paths: [out], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
+    const request = { paths: [out], max_findings: 10 };
     return (await analyzeLogs(request, { baseFolder: tmpdir() })).analysis;
   }
   const isAlarm = ({ severity }: { severity: string }): boolean =>

@@ -25,9 +25,7 @@ describe('recorded incidents', () => {
     const expected = expectation.parse(JSON.parse(readFileSync(`${folder}${name}/expect.json`, 'utf8')));
     const request = {
       paths: [`${folder}${name}/logs`],
-      maxFindings: 10,
-      detail: 'full' as const,
-      maxBytes: 40_000,
+      max_findings: 10,
     };
     const { analysis } = await analyzeLogs(request, { baseFolder: folder });
     const alarms = analysis.findings.filter(

@@ -90,7 +90,7 @@ function shiftedLog(at: string, byMs: number): string {
 }
 
 async function analyze(log: string, timezone?: string) {
-  const request = { paths: ['.'], maxFindings: 10, detail: 'concise' as const, maxBytes: 16_384 };
+  const request = { paths: ['.'], max_findings: 10 };
   const baseFolder = temporaryFolder({ 'shop-1.log': log, 'shop-2.log': log.replaceAll('paid', 'sent') });
   const { analysis } = await analyzeLogs({ ...request, ...(timezone && { timezone }) }, { baseFolder });
   return {

@@ -22,7 +22,7 @@ import { deepFreeze } from './deep-freeze.ts';
 /** Logs in memory: the text of each file by its name. */
 export type Logs = Record<string, string>;
 
-export const REQUEST = { paths: [], maxFindings: 10, detail: 'full' as const, maxBytes: 40_000 };
+export const REQUEST = { paths: [], max_findings: 10, detail: 'full' as const, maxBytes: 40_000 };
 
 let vocabulary: ScanVocabulary | undefined;
 

@@ -1,6 +1,7 @@
 /** The public types. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few. */
 import type { z } from 'zod';
-import type { analyzeLogsInput, analyzeLogsOutput } from '../tools/schemas/analyze-logs.ts';
+import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
+import type { analyzeLogsOutput } from '../tools/analyze-logs.ts';
 import type { analyzeMetricsInput, analyzeMetricsOutput } from '../tools/schemas/analyze-metrics.ts';
 import type { checkHistoryInput, checkHistoryOutput } from '../tools/schemas/check-history.ts';
 import type { compareStateInput, compareStateOutput } from '../tools/schemas/compare-state.ts';

@@ -1,13 +1,193 @@
-import type { z } from 'zod';
-import type { Category } from '../../catalog/patterns/categories.ts';
+import { z } from 'zod';
+import { CATEGORIES, SEVERITIES } from '../../catalog/patterns/categories.ts';
+import { withoutDefaults } from '../../common/arguments.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { UserError } from '../../common/user-error.ts';
+import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { Finding } from '../../diagnosis/types.ts';
 import type { RecalledMemory } from '../../memory/search.ts';
+import {
+  call,
+  number,
+  omissions,
+  optionalBoolean,
+  optionalNumber,
+  optionalString,
+  place,
+  recalledMemories,
+  rows,
+  secondary,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { checkTimezone, clampMaxBytes, DEFAULT_MAX_BYTES } from './schema.ts';
-import { analyzeLogsInput, analyzeLogsOutput } from './schemas/analyze-logs.ts';
 
+const nextSteps = rows({ ...call, why: string });
+
+const findings = rows({
+  id: string,
+  pattern: string,
+  category: z.enum(CATEGORIES),
+  severity: z.enum(SEVERITIES),
+  confidence: number,
+  title: string,
+  summary: optionalString,
+  role: z.enum(['root-cause', 'consequence', 'background']),
+  caused_by: strings,
+  culprits: strings,
+  nodes: strings,
+  start: optionalString,
+  end: string.nullable().describe('null: ongoing').optional(),
+  ...secondary({
+    end_unconfirmed: optionalBoolean,
+    occurrences: rows({ start: string, end: string.nullable() }),
+  }),
+  evidence: rows({
+    ...place,
+    time: optionalString,
+    node: optionalString,
+    text: optionalString,
+    ...secondary({ record: optionalString, note: optionalString }),
+  }),
+  evidence_count: number,
+  recommendations: strings,
+  verify: strings,
+  next_steps: nextSteps,
+});
+
+const changes = rows({
+  change: z.enum(['new', 'surge', 'stopped', 'value']),
+  time: optionalString,
+  last: optionalString,
+  nodes: strings,
+  count: number,
+  level: optionalString,
+  ...place,
+  text: optionalString,
+  field: optionalString,
+  before: optionalString,
+  during: optionalString,
+  after: optionalString,
+  ...secondary({
+    node_count: optionalNumber,
+    exception: optionalString,
+    frame: optionalString,
+    note: optionalString,
+    finding: optionalString,
+  }),
+});
+
+const period = { start: optionalString, end: optionalString };
+
+const summary = z.object({
+  files: number,
+  lines: number,
+  bytes: number,
+  events: number,
+  unparsed_lines: number,
+  ...period,
+  formats: rows({ format: string, files: number, lines: number }),
+  nodes: rows({
+    node: string,
+    files: strings,
+    lines: number,
+    errors: number,
+    warnings: number,
+    ...period,
+    ...secondary({
+      ending: optionalString,
+      last_line: z.object({ ...place, text: optionalString }).optional(),
+      silence: z
+        .object({
+          start: string,
+          end: string,
+          lines_expected: number,
+          lines_in_next_second: number,
+          others: optionalNumber,
+        })
+        .optional(),
+    }),
+  }),
+});
+
+const template = {
+  template: optionalString,
+  count: number,
+  ...secondary({
+    first: z.object({ ...place, text: optionalString, error: optionalString }),
+    start: optionalString,
+    spells: rows({ start: string, end: string, count: number }),
+    nodes: strings,
+  }),
+};
+const templateRows = rows(template);
+const changedTemplates = rows({ ...template, expected: number, g2: number, level: optionalString });
+
+const baseline = z.object({
+  root: string,
+  summary: string,
+  scale: number,
+  ...secondary({
+    gone: changedTemplates,
+    surging: changedTemplates,
+    fading: changedTemplates,
+    latencies: rows({
+      template: optionalString,
+      field: optionalString,
+      p50_ms: number,
+      p95_ms: number,
+      baseline_p50_ms: number,
+      baseline_p95_ms: number,
+      longer_share: number,
+      z: number,
+      first: z.object(place),
+      nodes: strings,
+    }),
+  }),
+});
+
+export const analyzeLogsOutput = z.object({
+  verdict: string,
+  analysis_id: string,
+  root: string.describe('Base folder of all file names'),
+  findings,
+  changes,
+  other_lines: strings,
+  ruled_out: rows({ pattern: string, culprits: strings, status: string, why: string, would_tell: string }),
+  peers: rows({
+    from: string,
+    to: string,
+    problem: string,
+    count: number,
+    time: optionalString,
+    last: optionalString,
+  }),
+  timeline: rows({
+    time: string,
+    node: optionalString,
+    event: optionalString,
+    finding: optionalString,
+    ...secondary({ file: optionalString, line: optionalNumber }),
+  }),
+  summary,
+  templates: z.object({
+    total: number,
+    rare: templateRows,
+    surging: templateRows,
+    new_since_baseline: rows({
+      ...template,
+      ...secondary({ expected: optionalNumber, g2: optionalNumber, level: optionalString }),
+    }),
+  }),
+  baseline: baseline.optional(),
+  next_steps: nextSteps,
+  memories: recalledMemories,
+  report: optionalString,
+  warnings: strings,
+  omissions,
+});
+
+/** @internal */
 export const analyzeLogsTool = defineTool({
   name: 'analyze_logs',
   title: 'Analyze logs',
@@ -25,36 +205,25 @@ export const analyzeLogsTool = defineTool({
     const { analyzeOnce } = await import('../../diagnosis/reuse/analyze-once.ts');
     const { fitSize } = await import('../../diagnosis/answer/size/fit-size.ts');
     const { renderMarkdown } = await import('../../diagnosis/answer/render/markdown.ts');
-    const { parseRequestedRange } = await import('../../logs/parse-time.ts');
+    const { checkTimezone, parseRequestedRange } = await import('../../logs/parse-time.ts');
     const { checkOutputPath } = await import('../../common/safety/output-file.ts');
+    // The last three only decide how the result is shown.
+    const { text, detail, max_bytes, report_path, ...deciding } = args;
     const paths = await inputPaths(args);
-    const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
-    const asked = parseRequestedRange(args.since, args.until, timezone);
-    const check = areas(args.check);
+    const timezone = checkTimezone(args.timezone);
+    const range = parseRequestedRange(args.since, args.until, timezone);
     const report =
-      args.report_path === undefined
+      report_path === undefined
         ? undefined
-        : await checkOutputPath(args.report_path, {
+        : await checkOutputPath(report_path, {
             ...context,
             parameter: 'report_path',
             endings: ['.md', '.html'],
           });
-    const maxBytes = clampMaxBytes(args.max_bytes);
-    const { max_bytes, detail, report_path, max_findings, text, ...given } = args;
+    const { max_findings, ...given } = deciding;
     const kept = await analyzeOnce(
-      {
-        paths,
-        ...(check && { check }),
-        ...asked,
-        ...(args.nodes && { nodes: args.nodes }),
-        ...(args.baseline_paths && { baselinePaths: args.baseline_paths }),
-        ...(timezone !== undefined && { timezone }),
-        ...(args.date_order && { dateOrder: args.date_order }),
-        maxFindings: args.max_findings,
-        detail: args.detail,
-        maxBytes,
-      },
-      { ...given, paths, ...(max_findings !== 10 && { max_findings }) },
+      { ...deciding, paths, timezone, ...range },
+      withoutDefaults(analyzeLogsInput, { ...given, paths, max_findings }),
       context,
     );
     const { analysis, call } = kept;
@@ -62,13 +231,9 @@ export const analyzeLogsTool = defineTool({
       const { writeReport } = await import('../../diagnosis/report/write-report.ts');
       await writeReport(report, kept, context);
     }
-    const memories = await recallForFindings(analysis.findings, maxBytes);
-    const output = {
-      ...(detail !== 'concise' && { detail }),
-      ...(maxBytes !== DEFAULT_MAX_BYTES && { max_bytes: maxBytes }),
-      ...(report_path !== undefined && { report_path }),
-    };
-    const fitted = fitSize(analysis, { detail, maxBytes: maxBytes - memories.bytes, call, output });
+    const memories = await recallForFindings(analysis.findings, max_bytes);
+    const output = withoutDefaults(analyzeLogsInput, { detail, max_bytes, report_path });
+    const fitted = fitSize(analysis, { detail, maxBytes: max_bytes - memories.bytes, call, output });
     const answer = {
       ...fitted,
       ...(report !== undefined && { report }),
@@ -113,7 +278,7 @@ function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): 
 }
 
 /** The paths to read; pasted text gets one that follow-up calls can name. */
-async function inputPaths({ paths, text }: z.output<typeof analyzeLogsInput>): Promise<string[]> {
+async function inputPaths({ paths, text }: AnalyzeArguments): Promise<string[]> {
   if (text === undefined && paths !== undefined) return paths;
   if (text === undefined) {
     throw new UserError(
@@ -123,9 +288,4 @@ async function inputPaths({ paths, text }: z.output<typeof analyzeLogsInput>): P
   if (paths !== undefined) throw new UserError('analyze_logs: give "paths" or "text", not both');
   const { keepPasted } = await import('../../input/files/streams.ts');
   return [keepPasted(text)];
-}
-
-function areas(check: readonly (Category | 'all')[] | undefined): Category[] | undefined {
-  const chosen = check?.filter((area) => area !== 'all');
-  return chosen === undefined || chosen.length < (check?.length ?? 0) ? undefined : [...chosen];
 }

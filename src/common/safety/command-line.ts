@@ -2,6 +2,27 @@
 
 import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from './markup.ts';
 
+/** An option as Node's `parseArgs` defines it, plus its help text. */
+export interface OptionSpec {
+  type: 'string' | 'boolean';
+  /** Placeholder of the value on the help page. */
+  value?: string;
+  /** Makes the value optional; it then defaults to the first choice. */
+  choices?: readonly [string, ...string[]];
+  help: string;
+}
+
+/** An option that sets an argument of a tool. */
+export interface Flag extends OptionSpec {
+  /** Its name in the schema, with a dot for a member of an object: `around.before`. */
+  argument: string;
+  /** A `list` is split at commas. A `repeated` flag is given once for each item. */
+  form: 'single' | 'list' | 'repeated' | 'json';
+}
+
+/** By their names, without the leading dashes. */
+export type Flags = Readonly<Record<string, Flag>>;
+
 /** The command that runs each tool. */
 export const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
   ['analyze_logs', 'analyze'],

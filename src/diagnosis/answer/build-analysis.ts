@@ -63,7 +63,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...(shortfall.isOutOfTime && { maxConfidence: PARTIAL_CONFIDENCE }),
   };
   const selected = selectFindings(ranking.findings, findingContext.request);
-  const findings = buildFindings(selected, findingContext, request.maxFindings);
+  const findings = buildFindings(selected, findingContext, request.max_findings);
   const outside = causeOutside(ranking.findings, findingContext);
   const digest = digestRows(changeList.digest);
   const snapshots = findSnapshots(pass, request.paths);

@@ -51,7 +51,7 @@ export function causeOutside([first]: readonly Ranked[], context: FindingContext
 }
 
 function isWanted({ lead, group }: Ranked, { check, nodes }: AnalyzeRequest): boolean {
-  if (check && !check.includes(lead.pattern.category)) return false;
+  if (check && !check.includes('all') && !check.includes(lead.pattern.category)) return false;
   return !nodes || group.members.some((one) => one.nodes.some(({ name }) => nodes.includes(name)));
 }
 

@@ -68,7 +68,7 @@ export async function readLogs(
   if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, given.paths);
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
-  const dated = await inferDateOrders(found.files, given.dateOrder, context);
+  const dated = await inferDateOrders(found.files, given.date_order, context);
   const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
   const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
   const request: AnalyzeRequest = { ...given, ...range };
@@ -169,11 +169,11 @@ async function readBaseline(
   context: RunContext,
   notes: { warnings: string[]; omissions: Omission[] },
 ): Promise<(Run & { root: string }) | undefined> {
-  if (request.baselinePaths === undefined) return undefined;
-  const found = await findFiles(request.baselinePaths, { ...context, purpose: 'diagnosis' });
-  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, request.baselinePaths);
+  if (request.baseline_paths === undefined) return undefined;
+  const found = await findFiles(request.baseline_paths, { ...context, purpose: 'diagnosis' });
+  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, request.baseline_paths);
   checkFileLimit(found);
-  found.files = await inferDateOrders(found.files, request.dateOrder, context);
+  found.files = await inferDateOrders(found.files, request.date_order, context);
   const unbounded: AnalyzeRequest = { ...request };
   delete unbounded.sinceMs;
   delete unbounded.untilMs;

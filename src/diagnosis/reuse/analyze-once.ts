@@ -22,8 +22,8 @@ export async function analyzeOnce(
 ): Promise<KeptAnalysis> {
   // Taken before reading, so that a write during the analysis counts as a change.
   const logs = await fileVersions(request.paths, context);
-  const baseline = request.baselinePaths && (await fileVersions(request.baselinePaths, context));
-  const key = resultKey(request, context.baseFolder, request.baselinePaths ? [logs, baseline] : [logs]);
+  const baseline = request.baseline_paths && (await fileVersions(request.baseline_paths, context));
+  const key = resultKey(request, context.baseFolder, request.baseline_paths ? [logs, baseline] : [logs]);
   let kept = key === undefined ? undefined : context.analyses.list().find((known) => known.key === key);
   let range: TimeRange = request;
   if (kept === undefined) {
@@ -61,28 +61,27 @@ function resultKey(
 ): string | undefined {
   const exact = versions.map((version) => version?.exact);
   if (request.isRelative === true || exact.includes(undefined)) return undefined;
-  // These two only decide how much of the result an answer shows.
-  const { detail, maxBytes, ...deciding } = request;
+  // The range stands for these two, however they were written.
+  const { since, until, ...deciding } = request;
   return JSON.stringify([deciding, baseFolder, exact]);
 }
 
 async function savedRequest(
-  { paths, baselinePaths, check, timezone, dateOrder, maxFindings }: AnalyzeRequest,
+  request: AnalyzeRequest & RequestedRange,
   { sinceMs, untilMs }: TimeRange,
   baseFolder: string,
 ): Promise<SavedCall['request']> {
+  const { nodes, since, until, sinceTimeOfDay, untilTimeOfDay, isRelative, ...saved } = request;
+  const { paths, baseline_paths } = request;
   const absolute = (given: readonly string[]): Promise<string[]> =>
     Promise.all(given.map((path) => absolutePattern(path, baseFolder)));
   // The path of a paste is a digest of its text.
-  const isOnDisk = baselinePaths?.every((path) => streamName(path) === undefined);
+  const isOnDisk = baseline_paths?.every((path) => streamName(path) === undefined);
   return {
+    ...saved,
     paths: await absolute(paths),
-    ...(baselinePaths && { baselinePaths: isOnDisk ? await absolute(baselinePaths) : [] }),
-    ...(check && { check }),
+    ...(baseline_paths && { baseline_paths: isOnDisk ? await absolute(baseline_paths) : [] }),
     ...(sinceMs !== undefined && { sinceMs }),
     ...(untilMs !== undefined && { untilMs }),
-    ...(timezone !== undefined && { timezone }),
-    ...(dateOrder && { dateOrder }),
-    maxFindings,
   };
 }

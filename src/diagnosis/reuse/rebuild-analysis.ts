@@ -36,17 +36,17 @@ export async function rebuildAnalysis(
 }
 
 async function runAgain(id: string, saved: SavedCall, context: RunContext): Promise<KeptAnalysis> {
-  const { baselinePaths, ...withoutBaseline } = saved.request;
+  const { baseline_paths, ...withoutBaseline } = saved.request;
   const version = (await fileVersions(saved.request.paths, context))?.stable;
-  const baselineVersion = await readableVersion(baselinePaths ?? [], context);
+  const baselineVersion = await readableVersion(baseline_paths ?? [], context);
   const request = baselineVersion === undefined ? withoutBaseline : saved.request;
-  const run = await analyzeLogs({ ...request, analysisId: id, detail: 'full', maxBytes: Infinity }, context);
+  const run = await analyzeLogs({ ...request, analysisId: id }, context);
   const isChanged =
     version !== saved.version || (baselineVersion ?? saved.baselineVersion) !== saved.baselineVersion;
   const warnings = [
     ...(run.isOutOfTime ? [PARTIAL] : []),
     ...(isChanged ? [CHANGED] : []),
-    ...(baselinePaths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),
+    ...(baseline_paths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),
     ...(saved.hadNodes ? [ALL_NODES] : []),
   ];
   const kept = { ...keep(run, toolArguments(request)), warnings };
@@ -68,14 +68,6 @@ async function readableVersion(paths: readonly string[], context: RunContext): P
 }
 
 function toolArguments(request: SavedCall['request']): Record<string, unknown> {
-  const { paths, check, baselinePaths, timezone, dateOrder, maxFindings } = request;
-  return {
-    paths,
-    ...absoluteArguments(request),
-    ...(check && { check }),
-    ...(baselinePaths && { baseline_paths: baselinePaths }),
-    ...(timezone !== undefined && { timezone }),
-    ...(dateOrder && { date_order: dateOrder }),
-    max_findings: maxFindings,
-  };
+  const { paths, sinceMs, untilMs, ...others } = request;
+  return { paths, ...absoluteArguments(request), ...others };
 }

@@ -12,7 +12,7 @@ type Logs = Record<string, string>;
 
 async function compare(logs: Logs, baseline: Logs): Promise<Analysis> {
   const { analysis } = await analyzeLogs(
-    { ...REQUEST, paths: ['.'], baselinePaths: [temporaryFolder(baseline)] },
+    { ...REQUEST, paths: ['.'], baseline_paths: [temporaryFolder(baseline)] },
     { baseFolder: temporaryFolder(logs) },
   );
   return analysis;
@@ -125,7 +125,7 @@ describe('against a baseline', () => {
   it('reports the comparison as omitted if the time budget ends first', async () => {
     let read = false;
     const { analysis } = await analyzeLogs(
-      { ...REQUEST, paths: ['.'], baselinePaths: [temporaryFolder(working(60))] },
+      { ...REQUEST, paths: ['.'], baseline_paths: [temporaryFolder(working(60))] },
       {
         baseFolder: temporaryFolder(working(60)),
         onProgress: (done, total) => {

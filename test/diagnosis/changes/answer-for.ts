@@ -3,7 +3,7 @@ import { fitSize } from '../../../src/diagnosis/answer/size/fit-size.ts';
 import type { AnalysisAnswer, AnalyzeRequest } from '../../../src/diagnosis/types.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
-const DEFAULTS = { maxFindings: 10, detail: 'concise', maxBytes: 16_000 } as const;
+const DEFAULTS = { max_findings: 10, detail: 'concise', maxBytes: 16_000 } as const;
 
 /** The default answer of `analyze_logs` for the logs under a folder. */
 export async function answerIn(

@@ -99,7 +99,7 @@ describe('new lines', () => {
     const usual = [work(), '90.5 error "cache entry vanished"'];
     const answer = await answerFor(
       { 'now/api.log': api('0.5 info "compatibility mode on"', ...usual), 'good/api.log': api(...usual) },
-      { paths: ['now'], baselinePaths: ['good'] },
+      { paths: ['now'], baseline_paths: ['good'] },
     );
     expect(rowOf(answer, 'compatibility')?.note).toBe('not in the baseline');
     expect(rowOf(answer, 'vanished')?.note).toBe('also in the baseline');

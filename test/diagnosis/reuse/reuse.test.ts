@@ -15,6 +15,7 @@ import { analyzeLogsTool } from '../../../src/app/tools/analyze-logs.ts';
 import type { ToolContext } from '../../../src/app/tools/define-tool.ts';
 import { matchFailurePatternTool } from '../../../src/app/tools/match-failure-pattern.ts';
 import { queryLogsTool } from '../../../src/app/tools/query-logs.ts';
+import { userCache } from '../../../src/common/cache/cache.ts';
 import { createAnalysisStore } from '../../../src/diagnosis/analysis-store.ts';
 import { restoreAnalysis } from '../../../src/diagnosis/reuse/restore-analysis.ts';
 import { temporaryFolder } from '../../e2e/start-server.ts';
@@ -79,6 +80,28 @@ describe('an analysis id', () => {
     expect(await query(id, restarted())).toEqual(await query(id, server));
     expect(await match(id, restarted())).toEqual(await match(id, server));
     expect(await readResource(`dsdebug://analysis/${id}`, restarted())).toContain(`analysis_id \`${id}\``);
+  });
+
+  it('works if it was saved in the first format', async () => {
+    const [paths, baselinePaths] = [[join(folder, 'logs')], [join(folder, 'healthy')]];
+    const sinceMs = Date.parse('2026-01-01T00:00:02Z');
+    const request = { paths, baselinePaths, sinceMs, dateOrder: 'day-first', maxFindings: 3 };
+    userCache().write('analysis-call/1/an-1', Buffer.from(JSON.stringify({ request, hadNodes: false })));
+    const { analysis, call } = await restoreAnalysis('an-1', restarted());
+    expect(call).toEqual({
+      paths,
+      since: '2026-01-01T00:00:02.000Z',
+      baseline_paths: baselinePaths,
+      date_order: 'day-first',
+      max_findings: 3,
+    });
+    expect(analysis.baseline).toBeDefined();
+  });
+
+  it('is unknown if it was saved with an argument that this release lacks', async () => {
+    const request = { paths: [join(folder, 'logs')], not_yet: true };
+    userCache().write('analysis-call/2/an-1', Buffer.from(JSON.stringify({ request, hadNodes: false })));
+    await expect(restoreAnalysis('an-1', restarted())).rejects.toThrow('unknown analysis_id');
   });
 
   it('works after the store has dropped it', async () => {

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { maxBytesParam, pathsParam, sinceParam, timezoneParam, untilParam } from '../schema.ts';
 import {
   number,
   omissions,
@@ -9,7 +8,8 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
+import { maxBytesParam, pathsParam, sinceParam, timezoneParam, untilParam } from '../schema.ts';
 
 const names = z.array(z.string().min(1));
 

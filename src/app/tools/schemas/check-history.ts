@@ -1,6 +1,5 @@
 import { z } from 'zod';
 import { MODELS } from '../../../histories/check.ts';
-import { anyOfParam, maxBytesParam, OBJECT } from '../schema.ts';
 import {
   number,
   omissions,
@@ -10,7 +9,8 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
+import { anyOfParam, maxBytesParam, OBJECT } from '../schema.ts';
 
 const flag = z.boolean().default(false);
 const scalars = [{ type: 'string' }, { type: 'number' }];

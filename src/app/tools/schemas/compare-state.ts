@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { anyOfParam, maxBytesParam, OBJECT } from '../schema.ts';
 import {
   omissions,
   optionalBoolean,
@@ -9,7 +8,8 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
+import { anyOfParam, maxBytesParam, OBJECT } from '../schema.ts';
 
 export const compareStateInput = z.strictObject({
   paths: z

@@ -8,7 +8,7 @@ import {
   rows,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
 
 export const fetchTelemetryInput = z.strictObject({
   source: z.string().min(1).describe('Name of a configured source; omit to list them').optional(),

@@ -1,8 +1,15 @@
 import { z } from 'zod';
 import { CATEGORIES } from '../../../catalog/patterns/categories.ts';
+import {
+  number,
+  omissions,
+  optionalString,
+  recalledMemories,
+  rows,
+  string,
+  strings,
+} from '../answer-fields.ts';
 import { maxBytesParam } from '../schema.ts';
-import { number, omissions, optionalString, rows, string, strings } from './answer-fields.ts';
-import { recalledMemories } from './memory-answers.ts';
 
 export const matchFailurePatternInput = z.strictObject({
   symptoms: z.string().describe('What you observe, in plain words').optional(),

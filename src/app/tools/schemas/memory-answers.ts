@@ -10,19 +10,12 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
 
 const named = { id: string, title: string };
 const header = { ...named, type: string, status: string, outcome: optionalString };
 const feedback = { helped: optionalNumber, misled: optionalNumber };
 const link = { rel: string, to: optionalString };
-
-/** Memories that an analysis or a pattern match brings up. */
-export const recalledMemories = rows({
-  ...named,
-  score: number,
-  ...secondary({ status: optionalString, outcome: optionalString }),
-});
 
 export const memoryCreateOutput = z.object({
   ...named,

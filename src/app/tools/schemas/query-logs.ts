@@ -1,13 +1,5 @@
 import { z } from 'zod';
 import {
-  dateOrderParam,
-  logSinceParam,
-  maxBytesParam,
-  pathsParam,
-  timezoneParam,
-  untilParam,
-} from '../schema.ts';
-import {
   freeForm,
   number,
   omissions,
@@ -19,7 +11,15 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
+import {
+  dateOrderParam,
+  logSinceParam,
+  maxBytesParam,
+  pathsParam,
+  timezoneParam,
+  untilParam,
+} from '../schema.ts';
 
 const fieldName = z.string().trim().min(1).max(200);
 

@@ -1,5 +1,4 @@
 import { z } from 'zod';
-import { maxBytesParam, pathsParam, sinceParam, timezoneParam, untilParam } from '../schema.ts';
 import {
   number,
   omissions,
@@ -10,7 +9,8 @@ import {
   secondary,
   string,
   strings,
-} from './answer-fields.ts';
+} from '../answer-fields.ts';
+import { maxBytesParam, pathsParam, sinceParam, timezoneParam, untilParam } from '../schema.ts';
 
 export const reconstructTraceInput = z.strictObject({
   paths: pathsParam.describe('Trace exports or logs: files, folders, globs'),

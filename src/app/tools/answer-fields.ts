@@ -42,3 +42,11 @@ export const omissions = rows({
   count: optionalNumber,
   ...secondary({ see: z.object(call).optional() }),
 });
+
+/** Memories that an analysis or a pattern match brings up. */
+export const recalledMemories = rows({
+  id: string,
+  title: string,
+  score: number,
+  ...secondary({ status: optionalString, outcome: optionalString }),
+});

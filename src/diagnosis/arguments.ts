@@ -1,0 +1,49 @@
+import { z } from 'zod';
+import { CATEGORIES } from '../catalog/patterns/categories.ts';
+import { maxBytesParam } from '../common/arguments.ts';
+import { flag } from '../common/flags.ts';
+import {
+  dateOrderParam,
+  logPathsParam,
+  logSinceParam,
+  timezoneParam,
+  untilParam,
+} from '../logs/arguments.ts';
+
+export const analyzeLogsInput = z.strictObject({
+  paths: logPathsParam,
+  text: z.string().describe('Pasted log lines, instead of paths').optional(),
+  check: z
+    .array(z.enum([...CATEGORIES, 'all']))
+    .describe('Categories to list; default all')
+    .optional()
+    .register(flag, { value: 'AREA' }),
+  since: logSinceParam,
+  until: untilParam,
+  nodes: z
+    .array(z.string())
+    .describe('List only findings about these nodes')
+    .optional()
+    .register(flag, { value: 'NAME' }),
+  baseline_paths: z
+    .array(z.string())
+    .describe('Logs of a healthy run to compare with')
+    .optional()
+    .register(flag, { value: 'GLOB', form: 'repeated' }),
+  timezone: timezoneParam,
+  date_order: dateOrderParam,
+  max_findings: z.int().min(1).max(200).default(10).describe('Maximum findings'),
+  detail: z
+    .enum(['concise', 'full'])
+    .default('concise')
+    .describe('full adds evidence and minor findings')
+    .register(flag, { value: 'LEVEL', help: 'With full, show more evidence and minor findings' }),
+  report_path: z
+    .string()
+    .describe('Also write a report: .md or .html')
+    .optional()
+    .register(flag, { value: 'FILE' }),
+  max_bytes: maxBytesParam,
+});
+
+export type AnalyzeArguments = z.output<typeof analyzeLogsInput>;

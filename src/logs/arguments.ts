@@ -1,0 +1,44 @@
+/** The parameters that the tools share which read files with timestamps. */
+import { z } from 'zod';
+import { flag } from '../common/flags.ts';
+import { DATE_ORDERS } from './times/numeric-date.ts';
+
+export const pathsParam = z.array(z.string().min(1)).min(1);
+
+export const logPathsParam = pathsParam
+  .describe('Log files, folders (recursive), archives or globs')
+  .optional()
+  .register(flag, {
+    name: 'logs',
+    value: 'GLOB',
+    form: 'repeated',
+    help: 'Files, folders, archives, globs or - for standard input',
+  });
+
+/** For tools that can take the date of a time of day from the logs. */
+export const logSinceParam = z
+  .string()
+  .describe('ISO time (default UTC); 1h or yesterday (from now); 13:00 (day of the logs)')
+  .optional()
+  .register(flag, {
+    value: 'TIME',
+    help: 'Start time: ISO 8601, 1h, "10 minutes ago", yesterday, or 13:00 (on the date of the logs)',
+  });
+
+export const untilParam = z
+  .string()
+  .describe('Like since; inclusive')
+  .optional()
+  .register(flag, { value: 'TIME', help: 'End time, inclusive; same formats as --since' });
+
+export const timezoneParam = z
+  .string()
+  .describe('IANA zone for logs without one; default UTC')
+  .optional()
+  .register(flag, { value: 'ZONE', help: 'Time zone of timestamps that have none (default: UTC)' });
+
+export const dateOrderParam = z
+  .enum(DATE_ORDERS)
+  .describe('For dates like 03/11/26; default inferred')
+  .optional()
+  .register(flag, { help: 'How to read dates like 03/11/26; inferred by default' });
