@@ -1,16 +1,16 @@
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { check } from 'recheck';
 import { describe, expect, it } from 'vitest';
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
+import { type Expression, findNonlinear, hashOf } from './find-nonlinear.ts';
 import { regexLiterals } from './regex-literals.ts';
 
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
-const WORKERS = 2;
-/** The checker is limited by step counts only. With timeouts, its verdict would depend on machine load. */
-const UNTIMED = { timeout: null, seedingTimeout: null, incubationTimeout: null, attackTimeout: null };
-/** The most steps per start position that a bounded expression may take without being checked. */
-const MAX_STEPS = 100_000;
+/** The hashes of the expressions that were found linear. `npm run prove:regex` rewrites it. */
+const PROVEN = new URL('proven.txt', import.meta.url);
+const { MODE } = import.meta.env;
+/** `npm run test:full` takes no verdict on trust. */
+const known = new Set(MODE === 'full' ? [] : readFileSync(PROVEN, 'utf8').split('\n'));
 
 /** Expressions that the checker does not find linear, and why each is harmless. */
 const EXEMPT: Record<string, string> = {
@@ -18,21 +18,6 @@ const EXEMPT: Record<string, string> = {
   '([A-Za-z][\\w:.-]{0,60})=(?:"([^"]{0,1000})"|\'([^\']{0,1000})\')':
     'every repeat is bounded, and none overlaps the next',
 };
-
-interface Expression {
-  source: string;
-  flags: string;
-  place: string;
-}
-
-/** Estimates the steps per start position. If they are bounded, the expression is linear. */
-function estimateSteps(source: string): number {
-  const bare = source.replace(/\\./g, 'x').replace(/\[[^\]]*\]/g, 'x');
-  if (/[*+]|\{\d+,\}/.test(bare)) return Number.POSITIVE_INFINITY;
-  let steps = 1;
-  for (const [, max] of bare.matchAll(/\{(?:\d+,)?(\d+)\}/g)) if (Number(max) >= 10) steps *= Number(max) + 1;
-  return steps;
-}
 
 function readLiterals(name: string): Expression[] {
   const code = readFileSync(`${SRC}/${name}`, 'utf8');
@@ -66,24 +51,6 @@ const files = readdirSync(SRC, { recursive: true })
 const literals = files.flatMap(readLiterals);
 const builders = files.filter((name) => readFileSync(`${SRC}/${name}`, 'utf8').includes('new RegExp('));
 
-async function findNonlinear(expressions: readonly Expression[]): Promise<string[]> {
-  const waiting = [...new Map(expressions.map((each) => [`/${each.source}/${each.flags}`, each])).values()];
-  const problems: string[] = [];
-  const work = async (): Promise<void> => {
-    for (let next = waiting.pop(); next !== undefined; next = waiting.pop()) {
-      const { source, flags, place } = next;
-      const steps = estimateSteps(source);
-      if (steps <= MAX_STEPS || EXEMPT[source] !== undefined) continue;
-      // Lookarounds can only be fuzzed, and fuzzing mistakes long bounded repeats for unbounded ones.
-      const checker = Number.isFinite(steps) ? 'automaton' : 'auto';
-      const { status } = await check(source, flags, { ...UNTIMED, checker });
-      if (status !== 'safe') problems.push(`${place}: /${source}/${flags} is ${status}`);
-    }
-  };
-  await Promise.all(Array.from({ length: WORKERS }, work));
-  return problems;
-}
-
 describe('regular expressions', () => {
   it('are extracted from source code, ignoring comments and strings', () => {
     expect(literals.length).toBeGreaterThan(100);
@@ -97,30 +64,51 @@ describe('regular expressions', () => {
     expect(regexLiterals(code)).toEqual([{ source: '[/]\\/y', flags: 'gi', line: 3 }]);
   });
 
-  it('are linear in the length of the text', { timeout: 600_000 }, async () => {
+  it('are linear in the length of the text, in the code and in the product catalog', async () => {
     const built: Expression[] = [];
     for (const name of builders) built.push(...(await captureConstructed(name)));
     expect(built.length).toBeGreaterThanOrEqual(builders.length);
-    expect(await findNonlinear([...literals, ...built])).toEqual([]);
-  });
 
-  it('are linear in the product catalog', { timeout: 600_000 }, async () => {
     const { compileProducts } = await import('../../src/diagnosis/topology/products.ts');
     const { products } = loadCatalog();
-    const built = await captureConstructed('patterns/products.yaml', () => compileProducts(products));
-    expect(built.length).toBeGreaterThan(products.servers.length);
-    expect(await findNonlinear(built)).toEqual([]);
+    const ofCatalog = await captureConstructed('patterns/products.yaml', () => compileProducts(products));
+    expect(ofCatalog.length).toBeGreaterThan(products.servers.length);
+
+    const expressions = [...literals, ...built, ...ofCatalog].filter(
+      ({ source }) => !Object.hasOwn(EXEMPT, source),
+    );
+    const { problems, linear } = await findNonlinear(expressions, known);
+    if (MODE === 'prove') writeFileSync(PROVEN, `${linear.sort().join('\n')}\n`);
+    expect(problems).toEqual([]);
   });
 
   it('that are exempt still exist', () => {
     const sources = new Set(literals.map(({ source }) => source));
     expect(Object.keys(EXEMPT).filter((source) => !sources.has(source))).toEqual([]);
   });
+});
 
-  it('that are not linear are detected', async () => {
-    const of = (source: string): Expression => ({ source, flags: '', place: 'here' });
-    const problems = await findNonlinear([of('(a+)+b'), of('x*x*y'), of('(?<!x)x*x*y')]);
+describe('the check', () => {
+  const of = (source: string, flags = ''): Expression => ({ source, flags, place: 'here' });
+
+  it('detects expressions that are not linear, and lists no hash for them', async () => {
+    const { problems, linear } = await findNonlinear([of('(a+)+b'), of('x*x*y'), of('(?<!x)x*x*y')], known);
     expect(problems.filter((problem) => problem.endsWith('is vulnerable'))).toHaveLength(3);
-    expect(await findNonlinear([of('^a+b'), of('a{0,30}b')])).toEqual([]);
+    expect(linear).toEqual([]);
+    expect(await findNonlinear([of('^a+b'), of('a{0,30}b')])).toEqual({
+      problems: [],
+      linear: [hashOf(of('^a+b'))],
+    });
+  });
+
+  it('reuses a verdict only for the same source, flags and checker, and drops unused ones', async () => {
+    const listed = new Set([
+      hashOf(of('x*x*y')),
+      hashOf(of('x*x*z'), 'another version'),
+      hashOf(of('^gone+')),
+    ]);
+    const { problems, linear } = await findNonlinear([of('x*x*y'), of('x*x*y', 'i'), of('x*x*z')], listed);
+    expect(problems.sort()).toEqual(['here: /x*x*y/i is vulnerable', 'here: /x*x*z/ is vulnerable']);
+    expect(linear).toEqual([hashOf(of('x*x*y'))]);
   });
 });
