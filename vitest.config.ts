@@ -10,8 +10,8 @@ const SRC = resolve(import.meta.dirname, 'src');
 const DIST = resolve(import.meta.dirname, 'dist');
 
 /**
- * With `--mode built`, tests import the compiled module in place of each source file, and Node loads it natively.
- * Vitest's own loader turns every imported name into a property lookup, which slows the analysis.
+ * With `--mode built` or `full`, tests import the compiled module in place of each source file, and Node loads it
+ * natively. Vitest's own loader turns every imported name into a property lookup, which slows the analysis.
  */
 const compiledModules = {
   name: 'compiled-modules',
@@ -23,42 +23,45 @@ const compiledModules = {
   },
 };
 
+/** Timeouts only end a test that hangs. They are far above what a slow, busy machine needs. */
+const timeouts = (minutes: number) => ({ testTimeout: minutes * 60_000, hookTimeout: minutes * 60_000 });
+
+const testsIn = (...folders: string[]): string[] => folders.map((folder) => `test/${folder}/**/*.test.ts`);
+
 export default defineConfig(({ mode }) => {
-  const plugins = mode === 'built' ? [compiledModules] : [];
+  const plugins = mode === 'built' || mode === 'full' ? [compiledModules] : [];
   const common = { env, server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } } };
-  const reporting = {
+  const running = {
     globalSetup: './test/temporary-cache.ts',
     reporters: ['default', './test/closing-line-reporter.ts'],
+    // By default Vitest leaves one core unused, which is half of a small machine.
+    maxWorkers: availableParallelism(),
   };
-  // `npm test` leaves out the tests that need real servers or a browser. One of those runs at a time.
+  // Of the tests that need real servers or a browser, one runs at a time.
   if (mode === 'servers' || mode === 'pages') {
-    const folder = mode === 'pages' ? 'browser' : mode;
-    const limits = { testTimeout: 300_000, hookTimeout: 900_000, fileParallelism: false };
-    return { test: { ...common, ...reporting, ...limits, include: [`test/${folder}/*.test.ts`] } };
+    const include = testsIn(mode === 'pages' ? 'browser' : mode);
+    return { test: { ...common, ...running, ...timeouts(15), include, fileParallelism: false } };
   }
+  if (mode === 'full')
+    return { plugins, test: { ...common, ...running, ...timeouts(60), include: testsIn('full', 'regex') } };
   return {
     test: {
-      ...reporting,
-      // By default Vitest leaves one core unused, which is half of a small machine.
-      maxWorkers: availableParallelism(),
+      ...running,
       projects: [
         {
           plugins,
           test: {
             ...common,
+            ...timeouts(5),
             name: 'unit',
             // No test replaces a module, so the files share them, and the catalog is read once.
             isolate: false,
             include: ['test/**/*.test.ts'],
-            exclude: ['test/e2e/**', 'test/servers/**', 'test/browser/**'],
-            testTimeout: 30_000,
-            hookTimeout: 30_000,
+            exclude: testsIn('regex', 'full', 'servers', 'browser'),
           },
         },
-        {
-          plugins,
-          test: { ...common, name: 'e2e', include: ['test/e2e/**/*.test.ts'], testTimeout: 60_000 },
-        },
+        // It records the expressions that modules build while they load, so none may be loaded before.
+        { plugins, test: { ...common, ...timeouts(60), name: 'regex', include: testsIn('regex') } },
       ],
     },
   };

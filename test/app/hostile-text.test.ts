@@ -1,10 +1,11 @@
-import { spawnSync } from 'node:child_process';
 import { appendFileSync, existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import MarkdownIt from 'markdown-it';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { runCommand, shellWords } from './run-command.ts';
+import { startServer, textOf } from './start-server.ts';
 
 const NAME = 'db2\n## FORGED\n```\n\u001b]0;t\u0007\u202e\u009b2J<img src=x>|![a](b)$(touch PWN)';
 const SHOWN_NAME = 'db2↵## FORGED↵```↵<img src=x>|![a](b)$(touch PWN)';
@@ -54,8 +55,7 @@ function hostileFolder(): string {
 }
 
 function run(folder: string, ...args: string[]) {
-  const env = { ...process.env, DSDEBUG_DB: join(folder, '.memory', 'memory.db') };
-  return spawnSync(process.execPath, [CLI, ...args], { cwd: folder, encoding: 'utf8', env });
+  return runCommand(args, { cwd: folder, env: { DSDEBUG_DB: join(folder, '.memory', 'memory.db') } });
 }
 
 function expectInert(text: string): void {
@@ -116,7 +116,7 @@ describe('hostile names and lines', () => {
     }
   });
 
-  it('stay text on stdout and stderr of the command line', () => {
+  it('stay text on stdout and stderr of the command line', async () => {
     const folder = hostileFolder();
     for (const args of [
       ['analyze', 'logs'],
@@ -126,25 +126,22 @@ describe('hostile names and lines', () => {
       ['trace', 'spans.json', '--visualize', 'sequence'],
       ['check-history', 'history.jsonl'],
     ]) {
-      const { stdout, stderr } = run(folder, ...args);
+      const { stdout, stderr } = await run(folder, ...args);
       expectInert(stdout + stderr);
     }
-    const rows = run(folder, 'templates', 'logs', '--jsonl').stdout.trimEnd().split('\n');
+    const rows = (await run(folder, 'templates', 'logs', '--jsonl')).stdout.trimEnd().split('\n');
     expectInert(rows.flatMap((row) => allStrings(JSON.parse(row))).join('\n'));
   });
 
-  it('are quoted as they are, beside suggested commands that run in a shell', () => {
+  it('are quoted as they are, beside suggested commands that run in a shell', async () => {
     const folder = hostileFolder();
-    const { stdout } = run(folder, 'analyze', `--logs=${FILE}`);
+    const { stdout } = await run(folder, 'analyze', `--logs=${FILE}`);
     expect(stdout).toContain(`\n- ${SHOWN_NAME} (${FILE}): 30 lines`);
     expect(stdout).toContain(`No space left on device ${CALL} \`<img src=y> [a](https://a.example)`);
     const commands = [...stdout.matchAll(/^- Next: dsdebug (.*?) \((?:what all|context of the key)/gm)];
     expect(commands).toHaveLength(2);
     for (const [, words] of commands) {
-      const result = spawnSync('sh', ['-c', `"$0" "$1" ${words} --json`, process.execPath, CLI], {
-        cwd: folder,
-        encoding: 'utf8',
-      });
+      const result = await run(folder, ...shellWords(`${words} --json`, folder));
       expect(result.stderr).toBe('');
       expect(z.object({ total: z.number() }).parse(JSON.parse(result.stdout)).total).toBeGreaterThan(0);
     }
@@ -156,11 +153,14 @@ describe('a file that a person has edited', () => {
   it.each([
     ['analyze', 'logs', '--report', 'out.html'],
     ['trace', 'spans.json', '--output', 'out.html'],
-  ])('is not overwritten by %s', (...args) => {
+  ])('is not overwritten by %s', async (...args) => {
     const folder = hostileFolder();
-    expect([run(folder, ...args).status, run(folder, ...args).status]).toEqual([0, 0]);
+    expect([(await run(folder, ...args)).status, (await run(folder, ...args)).status]).toEqual([0, 0]);
     appendFileSync(join(folder, 'out.html'), 'my note');
-    expect(run(folder, ...args)).toMatchObject({ status: 2, stderr: expect.stringContaining('was edited') });
+    expect(await run(folder, ...args)).toMatchObject({
+      status: 2,
+      stderr: expect.stringContaining('was edited'),
+    });
     expect(readFileSync(join(folder, 'out.html'), 'utf8')).toMatch(/my note$/);
   });
 });

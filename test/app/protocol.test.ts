@@ -1,10 +1,10 @@
-import { spawn } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { createInterface } from 'node:readline';
 import { fileURLToPath, pathToFileURL } from 'node:url';
-import { describe, expect, it, onTestFinished } from 'vitest';
-import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { bigLog } from './big-log.ts';
+import { NO_LIMIT_MS, serverTransport, startServer, textOf } from './start-server.ts';
 
 const GOLDEN = fileURLToPath(new URL('../golden', import.meta.url));
 const PARTITION = join(GOLDEN, 'rabbitmq-network-partition', 'logs');
@@ -17,6 +17,24 @@ function* values(value: unknown, key = ''): Generator<[string, unknown]> {
   if (typeof value !== 'object' || value === null) return;
   for (const [name, member] of Object.entries(value))
     yield* values(member, Array.isArray(value) ? key : name);
+}
+
+/** Starts a server without the SDK's client, which sends only valid requests. Returns a function that sends one. */
+async function initializeRaw(protocolVersion: string) {
+  const transport = await serverTransport(temporaryFolder());
+  onTestFinished(() => transport.close());
+  let id = 0;
+  const request = (method: string, params: Record<string, unknown>) =>
+    new Promise((resolve, reject) => {
+      transport.onmessage = resolve;
+      transport.send({ jsonrpc: '2.0', id: ++id, method, params }).catch(reject);
+    });
+  await request('initialize', {
+    protocolVersion,
+    capabilities: {},
+    clientInfo: { name: 'raw', version: '1' },
+  });
+  return request;
 }
 
 describe('the server', () => {
@@ -131,7 +149,7 @@ describe('the server', () => {
       expect(bytes(result.structuredContent)).toBeLessThanOrEqual(maxBytes);
       if (maxBytes < 40_000) expect(result.structuredContent?.omissions).toBeDefined();
     }
-  }, 180_000);
+  });
 });
 
 describe('a written report', () => {
@@ -154,19 +172,55 @@ describe('a written report', () => {
   });
 
   it('is not linked for a client whose protocol version has no links', async () => {
-    const server = spawn(process.execPath, [CLI, 'serve', temporaryFolder()]);
-    onTestFinished(() => void server.kill());
-    const clientInfo = { name: 'old', version: '1' };
-    const requests = [
-      { method: 'initialize', params: { protocolVersion: '2025-03-26', capabilities: {}, clientInfo } },
-      { method: 'tools/call', params: { name: 'analyze_logs', arguments: { text, report_path: 'r.md' } } },
-    ];
-    const lines = createInterface(server.stdout)[Symbol.asyncIterator]();
-    const results = [];
-    for (const [id, request] of requests.entries()) {
-      server.stdin.write(`${JSON.stringify({ jsonrpc: '2.0', id, ...request })}\n`);
-      results.push(JSON.parse((await lines.next()).value).result);
-    }
-    expect(results[1].content).toEqual([{ type: 'text', text: expect.stringContaining('Report: ') }]);
+    const request = await initializeRaw('2025-03-26');
+    const { result } = await request('tools/call', {
+      name: 'analyze_logs',
+      arguments: { text, report_path: 'r.md' },
+    });
+    expect(result.content).toEqual([{ type: 'text', text: expect.stringContaining('Report: ') }]);
+  });
+});
+
+describe('a malformed call', () => {
+  it.each([['text'], [null], [[]], [7]])(
+    'gets a tool error, not a protocol error: arguments %j',
+    async (given) => {
+      const request = await initializeRaw('2025-06-18');
+      expect(await request('tools/call', { name: 'analyze_logs', arguments: given })).toMatchObject({
+        result: { isError: true },
+      });
+    },
+  );
+});
+
+describe('a call without arguments', () => {
+  it('is answered like one with empty arguments, by every tool', async () => {
+    const { client, call } = await startServer(temporaryFolder());
+    for (const { name } of (await client.listTools()).tools)
+      expect(await client.callTool({ name }), name).toEqual(await call(name, {}));
+    expect((await client.callTool({ name: 'memory_stats' })).isError).not.toBe(true);
+  });
+});
+
+describe('a long call', () => {
+  // The first half of the progress is indexing. An analysis has read no record by then.
+  it.each([
+    ['analyze_logs', 0.55],
+    ['query_logs', 0],
+  ])('returns a partial answer when the time budget runs out: %s', async (name, share) => {
+    const { client } = await startServer(bigLog(3));
+    // The clock moves only with the progress, and is past the deadline once that exceeds the share.
+    let nowMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    onTestFinished(() => clock.mockRestore());
+    const onprogress = ({ progress, total }) => {
+      nowMs += progress > total * share ? NO_LIMIT_MS : 1000;
+    };
+    const result = await client.callTool({ name, arguments: { paths: ['big.log'] } }, undefined, {
+      onprogress,
+      timeout: NO_LIMIT_MS,
+    });
+    expect(result.isError, textOf(result)).not.toBe(true);
+    expect(JSON.stringify(result.structuredContent?.omissions)).toContain('time budget');
   });
 });

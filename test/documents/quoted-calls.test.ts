@@ -3,8 +3,9 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { z } from 'zod';
+import { startServer, textOf } from '../app/start-server.ts';
 import { fencedBlocks } from '../fenced-blocks.ts';
-import { startServer, temporaryFolder, textOf } from './start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const DOCUMENTS = [

@@ -1,12 +1,14 @@
 import { spawnSync } from 'node:child_process';
-import { cpSync, readdirSync, readFileSync, realpathSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { expect } from 'vitest';
 import { z } from 'zod';
+import type { Surroundings } from '../app/surroundings.ts';
+import { CLI } from '../e2e/built-program.ts';
 import { type FencedBlock, fencedBlocks } from '../fenced-blocks.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { expectShown } from './expect-shown.ts';
-import { CLI, temporaryFolder } from './start-server.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 /**
@@ -26,31 +28,42 @@ const { scripts } = z
   .object({ scripts: z.record(z.string(), z.string()) })
   .parse(JSON.parse(read('package.json')));
 
-describe.each(DOCUMENTS)('%s', (path) => {
-  const blocks = fencedBlocks(read(path));
-  const cases = blocks.flatMap((block, i) =>
-    block.info === 'sh'
-      ? [{ name: block.lines.join('; '), commands: block.lines, shown: shownAfter(blocks[i + 1]) }]
-      : [],
-  );
-  it.each(cases)('$name', ({ commands, shown }) => {
-    const folder = temporaryFolder();
-    for (const input of ['sessions', 'test/golden'])
-      cpSync(join(ROOT, input), join(folder, input), { recursive: true });
-    const env = { ...process.env, DSDEBUG_DB: join(folder, '.memory', 'memory.db') };
-    let printed = '';
-    for (const command of commands.map(runnable).filter((line) => line !== '')) {
-      const { status, stdout, stderr } = spawnSync('sh', ['-c', command], {
-        cwd: folder,
-        encoding: 'utf8',
-        env,
-      });
-      expect(status, `${command}\n${stderr}`).toBe(0);
-      printed = stdout;
-    }
-    if (shown !== undefined) expectShown(shown, printed.replaceAll(realpathSync(folder), '.').split('\n'));
-  });
-});
+/** A `sh` block: its commands, and the output that the document shows for the last one. */
+export interface ShellBlock {
+  name: string;
+  commands: string[];
+  shown: string[] | undefined;
+}
+
+export const SHELL_BLOCKS: ShellBlock[] = DOCUMENTS.flatMap((path) =>
+  fencedBlocks(read(path)).flatMap(({ info, lines }, i, blocks) => {
+    if (info !== 'sh') return [];
+    const commands = lines.map(runnable).filter((line) => line !== '');
+    return { name: `${path}: ${lines.join('; ')}`, commands, shown: shownAfter(blocks[i + 1]) };
+  }),
+);
+
+/** Runs a line in a shell, in which `dsdebug` is the built program. */
+export function runInShell(command: string, { cwd, env }: Surroundings) {
+  const script = `dsdebug() { "$NODE" "$CLI" "$@"; }; ${command}`;
+  const variables = { ...process.env, ...env, NODE: process.execPath, CLI };
+  return spawnSync('sh', ['-c', script], { cwd, encoding: 'utf8', env: variables });
+}
+
+/** Runs each command of a block with `run`, in a folder that has copies of the recordings that the block names. */
+export async function expectBlockWorks({ commands, shown }: ShellBlock, run): Promise<void> {
+  const cwd = temporaryFolder();
+  for (const input of new Set(commands.join('\n').match(/\b(?:sessions|test\/golden)\/[\w-]*/g)))
+    cpSync(join(ROOT, input), join(cwd, input), { recursive: true });
+  const env = { DSDEBUG_DB: join(cwd, '.memory', 'memory.db') };
+  let printed = '';
+  for (const command of commands) {
+    const { status, stdout, stderr } = await run(command, { cwd, env });
+    expect(status, `${command}\n${stderr}`).toBe(0);
+    printed = stdout;
+  }
+  if (shown !== undefined) expectShown(shown, printed.replaceAll(cwd, '.').split('\n'));
+}
 
 function read(path: string): string {
   return readFileSync(join(ROOT, path), 'utf8');
@@ -61,7 +74,7 @@ function shownAfter(block: FencedBlock | undefined): string[] | undefined {
 }
 
 /**
- * Rewrites a documented command to run here: `dsdebug` becomes the built program, and npm scripts are expanded.
+ * Rewrites a documented command to run here: npm scripts are expanded, and the built program is called `dsdebug`.
  * Install, build and test commands are dropped, since they ran before this test.
  */
 function runnable(line: string): string {
@@ -70,8 +83,5 @@ function runnable(line: string): string {
     if (part.startsWith('#') || script === 'ci' || script === 'test' || script === 'build') return [];
     return script === undefined ? [part] : [runnable(scripts[script] ?? part)];
   });
-  const program = `"${process.execPath}" "${CLI}"`;
-  return parts
-    .map((part) => part.replace(/(?<=^|\| )(?:dsdebug|node dist\/cli\.js)(?= )/, program))
-    .join(' && ');
+  return parts.map((part) => part.replace(/^node dist\/cli\.js(?= )/, 'dsdebug')).join(' && ');
 }

@@ -1,11 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Client } from '@modelcontextprotocol/sdk/client/index.js';
 import { StdioClientTransport } from '@modelcontextprotocol/sdk/client/stdio.js';
-import { CallToolResultSchema } from '@modelcontextprotocol/sdk/types.js';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { CLI, temporaryFolder, textOf } from './start-server.ts';
+import { connectClient, serverEnv, textOf } from '../app/start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { CLI } from './built-program.ts';
 
 const LINE = '2026-01-01T00:00:00Z ERROR write failed: no space left on device\n';
 
@@ -14,7 +13,7 @@ function setUp() {
   const home = temporaryFolder();
   mkdirSync(join(home, 'logs'));
   writeFileSync(join(home, 'logs/app.log'), LINE);
-  return { home, env: { HOME: home, DSDEBUG_DB: join(home, 'memory.db') } };
+  return { home, env: serverEnv(home, { HOME: home }) };
 }
 
 async function serveInHome(...folders: string[]) {
@@ -31,11 +30,8 @@ async function serveInHome(...folders: string[]) {
   transport.stderr?.on('data', (text) => {
     stderr += text;
   });
-  const client = new Client({ name: 'test', version: '1' });
-  await client.connect(transport);
-  onTestFinished(() => client.close());
-  const call = async (name: string, input: Record<string, unknown>) =>
-    CallToolResultSchema.parse(await client.callTool({ name, arguments: input }));
+  const { call, close } = await connectClient(transport);
+  onTestFinished(close);
   return { home, call, stderr: () => stderr };
 }
 
@@ -74,32 +70,5 @@ describe('a server that starts in the home folder', () => {
     expect(outside).toContain('outside the allowed folders');
     expect(outside).toContain(problem);
     expect(stderr()).toContain(problem);
-  });
-});
-
-describe('doctor in the home folder', () => {
-  function doctor(...folders: string[]) {
-    const { home, env } = setUp();
-    return {
-      home,
-      ...spawnSync(process.execPath, [CLI, 'doctor', ...folders], { cwd: home, env, encoding: 'utf8' }),
-    };
-  }
-
-  it('warns that nothing is allowed', () => {
-    expect(doctor()).toMatchObject({
-      status: 0,
-      stdout: expect.stringMatching(/warn allowed folder: No folder was given.*Replace \/path\/to\/logs/s),
-    });
-  });
-
-  it('fails for a missing folder, and prints absolute paths', () => {
-    const { home, status, stdout } = doctor('logs', 'typo');
-    expect(status).toBe(2);
-    expect(stdout).toContain(`BAD  allowed folder: ${home}/typo`);
-    expect(JSON.parse(/^\{.*^\}/ms.exec(stdout)?.[0] ?? '').mcpServers.dsdebug).toEqual({
-      command: process.execPath,
-      args: [CLI, 'serve', `${home}/logs`, `${home}/typo`],
-    });
   });
 });

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { fencedBlocks } from '../fenced-blocks.ts';
-import { temporaryFolder } from './start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 const ROOT = fileURLToPath(new URL('../../', import.meta.url));
 
@@ -13,7 +13,6 @@ function run(code: string) {
   const { status, stdout, stderr } = spawnSync(process.execPath, ['--input-type=module', '--eval', code], {
     cwd: ROOT,
     encoding: 'utf8',
-    timeout: 50_000,
   });
   return { status, stdout, stderr };
 }

@@ -1,9 +1,10 @@
 import { type ChildProcessWithoutNullStreams, spawn } from 'node:child_process';
-import { appendFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { MAX_REQUEST_BYTES } from '../../src/app/commands/stdio-server.ts';
-import { CLI, startServer, temporaryFolder } from './start-server.ts';
+import { bigLog } from '../app/big-log.ts';
+import { NO_LIMIT_MS } from '../app/start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
+import { CLI, spawnServer } from './built-program.ts';
 
 const INITIALIZE = {
   jsonrpc: '2.0',
@@ -13,7 +14,7 @@ const INITIALIZE = {
 };
 
 /** Spawns the server without a client, to send and inspect raw text. */
-function spawnServer(folder: string, env: Record<string, string> = {}) {
+function spawnRaw(folder: string, env: Record<string, string> = {}) {
   const child: ChildProcessWithoutNullStreams = spawn(process.execPath, [CLI, 'serve', folder], {
     env: { ...process.env, ...env },
   });
@@ -26,7 +27,7 @@ function spawnServer(folder: string, env: Record<string, string> = {}) {
     output.err += text;
   });
   child.stdin.on('error', () => {});
-  const exited = new Promise<number | null>((done) => child.on('exit', done));
+  const exited = new Promise<number | null>((done) => child.on('close', done));
   const send = (message: unknown) =>
     child.stdin.write(`${typeof message === 'string' ? message : JSON.stringify(message)}\n`);
   const until = async (test: (out: string) => boolean) => {
@@ -35,24 +36,9 @@ function spawnServer(folder: string, env: Record<string, string> = {}) {
   return { child, output, exited, send, until };
 }
 
-/** A folder with a log that is large enough for a call to be interrupted. */
-function bigLog(megabytes: number): string {
-  const folder = temporaryFolder();
-  const lines: string[] = [];
-  for (let i = 0; i < 10_000; i += 1) {
-    const time = new Date(Date.UTC(2026, 10, 2) + i * 100).toISOString();
-    lines.push(`${time} INFO [worker-${i % 8}] request ${i} from 10.0.0.${i % 250} took ${i % 97} ms`);
-  }
-  const piece = `${lines.join('\n')}\n`;
-  const file = join(folder, 'big.log');
-  writeFileSync(file, '');
-  for (let written = 0; written < megabytes * 1_000_000; written += piece.length) appendFileSync(file, piece);
-  return folder;
-}
-
 describe('the process', () => {
   it('exits when stdin closes', async () => {
-    const { child, exited, send, until } = spawnServer(temporaryFolder());
+    const { child, exited, send, until } = spawnRaw(temporaryFolder());
     send(INITIALIZE);
     await until((out) => out.includes('"id":1'));
     child.stdin.end();
@@ -60,7 +46,7 @@ describe('the process', () => {
   });
 
   it('still answers what was piped in before stdin ended', async () => {
-    const { child, exited, send, output } = spawnServer(temporaryFolder());
+    const { child, exited, send, output } = spawnRaw(temporaryFolder());
     send(INITIALIZE);
     send({ jsonrpc: '2.0', id: 2, method: 'tools/list' });
     child.stdin.end();
@@ -70,7 +56,7 @@ describe('the process', () => {
 
   it('exits when stdin closes during a call', async () => {
     const folder = bigLog(60);
-    const { child, exited, send, until } = spawnServer(folder);
+    const { child, exited, send, until } = spawnRaw(folder);
     send(INITIALIZE);
     await until((out) => out.includes('"id":1'));
     for (const id of [2, 3, 4, 5, 6, 7]) {
@@ -86,7 +72,7 @@ describe('the process', () => {
   });
 
   it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)('exits on %s', async (signal) => {
-    const { child, exited, send, until } = spawnServer(temporaryFolder());
+    const { child, exited, send, until } = spawnRaw(temporaryFolder());
     send(INITIALIZE);
     await until((out) => out.includes('"id":1'));
     child.kill(signal);
@@ -94,7 +80,7 @@ describe('the process', () => {
   });
 
   it('exits quietly when stdout is closed', async () => {
-    const { child, exited, send, output } = spawnServer(temporaryFolder());
+    const { child, exited, send, output } = spawnRaw(temporaryFolder());
     child.stdout.destroy();
     send(INITIALIZE);
     send({ jsonrpc: '2.0', id: 2, method: 'tools/list' });
@@ -104,7 +90,7 @@ describe('the process', () => {
   });
 
   it('writes nothing but JSON-RPC to stdout, whatever comes in', async () => {
-    const { output, send, until } = spawnServer(temporaryFolder(), { DSDEBUG_LOG_LEVEL: 'debug' });
+    const { output, send, until } = spawnRaw(temporaryFolder(), { DSDEBUG_LOG_LEVEL: 'debug' });
     send(INITIALIZE);
     send('this is no JSON');
     send({ jsonrpc: '2.0', id: 2, method: 'no/such/method' });
@@ -122,34 +108,9 @@ describe('the process', () => {
   });
 });
 
-describe('a malformed call', () => {
-  it.each(['text', null, [], 7])('gets a tool error, not a protocol error: arguments %j', async (given) => {
-    const { output, send, until } = spawnServer(temporaryFolder());
-    send(INITIALIZE);
-    send({
-      jsonrpc: '2.0',
-      id: 2,
-      method: 'tools/call',
-      params: { name: 'analyze_logs', arguments: given },
-    });
-    await until((out) => out.includes('"id":2'));
-    const answer = output.out.split('\n').find((line) => line.includes('"id":2')) ?? '';
-    expect(JSON.parse(answer)).toMatchObject({ result: { isError: true } });
-  });
-});
-
-describe('a call without arguments', () => {
-  it('is answered like one with empty arguments, by every tool', async () => {
-    const { client, call } = await startServer(temporaryFolder());
-    for (const { name } of (await client.listTools()).tools)
-      expect(await client.callTool({ name }), name).toEqual(await call(name, {}));
-    expect((await client.callTool({ name: 'memory_stats' })).isError).not.toBe(true);
-  });
-});
-
 describe('a request above the size limit', () => {
   it('gets an error, and later calls are served', async () => {
-    const { call } = await startServer(temporaryFolder());
+    const { call } = await spawnServer(temporaryFolder());
     await expect(call('memory_create', { content: 'x'.repeat(11_000_000) })).rejects.toThrow(
       /-32600.*the limit is 10485760/,
     );
@@ -157,7 +118,7 @@ describe('a request above the size limit', () => {
   });
 
   it('is one byte longer than the largest that is served', async () => {
-    const { child, exited, output, send, until } = spawnServer(temporaryFolder());
+    const { child, exited, output, send, until } = spawnRaw(temporaryFolder());
     const ping = (id: number, bytes: number) =>
       JSON.stringify({ jsonrpc: '2.0', id, method: 'ping' }).padEnd(bytes);
     send(
@@ -183,7 +144,7 @@ describe('a request above the size limit', () => {
 
 describe('a long call', () => {
   it('reports increasing progress, and stops when canceled', async () => {
-    const { client, call } = await startServer(bigLog(60));
+    const { client, call } = await spawnServer(bigLog(60));
     const progress: number[] = [];
     const abort = new AbortController();
     const canceled = client.callTool(
@@ -191,6 +152,7 @@ describe('a long call', () => {
       undefined,
       {
         signal: abort.signal,
+        timeout: NO_LIMIT_MS,
         onprogress: ({ progress: done, total }) => {
           expect(total).toBeGreaterThan(60_000_000);
           progress.push(done);
@@ -204,20 +166,4 @@ describe('a long call', () => {
     // The server still answers after the cancellation.
     expect((await call('query_logs', { paths: ['gone'] })).isError).toBe(true);
   });
-
-  it.each(['analyze_logs', 'query_logs'])(
-    'returns a partial answer when the time budget runs out: %s',
-    async (name) => {
-      const folder = bigLog(60);
-      writeFileSync(join(folder, 'small.log'), '2026-11-02T10:00:00Z INFO started\n');
-      const { call } = await startServer(folder, { DSDEBUG_BUDGET_MS: '400' });
-      // The first call loads the catalog; the budget is for reading.
-      await call(name, { paths: ['small.log'] });
-      const result = await call(name, { paths: ['big.log'] });
-      // On a busy machine the budget can end before the first record, which is an error.
-      expect(JSON.stringify(result.isError ? result.content : result.structuredContent?.omissions)).toContain(
-        'time budget',
-      );
-    },
-  );
 });

@@ -1,12 +1,12 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Worker } from 'node:worker_threads';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { type CallControl, createService } from '../../src/app/service/service.ts';
 import { WorkerService } from '../../src/app/service/worker-service.ts';
 import { allowedFolders } from '../../src/common/safety/allowed-paths.ts';
 import { UserError } from '../../src/common/user-error.ts';
-import { temporaryFolder } from './start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 function stubService() {
   const workers: Worker[] = [];
@@ -35,6 +35,12 @@ function stubService() {
   return { service, workers, run, begin };
 }
 
+/** Keeps the time that a canceled call has to stop from running out, however slow the machine is. */
+function stopTimers(): void {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
+  onTestFinished(() => void vi.useRealTimers());
+}
+
 describe('a service in a worker', () => {
   it('lists resources without a worker, and then starts one for all calls', async () => {
     const { service, workers, run } = stubService();
@@ -54,6 +60,7 @@ describe('a service in a worker', () => {
 
   it.each(['checkpoints', 'wait'])('keeps the worker if a canceled call stops: %s', async (behavior) => {
     const { run, begin } = stubService();
+    stopTimers();
     const thread = await run('thread');
     await (await begin(behavior))();
     expect(await run('thread')).toBe(thread);
@@ -75,6 +82,7 @@ describe('a service in a worker', () => {
 
   it('cancels only one of two calls', async () => {
     const { workers, run, begin } = stubService();
+    stopTimers();
     const [first, second] = [await begin('wait'), await begin('checkpoints')];
     await second();
     await run('thread');

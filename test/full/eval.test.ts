@@ -1,24 +1,14 @@
 import { execFileSync, spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import * as z from 'zod';
 import { labelledIncidents } from '../../eval/scripts/labelled-incidents.mjs';
 import { missReports } from '../../eval/scripts/miss-report.mjs';
-import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
-const TRUTH = z.strictObject({
-  system: z.string().min(1),
-  pattern: z.string(),
-  also: z.array(z.string()),
-  culprits: z.array(z.string()),
-  culprits_accepted: z.array(z.string()).optional(),
-  start: z.iso.datetime().nullable(),
-  end: z.iso.datetime().nullable(),
-});
 
 function run(script: string, ...args: string[]) {
   const child = spawnSync(process.execPath, [join(ROOT, 'eval/scripts', script), ...args], {
@@ -26,32 +16,6 @@ function run(script: string, ...args: string[]) {
   });
   return { status: child.status, stdout: child.stdout, stderr: child.stderr };
 }
-
-describe('labels of the project’s recordings', () => {
-  const labeled = ['sessions', 'test/golden'].flatMap((folder) =>
-    readdirSync(join(ROOT, folder))
-      .map((name) => `${folder}/${name}/truth.json`)
-      .filter((path) => existsSync(join(ROOT, path))),
-  );
-
-  it('cover five systems and a healthy run', () => {
-    const truths = labeled.map((path) => TRUTH.parse(JSON.parse(readFileSync(join(ROOT, path), 'utf8'))));
-    expect(new Set(truths.map(({ system }) => system)).size).toBeGreaterThanOrEqual(5);
-    expect(truths.some(({ pattern }) => pattern === 'none')).toBe(true);
-  });
-
-  it.each(labeled)('%s names a pattern, nodes and a time', (path) => {
-    const truth = TRUTH.parse(JSON.parse(readFileSync(join(ROOT, path), 'utf8')));
-    if (truth.pattern === 'none') {
-      expect([truth.culprits, truth.start]).toEqual([[], null]);
-      return;
-    }
-    const { patterns } = loadCatalog();
-    expect([truth.pattern, ...truth.also].filter((slug) => !patterns.has(slug))).toEqual([]);
-    expect(truth.culprits.length).toBeGreaterThan(0);
-    expect(Date.parse(truth.end ?? '')).toBeGreaterThan(Date.parse(truth.start ?? ''));
-  });
-});
 
 describe('transformed recordings', () => {
   const folder = mkdtempSync(join(tmpdir(), 'dsdebug-eval-test-'));
@@ -74,7 +38,6 @@ describe('transformed recordings', () => {
   const totals = (mode) => /^faults:.*/ms.exec(reports[mode])?.[0];
   const listLogs = (root, name) => readdirSync(join(root, name, 'logs'), { recursive: true });
 
-  // No timeout: the result must not depend on the speed of the machine.
   beforeAll(async () => {
     mkdirSync(platform);
     execFileSync('tar', ['-xzf', join(ROOT, 'eval/recordings/fixtures/combine.tar.gz'), '-C', platform]);
@@ -90,8 +53,8 @@ describe('transformed recordings', () => {
       modes.map((mode) => (COMBINED.includes(mode) ? sampled(loadIncidents(mode)) : loadIncidents(mode))),
     );
     for (const [i, mode] of modes.entries()) reports[mode] = texts[i];
-  }, 0);
-  afterAll(() => rmSync(folder, { recursive: true, force: true }), 0);
+  });
+  afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
   it('keep their diagnosis after a day of quiet logs', () => {
     expect(reports.long).toMatch(/^\nfaults: 1\n.*healthy runs: 1\n/s);
@@ -161,5 +124,24 @@ describe('the calibration script', () => {
     const { status, stderr } = run('calibration.mjs', join(ROOT, 'patterns'));
     expect(status).toBe(2);
     expect(stderr).toContain('no labeled incident');
+  });
+});
+
+describe('the program that recorded the reproduced sessions', () => {
+  it.each([
+    ['quadratic', [], ['4,24', '8,80']],
+    ['linear when fixed', ['--fixed'], ['4,16', '8,32']],
+  ])('sends a number of messages that is %s', (_, flags, expected) => {
+    const folder = temporaryFolder();
+    execFileSync(process.execPath, [
+      join(ROOT, 'eval/lab/agents/run.mjs'),
+      'consensus-timeouts-at-scale',
+      folder,
+      '--sizes',
+      '4,8',
+      ...flags,
+    ]);
+    const [, ...rows] = readFileSync(join(folder, 'metrics.csv'), 'utf8').trim().split('\n');
+    expect([...new Set(rows.map((row) => row.slice(0, row.lastIndexOf(','))))]).toEqual(expected);
   });
 });

@@ -6,8 +6,9 @@ import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { promisify } from 'node:util';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { CLI } from '../e2e/built-program.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { every, service } from '../synthetic/write-log.ts';
-import { CLI, temporaryFolder } from './start-server.ts';
 
 const logs = mkdtempSync(join(tmpdir(), 'dsdebug-indexed-'));
 afterAll(() => rmSync(logs, { recursive: true }));
@@ -42,7 +43,7 @@ beforeAll(async () => {
   expected = await node(ANALYZE, cache);
   cachedFiles = filesIn(cache);
   rmSync(cache, { recursive: true });
-}, 60_000);
+});
 
 describe('the index of the built program', () => {
   it('is stored for large logs', () => {
@@ -81,9 +82,9 @@ async function index(cache: string, threads: string, flags: string[] = []) {
     `await import('${pathToFileURL(join(CLI, '..', `${module}.js`))}')`;
   writeFileSync(
     script,
-    `const { findFiles } = ${load('logs/files/find-files')}, { inferDateOrders } = ${load('logs/date-orders')};
-    const { indexFiles } = ${load('indexing/index-files')}, { userCache } = ${load('cache/cache')};
-    const { standardVocabulary } = ${load('scan/shape-catalog')};
+    `const { findFiles } = ${load('logs/find-files')}, { inferDateOrders } = ${load('logs/date-orders')};
+    const { indexFiles } = ${load('logs/indexing/index-files')}, { userCache } = ${load('common/cache/cache')};
+    const { standardVocabulary } = ${load('diagnosis/scan/shape-catalog')};
     const files = await inferDateOrders((await findFiles(['.'], { baseFolder: process.argv[2] })).files, undefined, {});
     const { byName, ...work } = await indexFiles(files, { cache: userCache(), kept: () => standardVocabulary().kept });
     const blocks = [...byName.values()].map((index) => index.blocks.map((block) => [block, index.table(block)]));

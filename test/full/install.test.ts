@@ -81,11 +81,10 @@ beforeAll(async () => {
   await git('init', '--quiet');
   await git('add', '--all');
   await git('commit', '--quiet', '--no-gpg-sign', '--message', 'Snapshot');
-}, 0);
-afterAll(() => rmSync(folder, { recursive: true, force: true }), 0);
+});
+afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-// No timeouts: installing takes as long as the registry and the machine need.
-describe('npm install from a git URL', { timeout: 0 }, () => {
+describe('npm install from a git URL', () => {
   it('gives a working command and server', async () => {
     const user = project('from-git');
     await run(user, 'npm', 'install', gitUrl);
@@ -103,7 +102,7 @@ describe('npm install from a git URL', { timeout: 0 }, () => {
   });
 });
 
-describe('the tarball', { timeout: 0 }, () => {
+describe('the tarball', () => {
   const prefix = join(folder, 'global');
   const installed = join(prefix, 'lib/node_modules', NAME);
   let tarball = '';
@@ -119,7 +118,7 @@ describe('the tarball', { timeout: 0 }, () => {
       .split('\n')
       .map((path) => path.replace('package/', ''));
     await run(folder, 'npm', 'install', '--global', '--prefix', prefix, tarball);
-  }, 0);
+  });
 
   it('installs a command and a server that can read all its resources', async () => {
     const dsdebug = join(prefix, 'bin/dsdebug');
@@ -184,7 +183,7 @@ describe('the tarball', { timeout: 0 }, () => {
   });
 });
 
-describe('the bundle for Claude Desktop', { timeout: 0 }, () => {
+describe('the bundle for Claude Desktop', () => {
   it('analyzes logs and stores memories without native modules, started from its manifest', async () => {
     const bundle = join(folder, 'bundle');
     assembleBundle(bundle);
@@ -201,15 +200,5 @@ describe('the bundle for Claude Desktop', { timeout: 0 }, () => {
     });
     const found = await client.callTool({ name: 'memory_search', arguments: { query: 'disk' } });
     expect(found.structuredContent).toMatchObject({ total: 1 });
-  });
-});
-
-describe('the manifests', () => {
-  it('agree with the package on version and names', () => {
-    const { mcpName } = readJson(join(ROOT, 'package.json'));
-    const server = readJson(join(ROOT, 'server.json'));
-    expect(server).toMatchObject({ name: mcpName, version, packages: [{ identifier: NAME, version }] });
-    expect(server.description.length).toBeLessThanOrEqual(100);
-    expect(readJson(join(ROOT, '.claude-plugin/plugin.json')).version).toBe(version);
   });
 });

@@ -18,8 +18,7 @@ const LIMITS = {
 const Totals = z.record(z.string(), z.object({ count: z.number(), of: z.number() }));
 
 describe('the subset of the recordings', () => {
-  // No timeout: every recording is read, however slow the machine is.
-  it('is diagnosed within the limits', { timeout: 0 }, async () => {
+  it('is diagnosed within the limits', async () => {
     const { stdout } = await promisify(execFile)(process.execPath, [SCRIPT, '--subset', '--json']);
     const totals = Totals.parse(JSON.parse(stdout));
     const shareOf = (measure: string): number => {

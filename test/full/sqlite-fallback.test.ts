@@ -4,9 +4,9 @@ import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { searchMemory } from '../../src/memory/search.ts';
 import { createMemory } from '../../src/memory/write.ts';
+import { CLI } from '../e2e/built-program.ts';
 import { temporaryMemory } from '../memory/temporary-memory.ts';
 import { node22 } from './node22.ts';
-import { CLI } from './start-server.ts';
 
 const ROOT = fileURLToPath(new URL('../..', import.meta.url));
 const NODE = node22();
@@ -17,7 +17,7 @@ function run(...args: string[]) {
 }
 
 describe('node:sqlite', () => {
-  it('passes the tests of the store and the memory', { timeout: 300_000 }, () => {
+  it('passes the tests of the store and the memory', () => {
     // Only the worker refuses addons: Vitest itself needs them.
     const options = ['--project=unit', '--maxWorkers=1', '--execArgv=--no-addons', '--reporter=verbose'];
     const { status, stdout, stderr } = run(

@@ -1,22 +1,20 @@
-import { spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { CLI, temporaryFolder } from './start-server.ts';
+import { builtFile } from '../../../src/common/package-files.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runCommand } from '../run-command.ts';
 
-const GOLDEN = fileURLToPath(new URL('../golden', import.meta.url));
+const GOLDEN = fileURLToPath(new URL('../../golden', import.meta.url));
 const PARTITION = join(GOLDEN, 'rabbitmq-network-partition', 'logs');
 
-function run(...args: string[]) {
-  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...args], { encoding: 'utf8' });
-  return { status, stdout, stderr };
-}
+const run = (...args: string[]) => runCommand(args);
 
 describe('dsdebug', () => {
-  it('shows help and version', () => {
-    expect(run('--version').stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
-    const { stdout } = run('--help');
+  it('shows help and version', async () => {
+    expect((await run('--version')).stdout).toMatch(/^\d+\.\d+\.\d+\n$/);
+    const { stdout } = await run('--help');
     for (const command of [
       'analyze',
       'query',
@@ -29,7 +27,7 @@ describe('dsdebug', () => {
       'serve',
     ])
       expect(stdout).toContain(`  ${command} `);
-    expect(run('query', '--help').stdout).toContain('Usage: dsdebug query');
+    expect((await run('query', '--help')).stdout).toContain('Usage: dsdebug query');
   });
 
   it.each([
@@ -46,8 +44,8 @@ describe('dsdebug', () => {
     [['check-history'], /exactly one history file/],
     [['trace', PARTITION], /No spans/],
     [['trace', PARTITION, '--visualize', 'tree', '--output', 'x.txt'], /must end in \.html or \.svg/],
-  ])('refuses %j with status 2 and says why on stderr', (args, message) => {
-    const { status, stdout, stderr } = run(...args);
+  ])('refuses %j with status 2 and says why on stderr', async (args, message) => {
+    const { status, stdout, stderr } = await run(...args);
     expect(status).toBe(2);
     expect(stdout).toBe('');
     expect(stderr).toMatch(message);
@@ -55,39 +53,37 @@ describe('dsdebug', () => {
 });
 
 describe('dsdebug analyze', () => {
-  it('accepts an expanded glob, and sets the exit status by severity', () => {
+  it('accepts an expanded glob, and sets the exit status by severity', async () => {
     const files = ['rmq1.log', 'rmq2.log', 'rmq3.log'].map((name) => join(PARTITION, name));
-    const plain = run('analyze', '--logs', ...files);
+    const plain = await run('analyze', '--logs', ...files);
     expect(plain).toMatchObject({ status: 0, stderr: '' });
     expect(plain.stdout).toMatch(/^\*\*/);
     expect(plain.stdout).not.toContain('\u001b');
-    const { findings } = JSON.parse(run('analyze', '--logs', ...files, '--json').stdout);
+    const { findings } = JSON.parse((await run('analyze', '--logs', ...files, '--json')).stdout);
     expect(findings.length).toBeGreaterThan(0);
-    expect(run('analyze', '--logs', ...files, '--fail-on', 'info').status).toBe(1);
+    expect((await run('analyze', '--logs', ...files, '--fail-on', 'info')).status).toBe(1);
   });
 
-  it('exits cleanly when the reader closes the pipe', () => {
-    const script = `"${process.execPath}" "${CLI}" query "${PARTITION}" --limit 500 --max-bytes 40000 | head -c 1`;
-    const { status, stderr } = spawnSync('sh', ['-c', script], { encoding: 'utf8' });
-    expect({ status, stderr }).toEqual({ status: 0, stderr: '' });
-  });
-
-  it('stays quiet on a healthy cluster', () => {
+  it('stays quiet on a healthy cluster', async () => {
     const logs = join(GOLDEN, 'etcd-healthy-rolling-restart', 'logs');
-    expect(run('analyze', '--logs', logs, '--fail-on', 'high').status).toBe(0);
+    expect((await run('analyze', '--logs', logs, '--fail-on', 'high')).status).toBe(0);
   });
 
-  it('writes a report', () => {
+  it('writes a report', async () => {
     const report = join(temporaryFolder(), 'report.html');
-    expect(run('analyze', '--logs', PARTITION, '--report', report).stdout).toContain(`Report: ${report}`);
+    expect((await run('analyze', '--logs', PARTITION, '--report', report)).stdout).toContain(
+      `Report: ${report}`,
+    );
   });
 });
 
 describe('dsdebug query', () => {
-  it('prints JSON with --json, and the context of a line with --around', () => {
-    const found = JSON.parse(run('query', PARTITION, '--levels', 'error', '--limit', '1', '--json').stdout);
+  it('prints JSON with --json, and the context of a line with --around', async () => {
+    const found = JSON.parse(
+      (await run('query', PARTITION, '--levels', 'error', '--limit', '1', '--json')).stdout,
+    );
     const [record] = found.records;
-    const around = run(
+    const around = await run(
       'query',
       PARTITION,
       '--around',
@@ -102,7 +98,7 @@ describe('dsdebug query', () => {
 });
 
 describe('dsdebug check-history', () => {
-  it('distinguishes valid from invalid histories, by exit status on request', () => {
+  it('distinguishes valid from invalid histories, by exit status on request', async () => {
     const row = (process: number, type: string, f: string, value: number | null) =>
       JSON.stringify({ process, type, f, value });
     const write = [row(0, 'invoke', 'write', 1), row(0, 'ok', 'write', 1), row(1, 'invoke', 'read', null)];
@@ -112,16 +108,18 @@ describe('dsdebug check-history', () => {
       writeFileSync(path, [...write, row(1, 'ok', 'read', value)].join('\n'));
       return path;
     };
-    expect(run('check-history', file(1), '--fail-on-invalid')).toMatchObject({ status: 0, stderr: '' });
-    expect(run('check-history', file(null)).stdout).toMatch(/^\*\*invalid: process 1 \(line 4\) read nil/);
-    const broken = run('check-history', file(null), '--fail-on-invalid', '--json');
+    expect(await run('check-history', file(1), '--fail-on-invalid')).toMatchObject({ status: 0, stderr: '' });
+    expect((await run('check-history', file(null))).stdout).toMatch(
+      /^\*\*invalid: process 1 \(line 4\) read nil/,
+    );
+    const broken = await run('check-history', file(null), '--fail-on-invalid', '--json');
     expect(broken.status).toBe(1);
     expect(JSON.parse(broken.stdout)).toMatchObject({ verdict: 'invalid', model: 'register' });
   });
 });
 
 describe('dsdebug templates', () => {
-  it('gives one row for every line', () => {
+  it('gives one row for every line', async () => {
     const file = join(temporaryFolder(), 'app.log');
     const lines = [
       '10:00:00 INFO user 17 logged in',
@@ -132,8 +130,8 @@ describe('dsdebug templates', () => {
       '10:00:02 WARN disk full',
     ];
     writeFileSync(file, `${lines.join('\n')}\n`);
-    const rows = run('templates', file, '--jsonl')
-      .stdout.trim()
+    const rows = (await run('templates', file, '--jsonl')).stdout
+      .trim()
       .split('\n')
       .map((row) => JSON.parse(row));
     expect(rows.map((row) => row.line)).toEqual([1, 2, 3, 4, 5, 6]);
@@ -142,29 +140,27 @@ describe('dsdebug templates', () => {
   });
 });
 
-describe('dsdebug doctor', () => {
-  it('passes its checks and prints the host configuration', () => {
-    const { status, stdout } = run('doctor', GOLDEN);
-    expect(status).toBe(0);
-    expect(stdout).toContain(GOLDEN);
-    expect(stdout).toContain('claude mcp add dsdebug');
-    expect(stdout).toContain(CLI);
-  });
-});
+describe('dsdebug doctor in the home folder', () => {
+  async function doctor(...folders: string[]) {
+    const home = temporaryFolder({ 'logs/app.log': '' });
+    const env = { HOME: home, DSDEBUG_DB: join(home, 'memory.db') };
+    return { home, ...(await runCommand(['doctor', ...folders], { cwd: home, env })) };
+  }
 
-describe.skipIf(spawnSync('prlimit', ['--version']).status !== 0)('a report on a full disk', () => {
-  it('is an error that leaves the earlier report intact', () => {
-    const folder = temporaryFolder();
-    const logs = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
-    const args = [CLI, 'analyze', logs, '--report', 'report.md'];
-    expect(spawnSync(process.execPath, args, { cwd: folder }).status).toBe(0);
-    const before = readFileSync(join(folder, 'report.md'), 'utf8');
-    const limited = spawnSync('prlimit', ['--fsize=1000', process.execPath, ...args], {
-      cwd: folder,
-      encoding: 'utf8',
+  it('warns that nothing is allowed', async () => {
+    expect(await doctor()).toMatchObject({
+      status: 0,
+      stdout: expect.stringMatching(/warn allowed folder: No folder was given.*Replace \/path\/to\/logs/s),
     });
-    expect(limited).toMatchObject({ status: 2, stderr: expect.stringContaining('cannot write') });
-    expect(readFileSync(join(folder, 'report.md'), 'utf8')).toBe(before);
-    expect(readdirSync(folder)).toEqual(['report.md']);
+  });
+
+  it('fails for a missing folder, and prints absolute paths', async () => {
+    const { home, status, stdout } = await doctor('logs', 'typo');
+    expect(status).toBe(2);
+    expect(stdout).toContain(`BAD  allowed folder: ${home}/typo`);
+    expect(JSON.parse(/^\{.*^\}/ms.exec(stdout)?.[0] ?? '').mcpServers.dsdebug).toEqual({
+      command: process.execPath,
+      args: [fileURLToPath(builtFile('cli.js')), 'serve', `${home}/logs`, `${home}/typo`],
+    });
   });
 });

@@ -1,8 +1,8 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CLI, temporaryFolder } from './start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runCommand } from '../run-command.ts';
 
 /** Every made-up secret contains one of these. */
 const SECRETS = /swordfish|73915284/;
@@ -21,13 +21,10 @@ const LOG = [...Array.from({ length: 30 }, (_, i) => `INFO handled request ${i}`
   .map((message, i) => `2026-11-03T13:00:${i + 10}.000Z ${message}\n`)
   .join('');
 
-function run(...args: string[]) {
+async function run(...args: string[]) {
   const folder = temporaryFolder();
   writeFileSync(join(folder, 'app.log'), LOG);
-  const { status, stdout, stderr } = spawnSync(process.execPath, [CLI, ...args], {
-    cwd: folder,
-    encoding: 'utf8',
-  });
+  const { status, stdout, stderr } = await runCommand(args, { cwd: folder });
   expect(status, stderr).toBe(0);
   return { text: stdout + stderr, folder };
 }
@@ -44,23 +41,32 @@ describe('secrets in a log', () => {
     'query app.log --text swordfish --json',
     'templates app.log',
     'match --logs app.log',
-  ])('do not show in dsdebug %s', (command) => {
-    const { text } = run(...command.split(' '));
+  ])('do not show in dsdebug %s', async (command) => {
+    const { text } = await run(...command.split(' '));
     expect(text.length).toBeGreaterThan(50);
     expect(text.replace(/"text":"swordfish"|--text swordfish/g, '')).not.toMatch(SECRETS);
   });
 
-  it('do not show in a report', () => {
+  it('do not show in a report', async () => {
     const report = readFileSync(
-      join(run('analyze', 'app.log', '--report', 'r.html').folder, 'r.html'),
+      join((await run('analyze', 'app.log', '--report', 'r.html')).folder, 'r.html'),
       'utf8',
     );
     expect(report).toContain('[REDACTED]');
     expect(report).not.toMatch(SECRETS);
   });
 
-  it('are masked in a pair that spans lines, and the pair beside it is not', () => {
-    const { text } = run('query', 'app.log', '--around', 'app.log:40', '--before', '10', '--after', '20');
+  it('are masked in a pair that spans lines, and the pair beside it is not', async () => {
+    const { text } = await run(
+      'query',
+      'app.log',
+      '--around',
+      'app.log:40',
+      '--before',
+      '10',
+      '--after',
+      '20',
+    );
     expect(text).not.toMatch(SECRETS);
     expect(text).toMatch(/name: DB_PASSWORD\n.*value: "\[REDACTED\]"/);
     expect(text).toContain('value: visible-host');

@@ -1,8 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { analyzeMetrics } from '../../../src/index.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runCommand } from '../run-command.ts';
+import { startServer, textOf } from '../start-server.ts';
 
 const minute = (i) => new Date(Date.parse('2026-11-02T10:00:00Z') + i * 60_000).toISOString();
 const table = (header, count, cells) =>
@@ -121,8 +123,7 @@ describe('analyze_metrics', () => {
 });
 
 describe('dsdebug metrics', () => {
-  const run = (...args) =>
-    spawnSync(process.execPath, [CLI, 'metrics', ...args], { cwd: folderWithMetrics(), encoding: 'utf8' });
+  const run = (...args) => runCommand(['metrics', ...args], { cwd: folderWithMetrics() });
   const rules = ['--threshold', 'cpu<90', '--threshold', 'p99(latency_ms)<250'];
 
   it.each([
@@ -131,22 +132,21 @@ describe('dsdebug metrics', () => {
     [['healthy.csv', ...rules, '--fail-on-breach'], 0],
     [['slow.csv', '--fail-on-breach'], 2],
     [[], 2],
-  ])('%j exits with status %i', (args, status) => {
-    expect(run(...args).status).toBe(status);
+  ])('%j exits with status %i', async (args, status) => {
+    expect((await run(...args)).status).toBe(status);
   });
 
-  it('compares selected series with a baseline, and names commands as the next step', () => {
+  it('compares selected series with a baseline, and names commands as the next step', async () => {
     const args = ['slow.csv', '--baseline', 'healthy.csv', '--series', 'api:*'];
-    expect(JSON.parse(run(...args, '--json').stdout)).toMatchObject({
+    expect(JSON.parse((await run(...args, '--json')).stdout)).toMatchObject({
       summary: { series: 1, baseline: 'the baseline files' },
       anomalies: [{ series: 'api:latency_ms' }],
     });
-    expect(run(...args).stdout).toContain('confirm it with dsdebug analyze or dsdebug trace');
+    expect((await run(...args)).stdout).toContain('confirm it with dsdebug analyze or dsdebug trace');
   });
 });
 
 it('is a function of the library', async () => {
-  const { analyzeMetrics } = await import('../../dist/index.js');
   const answer = await analyzeMetrics(
     { paths: ['scale.csv'], scale_by: 'agents' },
     { baseFolder: folderWithMetrics() },

@@ -1,18 +1,17 @@
-import { execFileSync, spawnSync } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { execFileSync } from 'node:child_process';
+import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { CLI, openServer, type RunningServer, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { openServer, type RunningServer, startServer, textOf } from '../start-server.ts';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-')));
 const atSecond = (second: number): string =>
   new Date(Date.UTC(2025, 10, 2, 10) + second * 1000).toISOString();
 const log = (name: string, count: number): string =>
   Array.from({ length: count }, (_, i) => `${atSecond(i)} INFO ${name} served request ${i}\n`).join('');
-const isRoot = process.getuid?.() === 0;
-const NOBODY = 65_534;
 
 /** Name, content, the minimum number of records that a query finds, and the expected warning. */
 const FILES: [string, string | Buffer, number, RegExp | undefined][] = [
@@ -106,33 +105,6 @@ describe('a damaged or unusual file', () => {
     const warnings = JSON.stringify(result.structuredContent?.warnings);
     for (const [name, , , warning] of FILES) if (warning !== undefined) expect(warnings).toContain(name);
     expect(result.structuredContent?.summary).toMatchObject({ files: FILES.length + 1 });
-  });
-});
-
-describe('files without permission', () => {
-  /** Root can read everything, so the command runs as another user. */
-  const query = (folder: string, path: string) =>
-    spawnSync(process.execPath, [CLI, 'query', path, '--json'], {
-      cwd: folder,
-      encoding: 'utf8',
-      ...(isRoot && { uid: NOBODY, gid: NOBODY }),
-    });
-  const canRun = process.platform !== 'win32' && query('/', '--help').status === 0;
-
-  it.skipIf(!canRun)('are named, and the others are read', () => {
-    const folder = temporaryFolder();
-    writeFileSync(join(folder, 'open.log'), log('open', 3));
-    writeFileSync(join(folder, 'closed.log'), log('closed', 3));
-    chmodSync(folder, 0o755);
-    chmodSync(join(folder, 'closed.log'), 0);
-    const { stdout } = query(folder, '.');
-    expect(JSON.parse(stdout)).toMatchObject({
-      total: 3,
-      warnings: [expect.stringMatching(/closed\.log.*permission denied/)],
-    });
-    const alone = query(folder, 'closed.log');
-    expect(alone.status).toBe(2);
-    expect(alone.stderr).toMatch(/closed\.log.*permission denied/);
   });
 });
 

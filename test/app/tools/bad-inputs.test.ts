@@ -2,7 +2,7 @@ import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSyn
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { openServer, type RunningServer, textOf } from './start-server.ts';
+import { openServer, type RunningServer, textOf } from '../start-server.ts';
 
 const base = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-')));
 /** The tests share one server, since a rejected call does not change its state. */

@@ -1,7 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { startServer, temporaryFolder, textOf } from './start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { startServer, textOf } from '../start-server.ts';
 
 const WRITE_THEN_READ = `{:process 0, :type :invoke, :f :write, :value 1}
 {:process 0, :type :ok, :f :write, :value 1}

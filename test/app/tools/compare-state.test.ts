@@ -1,7 +1,7 @@
-import { spawnSync } from 'node:child_process';
 import { describe, expect, it } from 'vitest';
-import { writeFiles } from '../state/compare-files.ts';
-import { CLI, startServer, textOf } from './start-server.ts';
+import { writeFiles } from '../../state/compare-files.ts';
+import { runCommand } from '../run-command.ts';
+import { startServer, textOf } from '../start-server.ts';
 
 const snapshot = (node, clock, owner) => ({ node, clock, plan: { t1: { owner }, t2: { owner: null } } });
 const FILES = {
@@ -47,12 +47,7 @@ describe('compare_state', () => {
 });
 
 describe('dsdebug compare-state', () => {
-  const run = (args, input) =>
-    spawnSync(process.execPath, [CLI, 'compare-state', ...args], {
-      cwd: writeFiles(FILES),
-      encoding: 'utf8',
-      input,
-    });
+  const run = (args, input) => runCommand(['compare-state', ...args], { cwd: writeFiles(FILES), input });
 
   it.each([
     [['n1.json', 'n2.json'], 0, /diverged/],
@@ -64,11 +59,11 @@ describe('dsdebug compare-state', () => {
       /"verdict":"equal".*nope matches nothing/,
     ],
     [[], 2, /^$/],
-  ])('with %j exits with %i', (args, status, output) => {
-    expect(run(args)).toMatchObject({ status, stdout: expect.stringMatching(output) });
+  ])('with %j exits with %i', async (args, status, output) => {
+    expect(await run(args)).toMatchObject({ status, stdout: expect.stringMatching(output) });
   });
 
-  it('reads one snapshot from standard input', () => {
-    expect(run(['n3.yaml', '-'], FILES['n3.yaml']).stdout).toMatch(/^\*\*equal/);
+  it('reads one snapshot from standard input', async () => {
+    expect((await run(['n3.yaml', '-'], FILES['n3.yaml'])).stdout).toMatch(/^\*\*equal/);
   });
 });

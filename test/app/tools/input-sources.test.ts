@@ -1,13 +1,15 @@
-import { spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { Readable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
-import { tarOf, zipOf } from '../input/files/build-archive.ts';
-import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { tarOf, zipOf } from '../../input/files/build-archive.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runCommand } from '../run-command.ts';
+import { startServer, textOf } from '../start-server.ts';
 
-const SESSIONS = fileURLToPath(new URL('../../sessions/', import.meta.url));
+const SESSIONS = fileURLToPath(new URL('../../../sessions/', import.meta.url));
 const LOGS = join(SESSIONS, 'etcd-leader-cut-off/logs');
 const MEMBERS = readdirSync(LOGS).map((name) => ({
   name: `logs/${name}`,
@@ -20,60 +22,39 @@ const DISK_FULL = Array.from({ length: 40 }, (_, i) => {
   return `2026-11-03T13:00:${String(i + 10)}.000Z ${message}`;
 }).join('\n');
 
-/** Runs a bash command in which `dsdebug` is the built program. */
-function shell(command: string, input: string | Buffer = '', env: Record<string, string> = {}) {
+/** Runs a command in an empty folder, which is also its temporary folder. `left` is what it leaves there. */
+async function dsdebug(command: string, input: string | Buffer | Readable = '', variables = {}) {
   const folder = temporaryFolder();
-  const script = `dsdebug() { "$NODE" "$CLI" "$@"; }; ${command}`;
-  const variables = {
-    NODE: process.execPath,
-    CLI,
-    LOGS,
-    SESSIONS,
-    TMPDIR: folder,
-    DSDEBUG_DB: join(folder, 'm.db'),
-  };
-  const run = spawnSync('bash', ['-c', script], {
-    cwd: folder,
-    input,
-    encoding: 'utf8',
-    env: { ...process.env, ...variables, ...env },
-  });
-  return { ...run, left: readdirSync(folder) };
+  const env = { TMPDIR: folder, DSDEBUG_DB: join(folder, 'm.db'), ...variables };
+  const args = command.split(' ').map((word) => (word === 'LOGS' ? LOGS : word));
+  return { ...(await runCommand(args, { cwd: folder, input, env })), left: readdirSync(folder) };
 }
 
-function json(command: string, input?: string | Buffer) {
-  const { status, stdout, stderr, left } = shell(`${command} --json`, input);
+async function json(command: string, input?: string | Buffer) {
+  const { status, stdout, stderr, left } = await dsdebug(`${command} --json`, input);
   expect({ status, stderr, left }).toEqual({ status: 0, stderr: '', left: [] });
   return JSON.parse(stdout);
 }
 
 describe('pipes on the command line', () => {
-  it.each(['-', '/dev/stdin', '--logs -'])('analyze reads %s', (path) => {
-    const { findings } = json(`dsdebug analyze ${path}`, DISK_FULL);
+  it.each(['-', '/dev/stdin', '--logs -'])('analyze reads %s', async (path) => {
+    const { findings } = await json(`analyze ${path}`, DISK_FULL);
     expect(findings[0]).toMatchObject({ pattern: 'disk-full', start: '2026-11-03T13:00:35.000Z' });
     expect(findings[0].evidence[0]).toMatchObject({ file: 'stdin', line: 26 });
   });
 
-  it('analyze reads process substitutions beside a file', () => {
-    const { summary, findings } = json(
-      'dsdebug analyze <(cat "$LOGS/etcd1.log") <(gzip -c "$LOGS/etcd2.log") "$LOGS/etcd3.log"',
-    );
-    expect(summary.files).toBe(3);
-    expect(findings[0]).toMatchObject({ pattern: 'network-partition', culprits: ['etcd3'] });
-  });
-
-  it('analyze reads an archive from standard input', () => {
-    const { findings } = json('dsdebug analyze -', gzipSync(tarOf(MEMBERS)));
+  it('analyze reads an archive from standard input', async () => {
+    const { findings } = await json('analyze -', gzipSync(tarOf(MEMBERS)));
     expect(findings[0].culprits).toEqual(['etcd3']);
     expect(findings[0].evidence[0].file).toMatch(/^stdin\/logs\/etcd\d\.log$/);
   });
 
-  it('query, templates, match, trace and check-history read standard input', () => {
-    expect(json('dsdebug query - --levels error', DISK_FULL).total).toBe(15);
-    expect(json('dsdebug query - --around stdin:26 --before 1 --after 0', DISK_FULL).records).toHaveLength(2);
-    expect(shell('dsdebug templates -', DISK_FULL).stdout).toMatch(/25 {2}stored batch <\*>/);
+  it('query, templates, match, trace and check-history read standard input', async () => {
+    expect((await json('query - --levels error', DISK_FULL)).total).toBe(15);
+    expect((await json('query - --around stdin:26 --before 1 --after 0', DISK_FULL)).records).toHaveLength(2);
+    expect((await dsdebug('templates -', DISK_FULL)).stdout).toMatch(/25 {2}stored batch <\*>/);
     const utf16 = Buffer.from(`\ufeff${DISK_FULL}`, 'utf16le');
-    expect(json('dsdebug match --logs -', utf16).matches[0].pattern).toBe('disk-full');
+    expect((await json('match --logs -', utf16)).matches[0].pattern).toBe('disk-full');
     const span = {
       traceId: 'a'.repeat(32),
       id: 'b'.repeat(16),
@@ -82,19 +63,20 @@ describe('pipes on the command line', () => {
       duration: 5000,
     };
     const zipkin = JSON.stringify([{ ...span, localEndpoint: { serviceName: 'orders' } }]);
-    expect(json('dsdebug trace -', zipkin).traces).toMatchObject([{ services: ['orders'], duration_ms: 5 }]);
+    expect((await json('trace -', zipkin)).traces).toMatchObject([{ services: ['orders'], duration_ms: 5 }]);
     const history = ['invoke', 'ok'].map((type) =>
       JSON.stringify({ process: 0, type, f: 'write', value: 1 }),
     );
-    expect(json('dsdebug check-history -', history.join('\n')).verdict).toBe('valid');
+    expect((await json('check-history -', history.join('\n'))).verdict).toBe('valid');
   });
 
-  it('an empty or oversized pipe is an error that says what to do', () => {
-    expect(shell('dsdebug analyze -')).toMatchObject({
+  it('an empty or oversized pipe is an error that says what to do', async () => {
+    expect(await dsdebug('analyze -')).toMatchObject({
       status: 2,
       stderr: expect.stringMatching(/pipe is empty/),
     });
-    expect(shell('yes | dsdebug analyze -', '', { DSDEBUG_MAX_UNPACKED_MB: '1' })).toMatchObject({
+    const endless = new Readable({ read: () => endless.push('y\n'.repeat(30_000)) });
+    expect(await dsdebug('analyze -', endless, { DSDEBUG_MAX_UNPACKED_MB: '1' })).toMatchObject({
       status: 2,
       stderr: expect.stringMatching(/limit of 1 MiB.*raise DSDEBUG_MAX_UNPACKED_MB/),
       left: [],
@@ -152,7 +134,7 @@ describe('over MCP', () => {
     writeFileSync(join(folder, 'bundle.zip'), zipOf(MEMBERS));
     const { ask } = await serve(folder);
     const { analysis_id, verdict, root, findings } = await ask('analyze_logs', { paths: ['bundle.zip'] });
-    expect(verdict).toBe(json('dsdebug analyze "$LOGS"').verdict);
+    expect(verdict).toBe((await json('analyze LOGS')).verdict);
     const { file, line, text } = findings[0].evidence[0];
     expect([root, file]).toEqual([folder, 'bundle.zip/logs/etcd1.log']);
     for (const source of [{ analysis_id }, { paths: [file] }]) {

@@ -1,11 +1,12 @@
-import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
-import { CLI, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runCommand } from '../run-command.ts';
+import { startServer, textOf } from '../start-server.ts';
 
-const GOLDEN = fileURLToPath(new URL('../golden', import.meta.url));
+const GOLDEN = fileURLToPath(new URL('../../golden', import.meta.url));
 const PARTITION = join(GOLDEN, 'rabbitmq-network-partition', 'logs');
 
 describe('match_failure_pattern', () => {
@@ -74,17 +75,16 @@ describe('match_failure_pattern', () => {
 });
 
 describe('dsdebug match', () => {
-  const run = (args: string[], input = '') =>
-    spawnSync(process.execPath, [CLI, 'match', ...args], { encoding: 'utf8', input });
+  const run = (args: string[], input = '') => runCommand(['match', ...args], { input });
 
-  it('takes symptoms as arguments, and an excerpt from a file or standard input', () => {
-    expect(run(['cluster', 'has', 'no', 'leader']).stdout).toContain('quorum-loss');
+  it('takes symptoms as arguments, and an excerpt from a file or standard input', async () => {
+    expect((await run(['cluster', 'has', 'no', 'leader'])).stdout).toContain('quorum-loss');
     const lines = 'FATAL:  sorry, too many clients already\n';
     const file = join(temporaryFolder(), 'excerpt.log');
     writeFileSync(file, lines);
     for (const { status, stdout } of [
-      run(['--logs', file, '--json']),
-      run(['--logs', '-', '--json'], lines),
+      await run(['--logs', file, '--json']),
+      await run(['--logs', '-', '--json'], lines),
     ]) {
       expect(status).toBe(0);
       expect(JSON.parse(stdout).matches[0]).toMatchObject({
@@ -98,8 +98,8 @@ describe('dsdebug match', () => {
     [[], /nothing to match/],
     [['--logs', 'nowhere.log'], /No such file or folder: nowhere\.log/],
     [['no leader', '--category', 'weather'], /consensus/],
-  ])('refuses %j with status 2 and says why', (args, message) => {
-    const { status, stdout, stderr } = run(args);
+  ])('refuses %j with status 2 and says why', async (args, message) => {
+    const { status, stdout, stderr } = await run(args);
     expect({ status, stdout }).toEqual({ status: 2, stdout: '' });
     expect(stderr).toMatch(message);
   });

@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
-import { openServer, type RunningServer, textOf } from './start-server.ts';
+import { openServer, type RunningServer, textOf } from '../start-server.ts';
 
-const GOLDEN = fileURLToPath(new URL('../golden', import.meta.url));
+const GOLDEN = fileURLToPath(new URL('../../golden', import.meta.url));
 const callSchema = z.object({ tool: z.string(), arguments: z.record(z.string(), z.unknown()) });
 const answerSchema = z.object({
   analysis_id: z.string(),

@@ -1,11 +1,11 @@
-import { spawnSync } from 'node:child_process';
 import { mkdirSync, mkdtempSync, realpathSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryAnswer } from '../../src/logs/query/fit-answer.ts';
-import { CLI, openServer, type RunningServer, textOf } from './start-server.ts';
+import type { QueryAnswer } from '../../../src/logs/query/fit-answer.ts';
+import { runCommand } from '../run-command.ts';
+import { openServer, type RunningServer, textOf } from '../start-server.ts';
 
 const folder = realpathSync(mkdtempSync(join(tmpdir(), 'query-')));
 let server: RunningServer;
@@ -252,21 +252,28 @@ describe('query_logs', () => {
 });
 
 describe('dsdebug query', () => {
-  function run(...args: string[]): { status: number | null; stdout: string; stderr: string } {
-    return spawnSync(process.execPath, [CLI, 'query', 'logs', ...args], { cwd: folder, encoding: 'utf8' });
-  }
+  const run = (...args: string[]) => runCommand(['query', 'logs', ...args], { cwd: folder });
 
-  it('filters, groups and summarizes', () => {
+  it('filters, groups and summarizes', async () => {
     const filters = ['--where', 'http.status>=500', '--where', 'took>10ms'];
-    const { stdout } = run(...filters, '--group-by', 'time', '--bucket', '1m', '--stats', 'took', '--json');
+    const { stdout } = await run(
+      ...filters,
+      '--group-by',
+      'time',
+      '--bucket',
+      '1m',
+      '--stats',
+      'took',
+      '--json',
+    );
     expect(JSON.parse(stdout).groups).toMatchObject([
       { count: 5, stats: { max: 60 } },
       { count: 4, stats: { max: 100 } },
     ]);
   });
 
-  it('prints selected fields as lines, and keeps a comma in a text to exclude', () => {
-    const { stdout } = run(
+  it('prints selected fields as lines, and keeps a comma in a text to exclude', async () => {
+    const { stdout } = await run(
       '--exclude',
       'finished, took',
       '--exclude',
@@ -280,8 +287,8 @@ describe('dsdebug query', () => {
     expect(stdout).toContain('api.log:10 10:00:09.000 error db=pg3 took=10ms\n');
   });
 
-  it('ends with status 2 on a malformed condition', () => {
-    expect(run('--where', 'took>slow')).toMatchObject({
+  it('ends with status 2 on a malformed condition', async () => {
+    expect(await run('--where', 'took>slow')).toMatchObject({
       status: 2,
       stderr: expect.stringContaining('needs a number'),
     });

@@ -1,9 +1,10 @@
-import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { z } from 'zod';
-import { CLI, type RunningServer, startServer, temporaryFolder, textOf } from './start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
+import { runCommand } from '../run-command.ts';
+import { type RunningServer, startServer, textOf } from '../start-server.ts';
 
 const START_US = 1_700_000_000_000_000;
 
@@ -183,22 +184,19 @@ describe('analyze_logs', () => {
 });
 
 describe('dsdebug trace', () => {
-  it('takes --visualize with and without a kind', () => {
+  it('takes --visualize with and without a kind', async () => {
     const folder = temporaryFolder();
     writeFileSync(
       join(folder, 'a.json'),
       zipkin(2, () => 5),
     );
-    const run = (...args: string[]) =>
-      spawnSync(process.execPath, [CLI, 'trace', '--logs', join(folder, 'a.json'), ...args], {
-        encoding: 'utf8',
-      });
-    const tree = run('--trace-id', 'abc1', '--visualize', '--analyze-flow');
+    const run = (...args: string[]) => runCommand(['trace', '--logs', join(folder, 'a.json'), ...args]);
+    const tree = await run('--trace-id', 'abc1', '--visualize', '--analyze-flow');
     expect(tree).toMatchObject({ status: 0, stderr: '' });
     expect(tree.stdout).toContain('## Diagram (tree)');
     expect(tree.stdout).toContain('## Flows between services');
-    expect(run('--trace-id', 'abc1', '--visualize', 'sequence').stdout).toContain('sequenceDiagram');
-    expect(JSON.parse(run('--json').stdout).traces).toHaveLength(2);
+    expect((await run('--trace-id', 'abc1', '--visualize', 'sequence')).stdout).toContain('sequenceDiagram');
+    expect(JSON.parse((await run('--json')).stdout).traces).toHaveLength(2);
   });
 });
 
@@ -208,9 +206,13 @@ describe('a time budget', () => {
     for (const name of ['a.json', 'b.json', 'c.json'])
       writeFileSync(
         join(folder, name),
-        zipkin(20_000, () => 5),
+        zipkin(2_000, () => 5),
       );
     const server = await startServer(folder, { DSDEBUG_BUDGET_MS: '1' });
+    // Each look at the clock takes a second.
+    let nowMs = performance.now();
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => (nowMs += 1000));
+    onTestFinished(() => clock.mockRestore());
     const result = await server.call('reconstruct_trace', { paths: ['.'], baseline_paths: ['a.json'] });
     const late = result.isError === true ? textOf(result) : JSON.stringify(result.structuredContent);
     expect(late).toMatch(/time budget ran out/);

@@ -1,0 +1,19 @@
+import { describe, it } from 'vitest';
+import { runCommand, shellWords } from '../app/run-command.ts';
+import { expectBlockWorks, runInShell, SHELL_BLOCKS } from './shell-blocks.ts';
+
+/** Whether a line runs dsdebug in a pipeline, a list or with a redirection. `test/full` runs those blocks. */
+function needsProcess(command: string): boolean {
+  const unquoted = command.replace(/'[^']*'|"[^"]*"/g, '');
+  return unquoted.includes('dsdebug ') && (!unquoted.startsWith('dsdebug ') || /[|&;<>]/.test(unquoted));
+}
+
+describe('a shell block of the documents works', () => {
+  it.each(SHELL_BLOCKS.filter(({ commands }) => !commands.some(needsProcess)))('$name', (block) =>
+    expectBlockWorks(block, (command, surroundings) =>
+      command.startsWith('dsdebug ')
+        ? runCommand(shellWords(command, surroundings.cwd).slice(1), surroundings)
+        : runInShell(command, surroundings),
+    ),
+  );
+});

@@ -1,0 +1,1 @@
+export { temporaryFolder } from '../input/files/temporary-folder.ts';
