@@ -1,13 +1,13 @@
-// A minimal MCP client over stdio for benchmarks. It avoids the SDK, whose cost would be measured too.
+// A minimal MCP client over stdio for benchmarks and scorers. It avoids the SDK, whose cost would be measured too.
 import { spawn } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 
 export const CLI = fileURLToPath(new URL('../../dist/cli.js', import.meta.url));
 
 /** Starts and initializes a server. Rejects if the process exits before it answers. */
-export async function startClient(command, args, env = {}, { ipc = false } = {}) {
+export async function startClient(command, args, env = {}, { ipc = false, cwd } = {}) {
   const stdio = ['pipe', 'pipe', 'ignore', ...(ipc ? ['ipc'] : [])];
-  const child = spawn(command, args, { env: { ...process.env, ...env }, stdio });
+  const child = spawn(command, args, { cwd, env: { ...process.env, ...env }, stdio });
   const waiting = new Map();
   let rest = '';
   let id = 0;

@@ -1,5 +1,5 @@
-// Writes copies of recordings without their beginning, for misses.mjs to score: lab logs open with a startup, and real
-// ones rarely do. Labels are unchanged. Multi-fault runs, clock faults and faults present from the start are skipped.
+// Writes excerpts of recordings, for misses.mjs to score: lab logs are whole and open with a startup, and real
+// ones rarely are. Labels are unchanged. Multi-fault runs, clock faults and faults present from the start are skipped.
 // Run after a build: node eval/scripts/excerpt.mjs MODE OUT [FOLDER...]
 import { copyFileSync, mkdirSync, readFileSync, statSync, utimesSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
@@ -19,6 +19,8 @@ const MODES = {
       : lines.slice((timed.find(({ timeMs }) => timeMs >= sinceMs)?.line ?? Infinity) - 1),
   /** Like `tail -n 100`. */
   tail: ({ lines }) => lines.slice(-LAST_LINES),
+  /** Like `grep -iE 'error|warn|fail|fatal'`. */
+  grep: ({ lines }) => lines.filter((line) => /error|warn|fail|fatal/i.test(line)),
 };
 
 const [mode, out, ...folders] = process.argv.slice(2);
