@@ -3,7 +3,7 @@ import { iso } from '../../common/iso.ts';
 import { once } from '../../common/once.ts';
 import { compareRuns, type Run, shareTemplates } from '../baseline/compare-runs.ts';
 import { createPhaseLookup } from '../baseline/maintenance-phases.ts';
-import type { Change, DigestInput, NodeLog, Reference, Routine } from '../changes/change.ts';
+import type { Change, DigestInput, NodeLog, Reference } from '../changes/change.ts';
 import { buildDigest, type Digest, inTimeOrder } from '../changes/digest.ts';
 import {
   formatField,
@@ -15,6 +15,7 @@ import {
   shorten,
 } from '../changes/record-text.ts';
 import { formatQuantity } from '../changes/values.ts';
+import { describeChangeNote } from '../explain/notes.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -140,14 +141,22 @@ function baselineChanges(
       formatQuantity({ value: baseline_p50_ms, unit: 'ms' }),
       formatQuantity({ value: p50_ms, unit: 'ms' }),
     ];
-    const note = 'medians; before is the baseline';
-    return [{ ...common, ...found, change: 'value', nodes, value: { field, before, during }, note }];
+    const value = { field, before, during };
+    return [{ ...common, ...found, change: 'value', nodes, value, versusBaseline: 'median' }];
   });
   const missing = gone.map(({ first, nodes, expected, template }): Change => {
     const { sample } = templateAt(baseline, first, template);
     const value = { field: 'lines', before: String(Math.round(expected)), during: '0' };
-    const note = 'only in the baseline; file and line refer to it';
-    return { ...common, change: 'stopped', sample, templateId: undefined, nodes, count: 0, value, note };
+    return {
+      ...common,
+      change: 'stopped',
+      sample,
+      templateId: undefined,
+      nodes,
+      count: 0,
+      value,
+      versusBaseline: 'gone',
+    };
   });
   return [...slower, ...missing];
 }
@@ -181,15 +190,6 @@ const MAX_ROWS = 400;
 const MAX_NODES = 3;
 const MAX_BRIEF_CHARS = 150;
 const MAX_DETAIL_CHARS = 160;
-
-const ROUTINE_NOTES: Readonly<Record<Routine, string>> = {
-  'start-up': 'only at the start of the log',
-  throughout: 'occurs throughout the log',
-  planned: 'during startup or planned maintenance',
-  siblings: 'most peers log it too',
-  baseline: 'also in the baseline',
-  earlier: 'also before the requested time',
-};
 
 /** The digest as sanitized rows. */
 export function digestRows({ changes, unchanged }: Digest): DigestRows {
@@ -226,16 +226,12 @@ export function digestEntry(change: Change, order = 0): DigestEntry {
 }
 
 function changeRow(change: Change): ChangeRow {
-  const { sample, startMs, endMs, nodes, value, routine } = change;
+  const { sample, startMs, endMs, nodes, value } = change;
   const { trace, level, timeMs } = sample;
   const text = quoteWithLogger(sample);
   const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);
   const isTimed = timeMs !== undefined && startMs !== undefined;
-  const note = change.isOutlier
-    ? 'at startup, but not on its peers'
-    : routine
-      ? ROUTINE_NOTES[routine]
-      : change.note;
+  const note = describeChangeNote(change);
   return {
     change: change.change,
     ...(isTimed && { time: iso(startMs) }),

@@ -78,5 +78,6 @@ export interface Change {
   value?: { field: string; before: string; during: string; after?: string | undefined };
   /** The times and numbers in which that change was found, if it was found in the kept records. */
   points?: [timeMs: number, value: number][];
-  note?: string | undefined;
+  /** How it relates to the baseline: only here, only there, or a duration with another median. */
+  versusBaseline?: 'new' | 'gone' | 'median';
 }

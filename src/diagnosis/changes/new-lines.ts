@@ -78,8 +78,7 @@ function againstReference(group: Group, change: Change, input: DigestInput): Cha
   const overall = toChange('new', group, group.episodes);
   const isMaintenance = group.episodes.every((episode) => isPlanned(episode, input));
   if (reference.source === 'earlier' && isMaintenance) return { ...overall, routine: 'planned' };
-  if (usual === 0)
-    return reference.source === 'baseline' ? { ...overall, note: 'not in the baseline' } : overall;
+  if (usual === 0) return reference.source === 'baseline' ? { ...overall, versusBaseline: 'new' } : overall;
   const expected = usual * Math.max(reference.scale, reference.source === 'baseline' ? 1 : 0);
   if (overall.count >= SURGE_FACTOR * expected && overall.count >= expected + MIN_SURGE_RECORDS) {
     const value = { field: 'lines', before: String(Math.ceil(expected)), during: String(overall.count) };
