@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { stripJsonHeader } from '../../src/diagnosis/answer/findings.ts';
 import { applyCaps } from '../../src/diagnosis/answer/size/apply-caps.ts';
 import { START_CAPS } from '../../src/diagnosis/answer/size/size-caps.ts';
+import { stripJsonHeader } from '../../src/diagnosis/explain/findings.ts';
 import type { Finding } from '../../src/diagnosis/types.ts';
 import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
 import { every, log4j, rabbitmq, service } from '../synthetic/write-log.ts';

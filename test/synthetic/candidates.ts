@@ -1,7 +1,7 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
-import { buildFindings } from '../../src/diagnosis/answer/findings.ts';
 import { type Candidate, cite } from '../../src/diagnosis/detectors/detector.ts';
 import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
+import { buildFindings } from '../../src/diagnosis/explain/findings.ts';
 import { detect, type Ranking, type RankingContext, rank } from '../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../src/diagnosis/topology/node.ts';
 import type { AnalyzeRequest, Finding } from '../../src/diagnosis/types.ts';

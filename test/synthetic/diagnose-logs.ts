@@ -1,9 +1,9 @@
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { SignalMatcher } from '../../src/catalog/signals/signal-matcher.ts';
-import { buildFindings } from '../../src/diagnosis/answer/findings.ts';
 import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
 import { type BuiltEvidence, buildEvidence } from '../../src/diagnosis/evidence/build-evidence.ts';
 import type { ClusterEvidence } from '../../src/diagnosis/evidence/evidence.ts';
+import { buildFindings } from '../../src/diagnosis/explain/findings.ts';
 import { detect, rank } from '../../src/diagnosis/ranking/rank.ts';
 import type { Scored } from '../../src/diagnosis/ranking/score.ts';
 import { LogScan } from '../../src/diagnosis/scan/log-scan.ts';

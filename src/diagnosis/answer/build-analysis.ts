@@ -5,6 +5,15 @@ import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { listEvents } from '../explain/event-list.ts';
+import {
+  buildFindings,
+  causeOutside,
+  type FindingContext,
+  hasConfidentCause,
+  selectFindings,
+} from '../explain/findings.ts';
+import { stepsWithoutFinding } from '../explain/next-steps.ts';
+import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from '../explain/partial-result.ts';
 import { isSerious } from '../explain/verdict.ts';
 import type { Ranking } from '../ranking/rank.ts';
 import { metricsSteps, metricsWarnings } from '../reading/metrics-files.ts';
@@ -12,15 +21,6 @@ import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Analysis } from '../types.ts';
 import { type ChangeList, digestEntry, digestRows } from './digest.ts';
-import {
-  buildFindings,
-  causeOutside,
-  type FindingContext,
-  hasConfidentCause,
-  selectFindings,
-} from './findings.ts';
-import { stepsWithoutFinding } from './next-steps.ts';
-import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from './partial-result.ts';
 import { peerReports } from './peers.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
 import { findSnapshots } from './snapshot-files.ts';

@@ -1,9 +1,9 @@
 import { iso } from '../../common/iso.ts';
 import type { TemplateProfile } from '../baseline/template-stats.ts';
 import { placeOf } from '../evidence/evidence.ts';
+import { hasConfidentCause, stripJsonHeader } from '../explain/findings.ts';
 import type { TimeBins } from '../facts/time-bins.ts';
 import type { Analysis, Finding, TemplateBurst, TemplateRow } from '../types.ts';
-import { hasConfidentCause, stripJsonHeader } from './findings.ts';
 
 const MAX_ROWS = 12;
 /** Bursts are computed for at most this many templates. */

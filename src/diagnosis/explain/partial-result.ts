@@ -2,10 +2,10 @@ import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import { describeGaps, describeReduction } from '../../input/files/capture-manifest.ts';
 import { DEFAULT_MAX_FILES } from '../../logs/find-files.ts';
-import type { Alternative } from '../explain/alternatives.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import { MAX_STREAMS } from '../scan/stream-scan.ts';
 import { MAX_VARIANTS } from '../scan/variants.ts';
+import type { Alternative } from './alternatives.ts';
 
 /** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
 export const PARTIAL_CONFIDENCE = 0.6;

@@ -3,14 +3,14 @@ import { iso } from '../../common/iso.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence } from '../../common/safety/quote-line.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import type { Interval } from '../evidence/time.ts';
-import { type ExitErrors, explain } from '../explain/explain.ts';
-import type { Quote } from '../explain/quotes.ts';
 import type { Ranked } from '../ranking/rank.ts';
 import { addressesIn } from '../topology/address.ts';
 import { OPAQUE_IDS } from '../topology/names.ts';
 import { givenNames, listNames, type Node } from '../topology/node.ts';
 import type { AnalyzeRequest, Evidence, Finding } from '../types.ts';
+import { type ExitErrors, explain } from './explain.ts';
 import { deduplicateSteps, nextSteps } from './next-steps.ts';
+import type { Quote } from './quotes.ts';
 
 /** What findings need besides the ranking. */
 export interface FindingContext {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
-import { buildFindings } from '../../../src/diagnosis/answer/findings.ts';
-import { nextSteps } from '../../../src/diagnosis/answer/next-steps.ts';
 import type { Candidate, EvidenceLine } from '../../../src/diagnosis/detectors/detector.ts';
+import { buildFindings } from '../../../src/diagnosis/explain/findings.ts';
+import { nextSteps } from '../../../src/diagnosis/explain/next-steps.ts';
 import type { AnalyzeRequest, Finding } from '../../../src/diagnosis/types.ts';
 import { candidate, findingsFor, ranking } from '../../synthetic/candidates.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
