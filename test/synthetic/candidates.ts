@@ -2,11 +2,11 @@ import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { type Candidate, cite } from '../../src/diagnosis/detectors/detector.ts';
 import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
 import { buildFindings } from '../../src/diagnosis/explain/findings.ts';
+import { conclude, type Scope } from '../../src/diagnosis/ranking/conclusions.ts';
 import { detect, type Ranking, type RankingContext, rank } from '../../src/diagnosis/ranking/rank.ts';
 import type { Node } from '../../src/diagnosis/topology/node.ts';
-import type { AnalyzeRequest, Finding } from '../../src/diagnosis/types.ts';
+import type { Finding } from '../../src/diagnosis/types.ts';
 import { deepFreeze } from './deep-freeze.ts';
-import { REQUEST } from './diagnose-logs.ts';
 import { observed, timelineWith } from './observations.ts';
 import { atSecond } from './write-log.ts';
 
@@ -53,7 +53,7 @@ interface Options extends RankingContext {
   /** All candidates come from one exclusive detector. */
   exclusive?: boolean;
   observations?: Observation[];
-  request?: Partial<AnalyzeRequest>;
+  scope?: Scope;
 }
 
 /** Ranks candidates, which are frozen so that no step can edit one. */
@@ -68,6 +68,6 @@ export function ranking(
 }
 
 export function findingsFor(candidates: Candidate[], options: Options = {}): Finding[] {
-  const request = { ...REQUEST, ...options.request };
-  return buildFindings(ranking(candidates, options).findings, { request, analysisId: 'an-1' });
+  const { shown } = conclude(ranking(candidates, options).findings, options.scope);
+  return buildFindings(shown, { paths: [], analysisId: 'an-1' });
 }

@@ -4,6 +4,7 @@ import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
 import { type BuiltEvidence, buildEvidence } from '../../src/diagnosis/evidence/build-evidence.ts';
 import type { ClusterEvidence } from '../../src/diagnosis/evidence/evidence.ts';
 import { buildFindings } from '../../src/diagnosis/explain/findings.ts';
+import { conclude } from '../../src/diagnosis/ranking/conclusions.ts';
 import { detect, rank } from '../../src/diagnosis/ranking/rank.ts';
 import type { Scored } from '../../src/diagnosis/ranking/score.ts';
 import { LogScan } from '../../src/diagnosis/scan/log-scan.ts';
@@ -58,7 +59,10 @@ function diagnoseScan(scan: LogScan, files: Parameters<typeof buildEvidence>[2])
   const timelines = buildEvidence(scan, loadCatalog(), files).systems.map(frozenTimeline);
   const candidates = timelines.flatMap((timeline) => detect(timeline, DETECTORS));
   const { findings } = rank(timelines, candidates);
-  return { candidates, findings: buildFindings(findings, { request: REQUEST, analysisId: 'an-test' }) };
+  return {
+    candidates,
+    findings: buildFindings(conclude(findings).shown, { paths: [], analysisId: 'an-test' }),
+  };
 }
 
 /** Any attempt to change the evidence or the timeline throws. */

@@ -5,16 +5,10 @@ import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { listEvents } from '../explain/event-list.ts';
-import {
-  buildFindings,
-  causeOutside,
-  type FindingContext,
-  hasConfidentCause,
-  selectFindings,
-} from '../explain/findings.ts';
+import { buildFindings, type FindingContext, hasConfidentCause } from '../explain/findings.ts';
 import { stepsWithoutFinding } from '../explain/next-steps.ts';
-import { leftOpen, PARTIAL_CONFIDENCE, type Shortfall } from '../explain/partial-result.ts';
-import { isSerious } from '../explain/verdict.ts';
+import type { Shortfall } from '../explain/partial-result.ts';
+import { conclude, isSerious } from '../ranking/conclusions.ts';
 import type { Ranking } from '../ranking/rank.ts';
 import { metricsSteps, metricsWarnings } from '../reading/metrics-files.ts';
 import type { LogInput } from '../reading/read-logs.ts';
@@ -55,16 +49,16 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const { timelines, changeList, ranking, exitErrors, shortfall } = diagnosis;
   const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
   const selection = request.nodes && selectNodes(request.nodes, extended.directory);
-  const findingContext = {
-    request: selection ? { ...request, nodes: selection.names } : request,
-    analysisId: id,
-    writerOf: soleWriters(extended),
-    exitErrors,
-    ...(shortfall.isOutOfTime && { maxConfidence: PARTIAL_CONFIDENCE }),
-  };
-  const selected = selectFindings(ranking.findings, findingContext.request);
-  const findings = buildFindings(selected, findingContext, request.max_findings);
-  const outside = causeOutside(ranking.findings, findingContext);
+  const { isOutOfTime } = shortfall;
+  const { selected, shown, excludedCause } = conclude(ranking.findings, {
+    check: request.check,
+    nodes: selection?.names,
+    maxFindings: request.max_findings,
+    isOutOfTime,
+  });
+  const context = { analysisId: id, paths: request.paths, writerOf: soleWriters(extended), exitErrors };
+  const findings = buildFindings(shown, context);
+  const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
   const digest = digestRows(changeList.digest);
   const snapshots = findSnapshots(pass, request.paths);
   const steps = [
@@ -73,9 +67,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...(snapshots ? [snapshots.step] : []),
   ];
   const peers = peerReports(built.input, changeList.phaseOf);
-  const alternatives = alternativesOf(ranking.findings).map((one) =>
-    shortfall.isOutOfTime ? leftOpen(one) : one,
-  );
+  const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
   const endings = logEndings(built, timelines, pass.scan.lengths);
   const warnings = collectWarnings(input, ranking, findings, selection?.unknown ?? []);

@@ -29,7 +29,7 @@ const MIN_SIGNAL_WEIGHT = 2;
 const MAX_SIGNALS_NAMED = 3;
 
 /** What else the first root causes could be: the runners-up of the selection, then the catalog's look-alikes. */
-export function alternativesOf(findings: readonly Ranked[]): Alternative[] {
+export function alternativesOf(findings: readonly Ranked[], isOutOfTime = false): Alternative[] {
   const listed = new Set(findings.map(({ lead }) => lead.pattern.id));
   const isNew = ({ pattern }: Alternative): boolean => !listed.has(pattern) && Boolean(listed.add(pattern));
   return findings
@@ -39,33 +39,40 @@ export function alternativesOf(findings: readonly Ranked[]): Alternative[] {
     )
     .slice(0, MAX_CAUSES)
     .flatMap(({ lead }, i) => {
-      const runnersUp = lead.alternatives.map((loser) => runnerUp(lead, loser));
-      const isOpen = ({ status }: Alternative): boolean => status === 'open';
-      const ordered = [
-        ...runnersUp.filter(isOpen),
-        ...runnersUp.filter((one) => !isOpen(one)),
-        ...lookAlikes(lead),
-      ];
+      const runnersUp = lead.alternatives
+        .map((loser) => runnerUp(lead, loser, isOutOfTime))
+        .sort((a, b) => Number(a.isRefuted) - Number(b.isRefuted))
+        .map(({ alternative }) => alternative);
+      const ordered = [...runnersUp, ...lookAlikes(lead)];
       return ordered.filter(isNew).slice(0, i === 0 ? MAX_ALTERNATIVES.first : MAX_ALTERNATIVES.others);
     });
 }
 
-function runnerUp(winner: Scored, loser: Scored): Alternative {
+function runnerUp(
+  winner: Scored,
+  loser: Scored,
+  isOutOfTime: boolean,
+): { alternative: Alternative; isRefuted: boolean } {
   const { candidate, spec, score } = loser;
   const objections = Object.entries(spec.against ?? {}).flatMap(([key, template]) => {
     const isAbsence = key.startsWith('no-');
     const isPresent = Boolean(candidate.features[isAbsence ? key.slice('no-'.length) : key]);
     return isPresent === isAbsence ? [] : (render(template, candidate) ?? []);
   });
-  const isRuledOut = objections.length > 0 && score < RULED_OUT_SCORE;
+  const isRefuted = objections.length > 0 && score < RULED_OUT_SCORE;
+  // A partial analysis rules nothing out: the lines that would support an alternative may not have been seen.
+  const isRuledOut = isRefuted && !isOutOfTime;
   const why = objections.join('; ') || `the same lines fit it, but less well than ${winner.pattern.id}`;
-  return {
+  let doubt = objections.length > 0 ? 'less likely' : 'not ruled out';
+  if (isRefuted) doubt = 'less likely in what was analyzed';
+  const alternative: Alternative = {
     pattern: loser.pattern.id,
     culprits: givenNames(candidate.culprits),
     status: isRuledOut ? 'ruled out' : 'open',
-    why: isRuledOut ? why : `${objections.length > 0 ? 'less likely' : 'not ruled out'}: ${why}`,
+    why: isRuledOut ? why : `${doubt}: ${why}`,
     would_tell: distinction(winner.pattern, loser.pattern),
   };
+  return { alternative, isRefuted };
 }
 
 /** The observation that separates two patterns. */

@@ -1,12 +1,12 @@
 import type { Reason } from '../../catalog/patterns/pattern-schema.ts';
-import { distinct } from '../../common/collections.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { parseSample, quoteRecord } from '../changes/record-text.ts';
 import { type Candidate, cite, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { recordOf } from '../evidence/observation.ts';
-import { contains, type Interval } from '../evidence/time.ts';
+import { contains } from '../evidence/time.ts';
+import type { Conclusion } from '../ranking/conclusions.ts';
 import type { Ranked } from '../ranking/rank.ts';
 import type { Scored } from '../ranking/score.ts';
 import { lineCount } from '../timeline/episodes.ts';
@@ -18,12 +18,10 @@ import { chooseQuotes, type Quote } from './quotes.ts';
 /** A finding in words. */
 export interface Explanation {
   readonly title: string;
-  readonly summary: string;
+  /** The sentences of its summary. */
+  readonly summary: readonly string[];
   readonly advice: readonly string[];
   readonly verify: readonly string[];
-  readonly culprits: readonly Node[];
-  readonly nodes: readonly Node[];
-  readonly interval: Interval;
   readonly quotes: readonly Quote[];
   /** The number of supporting records. */
   readonly support: number;
@@ -42,28 +40,24 @@ export const EXIT_ERROR_CHARS = 140;
 const PERIOD_TOLERANCE = 0.2;
 
 /** Puts a finding into words, from the messages in its pattern's YAML. */
-export function explain(ranked: Ranked, exitErrors: ExitErrors = { lines: [] }): Explanation {
+export function explain(
+  { ranked, reported }: Conclusion,
+  exitErrors: ExitErrors = { lines: [] },
+): Explanation {
   const { lead, group } = ranked;
-  const merged = group.kind === 'parallel' ? group.members : [lead];
-  const candidates = merged.map(({ candidate }) => candidate);
+  const candidates = reported.map(({ candidate }) => candidate);
   const { reason, line } = reasonOf(lead) ?? {};
   const [exitError] = exitErrors.lines;
   const error = exitError && (exitErrors.summary ?? quoteRecord(parseSample(exitError), EXIT_ERROR_CHARS));
   const support = group.members.reduce((sum, { candidate }) => sum + supportOf(candidate), 0);
-  const nodes = distinct(...group.members.map((one) => one.nodes));
-  const endMs = Math.max(...candidates.map(({ interval }) => interval.endMs ?? Infinity));
-  const isOpen = endMs === Infinity || ranked.background === 'chronic';
   const fix =
     exitError &&
     `fix what ${exitError.node.name} logged before it exited: "${error}" (${placeOf(exitError)})`;
   return {
     title: titleOf(ranked, reason, error),
-    summary: summaryOf(ranked, support).join(' '),
+    summary: summaryOf(ranked, support),
     advice: adviceOf(lead, reason, fix),
     verify: reason?.verify ?? lead.pattern.verify,
-    culprits: distinct(...candidates.map(({ culprits }) => culprits)),
-    nodes,
-    interval: { startMs: lead.candidate.interval.startMs, endMs: isOpen ? undefined : endMs },
     quotes: chooseQuotes(
       [...exitErrors.lines, ...(line ? [line] : []), ...candidates.flatMap(({ evidence }) => evidence)],
       candidates.flatMap(({ pairs = [] }) => pairs),

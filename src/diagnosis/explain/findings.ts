@@ -3,23 +3,21 @@ import { iso } from '../../common/iso.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence } from '../../common/safety/quote-line.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import type { Interval } from '../evidence/time.ts';
+import type { Conclusion } from '../ranking/conclusions.ts';
 import type { Ranked } from '../ranking/rank.ts';
 import { addressesIn } from '../topology/address.ts';
 import { OPAQUE_IDS } from '../topology/names.ts';
 import { givenNames, listNames, type Node } from '../topology/node.ts';
-import type { AnalyzeRequest, Evidence, Finding } from '../types.ts';
+import type { Evidence, Finding } from '../types.ts';
 import { type ExitErrors, explain } from './explain.ts';
-import { deduplicateSteps, nextSteps } from './next-steps.ts';
+import { nextSteps, type StepContext, unsuggested } from './next-steps.ts';
 import type { Quote } from './quotes.ts';
 
-/** What findings need besides the ranking. */
-export interface FindingContext {
-  request: AnalyzeRequest;
-  analysisId: string;
+/** What findings need besides the conclusions. */
+export interface FindingContext extends StepContext {
   /** The name of the only node that wrote a file; undefined if several did. */
   writerOf?: (file: string) => string | undefined;
   exitErrors?: ReadonlyMap<Ranked, ExitErrors>;
-  maxConfidence?: number;
 }
 
 /** The number of evidence lines that an answer usually shows. */
@@ -27,62 +25,42 @@ const SHOWN_LINES = 5;
 /** This much of a record's first line identifies it. */
 const MAX_RECORD_CHARS = 160;
 
-/** The findings that `check` and `nodes` select. */
-export function selectFindings(ranked: readonly Ranked[], request: AnalyzeRequest): Ranked[] {
-  return ranked.filter((one) => isWanted(one, request));
+/** Conclusions in words. No call is suggested twice. */
+export function buildFindings(conclusions: readonly Conclusion[], context: FindingContext): Finding[] {
+  const suggested = new Set<string>();
+  return conclusions.map((one) => toFinding(one, context, suggested));
 }
 
-/** The first `limit` of the selected findings in words, with the ids F1, F2, ... */
-export function buildFindings(
-  ranked: readonly Ranked[],
-  context: FindingContext,
-  limit = Infinity,
-): Finding[] {
-  const wanted = selectFindings(ranked, context.request);
-  const ids = new Map(wanted.map((one, i) => [one, `F${i + 1}`]));
-  return deduplicateSteps(wanted.slice(0, limit).map((one) => toFinding(one, ids, context)));
-}
-
-/** The first root cause, if it is serious and `check` or `nodes` exclude it. */
-export function causeOutside([first]: readonly Ranked[], context: FindingContext): Finding | undefined {
-  if (first === undefined || isWanted(first, context.request)) return undefined;
-  const { check, nodes, ...request } = context.request;
-  return buildFindings([first], { ...context, request }).find(({ role }) => role === 'root-cause');
-}
-
-function isWanted({ lead, group }: Ranked, { check, nodes }: AnalyzeRequest): boolean {
-  if (check && !check.includes('all') && !check.includes(lead.pattern.category)) return false;
-  return !nodes || group.members.some((one) => one.nodes.some(({ name }) => nodes.includes(name)));
-}
-
-function toFinding(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: FindingContext): Finding {
+function toFinding(conclusion: Conclusion, context: FindingContext, suggested: Set<string>): Finding {
+  const { ranked, id, role, causeId, confidence, culprits, nodes, interval, isEndUnconfirmed } = conclusion;
   const { lead, group, severity } = ranked;
   const { candidate, pattern, isTimed } = lead;
-  const text = explain(ranked, context.exitErrors?.get(ranked));
-  const cause = ranked.cause && ids.get(ranked.cause);
+  const text = explain(conclusion, context.exitErrors?.get(ranked));
   const lines = text.quotes.map((quote) => toEvidence(quote, context));
   const evidence = lines.map(sanitized);
-  const isMinor = severity === 'low' || severity === 'info';
-  const role =
-    ranked.background || (isMinor && !ranked.cause) ? 'background' : cause ? 'consequence' : 'root-cause';
-  const isUnconfirmed = candidate.caveats?.endUnconfirmed && text.interval.endMs !== undefined && !isMinor;
+  const sentences = [
+    ...text.summary,
+    ...describeAliases(culprits, evidence),
+    ...describeInferences(text.quotes),
+  ];
   // A consequence ends with its cause, and needs advice of its own only if it is severe.
   const needsAdvice = role === 'root-cause' || severity === 'critical' || severity === 'high';
-  const began = isTimed ? { startMs: candidate.interval.startMs, onset: candidate.onset } : undefined;
+  const began = isTimed ? { startMs: interval.startMs, onset: candidate.onset } : undefined;
+  const steps = unsuggested(nextSteps(began, lines, context), role, suggested);
   return {
-    id: ids.get(ranked) ?? '',
+    id,
     pattern: pattern.id,
     category: pattern.category,
     severity,
-    confidence: Math.round(Math.min(ranked.confidence, context.maxConfidence ?? 1) * 100) / 100,
+    confidence,
     title: text.title,
-    summary: text.summary + describeAliases(text.culprits, evidence) + describeInferences(text.quotes),
+    summary: sentences.join(' '),
     role,
-    ...(cause && { caused_by: [cause] }),
-    culprits: givenNames(text.culprits),
-    nodes: text.nodes.map(({ name }) => name),
-    ...(isTimed && formatInterval(text.interval)),
-    ...(isTimed && isUnconfirmed && { end_unconfirmed: true }),
+    ...(causeId && { caused_by: [causeId] }),
+    culprits: givenNames(culprits),
+    nodes: nodes.map(({ name }) => name),
+    ...(isTimed && formatInterval(interval)),
+    ...(isTimed && isEndUnconfirmed && { end_unconfirmed: true }),
     ...(isTimed &&
       group.kind === 'recurring' && {
         occurrences: group.members.map((one) => formatInterval(one.candidate.interval)),
@@ -91,7 +69,7 @@ function toFinding(ranked: Ranked, ids: ReadonlyMap<Ranked, string>, context: Fi
     evidence_count: Math.max(text.support, evidence.length),
     ...(needsAdvice && { recommendations: [...text.advice] }),
     ...(role === 'root-cause' && { verify: [...text.verify] }),
-    next_steps: nextSteps(began, lines, { analysisId: context.analysisId, paths: context.request.paths }),
+    ...(steps.length > 0 && { next_steps: steps }),
   };
 }
 
@@ -122,13 +100,13 @@ function sanitized({ words, ...line }: Evidence): Evidence {
 }
 
 /** Says which node the first evidence lines are assumed to mean, if they name none. */
-function describeInferences(quotes: readonly Quote[]): string {
+function describeInferences(quotes: readonly Quote[]): string[] {
   const subjects = quotes.slice(0, SHOWN_LINES).flatMap(({ inferredSubject }) => inferredSubject ?? []);
-  return subjects.length === 0 ? '' : ` Lines naming no node are assumed to mean ${listNames(subjects)}.`;
+  return subjects.length === 0 ? [] : [`Lines naming no node are assumed to mean ${listNames(subjects)}.`];
 }
 
 /** Says whose address or id the first evidence lines use, if they do not name a culprit. */
-function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[]): string {
+function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[]): string[] {
   const aliases = culprits.slice(0, SHOWN_LINES).flatMap(({ name, hosts, ids }) => {
     const alias = evidence
       .slice(0, SHOWN_LINES)
@@ -143,7 +121,7 @@ function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[
   const phrases = [...groupBy(aliases, ({ alias }) => alias)].map(
     ([alias, same]) => `${alias} is ${same.map(({ name }) => name).join(' and ')}`,
   );
-  return phrases.length === 0 ? '' : ` In the evidence, ${phrases.join(', ')}.`;
+  return phrases.length === 0 ? [] : [`In the evidence, ${phrases.join(', ')}.`];
 }
 
 const CONFIDENT = 0.8;

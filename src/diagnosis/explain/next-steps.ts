@@ -47,19 +47,18 @@ function traceStep(evidence: readonly Evidence[], paths: string[]): NextStep[] {
   return [];
 }
 
-/** Removes repeated calls. Root causes keep all other steps, and other findings keep one. */
-export function deduplicateSteps(findings: readonly Finding[]): Finding[] {
-  const suggested = new Set<string>();
-  return findings.map((finding) => {
-    const { next_steps = [], ...rest } = finding;
-    const limit = finding.role === 'root-cause' ? next_steps.length : MAX_SECONDARY_STEPS;
-    const own = finding.role === 'root-cause' ? next_steps : [...next_steps].sort(aroundFirst);
-    const unique = own.filter((step) => {
-      const call = JSON.stringify([step.tool, step.arguments]);
-      return suggested.has(call) ? false : suggested.add(call) !== undefined;
-    });
-    return unique.length === 0 ? rest : { ...rest, next_steps: unique.slice(0, limit) };
+/** The steps that are not yet in `suggested`, to which they are added. Only a root cause keeps all of them. */
+export function unsuggested(
+  steps: readonly NextStep[],
+  role: Finding['role'],
+  suggested: Set<string>,
+): NextStep[] {
+  const isRootCause = role === 'root-cause';
+  const fresh = (isRootCause ? steps : steps.toSorted(aroundFirst)).filter((step) => {
+    const call = JSON.stringify([step.tool, step.arguments]);
+    return !suggested.has(call) && suggested.add(call);
   });
+  return isRootCause ? fresh : fresh.slice(0, MAX_SECONDARY_STEPS);
 }
 
 function aroundFirst(a: NextStep, b: NextStep): number {

@@ -1,17 +1,27 @@
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import { describeGaps, describeReduction } from '../../input/files/capture-manifest.ts';
-import { DEFAULT_MAX_FILES } from '../../logs/find-files.ts';
-import type { LogInput } from '../reading/read-logs.ts';
+import { DEFAULT_MAX_FILES, type FoundFiles } from '../../logs/find-files.ts';
+import { PARTIAL_CONFIDENCE } from '../ranking/conclusions.ts';
+import type { LogScan } from '../scan/log-scan.ts';
 import { MAX_STREAMS } from '../scan/stream-scan.ts';
 import { MAX_VARIANTS } from '../scan/variants.ts';
-import type { Alternative } from './alternatives.ts';
-
-/** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
-export const PARTIAL_CONFIDENCE = 0.6;
 
 /** The others are in the warnings. */
 const CAPTURES_NAMED = 2;
+
+/** How much of the input was read. */
+interface Coverage {
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures'>;
+  pass: {
+    scan: LogScan;
+    reports: readonly { isIncomplete?: boolean | undefined }[];
+    readShare: number;
+    omissions: readonly Omission[];
+  };
+  /** What the time budget left unread. */
+  omissions: readonly Omission[];
+}
 
 /** What an analysis left out. */
 export interface Shortfall {
@@ -26,7 +36,7 @@ export interface Shortfall {
 }
 
 /** @param skipped the steps that the time budget left no room for */
-export function findShortfall(input: LogInput, skipped: ReadonlySet<string>): Shortfall {
+export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Shortfall {
   const isOutOfTime = input.omissions.length > 0 || skipped.size > 0;
   const reasons = [...(isOutOfTime ? [describeBudget(input)] : []), ...describeLimits(input, isOutOfTime)];
   const omission = {
@@ -41,7 +51,7 @@ export function findShortfall(input: LogInput, skipped: ReadonlySet<string>): Sh
   };
 }
 
-function describeBudget({ pass, found }: LogInput): string {
+function describeBudget({ pass, found }: Coverage): string {
   const share = pass.omissions.length > 0 ? describeShare(pass.readShare) : '100%';
   const limit = `so confidence is at most ${PARTIAL_CONFIDENCE}`;
   if (found.isLate)
@@ -56,7 +66,7 @@ function describeShare(share: number): string {
   return share < 0.01 ? 'less than 1%' : `${Math.min(99, Math.round(share * 100))}%`;
 }
 
-function describeLimits({ pass: { scan, reports }, found }: LogInput, isOutOfTime: boolean): string[] {
+function describeLimits({ pass: { scan, reports }, found }: Coverage, isOutOfTime: boolean): string[] {
   const number = (count: number): string => count.toLocaleString('en-US');
   const reasons = found.captures.flatMap((capture) => describeGaps(capture) ?? []).slice(0, CAPTURES_NAMED);
   if (found.leftOut > 0) reasons.push(`only ${number(DEFAULT_MAX_FILES)} files are read (see warnings)`);
@@ -68,10 +78,4 @@ function describeLimits({ pass: { scan, reports }, found }: LogInput, isOutOfTim
   if (scan.variants.isFull)
     reasons.push(`the logs have more than ${number(MAX_VARIANTS)} templates, too many to list all changes`);
   return reasons;
-}
-
-/** A partial analysis rules nothing out: the lines that would support an alternative may not have been seen. */
-export function leftOpen(alternative: Alternative): Alternative {
-  if (alternative.status === 'open') return alternative;
-  return { ...alternative, status: 'open', why: `less likely in what was analyzed: ${alternative.why}` };
 }

@@ -2,6 +2,7 @@ import { groupBy } from '../../common/collections.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { shorten } from '../changes/record-text.ts';
 import { AFTERMATH_MS } from '../evidence/time.ts';
+import { isSerious } from '../ranking/conclusions.ts';
 import type { Analysis, DigestEntry, Finding } from '../types.ts';
 import { GRACEFUL_SHUTDOWN } from './event-list.ts';
 import { describeTimeSpan } from './fragments.ts';
@@ -61,11 +62,6 @@ function conclusion(analysis: Analysis, limit: number): string {
     if (text.length <= limit) return text;
   }
   return what.length + act.length <= limit ? what + act : what;
-}
-
-/** Whether a finding is severe enough for the verdict to call it a cause. */
-export function isSerious({ severity }: Pick<Finding, 'severity'>): boolean {
-  return severity !== 'low' && severity !== 'info';
 }
 
 /** The faults that outlast the first cause: probable other root causes, and nodes that it left broken. */

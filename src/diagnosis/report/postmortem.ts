@@ -13,7 +13,7 @@ import {
 } from '../../pages/document.ts';
 import type { ChartData } from '../answer/chart-data.ts';
 import { describeNodes } from '../explain/fragments.ts';
-import { isSerious } from '../explain/verdict.ts';
+import { isSerious } from '../ranking/conclusions.ts';
 import type { AnalysisAnswer, Evidence, Finding, NextStep } from '../types.ts';
 import { appendix, changeLine, type ReportStyle } from './appendix.ts';
 import { type ContextLines, markedText } from './context-lines.ts';

@@ -2,9 +2,9 @@ import { describe, expect, it } from 'vitest';
 import type { Candidate, EvidenceLine } from '../../../src/diagnosis/detectors/detector.ts';
 import { buildFindings } from '../../../src/diagnosis/explain/findings.ts';
 import { nextSteps } from '../../../src/diagnosis/explain/next-steps.ts';
-import type { AnalyzeRequest, Finding } from '../../../src/diagnosis/types.ts';
+import { conclude, type Scope } from '../../../src/diagnosis/ranking/conclusions.ts';
+import type { Finding } from '../../../src/diagnosis/types.ts';
 import { candidate, findingsFor, ranking } from '../../synthetic/candidates.ts';
-import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { nodeOf } from '../../synthetic/observations.ts';
 import { atSecond } from '../../synthetic/write-log.ts';
 
@@ -20,8 +20,7 @@ const line = (line: number, weight: number, text = `line ${line}`): EvidenceLine
 });
 const ranked = (pattern: string, more: Partial<Candidate> = {}): Candidate =>
   candidate(pattern, a, [10, 20], 0.9, more);
-const find = (list: Candidate[], request: Partial<AnalyzeRequest> = {}): Finding[] =>
-  findingsFor(list, { request });
+const find = (list: Candidate[], scope: Scope = {}): Finding[] => findingsFor(list, { scope });
 
 describe('findings', () => {
   const full = ranked('disk-full');
@@ -100,14 +99,14 @@ describe('findings', () => {
     expect(findings.map(({ next_steps = [] }) => next_steps.length)).toEqual([2, 0, 1]);
   });
   it('attribute a line to the sole writer of its file', () => {
-    const own = buildFindings(ranking([full]).findings, {
-      request: REQUEST,
+    const own = buildFindings(conclude(ranking([full]).findings).shown, {
+      paths: [],
       analysisId: 'an-1',
       writerOf: () => 'n7',
     });
     expect(own[0]?.evidence[0]?.node).toBe('n7');
-    const several = buildFindings(ranking([full]).findings, {
-      request: REQUEST,
+    const several = buildFindings(conclude(ranking([full]).findings).shown, {
+      paths: [],
       analysisId: 'an-1',
       writerOf: () => undefined,
     });
