@@ -26,7 +26,7 @@ const LAYERS = {
     ['reading'],
     ['explain', 'baseline', 'time-budget.ts'],
     ['ranking', 'types.ts'],
-    ['detectors'],
+    ['detectors', 'arguments.ts'],
     ['timeline'],
     ['evidence', 'changes'],
     ['scan'],

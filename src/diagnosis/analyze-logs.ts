@@ -3,7 +3,7 @@ import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
-import { listChanges } from './answer/digest.ts';
+import { type ChangeList, listChanges } from './answer/digest.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { nodesNamed } from './answer/select-nodes.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
@@ -30,6 +30,14 @@ export interface AnalysisRun {
   isOutOfTime: boolean;
 }
 
+/** The results of the steps up to ranking. */
+interface RankedLogs {
+  input: LogInput;
+  timelines: readonly ClusterTimeline[];
+  changeList: ChangeList;
+  ranking: Ranking;
+}
+
 /**
  * Diagnoses all logs under some paths together. The steps are numbered as in `docs/architecture.md`.
  * @throws UserError if a path cannot be used. A problem with one of several files is a warning.
@@ -39,16 +47,24 @@ export async function analyzeLogs(
   context: RunContext,
 ): Promise<AnalysisRun> {
   const budget = new TimeBudget(context);
+  return explainRanking(await rankLogs(given, budget), budget);
+}
 
+/** The steps that find and rank the faults. */
+export async function rankLogs(
+  given: AnalyzeRequest & RequestedRange,
+  budget: TimeBudget,
+): Promise<RankedLogs> {
   // 1-5: read, parse, scan, identify nodes, collect evidence.
-  const input = await readLogs(given, budget.contextOf('reading'));
+  const reading = budget.contextOf('reading');
+  const input = await readLogs(given, reading);
   const { request, extended } = input;
   const pass = input.extendedPass ?? input.pass;
   const systems = await rescanWindows(extended, pass, request, budget.contextOf('rereading'));
 
   // 6-7: build the timeline, list changes.
   const timelines = buildTimelines(systems, budget);
-  context.signal?.throwIfAborted();
+  reading.signal?.throwIfAborted();
   const changeList = listChanges(input, timelines);
   const { changes } = changeList.digest;
 
@@ -58,16 +74,25 @@ export async function analyzeLogs(
     requested: input.interval,
     baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),
   });
+  return { input, timelines, changeList, ranking };
+}
 
+/** The steps that put a ranking into words. They only read it. */
+export async function explainRanking(
+  { input, timelines, changeList, ranking }: RankedLogs,
+  budget: TimeBudget,
+): Promise<AnalysisRun> {
   // 10-11: explain, answer.
+  const { changes } = changeList.digest;
+  const run = budget.contextOf('diagnosis');
   const exitErrors = await readExitErrors(ranking.findings, {
-    built: extended,
+    built: input.extended,
     changes,
-    pass,
-    request,
-    run: budget.contextOf('diagnosis'),
+    pass: input.extendedPass ?? input.pass,
+    request: input.request,
+    run,
   });
-  context.signal?.throwIfAborted();
+  run.signal?.throwIfAborted();
   const shortfall = findShortfall(input, budget.skipped);
   const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;

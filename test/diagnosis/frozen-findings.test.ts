@@ -1,54 +1,49 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it, vi } from 'vitest';
-import { type AnalyzeLogsArguments, analyzeLogs } from '../../src/index.ts';
+import { describe, expect, it } from 'vitest';
+import { explainRanking, rankLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { renderMarkdown } from '../../src/diagnosis/answer/render/markdown.ts';
+import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
+import { writeReport } from '../../src/diagnosis/report/write-report.ts';
+import { keep } from '../../src/diagnosis/reuse/analyze-once.ts';
+import { TimeBudget } from '../../src/diagnosis/time-budget.ts';
+import type { AnalyzeRequest } from '../../src/diagnosis/types.ts';
 import { temporaryFolder } from '../e2e/start-server.ts';
-
-const { freezing, frozen } = await vi.hoisted(async () => {
-  const { deepFreeze } = await import('../synthetic/deep-freeze.ts');
-  const frozen = new Set<string>();
-  /** A module in which one function freezes its result, so that any later edit throws. */
-  const freezing =
-    (name: string, partOf = (result) => result) =>
-    async (load) => {
-      const original = await load();
-      const freeze = (result) => {
-        frozen.add(name);
-        deepFreeze(partOf(result));
-        return result;
-      };
-      const wrapped = (...args) => {
-        const result = original[name](...args);
-        return result instanceof Promise ? result.then(freeze) : freeze(result);
-      };
-      return { ...original, [name]: wrapped };
-    };
-  return { freezing, frozen };
-});
-
-vi.mock('../../src/diagnosis/ranking/rank.ts', freezing('rank'));
-vi.mock('../../src/diagnosis/ranking/conclusions.ts', freezing('conclude'));
-vi.mock('../../src/diagnosis/explain/findings.ts', freezing('buildFindings'));
-// The store keeps a copy of the analysis, from which answers and reports are made.
-vi.mock(
-  '../../src/diagnosis/reuse/analyze-once.ts',
-  freezing('analyzeOnce', ({ analysis }) => analysis),
-);
+import { deepFreeze } from '../synthetic/deep-freeze.ts';
+import { REQUEST } from '../synthetic/diagnose-logs.ts';
 
 const session = (name: string) => fileURLToPath(new URL(`../../sessions/${name}/logs`, import.meta.url));
 
-describe('nothing edits the ranking or a finding', () => {
-  it.each<[string, string, AnalyzeLogsArguments]>([
-    ['etcd-disk-full', 'html', { detail: 'full', max_bytes: 40_000 }],
-    ['redis-crash-loop', 'md', { max_bytes: 2_000 }],
-    ['etcd-leader-cut-off', 'md', { check: ['consensus'], max_findings: 1 }],
-  ])('in an analysis of %s with a report in %s and %j', async (name, ending, args) => {
-    frozen.clear();
-    const report_path = join(temporaryFolder(), `report.${ending}`);
-    const { findings = [] } = await analyzeLogs({ paths: [session(name)], report_path, ...args });
-    expect([...frozen]).toEqual(['rank', 'conclude', 'buildFindings', 'analyzeOnce']);
-    expect(findings).not.toEqual([]);
-    expect(readFileSync(report_path, 'utf8')).toContain(findings[0].pattern);
+describe('a frozen ranking and frozen findings', () => {
+  it.each<[string, Partial<AnalyzeRequest>]>([
+    ['etcd-disk-full', {}],
+    ['etcd-leader-cut-off', { check: ['consensus'], max_findings: 2 }],
+  ])('are explained, fitted and reported: %s with %j', async (name, more) => {
+    const call = { paths: [session(name)] };
+    const context = { baseFolder: temporaryFolder() };
+    const budget = new TimeBudget(context);
+    const ranked = await rankLogs({ ...REQUEST, ...call, ...more }, budget);
+    deepFreeze(ranked.ranking);
+    const kept = keep(await explainRanking(ranked, budget), call);
+    const [first] = deepFreeze(kept.analysis).findings;
+    expect(() => Object.assign(first.evidence[0], { line: 0 })).toThrow(TypeError);
+
+    for (const detail of ['concise', 'full'] as const) {
+      for (const maxBytes of [2_000, 40_000]) {
+        const answer = fitSize(kept.analysis, { detail, maxBytes, call });
+        expect(answer.findings[0]).toMatchObject({
+          id: 'F1',
+          role: first.role,
+          confidence: first.confidence,
+        });
+        expect(renderMarkdown(answer)).toContain(first.pattern);
+      }
+    }
+    for (const ending of ['md', 'html']) {
+      const path = join(context.baseFolder, `report.${ending}`);
+      await writeReport(path, kept, context);
+      expect(readFileSync(path, 'utf8')).toContain(first.pattern);
+    }
   });
 });
