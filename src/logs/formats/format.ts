@@ -88,7 +88,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
 /** A log format. `registry.ts` lists all of them. */
 export type LogFormat = LineFormat | TimedFormat;
 
-interface BaseFormat {
+export interface BaseFormat {
   /** Unique. `takesLine`, `finish` and `isMessageBelow` apply to the records whose `format` is this name. */
   readonly name: string;
   /**

@@ -52,20 +52,6 @@ function readPidPrefix(text: string, start: number, context: FormatContext): Rea
   return event;
 }
 
-function readParenthesizedPid(text: string, context: FormatContext): ReadResult {
-  const end = digitsEnd(text, 1);
-  if (
-    end === 1 ||
-    end > 1 + PID_DIGITS ||
-    !text.startsWith(') [', end) ||
-    !context.time.readAt(text, end + 3)
-  )
-    return undefined;
-  const event = readTimed(text, context.time.end + 1, false, context);
-  event.pid = Number(text.slice(1, end));
-  return event;
-}
-
 const MAX_INDENT = 8;
 
 /**
@@ -82,7 +68,7 @@ function readIndented(text: string, context: FormatContext): ReadResult {
   }
   if (isUpper(codeAt(text, at + 1)) && levelBetween(text, at, lettersEnd(text, at)) !== undefined) {
     const record = readUntimed(text, at, context);
-    return Array.isArray(record) || record?.timeMs === undefined ? undefined : record;
+    return record?.timeMs === undefined ? undefined : record;
   }
   const separator = codeAt(text, at + 4);
   const line = separator === MINUS || separator === SLASH ? text.slice(at) : undefined;
@@ -238,19 +224,6 @@ export const pidPrefixFormat: LogFormat = {
       text: '812:20240115:103045.123 agent started',
       time: '2024-01-15T10:30:45.123Z',
       message: 'agent started',
-    },
-  ],
-};
-
-export const parenthesizedPidFormat: LogFormat = {
-  name: 'parenthesized-pid',
-  lead: /^\(\d/,
-  parse: readParenthesizedPid,
-  samples: [
-    {
-      text: '(812) [Mon Jan 15 10:30:45 2024] started',
-      time: '2024-01-15T10:30:45.000Z',
-      message: 'started',
     },
   ],
 };

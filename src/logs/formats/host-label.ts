@@ -52,3 +52,32 @@ export const addressLabelFormat: LogFormat = {
     },
   ],
 };
+
+const RANK = /^ {0,4}(\d{1,5}): /;
+
+/** Other lines start like this too, so ranks are accepted only once a timestamped record has followed one. */
+function readRank(text: string, context: FormatContext): ReadResult {
+  const match = RANK.exec(text);
+  if (match === null) return undefined;
+  const event = unwrap(text.slice(match[0].length), 'srun', { node: `rank-${match[1]}` }, context);
+  if (context.labels?.has('srun')) return event;
+  if (event.timeMs === undefined) return rejectEnvelope(context);
+  context.labels = (context.labels ?? new Set<string>()).add('srun');
+  return event;
+}
+
+/** `srun --label`, which right-aligns the ranks. */
+export const srunFormat: LogFormat = {
+  name: 'srun',
+  lead: /^[ \d]/,
+  parse: readRank,
+  samples: [
+    {
+      text: '3: 2024-01-15 10:30:45,123 ERROR boom',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'error',
+      node: 'rank-3',
+      message: 'boom',
+    },
+  ],
+};

@@ -30,21 +30,6 @@ function readBlueGene(text: string, pos: number, node: string, timeMs: number): 
   return createEvent('ras', text.slice(levelEnd + 1), { timeMs, node, component, level });
 }
 
-function readClusterEvent(text: string, context: FormatContext): ReadResult {
-  const match = /^\d{1,10} ([\w-]{1,40}) ([\w.-]{1,40}) ([\w.-]{1,60}) (?=\d{9,10} -?\d{1,2} )/.exec(
-    text.slice(0, 170),
-  );
-  if (!match) return undefined;
-  const at = match[0].length;
-  if (!context.time.readAt(text, at)) return undefined;
-  const flagEnd = tokenEnd(text, context.time.end + 1);
-  return createEvent('cluster-event', text.slice(flagEnd + 1), {
-    timeMs: context.time.ms,
-    node: match[1],
-    component: match[2],
-  });
-}
-
 /**
  * Supercomputer logs: an alert label, epoch seconds, a dotted date and the node. Then follows Blue Gene's
  * `time node TYPE COMPONENT LEVEL message`, or a syslog record (Thunderbird, Spirit, Liberty).
@@ -60,21 +45,6 @@ export const hpcAlertFormat: LogFormat = {
       level: 'fatal',
       node: 'R02-M1',
       message: 'data TLB error',
-    },
-  ],
-};
-
-/** The event log of an HPC cluster: ID, node, component, event, epoch seconds, flag and message. */
-export const hpcEventFormat: LogFormat = {
-  name: 'cluster-event',
-  lead: /^\d/,
-  parse: readClusterEvent,
-  samples: [
-    {
-      text: '134681 node-246 unix.hw state_change.unavailable 1705314645 1 link down',
-      time: '2024-01-15T10:30:45.000Z',
-      node: 'node-246',
-      message: 'link down',
     },
   ],
 };

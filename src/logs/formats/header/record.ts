@@ -10,7 +10,7 @@ import {
 } from '../../../common/chars.ts';
 import type { LogEvent } from '../../event.ts';
 import { readDotnetConsole } from '../dotnet.ts';
-import { createEvent, type FormatContext, type ReadResult } from '../format.ts';
+import { createEvent, type FormatContext } from '../format.ts';
 import { raftMember } from '../json/record.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { splitTrailingPairs } from '../text/pairs.ts';
@@ -47,7 +47,7 @@ export function readTimed(
  * Parses a header that starts with a level, a process or a name. Undefined unless it has a time or a leading
  * level.
  */
-export function readUntimed(text: string, pos: number, context: FormatContext): ReadResult {
+export function readUntimed(text: string, pos: number, context: FormatContext): LogEvent | undefined {
   scan.reset(text, pos, context.time, undefined, false);
   scanHeader(scan);
   if (!scan.levelFirst && !scan.timed) return undefined;

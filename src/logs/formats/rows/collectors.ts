@@ -1,0 +1,114 @@
+import type { FormatRow } from './row.ts';
+
+/**
+ * ID, two times, source ID, source name, address, facility, severity and program, separated by tabs. It matches both
+ * before and after the ID.
+ */
+const PAPERTRAIL =
+  /\d{0,24}(?<=^\d{5,24})\t(?<time>\d{4}-\d\d-\d\dT[^\t]{8,24})\t[^\t]{1,40}\t\d{1,20}\t(?<node>[^\t]{1,120})\t[\d.:a-f]{0,40}\t\w{0,20}\t(?<level>\w{0,20})\t(?<component>[^\t]{0,120})\t/y;
+
+/** The prefixes that log collectors and process launchers put before the lines of other programs. */
+export const COLLECTOR_ROWS: readonly FormatRow[] = [
+  // Kubernetes container runtimes. `envelopes/partial-lines.ts` joins `P` lines beforehand.
+  {
+    name: 'cri',
+    after: 'time',
+    lead: /^ s/,
+    pattern: / std(?:out|err) [FP](?: |$)/y,
+    rest: 'line',
+    samples: [
+      {
+        text: '2024-01-15T10:30:45.123456789Z stdout F listening',
+        time: '2024-01-15T10:30:45.123Z',
+        message: 'listening',
+      },
+    ],
+  },
+  // `kubectl logs --prefix`.
+  {
+    name: 'kubectl',
+    lead: /^\[p/,
+    pattern: /\[pod\/(?<node>(?:[^/\]]|\](?! ))*)\/(?<component>.*?)\] /sy,
+    rest: 'line',
+    samples: [
+      {
+        text: '[pod/api-0/app] 2024-01-15 10:30:45,123 ERROR boom',
+        time: '2024-01-15T10:30:45.123Z',
+        level: 'error',
+        node: 'api-0',
+        message: 'boom',
+      },
+    ],
+  },
+  // Papertrail archives.
+  {
+    name: 'papertrail',
+    lead: /^\d\d/,
+    pattern: PAPERTRAIL,
+    rest: 'line',
+    isLate: true,
+    samples: [
+      {
+        text: '50342052\t2024-01-15T10:30:45Z\t2024-01-15T10:30:46Z\t42\tweb-1\t10.0.0.1\tUser\tError\tapi\tboom',
+        time: '2024-01-15T10:30:45.000Z',
+        level: 'error',
+        node: 'web-1',
+        message: 'boom',
+      },
+    ],
+  },
+  // The same where the ID has the length of an epoch time and was parsed as one.
+  {
+    name: 'papertrail-long-id',
+    family: 'papertrail',
+    after: 'time',
+    lead: /^\t\d/,
+    pattern: PAPERTRAIL,
+    rest: 'line',
+    samples: [
+      {
+        text: '1682005123456789012\t2024-01-15T10:30:45Z\t2024-01-15T10:30:46Z\t42\tweb-1\t10.0.0.1\tUser\tError\tapi\tboom',
+        time: '2024-01-15T10:30:45.000Z',
+        level: 'error',
+        node: 'web-1',
+        message: 'boom',
+      },
+    ],
+  },
+  {
+    name: 'pm2',
+    lead: /^\d[\d|]/,
+    pattern: /(?<id>\d{1,4})\|(?<app>[\w.@-]{1,60}) {1,40}\|(?: |$)/y,
+    templates: { node: '{app}-{id}' },
+    rest: 'line',
+    isLate: true,
+    samples: [{ text: '0|api      | listening', node: 'api-0', message: 'listening' }],
+  },
+  // `mpirun --tag-output`.
+  {
+    name: 'mpirun',
+    lead: /^\[\d/,
+    pattern: /\[\d{1,10},(?<rank>\d{1,6})\]<std(?:out|err)>: ?/y,
+    templates: { node: 'rank-{rank}' },
+    rest: 'line',
+    isLate: true,
+    samples: [{ text: '[1,3]<stderr>:listening', node: 'rank-3', message: 'listening' }],
+  },
+  {
+    name: 'ray',
+    lead: /^\(/,
+    pattern: /\((?<component>raylet|[\w.]{1,60}(?= pid=))(?: pid=\d{1,8})?(?:, ip=[\d.]{7,15})?\) /y,
+    rest: 'line',
+    samples: [
+      { text: '(Trainer pid=812, ip=10.0.0.3) listening', message: 'listening' },
+      { text: '(raylet) listening', message: 'listening' },
+    ],
+  },
+  {
+    name: 'dapr',
+    lead: /^==/,
+    pattern: /== APP (?:- (?<node>[\w.-]{1,60}) )?== /y,
+    rest: 'line',
+    samples: [{ text: '== APP - orders == listening', node: 'orders', message: 'listening' }],
+  },
+];

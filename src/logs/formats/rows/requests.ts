@@ -1,0 +1,67 @@
+import type { FormatRow } from './row.ts';
+
+/** The request logs of load balancers and web frameworks. */
+export const REQUEST_ROWS: readonly FormatRow[] = [
+  // AWS application load balancers.
+  {
+    name: 'aws-alb',
+    lead: /^[ghtw]/,
+    beforeTime: /(?:https?|h2|grpcs|wss?|tls) (?=\d)/y,
+    pattern: /(?=.(?<node>[^ ]*) )[^"]*"(?:(?<message>[^"]*)")?/sy,
+    samples: [
+      {
+        text: 'https 2024-01-15T10:30:45.123000Z app/shop/50dc 10.0.0.1:2817 10.0.1.2:80 0.000 0.001 0.000 200 200 34 366 "GET / HTTP/1.1"',
+        time: '2024-01-15T10:30:45.123Z',
+        node: 'app/shop/50dc',
+        message: 'GET / HTTP/1.1',
+      },
+    ],
+  },
+  // AWS classic load balancers: name, client, backend and processing times.
+  {
+    name: 'aws-elb',
+    after: 'iso-time',
+    lead: /^ [A-Za-z\d]/,
+    pattern:
+      /(?= (?<node>[^ \t]+) \d{1,3}(?:\.\d{1,3}){3}:\d+ (?:-|\d{1,3}(?:\.\d{1,3}){3}:\d+) -?[\d.]+ -?[\d.]+ )(?:[^"]*"(?<message>[^"]*)")?/y,
+    isLate: true,
+    samples: [
+      {
+        text: '2024-01-15T10:30:45.123000Z shop 10.0.0.1:2817 10.0.1.2:80 0.001 0.002 0.001 200 200 0 29 "GET / HTTP/1.1"',
+        time: '2024-01-15T10:30:45.123Z',
+        node: 'shop',
+        message: 'GET / HTTP/1.1',
+      },
+    ],
+  },
+  {
+    name: 'gin',
+    lead: /^\[G/,
+    pattern:
+      /\[GIN\] (?<date>[\d/]{10}) - (?<clock>[\d:]{8}) \| (?<status>\d{3}) \| {1,16}(?<latency>\S{2,20}) \|[^|]{1,48}\| (?<method>[A-Z]{3,7}) {1,8}"?(?<path>[^"\s]{1,2000})/y,
+    templates: { time: '{date} {clock}', message: '{method} {path}' },
+    isLate: true,
+    samples: [
+      {
+        text: '[GIN] 2024/01/15 - 10:30:45 | 502 |    1.204ms |   10.0.0.1 | GET      "/orders"',
+        time: '2024-01-15T10:30:45.000Z',
+        message: 'GET /orders',
+      },
+    ],
+  },
+  // Workers take turns, so the pid is a field: a new `pid` would suggest a restart.
+  {
+    name: 'uwsgi',
+    lead: /^\[p/,
+    pattern:
+      /\[pid: (?<worker>\d{1,8})\|app: [^\]]{1,60}\] \S{1,45} \([^)]{0,64}\) \{[^}]{1,60}\} \[(?<time>[^\]]{20,30})\] /y,
+    isLate: true,
+    samples: [
+      {
+        text: '[pid: 12|app: 0|req: 1/1] 10.0.0.1 () {34 vars in 600 bytes} [Mon Jan 15 10:30:45 2024] GET / => generated 2 bytes',
+        time: '2024-01-15T10:30:45.000Z',
+        message: 'GET / => generated 2 bytes',
+      },
+    ],
+  },
+];
