@@ -4,6 +4,7 @@ import { inferDateOrders } from '../logs/date-orders.ts';
 import type { LogFile } from '../logs/event.ts';
 import { findFiles } from '../logs/find-files.ts';
 import { streamName } from '../logs/formats/envelopes/origin.ts';
+import type { QueryArguments } from '../logs/query/arguments.ts';
 import type { LogSource } from '../logs/query/log-source.ts';
 import type { KeptTokens } from '../logs/templates/shape.ts';
 import { inferTimeZones } from '../logs/time-zones.ts';
@@ -12,19 +13,14 @@ import type { StoredAnalysis } from './analysis-store.ts';
 import { standardVocabulary } from './scan/shape-catalog.ts';
 import { displayNames } from './topology/display-names.ts';
 
-/** How times are read; by default as in the analysis, or by each file's evidence. */
-interface TimeOptions {
-  timezone?: string | undefined;
-  dateOrder?: DateOrder | undefined;
-}
-
 /**
- * The logs of an earlier analysis, or those under some paths.
+ * The logs of an earlier analysis, or those under some paths. By default, times are read as in the analysis, or by
+ * each file's evidence.
  * @throws UserError if a path cannot be used
  */
 export async function openLogSource(
   from: StoredAnalysis | { paths: readonly string[] },
-  { timezone, dateOrder }: TimeOptions,
+  { timezone, date_order: dateOrder }: Pick<QueryArguments, 'timezone' | 'date_order'>,
   context: RunContext,
 ): Promise<LogSource> {
   const source =

@@ -1,14 +1,8 @@
 import { counted } from '../common/plural.ts';
 import { UserError } from '../common/user-error.ts';
 import { ANOMALY_PATTERNS, type AnomalyRow, type HistoryAnswer, type OperationRow } from './answer.ts';
-import {
-  type Anomaly,
-  Budget,
-  type CheckResult,
-  type HistoryRequest,
-  MODELS,
-  type ModelName,
-} from './check.ts';
+import { type HistoryArguments, MODELS, type ModelName } from './arguments.ts';
+import { type Anomaly, Budget, type CheckResult } from './check.ts';
 import { checkBank, checkCounter, checkLongFork, checkSet } from './invariants.ts';
 import { checkLinearizability } from './linearizability/checker.ts';
 import { describeOperation, isFunction, type Operation, partition } from './operation.ts';
@@ -21,10 +15,13 @@ import { formatValue, isList, isMap, type Value } from './value.ts';
  * Checks whether a correct system could have produced a history of operations.
  * @throws UserError if the history or the request is invalid
  */
-export async function checkHistory(request: HistoryRequest, context: HistoryContext): Promise<HistoryAnswer> {
+export async function checkHistory(
+  request: HistoryArguments,
+  context: HistoryContext,
+): Promise<HistoryAnswer> {
   const startMs = performance.now();
-  const endMs = Math.min(startMs + request.timeoutMs, context.deadlineMs ?? Infinity);
-  const budget = new Budget(endMs, request.maxMemoryMb * 2 ** 20, context.signal);
+  const endMs = Math.min(startMs + request.timeout_ms, context.deadlineMs ?? Infinity);
+  const budget = new Budget(endMs, request.max_memory_mb * 2 ** 20, context.signal);
   const { root, file, events, warnings } = await loadHistory(request, context);
   const operations = pairEvents(events);
   const choice: Choice =
@@ -131,13 +128,13 @@ function chooseModel(operations: readonly Operation[]): Choice {
 async function runCheck(
   operations: readonly Operation[],
   model: ModelName,
-  request: HistoryRequest,
+  request: HistoryArguments,
   budget: Budget,
 ): Promise<CheckResult> {
   if (model === 'list-append' || model === 'rw-register')
     return checkTransactions(operations, model, request, budget);
-  const { consistencyModels = [], anomalies } = request;
-  if (anomalies !== undefined || consistencyModels.some((name) => name !== 'linearizable')) {
+  const { consistency_models = [], anomalies } = request;
+  if (anomalies !== undefined || consistency_models.some((name) => name !== 'linearizable')) {
     throw new UserError(
       `"consistency_models" and "anomalies" apply only to transactional models (list-append, rw-register). Omit them for the ${model} model.`,
     );
@@ -155,7 +152,7 @@ async function runCheck(
 /** Checks each key separately and merges the results. */
 async function checkEachKey(
   operations: readonly Operation[],
-  request: HistoryRequest,
+  request: HistoryArguments,
   check: (operations: readonly Operation[]) => Promise<CheckResult>,
 ): Promise<CheckResult> {
   const parts = request.partition ? partition(operations) : [];

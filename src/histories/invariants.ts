@@ -1,12 +1,13 @@
 import { groupBy } from '../common/collections.ts';
 import { counted, plural } from '../common/plural.ts';
-import { AnomalyList, type Budget, type CheckResult, type HistoryRequest } from './check.ts';
+import type { HistoryArguments } from './arguments.ts';
+import { AnomalyList, type Budget, type CheckResult } from './check.ts';
 import { describeClient, isFunction, type Operation, resolveFunction } from './operation.ts';
 import { externalReads, readTransactions } from './transactions/transaction.ts';
-import { formatValue, isList, isMap, type Value, valueKey } from './value.ts';
+import { formatValue, isList, isMap, jsonToValue, type Value, valueKey } from './value.ts';
 
 /** Transfers between accounts: every read must return the same total, and no negative balance unless allowed. */
-export function checkBank(operations: readonly Operation[], request: HistoryRequest): CheckResult {
+export function checkBank(operations: readonly Operation[], request: HistoryArguments): CheckResult {
   const anomalies = new AnomalyList();
   const reads = operations.flatMap((operation) => {
     const { f, outcome, output } = operation;
@@ -14,7 +15,7 @@ export function checkBank(operations: readonly Operation[], request: HistoryRequ
       ? [{ operation, balances: output }]
       : [];
   });
-  const given = totalBalance(request.initialValue);
+  const given = totalBalance(jsonToValue(request.initial_value));
   const expected = given ?? mostCommon(reads.map(({ balances }) => totalBalance(balances) ?? 0));
   for (const { operation, balances } of reads) {
     const who = describeClient(operation);
@@ -32,7 +33,7 @@ export function checkBank(operations: readonly Operation[], request: HistoryRequ
           `${who} read a total balance of ${total} instead of ${expected}: it saw a partial transfer, or money was lost or created`,
       );
     const negative = [...balances].find(([, balance]) => Number(balance) < 0);
-    if (negative !== undefined && !request.allowNegative)
+    if (negative !== undefined && !request.allow_negative)
       anomalies.add(
         'negative-value',
         [operation],
@@ -73,7 +74,7 @@ interface Sums {
 }
 
 /** Every read of a counter must lie between the lowest and the highest value possible while it ran. */
-export function checkCounter(operations: readonly Operation[], request: HistoryRequest): CheckResult {
+export function checkCounter(operations: readonly Operation[], request: HistoryArguments): CheckResult {
   const events: { at: number; operation: Operation; ends: boolean }[] = [];
   for (const operation of operations) {
     if (operation.outcome === 'fail') continue;
@@ -84,7 +85,7 @@ export function checkCounter(operations: readonly Operation[], request: HistoryR
   const anomalies = new AnomalyList();
   const sums: Sums = { addedByCalled: 0, addedByEnded: 0, subtractedByCalled: 0, subtractedByEnded: 0 };
   const atCall = new Map<Operation, Sums>();
-  const initial = typeof request.initialValue === 'number' ? request.initialValue : 0;
+  const initial = typeof request.initial_value === 'number' ? request.initial_value : 0;
   let reads = 0;
   for (const { operation, ends } of events) {
     const f = resolveFunction(operation, ['add', 'decrement', 'read'], 'counter');
@@ -136,7 +137,7 @@ interface GroupRead {
  * write that the other includes. Otherwise they observed two writes in different orders, which snapshot isolation
  * forbids.
  */
-export function checkLongFork(operations: readonly Operation[], request: HistoryRequest): CheckResult {
+export function checkLongFork(operations: readonly Operation[], request: HistoryArguments): CheckResult {
   const anomalies = new AnomalyList();
   const reads: GroupRead[] = [];
   const writers = new Map<string, Operation>();
@@ -150,7 +151,7 @@ export function checkLongFork(operations: readonly Operation[], request: History
     }
     const values = externalReads(transaction);
     if (values.size < 2 || operation.outcome !== 'ok') continue;
-    if (request.groupSize !== undefined && values.size !== request.groupSize) others += 1;
+    if (request.group_size !== undefined && values.size !== request.group_size) others += 1;
     else
       reads.push({
         operation,
@@ -189,7 +190,7 @@ export function checkLongFork(operations: readonly Operation[], request: History
     others === 0
       ? []
       : [
-          `${counted(others, 'read does', 'reads do')} not cover exactly ${request.groupSize} ${plural(request.groupSize ?? 0, 'key')} and ${plural(others, 'was', 'were')} not compared`,
+          `${counted(others, 'read does', 'reads do')} not cover exactly ${request.group_size} ${plural(request.group_size ?? 0, 'key')} and ${plural(others, 'was', 'were')} not compared`,
         ],
   );
   if (rewritten.length === 0) return check;

@@ -1,6 +1,7 @@
 import { counted, plural } from '../common/plural.ts';
+import type { SearchArguments } from './arguments.ts';
 import type { MemoryDetails, ModuleHealth } from './get.ts';
-import type { SearchAnswer, SearchRequest } from './search.ts';
+import type { SearchAnswer } from './search.ts';
 import {
   type DetailLimits,
   type DetailView,
@@ -30,7 +31,7 @@ export interface SearchResults {
 /** Builds a search answer of at most `maxBytes` as JSON, dropping the lowest-ranked results first. */
 export function answerSearch(
   answer: SearchAnswer,
-  request: SearchRequest,
+  request: SearchArguments,
   maxBytes: number,
   nowMs = Date.now(),
 ): SearchResults {
@@ -52,18 +53,8 @@ export function answerSearch(
   }
 }
 
-/** Filters whose parameters go by another name. */
-const PARAMETERS: Readonly<Record<string, string>> = {
-  types: 'type',
-  minImportance: 'min_importance',
-  sinceMs: 'since',
-  untilMs: 'until',
-  includeExpired: 'include_expired',
-  includeSuperseded: 'include_superseded',
-};
-
 /** Explains an empty or weak result and suggests what to try. */
-function searchHint({ hits, stored }: SearchAnswer, request: SearchRequest): string | undefined {
+function searchHint({ hits, stored }: SearchAnswer, request: SearchArguments): string | undefined {
   const asked = request.query !== undefined || (request.alternatives ?? []).length > 0;
   if (hits.length > 0) {
     return hits.every(({ weak }) => weak === true)
@@ -76,7 +67,7 @@ function searchHint({ hits, stored }: SearchAnswer, request: SearchRequest): str
       ([name, value]) =>
         !['query', 'alternatives', 'limit'].includes(name) && value !== undefined && value !== false,
     )
-    .map(([name]) => PARAMETERS[name] ?? name);
+    .map(([name]) => name);
   const narrow =
     filters.length > 0
       ? ` Active ${plural(filters.length, 'filter')}: ${filters.join(', ')}. Try with fewer filters.`

@@ -2,12 +2,13 @@ import { randomBytes } from 'node:crypto';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { truncateText } from '../common/safety/quote-line.ts';
 import { UserError } from '../common/user-error.ts';
+import { parseTime } from '../logs/parse-time.ts';
+import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { readContent, safeLine, safeText } from './content.ts';
 import {
   type EvidenceLine,
   type Link,
   type MemoryRecord,
-  type MemoryType,
   type NewRecord,
   OUTCOMES,
   type Outcome,
@@ -25,33 +26,32 @@ const MAX_LINKS = 50;
 const MAX_EVIDENCE = 50;
 
 /** The caller's fields that create and update share. */
-export interface MemoryFields {
-  content?: unknown;
-  type?: MemoryType | undefined;
-  importance?: number | undefined;
-  tags?: readonly string[] | undefined;
-  title?: string | undefined;
-  symptoms?: readonly string[] | undefined;
-  project?: string | undefined;
-  system?: string | undefined;
-  status?: Status | undefined;
-  outcome?: Outcome | undefined;
-  evidence?: readonly GivenEvidence[] | undefined;
-  ruledOut?: readonly string[] | undefined;
-  links?: readonly GivenLink[] | undefined;
-  startedMs?: number | undefined;
-  endedMs?: number | undefined;
-  expiresMs?: number | undefined;
+type MemoryFields = Pick<UpdateArguments, keyof CreateArguments & keyof UpdateArguments>;
+
+/** The times among the fields, in ms since the epoch. */
+export interface MemoryTimes {
+  startedMs: number | undefined;
+  endedMs: number | undefined;
+  expiresMs: number | undefined;
 }
 
-interface GivenEvidence {
-  file: string;
-  line?: number | undefined;
-  text?: string | undefined;
+/** Throws a `UserError` for a malformed time, or both of `expires_at` and `ttl_hours`. */
+export function readTimes(fields: MemoryFields, nowMs: number): MemoryTimes {
+  const { expires_at, ttl_hours } = fields;
+  if (expires_at !== undefined && ttl_hours !== undefined)
+    throw new UserError('give either "expires_at" or "ttl_hours"; only one of the two is allowed');
+  const time = (name: 'started_at' | 'ended_at' | 'expires_at'): number | undefined =>
+    fields[name] === undefined ? undefined : Math.floor(parseTime(fields[name], name, 'start'));
+  return {
+    startedMs: time('started_at'),
+    endedMs: time('ended_at'),
+    expiresMs: ttl_hours === undefined ? time('expires_at') : nowMs + Math.ceil(ttl_hours * 3_600_000),
+  };
 }
 
 /** Builds a new record: cleans and masks the fields and fills in defaults. Throws a `UserError` for invalid ones. */
 export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
+  const times = readTimes(fields, nowMs);
   const content = readContent(fields.content);
   const type = fields.type ?? content.type ?? 'episodic';
   const tags = readTags(fields.tags ?? []);
@@ -61,8 +61,8 @@ export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
     links.push({ rel: 'module', kind: 'module', target: modulePath(content.module) });
   const evidence = readEvidence(fields.evidence ?? []);
   const endedMs =
-    fields.endedMs ?? (fields.startedMs !== undefined && endsIncident(outcome) ? nowMs : undefined);
-  checkSpan(fields.startedMs, endedMs);
+    times.endedMs ?? (times.startedMs !== undefined && endsIncident(outcome) ? nowMs : undefined);
+  checkSpan(times.startedMs, endedMs);
   return {
     id: newMemoryId(),
     type,
@@ -75,13 +75,13 @@ export function draftMemory(fields: MemoryFields, nowMs: number): NewRecord {
     project: readWord(fields.project),
     system: readWord(fields.system),
     symptoms: readPhrases(fields.symptoms ?? []),
-    ruled_out: readPhrases(fields.ruledOut ?? []),
+    ruled_out: readPhrases(fields.ruled_out ?? []),
     evidence,
     created_ms: nowMs,
     updated_ms: nowMs,
-    started_ms: fields.startedMs,
+    started_ms: times.startedMs,
     ended_ms: endedMs,
-    expires_ms: readExpiry(fields.expiresMs, nowMs) ?? (type === 'working' ? nowMs + WORKING_MS : undefined),
+    expires_ms: readExpiry(times.expiresMs, nowMs) ?? (type === 'working' ? nowMs + WORKING_MS : undefined),
     superseded_by: undefined,
     helped: 0,
     misled: 0,
@@ -135,7 +135,7 @@ export function readWord(given: string | undefined): string | undefined {
   return word === '' ? undefined : word;
 }
 
-export function readEvidence(given: readonly GivenEvidence[]): EvidenceLine[] {
+export function readEvidence(given: NonNullable<MemoryFields['evidence']>): EvidenceLine[] {
   if (given.length > MAX_EVIDENCE)
     throw new UserError(
       `"evidence" has ${given.length} lines; at most ${MAX_EVIDENCE} are allowed. Keep the most relevant ones.`,
@@ -189,17 +189,11 @@ export function inferStatus(
   return before;
 }
 
-/** A link as a caller gives it. */
-interface GivenLink {
-  rel?: string | undefined;
-  to: string;
-}
-
 /**
  * Classifies a link target by its form: a URL, a memory id (`mem-`), an analysis id (`an-`), a pattern slug, or a
  * module path (with a slash or a file extension). Throws a `UserError` for anything else.
  */
-export function readLink({ rel, to }: GivenLink): Link {
+export function readLink({ rel, to }: NonNullable<MemoryFields['links']>[number]): Link {
   const target = safeLine(to);
   const as = (kind: Link['kind'], value: string, usual: string): Link => ({
     rel: rel === undefined || rel.trim() === '' ? usual : safeLine(rel),

@@ -1,5 +1,8 @@
+import { parseTimeRange } from '../logs/parse-time.ts';
+import type { SearchArguments } from './arguments.ts';
 import { readMemory } from './connection.ts';
 import { contentWords } from './content.ts';
+import { modulePath, readTags } from './fields.ts';
 import { readQuery, type SearchQuery } from './search/query.ts';
 import { bestSnippet, metadataBoost, type Ranked, rank } from './search/rank.ts';
 import type { MemoryFilter } from './store/filter.ts';
@@ -18,13 +21,6 @@ import {
 /** How many full-text matches are reranked. */
 const CANDIDATES = 100;
 const MAX_WHY_WORDS = 6;
-
-export interface SearchRequest extends Omit<MemoryFilter, 'nowMs'> {
-  query?: string | undefined;
-  /** Other phrasings of the query. */
-  alternatives?: readonly string[] | undefined;
-  limit: number;
-}
 
 /** A memory that was found, and why. */
 export interface SearchHit {
@@ -50,11 +46,12 @@ export interface SearchAnswer {
  * `quietly`, warnings about the file are kept for the next caller.
  */
 export async function searchMemory(
-  request: SearchRequest,
+  request: SearchArguments,
   { nowMs = Date.now(), quietly = false } = {},
 ): Promise<SearchAnswer> {
+  const filter = toFilter(request, nowMs);
   const found = await readMemory((store) => {
-    const answer = search(store, request, nowMs);
+    const answer = search(store, request, filter);
     // The check reads the entire index, which is too slow for the lookups that accompany other answers.
     if (answer.total === 0 && !quietly) verifyIndex(store.db);
     return answer;
@@ -64,10 +61,25 @@ export async function searchMemory(
     : { ...found.value, warnings: found.warnings };
 }
 
-function search(store: Store, request: SearchRequest, nowMs: number): Omit<SearchAnswer, 'warnings'> {
+function toFilter({ query, alternatives, limit, ...filters }: SearchArguments, nowMs: number): MemoryFilter {
+  return {
+    ...filters,
+    tags: filters.tags && readTags(filters.tags),
+    module: filters.module && modulePath(filters.module),
+    pattern: filters.pattern?.split('/').at(-1),
+    ...parseTimeRange(filters.since, filters.until),
+    nowMs,
+  };
+}
+
+function search(
+  store: Store,
+  request: SearchArguments,
+  filter: MemoryFilter,
+): Omit<SearchAnswer, 'warnings'> {
   const { db } = store;
-  const { query: text, alternatives = [], limit, ...filters } = request;
-  const filter: MemoryFilter = { ...filters, nowMs };
+  const { query: text, alternatives = [], limit } = request;
+  const { nowMs } = filter;
   const stored = countMemories(db);
   const phrasings = [text ?? '', ...alternatives].filter((phrasing) => phrasing.trim() !== '');
   if (phrasings.length === 0) {

@@ -46,7 +46,7 @@ export function findSimilar({ db }: Store, record: NewRecord, nowMs: number): Si
   const { candidates } = findCandidates(
     db,
     probes.map(({ word }) => word),
-    { includeExpired: false, nowMs },
+    { include_expired: false, nowMs },
     CANDIDATES,
   );
   return candidates

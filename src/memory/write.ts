@@ -1,4 +1,5 @@
 import { UserError } from '../common/user-error.ts';
+import type { CreateArguments, UpdateArguments } from './arguments.ts';
 import { changeMemory, readMemory } from './connection.ts';
 import { type Content, indexText, readContent, safeLine } from './content.ts';
 import {
@@ -7,12 +8,13 @@ import {
   draftMemory,
   endsIncident,
   inferStatus,
-  type MemoryFields,
+  type MemoryTimes,
   readEvidence,
   readExpiry,
   readLink,
   readPhrases,
   readTags,
+  readTimes,
   readTitle,
   readWord,
   workingExpiry,
@@ -24,14 +26,6 @@ import type { Store } from './store/open.ts';
 import type { MemoryRecord, NewRecord } from './store/record.ts';
 import { indexMemory, unindexMemory } from './store/search-index.ts';
 
-/** The arguments of `memory_create`. */
-export interface CreateRequest extends MemoryFields {
-  /** Id of the memory that the new one replaces. */
-  supersedes?: string | undefined;
-  /** Working memories that the new one supersedes. Those that were refuted are added to its `ruled_out`. */
-  promotes?: readonly string[] | undefined;
-}
-
 export interface CreateAnswer {
   memory: NewRecord;
   similar: Similar[];
@@ -39,8 +33,11 @@ export interface CreateAnswer {
   warnings: string[];
 }
 
-/** Stores a memory and commits it before returning. Throws a `UserError` for an invalid field or an unknown id. */
-export async function createMemory(request: CreateRequest, nowMs = Date.now()): Promise<CreateAnswer> {
+/**
+ * Stores a memory and commits it before returning. It supersedes the working memories that it `promotes`, and rules
+ * out those that were refuted. Throws a `UserError` for an invalid field or an unknown id.
+ */
+export async function createMemory(request: CreateArguments, nowMs = Date.now()): Promise<CreateAnswer> {
   const draft = draftMemory(request, nowMs);
   const found = await readMemory((store) => findSimilar(store, draft, nowMs));
   const { value, warnings } = await changeMemory((store) => insert(store, draft, request, nowMs));
@@ -56,7 +53,7 @@ export async function createMemory(request: CreateRequest, nowMs = Date.now()): 
 function insert(
   store: Store,
   draft: NewRecord,
-  request: CreateRequest,
+  request: CreateArguments,
   nowMs: number,
 ): { memory: NewRecord; superseded: string[] } {
   const { db } = store;
@@ -102,15 +99,7 @@ function earliest(memories: readonly MemoryRecord[]): number | undefined {
   return memories.length > 0 ? Math.min(...memories.map(({ created_ms }) => created_ms)) : undefined;
 }
 
-/** The arguments of `memory_update`. Evidence, links and ruled-out explanations are appended, not replaced. */
-export interface UpdateRequest extends MemoryFields {
-  id: string;
-  /** Whether the memory helped or misled in another investigation. */
-  feedback?: 'helped' | 'misled' | undefined;
-  note?: string | undefined;
-  /** Id of a memory that takes its place. */
-  supersededBy?: string | undefined;
-}
+type UpdateRequest = UpdateArguments & MemoryTimes;
 
 export interface UpdateAnswer {
   memory: MemoryRecord;
@@ -119,8 +108,12 @@ export interface UpdateAnswer {
   warnings: string[];
 }
 
-/** Updates a memory and records its previous values. Throws a `UserError` for an unknown id or an invalid field. */
-export async function updateMemory(request: UpdateRequest, nowMs = Date.now()): Promise<UpdateAnswer> {
+/**
+ * Updates a memory and records its previous values. Evidence, links and ruled-out explanations are appended, not
+ * replaced. Throws a `UserError` for an unknown id or an invalid field.
+ */
+export async function updateMemory(args: UpdateArguments, nowMs = Date.now()): Promise<UpdateAnswer> {
+  const request = { ...args, ...readTimes(args, nowMs) };
   const { value, warnings } = await changeMemory((store) => update(store, request, nowMs));
   return { ...value, warnings };
 }
@@ -176,13 +169,13 @@ function changedMemory(
   if (request.symptoms) memory.symptoms = readPhrases(request.symptoms);
   if (request.project !== undefined) memory.project = readWord(request.project);
   if (request.system !== undefined) memory.system = readWord(request.system);
-  if (request.ruledOut) memory.ruled_out = readPhrases([...before.ruled_out, ...request.ruledOut]);
+  if (request.ruled_out) memory.ruled_out = readPhrases([...before.ruled_out, ...request.ruled_out]);
   if (request.evidence) memory.evidence = [...before.evidence, ...readEvidence(request.evidence)];
   if (request.links) memory.links = appendLinks(store, before, request);
   if (request.feedback !== undefined) memory[request.feedback] += 1;
-  if (request.supersededBy !== undefined) {
-    checkExistingSuccessor(store, before, request.supersededBy);
-    memory.superseded_by = request.supersededBy.trim();
+  if (request.superseded_by !== undefined) {
+    checkExistingSuccessor(store, before, request.superseded_by);
+    memory.superseded_by = request.superseded_by.trim();
   }
   updateLifecycle(memory, before, request, nowMs);
   return memory;

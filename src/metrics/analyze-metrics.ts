@@ -4,6 +4,7 @@ import { groupBy, maxBy, soleItem } from '../common/collections.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
+import { checkTimezone } from '../logs/parse-time.ts';
 import {
   type FullAnswer,
   MAX_LIMIT,
@@ -11,6 +12,7 @@ import {
   type ScalingRow,
   type ThresholdRow,
 } from './answer.ts';
+import type { MetricsArguments } from './arguments.ts';
 import { findCorrelations } from './correlations.ts';
 import { formatTime, shortName, toAnomalyRow } from './describe.ts';
 import {
@@ -33,17 +35,7 @@ import { rankSuspects, weighAnomalies } from './suspects.ts';
 import { type Check, checkRule, parseRule, type Rule } from './thresholds.ts';
 import { writeVerdict } from './verdict.ts';
 
-export interface MetricsRequest extends TimeWindow {
-  readonly paths: readonly string[];
-  readonly baselinePaths?: readonly string[] | undefined;
-  /** Names or globs of the series to analyze. */
-  readonly select?: readonly string[] | undefined;
-  readonly thresholds?: readonly string[] | undefined;
-  readonly scaleBy?: string | undefined;
-  readonly timezone?: string | undefined;
-  /** The most rows of percentiles to compute for each list. */
-  readonly limit?: number | undefined;
-}
+type MetricsRequest = MetricsArguments & TimeWindow;
 
 interface Analysis extends FullAnswer {
   readonly evidence: Evidence;
@@ -58,32 +50,33 @@ const MIN_ANALYSIS_MS = 500;
 
 /** @throws UserError for unusable arguments or input. */
 export async function analyzeMetrics(request: MetricsRequest, context: MetricsContext): Promise<Analysis> {
+  const timezone = checkTimezone(request.timezone);
   const rules = (request.thresholds ?? []).map(parseRule);
-  const options = { select: request.select, keep: neededNames(request, rules), timezone: request.timezone };
+  const options = { select: request.series, keep: neededNames(request, rules), timezone };
   const { deadlineMs } = context;
   const until = (share: number): MetricsContext =>
     deadlineMs === undefined
       ? context
       : { ...context, deadlineMs: performance.now() + share * (deadlineMs - performance.now()) };
-  const baseline = request.baselinePaths?.length
-    ? await readMetrics(request.baselinePaths, options, until(READING_SHARE / 2))
+  const baseline = request.baseline_paths?.length
+    ? await readMetrics(request.baseline_paths, options, until(READING_SHARE / 2))
     : undefined;
   const metrics = await readMetrics(request.paths, options, until(READING_SHARE));
   return analyzeSeries(metrics, baseline, request, context);
 }
 
-function neededNames({ scaleBy }: Pick<MetricsRequest, 'scaleBy'>, rules: readonly Rule[]): string[] {
-  return [...rules.map(({ name }) => name), ...(scaleBy === undefined ? [] : [scaleBy])];
+function neededNames({ scale_by }: MetricsRequest, rules: readonly Rule[]): string[] {
+  return [...rules.map(({ name }) => name), ...(scale_by === undefined ? [] : [scale_by])];
 }
 
 /** Analyzes series that have been read. */
 export async function analyzeSeries(
   metrics: Metrics,
   baseline: Metrics | undefined,
-  request: Omit<MetricsRequest, 'paths'>,
+  request: MetricsRequest,
   context: Pick<MetricsContext, 'signal' | 'deadlineMs'>,
 ): Promise<Analysis> {
-  const { scaleBy, select = [], sinceMs, limit = MAX_LIMIT } = request;
+  const { scale_by: scaleBy, series: select = [], sinceMs, limit } = request;
   const endMs = Math.max(context.deadlineMs ?? Infinity, performance.now() + MIN_ANALYSIS_MS);
   const hasTime = async (): Promise<boolean> => {
     await takeTurns();

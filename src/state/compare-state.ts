@@ -4,6 +4,7 @@ import { quoteLine } from '../common/safety/quote-line.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
 import type { Comparison, StateAnswer } from './answer.ts';
+import type { StateArguments } from './arguments.ts';
 import { describeTally } from './describe.ts';
 import { findDifferences } from './differences.ts';
 import { identify, type Snapshot } from './identity.ts';
@@ -14,16 +15,6 @@ import { RELATIONS } from './relation.ts';
 import { RowKeys } from './rows.ts';
 import { Tally } from './tally.ts';
 
-export interface StateRequest {
-  paths: readonly string[];
-  /** The fields that identify the rows of lists. */
-  key: readonly string[];
-  ignore: readonly string[];
-  /** The page of differences to return. */
-  offset: number;
-  limit: number;
-}
-
 /** Differences between two looks at the clock and the signal. */
 const CHECK_EVERY = 256;
 
@@ -31,9 +22,9 @@ const CHECK_EVERY = 256;
  * Compares one snapshot of each node.
  * @throws UserError if a path or pattern is invalid, or fewer than two snapshots are usable
  */
-export async function compareState(request: StateRequest, context: StateContext): Promise<Comparison> {
-  const ignore = new IgnorePatterns(request.ignore);
-  const keys = new RowKeys(request.key);
+export async function compareState(request: StateArguments, context: StateContext): Promise<Comparison> {
+  const ignore = new IgnorePatterns(request.ignore ?? []);
+  const keys = new RowKeys(keyFields(request));
   const found = await findSnapshots(request.paths, context);
   const { snapshots, malformed, unread, warnings } = await loadSnapshots(found.files, keys, ignore, context);
   const problems = [...malformed, ...found.warnings];
@@ -98,6 +89,10 @@ export async function compareState(request: StateRequest, context: StateContext)
   };
 }
 
+function keyFields({ key = '' }: StateArguments): string[] {
+  return key.split(',').flatMap((name) => name.trim() || []);
+}
+
 /** @returns whether the walk ended before the deadline */
 async function walk(
   snapshots: readonly Snapshot[],
@@ -143,15 +138,15 @@ function layoutWarnings(files: readonly string[]): string[] {
 }
 
 /** Points out arguments that had no effect, or that are missing. */
-function adviceOn(request: StateRequest, keys: RowKeys, ignore: IgnorePatterns, tally: Tally): string[] {
+function adviceOn(request: StateArguments, keys: RowKeys, ignore: IgnorePatterns, tally: Tally): string[] {
   const advice = [
-    ...request.ignore
+    ...(request.ignore ?? [])
       .filter((pattern) => !ignore.matched.has(pattern))
       .map(
         (pattern) =>
           `"ignore" pattern ${pattern} matches nothing. Write it like the paths in the answer, with * for any name and ** for any depth.`,
       ),
-    ...request.key
+    ...keyFields(request)
       .filter((name) => !keys.used.has(name))
       .map((name) => `"key" had no effect: no list has rows with a field named ${name}.`),
   ];

@@ -46,7 +46,7 @@ export interface LoadedTraces {
 
 interface LoadOptions {
   /** The normalized id of a trace that is exempt from sampling. */
-  requestedId?: string;
+  requestedId?: string | undefined;
   /** The template miner of another load, so that template ids are comparable. */
   miner?: TemplateMiner;
   /** Pair the sends and receives found in log records. */
@@ -54,7 +54,7 @@ interface LoadOptions {
   /** Collect the vector clocks of structured log records. */
   collectClocks?: boolean;
   /** The time zone of timestamps that have none. */
-  timezone?: string;
+  timezone?: string | undefined;
   /** Files that another reader handles. */
   skip?: ReadonlySet<string>;
 }

@@ -1,9 +1,11 @@
 import { counted, countedOf } from '../common/plural.ts';
 import { UserError } from '../common/user-error.ts';
 import { findFiles } from '../logs/find-files.ts';
+import { checkTimezone, type TimeRange } from '../logs/parse-time.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
+import type { TraceArguments } from './arguments.ts';
 import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
 import { addEvents, loadExecutions } from './causality/load-executions.ts';
@@ -17,27 +19,8 @@ import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSumm
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
 import { buildTree, type TraceTree } from './tree.ts';
 
-/** The arguments of `reconstruct_trace`. */
-export interface TraceRequest {
-  paths: readonly string[];
-  traceId?: string;
-  analyzeFlow: boolean;
-  adjustClockSkew: boolean;
-  /** A regular expression with the groups host, clock and event. */
-  parser?: string;
-  executionDelimiter?: string;
-  /** Traces from a healthy period. */
-  baselinePaths?: readonly string[];
-  /** Selects the traces that overlap this range. A trace requested by id is always shown. */
-  sinceMs?: number;
-  untilMs?: number;
-  /** The time zone of timestamps that have none. */
-  timezone?: string;
-  /** The maximum number of rows in the overview. */
-  limit: number;
-  /** Prepare for a diagram: build the service graph, and describe the top trace if no trace id is given. */
-  pick: boolean;
-}
+/** The range selects the traces that overlap it. A trace requested by id is always shown. */
+export type TraceRequest = TraceArguments & TimeRange;
 
 /** The untruncated answer, with the data needed for diagrams. */
 export interface Reconstruction {
@@ -45,7 +28,7 @@ export interface Reconstruction {
   described: DescribedTrace | undefined;
   orders: CausalOrder[];
   loaded: LoadedTraces;
-  /** Empty unless the request has `pick`. */
+  /** Empty unless a diagram is requested. */
   graph: ServiceGraph;
   edges: ServiceEdge[];
   /** Analyzes a trace of the overview, by its position in the list. */
@@ -65,24 +48,20 @@ export async function reconstructTraces(
   request: TraceRequest,
   context: TraceContext,
 ): Promise<Reconstruction> {
+  const timezone = checkTimezone(request.timezone);
+  // A diagram needs the service graph, and the top trace if no trace id is given.
+  const isDrawn = request.visualize !== 'none' || request.output_path !== undefined;
   const found = await findFiles(request.paths, context);
-  const clocks = await loadExecutions(
-    found.files,
-    {
-      ...(request.parser !== undefined && { parser: request.parser }),
-      ...(request.executionDelimiter !== undefined && { delimiter: request.executionDelimiter }),
-    },
-    context.signal,
-  );
+  const clocks = await loadExecutions(found.files, request, context.signal);
   const miner = new TemplateMiner();
-  const requestedId = request.traceId === undefined ? undefined : normalizeId(request.traceId);
+  const requestedId = request.trace_id === undefined ? undefined : normalizeId(request.trace_id);
   const loaded = await loadTraces(found, context, {
     miner,
-    followMessages: request.analyzeFlow,
+    followMessages: request.analyze_flow,
     collectClocks: request.parser === undefined,
     skip: clocks.files,
-    ...(request.timezone !== undefined && { timezone: request.timezone }),
-    ...(requestedId !== undefined && { requestedId }),
+    timezone,
+    requestedId,
   });
   loaded.warnings.push(...clocks.warnings);
   if (loaded.clocks !== undefined) {
@@ -93,18 +72,16 @@ export async function reconstructTraces(
   const nothing = loaded.store.added === 0 && clocks.executions.length === 0;
   if (nothing && (loaded.messages?.size ?? 0) === 0) throw noSpansError(loaded);
   const baseline =
-    request.baselinePaths === undefined
+    request.baseline_paths === undefined
       ? undefined
-      : await loadTraces(await findFiles(request.baselinePaths, context), context, {
-          miner,
-          ...(request.timezone !== undefined && { timezone: request.timezone }),
-        });
+      : await loadTraces(await findFiles(request.baseline_paths, context), context, { miner, timezone });
   context.signal?.throwIfAborted();
   const spans = loaded.store.requestedSpans();
-  if (requestedId !== undefined && spans.length === 0) throw unknownTraceError(request.traceId ?? '', loaded);
+  if (requestedId !== undefined && spans.length === 0)
+    throw unknownTraceError(request.trace_id ?? '', loaded);
   const requested = requestedId === undefined ? undefined : buildTree(spans);
   const graph = new ServiceGraph();
-  const counters = request.pick ? { flows: true, graph } : { flows: request.analyzeFlow };
+  const counters = isDrawn ? { flows: true, graph } : { flows: request.analyze_flow };
   const survey = surveyTraces(loaded, counters, requested, request);
   if (loaded.store.rows > 0 && survey.summaries.length === 0) throw emptyRangeError(survey);
   const omissions = loadOmissions(loaded, baseline, request);
@@ -128,13 +105,13 @@ export async function reconstructTraces(
     const listed = ranked[index];
     return (
       listed &&
-      describeTrace(buildTree(loaded.store.getSpans(listed.number)), survey.all, request.adjustClockSkew)
+      describeTrace(buildTree(loaded.store.getSpans(listed.number)), survey.all, request.adjust_clock_skew)
     );
   };
   let described: DescribedTrace | undefined;
   const treeWarnings: string[] = [];
   if (requested !== undefined) {
-    described = describeTrace(requested, survey.all, request.adjustClockSkew);
+    described = describeTrace(requested, survey.all, request.adjust_clock_skew);
     answer.trace = described.detail;
     answer.traces = [traceRow(requested, requestedScore(described, survey))];
   } else {
@@ -146,10 +123,10 @@ export async function reconstructTraces(
         what: 'less anomalous traces (raise "limit")',
         count: ranked.length - request.limit,
       });
-    if (request.pick) described = describeListed(0);
+    if (isDrawn) described = describeListed(0);
   }
   if (survey.skew.length > 0) answer.clock_skew = survey.skew;
-  if (request.analyzeFlow && survey.flows !== undefined) answer.flows = survey.flows;
+  if (request.analyze_flow && survey.flows !== undefined) answer.flows = survey.flows;
   const causality = clocks.executions.length === 0 ? undefined : analyzeExecutions(clocks.executions);
   if (causality !== undefined) answer.causality = causality.answer;
   const warnings = [
@@ -203,7 +180,7 @@ function loadOmissions(
   const omissions: Omission[] = [];
   if (store.sampling > 1)
     omissions.push({
-      what: `unsampled traces: the overview, suspects and flows use a uniform sample of 1 in ${store.sampling} trace ids${request.traceId === undefined ? '; "trace_id" still finds any trace' : ''}`,
+      what: `unsampled traces: the overview, suspects and flows use a uniform sample of 1 in ${store.sampling} trace ids${request.trace_id === undefined ? '; "trace_id" still finds any trace' : ''}`,
     });
   if (store.requestedDropped > 0)
     omissions.push({ what: 'spans of the trace beyond the first million', count: store.requestedDropped });

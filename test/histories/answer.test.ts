@@ -50,16 +50,16 @@ describe('a history answer', () => {
     ].join('\n');
 
     it.each([
-      ['time', { timeoutMs: 200 }],
-      ['memory', { maxMemoryMb: 1 }],
+      ['time', { timeout_ms: 200 }],
+      ['memory', { max_memory_mb: 1 }],
     ])('is unknown and reports progress when %s runs out', async (_what, limit) => {
-      const answer = await checkText(hard, { initialValue: 0, ...limit });
+      const answer = await checkText(hard, { initial_value: 0, ...limit });
       expect(answer.verdict).toBe('unknown');
       expect(answer.progress).toMatch(/a valid order was found for \d+ of 42 operations/);
     });
 
     it('rejects when the call is canceled', async () => {
-      const check = checkText(hard, { initialValue: 0 }, AbortSignal.timeout(100));
+      const check = checkText(hard, { initial_value: 0 }, AbortSignal.timeout(100));
       await expect(check).rejects.toThrow(/aborted/);
     });
   });

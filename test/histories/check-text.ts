@@ -1,11 +1,11 @@
 import type { HistoryAnswer } from '../../src/histories/answer.ts';
-import type { HistoryRequest } from '../../src/histories/check.ts';
+import type { HistoryArguments } from '../../src/histories/arguments.ts';
 import { checkHistory } from '../../src/histories/check-history.ts';
 
 /** Checks a history given as text; a step such as `0 :ok :read 1` is one line. */
 export function checkText(
   text: string,
-  request: Partial<HistoryRequest> = {},
+  request: Partial<HistoryArguments> = {},
   signal?: AbortSignal,
 ): Promise<HistoryAnswer> {
   return checkHistory(
@@ -13,12 +13,12 @@ export function checkText(
       history: text,
       model: 'auto',
       partition: true,
-      linearizableKeys: false,
-      sequentialKeys: false,
-      wfrKeys: false,
-      allowNegative: false,
-      timeoutMs: 20_000,
-      maxMemoryMb: 256,
+      linearizable_keys: false,
+      sequential_keys: false,
+      wfr_keys: false,
+      allow_negative: false,
+      timeout_ms: 20_000,
+      max_memory_mb: 256,
       ...request,
     },
     { baseFolder: '/', ...(signal && { signal }) },

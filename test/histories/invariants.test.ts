@@ -1,11 +1,11 @@
 import { describe, expect, it } from 'vitest';
-import type { HistoryRequest } from '../../src/histories/check.ts';
+import type { HistoryArguments } from '../../src/histories/arguments.ts';
 import { checkText, sequential } from './check-text.ts';
 
 interface Case {
   name: string;
   history: string;
-  request?: Partial<HistoryRequest>;
+  request?: Partial<HistoryArguments>;
   type?: string;
 }
 
@@ -17,7 +17,7 @@ const VALID: Case[] = [
   {
     name: 'negative balances are allowed',
     history: sequential('0 read {a 5 b 5}', '1 read {a -2 b 12}'),
-    request: { allowNegative: true },
+    request: { allow_negative: true },
   },
   {
     name: 'a counter is read concurrently with an increment',
@@ -65,7 +65,7 @@ const INVALID: Case[] = [
   {
     name: 'the total is not the one given',
     history: sequential('0 read {a 5 b 5}'),
-    request: { initialValue: 11 },
+    request: { initial_value: 11 },
     type: 'wrong-total',
   },
   {

@@ -1,12 +1,12 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { HistoryRequest } from '../../src/histories/check.ts';
+import type { HistoryArguments } from '../../src/histories/arguments.ts';
 import { checkText, sequential } from './check-text.ts';
 
 interface Case {
   name: string;
   history: string;
-  request?: Partial<HistoryRequest>;
+  request?: Partial<HistoryArguments>;
   /** The type of the first anomaly. */
   type?: string;
 }
@@ -43,7 +43,7 @@ ${sequential('1 read 1')}`,
   {
     name: 'a read of nil is configured to mean an unknown result',
     history: sequential('0 write 1', '1 read nil', '1 read 1'),
-    request: { nilRead: 'unknown' },
+    request: { nil_read: 'unknown' },
   },
   {
     name: 'keys are independent',
@@ -93,7 +93,7 @@ ${sequential('1 read 2')}`,
   {
     name: 'a read returns a value that was never written',
     history: sequential('0 write 1', '1 read 7'),
-    request: { initialValue: 0 },
+    request: { initial_value: 0 },
     type: 'unwritten-read',
   },
   {
@@ -236,7 +236,7 @@ describe('the linearizability search', () => {
     await fc.assert(
       fc.asyncProperty(histories, async (steps) => {
         const text = formatValue(steps);
-        const answer = await checkText(text, { model: 'cas-register', initialValue: null });
+        const answer = await checkText(text, { model: 'cas-register', initial_value: null });
         expect(answer.verdict).toBe(hasOrder(steps, null) ? 'valid' : 'invalid');
         verdicts.add(answer.verdict);
         if (answer.smallest_counterexample === undefined) return;
@@ -244,7 +244,7 @@ describe('the linearizability search', () => {
           answer.smallest_counterexample.flatMap(({ line, end_line }) => [line, end_line]),
         );
         const part = text.split('\n').filter((_line, i) => lines.has(i + 1));
-        const again = await checkText(part.join('\n'), { model: 'cas-register', initialValue: null });
+        const again = await checkText(part.join('\n'), { model: 'cas-register', initial_value: null });
         expect(again.verdict).toBe('invalid');
       }),
       { numRuns: 300 },

@@ -47,7 +47,7 @@ describe('a history', () => {
   it.each(FORMATS)('is read from %s', async (_name, text) => {
     expect(await checkText(text)).toMatchObject({ verdict: 'valid', operations: 2 });
     const stale = text.replace(/(read.*|get.*)\b1(\D*)$/, '$12$2');
-    expect(await checkText(stale, { initialValue: 0 })).toMatchObject({ verdict: 'invalid' });
+    expect(await checkText(stale, { initial_value: 0 })).toMatchObject({ verdict: 'invalid' });
   });
 
   it('is sorted by time if per-client histories were concatenated', async () => {

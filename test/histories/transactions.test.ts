@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
-import type { HistoryRequest } from '../../src/histories/check.ts';
+import type { HistoryArguments } from '../../src/histories/arguments.ts';
 import { checkText } from './check-text.ts';
 
 /**
@@ -38,7 +38,7 @@ interface Case {
   name: string;
   history: string;
   types?: string[];
-  request?: Partial<HistoryRequest>;
+  request?: Partial<HistoryArguments>;
 }
 
 const VALID: Case[] = [
@@ -47,12 +47,12 @@ const VALID: Case[] = [
   {
     name: 'write skew is allowed by snapshot isolation',
     history: atOnce('rx ay1', 'ry ax1'),
-    request: { consistencyModels: ['snapshot-isolation'] },
+    request: { consistency_models: ['snapshot-isolation'] },
   },
   {
     name: 'a read is stale but real-time order is not required',
     history: transactions('ax1', 'ax2', 'rx1-', 'rx1-2'),
-    request: { consistencyModels: ['serializable'] },
+    request: { consistency_models: ['serializable'] },
   },
   {
     name: 'only other anomalies are looked for',
@@ -63,7 +63,7 @@ const VALID: Case[] = [
   {
     name: 'linearizable keys advance in real-time order',
     history: transactions('wx1', 'rx1', 'wx2', 'rx2'),
-    request: { linearizableKeys: true },
+    request: { linearizable_keys: true },
   },
 ];
 
@@ -89,7 +89,7 @@ const INVALID: Case[] = [
   {
     name: 'readers see two writes in different orders',
     history: atOnce('ax1', 'ay1', 'rx1- ry', 'rx ry1-'),
-    request: { consistencyModels: ['snapshot-isolation'] },
+    request: { consistency_models: ['snapshot-isolation'] },
     types: ['G-nonadjacent-item'],
   },
   {
@@ -127,13 +127,13 @@ const INVALID: Case[] = [
   {
     name: 'a register that should be linearizable goes back',
     history: transactions('wx1', 'wx2', 'rx2', 'rx1'),
-    request: { linearizableKeys: true },
+    request: { linearizable_keys: true },
     types: ['cyclic-versions'],
   },
   {
     name: 'a client sees a register go back',
     history: transactions('7:wx1', '7:wx2', '7:rx1'),
-    request: { sequentialKeys: true },
+    request: { sequential_keys: true },
     types: ['cyclic-versions'],
   },
 ];
@@ -236,7 +236,8 @@ describe('transactions of a serial store', () => {
     await fc.assert(
       fc.asyncProperty(drafts, async (plan) => {
         const { lines } = run(plan, write);
-        const request = write === 'w' ? { linearizableKeys: true, sequentialKeys: true, wfrKeys: true } : {};
+        const request =
+          write === 'w' ? { linearizable_keys: true, sequential_keys: true, wfr_keys: true } : {};
         const model = write === 'w' ? 'rw-register' : 'list-append';
         const answer = await checkText(lines.join('\n'), { ...request, model });
         expect(answer.verdict, answer.summary).not.toBe('invalid');
@@ -259,7 +260,7 @@ describe('transactions of a serial store', () => {
         if (read !== undefined && Array.isArray(read[2]))
           read[2] = read[2].slice(0, length % (read[2].length + 1));
         const text = rows.map((row) => JSON.stringify(row)).join('\n');
-        const request = { model: 'list-append', consistencyModels: ['serializable'] } as const;
+        const request = { model: 'list-append', consistency_models: ['serializable'] } as const;
         const { verdict, summary } = await checkText(text, request);
         const committed = rows.flatMap(({ type, value }) => (type === 'ok' ? [value] : []));
         const serializable = isSerializable(committed, new Map());

@@ -25,7 +25,7 @@ async function fill(): Promise<void> {
     tags: ['x'],
     symptoms: ['two claims'],
     evidence: [{ file: 'a.log', line: 3, text: 'claimed twice' }],
-    ruledOut: ['clock'],
+    ruled_out: ['clock'],
     links: [{ rel: 'see', to: old.memory.id }, { to: 'split-brain' }],
     outcome: 'resolved',
     supersedes: old.memory.id,

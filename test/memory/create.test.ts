@@ -1,6 +1,7 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { iso } from '../../src/common/iso.ts';
 import { closeMemory } from '../../src/memory/connection.ts';
 import { getMemories, moduleHealth } from '../../src/memory/get.ts';
 import { searchMemory } from '../../src/memory/search.ts';
@@ -32,9 +33,14 @@ describe('creating a memory', () => {
 
   it('takes the expiry it is given', async () => {
     temporaryMemory();
-    const { memory } = await createMemory({ content: 'a', type: 'working', expiresMs: now + HOUR_MS }, now);
+    const { memory } = await createMemory(
+      { content: 'a', type: 'working', expires_at: iso(now + HOUR_MS) },
+      now,
+    );
     expect(memory.expires_ms).toBe(now + HOUR_MS);
-    await expect(createMemory({ content: 'a', expiresMs: now - 1 }, now)).rejects.toThrow(/is in the past/);
+    await expect(createMemory({ content: 'a', expires_at: iso(now - 1) }, now)).rejects.toThrow(
+      /is in the past/,
+    );
   });
 
   it('understands the health of a module', async () => {
@@ -118,7 +124,7 @@ describe('creating a memory', () => {
       symptoms: ['postgres://app:s3cretpw@db:5432/x refused'],
       tags: ['AKIAABCDEFGHIJKLMNOP'],
       evidence: [{ file: 'a.log', line: 1, text: 'Authorization: Bearer abcdef0123456789xyz' }],
-      ruledOut: ['api_key=zq8Xw2LmN4'],
+      ruled_out: ['api_key=zq8Xw2LmN4'],
     });
     await createMemory({
       content: { apiKey: 'Zq8Xw2LmN4', nested: { password: 'hunter2secret' }, note: 'fine' },
@@ -163,7 +169,7 @@ describe('creating a memory', () => {
       /no memory "mem-000000000000"/,
     ],
     ['no memory to supersede', { content: 'a', supersedes: 'mem-000000000000' }, /no memory/],
-    ['times upside down', { content: 'a', startedMs: 2, endedMs: 1 }, /swap/],
+    ['times upside down', { content: 'a', started_at: iso(2), ended_at: iso(1) }, /swap/],
     ['a hundred tags', { content: 'a', tags: Array.from({ length: 100 }, (_, i) => `t${i}`) }, /at most 30/],
   ])('refuses %s and stores nothing', async (_name, request, words) => {
     temporaryMemory();
@@ -193,8 +199,8 @@ describe('a chain of memories', () => {
       supersedes: old.memory.id,
     });
     expect(next.superseded).toEqual([old.memory.id]);
-    const ids = async (includeSuperseded: boolean) =>
-      (await searchMemory({ query: 'elections churn', includeSuperseded, limit: 5 })).hits
+    const ids = async (include_superseded: boolean) =>
+      (await searchMemory({ query: 'elections churn', include_superseded, limit: 5 })).hits
         .map(({ memory }) => memory.id)
         .sort();
     expect(await ids(false)).toEqual([next.memory.id]);

@@ -47,7 +47,7 @@ describe('search', () => {
     await createMemory({ ...base, title: 'unimportant', importance: 0.2 });
     await createMemory({ ...base, title: 'other type', type: 'semantic' });
     await createMemory({ ...base, title: 'other tags', tags: ['a', 'quorum-loss'] });
-    const filter = { types: ['procedural' as const], minImportance: 0.7 };
+    const filter = { type: ['procedural' as const], min_importance: 0.7 };
     expect((await titles({ ...filter, tags: ['a', 'b'] })).sort()).toEqual(['fits']);
     expect(await titles({ ...filter, query: 'quorum', module: 'b.ts' })).toEqual(['fits']);
     expect((await titles({ pattern: 'quorum-loss' })).sort()).toEqual(['fits', 'other tags']);
@@ -61,7 +61,7 @@ describe('search', () => {
     await createMemory({ content: 'hypothesis about the disk', type: 'working' }, now - 2 * DAY_MS);
     await createMemory({ content: 'a hypothesis of today, the disk', type: 'working' }, now);
     expect(await titles({ query: 'disk' })).toEqual(['a hypothesis of today, the disk']);
-    expect(await titles({ query: 'disk', includeExpired: true })).toHaveLength(2);
+    expect(await titles({ query: 'disk', include_expired: true })).toHaveLength(2);
   });
 
   it('puts a clear match first, however unimportant, old and refuted', async () => {

@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { iso } from '../../src/common/iso.ts';
 import { answerStats, memoryStats } from '../../src/memory/stats.ts';
 import { createMemory, updateMemory } from '../../src/memory/write.ts';
 import { temporaryMemory } from './temporary-memory.ts';
@@ -21,12 +22,12 @@ describe('statistics', () => {
     temporaryMemory();
     const links = [{ to: 'split-brain' }, { to: 'src/plan-sync.ts' }];
     const first = await createMemory(
-      { content: 'one', links, outcome: 'resolved', startedMs: october - HOUR_MS },
+      { content: 'one', links, outcome: 'resolved', started_at: iso(october - HOUR_MS) },
       october,
     );
     await createMemory({ content: 'two', tags: ['split-brain'], outcome: 'unresolved' }, november);
     await createMemory(
-      { content: 'three', links, outcome: 'resolved', startedMs: november - 3 * HOUR_MS },
+      { content: 'three', links, outcome: 'resolved', started_at: iso(november - 3 * HOUR_MS) },
       november,
     );
     await createMemory({ content: 'four', type: 'working' }, october);

@@ -1,5 +1,6 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { describe, expect, it } from 'vitest';
+import { iso } from '../../src/common/iso.ts';
 import { closeMemory } from '../../src/memory/connection.ts';
 import { getMemories } from '../../src/memory/get.ts';
 import { searchMemory } from '../../src/memory/search.ts';
@@ -35,7 +36,7 @@ describe('changing a memory', () => {
 
   it('infers the status from outcome and evidence', async () => {
     temporaryMemory();
-    const { memory } = await createMemory({ content: 'x', startedMs: now - HOUR_MS }, now);
+    const { memory } = await createMemory({ content: 'x', started_at: iso(now - HOUR_MS) }, now);
     const steps = [
       [{ outcome: 'resolved' }, 'hypothesis'],
       [{ evidence: [{ file: 'a.log', line: 1 }] }, 'confirmed'],
@@ -54,7 +55,7 @@ describe('changing a memory', () => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'Hypothesis: the disk', type: 'working' }, now);
     const { memory: after } = await updateMemory(
-      { id: memory.id, type: 'episodic', outcome: 'resolved', ruledOut: ['the switch'] },
+      { id: memory.id, type: 'episodic', outcome: 'resolved', ruled_out: ['the switch'] },
       now,
     );
     expect(after).toMatchObject({ type: 'episodic', expires_ms: undefined, ruled_out: ['the switch'] });
@@ -62,13 +63,13 @@ describe('changing a memory', () => {
 
   it('counts feedback and appends to lists', async () => {
     temporaryMemory();
-    const { memory } = await createMemory({ content: 'x', ruledOut: ['a'], links: [{ to: 'split-brain' }] });
+    const { memory } = await createMemory({ content: 'x', ruled_out: ['a'], links: [{ to: 'split-brain' }] });
     await updateMemory({ id: memory.id, feedback: 'helped', note: 'same cause' });
     await updateMemory({ id: memory.id, feedback: 'helped' });
     await updateMemory({ id: memory.id, feedback: 'misled' });
     await updateMemory({
       id: memory.id,
-      ruledOut: ['b'],
+      ruled_out: ['b'],
       links: [{ to: 'src/a.ts' }],
       evidence: [{ file: 'l' }],
     });
@@ -89,8 +90,8 @@ describe('changing a memory', () => {
   it.each([
     ['nothing', {}, /nothing to change/],
     ['the same', { title: 'x' }, /nothing to change/],
-    ['itself as successor', { supersededBy: 'SELF' }, /cannot supersede itself/],
-    ['an unknown successor', { supersededBy: 'mem-000000000000' }, /no memory/],
+    ['itself as successor', { superseded_by: 'SELF' }, /cannot supersede itself/],
+    ['an unknown successor', { superseded_by: 'mem-000000000000' }, /no memory/],
   ])('refuses %s', async (_name, fields, words) => {
     temporaryMemory();
     const { memory } = await createMemory({ content: 'x' });
@@ -103,7 +104,7 @@ describe('changing a memory', () => {
     temporaryMemory();
     const a = await createMemory({ content: 'a' });
     const b = await createMemory({ content: 'b', supersedes: a.memory.id });
-    await expect(updateMemory({ id: b.memory.id, supersededBy: a.memory.id })).rejects.toThrow(
+    await expect(updateMemory({ id: b.memory.id, superseded_by: a.memory.id })).rejects.toThrow(
       /cannot supersede itself/,
     );
   });

@@ -106,7 +106,7 @@ describe('the figures of series', () => {
 describe('the figures of costs', () => {
   async function fit(sizes, costOf) {
     const all = [series('n', sizes), series('cost', sizes.map(costOf))];
-    return scalingFigures(await evidenceOf(all, { scaleBy: 'n' })).shown[0];
+    return scalingFigures(await evidenceOf(all, { scale_by: 'n' })).shown[0];
   }
 
   it('have the best class and the runner-up, extrapolated', async () => {

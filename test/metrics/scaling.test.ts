@@ -72,7 +72,7 @@ describe('scale_by', () => {
   const quadratic = [{ best_fit: 'O(n^2)', sizes: SIZES.length }];
 
   it('takes a column, and does not call the growth an anomaly', async () => {
-    const answer = await analyze(table, { scaleBy: 'agents' });
+    const answer = await analyze(table, { scale_by: 'agents' });
     expect(answer).toMatchObject({ scaling: quadratic, anomalies: [] });
     expect(answer.verdict).toBe('Scaling: messages_total grows as O(n^2) (exponent 2).');
   });
@@ -85,7 +85,7 @@ describe('scale_by', () => {
         SIZES.map((n) => n * n),
       ),
     ];
-    expect((await analyze(runs, { scaleBy: 'agents' })).scaling).toMatchObject(quadratic);
+    expect((await analyze(runs, { scale_by: 'agents' })).scaling).toMatchObject(quadratic);
   });
 
   it('takes a series over time, against the rate of a counter', async () => {
@@ -95,7 +95,7 @@ describe('scale_by', () => {
       'messages_total',
       sizes.map((n) => (total += n * n)),
     );
-    expect((await analyze([series('agents', sizes), counter], { scaleBy: 'agents' })).scaling).toMatchObject(
+    expect((await analyze([series('agents', sizes), counter], { scale_by: 'agents' })).scaling).toMatchObject(
       quadratic,
     );
   });
@@ -104,7 +104,7 @@ describe('scale_by', () => {
     const runs = SIZES.map((n) =>
       series(`cost{n="${n}"}`, [n * n, n * n], { metric: 'cost', labels: { n: String(n) } }),
     );
-    expect((await analyze(runs, { scaleBy: 'n' })).scaling).toMatchObject(quadratic);
+    expect((await analyze(runs, { scale_by: 'n' })).scaling).toMatchObject(quadratic);
   });
 
   it('takes one file for each size', async () => {
@@ -112,7 +112,7 @@ describe('scale_by', () => {
       series('agents', [n, n], { file: `${n}.csv` }),
       series('cost', [n * n, n * n], { file: `${n}.csv` }),
     ]);
-    expect((await analyze(runs, { scaleBy: 'agents' })).scaling).toMatchObject(quadratic);
+    expect((await analyze(runs, { scale_by: 'agents' })).scaling).toMatchObject(quadratic);
   });
 
   it.each([
@@ -120,6 +120,6 @@ describe('scale_by', () => {
     [table.slice(0, 1), 'agents', /no other series/],
     [[series('api:cost', [1, 2])], 'service', /has no numeric values/],
   ])('rejects what gives no sizes', async (all, scaleBy, message) => {
-    await expect(analyze(all, { scaleBy })).rejects.toThrow(message);
+    await expect(analyze(all, { scale_by: scaleBy })).rejects.toThrow(message);
   });
 });

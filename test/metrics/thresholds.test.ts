@@ -83,7 +83,7 @@ describe('thresholds', () => {
   });
 
   it('checks a series that is not selected, without listing it', async () => {
-    const answer = await analyze(ALL.slice(0, 3), { select: ['latency*'], thresholds: ['error_ratio<1'] });
+    const answer = await analyze(ALL.slice(0, 3), { series: ['latency*'], thresholds: ['error_ratio<1'] });
     expect(answer.series.map((row) => row.series).sort()).toEqual(['a:latency_ms', 'b:latency_ms']);
   });
 

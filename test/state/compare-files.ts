@@ -1,6 +1,6 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { compareStateOutput } from '../../src/app/tools/schemas/compare-state.ts';
+import { compareStateOutput } from '../../src/app/tools/compare-state.ts';
 import { compareState } from '../../src/index.ts';
 import { temporaryFolder } from '../e2e/start-server.ts';
 

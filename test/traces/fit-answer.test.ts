@@ -24,7 +24,7 @@ function wide(count: number): unknown {
 
 describe('a truncated trace answer', () => {
   it.each([2000, 6000, 16_000, 40_000])('is at most %d bytes and reports omissions', async (maxBytes) => {
-    const found = await reconstruct({ 'a.json': wide(5000) }, { traceId: 'f1', analyzeFlow: true });
+    const found = await reconstruct({ 'a.json': wide(5000) }, { trace_id: 'f1', analyze_flow: true });
     const answer = fitAnswer(found, maxBytes, { paths: ['a.json'], trace_id: 'f1' });
     expect(jsonBytes(answer)).toBeLessThanOrEqual(maxBytes);
     const shown = answer.trace?.spans.length ?? 0;
@@ -34,7 +34,7 @@ describe('a truncated trace answer', () => {
   });
 
   it('keeps the longest sections of the path and the spans they belong to, in their order', async () => {
-    const found = await reconstruct({ 'a.json': wide(5000) }, { traceId: 'f1' });
+    const found = await reconstruct({ 'a.json': wide(5000) }, { trace_id: 'f1' });
     const { trace } = fitAnswer(found, 6000, {});
     expect(trace?.critical_path.map((row) => row.span_id)).toContain('5000');
     expect(trace?.spans.map((row) => row.span_id)).toEqual(expect.arrayContaining(['1', '5000']));
@@ -43,7 +43,7 @@ describe('a truncated trace answer', () => {
   });
 
   it('has no omissions if it fits', async () => {
-    const found = await reconstruct({ 'a.json': wide(5) }, { traceId: 'f1' });
+    const found = await reconstruct({ 'a.json': wide(5) }, { trace_id: 'f1' });
     const answer = fitAnswer(found, 16_000, {});
     expect(answer.trace?.spans).toHaveLength(5);
     expect(answer.omissions).toBeUndefined();

@@ -1,6 +1,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { TraceAnswer } from '../../src/traces/answer.ts';
+import { reconstructTraceInput } from '../../src/traces/arguments.ts';
 import {
   type Reconstruction,
   reconstructTraces,
@@ -45,14 +46,7 @@ export async function reconstruct(
       typeof body === 'string' || body instanceof Uint8Array ? body : JSON.stringify(body),
     );
   return reconstructTraces(
-    {
-      paths: ['.'],
-      analyzeFlow: false,
-      adjustClockSkew: false,
-      limit: 10,
-      pick: false,
-      ...request,
-    },
+    { ...reconstructTraceInput.parse({ paths: ['.'] }), ...request },
     { baseFolder: folder },
   );
 }

@@ -104,7 +104,7 @@ describe('flows in logs', () => {
           record(7, 'b', { msg: 'received order', msgId: 'm9', from: 'c' }),
         ].join('\n'),
       },
-      { analyzeFlow: true },
+      { analyze_flow: true },
     );
     expect(flows).toMatchObject({
       messages: 3,
@@ -121,7 +121,7 @@ describe('flows in logs', () => {
 
   it('are empty if records have ids but no direction', async () => {
     const files = { 'a.log': record(1, 'a', { message_id: 'm1', msg: 'saved', traceId: 'abcdef01' }) };
-    expect((await answerOf(files, { analyzeFlow: true })).flows).toMatchObject({
+    expect((await answerOf(files, { analyze_flow: true })).flows).toMatchObject({
       messages: 0,
       unmatched_sends: 0,
     });

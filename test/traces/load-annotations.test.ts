@@ -10,7 +10,7 @@ const text = (key: string, stringValue: string) => ({ key, value: { stringValue 
 
 /** The annotations of each span of the trace, in tree order. */
 async function load(files: Record<string, unknown>, context = {}) {
-  const { loaded, described } = await reconstruct(files, { traceId: TRACE });
+  const { loaded, described } = await reconstruct(files, { trace_id: TRACE });
   const spans = Array.from(described.tree.order, (at) => described.tree.spans[at]);
   const { bySpan, warning } = await loadAnnotations(loaded, spans, { baseFolder: '.', ...context });
   return { spans: spans.map((span) => bySpan.get(span)), warning };

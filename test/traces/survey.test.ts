@@ -33,7 +33,7 @@ describe('a time range', () => {
   });
 
   it('does not hide the requested trace', async () => {
-    const { trace } = await answerOf({ 'a.json': TRACES }, { traceId: 'f1', sinceMs: minute(5) });
+    const { trace } = await answerOf({ 'a.json': TRACES }, { trace_id: 'f1', sinceMs: minute(5) });
     expect(trace?.trace_id).toBe('f1');
   });
 

@@ -130,7 +130,7 @@ const LATE_ERROR = { tags: { error: 'refused' } };
 const SHARED = { kind: 'SERVER', shared: true, timestamp: timestamp + 1000, duration: 5000 };
 
 async function spanRows(spans: object[]): Promise<string[] | undefined> {
-  const { trace } = await answerOf({ 'a.json': spans }, { traceId: 'ab' });
+  const { trace } = await answerOf({ 'a.json': spans }, { trace_id: 'ab' });
   return trace?.spans.map((row) => `${row.service} ${row.kind} ${row.duration_ms} ${row.status}`);
 }
 

@@ -1,6 +1,5 @@
 import { UserError } from '../../common/user-error.ts';
-import { analyzeMetricsTool } from '../tools/analyze-metrics.ts';
-import { analyzeMetricsOutput } from '../tools/schemas/analyze-metrics.ts';
+import { analyzeMetricsOutput, analyzeMetricsTool } from '../tools/analyze-metrics.ts';
 import { defineCommand } from './define-command.ts';
 import { forwardOptions, JSON_OPTION, MAX_BYTES_OPTION, TIMEZONE_OPTION } from './options.ts';
 import { runTool } from './run-tool.ts';

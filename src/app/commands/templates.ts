@@ -41,7 +41,7 @@ export const command = defineCommand({
 async function checkTimezoneOption(input: CommandInput): Promise<void> {
   const timezone = input.text('timezone');
   if (timezone === undefined) return;
-  const { checkTimezone } = await import('../tools/schema.ts');
+  const { checkTimezone } = await import('../../logs/parse-time.ts');
   try {
     checkTimezone(timezone);
   } catch (error) {

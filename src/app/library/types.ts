@@ -1,19 +1,26 @@
-/** The public types. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few. */
+/**
+ * The public types. They are derived from the tools' schemas and import nothing else, which keeps the .d.ts files few.
+ * For the same reason, the tools that share a file with their output schemas are marked as internal.
+ */
 import type { z } from 'zod';
+import type { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
 import type { analyzeLogsInput } from '../../diagnosis/arguments.ts';
+import type { checkHistoryInput } from '../../histories/arguments.ts';
+import type { fetchTelemetryInput } from '../../input/sources/arguments.ts';
+import type { queryLogsInput } from '../../logs/query/arguments.ts';
+import type * as parameters from '../../memory/arguments.ts';
+import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
+import type { compareStateInput } from '../../state/arguments.ts';
+import type { reconstructTraceInput } from '../../traces/arguments.ts';
 import type { analyzeLogsOutput } from '../tools/analyze-logs.ts';
-import type { analyzeMetricsInput, analyzeMetricsOutput } from '../tools/schemas/analyze-metrics.ts';
-import type { checkHistoryInput, checkHistoryOutput } from '../tools/schemas/check-history.ts';
-import type { compareStateInput, compareStateOutput } from '../tools/schemas/compare-state.ts';
-import type { fetchTelemetryInput, fetchTelemetryOutput } from '../tools/schemas/fetch-telemetry.ts';
-import type {
-  matchFailurePatternInput,
-  matchFailurePatternOutput,
-} from '../tools/schemas/match-failure-pattern.ts';
-import type * as answers from '../tools/schemas/memory-answers.ts';
-import type * as parameters from '../tools/schemas/memory-arguments.ts';
-import type { queryLogsInput, queryLogsOutput } from '../tools/schemas/query-logs.ts';
-import type { reconstructTraceInput, reconstructTraceOutput } from '../tools/schemas/reconstruct-trace.ts';
+import type { analyzeMetricsOutput } from '../tools/analyze-metrics.ts';
+import type { checkHistoryOutput } from '../tools/check-history.ts';
+import type { compareStateOutput } from '../tools/compare-state.ts';
+import type { fetchTelemetryOutput } from '../tools/fetch-telemetry.ts';
+import type { matchFailurePatternOutput } from '../tools/match-failure-pattern.ts';
+import type * as answers from '../tools/memory.ts';
+import type { queryLogsOutput } from '../tools/query-logs.ts';
+import type { reconstructTraceOutput } from '../tools/reconstruct-trace.ts';
 
 /** Options of one call. */
 export interface CallOptions {

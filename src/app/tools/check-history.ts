@@ -1,10 +1,51 @@
+import { z } from 'zod';
+import { withoutDefaults } from '../../common/arguments.ts';
+import { checkHistoryInput } from '../../histories/arguments.ts';
+import {
+  number,
+  omissions,
+  optionalNumber,
+  optionalString,
+  rows,
+  secondary,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { clampMaxBytes } from './schema.ts';
-import { checkHistoryInput, checkHistoryOutput } from './schemas/check-history.ts';
 
-/** Default values, which follow-up calls leave out. */
-const DEFAULTS: Readonly<Record<string, unknown>> = checkHistoryInput.parse({});
+const operations = rows({
+  line: number,
+  process: optionalString,
+  operation: string,
+  ...secondary({ end_line: optionalNumber, outcome: optionalString }),
+});
 
+export const checkHistoryOutput = z.object({
+  verdict: z.enum(['valid', 'invalid', 'unknown']),
+  summary: string,
+  file: optionalString,
+  root: optionalString,
+  model: string,
+  model_reason: optionalString,
+  consistency_models: strings,
+  ruled_out: strings,
+  operations: number,
+  anomalies: rows({
+    type: string,
+    summary: string,
+    count: optionalNumber,
+    pattern: optionalString,
+    operations,
+  }),
+  smallest_counterexample: operations,
+  visualization: optionalString,
+  progress: optionalString,
+  elapsed_ms: number,
+  warnings: strings,
+  omissions,
+});
+
+/** @internal */
 export const checkHistoryTool = defineTool({
   name: 'check_history',
   title: 'Check history',
@@ -17,30 +58,9 @@ export const checkHistoryTool = defineTool({
     const { checkHistory } = await import('../../histories/check-history.ts');
     const { fitHistoryAnswer } = await import('../../histories/answer.ts');
     const { renderHistoryMarkdown } = await import('../../histories/render.ts');
-    const { jsonToValue } = await import('../../histories/value.ts');
-    const found = await checkHistory(
-      {
-        ...(args.path !== undefined && { path: args.path }),
-        ...(args.history !== undefined && { history: args.history }),
-        model: args.model,
-        ...(args.initial_value !== undefined && { initialValue: jsonToValue(args.initial_value) }),
-        ...(args.nil_read && { nilRead: args.nil_read }),
-        partition: args.partition,
-        ...(args.consistency_models && { consistencyModels: args.consistency_models }),
-        ...(args.anomalies && { anomalies: args.anomalies }),
-        linearizableKeys: args.linearizable_keys,
-        sequentialKeys: args.sequential_keys,
-        wfrKeys: args.wfr_keys,
-        allowNegative: args.allow_negative,
-        ...(args.group_size !== undefined && { groupSize: args.group_size }),
-        timeoutMs: args.timeout_ms,
-        maxMemoryMb: args.max_memory_mb,
-      },
-      context,
-    );
-    const { max_bytes, history: _history, ...rest } = args;
-    const call = Object.fromEntries(Object.entries(rest).filter(([name, value]) => DEFAULTS[name] !== value));
-    const answer = fitHistoryAnswer(found, clampMaxBytes(max_bytes), call);
+    const found = await checkHistory(args, context);
+    const { max_bytes, history, ...given } = args;
+    const answer = fitHistoryAnswer(found, max_bytes, withoutDefaults(checkHistoryInput, given));
     return toolResult(answer, renderHistoryMarkdown);
   },
 });

@@ -1,10 +1,60 @@
+import { z } from 'zod';
+import { anyOfParam, OBJECT, withoutDefaults } from '../../common/arguments.ts';
+import { compareStateInput } from '../../state/arguments.ts';
+import {
+  omissions,
+  optionalBoolean,
+  optionalNumber,
+  optionalString,
+  rows,
+  secondary,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { clampMaxBytes } from './schema.ts';
-import { compareStateInput, compareStateOutput } from './schemas/compare-state.ts';
 
-/** Default values, which follow-up calls leave out. */
-const DEFAULTS: Readonly<Record<string, unknown>> = compareStateInput.parse({ paths: ['.'] });
+const value = anyOfParam<string | number | boolean | object>(
+  { type: 'string' },
+  { type: 'number' },
+  { type: 'boolean' },
+  OBJECT,
+);
 
+export const compareStateOutput = z.object({
+  verdict: z.enum(['equal', 'lagging', 'diverged', 'unknown']),
+  summary: string,
+  partial: optionalBoolean,
+  root: string,
+  nodes: strings,
+  files: strings,
+  groups: z.array(z.array(string)).optional(),
+  totals: z
+    .object({
+      'same-version': optionalNumber,
+      concurrent: optionalNumber,
+      unknown: optionalNumber,
+      behind: optionalNumber,
+    })
+    .optional(),
+  differences: rows({
+    path: string,
+    relation: z.enum(['behind', 'concurrent', 'same-version', 'unknown']),
+    behind: strings,
+    values: rows({
+      nodes: strings,
+      value: value.optional(),
+      missing: optionalBoolean,
+      ...secondary({ version: optionalString, as_json: optionalBoolean, shortened: optionalString }),
+    }),
+    ...secondary({ judged_by: optionalString, version: optionalString, note: optionalString }),
+  }),
+  inferred_keys: strings,
+  ignored: strings,
+  warnings: strings,
+  omissions,
+});
+
+/** @internal */
 export const compareStateTool = defineTool({
   name: 'compare_state',
   title: 'Compare state',
@@ -17,10 +67,8 @@ export const compareStateTool = defineTool({
     const { compareState } = await import('../../state/compare-state.ts');
     const { fitStateAnswer } = await import('../../state/answer.ts');
     const { renderStateMarkdown } = await import('../../state/render.ts');
-    const { paths, key = '', ignore = [], offset, limit } = args;
-    const fields = key.split(',').flatMap((name) => name.trim() || []);
-    const comparison = await compareState({ paths, key: fields, ignore, offset, limit }, context);
-    const call = Object.fromEntries(Object.entries(args).filter(([name, value]) => DEFAULTS[name] !== value));
-    return toolResult(fitStateAnswer(comparison, clampMaxBytes(args.max_bytes), call), renderStateMarkdown);
+    const comparison = await compareState(args, context);
+    const answer = fitStateAnswer(comparison, args.max_bytes, withoutDefaults(compareStateInput, args));
+    return toolResult(answer, renderStateMarkdown);
   },
 });

@@ -1,6 +1,34 @@
+import { z } from 'zod';
+import { fetchTelemetryInput } from '../../input/sources/arguments.ts';
+import {
+  call,
+  omissions,
+  optionalBoolean,
+  optionalNumber,
+  optionalString,
+  rows,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { fetchTelemetryInput, fetchTelemetryOutput } from './schemas/fetch-telemetry.ts';
 
+const signal = z.enum(['logs', 'traces', 'metrics']);
+
+export const fetchTelemetryOutput = z.object({
+  summary: string,
+  path: optionalString,
+  signal: signal.optional(),
+  records: optionalNumber,
+  complete: optionalBoolean,
+  reduced: optionalBoolean,
+  missing: rows({ what: string, why: string }),
+  sources: rows({ name: string, kind: string, signal, selector: string }),
+  warnings: strings,
+  next_steps: rows({ ...call, why: string }),
+  omissions,
+});
+
+/** @internal */
 export const fetchTelemetryTool = defineTool({
   name: 'fetch_telemetry',
   title: 'Fetch telemetry',
@@ -10,11 +38,11 @@ export const fetchTelemetryTool = defineTool({
   output: fetchTelemetryOutput,
   // It changes nothing in a source, but it writes a capture.
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: true },
-  async handler({ since, until, max_records: maxRecords, ...args }, context) {
+  async handler(args, context) {
     const { parseTimeRange } = await import('../../logs/parse-time.ts');
     const { fetchTelemetry } = await import('../../input/sources/fetch-telemetry.ts');
     const { renderFetchMarkdown } = await import('../../input/sources/answer.ts');
-    const request = { ...args, ...parseTimeRange(since, until), maxRecords };
+    const request = { ...args, ...parseTimeRange(args.since, args.until) };
     return toolResult(await fetchTelemetry(request, context.sources ?? [], context), renderFetchMarkdown);
   },
 });

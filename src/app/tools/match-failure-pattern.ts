@@ -1,13 +1,42 @@
+import { z } from 'zod';
+import { matchFailurePatternInput } from '../../catalog/matching/arguments.ts';
 import { UserError } from '../../common/user-error.ts';
+import {
+  number,
+  omissions,
+  optionalString,
+  recalledMemories,
+  rows,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { clampMaxBytes } from './schema.ts';
-import { matchFailurePatternInput, matchFailurePatternOutput } from './schemas/match-failure-pattern.ts';
+
+export const matchFailurePatternOutput = z.object({
+  verdict: z.enum(['match', 'weak', 'none']),
+  matches: rows({
+    pattern: string,
+    name: string,
+    category: string,
+    score: number,
+    matched: rows({ signal: string, quote: optionalString, where: string }),
+    missing: strings,
+    rules_out: strings,
+    mitigations: strings,
+    incidents: rows({ title: string, url: string, system: string }),
+    memories: recalledMemories,
+  }),
+  hint: optionalString,
+  warnings: strings,
+  omissions,
+});
 
 /** The part of an answer that is kept free for memories. */
 const MEMORY_SHARE = 0.1;
 /** Characters of the input that are used to search the memory. */
 const MAX_PHRASING = 500;
 
+/** @internal */
 export const matchFailurePatternTool = defineTool({
   name: 'match_failure_pattern',
   title: 'Match failure pattern',
@@ -29,16 +58,12 @@ export const matchFailurePatternTool = defineTool({
         'match_failure_pattern: give "symptoms" (a description), "logs" (an excerpt) or "analysis_id" (from analyze_logs); at least one is required',
       );
     }
-    const maxBytes = clampMaxBytes(args.max_bytes);
     const analysis = analysis_id === undefined ? undefined : await restoreAnalysis(analysis_id, context);
     const warnings = [...(analysis?.warnings ?? [])];
     const answer = matchPatterns(loadMatcher(), {
-      symptoms,
-      logs,
+      ...args,
       ...(analysis && { findings: analysis.findings ?? [] }),
-      ...(args.category && { category: args.category }),
-      limit: args.limit,
-      maxBytes: maxBytes * (1 - MEMORY_SHARE) - Buffer.byteLength(warnings.join('')),
+      max_bytes: args.max_bytes * (1 - MEMORY_SHARE) - Buffer.byteLength(warnings.join('')),
     });
     if (warnings.length > 0) answer.warnings = warnings;
     if (answer.verdict !== 'none' && answer.matches !== undefined) {

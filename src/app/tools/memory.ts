@@ -1,17 +1,6 @@
-import type { z } from 'zod';
+import { z } from 'zod';
+import { DEFAULT_MAX_BYTES } from '../../common/arguments.ts';
 import { UserError } from '../../common/user-error.ts';
-import { parseTime, parseTimeRange } from '../../logs/parse-time.ts';
-import type { MemoryFields } from '../../memory/fields.ts';
-import { defineTool, type ToolResult, toolResult } from './define-tool.ts';
-import { clampMaxBytes, DEFAULT_MAX_BYTES } from './schema.ts';
-import {
-  memoryCreateOutput,
-  memoryDeleteOutput,
-  memoryGetOutput,
-  memorySearchOutput,
-  memoryStatsOutput,
-  memoryUpdateOutput,
-} from './schemas/memory-answers.ts';
 import {
   memoryCreateInput,
   memoryDeleteInput,
@@ -19,8 +8,50 @@ import {
   memorySearchInput,
   memoryStatsInput,
   memoryUpdateInput,
-} from './schemas/memory-arguments.ts';
+} from '../../memory/arguments.ts';
+import {
+  freeForm,
+  number,
+  omissions,
+  optionalBoolean,
+  optionalNumber,
+  optionalString,
+  rows,
+  secondary,
+  string,
+  strings,
+} from './answer-fields.ts';
+import { defineTool, type ToolResult, toolResult } from './define-tool.ts';
 
+const named = { id: string, title: string };
+const header = { ...named, type: string, status: string, outcome: optionalString };
+const feedback = { helped: optionalNumber, misled: optionalNumber };
+const link = { rel: string, to: optionalString };
+
+const overview = {
+  ...header,
+  importance: number,
+  tags: strings,
+  created_at: string,
+  ...secondary({ system: optionalString, ...feedback, superseded_by: optionalString }),
+};
+
+export const memorySearchOutput = z.object({
+  results: rows({
+    ...overview,
+    score: optionalNumber,
+    weak: optionalBoolean,
+    why: optionalString,
+    snippet: optionalString,
+    ...secondary({ links: rows(link), expired: optionalBoolean }),
+  }),
+  total: number,
+  hint: optionalString,
+  warnings: strings,
+  omissions,
+});
+
+/** @internal */
 export const memorySearchTool = defineTool({
   name: 'memory_search',
   title: 'Search memory',
@@ -33,25 +64,49 @@ export const memorySearchTool = defineTool({
     const { answerSearch } = await import('../../memory/answers.ts');
     const { searchMemory } = await import('../../memory/search.ts');
     const { renderSearch } = await import('../../memory/render.ts');
-    const { modulePath, readTags } = await import('../../memory/fields.ts');
-    const request = {
-      query: args.query,
-      alternatives: args.alternatives,
-      ...(args.type && { types: args.type }),
-      ...(args.min_importance !== undefined && { minImportance: args.min_importance }),
-      ...(args.tags && { tags: readTags(args.tags) }),
-      ...(args.module !== undefined && { module: modulePath(args.module) }),
-      ...(args.pattern !== undefined && { pattern: args.pattern.split('/').at(-1) ?? '' }),
-      ...parseTimeRange(args.since, args.until),
-      ...(args.include_expired && { includeExpired: true }),
-      ...(args.include_superseded && { includeSuperseded: true }),
-      limit: args.limit,
-    };
-    const answer = answerSearch(await searchMemory(request), request, DEFAULT_MAX_BYTES);
+    const answer = answerSearch(await searchMemory(args), args, DEFAULT_MAX_BYTES);
     return toolResult(answer, renderSearch);
   },
 });
 
+/** `memories` answers a request by id; `module` and the fields after it, a request by module. */
+export const memoryGetOutput = z.object({
+  memories: rows({
+    ...overview,
+    content: z.union([string, freeForm]).optional(),
+    symptoms: strings,
+    ruled_out: strings,
+    evidence: rows({ file: optionalString, line: optionalNumber, text: optionalString }),
+    links: rows({ ...link, title: optionalString }),
+    ...secondary({
+      project: optionalString,
+      linked_from: rows({ ...named, rel: string }),
+      supersedes: strings,
+      updated_at: optionalString,
+      started_at: optionalString,
+      ended_at: optionalString,
+      expires_at: optionalString,
+      history: rows({
+        at: string,
+        action: string,
+        changed: strings,
+        note: optionalString,
+        by: optionalString,
+        was: freeForm.optional(),
+      }),
+    }),
+  }),
+  module: optionalString,
+  last_checked: optionalString,
+  known_issues: rows({ issue: optionalString, state: optionalString, from: string }),
+  metrics: freeForm.optional(),
+  sessions: rows({ ...header, created_at: string, text: optionalString }),
+  total: optionalNumber,
+  warnings: strings,
+  omissions,
+});
+
+/** @internal */
 export const memoryGetTool = defineTool({
   name: 'memory_get',
   title: 'Read memory',
@@ -67,7 +122,7 @@ export const memoryGetTool = defineTool({
     const given = [args.id, args.ids, args.module].filter((value) => value !== undefined);
     if (given.length !== 1)
       throw new UserError('memory_get: give one of "id", "ids" or "module"; use memory_search to find ids');
-    const maxBytes = clampMaxBytes(args.max_bytes);
+    const maxBytes = args.max_bytes;
     if (args.module !== undefined) {
       const answer = answerModule(await moduleHealth(args.module), maxBytes);
       return toolResult(answer, renderModule);
@@ -81,6 +136,18 @@ export const memoryGetTool = defineTool({
   },
 });
 
+export const memoryCreateOutput = z.object({
+  ...named,
+  type: string,
+  status: string,
+  created_at: string,
+  expires_at: optionalString,
+  superseded: strings,
+  similar: rows({ ...named, score: number }),
+  warnings: strings,
+});
+
+/** @internal */
 export const memoryCreateTool = defineTool({
   name: 'memory_create',
   title: 'Create memory',
@@ -89,15 +156,11 @@ export const memoryCreateTool = defineTool({
   input: memoryCreateInput,
   output: memoryCreateOutput,
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: false },
-  async handler({ content, supersedes, promotes, ...fields }) {
+  async handler(args) {
     const { createMemory } = await import('../../memory/write.ts');
     const { renderFacts } = await import('../../memory/render.ts');
     const { iso } = await import('../../memory/views.ts');
-    const nowMs = Date.now();
-    const { memory, similar, superseded, warnings } = await createMemory(
-      { ...toMemoryFields(fields, nowMs), content, supersedes, promotes },
-      nowMs,
-    );
+    const { memory, similar, superseded, warnings } = await createMemory(args);
     const data = {
       id: memory.id,
       type: memory.type,
@@ -113,6 +176,15 @@ export const memoryCreateTool = defineTool({
   },
 });
 
+export const memoryUpdateOutput = z.object({
+  ...header,
+  ...feedback,
+  changed: strings,
+  updated_at: string,
+  warnings: strings,
+});
+
+/** @internal */
 export const memoryUpdateTool = defineTool({
   name: 'memory_update',
   title: 'Update memory',
@@ -121,15 +193,11 @@ export const memoryUpdateTool = defineTool({
   input: memoryUpdateInput,
   output: memoryUpdateOutput,
   annotations: { readOnlyHint: false, destructiveHint: false, idempotentHint: false, openWorldHint: false },
-  async handler({ id, content, feedback, note, superseded_by, ...fields }) {
+  async handler(args) {
     const { updateMemory } = await import('../../memory/write.ts');
     const { renderFacts } = await import('../../memory/render.ts');
     const { iso, publicNames } = await import('../../memory/views.ts');
-    const nowMs = Date.now();
-    const { memory, changed, warnings } = await updateMemory(
-      { ...toMemoryFields(fields, nowMs), id, content, feedback, note, supersededBy: superseded_by },
-      nowMs,
-    );
+    const { memory, changed, warnings } = await updateMemory(args);
     const data = {
       id: memory.id,
       title: memory.title,
@@ -145,6 +213,14 @@ export const memoryUpdateTool = defineTool({
   },
 });
 
+export const memoryDeleteOutput = z.object({
+  deleted: string,
+  title: string,
+  links_dropped: number,
+  warnings: strings,
+});
+
+/** @internal */
 export const memoryDeleteTool = defineTool({
   name: 'memory_delete',
   title: 'Delete memory',
@@ -167,6 +243,37 @@ export const memoryDeleteTool = defineTool({
   },
 });
 
+const counts = z.record(string, number).optional();
+const group = {
+  memories: optionalNumber,
+  ...secondary({ sessions: optionalNumber, unresolved: optionalNumber }),
+};
+const rated = rows({ ...named, ...secondary({ helped: number, misled: number }) });
+
+export const memoryStatsOutput = z.object({
+  total: number,
+  expired: optionalNumber,
+  superseded: optionalNumber,
+  hint: optionalString,
+  by_type: counts,
+  by_status: counts,
+  by_outcome: counts,
+  by_system: counts,
+  by_tag: counts,
+  by_pattern: rows({ pattern: string, ...group, last: string, recurring: optionalBoolean }),
+  by_module: rows({ module: optionalString, ...group, last: string }),
+  by_month: rows({ month: string, ...group, ...feedback }),
+  time_to_resolution: z.object({ sessions: number, median_ms: number, p90_ms: number }).optional(),
+  helped: rated,
+  misled: rated,
+  unresolved: rows({ ...named, created_at: string }),
+  store: z
+    .object({ path: string, bytes: number, journal_mode: string, read_only: optionalString })
+    .optional(),
+  warnings: strings,
+});
+
+/** @internal */
 export const memoryStatsTool = defineTool({
   name: 'memory_stats',
   title: 'Memory statistics',
@@ -176,6 +283,7 @@ export const memoryStatsTool = defineTool({
   output: memoryStatsOutput,
   annotations: { readOnlyHint: true, destructiveHint: false, idempotentHint: true, openWorldHint: false },
   async handler({ since, until }) {
+    const { parseTimeRange } = await import('../../logs/parse-time.ts');
     const { answerStats, memoryStats } = await import('../../memory/stats.ts');
     const { renderStats } = await import('../../memory/render.ts');
     const { sinceMs = 0, untilMs = Number.MAX_SAFE_INTEGER } = parseTimeRange(since, until);
@@ -183,28 +291,3 @@ export const memoryStatsTool = defineTool({
     return toolResult(answer, renderStats);
   },
 });
-
-interface GivenFields extends Omit<MemoryFields, 'ruledOut' | 'startedMs' | 'endedMs' | 'expiresMs'> {
-  ruled_out?: string[] | undefined;
-  started_at?: string | undefined;
-  ended_at?: string | undefined;
-  expires_at?: string | undefined;
-  ttl_hours?: number | undefined;
-}
-
-/** Converts tool arguments to memory fields. Throws a `UserError` for a malformed time, or both of expires_at and ttl_hours. */
-function toMemoryFields(args: GivenFields, nowMs: number): MemoryFields {
-  const { ruled_out, started_at, ended_at, expires_at, ttl_hours, ...same } = args;
-  if (expires_at !== undefined && ttl_hours !== undefined)
-    throw new UserError('give either "expires_at" or "ttl_hours"; only one of the two is allowed');
-  const time = (text: string | undefined, name: string): number | undefined =>
-    text === undefined ? undefined : Math.floor(parseTime(text, name, 'start'));
-  return {
-    ...same,
-    ruledOut: ruled_out,
-    startedMs: time(started_at, 'started_at'),
-    endedMs: time(ended_at, 'ended_at'),
-    expiresMs:
-      ttl_hours === undefined ? time(expires_at, 'expires_at') : nowMs + Math.ceil(ttl_hours * 3_600_000),
-  };
-}

@@ -1,29 +1,80 @@
+import { z } from 'zod';
+import { withoutDefaults } from '../../common/arguments.ts';
 import { UserError } from '../../common/user-error.ts';
+import { type QueryArguments, queryLogsInput } from '../../logs/query/arguments.ts';
+import {
+  freeForm,
+  number,
+  omissions,
+  optionalBoolean,
+  optionalNumber,
+  optionalString,
+  place,
+  rows,
+  secondary,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { checkTimezone, clampMaxBytes, parseLevels } from './schema.ts';
-import { queryLogsInput, queryLogsOutput } from './schemas/query-logs.ts';
 
-/** Filters that would hide lines around the one that is asked for. */
-const NOT_WITH_AROUND = [
-  'nodes',
-  'levels',
-  'since',
-  'until',
-  'text',
-  'template',
-  'trace_id',
-  'exclude',
-  'where',
-  'group_by',
-  'bucket',
-  'stats',
-  'fields',
-  'cursor',
-] as const;
+const distribution = {
+  count: number,
+  p50: number,
+  p95: number,
+  p99: number,
+  max: number,
+  ...secondary({ approximate: optionalBoolean }),
+};
+
+export const queryLogsOutput = z.object({
+  root: string,
+  records: rows({
+    ...place,
+    time: optionalString,
+    node: optionalString,
+    level: optionalString,
+    text: optionalString,
+    fields: freeForm.optional(),
+    ...secondary({
+      more_lines: optionalNumber,
+      matches: rows({ line: number, text: optionalString }),
+      more_matches: optionalNumber,
+    }),
+  }),
+  date: string.describe('UTC date of the times in lines').optional(),
+  lines: strings,
+  groups: rows({
+    key: optionalString,
+    count: number,
+    first: z.object(place),
+    start: optionalString,
+    end: optionalString,
+    stats: z.object(distribution).optional(),
+  }),
+  stats: z.object({ field: string, unit: optionalString, ...distribution }).optional(),
+  total: number,
+  next_cursor: optionalString,
+  hint: optionalString,
+  warnings: strings,
+  omissions,
+});
+
+/** The arguments that go with `around`. Any other would hide lines around the one that is asked for. */
+const WITH_AROUND: ReadonlySet<string> = new Set<keyof QueryArguments>([
+  'analysis_id',
+  'paths',
+  'around',
+  'format',
+  'limit',
+  'timezone',
+  'date_order',
+  'max_bytes',
+]);
 
 /** The part of the time budget that rebuilding an analysis may take. The query has the rest. */
 const REBUILD_SHARE = 0.6;
 
+/** @internal */
 export const queryLogsTool = defineTool({
   name: 'query_logs',
   title: 'Query logs',
@@ -41,14 +92,16 @@ export const queryLogsTool = defineTool({
     const { openLogSource } = await import('../../diagnosis/open-log-source.ts');
     const { restoreAnalysis } = await import('../../diagnosis/reuse/restore-analysis.ts');
     const { renderRecords } = await import('../../logs/query/render.ts');
-    const { parseRequestedRange } = await import('../../logs/parse-time.ts');
+    const { checkTimezone } = await import('../../logs/parse-time.ts');
     const { parseGrouping } = await import('../../logs/query/record-groups.ts');
     if ((args.analysis_id === undefined) === (args.paths === undefined)) {
       throw new UserError(
         'query_logs: give either "analysis_id" (from analyze_logs) or "paths", exactly one of the two',
       );
     }
-    const clash = args.around && NOT_WITH_AROUND.filter((name) => args[name] !== undefined);
+    const clash =
+      args.around &&
+      Object.keys(withoutDefaults(queryLogsInput, args)).filter((name) => !WITH_AROUND.has(name));
     if (clash && clash.length > 0) {
       throw new UserError(
         `query_logs: "around" shows unfiltered lines; leave out ${clash.map((name) => `"${name}"`).join(', ')}`,
@@ -60,45 +113,12 @@ export const queryLogsTool = defineTool({
         'query_logs: "fields" selects parts of records, but "group_by" and "stats" return no records; leave one out, or use group_by "field:NAME"',
       );
     }
-    const { limit, max_bytes, ...call } = args;
-    const timezone = args.timezone === undefined ? undefined : checkTimezone(args.timezone);
+    const timezone = checkTimezone(args.timezone);
     const from =
       args.paths === undefined
         ? await restoreAnalysis(args.analysis_id ?? '', context, REBUILD_SHARE)
         : { paths: args.paths };
-    const answer = await queryLogs(
-      await openLogSource(from, { timezone, dateOrder: args.date_order }, context),
-      {
-        ...(args.nodes && { nodes: args.nodes }),
-        ...(args.levels && { levels: parseLevels(args.levels) }),
-        ...parseRequestedRange(
-          args.since,
-          args.until,
-          timezone ?? ('paths' in from ? undefined : from.timezone),
-        ),
-        ...(args.text !== undefined && { text: args.text }),
-        ...(args.template !== undefined && { template: args.template }),
-        ...(args.trace_id !== undefined && { traceId: args.trace_id }),
-        ...(args.around && { around: args.around }),
-        ...(args.exclude && { exclude: args.exclude }),
-        ...(args.where && { where: args.where }),
-        ...(groupBy && { groupBy }),
-        ...(args.stats !== undefined && { stats: args.stats }),
-        ...(args.fields && { fields: splitNames(args.fields) }),
-        ...(args.format && { format: args.format }),
-        ...(args.cursor !== undefined && { cursor: args.cursor }),
-        limit,
-        maxBytes: clampMaxBytes(max_bytes),
-        call: limit === 50 ? call : { ...call, limit },
-      },
-      context,
-    );
-    return toolResult(answer, renderRecords);
+    const source = await openLogSource(from, { ...args, timezone }, context);
+    return toolResult(await queryLogs(source, args, context), renderRecords);
   },
 });
-
-/** Accepts `"a,b"` for `["a", "b"]`, as `levels` does. */
-function splitNames(lists: readonly string[]): string[] {
-  const names = lists.flatMap((list) => list.split(',')).map((name) => name.trim());
-  return [...new Set(names)];
-}

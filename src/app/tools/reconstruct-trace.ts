@@ -1,22 +1,140 @@
-import type { z } from 'zod';
+import { z } from 'zod';
+import { withoutDefaults } from '../../common/arguments.ts';
+import { reconstructTraceInput } from '../../traces/arguments.ts';
+import {
+  number,
+  omissions,
+  optionalBoolean,
+  optionalNumber,
+  optionalString,
+  rows,
+  secondary,
+  string,
+  strings,
+} from './answer-fields.ts';
 import { defineTool, toolResult } from './define-tool.ts';
-import { checkTimezone, clampMaxBytes } from './schema.ts';
-import { reconstructTraceInput, reconstructTraceOutput } from './schemas/reconstruct-trace.ts';
 
-/** The arguments of the call, without default values. */
-function nonDefaultArguments({
-  max_bytes,
-  ...args
-}: z.output<typeof reconstructTraceInput>): Record<string, unknown> {
-  const defaults: Record<string, unknown> = {
-    visualize: 'none',
-    analyze_flow: false,
-    adjust_clock_skew: false,
-    limit: 10,
-  };
-  return Object.fromEntries(Object.entries(args).filter(([key, value]) => defaults[key] !== value));
-}
+const work = { service: string, operation: optionalString };
+const outline = { trace_id: string, start: optionalString, duration_ms: number, services: strings };
 
+const trace = z.object({
+  ...outline,
+  span_count: number,
+  orphans: number,
+  ...secondary({ start_us: optionalNumber, adjusted_skew: rows({ service: string, skew_ms: number }) }),
+  spans: rows({
+    span_id: string,
+    parent_span_id: optionalString,
+    ...work,
+    kind: string,
+    start: optionalString,
+    duration_ms: number,
+    self_ms: number,
+    status: z.enum(['ok', 'error']),
+    depth: number,
+    ...secondary({ adjusted_start: optionalString, message: optionalString, links: strings }),
+  }),
+  critical_path: rows({ span_id: string, ...work, start_us: number, end_us: number }),
+  bottlenecks: rows({ ...work, critical_ms: number, share: number, saves_ms: number }),
+  anomalies: rows({
+    type: string,
+    severity: string,
+    span_ids: strings,
+    service: string,
+    summary: string,
+    evidence: optionalString,
+  }),
+});
+
+const flows = z.object({
+  messages: number,
+  edges: rows({
+    from: string,
+    to: string,
+    count: number,
+    errors: number,
+    p50_ms: optionalNumber,
+    p95_ms: optionalNumber,
+    p99_ms: optionalNumber,
+  }),
+  ...secondary({
+    loops: rows({ services: strings, traces: number }),
+    broadcast_storms: rows({ ...work, messages: number, trace_id: string }),
+  }),
+  unmatched_sends: number,
+  unmatched_receives: number,
+  duplicates: number,
+  reordered: number,
+});
+
+const motif = z.object({ count: number, example: strings });
+const hostEvents = rows({ host: optionalString, event: optionalString, count: number });
+
+const execution = z.object({
+  hosts: number,
+  events: number,
+  messages: number,
+  concurrent_pairs: number,
+  longest_chain: number,
+  violations: rows({ type: string, events: strings, summary: string }),
+  ...secondary({
+    label: optionalString,
+    by_host: rows({ host: optionalString, events: number }),
+    gaps: strings,
+    unreadable_clocks: optionalNumber,
+    motifs: z.object({ request_response: motif, broadcast: motif, gather: motif }),
+  }),
+});
+
+/** The fields of one execution, or `executions` where the input holds several. */
+const causality = execution.partial().extend(
+  secondary({
+    executions: z.array(execution).optional(),
+    differences: z
+      .object({
+        between: strings,
+        hosts_only_in_first: strings,
+        hosts_only_in_second: strings,
+        events_only_in_first: hostEvents,
+        events_only_in_second: hostEvents,
+      })
+      .optional(),
+  }),
+);
+
+export const reconstructTraceOutput = z.object({
+  root: string,
+  summary: z.object({
+    files: number,
+    traces: number,
+    spans: number,
+    ...secondary({ formats: rows({ format: string, spans: number }) }),
+  }),
+  suspects: rows({ service: string, score: number, why: string }),
+  traces: rows({
+    ...outline,
+    spans: number,
+    errors: number,
+    anomaly_score: number,
+    root: z.object(work).optional(),
+  }),
+  trace: trace.nullable(),
+  clock_skew: rows({
+    caller: string,
+    callee: string,
+    calls: number,
+    ...secondary({ min_ms: optionalNumber, max_ms: optionalNumber }),
+    skew_ms: optionalNumber,
+    ...secondary({ varies: optionalBoolean }),
+  }),
+  flows: flows.optional(),
+  causality: causality.optional(),
+  visualization: z.object({ format: string, text: optionalString, path: optionalString }).optional(),
+  warnings: strings,
+  omissions,
+});
+
+/** @internal */
 export const reconstructTraceTool = defineTool({
   name: 'reconstruct_trace',
   title: 'Reconstruct trace',
@@ -38,36 +156,17 @@ export const reconstructTraceTool = defineTool({
     const { checkDiagramPath, drawDiagram } = await import('../../traces/render/diagram.ts');
     const { renderTraceMarkdown } = await import('../../traces/render/markdown.ts');
     const path = await checkDiagramPath(args, context);
-    const maxBytes = clampMaxBytes(args.max_bytes);
     const range = parseTimeRange(args.since, args.until);
-    const isRelative = parseRequestedRange(args.since, args.until).isRelative === true;
-    const found = await reconstructTraces(
-      {
-        paths: args.paths,
-        ...(args.trace_id !== undefined && { traceId: args.trace_id }),
-        analyzeFlow: args.analyze_flow,
-        adjustClockSkew: args.adjust_clock_skew,
-        ...(args.parser !== undefined && { parser: args.parser }),
-        ...(args.execution_delimiter !== undefined && { executionDelimiter: args.execution_delimiter }),
-        ...(args.baseline_paths && { baselinePaths: args.baseline_paths }),
-        ...(args.timezone !== undefined && { timezone: checkTimezone(args.timezone) }),
-        ...range,
-        limit: args.limit,
-        pick: args.visualize !== 'none' || path !== undefined,
-      },
-      context,
-    );
-    const diagram = await drawDiagram(
-      found,
-      { kind: args.visualize, path, maxBytes: maxBytes / 3, input: args },
-      context,
-    );
+    const { isRelative } = parseRequestedRange(args.since, args.until);
+    const found = await reconstructTraces({ ...args, ...range }, context);
+    const diagram = await drawDiagram(found, args, path, context);
     if (diagram !== undefined) found.answer.visualization = diagram;
-    const answer = fitAnswer(
-      found,
-      maxBytes,
-      nonDefaultArguments({ ...args, ...(isRelative && absoluteArguments(range)) }),
-    );
+    const { max_bytes, ...given } = args;
+    const call = withoutDefaults(reconstructTraceInput, {
+      ...given,
+      ...(isRelative && absoluteArguments(range)),
+    });
+    const answer = fitAnswer(found, max_bytes, call);
     return toolResult(answer, renderTraceMarkdown, diagram?.path);
   },
 });

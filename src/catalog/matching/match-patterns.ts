@@ -2,6 +2,7 @@ import { plural } from '../../common/plural.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { fitMatches, type MatchAnswer, type Omission, type PatternMatch } from './answer.ts';
+import type { MatchArguments } from './arguments.ts';
 import type { Matcher } from './matcher.ts';
 import { type Passage, readText } from './read-text.ts';
 import {
@@ -13,13 +14,7 @@ import {
   scoreRequest,
 } from './score.ts';
 
-export interface MatchRequest extends MatchInput {
-  category?: PatternEntry['category'];
-  /** Maximum number of matches. */
-  limit: number;
-  /** Size limit of the answer as JSON, bytes. */
-  maxBytes: number;
-}
+export type MatchRequest = MatchArguments & MatchInput;
 
 /** Minimum scores for the verdict `match`, for the verdict `weak`, and for being listed at all. */
 const MIN_CLEAR_SCORE = 0.6;
@@ -50,7 +45,7 @@ export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAns
       ...(matches.length > 0 && { matches: matches.map(summarizeIfUnmatched) }),
       ...(omissions.length > 0 && { omissions }),
     },
-    request.maxBytes,
+    request.max_bytes,
   );
 }
 

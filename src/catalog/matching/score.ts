@@ -1,4 +1,5 @@
 import type { Catalog } from '../patterns/catalog.ts';
+import type { MatchArguments } from './arguments.ts';
 import {
   type Evidence,
   type FindingEvidence,
@@ -24,11 +25,7 @@ const MAX_MESSAGE_CHARS = 600;
 const QUOTED_SIGNAL_FACTOR = 0.4;
 
 /** The input to match. At least one field is required. */
-export interface MatchInput {
-  /** A free-text description. */
-  symptoms?: string;
-  /** An excerpt of a log, any format. */
-  logs?: string;
+export interface MatchInput extends Pick<MatchArguments, 'symptoms' | 'logs'> {
   findings?: readonly FindingEvidence[];
 }
 

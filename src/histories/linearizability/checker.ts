@@ -1,7 +1,8 @@
 import { countedOf } from '../../common/plural.ts';
-import type { Anomaly, Budget, CheckResult, HistoryRequest, ModelName } from '../check.ts';
+import type { HistoryArguments, ModelName } from '../arguments.ts';
+import type { Anomaly, Budget, CheckResult } from '../check.ts';
 import { isFunction, type Operation, type Partition, partition } from '../operation.ts';
-import { canonicalize, formatValue, isList, type Value } from '../value.ts';
+import { canonicalize, formatValue, isList, jsonToValue, type Value } from '../value.ts';
 import { type Contradiction, explainContradiction, shrink } from './counterexample.ts';
 import {
   multiRegisterModel,
@@ -23,17 +24,18 @@ type ObjectModelName = Exclude<
 export async function checkLinearizability(
   operations: readonly Operation[],
   model: ObjectModelName,
-  request: HistoryRequest,
+  request: HistoryArguments,
   budget: Budget,
 ): Promise<CheckResult> {
-  const { partition: byKey, initialValue = null, nilRead } = request;
+  const { partition: byKey, nil_read } = request;
+  const given = request.initial_value === undefined ? undefined : jsonToValue(request.initial_value);
   const one = (name: string, object: ObjectModel): Promise<CheckResult> =>
     checkObjects(operations, { name, byKey, createModel: () => object }, budget);
   if (model === 'mutex') return one('lock', mutexModel);
   if (model === 'queue') return one('queue', queueModel);
   if (model === 'set') return one('set', setModel);
   if (model === 'multi-register') {
-    const registers = multiRegisterModel(initialValue, nilRead !== 'absent');
+    const registers = multiRegisterModel(given ?? null, nil_read !== 'absent');
     return checkObjects(
       operations,
       { name: 'registers', byKey: false, createModel: () => registers },
@@ -42,13 +44,12 @@ export async function checkLinearizability(
   }
   const notes = new Set<string>();
   const createModel: ObjectsRequest['createModel'] = (objectOperations) => {
-    const initial =
-      request.initialValue === undefined ? inferInitialValue(objectOperations) : request.initialValue;
-    if (request.initialValue === undefined && initial !== null)
+    const initial = given === undefined ? inferInitialValue(objectOperations) : given;
+    if (given === undefined && initial !== null)
       notes.add(`${formatValue(initial)} is assumed to be the initial value: it is read but never written`);
     return registerModel({
       initial,
-      nilIsUnknown: nilRead === 'unknown',
+      nilIsUnknown: nil_read === 'unknown',
       emptyIsNil: model === 'kv',
     });
   };

@@ -2,6 +2,7 @@ import { counted } from '../../common/plural.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readLines } from '../../input/files/read-lines.ts';
 import { findFiles } from '../../logs/find-files.ts';
+import type { HistoryArguments } from '../arguments.ts';
 import type { HistoryEvent, Operation } from '../operation.ts';
 import { isList, type Value } from '../value.ts';
 import { parseHistory } from './parse.ts';
@@ -28,7 +29,7 @@ interface LoadedHistory {
 
 /** Loads a history from a file or from the request. Throws a `UserError` if there is none. */
 export async function loadHistory(
-  { path, history }: { path?: string; history?: unknown },
+  { path, history }: Pick<HistoryArguments, 'path' | 'history'>,
   context: HistoryContext,
 ): Promise<LoadedHistory> {
   if ((path === undefined) === (history === undefined)) {

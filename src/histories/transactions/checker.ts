@@ -1,4 +1,5 @@
-import type { Anomaly, Budget, CheckResult, HistoryRequest } from '../check.ts';
+import type { HistoryArguments } from '../arguments.ts';
+import type { Anomaly, Budget, CheckResult } from '../check.ts';
 import { AnomalyList } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { CYCLES, explainCycle, findCycles, ORDERS } from './cycles.ts';
@@ -35,10 +36,10 @@ const SEVERITY_ORDER = [
 export async function checkTransactions(
   operations: readonly Operation[],
   model: 'list-append' | 'rw-register',
-  request: HistoryRequest,
+  request: HistoryArguments,
   budget: Budget,
 ): Promise<CheckResult> {
-  const levels = request.consistencyModels ?? (request.anomalies === undefined ? [STRICTEST] : []);
+  const levels = request.consistency_models ?? (request.anomalies === undefined ? [STRICTEST] : []);
   const forbiddenTypes = forbidden(levels, request.anomalies ?? []);
   const isList = model === 'list-append';
   const transactions = readTransactions(operations, isList ? ['append'] : ['w', 'write']);

@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import type { HistoryArguments } from '../arguments.ts';
 import type { AnomalyList } from '../check.ts';
 import { formatValue, type Value, valueKey } from '../value.ts';
 import { type Dependencies, type Pair, processOrder, RW, realtimeOrder, WR, WW } from './dependencies.ts';
@@ -75,12 +76,7 @@ export function analyzeRwRegister(
 }
 
 /** What may be assumed about each individual register. */
-interface KeyGuarantees {
-  linearizableKeys: boolean;
-  sequentialKeys: boolean;
-  /** Writes follow reads: a transaction's write is a later version than the one that it read. */
-  wfrKeys: boolean;
-}
+type KeyGuarantees = Pick<HistoryArguments, 'linearizable_keys' | 'sequential_keys' | 'wfr_keys'>;
 
 interface Version {
   value: Value;
@@ -149,15 +145,16 @@ function orderVersions(
       const [from, to] = [accesses.get(before)?.last, accesses.get(after)?.first];
       return from === undefined || to === undefined ? [] : [{ from, to }];
     });
-  if (guarantees.wfrKeys)
+  // Writes follow reads: a transaction's write is a later version than the one that it read.
+  if (guarantees.wfr_keys)
     add(
       'writes follow reads',
       all.map(({ first, last }) => ({ from: first, to: last })),
     );
   const accessing = all.map(({ transaction }) => transaction);
-  if (guarantees.sequentialKeys)
+  if (guarantees.sequential_keys)
     add('each register is sequentially consistent', between(processOrder(accessing)));
-  if (guarantees.linearizableKeys) add('each register is linearizable', between(realtimeOrder(accessing)));
+  if (guarantees.linearizable_keys) add('each register is linearizable', between(realtimeOrder(accessing)));
   return { versions, edges };
 }
 

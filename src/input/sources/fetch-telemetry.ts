@@ -5,29 +5,22 @@ import { UserError } from '../../common/user-error.ts';
 import { listCaptures, type StoredCapture } from '../captures/retention.ts';
 import { captureSettings } from '../captures/settings.ts';
 import { describeCapture, type FetchAnswer, listSources } from './answer.ts';
+import type { FetchArguments } from './arguments.ts';
 import { HOW_TO_CONFIGURE, hashSource } from './config.ts';
 import { type FetchContext, type FetchJob, fetchCapture } from './fetch-capture.ts';
 import type { SourceConfig } from './source.ts';
 
 const DEFAULT_WINDOW_MS = 3_600_000;
 
-export interface FetchArguments {
-  source?: string | undefined;
-  /** Both ends are inclusive. */
-  sinceMs?: number | undefined;
-  untilMs?: number | undefined;
-  selector?: string | undefined;
-  maxRecords?: number | undefined;
-  /** The path of a cut capture. */
-  resume?: string | undefined;
-}
+/** The arguments, with the times that `since` and `until` stand for. Both ends are inclusive. */
+type FetchRequest = FetchArguments & { sinceMs?: number; untilMs?: number };
 
 export async function fetchTelemetry(
-  args: FetchArguments,
+  args: FetchRequest,
   sources: readonly SourceConfig[],
   run: Omit<FetchContext, 'env' | 'settings'>,
 ): Promise<FetchAnswer> {
-  const { source, resume, maxRecords = Infinity } = args;
+  const { source, resume, max_records: maxRecords = Infinity } = args;
   if (source === undefined && resume === undefined)
     return listSources(sources, sources.length > 0 ? listCaptures(captureSettings().folder) : []);
   const settings = captureSettings();
@@ -50,7 +43,7 @@ function sourceNamed(name: string, sources: readonly SourceConfig[]): SourceConf
   );
 }
 
-function askedFor({ untilMs = Date.now(), sinceMs, selector = '' }: FetchArguments): FetchJob['asked'] {
+function askedFor({ untilMs = Date.now(), sinceMs, selector = '' }: FetchRequest): FetchJob['asked'] {
   const startMs = sinceMs ?? untilMs - DEFAULT_WINDOW_MS;
   const [since = '', until = ''] = [startMs, untilMs].map((ms) => new Date(Math.floor(ms)).toISOString());
   if (startMs > untilMs)
@@ -69,7 +62,7 @@ function captureNamed(path: string, folder: string): StoredCapture {
 }
 
 function continuation(
-  { source, sinceMs, untilMs, selector }: FetchArguments,
+  { source, sinceMs, untilMs, selector }: FetchRequest,
   earlier: StoredCapture,
   sources: readonly SourceConfig[],
 ): Omit<FetchJob, 'maxRecords'> {

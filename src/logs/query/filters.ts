@@ -1,7 +1,10 @@
+import { unknownValue } from '../../common/nearest-name.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Level, LogEvent } from '../event.ts';
 import { WordFilter } from '../indexing/word-filter.ts';
+import type { TimeRange } from '../parse-time.ts';
+import type { QueryArguments } from './arguments.ts';
 import type { DataProfile, FieldCatalog } from './empty-result.ts';
 import { FieldCondition } from './field-conditions.ts';
 import type { QueryRecord } from './record-fields.ts';
@@ -9,19 +12,7 @@ import { requiredTexts } from './required-text.ts';
 import { matchTemplate } from './template-filter.ts';
 
 /** The filters of a query. A record must pass all that are given. */
-export interface RecordFilters {
-  nodes?: readonly string[];
-  levels?: readonly Level[];
-  sinceMs?: number;
-  untilMs?: number;
-  text?: string;
-  template?: string;
-  traceId?: string;
-  /** Texts, regular expressions or templates; a record that matches any is left out. */
-  exclude?: readonly string[];
-  /** Conditions on fields, such as `status>=500`. */
-  where?: readonly string[];
-}
+export type RecordFilters = QueryArguments & TimeRange;
 
 /** One filter, named as messages refer to it: `"levels"`, `"where" status>=500`. */
 export interface NamedTest {
@@ -49,9 +40,9 @@ export async function recordTests(
       test: ({ event }) => event.timeMs !== undefined && test(event.timeMs),
       isTime: true,
     });
-  const { nodes, levels, sinceMs, untilMs, text, template, traceId, exclude = [], where = [] } = filters;
+  const { nodes, levels, sinceMs, untilMs, text, template, trace_id, exclude = [], where = [] } = filters;
   if (levels !== undefined) {
-    const wanted = new Set<Level | undefined>(levels);
+    const wanted = new Set<Level | undefined>(parseLevels(levels));
     add('levels', ({ event }) => wanted.has(event.level));
   }
   if (sinceMs !== undefined) addTime('since', (timeMs) => timeMs >= sinceMs);
@@ -60,8 +51,8 @@ export async function recordTests(
     const is = matchName(nodes);
     add('nodes', ({ event, node }) => is(node) || is(event.node));
   }
-  if (traceId !== undefined) {
-    const matches = matchTraceId(traceId);
+  if (trace_id !== undefined) {
+    const matches = matchTraceId(trace_id);
     add('trace_id', ({ event }) => matches(event));
   }
   const search = text === undefined ? undefined : await textSearch(text, 'text');
@@ -95,6 +86,33 @@ export function passes(tests: readonly NamedTest[], record: QueryRecord, profile
     profile.pass(i);
   }
   return true;
+}
+
+const LEVEL_NAMES: Readonly<Record<string, Level>> = {
+  trace: 'trace',
+  debug: 'debug',
+  info: 'info',
+  information: 'info',
+  notice: 'info',
+  warn: 'warn',
+  warning: 'warn',
+  error: 'error',
+  err: 'error',
+  fatal: 'fatal',
+  critical: 'fatal',
+  panic: 'fatal',
+};
+
+/** Parses level names. Throws a `UserError` that lists the valid ones. */
+function parseLevels(names: readonly string[]): Level[] {
+  const levels = new Set<Level>();
+  for (const name of names.flatMap((list) => list.split(','))) {
+    const level = LEVEL_NAMES[name.trim().toLowerCase()];
+    if (level === undefined)
+      throw new UserError(unknownValue('"levels"', name, [...new Set(Object.values(LEVEL_NAMES))]));
+    levels.add(level);
+  }
+  return [...levels];
 }
 
 const MAX_KNOWN_NAMES = 10_000;

@@ -26,7 +26,7 @@ export interface QueryAnswer {
 
 interface PageLimits {
   limit: number;
-  maxBytes: number;
+  max_bytes: number;
   call: Record<string, unknown>;
   /** Appended to the cursor. */
   cursorSuffix?: string;
@@ -88,7 +88,7 @@ export function fitGroups(
 function fit(
   answer: QueryAnswer,
   items: number,
-  { maxBytes, call, cursorSuffix = '' }: PageLimits,
+  { max_bytes, call, cursorSuffix = '' }: PageLimits,
   show: (count: number) => Remainder | undefined,
 ): void {
   const omissions = answer.omissions ?? [];
@@ -103,7 +103,7 @@ function fit(
         { ...omitted, see: { tool: 'query_logs', arguments: { ...call, cursor } } },
       ];
     }
-    const excess = jsonBytes(answer) - maxBytes;
+    const excess = jsonBytes(answer) - max_bytes;
     if (excess <= 0 || count <= 1) return;
     count = Math.max(1, count - Math.max(1, Math.floor(excess / 1000)));
   }

@@ -1,10 +1,12 @@
+import { withoutDefaults } from '../../common/arguments.ts';
 import type { Omission } from '../../common/omission.ts';
 import { counted, plural } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { RequestedRange } from '../parse-time.ts';
+import { parseRequestedRange, type RequestedRange } from '../parse-time.ts';
 import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
+import { type QueryArguments, queryLogsInput } from './arguments.ts';
 import { compactText, RepeatFolder } from './compact-lines.ts';
 import { DataProfile, FieldCatalog } from './empty-result.ts';
 import type { TextSearch } from './filters.ts';
@@ -14,34 +16,17 @@ import { findFile, type LogSource } from './log-source.ts';
 import { type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
 import { readAround, type Stop, scanRecords } from './read-records.ts';
 import type { QueryRecord } from './record-fields.ts';
-import type { Grouping } from './record-groups.ts';
-import { FieldSummary, MAX_GROUPS, RecordGroups } from './record-groups.ts';
+import { FieldSummary, type Grouping, MAX_GROUPS, parseGrouping, RecordGroups } from './record-groups.ts';
 import { type Position, parseGroupCursor, RecordPage } from './record-page.ts';
 import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './record-row.ts';
 
 const MAX_WARNINGS = 10;
 const UNREAD_HINT = 'The time budget ran out before any matching record was read; see "omissions".';
 
-/** What a caller asks of `query_logs`. */
-export interface QueryRequest extends RecordFilters, RequestedRange {
-  around?: { file: string; line: number; before: number; after: number };
-  groupBy?: Grouping;
-  /** A numeric field to summarize, overall and for each group. */
-  stats?: string;
-  /** Fields to show in place of the text of each record. */
-  fields?: readonly string[];
-  format?: 'records' | 'lines';
-  /** The maximum number of records, lines or groups. */
-  limit: number;
-  cursor?: string;
-  /** Size limit of the answer as JSON, bytes. */
-  maxBytes: number;
-  /** The original arguments, from which follow-up calls are built. */
+/** The arguments, with the absolute range that `since` and `until` stand for. */
+interface QueryRequest extends QueryArguments, RequestedRange {
+  /** The arguments that follow-up calls repeat. */
   call: Record<string, unknown>;
-}
-
-/** A request whose time range is absolute. */
-interface ResolvedRequest extends QueryRequest {
   cursorSuffix?: string;
   /** Warnings about how the range was resolved. */
   rangeWarnings?: string[];
@@ -64,9 +49,12 @@ interface Collector {
  */
 export async function queryLogs(
   source: LogSource,
-  request: QueryRequest,
+  args: QueryArguments,
   context: QueryContext,
 ): Promise<QueryAnswer> {
+  const { limit, max_bytes, ...given } = args;
+  const call = withoutDefaults(queryLogsInput, { ...given, limit });
+  const request = { ...args, ...parseRequestedRange(args.since, args.until, source.timezone), call };
   return request.around === undefined
     ? queryRecords(source, await resolveRequest(request, source, context), context)
     : queryAround(source, request.around, request, context);
@@ -77,7 +65,7 @@ async function resolveRequest(
   request: QueryRequest,
   source: LogSource,
   context: RunContext,
-): Promise<ResolvedRequest> {
+): Promise<QueryRequest> {
   const cursor = request.cursor === undefined ? undefined : splitCursor(request.cursor);
   const positioned = { ...request, ...(cursor && { cursor: cursor.position }) };
   if (request.isRelative !== true) return positioned;
@@ -123,7 +111,7 @@ async function queryAround(
   if (source.isAnalyzed && source.warnings.length > 0) answer.warnings = [...source.warnings, ...warnings];
   let { first, last } = window;
   let shown = rows;
-  while (shown.length > 1 && jsonBytes(answer) > request.maxBytes) {
+  while (shown.length > 1 && jsonBytes(answer) > request.max_bytes) {
     // Drop the line farthest from the requested one.
     if (around.line - first > last - around.line) first += 1;
     else last -= 1;
@@ -142,16 +130,17 @@ async function queryAround(
 
 async function queryRecords(
   source: LogSource,
-  request: ResolvedRequest,
+  request: QueryRequest,
   context: QueryContext,
 ): Promise<QueryAnswer> {
   const catalog = new FieldCatalog();
   const { tests, search } = await recordTests({ ...request, ...resolveNodes(request, source) }, catalog);
   const profile = new DataProfile(tests.map((test) => test.name));
-  const { groupBy, stats, fields, where, sinceMs, untilMs } = request;
+  const { stats, fields, where, sinceMs, untilMs } = request;
+  const groupBy = parseGrouping(request.group_by, request.bucket);
   const collector =
     groupBy !== undefined || stats !== undefined
-      ? groupCollector(request, catalog)
+      ? groupCollector(request, groupBy, catalog)
       : recordCollector(request, catalog, search, source.files.length > 1);
   const indexed = source.files.filter((file) => file.newestFirst !== true);
   const indexes = await queryIndexes(indexed, source, context);
@@ -217,7 +206,7 @@ function recordCollector(
   search: TextSearch | undefined,
   withFile: boolean,
 ): Collector {
-  const { fields } = request;
+  const fields = request.fields && splitNames(request.fields);
   const page = new RecordPage<RecordRow>(request.limit, request.cursor);
   const folder = request.format === 'lines' ? new RepeatFolder(page, fields, search) : undefined;
   const toRow = (record: QueryRecord): RecordRow => {
@@ -248,8 +237,18 @@ function recordCollector(
   };
 }
 
-function groupCollector(request: QueryRequest, catalog: FieldCatalog): Collector {
-  const { groupBy, stats, cursor } = request;
+/** Accepts `"a,b"` for `["a", "b"]`, as `levels` does. */
+function splitNames(lists: readonly string[]): string[] {
+  const names = lists.flatMap((list) => list.split(',')).map((name) => name.trim());
+  return [...new Set(names)];
+}
+
+function groupCollector(
+  request: QueryRequest,
+  groupBy: Grouping | undefined,
+  catalog: FieldCatalog,
+): Collector {
+  const { stats, cursor } = request;
   if (groupBy === undefined && cursor !== undefined)
     throw new UserError('"stats" without "group_by" has a single result; omit "cursor"');
   const offset = cursor === undefined ? 0 : parseGroupCursor(cursor);

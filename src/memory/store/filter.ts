@@ -1,20 +1,12 @@
+import type { TimeRange } from '../../logs/parse-time.ts';
+import type { SearchArguments } from '../arguments.ts';
 import type { SqlValue } from './driver.ts';
-import type { MemoryType } from './record.ts';
 
-/** Conditions on memories. An absent field does not filter. */
-export interface MemoryFilter {
-  types?: readonly MemoryType[];
-  minImportance?: number;
-  /** A memory must have all of these tags. */
-  tags?: readonly string[];
-  /** A module's path, its last segments, or a parent folder. */
-  module?: string;
-  /** Slug of a failure pattern, linked or tagged. */
-  pattern?: string;
-  sinceMs?: number;
-  untilMs?: number;
-  includeExpired?: boolean;
-  includeSuperseded?: boolean;
+/**
+ * Conditions on memories. An absent field does not filter. `module` is a module's path, its last segments, or a parent
+ * folder; `pattern` is a slug, linked or tagged.
+ */
+export interface MemoryFilter extends Omit<SearchArguments, 'query' | 'alternatives' | 'limit'>, TimeRange {
   nowMs: number;
 }
 
@@ -26,8 +18,8 @@ export function filterClause(filter: MemoryFilter): { sql: string; params: SqlVa
     parts.push(sql);
     params.push(...values);
   };
-  if (filter.types) add('m.type IN (SELECT value FROM json_each(?))', JSON.stringify(filter.types));
-  if (filter.minImportance !== undefined) add('m.importance >= ?', filter.minImportance);
+  if (filter.type) add('m.type IN (SELECT value FROM json_each(?))', JSON.stringify(filter.type));
+  if (filter.min_importance !== undefined) add('m.importance >= ?', filter.min_importance);
   for (const tag of filter.tags ?? []) add('EXISTS (SELECT 1 FROM tags WHERE seq = m.seq AND tag = ?)', tag);
   if (filter.module !== undefined) {
     const like = filter.module.replace(/[\\%_]/g, '\\$&');
@@ -49,13 +41,13 @@ export function filterClause(filter: MemoryFilter): { sql: string; params: SqlVa
   }
   if (filter.sinceMs !== undefined) add('m.created_ms >= ?', filter.sinceMs);
   if (filter.untilMs !== undefined) add('m.created_ms <= ?', filter.untilMs);
-  if (filter.includeExpired !== true) add('(m.expires_ms IS NULL OR m.expires_ms > ?)', filter.nowMs);
-  if (filter.includeSuperseded !== true) add('m.superseded_by IS NULL');
+  if (filter.include_expired !== true) add('(m.expires_ms IS NULL OR m.expires_ms > ?)', filter.nowMs);
+  if (filter.include_superseded !== true) add('m.superseded_by IS NULL');
   return { sql: parts.length > 0 ? parts.join(' AND ') : 'TRUE', params };
 }
 
 /** Whether a filter has any condition besides excluding expired and superseded memories. */
 export function hasContentFilter(filter: MemoryFilter): boolean {
-  const { includeExpired, includeSuperseded, nowMs, ...narrow } = filter;
+  const { include_expired, include_superseded, nowMs, ...narrow } = filter;
   return Object.values(narrow).some((value) => value !== undefined);
 }

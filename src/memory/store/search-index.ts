@@ -108,8 +108,8 @@ function matchClause(filter: MemoryFilter): { from: string; params: SqlValue[] }
       params,
     };
   const excluded = [
-    ...(filter.includeSuperseded ? [] : ['SELECT seq FROM memories WHERE superseded_by IS NOT NULL']),
-    ...(filter.includeExpired ? [] : ['SELECT seq FROM memories WHERE expires_ms <= ?']),
+    ...(filter.include_superseded ? [] : ['SELECT seq FROM memories WHERE superseded_by IS NOT NULL']),
+    ...(filter.include_expired ? [] : ['SELECT seq FROM memories WHERE expires_ms <= ?']),
   ];
   const without = excluded.length > 0 ? ` AND words.rowid NOT IN (${excluded.join(' UNION ALL ')})` : '';
   return { from: `FROM words WHERE words MATCH ?${without}`, params };

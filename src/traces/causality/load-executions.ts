@@ -11,6 +11,8 @@ import type { Execution } from './vector-clock.ts';
 const MAX_TEXT_BYTES = 64 * 1024 * 1024;
 const HEAD_BYTES = 64 * 1024;
 
+import type { TraceArguments } from '../arguments.ts';
+
 /** The executions found, and the names of the files that contain them. */
 interface LoadedExecutions {
   executions: Execution[];
@@ -26,12 +28,12 @@ interface LoadedExecutions {
  */
 export async function loadExecutions(
   files: readonly LogFile[],
-  given: { parser?: string; delimiter?: string },
+  given: Pick<TraceArguments, 'parser' | 'execution_delimiter'>,
   signal?: AbortSignal,
 ): Promise<LoadedExecutions> {
   const loaded: LoadedExecutions = { executions: [], files: new Set(), warnings: [] };
   const requested =
-    given.parser === undefined ? undefined : await compileParser(given.parser, given.delimiter);
+    given.parser === undefined ? undefined : await compileParser(given.parser, given.execution_delimiter);
   for (const file of files) {
     if (file.bytes === 0) continue;
     const { text: head } = await readStart(file, HEAD_BYTES, signal);
@@ -40,7 +42,8 @@ export async function loadExecutions(
     const layout = await detectSpanLayout(file, signal);
     if (layout === 'nested' || layout === 'bare') continue;
     const text = await readLimited(file, loaded.warnings, signal);
-    const parser = requested ?? (own && (await compileParser(own.parser, given.delimiter ?? own.delimiter)));
+    const parser =
+      requested ?? (own && (await compileParser(own.parser, given.execution_delimiter ?? own.delimiter)));
     for (const found of parseExecutions(text, parser)) {
       if (found.events.length === 0 && found.unreadable === 0) continue;
       loaded.files.add(file.name);

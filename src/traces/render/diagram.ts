@@ -1,5 +1,6 @@
 import { checkOutputPath, writeOutput } from '../../common/safety/output-file.ts';
 import type { Visualization } from '../answer.ts';
+import type { TraceArguments } from '../arguments.ts';
 import type { TraceContext } from '../load-traces.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
 import { drawFlowSequence, drawFlowTree } from './flow-diagrams.ts';
@@ -9,30 +10,25 @@ import { drawSequence, drawTimeline, drawTree } from './text-diagrams.ts';
 import { waterfallChart } from './waterfall.ts';
 import { drawWaterfall } from './waterfall-svg.ts';
 
-interface DiagramRequest {
-  kind: string;
-  /** From {@link checkDiagramPath}. */
-  path: string | undefined;
-  /** The limit of a text diagram. */
-  maxBytes: number;
-  /** The arguments that a command must repeat to read the same input. */
-  input: { paths: readonly string[]; timezone?: string | undefined };
-}
+/** The part of an answer that a text diagram may take. */
+const TEXT_SHARE = 1 / 3;
 
 /**
  * Draws the requested diagram, if any, and writes its file. That gets the traces, or the space-time diagram of the
  * vector clocks if that was requested or there is no trace. Adds a warning to the answer if a page is incomplete.
+ * @param path from {@link checkDiagramPath}
  */
 export async function drawDiagram(
   found: Reconstruction,
-  request: DiagramRequest,
+  args: TraceArguments,
+  path: string | undefined,
   context: TraceContext,
 ): Promise<Visualization | undefined> {
-  const { kind, path, maxBytes } = request;
+  const kind = args.visualize;
   if (kind === 'none' && path === undefined) return undefined;
   const isSvg = path?.toLowerCase().endsWith('.svg') === true;
-  const text = drawText(found, kind, maxBytes);
-  const file = path === undefined ? undefined : await drawFile(found, request, isSvg, context);
+  const text = drawText(found, kind, args.max_bytes * TEXT_SHARE);
+  const file = path === undefined ? undefined : await drawFile(found, args, isSvg, context);
   const format = kind === 'none' ? (isSvg ? 'svg' : 'html') : kind;
   if (path === undefined || file === undefined) return { format: kind, text: text ?? emptyMessage(kind) };
   await writeOutput(path, file, 'output_path');
@@ -64,26 +60,26 @@ function drawText(found: Reconstruction, kind: string, maxBytes: number): string
 
 async function drawFile(
   found: Reconstruction,
-  { kind, input }: DiagramRequest,
+  args: TraceArguments,
   isSvg: boolean,
   context: TraceContext,
 ): Promise<string | undefined> {
   const { described, orders, edges } = found;
-  const order = kind === 'space-time' || described === undefined ? orders[0] : undefined;
+  const order = args.visualize === 'space-time' || described === undefined ? orders[0] : undefined;
   if (isSvg && order !== undefined) return drawSpaceTime(spaceTimeChart(order).chart);
   if (isSvg) return described && drawWaterfall(waterfallChart(described, 'trace').chart);
   if (order === undefined && described === undefined && edges.length === 0) return undefined;
   const { renderHtmlPage } = await import('../../pages/html.ts');
   const document =
     order === undefined
-      ? await (await import('../page/trace-page.ts')).buildTracePage(found, input, context)
+      ? await (await import('../page/trace-page.ts')).buildTracePage(found, args, context)
       : (await import('../page/space-time-page.ts')).buildSpaceTimePage(order, orders.length);
   return renderHtmlPage(document, 'trace');
 }
 
 /** Validates the output path: `output_path`, or a default name for `html`. Undefined if no file is written. */
 export async function checkDiagramPath(
-  requested: { output_path?: string | undefined; visualize: string },
+  requested: TraceArguments,
   context: TraceContext,
 ): Promise<string | undefined> {
   const path = requested.output_path ?? (requested.visualize === 'html' ? 'dsdebug-trace.html' : undefined);

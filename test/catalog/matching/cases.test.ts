@@ -16,7 +16,7 @@ interface Text {
 
 /** Pattern → score, best first. */
 function ranked({ symptoms = '', logs = '' }: Text): [pattern: string, score: number][] {
-  const { matches = [] } = matchPatterns(matcher, { symptoms, logs, limit: 20, maxBytes: 40_000 });
+  const { matches = [] } = matchPatterns(matcher, { symptoms, logs, limit: 20, max_bytes: 40_000 });
   return matches.map(({ pattern, score }) => [pattern, score]);
 }
 

@@ -25,7 +25,7 @@ const matcher = createMatcher(catalog);
 const failures = REPORTS.filter(({ truth }) => truth.length > 0);
 const ordinary = REPORTS.filter(({ truth }) => truth.length === 0);
 const answerTo = ({ symptoms, log = '' }: z.infer<typeof report>) =>
-  matchPatterns(matcher, { symptoms, logs: log, limit: 5, maxBytes: 16_000 });
+  matchPatterns(matcher, { symptoms, logs: log, limit: 5, max_bytes: 16_000 });
 
 /** Rank of the first correct pattern, from 1; infinite if none is listed. */
 function rankOf(each: z.infer<typeof report>): number {

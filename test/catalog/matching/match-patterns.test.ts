@@ -7,7 +7,7 @@ import { readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
 
 const matcher = createMatcher(readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url))));
 const match = (request: Partial<MatchRequest>) =>
-  matchPatterns(matcher, { limit: 5, maxBytes: 16_000, ...request });
+  matchPatterns(matcher, { limit: 5, max_bytes: 16_000, ...request });
 const first = (request: Partial<MatchRequest>) => match(request).matches?.[0];
 
 const FLAPPING = [
@@ -174,15 +174,15 @@ describe('matchPatterns', () => {
 
   it('respects the size limit and reports omissions', () => {
     const symptoms = 'two masters, writes lost, messages twice, the disk is full and the network was cut';
-    const whole = match({ symptoms, limit: 20, maxBytes: 40_000 });
-    const short = match({ symptoms, limit: 20, maxBytes: 3400 });
+    const whole = match({ symptoms, limit: 20, max_bytes: 40_000 });
+    const short = match({ symptoms, limit: 20, max_bytes: 3400 });
     expect(whole.omissions).toBeUndefined();
     expect(Buffer.byteLength(JSON.stringify(short))).toBeLessThanOrEqual(3400);
     expect(short.omissions?.[0]?.what).toContain('max_bytes');
     expect(short.matches?.map(({ pattern }) => pattern)).toEqual(
       whole.matches?.map(({ pattern }) => pattern).slice(0, short.matches?.length),
     );
-    const least = match({ symptoms, limit: 20, maxBytes: 1000 });
+    const least = match({ symptoms, limit: 20, max_bytes: 1000 });
     expect(Buffer.byteLength(JSON.stringify(least))).toBeLessThanOrEqual(1000);
     expect(least.omissions?.at(-1)?.count).toBeGreaterThan(0);
     const [omission] = match({ logs: 'x\n'.repeat(600_000) }).omissions ?? [];

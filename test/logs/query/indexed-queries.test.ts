@@ -3,6 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { iso } from '../../../src/common/iso.ts';
 import type { StoredAnalysis } from '../../../src/diagnosis/analysis-store.ts';
 import { sourceOf } from '../../../src/diagnosis/evidence/record-source.ts';
 import type { LogFile } from '../../../src/logs/event.ts';
@@ -10,12 +11,12 @@ import { findFiles } from '../../../src/logs/find-files.ts';
 import { FileIndex } from '../../../src/logs/indexing/file-index.ts';
 import type { IndexOptions } from '../../../src/logs/indexing/index-files.ts';
 import { IndexedText } from '../../../src/logs/indexing/indexed-text.ts';
+import type { QueryArguments } from '../../../src/logs/query/arguments.ts';
 import type { QueryAnswer } from '../../../src/logs/query/fit-answer.ts';
-import type { QueryRequest } from '../../../src/logs/query/query-logs.ts';
 import { LOGS, PLAIN_LOG, RECORDS, START_MS, STEP_MS, traceAt } from './generated-logs.ts';
 import { runQuery } from './run-query.ts';
 
-type Query = Partial<QueryRequest>;
+type Query = Partial<QueryArguments>;
 
 const folder = mkdtempSync(join(tmpdir(), 'indexed-queries-'));
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
@@ -28,11 +29,11 @@ function write(name: string, content: string | Buffer): string {
 
 const paths = Object.entries(LOGS).map(([name, text]) => write(name, text));
 const at = (record: number): number => START_MS + record * STEP_MS;
-const WINDOW = { sinceMs: at(2_000), untilMs: at(2_050) };
+const WINDOW = { since: iso(at(2_000)), until: iso(at(2_050)) };
 
 function query(request: Query, indexing: Partial<IndexOptions> = {}): Promise<QueryAnswer> {
   return runQuery(
-    { from: { paths }, limit: 20, maxBytes: 16_000, call: { paths }, ...request },
+    { paths, limit: 20, ...request },
     { baseFolder: folder, indexing: { minBytes: 0, threads: 0, ...indexing } },
   );
 }
@@ -67,22 +68,22 @@ describe('a query through the index', () => {
     { levels: ['error', 'warn'], nodes: ['API-1', 'store'] },
     WINDOW,
     { ...WINDOW, nodes: ['api-0', 'nobody'] },
-    { sinceMs: at(3_990), timezone: 'Europe/Berlin' },
+    { since: iso(at(3_990)), timezone: 'Europe/Berlin' },
     { text: 'CONNECTION refused by 10.0.1.' },
     { text: '/request 1\\d+ served|Walrus/' },
     { text: '/lease (?:renewed|lost) for (orders|BILLING)$/i', format: 'lines' },
     { text: 'B.java', format: 'lines' },
-    { traceId: traceAt(1_234).toUpperCase().replace(/^.{8}/, '$&-') },
+    { trace_id: traceAt(1_234).toUpperCase().replace(/^.{8}/, '$&-') },
     { template: 'request <*> served in <*> ms' },
     { template: 'request <*>5 served in 1<*>' },
     { template: 'peers <*>, <*> are up' },
     { template: 'flushed segment s…', exclude: ['size=3', '/s1\\d\\d /'] },
-    { exclude: ['lease renewed for <*>', 'served'], groupBy: { by: 'template' } },
-    { groupBy: { by: 'template' }, limit: 50 },
-    { groupBy: { by: 'node' } },
-    { groupBy: { by: 'level' }, ...WINDOW },
-    { groupBy: { by: 'time', bucketMs: 30_000 }, stats: 'took_ms' },
-    { groupBy: { by: 'field', name: 'http.status' }, where: ['TOOK_MS>50'] },
+    { exclude: ['lease renewed for <*>', 'served'], group_by: 'template' },
+    { group_by: 'template', limit: 50 },
+    { group_by: 'node' },
+    { group_by: 'level', ...WINDOW },
+    { group_by: 'time', bucket: '30s', stats: 'took_ms' },
+    { group_by: 'field:http.status', where: ['TOOK_MS>50'] },
     { where: ['size>=30kB'], fields: ['size', 'node', 'nothing'] },
   ])('finds the same as without it: %j', async (request) => {
     const { total, next_cursor } = await bothWays(request);
@@ -108,15 +109,15 @@ describe('a query through the index', () => {
     ['pod.log', 'penguin'],
     ['pod.log', 'flamingo'],
   ])('finds text in %s that parsing reveals: %s', async (name, text) => {
-    expect((await bothWays({ from: { paths: [name] }, text })).total).toBeGreaterThan(0);
+    expect((await bothWays({ paths: [name], text })).total).toBeGreaterThan(0);
   });
 
   it.each<Query>([
     { text: 'unicorn' },
     { levels: ['warn'], ...WINDOW, nodes: ['store'], text: 'unicorn' },
-    { sinceMs: at(2 * RECORDS) },
-    { untilMs: at(100), where: ['http.state=1'] },
-    { template: 'lease lost <*>', groupBy: { by: 'node' } },
+    { since: iso(at(2 * RECORDS)) },
+    { until: iso(at(100)), where: ['http.state=1'] },
+    { template: 'lease lost <*>', group_by: 'node' },
   ])('explains an empty result in the same way: %j', async (request) => {
     expect((await bothWays(request)).hint).toContain('No match in');
   });
@@ -129,11 +130,7 @@ describe('a query through the index', () => {
     ['doubled.log', { isDoubled: true }],
   ])('applies what an analysis found out about %s: %j', async (name, changes) => {
     const from = await analysisOf(name, changes);
-    for (const request of [
-      { groupBy: { by: 'node' } } as const,
-      WINDOW,
-      { untilMs: at(1_000), text: 'lease' },
-    ])
+    for (const request of [{ group_by: 'node' } as const, WINDOW, { until: iso(at(1_000)), text: 'lease' }])
       await bothWays({ from, ...request });
   });
 
@@ -152,7 +149,7 @@ describe('a query through the index', () => {
 
   it('reads a compressed file, and reports one that is cut off', async () => {
     const bytes = gzipSync(LOGS['store.log']);
-    await bothWays({ from: { paths: [write('whole.log.gz', bytes)] }, text: 'walrus' });
+    await bothWays({ paths: [write('whole.log.gz', bytes)], text: 'walrus' });
     const from = { paths: [write('cut.log.gz', bytes.subarray(0, bytes.length - 500))] };
     expect((await bothWays({ from, text: 'walrus' })).warnings?.join()).toContain('truncated or corrupt');
   });
@@ -176,11 +173,11 @@ describe('the work of a query', () => {
   it.each<[Query, number]>([
     [{ text: 'unicorn' }, 0],
     [{ text: '/uni(corn|verse)s? \\d+/' }, 0],
-    [{ groupBy: { by: 'node' }, levels: ['info'] }, 0],
-    [{ groupBy: { by: 'time', bucketMs: 1_000 }, nodes: ['api-1'] }, 0],
-    [{ traceId: traceAt(3_000) }, 1],
+    [{ group_by: 'node', levels: ['info'] }, 0],
+    [{ group_by: 'time', bucket: '1s', nodes: ['api-1'] }, 0],
+    [{ trace_id: traceAt(3_000) }, 1],
     [{ text: 'connection refused' }, 5],
-    [{ groupBy: { by: 'template' } }, MAX_SHAPES],
+    [{ group_by: 'template' }, MAX_SHAPES],
     [{ template: 'request <*> served in <*> ms' }, MAX_SHAPES],
     // The first values of a field are parsed for examples.
     [{ where: ['http.status>=500'], stats: 'took_ms' }, 250],
@@ -205,8 +202,7 @@ describe('the work of a query', () => {
 
 describe('an index that the deadline left incomplete', () => {
   it('gives a partial answer, which the same call completes', async () => {
-    const call = { paths: [write('partial.jsonl', PLAIN_LOG)] };
-    const request = { from: call, call };
+    const request = { paths: [write('partial.jsonl', PLAIN_LOG)], limit: 20 };
     const none = await query(request, { deadlineMs: 0 });
     expect(none.hint).toContain('time budget');
     const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
@@ -215,7 +211,7 @@ describe('an index that the deadline left incomplete', () => {
     expect(some.total).toBeGreaterThan(0);
     expect(some.omissions?.[0]).toMatchObject({
       what: expect.stringContaining(`after partial.jsonl line ${some.total}:`),
-      see: { tool: 'query_logs', arguments: call },
+      see: { tool: 'query_logs', arguments: request },
     });
     expect((await bothWays(request)).total).toBe(RECORDS);
   });

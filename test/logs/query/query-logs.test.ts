@@ -2,8 +2,7 @@ import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import type { QueryRequest } from '../../../src/logs/query/query-logs.ts';
-import { type Grouping, parseGrouping } from '../../../src/logs/query/record-groups.ts';
+import type { QueryArguments } from '../../../src/logs/query/arguments.ts';
 import { runQuery } from './run-query.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'query-'));
@@ -33,17 +32,8 @@ beforeAll(() => {
 
 afterAll(() => rmSync(folder, { recursive: true, force: true }));
 
-function query(request: Partial<QueryRequest> & { from?: QueryRequest['from'] }) {
-  return runQuery(
-    { from: { paths: ['logs'] }, limit: 50, maxBytes: 16_000, call: { paths: ['logs'] }, ...request },
-    { baseFolder: folder },
-  );
-}
-
-function grouping(name: string): Grouping {
-  const parsed = parseGrouping(name, undefined);
-  if (parsed === undefined) throw new Error('no grouping');
-  return parsed;
+function query(request: Partial<QueryArguments>) {
+  return runQuery({ paths: ['logs'], ...request }, { baseFolder: folder });
 }
 
 const places = (records: readonly { file: string; line: number }[]) =>
@@ -71,18 +61,18 @@ describe('queryLogs', () => {
     expect(records[0]).toMatchObject({ file: 'alpha.log', line: 3, more_lines: 2 });
   });
 
-  it.each<[string, Partial<QueryRequest>, string[]]>([
+  it.each<[string, Partial<QueryArguments>, string[]]>([
     ['exactly the levels given', { levels: ['warn'] }, ['alpha.log:2']],
     ['a node', { nodes: ['BETA'], levels: ['error'] }, ['beta.log:2']],
     [
       'a time range',
-      { sinceMs: Date.parse('2026-11-02T10:00:03Z'), untilMs: Date.parse('2026-11-02T10:00:04Z') },
+      { since: '2026-11-02T10:00:03Z', until: '2026-11-02T10:00:04.000Z' },
       ['beta.log:2', 'alpha.log:3'],
     ],
     ['text, whatever its case', { text: 'NO SPACE LEFT' }, ['beta.log:2']],
     ['a regular expression', { text: '/became (leader|follower)/' }, ['alpha.log:1', 'beta.log:1']],
     ['a template', { template: 'request <*> took <*> ms' }, ['alpha.log:6']],
-    ['a trace id', { traceId: '4BF92F35-77b3-4da6-a3ce-929d0e0e4736' }, ['alpha.log:3']],
+    ['a trace id', { trace_id: '4BF92F35-77b3-4da6-a3ce-929d0e0e4736' }, ['alpha.log:3']],
   ])('finds by %s', async (_name, filters, expected) => {
     const { records, total } = await query(filters);
     expect(places(records)).toEqual(expected);
@@ -107,13 +97,13 @@ describe('queryLogs', () => {
       {
         what: 'more matching records',
         count: 2,
-        see: { tool: 'query_logs', arguments: { paths: ['logs'], cursor: next_cursor } },
+        see: { tool: 'query_logs', arguments: { paths: ['logs'], limit: 5, cursor: next_cursor } },
       },
     ]);
   });
 
   it('limits the page to the requested size', async () => {
-    const answer = await query({ maxBytes: 700 });
+    const answer = await query({ max_bytes: 700 });
     expect(Buffer.byteLength(JSON.stringify(answer))).toBeLessThanOrEqual(700);
     expect(answer.records.length).toBeGreaterThan(0);
     expect(answer.next_cursor).toBeDefined();
@@ -137,14 +127,14 @@ describe('queryLogs', () => {
     ['node', { alpha: 4, beta: 3 }],
     ['minute', { '2026-11-02T10:00:00.000Z': 5, '2026-11-02T10:01:00.000Z': 2 }],
   ] as const)('counts by %s', async (groupBy, expected) => {
-    const { groups, records, total } = await query({ groupBy: grouping(groupBy) });
+    const { groups, records, total } = await query({ group_by: groupBy });
     expect(Object.fromEntries(groups?.map((group) => [group.key, group.count]) ?? [])).toEqual(expected);
     expect(records).toEqual([]);
     expect(total).toBe(7);
   });
 
   it('counts by template', async () => {
-    const { groups } = await query({ groupBy: grouping('template') });
+    const { groups } = await query({ group_by: 'template' });
     expect(groups?.find((group) => group.key.startsWith('became'))?.count).toBeGreaterThanOrEqual(1);
     expect(groups?.reduce((sum, group) => sum + group.count, 0)).toBe(7);
   });
@@ -195,14 +185,14 @@ describe('queryLogs', () => {
 
   it('stops at the time budget and says where', async () => {
     const answer = await runQuery(
-      { from: { paths: ['logs'] }, limit: 50, maxBytes: 16_000, call: {} },
+      { paths: ['logs'] },
       { baseFolder: folder, deadlineMs: performance.now() - 1 },
     );
     expect(answer.omissions?.[0]?.what).toContain('time budget');
     expect(answer.omissions?.[0]?.see?.arguments.paths).toEqual([join(folder, 'logs', 'beta.log')]);
   });
 
-  it.each<[string, Partial<QueryRequest>, RegExp]>([
+  it.each<[string, Partial<QueryArguments>, RegExp]>([
     ['a bad regular expression', { text: '/(a/' }, /RE2/],
     ['lookaround', { text: '/(?=a)b/' }, /lookaround/],
     ['a bad flag', { text: '/a/q' }, /flag "q"/],

@@ -1,7 +1,9 @@
 import { openLogSource } from '../../../src/diagnosis/open-log-source.ts';
+import { queryLogsInput } from '../../../src/logs/query/arguments.ts';
 import { queryLogs } from '../../../src/logs/query/query-logs.ts';
 
-/** Opens the logs in `from` and queries them. */
-export async function runQuery({ from, timezone, dateOrder, ...request }, context) {
-  return queryLogs(await openLogSource(from, { timezone, dateOrder }, context), request, context);
+/** Queries the logs in `from`, else in `paths`. The arguments are not checked, so a test may go below their limits. */
+export async function runQuery({ from, ...given }, context) {
+  const args = { ...queryLogsInput.parse({}), ...given };
+  return queryLogs(await openLogSource(from ?? { paths: args.paths }, args, context), args, context);
 }

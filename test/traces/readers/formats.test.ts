@@ -45,7 +45,7 @@ describe('span formats', () => {
       { trace: { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }] } },
     ],
   ])('reads %s', async (_name, document) => {
-    const { trace, summary } = await answerOf({ 'a.json': document }, { traceId: 'AB12' });
+    const { trace, summary } = await answerOf({ 'a.json': document }, { trace_id: 'AB12' });
     expect(summary.formats).toEqual([{ format: 'otlp', spans: 2 }]);
     expect(trace?.spans).toMatchObject([
       {
@@ -131,7 +131,7 @@ describe('span formats', () => {
           ],
         },
       },
-      { traceId: 'j1' },
+      { trace_id: 'j1' },
     );
     expect(trace?.spans.map((row) => `${row.service} ${row.operation} ${row.status}`)).toEqual([
       'orders order ok',
@@ -157,7 +157,7 @@ describe('span formats', () => {
       ...more,
     });
     const jaeger = { data: [{ spans: [spanOf('a', {}), spanOf('b', {}), spanOf('c', { references })] }] };
-    const { trace } = await answerOf({ 'a.json': jaeger }, { traceId: 'j1' });
+    const { trace } = await answerOf({ 'a.json': jaeger }, { trace_id: 'j1' });
     const row = trace?.spans.find(({ span_id }) => span_id === 'c');
     expect(row).toMatchObject({ parent_span_id: 'a', links: ['b', 'j0:z'] });
     const otlp = [
@@ -172,7 +172,7 @@ describe('span formats', () => {
     ];
     const linked = await answerOf(
       { 'a.json': { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: otlp }] }] } },
-      { traceId: 'ab12' },
+      { trace_id: 'ab12' },
     );
     expect(linked.trace?.spans[1]?.links).toEqual(['01', 'cd34:09']);
   });
@@ -200,7 +200,7 @@ describe('span formats', () => {
         tags: { error: '' },
       },
     ];
-    const { trace } = await answerOf({ 'a.json': [spans] }, { traceId: 'z1' });
+    const { trace } = await answerOf({ 'a.json': [spans] }, { trace_id: 'z1' });
     expect(trace?.spans.map((row) => `${row.service} ${row.depth} ${row.status}`)).toEqual([
       'web 0 ok',
       'db 1 error',
@@ -231,7 +231,7 @@ describe('span formats', () => {
         binaryAnnotations: [{ key: 'sa', value: true, endpoint: { serviceName: 'mysql' } }],
       },
     ];
-    const { trace } = await answerOf({ 'a.json': spans }, { traceId: 'z1' });
+    const { trace } = await answerOf({ 'a.json': spans }, { trace_id: 'z1' });
     expect(trace?.spans).toMatchObject([
       { service: 'web', kind: 'server', duration_ms: 5, status: 'error', message: 'boom' },
       { service: 'web', kind: 'client', duration_ms: 2, status: 'ok', depth: 1 },
@@ -393,7 +393,7 @@ describe('faulty span files', () => {
 
   it('suggests similar ids for an unknown one', async () => {
     const document = { resourceSpans: [{ resource: RESOURCE, scopeSpans: [{ spans: OTLP_SPANS }] }] };
-    await expect(answerOf({ 'a.json': document }, { traceId: 'ab13' })).rejects.toThrow('Similar ids: ab12');
-    await expect(answerOf({ 'a.json': document }, { traceId: 'ffff' })).rejects.toThrow('Example ids: ab12');
+    await expect(answerOf({ 'a.json': document }, { trace_id: 'ab13' })).rejects.toThrow('Similar ids: ab12');
+    await expect(answerOf({ 'a.json': document }, { trace_id: 'ffff' })).rejects.toThrow('Example ids: ab12');
   });
 });

@@ -139,7 +139,7 @@ describe('traces from logs', () => {
           msg: 'deadlock',
         }),
       },
-      { traceId: 'c0ffee' },
+      { trace_id: 'c0ffee' },
     );
     expect(trace?.spans).toMatchObject([
       { service: 'web', operation: 'GET /x', duration_ms: 100 },
@@ -161,7 +161,7 @@ describe('traces from logs', () => {
           line('04.0', 'web', 'out'),
         ].join('\n'),
       },
-      { traceId: 'c0ffee01' },
+      { trace_id: 'c0ffee01' },
     );
     expect(trace?.spans.map((row) => `${row.service} ${row.depth} ${row.duration_ms}`)).toEqual([
       'web 0 4000',
@@ -186,7 +186,7 @@ describe('traces from logs', () => {
           }),
         ].join('\n'),
       },
-      { traceId: 'c0ffee02' },
+      { trace_id: 'c0ffee02' },
     );
     expect(trace?.orphans).toBe(0);
     expect(trace?.spans.map((row) => row.depth)).toEqual([0, 1]);

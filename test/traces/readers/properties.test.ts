@@ -107,7 +107,7 @@ const mistyped = fc
   });
 
 async function readOrRefuse(body: string | Uint8Array): Promise<void> {
-  await answerOf({ 'a.json': body }, { analyzeFlow: true, pick: true }).catch((error: unknown) => {
+  await answerOf({ 'a.json': body }, { analyze_flow: true, visualize: 'tree' }).catch((error: unknown) => {
     if (!(error instanceof UserError)) throw error;
   });
 }

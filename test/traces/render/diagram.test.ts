@@ -39,14 +39,12 @@ async function draw(
   files: Record<string, unknown> = { 'a.json': [SPANS] },
   request = {},
 ): Promise<{ text: string; file: string }> {
-  const found = await reconstruct(files, { pick: true, ...request });
+  const found = await reconstruct(files, { visualize: 'tree', ...request });
   const baseFolder = realpathSync(temporaryFolder());
   const path = name && join(baseFolder, name);
-  const shown = await drawDiagram(
-    found,
-    { kind, path, maxBytes: 5000, input: { paths: ['.'] } },
-    { baseFolder },
-  );
+  const shown = await drawDiagram(found, { paths: ['.'], visualize: kind, max_bytes: 15_000 }, path, {
+    baseFolder,
+  });
   return { text: shown?.text ?? '', file: shown?.path ? readFileSync(shown.path, 'utf8') : '' };
 }
 
@@ -71,7 +69,7 @@ const answered = (traceId: string, serviceName: string) => [
 
 describe('calls without a server span in a sequence diagram', () => {
   const sequence = async (...spans) =>
-    (await draw('sequence', undefined, { 'a.json': [SPANS[0], ...spans] }, { traceId: 'f1' })).text;
+    (await draw('sequence', undefined, { 'a.json': [SPANS[0], ...spans] }, { trace_id: 'f1' })).text;
 
   it.each([
     ['the peer that it names', [call('3', { ...REFUSED, ...TO_PAY })], 'pay'],
@@ -107,7 +105,7 @@ describe('flow diagrams', () => {
   const files = { 'a.json': [...SPANS, call('3', { ...REFUSED, ...TO_PAY }), ...answered('f2', 'pay')] };
 
   it('show each service with its callees, above the top trace', async () => {
-    const { text } = await draw('tree', undefined, files, { analyzeFlow: true });
+    const { text } = await draw('tree', undefined, files, { analyze_flow: true });
     expect(text.split('\n').slice(0, 6)).toEqual([
       'Flows',
       '  web',
@@ -120,9 +118,9 @@ describe('flow diagrams', () => {
 
   it('are a Mermaid sequence unless a trace is requested', async () => {
     const sequence = async (request) =>
-      (await draw('sequence', undefined, files, { analyzeFlow: true, ...request })).text;
+      (await draw('sequence', undefined, files, { analyze_flow: true, ...request })).text;
     expect(await sequence({})).toContain('  s1-xs2: 2 calls, 1 failed');
-    expect(await sequence({ traceId: 'f1' })).not.toContain('2 calls');
+    expect(await sequence({ trace_id: 'f1' })).not.toContain('2 calls');
   });
 
   it('mark a loop and report hidden edges', async () => {
@@ -134,24 +132,24 @@ describe('flow diagrams', () => {
         localEndpoint: { serviceName: `s${i % length}` },
       })),
     });
-    expect((await draw('tree', undefined, ring(3), { analyzeFlow: true })).text).toMatch(
+    expect((await draw('tree', undefined, ring(3), { analyze_flow: true })).text).toMatch(
       /-> s0 \(.*, loop\)/,
     );
-    const { text } = await draw('tree', undefined, ring(200), { analyzeFlow: true });
+    const { text } = await draw('tree', undefined, ring(200), { analyze_flow: true });
     expect(text).toMatch(/^\.\.\. \d+ more edges$/m);
     expect(Buffer.byteLength(text)).toBeLessThan(5000);
   });
 
   it('are left out unless flows were requested', async () => {
     expect((await draw('tree', undefined, files)).text).not.toContain('Flows');
-    expect((await reconstruct(files, { pick: true })).answer.flows).toBeUndefined();
+    expect((await reconstruct(files, { visualize: 'tree' })).answer.flows).toBeUndefined();
   });
 });
 
 describe('the Markdown answer', () => {
   it('gives times as offsets from the start of the trace', async () => {
     const late = SPANS.map((span) => ({ ...span, timestamp: span.timestamp + 700 }));
-    const { answer } = await reconstruct({ 'a.json': late }, { traceId: 'f1' });
+    const { answer } = await reconstruct({ 'a.json': late }, { trace_id: 'f1' });
     const text = renderTraceMarkdown(answer, PLAIN_STYLE);
     expect(text).toContain('- +2 ms for 6 ms: db load');
     expect(text).toContain('(server) +2 ms for 6 ms');

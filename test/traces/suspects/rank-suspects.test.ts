@@ -98,7 +98,7 @@ async function suspectsOf(during: unknown, before?: unknown): Promise<string[]> 
   if (before !== undefined) files['before.json'] = before;
   const { suspects } = await answerOf(files, {
     paths: ['during.json'],
-    ...(before !== undefined && { baselinePaths: ['before.json'] }),
+    ...(before !== undefined && { baseline_paths: ['before.json'] }),
   });
   return (suspects ?? []).filter(({ score }) => score >= 0.1).map(({ service }) => service);
 }
@@ -177,7 +177,7 @@ describe('suspects against a baseline', () => {
       ).join('\n');
     const { suspects } = await answerOf(
       { 'a.json': shop(30), 'a.log': logs('nothing there'), 'b.json': shop(30), 'b.log': logs('found') },
-      { paths: ['a.json', 'a.log'], baselinePaths: ['b.json', 'b.log'] },
+      { paths: ['a.json', 'a.log'], baseline_paths: ['b.json', 'b.log'] },
     );
     expect(suspects?.[0]).toMatchObject({ service: 'stock' });
     expect(suspects?.[0]?.why).toContain('nothing there');

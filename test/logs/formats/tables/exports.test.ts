@@ -21,7 +21,7 @@ function recordsOf(text: string) {
 }
 
 async function query(text: string, fields?: string[], name = 'export.csv') {
-  const request = { from: { paths: [name] }, limit: 20, maxBytes: 16_000, call: {} };
+  const request = { paths: [name], limit: 20 };
   return runQuery(
     { ...request, ...(fields && { fields }) },
     { baseFolder: temporaryFolder({ [name]: text }) },
