@@ -1,20 +1,51 @@
-import type { MarkdownStyle } from './safety/markup.ts';
+import { groupBy } from './collections.ts';
+import type { MarkdownStyle, SuggestedCall } from './safety/markup.ts';
 
 /** What was left out of an answer and how to see it. */
 export interface Omission {
   what: string;
   count?: number;
-  see?: { tool: string; arguments: Record<string, unknown> };
+  see?: SuggestedCall;
+}
+
+/** Collects what is left out while an answer is built, in the order in which it is first reported. */
+export class OmissionList {
+  readonly items: Omission[] = [];
+
+  /** Adds an omission, unless its count says that nothing is missing. */
+  add(omission: Omission): void {
+    if (omission.count === undefined || omission.count > 0) this.items.push({ ...omission });
+  }
+
+  /** Counts missing items. Counts of the same kind add up to one omission. */
+  count(what: string, count: number): void {
+    if (count <= 0) return;
+    const known = this.items.find((omission) => omission.what === what);
+    if (known === undefined) this.add({ what, count });
+    else known.count = (known.count ?? 0) + count;
+  }
+
+  /** Returns the first `limit` items and counts the rest. */
+  head<Item>(what: string, items: readonly Item[], limit: number): Item[] {
+    this.count(what, items.length - limit);
+    return items.slice(0, limit);
+  }
+}
+
+/** Omissions that share a call, as one item of a Markdown list. */
+function renderItem(omissions: readonly Omission[], style: MarkdownStyle): string {
+  const see = omissions[0]?.see;
+  const items = omissions.map(({ what, count }) => (count === undefined ? what : `${what}: ${count}`));
+  return `- ${items.join(', ')}${see === undefined ? '' : `; see ${style.code(style.call(see))}`}`;
+}
+
+/** The items of a Markdown list, one for each omission. */
+export function omissionLines(omissions: readonly Omission[], style: MarkdownStyle): string[] {
+  return omissions.map((omission) => renderItem([omission], style));
 }
 
 /** What an answer left out, as Markdown, with one line for each call that shows more. */
 export function renderOmissions(omissions: readonly Omission[], style: MarkdownStyle): string {
-  const byCall = new Map<string, string[]>();
-  for (const { what, count, see } of omissions) {
-    const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
-    const items = count === undefined ? what : `${what}: ${count}`;
-    byCall.set(call, [...(byCall.get(call) ?? []), items]);
-  }
-  const lines = [...byCall].map(([call, items]) => `- ${items.join(', ')}${call}`);
-  return `Left out:\n${lines.join('\n')}`;
+  const byCall = groupBy(omissions, ({ see }) => see && style.call(see));
+  return ['Left out:', ...[...byCall.values()].map((group) => renderItem(group, style))].join('\n');
 }

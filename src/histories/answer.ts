@@ -1,4 +1,6 @@
+import type { Omission } from '../common/omission.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
+import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { Verdict } from './check.ts';
 
 export interface OperationRow {
@@ -19,12 +21,6 @@ export interface AnomalyRow {
   /** The catalog pattern that describes causes and fixes. */
   pattern?: string;
   operations: OperationRow[];
-}
-
-interface Omission {
-  what: string;
-  count?: number;
-  see?: { tool: string; arguments: Record<string, unknown> };
 }
 
 /** The answer of `check_history`. */
@@ -76,10 +72,7 @@ export const ANOMALY_PATTERNS: Readonly<Record<string, string>> = {
   'out-of-order': 'message-reordering',
 };
 
-/** The upper limit of `max_bytes`. */
-const MAX_BYTES = 40_000;
-/** Operations shown per anomaly, tried in order until the answer fits. */
-const OPERATION_LIMITS = [24, 12, 6, 3];
+/** Reserved for the omissions, besides the arguments of their call. */
 const OMISSION_BYTES = 500;
 
 /**
@@ -92,16 +85,29 @@ export function fitHistoryAnswer(
   maxBytes: number,
   call: Record<string, unknown>,
 ): HistoryAnswer {
-  const room = maxBytes - OMISSION_BYTES - (maxBytes < MAX_BYTES ? jsonBytes(call) : 0);
-  let fitted = full;
-  for (const max of OPERATION_LIMITS) {
-    fitted = limitOperations(full, max);
-    if (jsonBytes(fitted) <= room) return addOmissions(fitted, full, maxBytes, call);
-  }
-  delete fitted.visualization;
-  const anomalies = [...(fitted.anomalies ?? [])];
-  while (anomalies.length > 1 && jsonBytes({ ...fitted, anomalies }) > room) anomalies.pop();
-  return addOmissions({ ...fitted, anomalies }, full, maxBytes, call);
+  const canGrow = maxBytes < MAX_ANSWER_BYTES;
+  const reserved = OMISSION_BYTES + (canGrow ? jsonBytes(call) : 0);
+  const larger = { tool: 'check_history', arguments: { ...call, max_bytes: MAX_ANSWER_BYTES } };
+  return fitToSize(maxBytes, {
+    caps: { operations: 24, diagram: true, anomalies: full.anomalies?.length ?? 0 },
+    reductions: [
+      { operations: 12 },
+      { operations: 6 },
+      { operations: 3 },
+      { diagram: false },
+      { shrink: 'anomalies', to: 1 },
+    ],
+    build(caps, omitted) {
+      const answer = limitOperations(full, caps.operations);
+      if (!caps.diagram) delete answer.visualization;
+      if (answer.anomalies) answer.anomalies = omitted.head('anomalies', answer.anomalies, caps.anomalies);
+      omitted.count('earlier operations of anomalies', countOperations(full) - countOperations(answer));
+      return answer;
+    },
+    // An inline history is too large to repeat in a follow-up call.
+    followUp: (_, index) => (index === 0 && canGrow && call.path !== undefined ? larger : undefined),
+    measure: ({ omissions, ...answer }) => jsonBytes(answer) + reserved,
+  });
 }
 
 function limitOperations(answer: HistoryAnswer, max: number): HistoryAnswer {
@@ -113,25 +119,6 @@ function limitOperations(answer: HistoryAnswer, max: number): HistoryAnswer {
     }),
     ...(smallest && { smallest_counterexample: smallest.slice(-max) }),
   };
-}
-
-function addOmissions(
-  fitted: HistoryAnswer,
-  full: HistoryAnswer,
-  maxBytes: number,
-  call: Record<string, unknown>,
-): HistoryAnswer {
-  const counts: [string, number][] = [
-    ['anomalies', (full.anomalies?.length ?? 0) - (fitted.anomalies?.length ?? 0)],
-    ['earlier operations of anomalies', countOperations(full) - countOperations(fitted)],
-  ];
-  const omissions: Omission[] = counts.flatMap(([what, count]) => (count > 0 ? [{ what, count }] : []));
-  const [first] = omissions;
-  if (first === undefined) return fitted;
-  // An inline history is too large to repeat in a follow-up call.
-  if (maxBytes < MAX_BYTES && call.path !== undefined)
-    first.see = { tool: 'check_history', arguments: { ...call, max_bytes: MAX_BYTES } };
-  return { ...fitted, omissions };
 }
 
 function countOperations({ anomalies = [], smallest_counterexample: smallest = [] }: HistoryAnswer): number {

@@ -1,3 +1,4 @@
+import { omissionLines } from '../common/omission.ts';
 import { counted } from '../common/plural.ts';
 import { cleanName } from '../common/safety/clean-text.ts';
 import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
@@ -46,13 +47,7 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
         answer.warnings.map((warning) => `- ${warning}`),
       ),
     );
-  if (answer.omissions) {
-    const lines = answer.omissions.map(({ what, count, see }) => {
-      const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
-      return `- ${what}${count === undefined ? '' : `: ${count}`}${call}`;
-    });
-    parts.push(section('Left out', lines));
-  }
+  if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
   return parts.join('\n\n');
 }
 

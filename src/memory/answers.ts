@@ -1,4 +1,7 @@
+import type { Omission } from '../common/omission.ts';
 import { counted, plural } from '../common/plural.ts';
+import { jsonBytes } from '../common/safety/safe-output.ts';
+import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { SearchArguments } from './arguments.ts';
 import type { MemoryDetails, ModuleHealth } from './get.ts';
 import type { SearchAnswer } from './search.ts';
@@ -11,13 +14,6 @@ import {
   type SessionView,
   sessionView,
 } from './views.ts';
-
-/** What was left out of an answer, and the call that shows it. */
-export interface Omission {
-  what: string;
-  count: number;
-  see?: { tool: string; arguments: Record<string, unknown> };
-}
 
 /** The answer of `memory_search`. */
 export interface SearchResults {
@@ -37,20 +33,27 @@ export function answerSearch(
 ): SearchResults {
   const { hits, total, warnings } = answer;
   const rows = hits.map((hit) => hitView(hit, nowMs));
-  for (let count = rows.length; ; count -= 1) {
-    const results: SearchResults = { results: rows.slice(0, count), total };
-    if (warnings.length > 0) results.warnings = warnings;
-    const hint = searchHint(answer, request);
-    if (hint !== undefined) results.hint = hint;
-    if (count < total) {
-      const what =
-        count < rows.length
-          ? `${plural(total - count, 'match')} over the size limit: narrow the search`
-          : `more ${plural(total - count, 'match')}: raise limit (at most 50)`;
-      results.omissions = [{ what, count: total - count }];
-    }
-    if (count === 0 || Buffer.byteLength(JSON.stringify(results)) <= maxBytes) return results;
-  }
+  const hint = searchHint(answer, request);
+  return fitToSize(maxBytes, {
+    caps: { results: rows.length },
+    reductions: [{ shrink: 'results', to: 0 }],
+    build({ results }, omitted): SearchResults {
+      const matches = plural(total - results, 'match');
+      omitted.count(
+        results < rows.length
+          ? `${matches} over the size limit: narrow the search`
+          : `more ${matches}: raise limit (at most 50)`,
+        total - results,
+      );
+      return {
+        results: rows.slice(0, results),
+        total,
+        ...(warnings.length > 0 && { warnings }),
+        ...(hint !== undefined && { hint }),
+      };
+    },
+    measure: jsonBytes,
+  });
 }
 
 /** Explains an empty or weak result and suggests what to try. */
@@ -90,18 +93,8 @@ export interface GetAnswer {
   omissions?: Omission[];
 }
 
-/** Increasingly strict limits, tried in order until the answer fits. */
-const STEPS = [
-  { contentChars: 100_000, history: 5, lists: 50 },
-  { contentChars: 12_000, history: 5, lists: 20 },
-  { contentChars: 8000, history: 3, lists: 10 },
-  { contentChars: 4000, history: 3, lists: 5 },
-  { contentChars: 2000, history: 1, lists: 3 },
-  { contentChars: 800, history: 0, lists: 2 },
-  { contentChars: 300, history: 0, lists: 0 },
-] as const;
 const FULL_HISTORY = 20;
-/** Headroom for masking, which runs later and can lengthen the text. */
+/** Headroom below the size limit. */
 const MARGIN_BYTES = 200;
 
 /** Builds the answer within its size limit. Each omission names the call that shows the rest. */
@@ -109,42 +102,46 @@ export function answerGet(
   { memories, warnings }: { memories: readonly MemoryDetails[]; warnings: string[] },
   options: GetOptions,
 ): GetAnswer {
-  let last: GetAnswer = { memories: [] };
-  for (const step of STEPS) {
-    const history = options.history && step.history > 0 ? FULL_HISTORY : step.history;
-    last = build(memories, warnings, { ...step, history, was: options.history, offset: options.offset });
-    if (fits(last, options)) return last;
-  }
-  for (let count = memories.length - 1; count > 0; count -= 1) {
-    const caps = { ...STEPS[6], was: false, offset: options.offset };
-    last = build(memories.slice(0, count), warnings, caps);
-    const ids = memories.slice(count).map(({ memory }) => memory.id);
-    last.omissions = [
-      ...(last.omissions ?? []),
-      {
-        what: plural(ids.length, 'memory'),
-        count: ids.length,
-        see: { tool: 'memory_get', arguments: { ids: ids.slice(0, 10) } },
-      },
-    ];
-    if (fits(last, options)) return last;
-  }
-  return last;
+  return fitToSize(options.maxBytes, {
+    caps: { contentChars: 100_000, history: 5, lists: 50, memories: memories.length },
+    reductions: [
+      { contentChars: 12_000, lists: 20 },
+      { contentChars: 8000, history: 3, lists: 10 },
+      { contentChars: 4000, lists: 5 },
+      { contentChars: 2000, history: 1, lists: 3 },
+      { contentChars: 800, history: 0, lists: 2 },
+      { contentChars: 300, lists: 0 },
+      { shrink: 'memories', to: 1 },
+    ],
+    build({ memories: count, ...caps }, omitted) {
+      const ids = memories.slice(count).map(({ memory }) => memory.id);
+      const see = { tool: 'memory_get', arguments: { ids: ids.slice(0, 10) } };
+      omitted.add({ what: plural(ids.length, 'memory'), count: ids.length, see });
+      const was = options.history && ids.length === 0;
+      const history = was && caps.history > 0 ? FULL_HISTORY : caps.history;
+      return showMemories(memories.slice(0, count), warnings, {
+        ...caps,
+        history,
+        was,
+        offset: options.offset,
+      });
+    },
+    measure: (answer) => jsonBytes(answer) + MARGIN_BYTES,
+  });
 }
 
-function fits(answer: GetAnswer, { maxBytes }: GetOptions): boolean {
-  return Buffer.byteLength(JSON.stringify(answer)) <= maxBytes - MARGIN_BYTES;
-}
-
-function build(memories: readonly MemoryDetails[], warnings: string[], caps: DetailLimits): GetAnswer {
+function showMemories(memories: readonly MemoryDetails[], warnings: string[], caps: DetailLimits): GetAnswer {
   const answer: GetAnswer = { memories: memories.map((memory) => detailView(memory, caps)) };
-  const omissions = memories.flatMap((memory) => omitted(memory, caps));
+  const omissions = memories.flatMap((memory) => omittedDetails(memory, caps));
   if (omissions.length > 0) answer.omissions = omissions;
   if (warnings.length > 0) answer.warnings = warnings;
   return answer;
 }
 
-function omitted({ memory, links, linkedFrom, history }: MemoryDetails, caps: DetailLimits): Omission[] {
+function omittedDetails(
+  { memory, links, linkedFrom, history }: MemoryDetails,
+  caps: DetailLimits,
+): Omission[] {
   const end = caps.offset + caps.contentChars;
   const rows: Omission[] = [];
   if (memory.content.length > end) {
@@ -162,7 +159,7 @@ function omitted({ memory, links, linkedFrom, history }: MemoryDetails, caps: De
     rows.push({
       what: `${plural(entries, 'evidence line or link', 'evidence lines and links')} of ${memory.id}`,
       count: entries,
-      see: { tool: 'memory_get', arguments: { id: memory.id, max_bytes: 40_000 } },
+      see: { tool: 'memory_get', arguments: { id: memory.id, max_bytes: MAX_ANSWER_BYTES } },
     });
   }
   if (!caps.was && history.length > caps.history) {
@@ -193,21 +190,23 @@ export interface ModuleAnswer {
 
 /** Builds a module's answer within `maxBytes`, dropping the oldest sessions first. */
 export function answerModule(health: ModuleHealth, maxBytes: number): ModuleAnswer {
-  for (let count = health.memories.length; ; count -= 1) {
-    const answer: ModuleAnswer = {
-      module: health.module,
-      ...(health.lastChecked !== undefined && { last_checked: health.lastChecked }),
-      ...(health.knownIssues.length > 0 && { known_issues: health.knownIssues.slice(0, 40) }),
-      ...(Object.keys(health.metrics).length > 0 && { metrics: health.metrics }),
-      sessions: health.memories.slice(0, count).map(sessionView),
-      total: health.total,
-      ...(health.warnings.length > 0 && { warnings: health.warnings }),
-    };
-    if (count < health.total) {
-      const older = health.total - count;
-      const see = { tool: 'memory_search', arguments: { module: health.module, limit: 50 } };
-      answer.omissions = [{ what: `older ${plural(older, 'memory')} of the module`, count: older, see }];
-    }
-    if (count <= 1 || Buffer.byteLength(JSON.stringify(answer)) <= maxBytes - MARGIN_BYTES) return answer;
-  }
+  const see = { tool: 'memory_search', arguments: { module: health.module, limit: 50 } };
+  return fitToSize(maxBytes, {
+    caps: { sessions: health.memories.length },
+    reductions: [{ shrink: 'sessions', to: 1 }],
+    build({ sessions }, omitted): ModuleAnswer {
+      const older = health.total - sessions;
+      omitted.add({ what: `older ${plural(older, 'memory')} of the module`, count: older, see });
+      return {
+        module: health.module,
+        ...(health.lastChecked !== undefined && { last_checked: health.lastChecked }),
+        ...(health.knownIssues.length > 0 && { known_issues: health.knownIssues.slice(0, 40) }),
+        ...(Object.keys(health.metrics).length > 0 && { metrics: health.metrics }),
+        sessions: health.memories.slice(0, sessions).map(sessionView),
+        total: health.total,
+        ...(health.warnings.length > 0 && { warnings: health.warnings }),
+      };
+    },
+    measure: (answer) => jsonBytes(answer) + MARGIN_BYTES,
+  });
 }

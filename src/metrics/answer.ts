@@ -1,8 +1,10 @@
 /** The answer of `analyze_metrics`, and how it is cut to size. */
 
-import { maxBy } from '../common/collections.ts';
-import type { SuggestedCall } from '../common/safety/markup.ts';
-import { dropEmpty, jsonBytes, sanitize } from '../common/safety/safe-output.ts';
+import { tally } from '../common/collections.ts';
+import type { Omission } from '../common/omission.ts';
+import { truncateText } from '../common/safety/quote-line.ts';
+import { jsonBytes } from '../common/safety/safe-output.ts';
+import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { Change } from './detect/anomalies.ts';
 
 type Optional<Fields> = { [Name in keyof Fields]?: Fields[Name] | undefined };
@@ -74,12 +76,6 @@ export interface ThresholdRow
   holds: boolean;
 }
 
-interface Omission {
-  what: string;
-  count?: number;
-  see?: SuggestedCall;
-}
-
 export interface MetricsAnswer {
   verdict: string;
   root: string;
@@ -112,7 +108,6 @@ const LISTS = Object.keys(WEIGHTS) as ListName[];
 
 /** The most rows of one list that a call may ask for. */
 export const MAX_LIMIT = 1000;
-const MAX_BYTES = 40_000;
 
 /** An answer whose lists hold at most `MAX_LIMIT` rows, with the full length of those that may be longer. */
 export interface FullAnswer {
@@ -131,50 +126,43 @@ export function fitAnswer(
   call: Record<string, unknown>,
 ): MetricsAnswer {
   const isExempt = (name: ListName): boolean => name === 'thresholds' || name === 'warnings';
-  const shown = new Map(
-    LISTS.map((name) => [name, Math.min(answer[name].length, isExempt(name) ? Infinity : limit)]),
-  );
-  const count = (name: ListName): number => shown.get(name) ?? 0;
+  // The list of each row that may be shown, from the first row to give way to the last.
+  const rows = LISTS.flatMap((name) =>
+    answer[name]
+      .slice(0, isExempt(name) ? Infinity : limit)
+      .map((_, i) => ({ name, depth: (i + 1) / WEIGHTS[name] })),
+  )
+    .sort((a, b) => b.depth - a.depth)
+    .map(({ name }) => name);
   const total = (name: ListName): number => totals[name] ?? answer[name].length;
   const more =
-    maxBytes < MAX_BYTES || limit < 100
-      ? { limit: Math.max(limit, 100), max_bytes: MAX_BYTES }
+    maxBytes < MAX_ANSWER_BYTES || limit < 100
+      ? { limit: Math.max(limit, 100), max_bytes: MAX_ANSWER_BYTES }
       : { limit: MAX_LIMIT, output_path: 'metrics-report.md' };
   const see = { tool: 'analyze_metrics', arguments: { ...call, ...more } };
   const hasCall = maxBytes < Infinity && jsonBytes(see) < maxBytes / 5;
-  const build = (): MetricsAnswer => {
-    const cut = LISTS.filter((name) => count(name) < total(name));
-    const left = cut.map((name) => `${total(name) - count(name)} of ${total(name)} ${name}`);
-    const omission = {
-      what: `Rows left out: ${left.join(', ')}. Narrow "series"${maxBytes < Infinity ? ', or raise "limit" and "max_bytes"' : ''}.`,
-      count: cut.reduce((sum, name) => sum + total(name) - count(name), 0),
-      ...(hasCall && { see }),
-    };
-    return {
-      ...answer,
-      ...Object.fromEntries(LISTS.map((name) => [name, answer[name].slice(0, count(name))])),
-      omissions: [...answer.omissions, ...(cut.length > 0 ? [omission] : [])],
-    };
-  };
-  const sizeOf = (value: unknown): number => jsonBytes(dropEmpty(sanitize(value)));
-  for (;;) {
-    const fitted = build();
-    let excess = maxBytes < Infinity ? sizeOf(fitted) - maxBytes : 0;
-    if (excess <= 0) return fitted;
-    if (LISTS.every((name) => count(name) === 0)) return shortenVerdict(fitted, excess);
-    while (excess > 0) {
-      const longest = maxBy(LISTS, (name) => count(name) / WEIGHTS[name]);
-      if (longest === undefined || count(longest) === 0) break;
-      shown.set(longest, count(longest) - 1);
-      excess -= jsonBytes(answer[longest][count(longest)]) + 1;
-    }
-  }
-}
-
-/** The last resort, for names so long that the verdict alone is too large. */
-function shortenVerdict(answer: MetricsAnswer, excessBytes: number): MetricsAnswer {
-  const letters = [...answer.verdict];
-  for (let saved = 0; saved < excessBytes + 3 && letters.length > 0; )
-    saved += Buffer.byteLength(letters.pop() ?? '');
-  return { ...answer, verdict: `${letters.join('')}…` };
+  return fitToSize(maxBytes, {
+    caps: { rows: rows.length, verdictChars: answer.verdict.length },
+    // Only very long names make the verdict alone too large.
+    reductions: [
+      { shrink: 'rows', to: 0 },
+      { shrink: 'verdictChars', to: 1 },
+    ],
+    build(caps, omitted): MetricsAnswer {
+      const shown = tally(rows.slice(rows.length - caps.rows));
+      const count = (name: ListName): number => shown.get(name) ?? 0;
+      const cut = LISTS.filter((name) => count(name) < total(name));
+      const left = cut.map((name) => `${total(name) - count(name)} of ${total(name)} ${name}`);
+      omitted.add({
+        what: `Rows left out: ${left.join(', ')}. Narrow "series"${maxBytes < Infinity ? ', or raise "limit" and "max_bytes"' : ''}.`,
+        count: cut.reduce((sum, name) => sum + total(name) - count(name), 0),
+        ...(hasCall && { see }),
+      });
+      return {
+        ...answer,
+        verdict: truncateText(answer.verdict, caps.verdictChars),
+        ...Object.fromEntries(LISTS.map((name) => [name, answer[name].slice(0, count(name))])),
+      };
+    },
+  });
 }

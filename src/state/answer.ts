@@ -1,15 +1,13 @@
 /** The answer of `compare_state`, and how it is cut to size. */
+import { memoize } from '../common/collections.ts';
+import type { Omission, OmissionList } from '../common/omission.ts';
 import { MAX_QUOTE_CHARS, truncateText } from '../common/safety/quote-line.ts';
-import { jsonBytes, sanitize } from '../common/safety/safe-output.ts';
+import { jsonBytes } from '../common/safety/safe-output.ts';
+import { leadingRows } from '../common/size/choose-rows.ts';
+import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import { type DifferenceRow, describeDifference } from './describe.ts';
 import type { Difference } from './differences.ts';
 import type { Relation } from './relation.ts';
-
-interface Omission {
-  what: string;
-  count?: number;
-  see?: { tool: string; arguments: Record<string, unknown> };
-}
 
 export interface StateAnswer {
   /** `unknown` if a limit cut the comparison short before it found a difference. */
@@ -42,12 +40,18 @@ export interface Comparison {
   remaining?: string[];
 }
 
-/** The upper limit of `max_bytes`. */
-const MAX_BYTES = 40_000;
 /** Limits of a value, tried in order until the first difference fits. */
 const VALUE_CHARS = [MAX_QUOTE_CHARS, 100, 40];
 /** Limits of the lists around the differences, tried in order until those take at most half of the answer. */
 const LIST_LENGTHS = [Infinity, 100, 30, 10, 3, 1];
+
+/** The limits on a difference that is too large on its own. */
+interface Abridgment {
+  length: number;
+  chars: number;
+}
+
+const ABRIDGMENTS = LIST_LENGTHS.flatMap((length) => VALUE_CHARS.map((chars) => ({ length, chars })));
 
 /**
  * Fits the differences into `maxBytes`, and says what was left out.
@@ -63,69 +67,73 @@ export function fitStateAnswer(
     const merged = { ...call, ...changes };
     return jsonBytes(merged) > maxBytes / 5 ? {} : { see: { tool: 'compare_state', arguments: merged } };
   };
-  const larger = maxBytes < MAX_BYTES ? see({ max_bytes: MAX_BYTES }) : {};
-  const unread: Omission[] = remaining
-    ? [
-        {
+  const larger = maxBytes < MAX_ANSWER_BYTES ? see({ max_bytes: MAX_ANSWER_BYTES }) : {};
+  const {
+    omissions: cutLists = [],
+    inferred_keys,
+    ignored,
+    warnings,
+    ...head
+  } = fitToSize(maxBytes / 2, {
+    caps: { length: Infinity },
+    reductions: LIST_LENGTHS.map((length) => ({ length })),
+    build: ({ length }) => limitLists(answer, length, larger),
+    measure: jsonBytes,
+  });
+  const field = commonField
+    ? ` (${commonField.count} of all are in the field ${truncateText(commonField.name, 60)})`
+    : '';
+  const describe = memoize((difference: Difference) => describeDifference(difference, answer.nodes));
+  const rows = Math.max(1, leadingRows(page, maxBytes, describe).length);
+  return fitToSize<{ rows: number; abridgment?: Abridgment }, StateAnswer>(maxBytes, {
+    caps: { rows },
+    reductions: [
+      { shrink: 'rows', to: 1 },
+      ...ABRIDGMENTS.map((abridgment) => ({ abridgment })),
+      { rows: 0 },
+    ],
+    build({ rows, abridgment }, omitted) {
+      const shown = page.slice(0, rows);
+      if (remaining)
+        omitted.add({
           what: 'snapshots that were not read',
           count: remaining.length - 1,
           ...(answer.nodes.length > 1 && see({ paths: remaining })),
-        },
-      ]
-    : [];
-  let frame = answer;
-  for (const length of LIST_LENGTHS) {
-    frame = limitLists(answer, length, larger);
-    if (sizeOf(frame) <= maxBytes / 2) break;
-  }
-  const build = (differences: DifferenceRow[], more: Omission[] = []): StateAnswer => {
-    const count = page.length - differences.length + later;
-    const offset = (call.offset ?? 0) + differences.length;
-    const field = commonField
-      ? ` (${commonField.count} of all are in the field ${truncateText(commonField.name, 60)})`
-      : '';
-    const next = differences.length > 0 ? see({ offset }) : larger;
-    const rest = count > 0 ? [{ what: `further differences${field}`, count, ...next }] : [];
-    const { omissions = [], inferred_keys, ignored, warnings, ...head } = frame;
-    const all = [...unread, ...rest, ...more, ...omissions];
-    return {
-      ...head,
-      differences,
-      ...(inferred_keys && { inferred_keys }),
-      ...(ignored && { ignored }),
-      ...(warnings && { warnings }),
-      ...(all.length > 0 && { omissions: all }),
-    };
-  };
-  const rows: DifferenceRow[] = [];
-  let bytes = 0;
-  for (const difference of page) {
-    if (bytes > maxBytes) break;
-    const row = describeDifference(difference, answer.nodes);
-    rows.push(row);
-    bytes += jsonBytes(row);
-  }
-  while (rows.length > 0 && (jsonBytes(build(rows)) > maxBytes || sizeOf(build(rows)) > maxBytes)) rows.pop();
-  const [first] = page;
-  if (rows.length > 0 || first === undefined) return build(rows);
-  for (const length of LIST_LENGTHS) {
-    for (const chars of VALUE_CHARS) {
-      const full = describeDifference(first, answer.nodes, chars);
-      const values = full.values
-        .slice(0, Math.max(2, length))
-        .map((row) => ({ ...row, nodes: row.nodes.slice(0, length) }));
-      const count = first.sides.length - values.reduce((sum, row) => sum + row.nodes.length, 0);
-      const row = { ...full, ...(full.behind && { behind: full.behind.slice(0, length) }), values };
-      const fitted = build([row], count > 0 ? [{ what: 'nodes in the difference shown', count }] : []);
-      if (sizeOf(fitted) <= maxBytes) return fitted;
-    }
-  }
-  return build([]);
+        });
+      omitted.add({
+        what: `further differences${field}`,
+        count: page.length - shown.length + later,
+        ...(shown.length > 0 ? see({ offset: (call.offset ?? 0) + shown.length }) : larger),
+      });
+      const differences = shown.map((difference) =>
+        abridgment ? abridge(difference, answer.nodes, abridgment, omitted) : describe(difference),
+      );
+      for (const omission of cutLists) omitted.add(omission);
+      return {
+        ...head,
+        differences,
+        ...(inferred_keys && { inferred_keys }),
+        ...(ignored && { ignored }),
+        ...(warnings && { warnings }),
+      };
+    },
+    measure: jsonBytes,
+  });
 }
 
-/** Masking and cleaning can make a text longer. */
-function sizeOf(answer: StateAnswer): number {
-  return jsonBytes(sanitize(answer));
+function abridge(
+  difference: Difference,
+  nodes: readonly string[],
+  { length, chars }: Abridgment,
+  omitted: OmissionList,
+): DifferenceRow {
+  const full = describeDifference(difference, nodes, chars);
+  const values = full.values
+    .slice(0, Math.max(2, length))
+    .map((row) => ({ ...row, nodes: row.nodes.slice(0, length) }));
+  const shown = values.reduce((sum, row) => sum + row.nodes.length, 0);
+  omitted.count('nodes in the difference shown', difference.sides.length - shown);
+  return { ...full, ...(full.behind && { behind: full.behind.slice(0, length) }), values };
 }
 
 function limitLists(answer: StateAnswer, length: number, see: Pick<Omission, 'see'>): StateAnswer {

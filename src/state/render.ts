@@ -1,3 +1,4 @@
+import { omissionLines } from '../common/omission.ts';
 import type { MarkdownStyle } from '../common/safety/markup.ts';
 import type { StateAnswer } from './answer.ts';
 import type { DifferenceRow, ValueRow } from './describe.ts';
@@ -20,10 +21,6 @@ export function renderStateMarkdown(answer: StateAnswer, style: MarkdownStyle): 
     ['Rows matched by', answer.inferred_keys?.join(', ')],
     ['Ignored', answer.ignored?.map(style.code).join(', ')],
   ];
-  const omissions = answer.omissions?.map(({ what, count, see }) => {
-    const call = see === undefined ? '' : `; see ${style.code(style.call(see))}`;
-    return `- ${what}${count === undefined ? '' : `: ${count}`}${call}`;
-  });
   return [
     `**${verdict}: ${summary}**`,
     facts.flatMap(([label, text]) => (text ? `${label}: ${text}` : [])).join('\n'),
@@ -35,7 +32,7 @@ export function renderStateMarkdown(answer: StateAnswer, style: MarkdownStyle): 
       'Warnings',
       answer.warnings?.map((warning) => `- ${warning}`),
     ),
-    section('Left out', omissions),
+    section('Left out', omissionLines(answer.omissions ?? [], style)),
   ]
     .filter((part) => part !== '')
     .join('\n\n');

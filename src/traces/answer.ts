@@ -1,3 +1,4 @@
+import type { Omission } from '../common/omission.ts';
 import type { Anomaly } from './anomalies.ts';
 import type { CausalityAnswer } from './causality/answer.ts';
 import type { SkewRow } from './clock-skew.ts';
@@ -58,12 +59,6 @@ export interface TraceDetail {
   critical_path: PathRow[];
   bottlenecks: Bottleneck[];
   anomalies: Anomaly[];
-}
-
-export interface Omission {
-  what: string;
-  count?: number;
-  see?: { tool: string; arguments: Record<string, unknown> };
 }
 
 export interface Visualization {

@@ -1,13 +1,18 @@
 import { jsonBytes } from '../common/safety/safe-output.ts';
-import type { Omission, TraceAnswer } from './answer.ts';
+import { shareSpace, type WeightedList } from '../common/size/choose-rows.ts';
+import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
+import type { TraceAnswer } from './answer.ts';
 import type { ExecutionAnswer } from './causality/answer.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
 
 /** Bytes reserved for each omission. */
 const OMISSION_BYTES = 260;
-/** The upper limit of `max_bytes`. */
-const MAX_BYTES = 40_000;
 const MAX_WARNINGS = 12;
+
+interface FittedList extends WeightedList {
+  /** The full count, if `items` is already truncated. */
+  total?: number;
+}
 
 /**
  * Truncates an answer to `maxBytes`. Each list keeps its most important items in their original order. Omissions
@@ -52,14 +57,21 @@ export function fitAnswer(
   }
   const bare = applySelection(answer, new Map(lists.map(({ name }) => [name, []])));
   const margin = lists.length * OMISSION_BYTES + jsonBytes(call) * 2;
-  let room = maxBytes - jsonBytes(bare) - margin;
-  for (;;) {
-    const chosen = fitLists(lists, Math.max(room, 1));
-    const fitted = addOmissions(applySelection(answer, chosen), lists, chosen, answer, maxBytes, call);
-    const excess = jsonBytes(fitted) - maxBytes;
-    if (excess <= 0 || room <= 1) return fitted;
-    room = Math.max(1, room - excess - 50);
-  }
+  const see = { tool: 'reconstruct_trace', arguments: followUpCall(maxBytes, call, answer) };
+  return fitToSize(maxBytes, {
+    caps: { listBytes: Math.max(1, maxBytes - jsonBytes(bare) - margin) },
+    reductions: [{ shrink: 'listBytes', to: 1 }],
+    build({ listBytes }, omitted) {
+      const chosen = shareSpace(lists, listBytes);
+      for (const { name, items, total = items.length } of lists)
+        omitted.count(name.replace(/ \d+$/, ''), total - (chosen.get(name)?.length ?? 0));
+      omitted.count('warnings', (answer.warnings?.length ?? 0) - MAX_WARNINGS);
+      return applySelection(answer, chosen);
+    },
+    // One follow-up call covers all lists, so it is given once.
+    followUp: (_, index) => (index === 0 ? see : undefined),
+    measure: jsonBytes,
+  });
 }
 
 /** Replaces the tail of long service lists with a count. */
@@ -118,104 +130,13 @@ function applySelection(answer: TraceAnswer, chosen: ReadonlyMap<string, number[
   return fitted;
 }
 
-function addOmissions(
-  fitted: TraceAnswer,
-  lists: readonly FittedList[],
-  chosen: ReadonlyMap<string, number[]>,
-  full: TraceAnswer,
-  maxBytes: number,
-  call: Record<string, unknown>,
-): TraceAnswer {
-  const omissions: Omission[] = [...(full.omissions ?? [])];
-  const left = new Map<string, number>();
-  for (const { name, items, total } of lists) {
-    const plain = name.replace(/ \d+$/, '');
-    const count = (total ?? items.length) - (chosen.get(name)?.length ?? 0);
-    if (count > 0) left.set(plain, (left.get(plain) ?? 0) + count);
-  }
-  const more = (full.warnings?.length ?? 0) - MAX_WARNINGS;
-  if (more > 0) left.set('warnings', (left.get('warnings') ?? 0) + more);
-  const see = { tool: 'reconstruct_trace', arguments: followUpCall(maxBytes, call, full) };
-  let first = true;
-  for (const [what, count] of left) {
-    // One follow-up call covers all lists, so it is given once.
-    omissions.push({ what, count, ...(first && { see }) });
-    first = false;
-  }
-  if (omissions.length === 0) return fitted;
-  return { ...fitted, omissions };
-}
-
 function followUpCall(
   maxBytes: number,
   call: Record<string, unknown>,
   full: TraceAnswer,
 ): Record<string, unknown> {
-  if (maxBytes < MAX_BYTES) return { ...call, max_bytes: MAX_BYTES };
+  if (maxBytes < MAX_ANSWER_BYTES) return { ...call, max_bytes: MAX_ANSWER_BYTES };
   // The answer is already at its maximum size. Only a diagram file can hold everything.
   const id = full.traces?.[0]?.trace_id;
   return { ...call, ...(id !== undefined && { trace_id: id }), visualize: 'html' };
-}
-
-/** A list that may be truncated. */
-interface FittedList {
-  name: string;
-  items: readonly unknown[];
-  /** The full count, if `items` is already truncated. */
-  total?: number;
-  /** Item indexes, most important first. Defaults to list order. */
-  priority?: readonly number[];
-  /** Its relative share of the space. */
-  weight: number;
-}
-
-/**
- * Chooses the items that fit into `maxBytes`, as ascending indexes per list. Space is divided by weight, and what
- * a list does not need goes to the others. Every list keeps at least one item.
- */
-export function fitLists(lists: readonly FittedList[], maxBytes: number): Map<string, number[]> {
-  const needs = lists.map((list) => list.items.reduce((sum: number, item) => sum + jsonBytes(item) + 1, 0));
-  const shares = allocateBytes(
-    needs,
-    lists.map((list) => list.weight),
-    maxBytes,
-  );
-  return new Map(lists.map((list, i) => [list.name, chooseItems(list, shares[i] ?? 0, needs[i] ?? 0)]));
-}
-
-function allocateBytes(needs: readonly number[], weights: readonly number[], room: number): number[] {
-  const shares = needs.map(() => 0);
-  const open = new Set(needs.keys());
-  let left = room;
-  for (;;) {
-    const total = [...open].reduce((sum, i) => sum + (weights[i] ?? 0), 0);
-    const satisfied = [...open].filter((i) => (needs[i] ?? 0) <= (left * (weights[i] ?? 0)) / total);
-    if (satisfied.length === 0) {
-      for (const i of open) shares[i] = (left * (weights[i] ?? 0)) / total;
-      return shares;
-    }
-    for (const i of satisfied) {
-      shares[i] = needs[i] ?? 0;
-      open.delete(i);
-    }
-    left = room - shares.reduce((sum, one, i) => sum + (open.has(i) ? 0 : one), 0);
-    if (open.size === 0) return shares;
-  }
-}
-
-function chooseItems(list: FittedList, room: number, need: number): number[] {
-  const all = list.items.map((_, i) => i);
-  if (need <= room) return all;
-  const chosen: number[] = [];
-  let left = room;
-  for (const i of list.priority ?? all) {
-    const bytes = jsonBytes(list.items[i]) + 1;
-    if (bytes > left && chosen.length > 0) {
-      if (left < 80) break;
-      continue;
-    }
-    chosen.push(i);
-    left -= bytes;
-  }
-  return chosen.sort((a, b) => a - b);
 }

@@ -1,10 +1,11 @@
+import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { UserError } from '../common/user-error.ts';
 import { findFiles } from '../logs/find-files.ts';
 import { checkTimezone, type TimeRange } from '../logs/parse-time.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
-import type { Omission, TraceAnswer, TraceRow } from './answer.ts';
+import type { TraceAnswer, TraceRow } from './answer.ts';
 import type { TraceArguments } from './arguments.ts';
 import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';

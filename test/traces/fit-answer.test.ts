@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { jsonBytes } from '../../src/common/safety/safe-output.ts';
-import { fitAnswer, fitLists } from '../../src/traces/fit-answer.ts';
+import { fitAnswer } from '../../src/traces/fit-answer.ts';
 import { reconstruct } from './fixtures.ts';
 
 const START_US = 1_700_000_000_000_000;
@@ -47,27 +47,5 @@ describe('a truncated trace answer', () => {
     const answer = fitAnswer(found, 16_000, {});
     expect(answer.trace?.spans).toHaveLength(5);
     expect(answer.omissions).toBeUndefined();
-  });
-});
-
-describe('lists that share a byte budget', () => {
-  const items = (count: number): string[] => Array.from({ length: count }, () => 'x'.repeat(8));
-
-  it('give what one does not need to the others', () => {
-    const chosen = fitLists(
-      [
-        { name: 'short', items: items(2), weight: 1 },
-        { name: 'long', items: items(100), weight: 1 },
-      ],
-      22 + 110,
-    );
-    expect(chosen.get('short')).toHaveLength(2);
-    expect(chosen.get('long')).toHaveLength(10);
-  });
-
-  it('keep the most important items, and at least one', () => {
-    const list = { name: 'a', items: items(5), weight: 1, priority: [3, 1, 0, 2, 4] };
-    expect(fitLists([list], 22).get('a')).toEqual([1, 3]);
-    expect(fitLists([list], 1).get('a')).toEqual([3]);
   });
 });

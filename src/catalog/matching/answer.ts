@@ -1,5 +1,8 @@
+import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
+import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { fitToSize } from '../../common/size/fit-to-size.ts';
 
 /** A matching pattern, with its evidence and the checks that would confirm or refute it. */
 export interface PatternMatch {
@@ -23,11 +26,6 @@ export interface PatternMatch {
   memories?: { id: string; title: string; score: number }[];
 }
 
-export interface Omission {
-  what: string;
-  count?: number;
-}
-
 /** The answer of `match_failure_pattern`. */
 export interface MatchAnswer {
   /** `match` from a score of 0.6 on, `none` below 0.4. */
@@ -40,39 +38,39 @@ export interface MatchAnswer {
   omissions?: Omission[];
 }
 
-/** Headroom for masking, which runs later and can lengthen the text. */
+/** Headroom below the size limit. */
 const MARGIN_BYTES = 300;
 
-/** Applied in order until the answer fits. Lower-ranked matches lose detail first. */
-const REDUCTIONS: readonly ((match: PatternMatch, rank: number) => PatternMatch)[] = [
-  (match, rank) => (rank < 3 ? match : withoutAdvice(match)),
-  (match, rank) => (rank < 1 ? match : withoutAdvice(match)),
-  (match, rank) => (rank < 1 ? match : withoutTests(match)),
-  (match) => ({ ...withoutAdvice(match), matched: match.matched.slice(0, 1) }),
-  (match) => withoutTests(match),
-];
-
-/** Shrinks the answer to `maxBytes` as JSON and lists what was omitted. */
+/** Shrinks the answer to `maxBytes` as JSON and lists what was omitted. Lower-ranked matches lose detail first. */
 export function fitMatches(answer: MatchAnswer, maxBytes: number): MatchAnswer {
-  const fits = (each: MatchAnswer): boolean =>
-    Buffer.byteLength(JSON.stringify(each)) <= maxBytes - MARGIN_BYTES;
-  const what = 'details of matches; ask for one "category", a smaller "limit" or a larger max_bytes';
-  const omissions = [...(answer.omissions ?? []), { what }];
-  let fitted = answer;
-  let matches = answer.matches ?? [];
-  for (const step of REDUCTIONS) {
-    if (fits(fitted)) return fitted;
-    matches = matches.map(step);
-    fitted = { ...answer, matches, omissions };
-  }
-  const all = matches.length;
-  while (!fits(fitted) && matches.length > 1) {
-    matches = matches.slice(0, -1);
-    const count = all - matches.length;
-    const fewer = { what: `lower-ranked ${plural(count, 'match')}; raise max_bytes`, count };
-    fitted = { ...answer, matches, omissions: [...omissions, fewer] };
-  }
-  return fitted;
+  const { matches: all = [] } = answer;
+  return fitToSize(maxBytes, {
+    // `advice` and `tests` are the numbers of leading matches that have them.
+    caps: { advice: Infinity, tests: Infinity, quotes: Infinity, matches: all.length },
+    reductions: [
+      { advice: 3 },
+      { advice: 1 },
+      { tests: 1 },
+      { advice: 0, quotes: 1 },
+      { tests: 0 },
+      { shrink: 'matches', to: 1 },
+    ],
+    build(caps, omitted) {
+      if (caps.advice === Infinity) return answer;
+      const count = all.length - caps.matches;
+      omitted.add({
+        what: 'details of matches; ask for one "category", a smaller "limit" or a larger max_bytes',
+      });
+      omitted.add({ what: `lower-ranked ${plural(count, 'match')}; raise max_bytes`, count });
+      const matches = all
+        .slice(0, caps.matches)
+        .map((match) => ({ ...match, matched: match.matched.slice(0, caps.quotes) }))
+        .map((match, rank) => (rank < caps.advice ? match : withoutAdvice(match)))
+        .map((match, rank) => (rank < caps.tests ? match : withoutTests(match)));
+      return { ...answer, matches };
+    },
+    measure: (fitted) => jsonBytes(fitted) + MARGIN_BYTES,
+  });
 }
 
 function withoutAdvice({

@@ -1,7 +1,8 @@
+import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
-import { fitMatches, type MatchAnswer, type Omission, type PatternMatch } from './answer.ts';
+import { fitMatches, type MatchAnswer, type PatternMatch } from './answer.ts';
 import type { MatchArguments } from './arguments.ts';
 import type { Matcher } from './matcher.ts';
 import { type Passage, readText } from './read-text.ts';

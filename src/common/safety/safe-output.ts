@@ -1,3 +1,4 @@
+import { memoize } from '../collections.ts';
 import { cleanName, cleanText, foldLines } from './clean-text.ts';
 import { isSecretField, maskSecrets } from './mask-secrets.ts';
 import { REDACTED } from './secrets/redaction.ts';
@@ -97,4 +98,14 @@ export function dropEmpty(value: unknown): unknown {
 /** The size of a value as UTF-8 JSON, which is how answer limits are measured. */
 export function jsonBytes(value: unknown): number {
   return Buffer.byteLength(JSON.stringify(value) ?? '');
+}
+
+/**
+ * Returns a function that gives the size of an answer as its caller receives it: sanitized and without empty fields.
+ * It sanitizes each string once, so that measuring many versions of one answer is cheap.
+ */
+export function deliveredSizer(): (answer: unknown) => number {
+  const safeKey = memoize(sanitizeLine);
+  const safeIn = memoize((field: string) => memoize((text: string) => sanitizeField(text, field)));
+  return (answer) => jsonBytes(dropEmpty(mapStrings(answer, (text, field) => safeIn(field)(text), safeKey)));
 }

@@ -1,5 +1,6 @@
 /** The answers of `fetch_telemetry`, as data and as Markdown. */
 
+import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { truncateText } from '../../common/safety/quote-line.ts';
@@ -35,7 +36,7 @@ export interface FetchAnswer {
   sources?: { name: string; kind: string; signal: Signal; selector: string }[];
   warnings?: string[];
   next_steps?: Step[];
-  omissions?: { what: string; count: number }[];
+  omissions?: Omission[];
 }
 
 /** Sends no request. Captures that were cut are offered, since a canceled call returns no path. */

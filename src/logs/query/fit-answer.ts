@@ -1,6 +1,7 @@
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { fitToSize } from '../../common/size/fit-to-size.ts';
 import { type FoldedRow, formatLines } from './compact-lines.ts';
 import type { GroupRow, OverallStats, RecordGroups } from './record-groups.ts';
 import { groupCursor, type RecordPage } from './record-page.ts';
@@ -38,73 +39,91 @@ interface Layout {
   withFile: boolean;
 }
 
-/** What follows a page. */
-interface Remainder {
-  what: string;
-  count: number;
-  cursor: string;
+/** The first items of a page, and what follows them. */
+interface PagePart {
+  shown: Partial<QueryAnswer>;
+  rest: { what: string; count: number; cursor: string | undefined };
 }
 
-/** Puts rows into the answer, as records or as lines. */
-export function showRows(answer: QueryAnswer, rows: FoldedRow[], { asLines, withFile }: Layout): void {
-  if (asLines) Object.assign(answer, formatLines(rows, withFile));
-  else answer.records = rows;
+/** The fields of an answer that show rows, as records or as lines. */
+export function showRows(rows: FoldedRow[], { asLines, withFile }: Layout): Partial<QueryAnswer> {
+  return asLines ? formatLines(rows, withFile) : { records: rows };
 }
 
-/** Puts as many rows of a page into the answer as fit, with a cursor for the rest. */
+/** The answer with as many rows of a page as fit, and a cursor for the rest. */
 export function fitRecords(
   answer: QueryAnswer,
   page: RecordPage<FoldedRow>,
   limits: PageLimits,
   layout: Layout,
-): void {
+): QueryAnswer {
   const rows = page.rows();
   const what = layout.asLines ? 'more lines' : 'more matching records';
-  fit(answer, rows.length, limits, (count) => {
-    showRows(answer, rows.slice(0, count), layout);
-    const cursor = page.cursorAfter(count);
-    return cursor === undefined ? undefined : { what, count: page.countAfter(count), cursor };
-  });
+  return fitPage({ ...answer, ...showRows(rows, layout) }, rows.length, limits, (count) => ({
+    shown: showRows(rows.slice(0, count), layout),
+    rest: { what, count: page.countAfter(count), cursor: page.cursorAfter(count) },
+  }));
 }
 
-/** Puts as many groups from `offset` on into the answer as fit, with a cursor for the rest. */
+/** The answer with as many groups from `offset` on as fit, and a cursor for the rest. */
 export function fitGroups(
   answer: QueryAnswer,
   groups: RecordGroups,
   offset: number,
   limits: PageLimits,
-): void {
+): QueryAnswer {
   const { rows, total } = groups.page(offset, limits.limit);
-  if (rows.length === 0)
-    answer.hint = `The result has only ${counted(total, 'group')}; omit "cursor" to start over.`;
-  fit(answer, rows.length, limits, (count) => {
-    answer.groups = rows.slice(0, count);
+  const hint = `The result has only ${counted(total, 'group')}; omit "cursor" to start over.`;
+  return fitPage({ ...answer, ...(rows.length === 0 && { hint }) }, rows.length, limits, (count) => {
     const next = offset + count;
-    return next < total ? { what: 'more groups', count: total - next, cursor: groupCursor(next) } : undefined;
+    return {
+      shown: { groups: rows.slice(0, count) },
+      rest: {
+        what: 'more groups',
+        count: total - next,
+        cursor: next < total ? groupCursor(next) : undefined,
+      },
+    };
   });
 }
 
-/** Shows fewer and fewer items until the answer is within its size limit. At least one stays. */
-function fit(
+function fitPage(
   answer: QueryAnswer,
   items: number,
-  { max_bytes, call, cursorSuffix = '' }: PageLimits,
-  show: (count: number) => Remainder | undefined,
-): void {
-  const omissions = answer.omissions ?? [];
-  for (let count = items; ; ) {
-    const remainder = show(count);
-    if (remainder !== undefined) {
-      const { cursor: position, ...omitted } = remainder;
-      const cursor = position + cursorSuffix;
-      answer.next_cursor = cursor;
-      answer.omissions = [
-        ...omissions,
-        { ...omitted, see: { tool: 'query_logs', arguments: { ...call, cursor } } },
-      ];
-    }
-    const excess = jsonBytes(answer) - max_bytes;
-    if (excess <= 0 || count <= 1) return;
-    count = Math.max(1, count - Math.max(1, Math.floor(excess / 1000)));
-  }
+  { max_bytes: maxBytes, call, cursorSuffix = '' }: PageLimits,
+  take: (count: number) => PagePart,
+): QueryAnswer {
+  return fitToSize(maxBytes, {
+    caps: { items },
+    reductions: [{ shrink: 'items', to: 1 }],
+    build(caps, omitted): QueryAnswer {
+      const { shown, rest } = take(caps.items);
+      if (rest.cursor === undefined) return { ...answer, ...shown };
+      const cursor = rest.cursor + cursorSuffix;
+      const see = { tool: 'query_logs', arguments: { ...call, cursor } };
+      omitted.add({ what: rest.what, count: rest.count, see });
+      return { ...answer, ...shown, next_cursor: cursor };
+    },
+    measure: jsonBytes,
+  });
+}
+
+/** The answer with as many of the rows around a line as fit. The farthest go first, and of two the later one. */
+export function fitAround(
+  answer: QueryAnswer,
+  rows: readonly FoldedRow[],
+  { line, maxBytes }: { line: number; maxBytes: number },
+  layout: Layout,
+): QueryAnswer {
+  const nearestFirst = rows.toSorted((a, b) => Math.abs(a.line - line) - Math.abs(b.line - line));
+  const what = 'outer context lines (lower "around.before" and "around.after", or raise "max_bytes")';
+  return fitToSize(maxBytes, {
+    caps: { rows: rows.length },
+    reductions: [{ shrink: 'rows', to: 1 }],
+    build(caps, omitted): QueryAnswer {
+      const shown = omitted.head(what, nearestFirst, caps.rows).sort((a, b) => a.line - b.line);
+      return { ...answer, ...showRows(shown, layout) };
+    },
+    measure: jsonBytes,
+  });
 }

@@ -2,7 +2,6 @@ import { withoutDefaults } from '../../common/arguments.ts';
 import type { Omission } from '../../common/omission.ts';
 import { counted, plural } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
-import { jsonBytes } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import { parseRequestedRange, type RequestedRange } from '../parse-time.ts';
 import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
@@ -11,7 +10,7 @@ import { compactText, RepeatFolder } from './compact-lines.ts';
 import { DataProfile, FieldCatalog } from './empty-result.ts';
 import type { TextSearch } from './filters.ts';
 import { type NamedTest, passes, type RecordFilters, recordTests } from './filters.ts';
-import { fitGroups, fitRecords, type QueryAnswer, showRows } from './fit-answer.ts';
+import { fitAround, fitGroups, fitRecords, type QueryAnswer, showRows } from './fit-answer.ts';
 import { findFile, type LogSource } from './log-source.ts';
 import { type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
 import { readAround, type Stop, scanRecords } from './read-records.ts';
@@ -37,8 +36,8 @@ interface Collector {
   add(record: QueryRecord, position: Position): void;
   /** Adds statistics, warnings and omissions. Runs before `fit`, which needs their size. */
   finish(answer: QueryAnswer, warnings: string[], omissions: Omission[]): void;
-  /** Adds as many records, lines or groups as the size limit allows. */
-  fit(answer: QueryAnswer): void;
+  /** The answer with as many records, lines or groups as the size limit allows. */
+  fit(answer: QueryAnswer): QueryAnswer;
 }
 
 /**
@@ -100,32 +99,19 @@ async function queryAround(
     context,
     asLines ? compactText : undefined,
   );
-  const answer: QueryAnswer = { root: source.root, records: [], total: rows.length };
   const layout = { asLines, withFile: false };
-  showRows(answer, rows, layout);
+  const answer: QueryAnswer = {
+    root: source.root,
+    records: [],
+    total: rows.length,
+    ...showRows(rows, layout),
+  };
   if (warnings.length > 0) answer.warnings = warnings;
   else if (rows.length === 0)
     answer.hint = stopped ? UNREAD_HINT : `${file.name} ends before line ${window.first}.`;
-  const unread = stopped === undefined ? [] : [budgetOmission(stopped, request.call)];
-  if (unread.length > 0) answer.omissions = unread;
+  if (stopped !== undefined) answer.omissions = [budgetOmission(stopped, request.call)];
   if (source.isAnalyzed && source.warnings.length > 0) answer.warnings = [...source.warnings, ...warnings];
-  let { first, last } = window;
-  let shown = rows;
-  while (shown.length > 1 && jsonBytes(answer) > request.max_bytes) {
-    // Drop the line farthest from the requested one.
-    if (around.line - first > last - around.line) first += 1;
-    else last -= 1;
-    shown = rows.filter((row) => row.line >= first && row.line <= last);
-    showRows(answer, shown, layout);
-    answer.omissions = [
-      ...unread,
-      {
-        what: 'outer context lines (lower "around.before" and "around.after", or raise "max_bytes")',
-        count: rows.length - shown.length,
-      },
-    ];
-  }
-  return answer;
+  return fitAround(answer, rows, { line: around.line, maxBytes: request.max_bytes }, layout);
 }
 
 async function queryRecords(
@@ -180,8 +166,7 @@ async function queryRecords(
       count: warnings.length - MAX_WARNINGS,
     });
   if (omissions.length > 0) answer.omissions = omissions;
-  collector.fit(answer);
-  return answer;
+  return collector.fit(answer);
 }
 
 /** Adds the records outside the time range to a profile. That takes their times and labels, but not their text. */
@@ -231,8 +216,8 @@ function recordCollector(
       else warnings.push(catalog.describeMissing(missing));
     },
     fit(answer) {
-      if (answer.hint === undefined)
-        fitRecords(answer, page, request, { asLines: folder !== undefined, withFile });
+      if (answer.hint !== undefined) return answer;
+      return fitRecords(answer, page, request, { asLines: folder !== undefined, withFile });
     },
   };
 }
@@ -277,7 +262,8 @@ function groupCollector(
         );
     },
     fit(answer) {
-      if (groups !== undefined && answer.hint === undefined) fitGroups(answer, groups, offset, request);
+      if (groups === undefined || answer.hint !== undefined) return answer;
+      return fitGroups(answer, groups, offset, request);
     },
   };
 }

@@ -1,7 +1,8 @@
+import { omissionLines } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { codeBlock } from '../../common/safety/markup.ts';
-import type { Omission, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
+import type { SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';
 import { percent } from './layout.ts';
@@ -49,23 +50,12 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
         answer.warnings.map((warning) => `- ${warning}`),
       ),
     );
-  if (answer.omissions)
-    parts.push(
-      section(
-        'Left out',
-        answer.omissions.map((row) => omissionLine(row, style)),
-      ),
-    );
+  if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
   return parts.join('\n\n');
 }
 
 function section(title: string, lines: readonly string[]): string {
   return [`## ${title}`, ...lines].join('\n');
-}
-
-function omissionLine({ what, count, see }: Omission, style: MarkdownStyle): string {
-  const howMany = count === undefined ? '' : `: ${count}`;
-  return `- ${what}${howMany}${see === undefined ? '' : `; see ${style.code(style.call(see))}`}`;
 }
 
 function renderOverview(traces: NonNullable<TraceAnswer['traces']>): string {

@@ -1,3 +1,4 @@
+import type { OmissionList } from '../../../common/omission.ts';
 import { quoteEvidence, quoteLine, truncateText } from '../../../common/safety/quote-line.ts';
 import { limitEvents } from '../../explain/event-list.ts';
 import { renderVerdict } from '../../explain/verdict.ts';
@@ -13,23 +14,13 @@ import type {
 } from '../../types.ts';
 import type { SizeCaps } from './size-caps.ts';
 
-/** The number of items left out of one part of an answer. */
-export interface OmittedPart {
-  what: string;
-  count: number;
-}
-
-/** Applies the caps to an analysis and sanitizes quoted text. Also returns what was left out. */
-export function applyCaps(
-  analysis: Analysis,
-  caps: SizeCaps,
-): { answer: AnalysisAnswer; omitted: OmittedPart[] } {
-  const omitted = new OmissionCounter();
+/** Applies the caps to an analysis and sanitizes quoted text. Reports what is left out to `omitted`. */
+export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionList): AnalysisAnswer {
   const findings = keepFindings(analysis.findings, caps, omitted);
   const kept = new Set(findings.map((finding) => finding.id));
   const { summary, templates } = analysis;
   const nodes = keepNodes(summary.nodes, analysis.findings, caps.nodes);
-  omitted.add('nodes', summary.nodes.length - nodes.length);
+  omitted.count('nodes', summary.nodes.length - nodes.length);
   const answer: AnalysisAnswer = {
     verdict: verdict(analysis, Math.max(200, caps.prose)),
     analysis_id: analysis.analysis_id,
@@ -47,7 +38,7 @@ export function applyCaps(
     },
   };
   const timeline = limitEvents(relevantEvents(analysis, kept), caps.timeline);
-  omitted.add('timeline entries', (analysis.timeline?.length ?? 0) - timeline.length);
+  omitted.count('timeline entries', (analysis.timeline?.length ?? 0) - timeline.length);
   if (timeline.length > 0) {
     answer.timeline = timeline.map(({ finding, ...entry }) => ({
       ...entry,
@@ -70,14 +61,13 @@ export function applyCaps(
         .head('templates', rows, caps.templates)
         .map((row) => capTemplate(row, caps));
   }
-  if (analysis.baseline)
-    answer.baseline = capBaseline(analysis.baseline, caps, (...rows) => omitted.head(...rows));
+  if (analysis.baseline) answer.baseline = capBaseline(analysis.baseline, caps, omitted);
   if (analysis.warnings) {
     answer.warnings = omitted
       .head('warnings', analysis.warnings, caps.warnings)
       .map((text) => quoteLine(text, 300));
   }
-  return { answer: dropEmpty(answer), omitted: omitted.list() };
+  return dropEmpty(answer);
 }
 
 /** The event list without the consequences that were left out. Root causes stay in it. */
@@ -92,31 +82,13 @@ function verdict(analysis: Analysis, maxChars: number): string {
   return truncateText(quoteLine(renderVerdict(analysis, maxChars), 800), maxChars);
 }
 
-class OmissionCounter {
-  readonly #counts = new Map<string, number>();
-
-  add(what: string, count: number): void {
-    if (count > 0) this.#counts.set(what, (this.#counts.get(what) ?? 0) + count);
-  }
-
-  /** Returns the first `limit` items and counts the rest. */
-  head<Item>(what: string, items: readonly Item[], limit: number): Item[] {
-    this.add(what, items.length - limit);
-    return items.slice(0, limit);
-  }
-
-  list(): OmittedPart[] {
-    return [...this.#counts].map(([what, count]) => ({ what, count }));
-  }
-}
-
-function keepFindings(findings: readonly Finding[], caps: SizeCaps, omitted: OmissionCounter): Finding[] {
+function keepFindings(findings: readonly Finding[], caps: SizeCaps, omitted: OmissionList): Finding[] {
   const minor = (finding: Finding) => finding.severity === 'low' || finding.severity === 'info';
   const credible = findings.filter(
     ({ confidence }) => caps.everything || confidence >= MIN_CONCISE_CONFIDENCE,
   );
   const shown = caps.minorFindings ? credible : credible.filter((finding, i) => i === 0 || !minor(finding));
-  omitted.add('findings', findings.length - Math.min(shown.length, caps.findings));
+  omitted.count('findings', findings.length - Math.min(shown.length, caps.findings));
   return shown.slice(0, caps.findings);
 }
 
@@ -143,12 +115,15 @@ function capFinding(
   finding: Finding,
   kept: ReadonlySet<string>,
   caps: SizeCaps,
-  omitted: OmissionCounter,
+  omitted: OmissionList,
 ): Finding {
   const limit = evidenceLimit(finding, caps);
   // Keep the best lines, which come first. Show them in time order unless the clocks are wrong.
   const evidence = finding.evidence.slice(0, limit).sort(finding.pattern === 'clock-skew' ? byPlace : byTime);
-  omitted.add('evidence lines', Math.max(finding.evidence.length, finding.evidence_count) - evidence.length);
+  omitted.count(
+    'evidence lines',
+    Math.max(finding.evidence.length, finding.evidence_count) - evidence.length,
+  );
   const capped: Finding = {
     ...finding,
     title: quoteLine(finding.title, 200),
@@ -175,7 +150,7 @@ function capFinding(
   return capped;
 }
 
-function capCulprits(culprits: readonly string[], caps: SizeCaps, omitted: OmissionCounter): string[] {
+function capCulprits(culprits: readonly string[], caps: SizeCaps, omitted: OmissionList): string[] {
   return omitted.head('names of culprits', culprits, Math.max(4, caps.nodes));
 }
 
@@ -247,15 +222,15 @@ function dropEmpty(answer: AnalysisAnswer): AnalysisAnswer {
 const LISTS = ['gone', 'surging', 'fading', 'latencies'] as const;
 const MAX_NODES = 6;
 
-/** Limits each list of a baseline comparison with `head`, and sanitizes its templates. */
+/** Limits each list of a baseline comparison and sanitizes its templates. */
 function capBaseline(
   { root, summary, scale, ...lists }: BaselineComparison,
   caps: SizeCaps,
-  head: <Row>(what: string, rows: readonly Row[], limit: number) => Row[],
+  omitted: OmissionList,
 ): BaselineComparison {
   const capped: BaselineComparison = { root, summary, scale };
   const quoted = <Row extends { template: string; nodes: string[] }>(rows: readonly Row[]): Row[] =>
-    head('changes since the baseline', rows, caps.templates).map((row) => ({
+    omitted.head('changes since the baseline', rows, caps.templates).map((row) => ({
       ...row,
       template: quoteLine(row.template, caps.quote),
       nodes: row.nodes.slice(0, MAX_NODES),

@@ -1,19 +1,16 @@
 import type { Omission } from '../../../common/omission.ts';
+import type { SuggestedCall } from '../../../common/safety/markup.ts';
 import { truncateText } from '../../../common/safety/quote-line.ts';
 import { jsonBytes } from '../../../common/safety/safe-output.ts';
+import { leadingRows } from '../../../common/size/choose-rows.ts';
+import { fitToSize, MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts';
 import { shorten } from '../../changes/record-text.ts';
 import { placeOf } from '../../evidence/evidence.ts';
-import type {
-  Analysis,
-  AnalysisAnswer,
-  ChangeRow,
-  DigestEntry,
-  DigestRows,
-  Finding,
-  TemplateRow,
-} from '../../types.ts';
-import { applyCaps, type OmittedPart } from './apply-caps.ts';
-import { CAP_STEPS, START_CAPS, tightenCaps } from './size-caps.ts';
+import type { Analysis, AnalysisAnswer, DigestEntry, DigestRows, Finding, TemplateRow } from '../../types.ts';
+import { applyCaps } from './apply-caps.ts';
+import { CAP_STEPS, START_CAPS } from './size-caps.ts';
+
+export { MAX_ANSWER_BYTES };
 
 export interface FitOptions {
   detail: 'concise' | 'full';
@@ -25,10 +22,10 @@ export interface FitOptions {
   output?: Record<string, unknown>;
 }
 
-/** The upper limit of `max_bytes`. */
-export const MAX_ANSWER_BYTES = 40_000;
-/** Reserved for what is added later: the path of a report, or a mask that is longer than its secret. */
+/** Reserved for what is added later, such as the path of a report. */
 const MARGIN_BYTES = 200;
+/** The omission that counts all changes at first, and then those for which there was no room. */
+const CHANGES = 'changes';
 
 /**
  * Fits an analysis into `maxBytes`. Other parts shrink, the least valuable first (templates, nodes, events, further
@@ -36,43 +33,34 @@ const MARGIN_BYTES = 200;
  * how much, and which call shows it.
  */
 export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer {
-  const { digest } = analysis;
+  const { digest, omissions: given = [] } = analysis;
+  const { maxBytes } = options;
   const { wanted, wantedBytes } = wantedEntries(digest, options);
-  let caps = START_CAPS[options.detail];
-  for (const step of [{}, ...CAP_STEPS]) {
-    caps = tightenCaps(caps, step);
-    const { answer, omitted } = applyCaps(analysis, caps);
-    const answerWith = (filled: AnalysisAnswer): AnalysisAnswer => {
-      const count = (digest?.total ?? 0) - (filled.changes?.length ?? 0);
-      return addOmissions(
-        analysis,
-        { answer: filled, omitted: count > 0 ? [{ what: 'changes', count }, ...omitted] : omitted },
-        options,
-      );
-    };
-    const roomBytes = options.maxBytes - MARGIN_BYTES - jsonBytes(answerWith(answer));
-    if (roomBytes >= Math.min(wantedBytes, (options.maxBytes * caps.changesPercent) / 100))
-      return answerWith(digest ? addDigest(answer, digest, wanted, roomBytes) : answer);
-  }
-  const { answer } = applyCaps(analysis, caps);
-  const omissions = [{ what: 'most of the answer; raise max_bytes', see: fullCall(options) }];
-  const repeats = (analysis.omissions ?? []).filter(isRepeat).map((one) => completeCall(one, options));
-  const continued = { ...answer, omissions: [...repeats, ...omissions] };
-  if (jsonBytes(continued) <= options.maxBytes) return continued;
-  const short = { ...answer, omissions };
-  if (jsonBytes(short) <= options.maxBytes) return short;
-  // Only very long names get here. Drop the evidence and truncate the names.
-  return { ...short, findings: answer.findings.map(shortenNames) };
-}
-
-function addOmissions(
-  analysis: Analysis,
-  { answer, omitted }: ReturnType<typeof applyCaps>,
-  options: FitOptions,
-): AnalysisAnswer {
-  const given = (analysis.omissions ?? []).map((omission) => completeCall(omission, options));
-  const omissions = [...given, ...omitted.map((part) => toOmission(part, analysis, options))];
-  return omissions.length > 0 ? { ...answer, omissions } : answer;
+  const complete = (omission: Omission): Omission => completeCall(omission, options);
+  const usedBytes = (answer: AnalysisAnswer): number => jsonBytes(answer) + MARGIN_BYTES;
+  return fitToSize(maxBytes, {
+    caps: START_CAPS[options.detail],
+    reductions: CAP_STEPS,
+    build(caps, omitted): AnalysisAnswer {
+      omitted.count(CHANGES, digest?.total ?? 0);
+      const answer = applyCaps(analysis, caps, omitted);
+      return given.length > 0 ? { ...answer, omissions: given.map(complete) } : answer;
+    },
+    followUp: (what) => followUp(what, analysis, options),
+    measure: (answer, caps) =>
+      usedBytes(answer) + Math.min(wantedBytes, (maxBytes * caps.changesPercent) / 100),
+    fill: (answer) => (digest ? addDigest(answer, digest, wanted, maxBytes - usedBytes(answer)) : answer),
+    lastResorts(smallest) {
+      const most = { what: 'most of the answer; raise max_bytes', see: fullCall(options) };
+      const short = { ...smallest, omissions: [most] };
+      return [
+        { ...smallest, omissions: [...given.filter(isRepeat).map(complete), most] },
+        short,
+        // Only very long names get here. Drop the evidence and truncate the names.
+        { ...short, findings: short.findings.map(shortenNames) },
+      ];
+    },
+  });
 }
 
 function shortenNames(finding: Finding): Finding {
@@ -101,18 +89,18 @@ function isRepeat({ see }: Omission): boolean {
   return see?.tool === 'analyze_logs' && Object.keys(see.arguments).length === 0;
 }
 
-function toOmission({ what, count }: OmittedPart, analysis: Analysis, options: FitOptions): Omission {
+function followUp(what: string, analysis: Analysis, options: FitOptions): SuggestedCall {
   const { analysis_id } = analysis;
   switch (what) {
     case 'templates':
-      return { what, count, see: { tool: 'query_logs', arguments: { analysis_id, group_by: 'template' } } };
+      return { tool: 'query_logs', arguments: { analysis_id, group_by: 'template' } };
     case 'nodes':
     case 'files of nodes':
-      return { what, count, see: { tool: 'query_logs', arguments: { analysis_id, group_by: 'node' } } };
+      return { tool: 'query_logs', arguments: { analysis_id, group_by: 'node' } };
     case 'evidence lines':
-      return { what, count, see: evidenceCall(analysis, options) };
+      return evidenceCall(analysis, options);
     default:
-      return { what, count, see: fullCall(options) };
+      return fullCall(options);
   }
 }
 
@@ -120,7 +108,7 @@ function toOmission({ what, count }: OmittedPart, analysis: Analysis, options: F
 const MAX_QUERIED_NODES = 20;
 
 /** If the answer is already the full one, suggests a query for the lines. */
-function evidenceCall(analysis: Analysis, options: FitOptions): NonNullable<Omission['see']> {
+function evidenceCall(analysis: Analysis, options: FitOptions): SuggestedCall {
   const [first] = analysis.findings;
   if (options.detail === 'concise' || first === undefined) return fullCall(options);
   const args: Record<string, unknown> = { analysis_id: analysis.analysis_id };
@@ -132,7 +120,7 @@ function evidenceCall(analysis: Analysis, options: FitOptions): NonNullable<Omis
 }
 
 /** Suggests the largest answer, or a report if this is already the largest. */
-function fullCall({ call, detail, maxBytes }: FitOptions): NonNullable<Omission['see']> {
+function fullCall({ call, detail, maxBytes }: FitOptions): SuggestedCall {
   const largest = detail === 'full' && maxBytes >= MAX_ANSWER_BYTES;
   const room = largest
     ? { report_path: 'dsdebug-report.md' }
@@ -155,8 +143,12 @@ function wantedEntries(
 ): { wanted: DigestEntry[]; wantedBytes: number } {
   if (digest === undefined) return { wanted: [], wantedBytes: 0 };
   const { changes, otherLines } = digest;
+  const bytesOf = (entries: readonly DigestEntry[], others = {}): number => {
+    const rows = leadingRows(entries, maxBytes, ({ row }) => row);
+    return rows.length < entries.length ? Infinity : jsonBytes({ changes: rows, ...others });
+  };
   if (otherLines !== undefined) {
-    const completeBytes = jsonBytes({ changes: leadingRows(changes, maxBytes), other_lines: otherLines });
+    const completeBytes = bytesOf(changes, { other_lines: otherLines });
     if (completeBytes <= maxBytes * MAX_COMPLETE_SHARE)
       return { wanted: changes, wantedBytes: completeBytes };
   }
@@ -164,19 +156,7 @@ function wantedEntries(
   const wanted = changes.filter(
     ({ isProblem }) => isProblem || detail === 'full' || minor++ < MAX_MINOR_ROWS,
   );
-  return { wanted, wantedBytes: jsonBytes({ changes: leadingRows(wanted, maxBytes) }) };
-}
-
-/** The rows of some entries, up to the first that exceeds `maxBytes`. Later ones cannot be shown. */
-function leadingRows(entries: readonly DigestEntry[], maxBytes: number): ChangeRow[] {
-  const rows: ChangeRow[] = [];
-  let bytes = 0;
-  for (const entry of entries) {
-    if (bytes > maxBytes) break;
-    rows.push(entry.row);
-    bytes += jsonBytes(entry.row);
-  }
-  return rows;
+  return { wanted, wantedBytes: bytesOf(wanted) };
 }
 
 /**
@@ -191,23 +171,25 @@ function addDigest(
   roomBytes: number,
 ): AnalysisAnswer {
   const quotedBy = quotingFindings(answer.findings);
-  const shown: Pick<DigestEntry, 'row' | 'order'>[] = [];
-  let leftBytes = roomBytes - jsonBytes({ changes: [] });
-  for (const entry of wanted) {
+  const rows = leadingRows(wanted, roomBytes - jsonBytes({ changes: [] }), (entry) => {
     // A row with a count of 0 refers to the baseline, whose files may have the same names.
     const finding = entry.row.count > 0 ? quotedBy.get(placeOf(entry.row)) : undefined;
     const text = finding && !entry.isProblem ? shorten(entry.row.text, REMINDER_CHARS) : entry.row.text;
-    const row = { ...entry.row, text, ...(finding && { finding }) };
-    const bytes = jsonBytes(row) + 1;
-    if (bytes > leftBytes) break;
-    leftBytes -= bytes;
-    shown.push({ row, order: entry.order });
-  }
-  const changes = shown.sort((a, b) => a.order - b.order).map(({ row }) => row);
+    return { ...entry.row, text, ...(finding && { finding }) };
+  });
+  const changes = rows
+    .map((row, i) => ({ row, order: wanted[i]?.order ?? 0 }))
+    .sort((a, b) => a.order - b.order)
+    .map(({ row }) => row);
   const { otherLines: other_lines = [] } = digest;
-  const isComplete = shown.length === digest.total && jsonBytes({ other_lines }) <= leftBytes;
+  const count = digest.total - changes.length;
+  const leftBytes = roomBytes - jsonBytes({ changes }) - Math.min(1, changes.length);
+  const isComplete = count === 0 && jsonBytes({ other_lines }) <= leftBytes;
   const quoted = new Set(changes.map(placeOf));
-  const { verdict, analysis_id, root, templates, ...rest } = answer;
+  const { verdict, analysis_id, root, templates, omissions: before = [], ...rest } = answer;
+  const omissions = before.flatMap((one) =>
+    one.what !== CHANGES ? one : count > 0 ? { ...one, count } : [],
+  );
   return {
     verdict,
     analysis_id,
@@ -220,6 +202,7 @@ function addDigest(
       ...(templates.rare && { rare: templates.rare.map((row) => removeQuote(row, quoted)) }),
       ...(templates.surging && { surging: templates.surging.map((row) => removeQuote(row, quoted)) }),
     },
+    ...(omissions.length > 0 && { omissions }),
   };
 }
 

@@ -116,31 +116,3 @@ export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
   { nodes: 0, warnings: 0, quote: 100 },
   { changesPercent: 0 },
 ];
-
-/** The lower of each cap. */
-export function tightenCaps(caps: SizeCaps, step: Partial<SizeCaps>): SizeCaps {
-  const tightened = { ...caps };
-  if (step.minorFindings === false) tightened.minorFindings = false;
-  for (const name of COUNTS) tightened[name] = Math.min(caps[name], step[name] ?? caps[name]);
-  return tightened;
-}
-
-const COUNTS = [
-  'findings',
-  'evidence',
-  'minorEvidence',
-  'lowEvidence',
-  'quote',
-  'prose',
-  'recommendations',
-  'nextSteps',
-  'ruledOut',
-  'timeline',
-  'templates',
-  'nodes',
-  'nodeFiles',
-  'formats',
-  'warnings',
-  'peers',
-  'changesPercent',
-] as const satisfies readonly (keyof SizeCaps)[];
