@@ -1,13 +1,4 @@
-/** An option as Node's `parseArgs` defines it, plus its help text. */
-export interface OptionSpec {
-  type: 'string' | 'boolean';
-  multiple?: boolean;
-  /** Placeholder of the value on the help page. */
-  value?: string;
-  /** Makes the value optional; it then defaults to the first choice. */
-  choices?: readonly [string, ...string[]];
-  help: string;
-}
+import type { Flag, OptionSpec } from '../../common/safety/command-line.ts';
 
 /** The parsed arguments of a command. Options are named without their leading dashes. */
 export interface CommandInput {
@@ -39,7 +30,7 @@ export interface CommandSpec {
   summary: string;
   /** What follows the name on the usage line. */
   usage: string;
-  options: Readonly<Record<string, OptionSpec>>;
+  options: Readonly<Record<string, OptionSpec | Flag>>;
   /** The placeholders of the tool parameters that are given without an option: `{ path: 'FILE' }`. */
   operands?: Readonly<Record<string, string>>;
   /** Returns the exit status: 0 done, 1 findings at or above `--fail-on`, 2 unusable arguments or input. */

@@ -20,7 +20,7 @@ import { checkMemory } from '../../memory/health-check.ts';
 import { loadDriver } from '../../memory/store/load-driver.ts';
 import { defineCommand } from './define-command.ts';
 import { packageVersion } from './help.ts';
-import { SOURCE_OPTION } from './options.ts';
+import { SOURCE_OPTION } from './serve.ts';
 
 export const command = defineCommand({
   name: 'doctor',

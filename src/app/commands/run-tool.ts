@@ -1,22 +1,30 @@
-import { commandStyle } from '../../common/safety/command-line.ts';
+import type { z } from 'zod';
+import { flagsOf } from '../../common/flags.ts';
+import { commandLine } from '../../common/safety/command-line.ts';
+import { PLAIN_STYLE, type SuggestedCall } from '../../common/safety/markup.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
-import { callTool, type ToolAnswer } from '../tools/call-tool.ts';
+import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
+import { TOOLS } from '../tools/index.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
+import { type RawArguments, readArguments } from './tool-options.ts';
 import { inCommandLineTerms } from './translate.ts';
 
 /**
- * Runs a tool without a time budget or folder restrictions. Prints the Markdown, or the structured answer with
- * `--json`. Returns undefined after printing an error to stderr.
+ * Runs a tool with the arguments that its flags set, without a time budget or folder restrictions. Prints the Markdown,
+ * or the structured answer with `--json`. Returns undefined after printing an error to stderr.
+ * @param own the arguments that the command reads itself, such as operands; they replace those of the flags
  */
-export async function runTool(
-  tool: ToolSpec,
-  args: Record<string, unknown>,
+export async function runTool<Input extends z.ZodObject, Output extends z.ZodObject>(
+  tool: ToolSpec<Input, Output>,
+  own: RawArguments<NoInfer<Input>>,
   input: CommandInput,
   terminal: Terminal,
   extra: Pick<ToolContext, 'sources' | 'signal'> = {},
-): Promise<ToolAnswer | undefined> {
+): Promise<z.output<Output> | undefined> {
+  const args = { ...readArguments(tool, input), ...own };
+  const readPaths = sanitize(pathArguments(args));
   const progress = await startProgress(terminal);
   const context = {
     analyses: createAnalysisStore(),
@@ -25,7 +33,8 @@ export async function runTool(
     ...extra,
   };
   const outcome = await callTool(tool, args, context, {
-    ...commandStyle(sanitize(pathArguments(args))),
+    ...PLAIN_STYLE,
+    call: (call) => suggestedCommand(call, readPaths),
     advice: (text) => inCommandLineTerms(text, input),
   });
   progress.stop();
@@ -36,7 +45,13 @@ export async function runTool(
   const { data, text } = outcome.answer;
   if (input.flag('json')) terminal.out(`${JSON.stringify(data, null, terminal.color ? 2 : 0)}\n`);
   else terminal.out(`${terminal.color ? await colorMarkdown(text) : text}\n`);
-  return outcome.answer;
+  return data;
+}
+
+/** A call of any tool as a shell command. */
+export function suggestedCommand(call: SuggestedCall, readPaths: readonly string[]): string {
+  const tool = TOOLS.find(({ name }) => name === call.tool);
+  return commandLine(call, tool ? flagsOf(tool.input) : {}, readPaths);
 }
 
 function pathArguments({ paths }: Record<string, unknown>): string[] {

@@ -1,5 +1,11 @@
+import type { OptionSpec } from '../../common/safety/command-line.ts';
 import { defineCommand } from './define-command.ts';
-import { SOURCE_OPTION } from './options.ts';
+
+export const SOURCE_OPTION: OptionSpec = {
+  type: 'string',
+  value: 'NAME=KIND:URL',
+  help: 'Define a source of telemetry, in addition to those in DSDEBUG_SOURCES; may be repeated',
+};
 
 export const command = defineCommand({
   name: 'serve',

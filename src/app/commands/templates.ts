@@ -2,10 +2,10 @@ import { sanitizeLine } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { findFiles } from '../../logs/find-files.ts';
+import { checkTimezone } from '../../logs/parse-time.ts';
 import { readEvents } from '../../logs/read-events.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { type CommandInput, defineCommand, type Terminal } from './define-command.ts';
-import { TIMEZONE_OPTION } from './options.ts';
 import { inCommandLineTerms } from './translate.ts';
 
 const ROWS_PER_WRITE = 5000;
@@ -16,11 +16,15 @@ export const command = defineCommand({
   usage: 'FILE [--jsonl]',
   options: {
     jsonl: { type: 'boolean', help: 'Print one JSON object per log line: {line, template_id, template}' },
-    timezone: TIMEZONE_OPTION,
+    timezone: {
+      type: 'string',
+      value: 'ZONE',
+      help: 'Time zone of timestamps that have none (default: UTC)',
+    },
   },
   async run(input, terminal) {
     if (input.positionals.length === 0) throw new UserError('no file given. Usage: dsdebug templates FILE');
-    await checkTimezoneOption(input);
+    checkTimezoneOption(input);
     const { files, warnings } = await findFiles(input.positionals, { baseFolder: process.cwd() });
     for (const warning of warnings) terminal.err(`dsdebug: ${warning}\n`);
     const miner = new TemplateMiner();
@@ -38,12 +42,9 @@ export const command = defineCommand({
 });
 
 /** Templates do not depend on the time zone, but an invalid one is an error as in the other commands. */
-async function checkTimezoneOption(input: CommandInput): Promise<void> {
-  const timezone = input.text('timezone');
-  if (timezone === undefined) return;
-  const { checkTimezone } = await import('../../logs/parse-time.ts');
+function checkTimezoneOption(input: CommandInput): void {
   try {
-    checkTimezone(timezone);
+    checkTimezone(input.text('timezone'));
   } catch (error) {
     throw error instanceof UserError ? new UserError(inCommandLineTerms(error.message, input)) : error;
   }

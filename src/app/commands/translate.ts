@@ -1,6 +1,6 @@
 /** Translates the tool names and parameters in a message to those of the command that is running. */
 
-import { COMMAND_OF_TOOL, optionName } from '../../common/safety/command-line.ts';
+import { COMMAND_OF_TOOL, findFlag } from '../../common/safety/command-line.ts';
 import type { CommandInput, CommandSpec } from './define-command.ts';
 
 /**
@@ -8,10 +8,14 @@ import type { CommandInput, CommandSpec } from './define-command.ts';
  * (`around.before`) has its own flag or that of its parent. Undefined if the command cannot set it.
  */
 export function parameterFlag(parameter: string, command: CommandSpec): string | undefined {
-  const [parent = '', ...nested] = parameter.split('.');
-  const has = (option: string): boolean => Object.hasOwn(command.options, option);
-  const option = [optionName(parent), parent].find(has);
-  if (option !== undefined) return `--${nested.find(has) ?? option}`;
+  const [parent = ''] = parameter.split('.');
+  const named = parent.replaceAll('_', '-');
+  const { options } = command;
+  const option =
+    findFlag(options, parameter)?.name ??
+    findFlag(options, parent)?.name ??
+    (Object.hasOwn(options, named) ? named : undefined);
+  if (option !== undefined) return `--${option}`;
   return new Map(Object.entries(command.operands ?? {})).get(parent);
 }
 

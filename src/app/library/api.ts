@@ -189,6 +189,5 @@ async function invoke<Input extends z.ZodObject, Output extends z.ZodObject>(
   });
   signal?.throwIfAborted();
   if (!outcome.ok) throw outcome.unexpected ?? new UserError(outcome.message);
-  // `ToolSpec` ties the handler's data to `Output`; `callTool` only masks it and omits empty values.
-  return outcome.answer.data as z.output<Output>;
+  return outcome.answer.data;
 }

@@ -1,3 +1,4 @@
+import type { z } from 'zod';
 import { type FolderStatus, HOW_TO_ALLOW } from '../../common/safety/allowed-paths.ts';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
@@ -14,29 +15,30 @@ const MAX_ERROR_BYTES = 1900;
 const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
 
 /** A sanitized answer: `data` becomes structuredContent, and `text` is its Markdown form. */
-export interface ToolAnswer {
-  data: object;
+export interface ToolAnswer<Data = object> {
+  data: Data;
   text: string;
   /** The file that the call wrote. */
   written?: string;
 }
 
 /** An answer or an error message for the caller. `unexpected` is set if the error is a bug in this program. */
-export type ToolOutcome =
-  | { ok: true; answer: ToolAnswer }
+export type ToolOutcome<Data = object> =
+  | { ok: true; answer: ToolAnswer<Data> }
   | { ok: false; message: string; unexpected?: unknown };
 
 /** Runs one tool: checks the arguments, calls the handler, sanitizes the answer and renders it. Never throws. */
-export async function callTool(
-  tool: ToolSpec,
+export async function callTool<Output extends z.ZodObject>(
+  tool: ToolSpec<z.ZodObject, Output>,
   args: unknown,
   context: ToolContext,
   style: MarkdownStyle = PLAIN_STYLE,
-): Promise<ToolOutcome> {
+): Promise<ToolOutcome<z.output<Output>>> {
   try {
     const result = await tool.handler(parseInput(tool, args), context);
     const safe = sanitize(result.data);
-    const data = dropEmpty(safe);
+    // `ToolSpec` ties the handler's data to `Output`; it was only masked, and loses only empty values here.
+    const data = dropEmpty(safe) as z.output<Output> | undefined;
     if (typeof data !== 'object' || data === null) throw new Error(`${tool.name} returned an empty answer`);
     const styled = mapStrings(safe, (text, field) => (ADVICE_FIELD.test(field) ? style.advice(text) : text));
     // Adjacent fields could spell a tag, so the text is cleaned. Masking it again could remove a shell quote.

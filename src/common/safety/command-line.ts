@@ -1,6 +1,6 @@
 /** Writes tool calls as shell commands, quoted so that no name from a log can add to them. */
 
-import { type MarkdownStyle, PLAIN_STYLE, type SuggestedCall } from './markup.ts';
+import { PLAIN_STYLE, type SuggestedCall } from './markup.ts';
 
 /** An option as Node's `parseArgs` defines it, plus its help text. */
 export interface OptionSpec {
@@ -38,26 +38,19 @@ export const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
   ),
 ]);
 
-/** Options whose names differ from their parameters by more than dashes. */
-const RENAMED: ReadonlyMap<string, string> = new Map([
-  ['paths', 'logs'],
-  ['baseline_paths', 'baseline'],
-  ['output_path', 'output'],
-  ['report_path', 'report'],
-  ['alternatives', 'alternative'],
-  ['symptoms', 'symptom'],
-  ['links', 'link'],
-  ['thresholds', 'threshold'],
-]);
-
-/** The usual option of a parameter, without the leading dashes. */
+/** The usual option of a parameter, without the leading dashes: `max-bytes`, or `report` for `report_path`. */
 export function optionName(parameter: string): string {
-  return RENAMED.get(parameter) ?? parameter.replaceAll('_', '-');
+  return parameter.replace(/_paths?$/, '').replaceAll('_', '-');
 }
 
-/** The inverse of `optionName`. */
-export function parameterName(option: string): string {
-  return [...RENAMED].find(([, renamed]) => renamed === option)?.[0] ?? option.replaceAll('-', '_');
+/** The flag that sets an argument, and its name. */
+export function findFlag(
+  options: Readonly<Record<string, OptionSpec | Flag>>,
+  argument: string,
+): (Flag & { name: string }) | undefined {
+  for (const [name, option] of Object.entries(options))
+    if ('argument' in option && option.argument === argument) return { ...option, name };
+  return undefined;
 }
 
 /** A tool's name, or a parameter of `analyze_logs` in double quotes. */
@@ -72,37 +65,23 @@ export function inPlainTerms(text: string): string {
   });
 }
 
-/** Parameters whose option is given once for each value, because a value may contain commas. */
-export const REPEATED_PARAMETERS: ReadonlySet<string> = new Set([
-  'exclude',
-  'where',
-  'baseline_paths',
-  'alternatives',
-  'thresholds',
-  'series',
-]);
-
 /**
- * The style that shows suggested calls as POSIX shell commands. An analysis id is replaced by the `paths` that were
- * read, if they are known, because rebuilding the analysis takes longer than most queries.
+ * A suggested call as a POSIX shell command. An analysis id is replaced by the paths that were read, if they are
+ * known, because rebuilding the analysis takes longer than most queries.
+ * @param flags those of the tool that is called
  */
-export function commandStyle(paths: readonly string[]): MarkdownStyle {
-  return { ...PLAIN_STYLE, call: (call) => commandLine(call, paths) };
-}
-
-/** A suggested call as a POSIX shell command. */
-export function commandLine(call: SuggestedCall, readPaths: readonly string[]): string {
+export function commandLine(call: SuggestedCall, flags: Flags, readPaths: readonly string[]): string {
   const command = COMMAND_OF_TOOL.get(call.tool);
   if (command === undefined) return PLAIN_STYLE.call(call);
   const { analysis_id, paths, path, id, ids, ...options } = call.arguments;
   if ((paths ?? path ?? readPaths[0]) === undefined) options.analysis_id = analysis_id;
-  const flags = Object.entries(options).flatMap(([name, value]) => optionWords(name, value));
+  const settings = Object.entries(options).flatMap(([name, value]) => optionWords(flags, name, value));
   const isMemory = command.startsWith('memory');
   const operands = isMemory ? toStrings(ids ?? id) : toStrings(paths ?? path ?? readPaths).map(pathOperand);
   const words =
     isMemory && operands.some((operand) => operand.startsWith('-'))
-      ? [...flags, '--', ...operands.map(shellQuote)]
-      : [...operands.map(shellQuote), ...flags];
+      ? [...settings, '--', ...operands.map(shellQuote)]
+      : [...operands.map(shellQuote), ...settings];
   return ['dsdebug', command, ...words].join(' ');
 }
 
@@ -112,21 +91,23 @@ function pathOperand(path: string): string {
 }
 
 /** The quoted words that set one parameter. */
-function optionWords(parameter: string, value: unknown): string[] {
-  const values = parameter === 'initial_value' ? toStrings(JSON.stringify(value)) : toStrings(value);
-  if (values.length === 0) return [];
-  if (parameter === 'around' && isObject(value)) {
-    const { file, line, before, after } = value;
+function optionWords(flags: Flags, parameter: string, value: unknown): string[] {
+  const { name = optionName(parameter), form, type = 'boolean' } = findFlag(flags, parameter) ?? {};
+  if (form === 'single' && isObject(value)) {
+    const members = Object.entries(value).map(([key, member]) => [`${parameter}.${key}`, member] as const);
+    const joined = members.filter(([path]) => findFlag(flags, path) === undefined);
+    const separate = members.filter((member) => !joined.includes(member));
     return [
-      ...optionWords('around', `${file}:${line}`),
-      ...optionWords('before', before),
-      ...optionWords('after', after),
+      ...optionWords(flags, parameter, joined.map(([, member]) => member).join(':')),
+      ...separate.flatMap(([path, member]) => optionWords(flags, path, member)),
     ];
   }
-  const option = shellQuote(`--${optionName(parameter)}`);
-  if (REPEATED_PARAMETERS.has(parameter)) return values.map((each) => `${option}=${shellQuote(each)}`);
+  const values = toStrings(form === 'json' ? JSON.stringify(value) : value);
+  if (values.length === 0) return [];
+  const option = shellQuote(`--${name}`);
+  if (form === 'repeated') return values.map((each) => `${option}=${shellQuote(each)}`);
+  if (type === 'boolean' && typeof value === 'boolean') return value ? [option] : [];
   const text = values.join(',');
-  if (value === true && parameter !== 'initial_value') return [option];
   return text.startsWith('-') ? [`${option}=${shellQuote(text)}`] : [option, shellQuote(text)];
 }
 

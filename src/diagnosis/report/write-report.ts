@@ -1,12 +1,15 @@
 import { extname } from 'node:path';
+import { flagsOf } from '../../common/flags.ts';
 import type { RunContext } from '../../common/run-context.ts';
-import { commandLine } from '../../common/safety/command-line.ts';
+import { commandLine, type Flags } from '../../common/safety/command-line.ts';
 import { writeOutput } from '../../common/safety/output-file.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
+import { queryLogsInput } from '../../logs/query/arguments.ts';
 import { renderHtmlPage } from '../../pages/html.ts';
 import { renderMarkdownPage } from '../../pages/markdown.ts';
+import { reconstructTraceInput } from '../../traces/arguments.ts';
 import type { KeptAnalysis } from '../analysis-store.ts';
 import { fitSize } from '../answer/size/fit-size.ts';
 import type { AnalysisAnswer, Finding, NextStep } from '../types.ts';
@@ -42,6 +45,12 @@ function withMatchedWords(answer: AnalysisAnswer, originals: readonly Finding[])
   return { ...answer, findings };
 }
 
+/** The flags of the tools whose next steps have more arguments than `paths`. */
+const STEP_FLAGS: Readonly<Record<string, Flags>> = {
+  query_logs: flagsOf(queryLogsInput),
+  reconstruct_trace: flagsOf(reconstructTraceInput),
+};
+
 /** Commands name the logs, not the analysis, and so still work when its id has expired. */
 async function commandsFor(
   call: KeptAnalysis['call'],
@@ -51,6 +60,8 @@ async function commandsFor(
   if (given.some((path) => streamName(path) !== undefined)) return undefined;
   const paths = sanitize(await Promise.all(given.map((path) => absolutePattern(path, baseFolder))));
   const { timezone, date_order } = call;
-  return ({ tool, arguments: own }: NextStep) =>
-    commandLine({ tool, arguments: tool === 'query_logs' ? { ...own, timezone, date_order } : own }, paths);
+  return ({ tool, arguments: own }: NextStep) => {
+    const step = { tool, arguments: tool === 'query_logs' ? { ...own, timezone, date_order } : own };
+    return commandLine(step, STEP_FLAGS[tool] ?? {}, paths);
+  };
 }

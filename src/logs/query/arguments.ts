@@ -88,7 +88,7 @@ export const queryLogsInput = z.strictObject({
     .enum(['records', 'lines'])
     .describe('Default records; lines is one short string per record, repeats folded (xN)')
     .optional()
-    .register(flag, { help: 'With lines, show one short line for each record and fold repeats' }),
+    .register(flag, { help: 'By default records; lines shows one short line for each and folds repeats' }),
   limit: z.int().min(1).max(500).default(50).describe('Maximum rows'),
   cursor: z
     .string()

@@ -1,5 +1,6 @@
 /** The page of `reconstruct_trace`: one trace, or the overview of many. */
 
+import { flagsOf } from '../../common/flags.ts';
 import { counted } from '../../common/plural.ts';
 import { commandLine, inPlainTerms } from '../../common/safety/command-line.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
@@ -7,6 +8,7 @@ import { absolutePattern } from '../../input/files/collect-paths.ts';
 import { streamName } from '../../input/files/open-inputs.ts';
 import { type Block, type Detail, type PageDocument, section, type Text } from '../../pages/document.ts';
 import type { TraceAnswer, TraceRow } from '../answer.ts';
+import { reconstructTraceInput } from '../arguments.ts';
 import type { Flows } from '../flows.ts';
 import { loadAnnotations } from '../load-annotations.ts';
 import type { TraceContext } from '../load-traces.ts';
@@ -171,8 +173,9 @@ async function commandsFor({ paths, timezone }: Input, baseFolder: string): Prom
   const absolute = await Promise.all(
     paths.map((path) => (streamName(path) === undefined ? absolutePattern(path, baseFolder) : 'FILE')),
   );
+  const flags = flagsOf(reconstructTraceInput);
   return (id) => {
     const options = sanitize({ paths: absolute, trace_id: id, timezone, visualize: 'html' });
-    return commandLine({ tool: 'reconstruct_trace', arguments: options }, []);
+    return commandLine({ tool: 'reconstruct_trace', arguments: options }, flags, []);
   };
 }

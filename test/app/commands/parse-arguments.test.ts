@@ -8,7 +8,7 @@ const command = defineCommand({
   summary: 'A command for these tests',
   usage: '--logs GLOB...',
   options: {
-    logs: { type: 'string', multiple: true, value: 'GLOB', help: 'Files' },
+    logs: { type: 'string', value: 'GLOB', help: 'Files' },
     'fail-on': { type: 'string', value: 'SEVERITY', help: 'When to fail' },
     draw: { type: 'string', value: '[KIND]', choices: ['tree', 'html'], help: 'A picture' },
     json: { type: 'boolean', help: 'JSON' },

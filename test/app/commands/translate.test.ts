@@ -3,11 +3,11 @@ import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { parseArguments } from '../../../src/app/commands/parse-arguments.ts';
 import { command as query } from '../../../src/app/commands/query.ts';
-import { commandStyle } from '../../../src/common/safety/command-line.ts';
+import { suggestedCommand } from '../../../src/app/commands/run-tool.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const commandOf = (tool: string, args: Record<string, unknown>) =>
-  commandStyle(['logs/', 'my logs']).call({ tool, arguments: args });
+  suggestedCommand({ tool, arguments: args }, ['logs/', 'my logs']);
 
 /** The arguments that `sh` passes to the program for each command line. */
 function runInShell(lines: readonly string[]): string[][] {
@@ -54,6 +54,9 @@ describe('a suggested call', () => {
       'memory get mem-1 --offset 12000 --history',
     ],
     ['memory_get', { ids: ['mem-1', '--json'], history: true }, 'memory get --history -- mem-1 --json'],
+    ['check_history', { path: 'h', partition: true, wfr_keys: false }, 'check-history h --partition true'],
+    ['match_failure_pattern', { paths: [], symptoms: 'slow' }, 'match --symptoms slow'],
+    ['memory_create', { symptoms: ['a, b', 'c'] }, "memory create --symptom='a, b' --symptom=c"],
     ['memory_search', { module: 'src/a' }, 'memory search --module src/a'],
     [
       'check_history',
