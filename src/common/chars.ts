@@ -1,6 +1,8 @@
 // Character codes, and the small scans that all parsers share.
 
 export const TAB = 9;
+export const NEWLINE = 10;
+export const CARRIAGE_RETURN = 13;
 export const SPACE = 32;
 export const EXCLAMATION = 33;
 export const QUOTE = 34;

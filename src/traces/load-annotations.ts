@@ -1,6 +1,6 @@
 import { groupBy } from '../common/collections.ts';
+import type { JsonObject } from '../common/json.ts';
 import type { LoadedTraces, TraceContext } from './load-traces.ts';
-import type { JsonObject } from './readers/json.ts';
 import type { TraceRecord } from './readers/log-records.ts';
 import { readJsonSpans, type SpanInspector } from './readers/read-json-spans.ts';
 import {

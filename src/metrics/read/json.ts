@@ -1,27 +1,47 @@
-import { StringDecoder } from 'node:string_decoder';
 import { counted } from '../../common/plural.ts';
-import { type JsonVisitor, JsonWalker, MAX_VALUE_CHARS } from './json-walker.ts';
+import { JsonReader } from '../../input/json/reader.ts';
+import type { JsonFault, JsonVisitor } from '../../input/json/visitor.ts';
 import type { MetricsFile } from './metrics-file.ts';
+import { plainNumber } from './numbers.ts';
 
 /** A line that starts a document. Reading recovers there if the previous one broke off. */
-const DOCUMENT_START = /\n(?=\{ ?"(?:resourceMetrics|resource_metrics|status)")/;
+const DOCUMENT_START = /^\{ ?"(?:resourceMetrics|resource_metrics|status)"/;
+const MAX_VALUE_MB = 64;
+/** The faults that lose data. */
+const LOSSES: readonly JsonFault[] = ['scalar', 'container', 'cut', 'truncated'];
 
-/** Streams one JSON document, or one per line, to a visitor. */
-export async function readJson(input: MetricsFile, visitor: JsonVisitor & { end(): void }): Promise<void> {
-  const walker = new JsonWalker(visitor);
-  const decoder = new StringDecoder('utf8');
-  const isComplete = await input.readChunks((chunk) => {
-    for (const [i, text] of decoder.write(chunk).split(DOCUMENT_START).entries()) {
-      if (i > 0) walker.endDocument();
-      walker.push(text);
-    }
-  });
-  walker.endDocument();
-  if (walker.broken > 0 && isComplete) {
+/** Reads one JSON format of metrics. A place is its name for an object or array, and documents are in place ''. */
+export interface JsonFormat extends Pick<JsonVisitor<string>, 'enter' | 'value' | 'leave'> {
+  end(): void;
+}
+
+/** Streams one JSON document, or one per line, to the reader of its format. */
+export async function readJson(input: MetricsFile, format: JsonFormat): Promise<void> {
+  let broken = 0;
+  const reader = new JsonReader<string>(
+    {
+      root: '',
+      enter: format.enter.bind(format),
+      value: format.value.bind(format),
+      leave: format.leave.bind(format),
+      fault: (_, fault) => {
+        if (LOSSES.includes(fault)) broken++;
+      },
+    },
+    { maxValueBytes: MAX_VALUE_MB * 2 ** 20, documentStart: DOCUMENT_START },
+  );
+  const isComplete = await input.readChunks((chunk) => reader.push(chunk));
+  reader.end();
+  if (broken > 0 && isComplete) {
     input.warn(
-      `skipped ${counted(walker.broken, 'part')} of the JSON: cut off, malformed or over ${MAX_VALUE_CHARS / 2 ** 20} MB`,
+      `skipped ${counted(broken, 'part')} of the JSON: cut off, malformed or over ${MAX_VALUE_MB} MB`,
     );
     input.run.isPartial = true;
   }
-  visitor.end();
+  format.end();
+}
+
+/** A JSON number, or a number in a string; else NaN. */
+export function numberOf(value: unknown): number {
+  return typeof value === 'number' ? value : typeof value === 'string' ? plainNumber(value) : Number.NaN;
 }

@@ -1,12 +1,11 @@
+import { elementsOf, type JsonObject, membersOf } from '../../common/json.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Series } from '../series.ts';
-import { elementsOf, type JsonVisitor, membersOf, numberOf } from './json-walker.ts';
+import { type JsonFormat, numberOf } from './json.ts';
 import { formatLabels, isOwnerKey, type Labels, ownerOf } from './labels.ts';
 import { type MetricsFile, NameCache } from './metrics-file.ts';
 import type { Track } from './series-store.ts';
 import { parseUnit } from './units.ts';
-
-type Members = Readonly<Record<string, unknown>>;
 
 const TYPES = ['gauge', 'sum', 'histogram', 'exponentialHistogram', 'summary'] as const;
 /** Resource attributes that describe the runtime. They neither tell series apart nor help to group them. */
@@ -26,7 +25,7 @@ const LISTS = new Map([
 type Tracks = Map<string, Track | undefined>;
 
 /** Reads OTLP metrics in their JSON encoding. Keys may be in camel case or snake case. */
-export class OtlpExport implements JsonVisitor {
+export class OtlpExport implements JsonFormat {
   readonly #input: MetricsFile;
   readonly #tracks = new NameCache<Tracks>();
   #resource: Labels | undefined;
@@ -71,7 +70,7 @@ export class OtlpExport implements JsonVisitor {
     for (const metric of this.#waiting.splice(0)) this.#readMetric(membersOf(metric));
   }
 
-  #readMetric(metric: Members): void {
+  #readMetric(metric: JsonObject): void {
     const { name } = metric;
     const type = TYPES.find((one) => field(metric, one) !== undefined);
     if (typeof name !== 'string' || type === undefined) return;
@@ -120,7 +119,7 @@ export class OtlpExport implements JsonVisitor {
 type Add = (suffix: string, kind: Series['kind'], value: number, label?: readonly [string, string]) => void;
 
 /** Adds a histogram or summary in the shape that Prometheus gives it. */
-function readDistribution(point: Members, kind: Series['kind'], add: Add): void {
+function readDistribution(point: JsonObject, kind: Series['kind'], add: Add): void {
   // The encoding omits fields that are zero.
   const count = numberOf(point.count ?? 0);
   add('_count', kind, count);
@@ -137,7 +136,7 @@ function readDistribution(point: Members, kind: Series['kind'], add: Add): void 
 
 const snakeCase = new Map<string, string>();
 
-function field(members: Members, name: string): unknown {
+function field(members: JsonObject, name: string): unknown {
   if (members[name] !== undefined) return members[name];
   if (!snakeCase.has(name))
     snakeCase.set(
@@ -148,7 +147,7 @@ function field(members: Members, name: string): unknown {
 }
 
 /** The attributes that have a string, number or boolean. */
-function attributesOf({ attributes }: Members): Labels {
+function attributesOf({ attributes }: JsonObject): Labels {
   const labels = new Map<string, string>();
   for (const { key, value } of elementsOf(attributes).map(membersOf)) {
     const [content] = Object.values(membersOf(value));

@@ -1,6 +1,8 @@
+import { elementsOf, membersOf } from '../../common/json.ts';
 import { UserError } from '../../common/user-error.ts';
+import { ELEMENT } from '../../input/json/visitor.ts';
 import { epochToMs } from '../../logs/times/epoch.ts';
-import { ELEMENT, elementsOf, type JsonVisitor, membersOf, numberOf } from './json-walker.ts';
+import { type JsonFormat, numberOf } from './json.ts';
 import type { MetricsFile } from './metrics-file.ts';
 import { kindOfName } from './prometheus-text.ts';
 import type { Track } from './series-store.ts';
@@ -10,7 +12,7 @@ const MAX_MESSAGE_CHARS = 300;
 const MAX_SERVER_WARNINGS = 5;
 
 /** Reads the answers of Prometheus's range and instant queries, also without their `status` and `data` wrappers. */
-export class PrometheusAnswer implements JsonVisitor {
+export class PrometheusAnswer implements JsonFormat {
   readonly #input: MetricsFile;
   #error: string | undefined;
   #labels: Map<string, string> | undefined;

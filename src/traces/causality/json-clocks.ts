@@ -1,6 +1,6 @@
+import { asString, isObject, type JsonObject, parseJson } from '../../common/json.ts';
 import { counted, countedOf, plural } from '../../common/plural.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { asString, isObject, type JsonObject, parseJson } from '../readers/json.ts';
 import { resolveService } from '../readers/log-records.ts';
 import { type ClockEvent, dropSnapshots, type Execution, toClock } from './vector-clock.ts';
 

@@ -1,4 +1,4 @@
-import { asNumber, isObject, parseJson } from '../readers/json.ts';
+import { asNumber, isObject, parseJson } from '../../common/json.ts';
 
 export interface ClockEvent {
   host: string;

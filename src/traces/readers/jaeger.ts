@@ -1,12 +1,6 @@
+import { asNumber, asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
 import { detectOtherUnit, noAttributes, readAttributes } from './span-fields.ts';
-
-/** The fields read from a Jaeger span, apart from tag names. */
-export const JAEGER_FIELDS = [
-  ...['traceID', 'spanID', 'parentSpanID', 'operationName', 'references', 'refType', 'startTime', 'duration'],
-  ...['processID', 'process', 'serviceName', 'tags', 'tag', 'logs', 'fields', 'message'],
-];
 
 export function isJaegerSpan(value: JsonObject): boolean {
   return 'spanID' in value && ('startTime' in value || 'operationName' in value);

@@ -1,5 +1,5 @@
+import { asString } from '../../common/json.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
-import { asString } from './json.ts';
 import { resolveService } from './log-records.ts';
 
 /** Records of further messages are only counted. */

@@ -1,3 +1,4 @@
+import { asNumber, asString, isObject } from '../../common/json.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
@@ -6,7 +7,6 @@ import { eventsOfText } from '../../logs/read-events.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { normalizeId } from '../span.ts';
 import { Interner } from '../span-store.ts';
-import { asNumber, asString, isObject } from './json.ts';
 import { findTraceIds } from './trace-ids.ts';
 
 /** Further records with trace ids are only counted. */

@@ -1,23 +1,6 @@
+import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type ServiceName, type Span } from '../span.ts';
-import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
 import { detectOtherUnit, nanosToMicros, parseSpanKind, readAttributes } from './span-fields.ts';
-
-/** The fields read from an OTLP span, apart from attribute names. */
-export const OTLP_FIELDS = [
-  ...[
-    'traceId',
-    'trace_id',
-    'spanId',
-    'span_id',
-    'parentSpanId',
-    'parent_span_id',
-    'name',
-    'kind',
-    'timestamp',
-  ],
-  ...['startTimeUnixNano', 'start_time_unix_nano', 'endTimeUnixNano', 'end_time_unix_nano'],
-  ...['attributes', 'status', 'code', 'message', 'events', 'links'],
-];
 
 /** A time before the year 2000 is probably in another unit. */
 const PLAUSIBLE_US = 946_684_800e6;
@@ -52,7 +35,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     }
   }
   const known = readAttributes(value.attributes);
-  const status = isObject(value.status) ? value.status : {};
+  const status = membersOf(value.status);
   const failed = hasStatus(status.code, 2, 'error');
   const message = failed ? (asString(status.message) ?? known.message) : known.message;
   const links = readLinks(value.links, traceId);

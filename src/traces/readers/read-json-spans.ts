@@ -1,16 +1,15 @@
+import { asString, isObject, type JsonObject } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
-import { isJaegerSpan, JAEGER_FIELDS, readJaegerSpan, readProcesses } from './jaeger.ts';
-import { asString, isObject, type JsonObject } from './json.ts';
-import { JsonSplitter } from './json-splitter.ts';
-import { isOtlpSpan, OTLP_FIELDS, readOtlpSpan, readResource } from './otlp.ts';
-import { ATTRIBUTE_NAMES } from './span-fields.ts';
+import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
+import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
 import type { SpanLayout } from './span-layout.ts';
-import { hasSpanOnlyFields, isLogDocument, isSpanDocument, LOG_FIELDS, unwrapHits } from './span-layout.ts';
-import { isZipkinSpan, readZipkinSpan, ZIPKIN_FIELDS } from './zipkin.ts';
+import { hasSpanOnlyFields, isLogDocument, isSpanDocument, unwrapHits } from './span-layout.ts';
+import { SpanSplitter } from './span-splitter.ts';
+import { isZipkinSpan, readZipkinSpan } from './zipkin.ts';
 
 export interface SpanFileReport {
   spans: number;
@@ -23,7 +22,7 @@ export interface SpanFileReport {
   warnings: string[];
 }
 
-/** Receives some spans with all their fields. */
+/** Receives the JSON of some spans. */
 export interface SpanInspector {
   wants(span: Span): boolean;
   add(span: Span, value: JsonObject, format: string): void;
@@ -40,17 +39,6 @@ interface ReadOptions {
 }
 
 const MAX_MESSAGE_CHARS = 200;
-
-/** The fields read in any span format, and those of Elasticsearch's wrapper. */
-const NAMES = new Set([
-  ...OTLP_FIELDS,
-  ...JAEGER_FIELDS,
-  ...ZIPKIN_FIELDS,
-  ...ATTRIBUTE_NAMES,
-  ...LOG_FIELDS,
-  '_source',
-  'hits',
-]);
 
 /**
  * Streams the spans of a JSON file into the sink. Reads OTLP, Jaeger and Zipkin exports, as one document or JSON
@@ -105,22 +93,15 @@ export async function readJsonSpans(
     else if (hadSpans) report.hasLogs ||= isLogDocument(document);
     else addDocument(document);
   };
-  const splitter = new JsonSplitter(
+  const splitter = new SpanSplitter(
     {
       element: layout === 'bare' ? addDocument : addSpan,
-      needsAllFields:
-        inspector &&
-        ((value) =>
-          unwrapHits(value).some((one) => {
-            const span = isObject(one) ? readSpan(one, () => {})?.span : undefined;
-            return span !== undefined && inspector.wants(span);
-          })),
       open: () => {
         depth += 1;
         return sink.open();
       },
       close: (mark, envelope, hadSpans) => {
-        const document = isObject(envelope) ? envelope : {};
+        const document = envelope ?? {};
         depth -= 1;
         report.hasSpanLists ||= hadSpans;
         if (depth === 0 && envelope !== undefined) endDocument(document, hadSpans);
@@ -129,7 +110,6 @@ export async function readJsonSpans(
       },
     },
     layout === 'bare',
-    NAMES,
   );
   const problem = await readText(
     file,

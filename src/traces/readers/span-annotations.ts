@@ -1,10 +1,10 @@
 /** The attributes and events of a span, in any format. Only a page shows them, so the analysis does not keep them. */
 
+import { asNumber, asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { isSecretField } from '../../common/safety/mask-secrets.ts';
 import { quoteLine, truncateText } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Span } from '../span.ts';
-import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
 import { detectOtherUnit, nanosToMicros } from './span-fields.ts';
 
 /** Cleaned, masked and truncated. */

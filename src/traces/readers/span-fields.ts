@@ -1,5 +1,5 @@
+import { asNumber, asString, isObject, type JsonObject } from '../../common/json.ts';
 import type { SpanKind } from '../span.ts';
-import { asNumber, asString, isObject, type JsonObject } from './json.ts';
 
 /** The span attributes that the analysis uses, normalized across conventions. */
 interface KnownAttributes {
@@ -93,13 +93,6 @@ const HANDLERS = new Map<string, Handler>([
   ['hostname', readHost],
   ['ip', readHost],
 ]);
-
-/** The attribute names that are read, and the field names of an attribute list. */
-export const ATTRIBUTE_NAMES: readonly string[] = [
-  ...HANDLERS.keys(),
-  ...['key', 'value', 'stringValue', 'intValue', 'boolValue', 'doubleValue'],
-  ...['string_value', 'int_value', 'bool_value', 'double_value'],
-];
 
 /** Indexed by OTLP's enum value. */
 const KINDS: readonly (SpanKind | undefined)[] = [

@@ -1,8 +1,8 @@
+import { asNumber, isObject, type JsonObject } from '../../common/json.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { isJaegerSpan } from './jaeger.ts';
-import { asNumber, isObject, type JsonObject } from './json.ts';
-import { JsonSplitter } from './json-splitter.ts';
+import { SpanSplitter } from './span-splitter.ts';
 import { isZipkinSpan } from './zipkin.ts';
 
 /**
@@ -28,15 +28,15 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
   let layout: SpanLayout | undefined;
   let documents = 0;
   let depth = 0;
-  const splitter = new JsonSplitter(
+  const splitter = new SpanSplitter(
     {
       element: (value) => {
-        if (isObject(value) && isTimedSpan(value)) layout = 'nested';
+        if (isTimedSpan(value)) layout = 'nested';
       },
       open: () => depth++,
       close: (mark, envelope) => {
         depth = mark;
-        if (depth > 0 || !isObject(envelope)) return;
+        if (depth > 0 || envelope === undefined) return;
         documents += 1;
         if (isOtlpExport(envelope)) layout = 'nested';
         else if (isSpanDocument(envelope)) layout ??= 'bare';
@@ -64,7 +64,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
 }
 
 /** Top-level fields of a log record that no span format has. */
-export const LOG_FIELDS = ['message', 'msg', 'level', 'severity', 'body'];
+const LOG_FIELDS = ['message', 'msg', 'level', 'severity', 'body'];
 
 const OTLP_SPANS = ['resourceSpans', 'resource_spans'];
 const OTLP_LOGS = ['resourceLogs', 'resource_logs'];

@@ -1,5 +1,5 @@
+import { asString, isObject } from '../../common/json.ts';
 import type { LogEvent } from '../../logs/event.ts';
-import { asString, isObject } from './json.ts';
 
 /** The ids that tie a log record to a trace. */
 interface TraceIds {

@@ -1,9 +1,6 @@
+import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { createSpan, type Span, type SpanKind } from '../span.ts';
-import { asNumber, asString, isObject, type JsonObject, objectsIn } from './json.ts';
 import { detectOtherUnit, parseSpanKind, readAttributes } from './span-fields.ts';
-
-/** The additional fields read from a Zipkin v1 span. */
-const ZIPKIN_V1_FIELDS = ['annotations', 'binaryAnnotations', 'endpoint'];
 
 /** Annotations that begin and end each side of a call. */
 const SIDES: readonly { kind: SpanKind; begins: string; ends: string }[] = [
@@ -50,13 +47,6 @@ function asVersion2(value: JsonObject): JsonObject {
   };
 }
 
-/** The fields read from a Zipkin span, apart from tag names. */
-export const ZIPKIN_FIELDS = [
-  ...['traceId', 'id', 'parentId', 'name', 'kind', 'timestamp', 'duration', 'shared', 'tags'],
-  ...['localEndpoint', 'remoteEndpoint', 'serviceName', 'ipv4', 'ipv6'],
-  ...ZIPKIN_V1_FIELDS,
-];
-
 /** Accepts both v1 and v2. */
 export function isZipkinSpan(value: JsonObject): boolean {
   return (
@@ -84,10 +74,10 @@ export function readZipkinSpan(given: JsonObject, onUnit: (unit: string) => void
   const unit = timestamp === undefined ? undefined : detectOtherUnit(timestamp, 'microseconds');
   if (unit !== undefined) onUnit(unit.unit);
   const factor = unit?.factor ?? 1;
-  const local = isObject(value.localEndpoint) ? value.localEndpoint : {};
-  const remote = isObject(value.remoteEndpoint) ? value.remoteEndpoint : {};
+  const local = membersOf(value.localEndpoint);
+  const remote = membersOf(value.remoteEndpoint);
   const known = readAttributes(value.tags);
-  const tags = isObject(value.tags) ? value.tags : {};
+  const tags = membersOf(value.tags);
   return createSpan(traceId, spanId, {
     parentId: asString(value.parentId),
     service: asString(local.serviceName) ?? '',

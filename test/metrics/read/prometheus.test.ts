@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { JsonWalker } from '../../../src/metrics/read/json-walker.ts';
 import { lines, read, second, T0 } from './read.ts';
 
 describe('Prometheus text', () => {
@@ -144,30 +143,5 @@ describe('a Prometheus answer', () => {
     [answer('streams', [{ stream: {}, values: [['1', 'a line']] }]), /analyze_logs/],
   ])('is rejected if it is %j', async (document, message) => {
     await expect(read({ 'a.json': JSON.stringify(document) })).rejects.toThrow(message);
-  });
-});
-
-describe('JsonWalker', () => {
-  const walk = (pieces) => {
-    const seen = [];
-    const walker = new JsonWalker({
-      enter: (place, key) => (place === '' || key === 'list' ? key : undefined),
-      value: (_, key, value) => seen.push([key, value]),
-      leave: () => {},
-    });
-    for (const piece of pieces) walker.push(piece);
-    walker.endDocument();
-    return { seen, broken: walker.broken };
-  };
-
-  it('gives the same values wherever the chunks end', () => {
-    const text = String.raw`{"a\"":{"b":"}\\"},"list":[1,"]",[2],null],"z":true}`;
-    const seen = [['a"', { b: '}\\' }], ...[1, ']', [2], null].map((value) => ['*', value]), ['z', true]];
-    expect(walk([text])).toEqual({ seen, broken: 0 });
-    expect(walk([...text])).toEqual({ seen, broken: 0 });
-  });
-
-  it('counts malformed values and goes on', () => {
-    expect(walk(['{"list":[{oops},2]}'])).toEqual({ seen: [['*', 2]], broken: 1 });
   });
 });

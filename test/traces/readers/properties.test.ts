@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../../src/common/user-error.ts';
-import { JsonSplitter } from '../../../src/traces/readers/json-splitter.ts';
+import { SpanSplitter } from '../../../src/traces/readers/span-splitter.ts';
 import { answerOf } from '../fixtures.ts';
 import { jaeger, jsonLines, logRecords, otlp, otlpLog, tempo, zipkin } from './sample-exports.ts';
 
@@ -133,7 +133,7 @@ describe('any input', { timeout: TIMEOUT_MS }, () => {
         open: () => 0,
         close: (_mark: number, envelope: unknown, hadSpans: boolean) => void found.push([envelope, hadSpans]),
       };
-      const splitter = new JsonSplitter(receiver, bare);
+      const splitter = new SpanSplitter(receiver, bare);
       for (let at = 0, i = 0; at < bytes.length; i++) {
         const end = at + 1 + (sizes[i % sizes.length] ?? 0);
         splitter.push(bytes.subarray(at, end));

@@ -1,10 +1,10 @@
+import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { type FormatContext, setRawJson } from '../format.ts';
 import { isAmbiguousNode } from './keys.ts';
 import { findMembers, type Member, type Members } from './members.ts';
 import { recordsOfOtlp } from './otlp.ts';
-import { isObject, type JsonObject } from './parse.ts';
 import { isTargetHost, levelOfMembers, recordOfMembers, timeOfValue } from './record.ts';
 
 /** The record or records in a parsed object. `text` is the message if no member holds one. */

@@ -1,8 +1,8 @@
 import { codeAt, isDigit } from '../../../common/chars.ts';
+import { isObject, type JsonObject } from '../../../common/json.ts';
 import { epochToMs } from '../../times/epoch.ts';
 import { levelOfWord } from '../text/levels.ts';
 import { type KeyRole, prefixOfContainer, ROLES, type Role, roleOfKey } from './keys.ts';
-import { isObject, type JsonObject } from './parse.ts';
 
 /** A member that has a role. The lowest rank wins. */
 export interface Member {

@@ -1,7 +1,7 @@
+import { isObject, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { createEvent, type FormatContext, setRawJson } from '../format.ts';
 import { levelOfMessage, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
-import { isObject, type JsonObject } from './parse.ts';
 import { timeOfValue } from './record.ts';
 
 /** Resource attributes that name the node, most reliable first (OpenTelemetry's semantic conventions). */
@@ -18,9 +18,9 @@ const NODE_KEYS = [
 export function recordsOfOtlp(request: JsonObject, context: FormatContext): LogEvent[] {
   const events: LogEvent[] = [];
   for (const resourceLogs of objectsIn(request.resourceLogs)) {
-    const resource = isObject(resourceLogs.resource) ? plainAttributes(resourceLogs.resource.attributes) : {};
+    const resource = plainAttributes(membersOf(resourceLogs.resource).attributes);
     for (const scopeLogs of objectsIn(resourceLogs.scopeLogs ?? resourceLogs.instrumentationLibraryLogs)) {
-      const scope = isObject(scopeLogs.scope) ? scopeLogs.scope : {};
+      const scope = membersOf(scopeLogs.scope);
       for (const record of objectsIn(scopeLogs.logRecords ?? scopeLogs.logs))
         events.push(setRawJson(recordOfOtlp(record, resource, scope, context), record));
     }
@@ -49,8 +49,6 @@ function recordOfOtlp(
     fields: { ...resource, ...attributes, traceId: record.traceId, spanId: record.spanId },
   });
 }
-
-const objectsIn = (value: unknown): JsonObject[] => (Array.isArray(value) ? value.filter(isObject) : []);
 
 /** OTLP attributes as a plain object. */
 function plainAttributes(value: unknown): JsonObject {

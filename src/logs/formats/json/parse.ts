@@ -9,11 +9,10 @@ import {
   QUOTE,
   SPACE,
 } from '../../../common/chars.ts';
+import { parseJson as parseStrict } from '../../../common/json.ts';
+import { quoteNonFinite, replaceOutsideStrings } from '../../../input/json/text.ts';
 
-export type JsonObject = Record<string, unknown>;
-
-export const isObject = (value: unknown): value is JsonObject =>
-  typeof value === 'object' && value !== null && !Array.isArray(value);
+export { isObject, type JsonObject } from '../../../common/json.ts';
 
 /** Parses an object or an array, which may be followed by a comma. Undefined if it is invalid. */
 export function parseJson(text: string): unknown {
@@ -21,24 +20,16 @@ export function parseJson(text: string): unknown {
   while (last > 0 && (codeAt(text, last) <= SPACE || codeAt(text, last) === COMMA)) last--;
   const close = codeAt(text, last);
   if (close !== CLOSE_BRACE && close !== CLOSE_BRACKET) return undefined;
-  try {
-    return JSON.parse(last === text.length - 1 ? text : text.slice(0, last + 1));
-  } catch {
-    return undefined;
-  }
+  return parseStrict(last === text.length - 1 ? text : text.slice(0, last + 1));
 }
 
-/** A string (to skip it), a number that JSON lacks, or a comma before a closing bracket. */
-const LOOSE_TOKEN = /"[^"\\]*(?:\\.[^"\\]*)*"?|NaN|-?Infinity|,(?= ?[}\]])/g;
+const TRAILING_COMMA = /,(?= ?[}\]])/g;
 const MAX_LOOSE_CHARS = 65_536;
 
 /** Accepts the `NaN` and `Infinity` that Python writes, as strings, and trailing commas. */
 export function parseLooseJson(text: string): unknown {
   if (text.length > MAX_LOOSE_CHARS || !text.endsWith('}')) return undefined;
-  const strict = text.replace(LOOSE_TOKEN, (token) => {
-    if (token === ',') return '';
-    return token.startsWith('"') ? token : `"${token}"`;
-  });
+  const strict = replaceOutsideStrings(quoteNonFinite(text), TRAILING_COMMA, () => '');
   return strict === text ? undefined : parseJson(strict);
 }
 
@@ -67,9 +58,5 @@ export function parseTruncatedJson(text: string): unknown {
   if (!inString && !text.endsWith(',')) return undefined;
   // Truncation right after a backslash leaves half an escape.
   const complete = at > text.length || !inString ? text.slice(0, -1) : text;
-  try {
-    return JSON.parse(`${complete}${inString ? '"' : ''}${open.reverse().join('')}`);
-  } catch {
-    return undefined;
-  }
+  return parseStrict(`${complete}${inString ? '"' : ''}${open.reverse().join('')}`);
 }

@@ -1,11 +1,11 @@
 import { codeAt, OPEN_BRACKET, SPACE } from '../../../common/chars.ts';
+import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { Level, LogEvent } from '../../event.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
 import { createEvent, type FormatContext } from '../format.ts';
 import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { isAmbiguousNode } from './keys.ts';
 import { findMembers, type Member, type Members } from './members.ts';
-import { isObject, type JsonObject } from './parse.ts';
 
 /** Builds a record from the members of an object. `text` is the message if no member holds one. */
 export function recordOfMembers(object: JsonObject, text: string, context: FormatContext): LogEvent {

@@ -1,8 +1,8 @@
 import { CLOSE_BRACE, codeAt } from '../../../common/chars.ts';
+import { isObject, parseJson } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import type { FormatContext } from '../format.ts';
 import { recordOfObject } from '../json/envelopes.ts';
-import { isObject } from '../json/parse.ts';
 
 export const MAX_BLOCK_LINES = 20_000;
 const MAX_INDENT = 16;
@@ -45,12 +45,7 @@ export function closesBlock(text: string, indent: number): boolean {
  * Undefined for invalid JSON, or if there is neither a time nor a level.
  */
 export function recordsOfBlock(block: JsonBlock, context: FormatContext): LogEvent[] | undefined {
-  let value: unknown;
-  try {
-    value = JSON.parse(block.lines.join('\n').trim().replace(/,$/, ''));
-  } catch {
-    return undefined;
-  }
+  const value = parseJson(block.lines.join('\n').trim().replace(/,$/, ''));
   if (!isObject(value)) return undefined;
   const compact = JSON.stringify(value);
   const found = recordOfObject(value, compact, context);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { JsonSplitter } from '../../../src/traces/readers/json-splitter.ts';
+import { SpanSplitter } from '../../../src/traces/readers/span-splitter.ts';
 
 interface Split {
   elements: unknown[];
@@ -8,10 +8,10 @@ interface Split {
 }
 
 /** The output of a splitter that receives the text in chunks of `size` bytes. */
-function split(text: string, bare = false, size = 7, names?: readonly string[]): Split {
+function split(text: string, bare = false, size = 7): Split {
   const found: Split = { elements: [], envelopes: [], broken: 0 };
   let opened = 0;
-  const splitter = new JsonSplitter(
+  const splitter = new SpanSplitter(
     {
       element: (value) => void found.elements.push(value),
       open: () => opened++,
@@ -21,7 +21,6 @@ function split(text: string, bare = false, size = 7, names?: readonly string[]):
       },
     },
     bare,
-    names,
   );
   const bytes = Buffer.from(text);
   for (let at = 0; at < bytes.length; at += size) splitter.push(Buffer.from(bytes.subarray(at, at + size)));
@@ -51,13 +50,39 @@ describe('splitting JSON into spans', () => {
     expect(broken).toBe(0);
   });
 
-  it.each([1, 2, 3, 7, 64, 10_000])('reads only the requested fields from chunks of %d bytes', (size) => {
-    const half = `{"spans":[{"n":3,"deep":[\n${JSON.stringify(TRACE)}`;
-    for (const text of [JSON.stringify(TRACE), half]) {
-      const { elements, broken } = split(text, false, size, ['n', 'x']);
-      expect(elements.map((element) => (element as { n: number }).n)).toEqual([1, 2]);
-      expect(broken).toBe(text === half ? 1 : 0);
-    }
+  it.each([1, 2, 3, 7, 64, 10_000])(
+    'finds a document inside a broken span, in chunks of %d bytes',
+    (size) => {
+      const { elements, broken } = split(`{"spans":[{"n":3,"deep":[\n${JSON.stringify(TRACE)}`, false, size);
+      expect(elements).toEqual(TRACE.data[0]?.spans);
+      expect(broken).toBe(1);
+    },
+  );
+
+  it('keeps a span with a flaw in an attribute, but not one with broken syntax', () => {
+    const flawed = '{"n":1,"a":NaN,"b":"x\ty","c":"C:\\dir\\\\n"}';
+    expect(split(`{"spans":[${flawed},{"n":2,,"a":1},{"n":yes}]}`)).toMatchObject({
+      elements: [{ n: 1, a: 'NaN', b: 'x y', c: 'C:\\dir\\n' }],
+      broken: 2,
+    });
+  });
+
+  it('counts an invalid envelope once, and reads its spans', () => {
+    const text = '{"data":[{"a":{"b":oops "c":1},"spans":[{"n":1}]},{"spans":[],"p":2}]}';
+    expect(split(text)).toEqual({
+      elements: [{ n: 1 }],
+      envelopes: [{ spans: [], p: 2 }, { data: [] }],
+      broken: 1,
+    });
+  });
+
+  it('counts a span that lost its opening brace, and reads the next one', () => {
+    expect(split('{"spans":["n":1},{"n":2}]}')).toMatchObject({ elements: [{ n: 2 }], broken: 1 });
+  });
+
+  it('calls an unclosed list of documents truncated, but not one of bare spans', () => {
+    expect(split('[{"spans":[]},').broken).toBe(1);
+    expect(split('[{"n":1},', true).broken).toBe(0);
   });
 
   it('reads JSON lines and pretty-printed documents', () => {

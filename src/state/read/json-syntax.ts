@@ -1,0 +1,68 @@
+import { JsonReader } from '../../input/json/reader.ts';
+import { parseWord } from '../../input/json/scan.ts';
+import { endOfString } from '../../input/json/text.ts';
+import type { JsonFault, JsonToken } from '../../input/json/visitor.ts';
+import { MAX_DEPTH } from '../value.ts';
+import { describePosition, MalformedSnapshot } from './text.ts';
+
+const LITERAL = /true|false|null|NaN|-?Infinity|-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?/y;
+const TOKENS = { value: 'a value', name: 'a name in double quotes', colon: 'a colon' };
+
+/** An open object or array. */
+interface Level {
+  readonly depth: number;
+  readonly close: string;
+}
+
+/**
+ * The texts of concatenated documents. Checks the syntax, because the errors of `JSON.parse` may have no position and
+ * may quote a secret.
+ * @throws MalformedSnapshot
+ */
+export function splitDocuments(text: string): string[] {
+  // The line feed ends a last word or string, so that it is checked like any other.
+  const bytes = Buffer.from(`${text}\n`);
+  const starts: number[] = [];
+  const before = (): string => bytes.toString('utf8', 0, reader.offset).slice(0, text.length);
+  const fail = (at: number, expected: string): never => {
+    const problem =
+      at < text.length ? `expected ${expected}` : 'the text ends early; the file may be truncated';
+    throw new MalformedSnapshot(`invalid JSON at ${describePosition(text, at)}: ${problem}`);
+  };
+  const begin = ({ depth, close }: Level): void => {
+    if (depth === 0) starts.push(reader.offset);
+    if (depth > MAX_DEPTH)
+      fail((close === '}' ? before().trimEnd() : before()).length, `at most ${MAX_DEPTH} levels of nesting`);
+  };
+  const explain = ({ depth, close }: Level, fault: JsonFault, token: JsonToken): void => {
+    const at = before().length;
+    const comma = depth === 0 ? TOKENS.value : `a comma or ${close}`;
+    if (fault !== 'punctuation' && text[at] === '"') {
+      const end = endOfString(text, at);
+      const hasEnd = end < text.length || text.slice(at).trimEnd().includes('\n');
+      fail(hasEnd ? at : text.length, 'a closed string with valid escapes');
+    }
+    LITERAL.lastIndex = at;
+    if (fault === 'scalar' && LITERAL.test(text)) fail(LITERAL.lastIndex, comma);
+    fail(at, token === 'comma' ? comma : TOKENS[token]);
+  };
+  const reader = new JsonReader<Level>(
+    {
+      root: { depth: 0, close: '' },
+      enter: (parent, _, isArray) => {
+        begin(parent);
+        return { depth: parent.depth + 1, close: isArray ? ']' : '}' };
+      },
+      value: begin,
+      leave: () => {},
+      fault: explain,
+    },
+    {
+      maxValueBytes: Infinity,
+      parse: (word) => (/^(?:NaN|-?Infinity)$/.test(word) ? word : parseWord(word)),
+    },
+  );
+  reader.push(bytes);
+  reader.end();
+  return starts.map((start, i) => bytes.toString('utf8', start, starts[i + 1]));
+}
