@@ -1,4 +1,4 @@
-import { codeAt } from '../../common/chars.ts';
+import { COLON, COMMA, codeAt, DOT, EQUALS, MINUS, QUOTE, SLASH, SPACE } from '../../common/chars.ts';
 import { findUnit, parseQuantity, type Quantity } from '../../common/quantity.ts';
 import { isClockName } from './names.ts';
 
@@ -8,14 +8,6 @@ export interface FieldSink {
   word(name: string, value: string): void;
 }
 
-const SPACE = 32;
-const QUOTE = 34;
-const COMMA = 44;
-const EQUALS = 61;
-const COLON = 58;
-const DOT = 46;
-const DASH = 45;
-const SLASH = 47;
 const MAX_TEXT = 400;
 const MAX_FIELDS = 16;
 
@@ -180,7 +172,7 @@ function emit(text: string, keyed: boolean, before: number, sink: FieldSink): bo
   if (token.colon === token.start || token.slashes > 0 || token.dots > 1 || from >= token.stop) return false;
   const label = nameFrom < 0 ? (UNNAMED[before] ?? '') : text.slice(nameFrom, nameTo);
   const first = text.charCodeAt(from);
-  if (classOf(first) === 3 || first === DASH) {
+  if (classOf(first) === 3 || first === MINUS) {
     const quantity = parseQuantity(text, from, token.stop);
     if (quantity !== undefined) {
       if (quantity.unit === '') readUnit(text, quantity);

@@ -3,6 +3,7 @@ import { type Located, type OpenContent, openContent, readPart } from '../../inp
 import { type ReadBytesOptions, readText } from '../../input/files/read-bytes.ts';
 import { type Spool, SpoolError } from '../../input/files/spool.ts';
 import type { LogFile } from '../event.ts';
+import { tryReading } from '../formats/probe/file-ends.ts';
 
 /** The text of a log file, readable at any position. */
 export interface LogText extends Located {
@@ -20,18 +21,11 @@ const decompressed = new WeakMap<object, { version: string | undefined; text: Lo
 
 /** Undefined if the file cannot be opened, which a sequential reading then reports. */
 export function inspect(file: Located): (Pick<OpenContent, 'size' | 'modifiedMs'> & Stored) | undefined {
-  try {
-    const content = openContent(file);
-    try {
-      const { size, modifiedMs, version } = content;
-      const isCompressed = detectCompression(readPart(content, 0, 16)) !== undefined;
-      return { size, modifiedMs, version, isCompressed };
-    } finally {
-      content.close();
-    }
-  } catch {
-    return undefined;
-  }
+  return tryReading(file, (content) => {
+    const { size, modifiedMs, version } = content;
+    const isCompressed = detectCompression(readPart(content, 0, 16)) !== undefined;
+    return { size, modifiedMs, version, isCompressed };
+  });
 }
 
 interface Stored {

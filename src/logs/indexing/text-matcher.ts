@@ -1,4 +1,4 @@
-import { codeAt, isDigit, isLetter } from '../../common/chars.ts';
+import { codeAt, isDigit, isLetterOrDigit } from '../../common/chars.ts';
 import { Literal, viewOf } from '../../common/text-search.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
@@ -276,15 +276,11 @@ function locateSlots(text: string, time: Place, { pid, node, program }: LogEvent
     });
 }
 
-function isAlphanumeric(code: number): boolean {
-  return isDigit(code) || isLetter(code);
-}
-
 /** The first position of a value that is neither part of a longer word nor inside a taken place, or -1. */
 function startOfWord(text: string, value: string, taken: readonly Place[]): number {
   for (let at = text.indexOf(value); at >= 0; at = text.indexOf(value, at + 1)) {
     const stop = at + value.length;
-    if (isAlphanumeric(codeAt(text, at - 1)) || isAlphanumeric(codeAt(text, stop))) continue;
+    if (isLetterOrDigit(codeAt(text, at - 1)) || isLetterOrDigit(codeAt(text, stop))) continue;
     if (taken.every(({ start, end }) => stop <= start || at >= end)) return at;
   }
   return -1;
@@ -296,7 +292,7 @@ function startOfTime(text: string, timeMs: number | undefined, time: TimestampPa
   const { guessed } = time.numericDates;
   let inWord = false;
   for (let at = 0; at < Math.min(text.length, MAX_TIME_OFFSET); at++) {
-    const isWord = isAlphanumeric(codeAt(text, at));
+    const isWord = isLetterOrDigit(codeAt(text, at));
     if (isWord && !inWord && time.readAt(text, at)) {
       const isFound = time.ms === timeMs && time.sawDateless === sawDateless;
       Object.assign(time, { ms, sawZoneless, sawYearless, sawDateless });

@@ -1,3 +1,5 @@
+import { COLON, LESS } from '../../common/chars.ts';
+
 /** Stands for the part of a message that varies. */
 export const WILDCARD = '<*>';
 
@@ -29,8 +31,6 @@ const MAX_TOKENS = 256;
 /** MAC and IPv6 addresses. A match counts only if it contains a digit. */
 const COLON_ADDRESS = /[\da-f]{1,4}(?:(?:::?[\da-f]{1,4}){2,7}|::[\da-f]{1,4})(?![\w:])/iy;
 const DOUBLE_COLON_ADDRESS = /::[\da-f][\da-f.:]{0,44}(?!\w)/iy;
-const COLON = 58;
-const LESS_THAN = 60;
 const LESS_THAN_NUMBER = /<\d[\w.]{0,20}(?![\w.>])/y;
 
 /**
@@ -46,7 +46,7 @@ export function formOf(message: string): MessageForm {
     const code = message.charCodeAt(at);
     const charClass = classify(code);
     if (charClass === 0) space = true;
-    if (charClass === 0 || (code === LESS_THAN && matchesAt(LESS_THAN_NUMBER, message, at))) {
+    if (charClass === 0 || (code === LESS && matchesAt(LESS_THAN_NUMBER, message, at))) {
       at++;
       continue;
     }

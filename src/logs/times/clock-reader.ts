@@ -1,16 +1,20 @@
-import { codeAt, isDigit, isLetter, shortNumber, twoDigits } from '../../common/chars.ts';
-import { isDate, isWeekdayAt, monthAt } from './calendar.ts';
+import {
+  COLON,
+  COMMA,
+  codeAt,
+  DOT,
+  isDigit,
+  isLetter,
+  MINUS,
+  SPACE,
+  shortNumber,
+  twoDigits,
+} from '../../common/chars.ts';
+import { HOUR_MS, isDate, isWeekdayAt, MINUTE_MS, monthAt } from './calendar.ts';
 import type { CalendarDate } from './numeric-date.ts';
 
-const HOUR_MS = 3_600_000;
-const MINUTE_MS = 60_000;
 const POWERS = [1, 10, 100, 1000, 1e4, 1e5, 1e6, 1e7, 1e8, 1e9];
-const SPACE = 32;
-const COMMA = 44;
-const MINUS = 45;
-const DOT = 46;
 const ZERO = 48;
-const COLON = 58;
 /** A clock with dots, as in Danish and Finnish. With a fourth number it could be an IP address. */
 const DOTTED_CLOCK = /\d\d?\.\d\d\.\d\d(?!\.?\d)/y;
 

@@ -1,4 +1,4 @@
-import { codeAt, isLetter } from '../../common/chars.ts';
+import { codeAt, DOT, isLetter, MINUS, SPACE } from '../../common/chars.ts';
 
 /** Month names in English, German, French, Spanish, Italian, Portuguese, Dutch, Polish and the Nordic languages. */
 const MONTH_NAMES = [
@@ -32,9 +32,6 @@ const WEEKDAY_NAMES = [
 ];
 
 const MAX_NAME_CHARS = 13;
-const SPACE = 32;
-const MINUS = 45;
-const DOT = 46;
 
 /** The names and their prefixes of at least `shortest` letters, with and without accents. */
 function prefixes(names: string, shortest: number): string[] {

@@ -1,11 +1,8 @@
-import { codeAt, isDigit, isLetter } from '../../common/chars.ts';
+import { codeAt, DOT, isDigit, isLetter, MINUS, SLASH } from '../../common/chars.ts';
 
 /** 2000-01-01 and 2100-01-01. Numbers outside this range are not taken for timestamps. */
 const EARLIEST_MS = 946_684_800_000;
 const LATEST_MS = 4_102_444_800_000;
-const MINUS = 45;
-const DOT = 46;
-const SLASH = 47;
 
 const plausible = (ms: number): number | undefined => (ms >= EARLIEST_MS && ms < LATEST_MS ? ms : undefined);
 

@@ -1,8 +1,23 @@
-import { codeAt, fourDigits, isDigit, shortNumber, shortNumberEnd } from '../../common/chars.ts';
+import {
+  COLON,
+  COMMA,
+  codeAt,
+  DOT,
+  fourDigits,
+  isDigit,
+  LETTER_T,
+  MINUS,
+  SLASH,
+  SPACE,
+  shortNumber,
+  shortNumberEnd,
+  UNDERSCORE,
+} from '../../common/chars.ts';
 import {
   DAY_MS,
   daysSinceEpoch,
   fullYear,
+  HOUR_MS,
   isDate,
   isLeapYear,
   isMonthAndDay,
@@ -14,15 +29,7 @@ import { epochEnd, epochTextToMs } from './epoch.ts';
 import { type CalendarDate, type FileDateOrders, NumericDateReader } from './numeric-date.ts';
 import { type LocalClock, localClock, NO_ZONE, trailingYearStart, ZoneReader } from './zones.ts';
 
-const SPACE = 32;
-const COMMA = 44;
-const MINUS = 45;
-const DOT = 46;
-const SLASH = 47;
 const ZERO = 48;
-const COLON = 58;
-const UPPER_T = 84;
-const UNDERSCORE = 95;
 const DAY_AND_NAME = /^\d\d?\.? \p{L}/u;
 
 /** The position after `word` if it is at `pos`, in any case; else `pos`. */
@@ -202,7 +209,7 @@ export class TimestampParser {
     const month = Math.floor(monthDay / 100);
     const day = monthDay % 100;
     if (!isDate(year, month, day)) return false;
-    if (![SPACE, MINUS, DOT, COLON, UPPER_T, UNDERSCORE].includes(next)) return false;
+    if (![SPACE, MINUS, DOT, COLON, LETTER_T, UNDERSCORE].includes(next)) return false;
     let at = pos + 1;
     if (next === SPACE && codeAt(text, at) === SPACE) at++;
     let clock = this.#clock.read(text, at, false, true);
@@ -339,8 +346,6 @@ export class TimestampParser {
     return this.#dateMs;
   }
 }
-
-const HOUR_MS = DAY_MS / 24;
 
 /** Infers the year or the day of timestamps that lack it: the latest that is not after the limit. */
 export class MissingDates {

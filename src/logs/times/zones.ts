@@ -1,8 +1,18 @@
-import { codeAt, fourDigits, isDigit, isLetter, isUpper, twoDigits } from '../../common/chars.ts';
+import {
+  COLON,
+  codeAt,
+  DOT,
+  fourDigits,
+  isDigit,
+  isLetter,
+  isUpper,
+  MINUS,
+  SPACE,
+  twoDigits,
+} from '../../common/chars.ts';
 import { UserError } from '../../common/user-error.ts';
-import { DAY_MS } from './calendar.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from './calendar.ts';
 
-const MINUTE_MS = 60_000;
 const CACHE_MS = 15 * MINUTE_MS;
 
 /** UTC offsets in minutes of zone abbreviations. Ambiguous ones (IST, CST, BST) have their most common meaning. */
@@ -160,11 +170,7 @@ export function roundToZoneOffset(apartMs: number, nearMs: number): number | und
 
 /** Returned instead of an offset when there is no zone. */
 export const NO_ZONE = -10_000;
-const SPACE = 32;
 const PLUS = 43;
-const MINUS = 45;
-const DOT = 46;
-const COLON = 58;
 const UPPER_Z = 90;
 const NAMED_OFFSET = /([+-])(1[0-4]|0?\d)(?::?([0-5]\d))?(?!\w)/y;
 
@@ -238,7 +244,6 @@ export function trailingYearStart(text: string, pos: number): number {
   return year >= 1990 && year < 2100 && alone ? at : 0;
 }
 
-const HOUR_MS = 3_600_000;
 /** Clocks change on a Sunday in March, April, September, October or November, between 01:00 and 04:00. */
 const DST_MONTHS = [2, 3, 8, 9, 10];
 const DST_HOURS = [1, 2, 3];

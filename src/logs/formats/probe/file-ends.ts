@@ -29,12 +29,20 @@ export function filePart(file: Located, from: number, length: number): string {
 }
 
 function peek(file: Located, read: (content: OpenContent) => Buffer): string {
+  return tryReading(file, (content) => read(content).toString('latin1')) ?? '';
+}
+
+/** Opens a file for the duration of `read`. Undefined if it cannot be read. */
+export function tryReading<Result>(
+  file: Located,
+  read: (content: OpenContent) => Result,
+): Result | undefined {
   let content: OpenContent | undefined;
   try {
     content = openContent(file);
-    return read(content).toString('latin1');
+    return read(content);
   } catch {
-    return '';
+    return undefined;
   } finally {
     content?.close();
   }

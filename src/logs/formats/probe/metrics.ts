@@ -1,10 +1,10 @@
 /** Tells files of metrics from logs by their first lines. */
 
-import { type Located, openContent } from '../../../input/files/content.ts';
+import type { Located } from '../../../input/files/content.ts';
 import { toUtf8 } from '../../../input/files/encoding.ts';
 import { readHead } from '../../../input/files/inspect-file.ts';
 import { splitCells } from '../tables/cells.ts';
-import { END_BYTES } from './file-ends.ts';
+import { END_BYTES, tryReading } from './file-ends.ts';
 
 const LINES = 40;
 const METADATA =
@@ -93,16 +93,7 @@ export function isMetricsFile(file: Located, head: string): boolean {
 }
 
 function wideHead(file: Located): string {
-  try {
-    const content = openContent(file);
-    try {
-      return toUtf8(readHead(content, WIDE_HEAD_BYTES).head).toString();
-    } finally {
-      content.close();
-    }
-  } catch {
-    return '';
-  }
+  return tryReading(file, (content) => toUtf8(readHead(content, WIDE_HEAD_BYTES).head).toString()) ?? '';
 }
 
 function isNumberTable(lines: readonly string[], separator: string): boolean {

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { DAY_MS } from '../../times/calendar.ts';
+import { DAY_MS, HOUR_MS } from '../../times/calendar.ts';
 import type { FormatContext } from '../format.ts';
 import { createRecordJoiner } from '../records/joiner.ts';
 import { END_BYTES } from './file-ends.ts';
@@ -92,8 +92,6 @@ export function inferYear(tail: string, context: FormatContext): void {
     time.setLatest(datedEndMs(lines, context) ?? nearestDay(newestMs, time.latestMs - DAY_MS), false);
   time.forgetLines();
 }
-
-const HOUR_MS = DAY_MS / 24;
 
 /**
  * The end of a log in which one logger writes dates and another only the time of day, if both wrote in its
