@@ -211,7 +211,7 @@ describe('findFiles', () => {
   });
 
   it('refuses paths outside the allowed folders before it looks for them', async () => {
-    const folder = temporaryFolder({ 'in/a.log': 'x', 'in2/b.log': 'x' });
+    const folder = temporaryFolder({ 'in/a.log': 'x', 'in2/b.log': 'x', 'in2/payroll': 'x', payroll: 'x' });
     const mayRead = isAllowed([join(folder, 'in')]);
     const baseFolder = join(folder, 'in');
     for (const path of [
@@ -219,14 +219,24 @@ describe('findFiles', () => {
       '../in2',
       '../in2/*.log',
       '../no-such',
+      '../in2/no-such',
+      '../in2/*.txt',
       join(folder, '*', '*.log'),
       '/etc/*',
     ]) {
       const message = await errorOf(baseFolder, [path], { mayRead });
+      expect(message).not.toContain('payroll');
       expect(message).toContain('outside the allowed folders');
-      expect(message).not.toContain('b.log contains');
     }
     expect(await namesFound(baseFolder, ['a.log'], { mayRead })).toEqual(['a.log']);
+  });
+
+  it.each(['gone/a.log', 'gone/*.log'])('lists the neighbors of %s only in an allowed folder', async (path) => {
+    const folder = temporaryFolder({ payroll: 'x' });
+    expect(await errorOf(folder, [path], { mayRead: isAllowed([folder]) })).toContain('it contains: payroll');
+    const message = await errorOf(folder, [path], { mayRead: isAllowed([join(folder, 'gone')]) });
+    expect(message).not.toContain('payroll');
+    expect(message).toMatch(/No (such file|file matches)/);
   });
 
   it('refuses a given link to outside the allowed folders, and warns of one found in a folder', async () => {
