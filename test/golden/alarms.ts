@@ -1,4 +1,5 @@
 import { tmpdir } from 'node:os';
+import { fileURLToPath } from 'node:url';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 
 export interface Alarm {
@@ -14,4 +15,14 @@ export async function alarmsIn(path: string): Promise<Alarm[]> {
   return analysis.findings
     .filter(({ severity }) => severity === 'critical' || severity === 'high')
     .map(({ pattern, culprits, start }) => ({ pattern, culprits, start }));
+}
+
+const ofRecordings = new Map<string, Promise<Alarm[]>>();
+
+/** The alarms of a recording as it is stored. Many tests compare with them, so each is analyzed once. */
+export function alarmsOf(recording: string): Promise<Alarm[]> {
+  const alarms =
+    ofRecordings.get(recording) ?? alarmsIn(fileURLToPath(new URL(`${recording}/logs`, import.meta.url)));
+  ofRecordings.set(recording, alarms);
+  return alarms;
 }

@@ -17,7 +17,7 @@ async function answerTo(system: string, scenario: string): Promise<Analysis> {
   return (await analyzeLogs({ ...REQUEST, paths }, { baseFolder: folder })).analysis;
 }
 
-describe('the answer to a recording', { timeout: 60_000 }, () => {
+describe('the answer to a recording', () => {
   it('says that a crashed master was the leader, and shows the line in which another takes over', async () => {
     const { root, findings, timeline = [] } = await answerTo('redis-sentinel', 'master-crash');
     expect(findings[0]?.summary).toContain('cache1 was the leader');

@@ -3,7 +3,7 @@ import { basename, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { alarmsIn } from './alarms.ts';
+import { alarmsIn, alarmsOf } from './alarms.ts';
 
 const RECORDINGS = ['etcd-healthy-rolling-restart', 'galera-transfer-denied', 'redis-crash-loop'];
 
@@ -38,7 +38,7 @@ describe('the findings do not depend on how the logs were saved', () => {
       const files = readdirSync(logs).map((file) =>
         WAYS[way]?.(basename(file, '.log'), readFileSync(join(logs, file), 'utf8').trimEnd().split('\n')),
       );
-      expect(await alarmsIn(temporaryFolder(Object.assign({}, ...files)))).toEqual(await alarmsIn(logs));
+      expect(await alarmsIn(temporaryFolder(Object.assign({}, ...files)))).toEqual(await alarmsOf(name));
     },
   );
 });

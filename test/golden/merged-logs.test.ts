@@ -5,7 +5,7 @@ import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { eventsOfText } from '../../src/logs/read-events.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
-import { type Alarm, alarmsIn } from './alarms.ts';
+import { type Alarm, alarmsIn, alarmsOf } from './alarms.ts';
 
 const RECORDINGS = [
   'etcd-healthy-rolling-restart',
@@ -26,9 +26,8 @@ const LABELS: Record<string, (node: string, line: string) => string> = {
 };
 
 /** The alarms, with service names for culprits. */
-async function found(path: string): Promise<Alarm[]> {
-  const findings = await alarmsIn(path);
-  return findings.map((each) => ({ ...each, culprits: each.culprits.map(withoutInstance) }));
+function byService(alarms: Alarm[]): Alarm[] {
+  return alarms.map((each) => ({ ...each, culprits: each.culprits.map(withoutInstance) }));
 }
 
 const withoutInstance = (name: string): string => name.replace(POD, '').replace(/-1$/, '');
@@ -52,7 +51,7 @@ describe('logs of several nodes in one file give the same findings as separate f
       );
       const path = join(folder, `${name}-${by.replace(' ', '-')}.log`);
       writeFileSync(path, `${merged.join('\n')}\n`);
-      expect(await found(path)).toEqual(await found(logs));
+      expect(byService(await alarmsIn(path))).toEqual(byService(await alarmsOf(name)));
     },
   );
 });
@@ -72,6 +71,6 @@ it.each(RECORDINGS)(
     );
     const newestFirst = entries.sort((a, b) => a.timestamp.localeCompare(b.timestamp)).reverse();
     const folder = temporaryFolder({ 'logs.json': JSON.stringify(newestFirst, null, 2) });
-    expect(await found(folder)).toEqual(await found(logs));
+    expect(byService(await alarmsIn(folder))).toEqual(byService(await alarmsOf(name)));
   },
 );

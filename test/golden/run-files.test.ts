@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { basename, dirname, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
-import { alarmsIn } from './alarms.ts';
+import { alarmsIn, alarmsOf } from './alarms.ts';
 
 const RECORDINGS = ['redis-crash-loop', 'etcd-healthy-rolling-restart', 'redis-sentinel-cut-pair'];
 const UID = '3e14c8df-19ab-4c77-a276-0c5fd3a90b12';
@@ -46,7 +46,7 @@ describe('one file per run of a process gives the same findings', () => {
           writeFileSync(path, text);
         }
       }
-      expect(await alarmsIn(root)).toEqual(await alarmsIn(logs));
+      expect(await alarmsIn(root)).toEqual(await alarmsOf(name));
     },
   );
 
@@ -60,6 +60,6 @@ describe('one file per run of a process gives the same findings', () => {
       writeFileSync(join(root, `${file}.1`), `${lines.slice(0, middle).join('\n')}\n`);
       writeFileSync(join(root, file), lines.slice(middle).join('\n'));
     }
-    expect(await alarmsIn(root)).toEqual(await alarmsIn(logs));
+    expect(await alarmsIn(root)).toEqual(await alarmsOf(name));
   });
 });

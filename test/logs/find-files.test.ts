@@ -231,13 +231,18 @@ describe('findFiles', () => {
     expect(await namesFound(baseFolder, ['a.log'], { mayRead })).toEqual(['a.log']);
   });
 
-  it.each(['gone/a.log', 'gone/*.log'])('lists the neighbors of %s only in an allowed folder', async (path) => {
-    const folder = temporaryFolder({ payroll: 'x' });
-    expect(await errorOf(folder, [path], { mayRead: isAllowed([folder]) })).toContain('it contains: payroll');
-    const message = await errorOf(folder, [path], { mayRead: isAllowed([join(folder, 'gone')]) });
-    expect(message).not.toContain('payroll');
-    expect(message).toMatch(/No (such file|file matches)/);
-  });
+  it.each(['gone/a.log', 'gone/*.log'])(
+    'lists the neighbors of %s only in an allowed folder',
+    async (path) => {
+      const folder = temporaryFolder({ payroll: 'x' });
+      expect(await errorOf(folder, [path], { mayRead: isAllowed([folder]) })).toContain(
+        'it contains: payroll',
+      );
+      const message = await errorOf(folder, [path], { mayRead: isAllowed([join(folder, 'gone')]) });
+      expect(message).not.toContain('payroll');
+      expect(message).toMatch(/No (such file|file matches)/);
+    },
+  );
 
   it('refuses a given link to outside the allowed folders, and warns of one found in a folder', async () => {
     const folder = temporaryFolder({ 'in/a.log': 'x', 'out/b.log': 'secret' });

@@ -21,7 +21,7 @@ describe.each(['app.jsonl', 'mixed.log'])('the generated %s', (name) => {
     expect(readFileSync(join(first, name)).equals(readFileSync(join(second, name)))).toBe(true);
   });
 
-  it('has the lines and the culprit that the benchmark expects', { timeout: 120_000 }, async () => {
+  it('has the lines and the culprit that the benchmark expects', async () => {
     const { lines, culprit } = JSON.parse(readFileSync(join(first, 'meta.json'), 'utf8'));
     const { summary, findings } = await analyzeLogs({ paths: [join(first, name)] });
     expect(summary).toMatchObject({ lines: lines[name], unparsed_lines: 0 });
