@@ -7,7 +7,12 @@ import { build } from 'rolldown';
 // Bundled, because Node takes a quarter of a second to load the modules of an analysis one by one. Chunks are one
 // folder deep, like `src/common/package-files.ts`, which locates the package's files relative to itself.
 await build({
-  input: { cli: 'src/cli.ts', index: 'src/index.ts', 'chunks/service-worker': 'src/app/service/worker.ts', 'chunks/index-worker': 'src/logs/indexing/index-worker.ts' },
+  input: {
+    cli: 'src/cli.ts',
+    index: 'src/index.ts',
+    'chunks/service-worker': 'src/app/service/worker.ts',
+    'chunks/index-worker': 'src/logs/indexing/index-worker.ts',
+  },
   platform: 'node',
   external: (id, importer, isResolved) => importer !== undefined && !isResolved && !id.startsWith('.'),
   output: { dir: 'dist', chunkFileNames: 'chunks/[name].js', comments: false },
@@ -26,7 +31,10 @@ for (const name of readdirSync('src/pages/browser/pages')) {
   });
   const [{ code, modules }] = output;
   // A page holds no invisible character, so that one from a log would stand out.
-  const visible = code.replace(/(?![\n\t])[\p{Cc}\p{Cf}]/gu, (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`);
+  const visible = code.replace(
+    /(?![\n\t])[\p{Cc}\p{Cf}]/gu,
+    (char) => `\\u${char.charCodeAt(0).toString(16).padStart(4, '0')}`,
+  );
   const script = `${visible}/*\n${licenses(Object.keys(modules)).replaceAll('*/', '* /')}\n*/`;
   if (/<\/script|<!--/i.test(script)) throw new Error(`${name} cannot be put into a script element`);
   writeFileSync(join('dist/browser', name.replace(/\.ts$/, '.js')), script);
@@ -34,7 +42,9 @@ for (const name of readdirSync('src/pages/browser/pages')) {
 
 /** The license of each package that some modules are from. Packages with the same terms share them. */
 function licenses(paths) {
-  const folders = paths.flatMap((path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path.replaceAll('\\', '/')) ?? []);
+  const folders = paths.flatMap(
+    (path) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path.replaceAll('\\', '/')) ?? [],
+  );
   const byTerms = new Map();
   for (const folder of new Set(folders)) {
     const file = readdirSync(folder).find((name) => /^licen[cs]e/i.test(name));
@@ -52,6 +62,8 @@ for (const name of declarations) {
   const target = join('dist/types', name);
   mkdirSync(dirname(target), { recursive: true });
   copyFileSync(join('dist', name), target);
-  for (const [, path] of readFileSync(target, 'utf8').matchAll(/(?:from |import\()['"](\.[^'"]+)\.[jt]s['"]/g))
+  for (const [, path] of readFileSync(target, 'utf8').matchAll(
+    /(?:from |import\()['"](\.[^'"]+)\.[jt]s['"]/g,
+  ))
     declarations.add(join(dirname(name), `${path}.d.ts`));
 }

@@ -21,7 +21,12 @@ function check(what, program, args, expected = []) {
 }
 
 function inspect(what, args, expected) {
-  check(what, 'mcp-inspector', ['--cli', '--config', inspectorConfig, '--server', 'dsdebug', ...args], expected);
+  check(
+    what,
+    'mcp-inspector',
+    ['--cli', '--config', inspectorConfig, '--server', 'dsdebug', ...args],
+    expected,
+  );
 }
 
 try {

@@ -61,7 +61,8 @@ function manifest() {
       log_folders: {
         type: 'directory',
         title: 'Log folders',
-        description: 'The folders with logs and traces. The server reads and writes reports only inside them.',
+        description:
+          'The folders with logs and traces. The server reads and writes reports only inside them.',
         multiple: true,
         required: true,
       },

@@ -11,7 +11,13 @@ const PACKAGES = {
 
 /** Runs one of the programs and returns its standard output. Throws with all its output if it fails. */
 export function runHostTool(program, args, env = {}) {
-  const npmArgs = ['exec', '--yes', '--loglevel=error', `--package=${NODE}`, `--package=${PACKAGES[program]}`];
+  const npmArgs = [
+    'exec',
+    '--yes',
+    '--loglevel=error',
+    `--package=${NODE}`,
+    `--package=${PACKAGES[program]}`,
+  ];
   const npm = process.env.npm_execpath;
   if (npm === undefined) throw new Error('Start this script through npm: npm run build:mcpb or check:hosts.');
   const { status, stdout, stderr } = spawnSync(process.execPath, [npm, ...npmArgs, '--', program, ...args], {
