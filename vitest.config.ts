@@ -6,6 +6,17 @@ import { defineConfig } from 'vitest/config';
 /** No test reads or writes the memory of whoever runs it. */
 const env = { DSDEBUG_DB: join(tmpdir(), `dsdebug-test-${process.pid}`, 'memory.db') };
 
+/** Most tests are short analyses, in which V8 11 (Node 20) spends much of its time optimizing and collecting garbage. */
+const execArgv = process.versions.v8.startsWith('11.')
+  ? [
+      '--interrupt-budget=600000',
+      '--no-turbo-loop-peeling',
+      '--no-parallel-scavenge',
+      '--min-semi-space-size=32',
+      '--max-semi-space-size=64',
+    ]
+  : [];
+
 const SRC = resolve(import.meta.dirname, 'src');
 const DIST = resolve(import.meta.dirname, 'dist');
 
@@ -30,7 +41,8 @@ const testsIn = (...folders: string[]): string[] => folders.map((folder) => `tes
 
 export default defineConfig(({ mode }) => {
   const plugins = mode === 'built' || mode === 'full' ? [compiledModules] : [];
-  const common = { env, server: { deps: { external: [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)] } } };
+  const external = [new RegExp(`^${DIST.replace(/\W/g, '\\$&')}/`)];
+  const common = { env, execArgv, provide: { mode }, server: { deps: { external } } };
   const running = {
     globalSetup: './test/temporary-cache.ts',
     reporters: ['default', './test/closing-line-reporter.ts'],

@@ -1,6 +1,6 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, inject, it } from 'vitest';
 import { loadCatalog } from '../../src/catalog/patterns/load-catalog.ts';
 import { type Expression, findNonlinear, hashOf } from './find-nonlinear.ts';
 import { regexLiterals } from './regex-literals.ts';
@@ -8,7 +8,7 @@ import { regexLiterals } from './regex-literals.ts';
 const SRC = fileURLToPath(new URL('../../src', import.meta.url));
 /** The hashes of the expressions that were found linear. `npm run prove:regex` rewrites it. */
 const PROVEN = new URL('proven.txt', import.meta.url);
-const { MODE } = import.meta.env;
+const MODE = inject('mode');
 /** `npm run test:full` takes no verdict on trust. */
 const known = new Set(MODE === 'full' ? [] : readFileSync(PROVEN, 'utf8').split('\n'));
 
