@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { analyzeMetrics } from '../../src/index.ts';
-import { temporaryFolder } from '../e2e/start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { generate, isoOf } from '../metrics/synthetic.ts';
 import { HOSTILE, openPage } from './chromium.ts';
 

@@ -9,7 +9,7 @@ import { writeReport } from '../../src/diagnosis/report/write-report.ts';
 import { keep } from '../../src/diagnosis/reuse/analyze-once.ts';
 import { TimeBudget } from '../../src/diagnosis/time-budget.ts';
 import type { AnalyzeRequest } from '../../src/diagnosis/types.ts';
-import { temporaryFolder } from '../e2e/start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { deepFreeze } from '../synthetic/deep-freeze.ts';
 import { REQUEST } from '../synthetic/diagnose-logs.ts';
 

@@ -124,5 +124,5 @@ describe('a log with too many nodes', () => {
     );
     const analysis = await analyze({ 'all.log': `${lines.join('\n')}\n` });
     expect(renderVerdict(analysis)).toMatch(/^Partial result: a log has more than 2,000 nodes/);
-  }, 120_000);
+  });
 });

@@ -29,7 +29,7 @@ const { scripts } = z
   .parse(JSON.parse(read('package.json')));
 
 /** A `sh` block: its commands, and the output that the document shows for the last one. */
-export interface ShellBlock {
+interface ShellBlock {
   name: string;
   commands: string[];
   shown: string[] | undefined;

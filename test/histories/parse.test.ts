@@ -129,7 +129,7 @@ function write(
   return header + lines.join(lineEnd) + (header.startsWith('`') ? '\n```' : '');
 }
 
-describe('reading a history', { timeout: 60_000 }, () => {
+describe('reading a history', () => {
   it('gives the same events in every form', () => {
     fc.assert(
       fc.property(events, form, (history, chosen) => {

@@ -54,7 +54,7 @@ const mean = (values: readonly number[]): number =>
   values.reduce((sum, value) => sum + value, 0) / values.length;
 
 describe('search over the labeled set', () => {
-  it('meets the minimum retrieval quality', { timeout: 60_000 }, async () => {
+  it('meets the minimum retrieval quality', async () => {
     const found = await places(0);
     expect(found.length).toBeGreaterThanOrEqual(40);
     for (const kind of KINDS) {
@@ -68,7 +68,7 @@ describe('search over the labeled set', () => {
     expect(mean(found.map(({ location }) => 1 / location))).toBeGreaterThanOrEqual(0.95);
   });
 
-  it('loses little with 300 irrelevant memories', { timeout: 60_000 }, async () => {
+  it('loses little with 300 irrelevant memories', async () => {
     const found = await places(300);
     expect(mean(found.map(({ location }) => (location <= 5 ? 1 : 0)))).toBeGreaterThanOrEqual(0.95);
     expect(mean(found.map(({ location }) => 1 / location))).toBeGreaterThanOrEqual(0.93);

@@ -2,7 +2,7 @@ import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { compareStateOutput } from '../../src/app/tools/compare-state.ts';
 import { compareState } from '../../src/index.ts';
-import { temporaryFolder } from '../e2e/start-server.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 /** Writes files into a temporary folder. Anything but text and bytes is written as JSON. */
 export function writeFiles(files) {

@@ -195,7 +195,7 @@ describe('bottlenecks', () => {
     expect(bottlenecks(tree)).toEqual(['query: 4 1 4']);
   });
 
-  it('are found in a chain of 100,000 calls of one operation', { timeout: 30_000 }, () => {
+  it('are found in a chain of 100,000 calls of one operation', () => {
     const count = 100_000;
     const chain = Array.from({ length: count }, (_, i) =>
       span({

@@ -92,7 +92,7 @@ describe('the tree of a trace', () => {
     expect(buildTree(chain).depth.at(-1)).toBe(count - 1);
   });
 
-  it('handles a chain of 100,000 spans without timestamps', { timeout: 30_000 }, () => {
+  it('handles a chain of 100,000 spans without timestamps', () => {
     const chain = Array.from({ length: 100_000 }, (_, i) =>
       span({ id: `c${i}`, ...(i > 0 && { parent: `c${i - 1}` }), ...(i === 0 && { at: 70, for: 9 }) }),
     );

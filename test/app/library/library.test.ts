@@ -14,7 +14,7 @@ import {
   reconstructTrace,
   UserError,
 } from '../../../src/index.ts';
-import { temporaryFolder } from '../../e2e/start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { temporaryMemory } from '../../memory/temporary-memory.ts';
 import { expectValidAnswer } from '../tools/valid-answer.ts';
 

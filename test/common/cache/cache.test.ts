@@ -19,7 +19,7 @@ import { DiskCache } from '../../../src/common/cache/disk-cache.ts';
 import { checkCache } from '../../../src/common/cache/health-check.ts';
 import { MemoryCache } from '../../../src/common/cache/memory-cache.ts';
 import { cacheSettings, MIB } from '../../../src/common/cache/settings.ts';
-import { temporaryFolder } from '../../e2e/start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const BYTES = Buffer.from('some bytes');
 const TENTH = Buffer.alloc(100_000, 1);

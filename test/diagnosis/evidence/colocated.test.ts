@@ -141,6 +141,6 @@ describe('the unit of a server', () => {
       await rootCauses({
         'store1.log': journal('store1', as('keeper[90]:', starts(0), serves(1, 50.4)), ...other),
       }),
-    ).not.toContainEqual('node-crash store1 50');
+    ).not.toContainEqual(expect.stringMatching(/^node-crash store1 5[02]$/));
   });
 });

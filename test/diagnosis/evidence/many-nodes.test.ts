@@ -49,7 +49,7 @@ describe('the evidence of hundreds of nodes', () => {
     expect(observations.some(({ match, level }) => match === 'keyword' && level === 'error')).toBe(false);
     const full = observations.filter(({ signal }) => signal === 'no-space');
     expect(full.map(({ observer }) => observer.name)).toEqual(['db-399']);
-  }, 60_000);
+  });
   it('has the only error of each node in a shared file, although others logged the same', () => {
     const lines = Array.from({ length: 300 }, (_, i) => [
       { time: stamp(i), level: 'info', hostname: `db-${i}`, msg: 'flushed the table' },

@@ -7,7 +7,7 @@ import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/index.ts';
 import type { TimelineChart } from '../../../src/pages/charts.ts';
 import { renderMarkdownPage } from '../../../src/pages/markdown.ts';
-import { temporaryFolder } from '../../e2e/start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { writeFleet } from '../../report-logs.ts';
 
 const session = (name: string) => fileURLToPath(new URL(`../../../sessions/${name}/logs`, import.meta.url));

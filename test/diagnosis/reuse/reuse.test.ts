@@ -18,7 +18,7 @@ import { queryLogsTool } from '../../../src/app/tools/query-logs.ts';
 import { userCache } from '../../../src/common/cache/cache.ts';
 import { createAnalysisStore } from '../../../src/diagnosis/analysis-store.ts';
 import { restoreAnalysis } from '../../../src/diagnosis/reuse/restore-analysis.ts';
-import { temporaryFolder } from '../../e2e/start-server.ts';
+import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const LOG = [
   '{"time":"2026-01-01T00:00:00Z","level":"info","node":"walrus","msg":"flushed segment"}',

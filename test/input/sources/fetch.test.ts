@@ -18,8 +18,8 @@ import { parseSources } from '../../../src/input/sources/config.ts';
 import { KINDS } from '../../../src/input/sources/kinds/index.ts';
 import type { Page, SourceContext, SourceKind } from '../../../src/input/sources/source.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
-import { temporaryFolder } from '../../e2e/start-server.ts';
 import { analyze, fetchFrom, runTool } from '../../servers/support/run.ts';
+import { temporaryFolder } from '../files/temporary-folder.ts';
 
 const WINDOW = { since: '2026-11-02T10:00:00Z', until: '2026-11-02T10:10:00Z' };
 const PAGES = 5;
@@ -146,11 +146,16 @@ describe('a cut fetch', () => {
     return fetch(WINDOW, { signal: controller.signal, onProgress: () => controller.abort() });
   };
   const late = () => {
+    // The time runs out while the third page is awaited, and no sooner.
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout'] });
     script = (page, { signal }) =>
       page < 2
         ? undefined
-        : new Promise((_, reject) => (signal.aborted ? reject() : signal.addEventListener('abort', reject)));
-    return fetch(WINDOW, { deadlineMs: performance.now() + 300 });
+        : new Promise((_, reject) => {
+            signal.addEventListener('abort', reject);
+            vi.advanceTimersByTime(3_600_000);
+          });
+    return fetch(WINDOW, { deadlineMs: performance.now() + 3_600_000 }).finally(() => vi.useRealTimers());
   };
   const failed = () => {
     script = failAt(3);

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { type Endpoint, HttpClient, parseRetryAfter } from '../../../src/input/sources/http.ts';
-import { temporaryFolder } from '../../e2e/start-server.ts';
+import { temporaryFolder } from '../files/temporary-folder.ts';
 import { serve, sourceContext } from './harness.ts';
 
 async function start(handler: Parameters<typeof serve>[0]) {

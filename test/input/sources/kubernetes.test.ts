@@ -101,13 +101,13 @@ describe('kubectl', () => {
     const fetchAll = async () => {
       for await (const { entries } of source.fetch({ ...WINDOW, selector: '', maxRecords: Infinity })) {
         if (entries.length === 0) continue;
-        await vi.waitFor(() => expect(pids()).toHaveLength(4), 20_000);
+        await vi.waitFor(() => expect(pids()).toHaveLength(4), 240_000);
         if (cause === 'an abort') controller.abort(new Error('stop'));
         else throw new Error('stop');
       }
     };
     await expect(fetchAll()).rejects.toThrow('stop');
-    await vi.waitFor(() => expect(pids().filter(isRunning)).toEqual([]), 20_000);
+    await vi.waitFor(() => expect(pids().filter(isRunning)).toEqual([]), 240_000);
     expect(pids()).toHaveLength(4);
   });
 });

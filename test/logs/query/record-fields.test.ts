@@ -71,9 +71,10 @@ describe('the fields of a record', () => {
   it.each(['a=', 'a=(', 'a="', "a=' ", ',a', '{"', 'a=1 '])(
     'are read quickly from a long run of %s',
     (unit) => {
-      const start = performance.now();
+      const start = process.cpuUsage();
       expect(parseRecord(TEXT + unit.repeat(15_000)).field('absent')).toBeUndefined();
-      expect(performance.now() - start).toBeLessThan(2000);
+      // CPU time, in microseconds, does not grow while the process waits for a core.
+      expect(process.cpuUsage(start).user).toBeLessThan(2_000_000);
     },
   );
 });
