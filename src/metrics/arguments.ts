@@ -9,8 +9,8 @@ export const analyzeMetricsInput = z.strictObject({
   paths: pathsParam.describe('Metrics files, folders or globs'),
   since: z
     .string()
-    .describe('When the trouble began (ISO, or 1h); earlier data is the baseline')
     .optional()
+    .describe('When the trouble began (ISO, or 1h); earlier data is the baseline')
     .register(flag, { value: 'TIME' }),
   until: untilParam,
   baseline_paths: names

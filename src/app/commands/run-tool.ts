@@ -6,7 +6,6 @@ import { sanitize } from '../../common/safety/safe-output.ts';
 import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
 import { callTool } from '../tools/call-tool.ts';
 import type { ToolContext, ToolSpec } from '../tools/define-tool.ts';
-import { TOOLS } from '../tools/index.ts';
 import type { CommandInput, Terminal } from './define-command.ts';
 import { type RawArguments, readArguments } from './tool-options.ts';
 import { inCommandLineTerms } from './translate.ts';
@@ -25,6 +24,8 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
 ): Promise<z.output<Output> | undefined> {
   const args = { ...readArguments(tool, input), ...own };
   const readPaths = sanitize(pathArguments(args));
+  // Loaded late, since a command's help needs only its own tool.
+  const { TOOLS } = await import('../tools/index.ts');
   const progress = await startProgress(terminal);
   const context = {
     analyses: createAnalysisStore(),
@@ -34,7 +35,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   };
   const outcome = await callTool(tool, args, context, {
     ...PLAIN_STYLE,
-    call: (call) => suggestedCommand(call, readPaths),
+    call: (call) => suggestedCommand(call, TOOLS, readPaths),
     advice: (text) => inCommandLineTerms(text, input),
   });
   progress.stop();
@@ -48,9 +49,13 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   return data;
 }
 
-/** A call of any tool as a shell command. */
-export function suggestedCommand(call: SuggestedCall, readPaths: readonly string[]): string {
-  const tool = TOOLS.find(({ name }) => name === call.tool);
+/** A call of one of the tools as a shell command. */
+export function suggestedCommand(
+  call: SuggestedCall,
+  tools: readonly ToolSpec[],
+  readPaths: readonly string[],
+): string {
+  const tool = tools.find(({ name }) => name === call.tool);
   return commandLine(call, tool ? flagsOf(tool.input) : {}, readPaths);
 }
 

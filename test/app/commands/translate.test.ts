@@ -4,10 +4,11 @@ import { describe, expect, it } from 'vitest';
 import { parseArguments } from '../../../src/app/commands/parse-arguments.ts';
 import { command as query } from '../../../src/app/commands/query.ts';
 import { suggestedCommand } from '../../../src/app/commands/run-tool.ts';
+import { TOOLS } from '../../../src/app/tools/index.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const commandOf = (tool: string, args: Record<string, unknown>) =>
-  suggestedCommand({ tool, arguments: args }, ['logs/', 'my logs']);
+  suggestedCommand({ tool, arguments: args }, TOOLS, ['logs/', 'my logs']);
 
 /** The arguments that `sh` passes to the program for each command line. */
 function runInShell(lines: readonly string[]): string[][] {
