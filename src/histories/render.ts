@@ -2,7 +2,7 @@ import { omissionLines } from '../common/omission.ts';
 import { counted } from '../common/plural.ts';
 import { cleanName } from '../common/safety/clean-text.ts';
 import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
-import { truncateText } from '../common/safety/quote-line.ts';
+import { truncateText } from '../common/shorten.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 import { describeOperation, type Operation } from './operation.ts';
 

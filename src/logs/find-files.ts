@@ -1,6 +1,7 @@
 import { dirname, join, relative, sep } from 'node:path';
 import { counted } from '../common/plural.ts';
 import { GroupedWarnings } from '../common/problems.ts';
+import { listFirst } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { findCaptureFolders, isCaptureMetadata } from '../input/files/capture-layout.ts';
 import type { Capture } from '../input/files/capture-manifest.ts';
@@ -259,7 +260,7 @@ function nothingToRead(
     reasons.push(`Found ${counted(Math.max(1, collected.candidates.size), 'file')}, but no text.`);
   if (wanted === 'metrics')
     reasons.push('Pass CSV or TSV, Prometheus text or JSON, or OTLP metrics JSON with data in it.');
-  const shown = paths.slice(0, REASONS_SHOWN).join(', ') + (paths.length > REASONS_SHOWN ? ', ...' : '');
+  const shown = listFirst(paths, REASONS_SHOWN);
   return new UserError(`Nothing to read in ${shown}. ${reasons.join(' ')}`);
 }
 

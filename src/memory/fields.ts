@@ -1,6 +1,6 @@
 import { randomBytes } from 'node:crypto';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
-import { truncateText } from '../common/safety/quote-line.ts';
+import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { parseTime } from '../logs/parse-time.ts';
 import type { CreateArguments, UpdateArguments } from './arguments.ts';

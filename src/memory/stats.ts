@@ -1,5 +1,6 @@
 import { statSync } from 'node:fs';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
+import { quantileOfSorted } from '../common/statistics/quantile.ts';
 import { readMemory } from './connection.ts';
 import type { Store } from './store/open.ts';
 import {
@@ -72,8 +73,8 @@ function computeStats(store: Store, span: Span, nowMs: number): MemoryStats {
     ...(times.length > 0 && {
       timeToResolution: {
         sessions: times.length,
-        medianMs: quantile(times, 0.5),
-        p90Ms: quantile(times, 0.9),
+        medianMs: quantileOfSorted(times, 0.5),
+        p90Ms: quantileOfSorted(times, 0.9),
       },
     }),
     helped: mostUsed(db, 'helped', span, MAX_MEMORIES),
@@ -96,11 +97,6 @@ function months(rows: readonly (CountRow & { action: string })[]): MemoryStats['
     found.set(name, row);
   }
   return [...found.values()];
-}
-
-/** Nearest-rank quantile of a sorted list. */
-function quantile(sorted: readonly number[], share: number): number {
-  return sorted[Math.max(0, Math.ceil(sorted.length * share) - 1)] ?? 0;
 }
 
 interface GroupView {

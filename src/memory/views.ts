@@ -1,4 +1,4 @@
-import { truncateText } from '../common/safety/quote-line.ts';
+import { truncateText } from '../common/shorten.ts';
 import { contentWords, isObject } from './content.ts';
 import type { MemoryDetails } from './get.ts';
 import type { SearchHit } from './search.ts';

@@ -2,8 +2,8 @@
 
 import { tally } from '../common/collections.ts';
 import type { Omission } from '../common/omission.ts';
-import { truncateText } from '../common/safety/quote-line.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
+import { truncateText } from '../common/shorten.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { Change } from './detect/anomalies.ts';
 

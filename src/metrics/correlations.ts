@@ -1,8 +1,8 @@
 /** Lagged correlation among the series that changed: which moved together, and which first. */
 
 import { sampleCorrelation } from 'simple-statistics';
+import { countBelow } from '../common/binary-search.ts';
 import { groupBy, maxBy } from '../common/collections.ts';
-import { countBelow } from '../common/statistics/robust.ts';
 import type { CorrelationRow } from './answer.ts';
 import { shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';

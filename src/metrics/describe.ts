@@ -1,7 +1,7 @@
 /** Numbers, times and anomalies as an answer shows them. */
 
 import { counted } from '../common/plural.ts';
-import { truncateText } from '../common/safety/quote-line.ts';
+import { truncateText } from '../common/shorten.ts';
 import type { AnomalyRow } from './answer.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import type { Series } from './series.ts';

@@ -1,7 +1,7 @@
 /** Finds the series that a name in an argument refers to. */
 
 import { nearestName } from '../common/nearest-name.ts';
-import { truncateText } from '../common/safety/quote-line.ts';
+import { truncateText } from '../common/shorten.ts';
 import { Selection } from './read/selection.ts';
 import type { Series } from './series.ts';
 

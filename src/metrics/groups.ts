@@ -1,8 +1,8 @@
 /** Percentiles by series, node and group, and nodes that stand out from their peers. */
 
 import { groupBy } from '../common/collections.ts';
-import { median } from '../common/statistics/quantile.ts';
-import { concatenate, quantileOfSorted, robustSpread } from '../common/statistics/robust.ts';
+import { median, quantileOfSorted } from '../common/statistics/quantile.ts';
+import { concatenate, robustSpread } from '../common/statistics/robust.ts';
 import type { GroupRow, Percentiles } from './answer.ts';
 import { rounded, shortName, unitOf } from './describe.ts';
 import type { Subject } from './detect/anomalies.ts';

@@ -6,10 +6,11 @@ import {
   weightedLinearRegression,
   weightedMean,
 } from 'simple-statistics';
+import { countBelow } from '../common/binary-search.ts';
 import { append, groupBy, maxBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
 import { median } from '../common/statistics/quantile.ts';
-import { countBelow, medianOf, normalScore } from '../common/statistics/robust.ts';
+import { normalScore } from '../common/statistics/robust.ts';
 import { UserError } from '../common/user-error.ts';
 import type { Complexity, ScalingRow } from './answer.ts';
 import { rounded, shortName, twoDecimals } from './describe.ts';
@@ -127,7 +128,7 @@ function curvesByLabel(signals: readonly Signal[], scaleBy: string, time: TimeWi
       const measurements: Measurements = new Map();
       for (const { signal, size } of parts) {
         const { values } = within(signal, signal, time);
-        if (values.length > 0) append(measurements, size, medianOf(values));
+        if (values.length > 0) append(measurements, size, median(values));
       }
       return measurements;
     },

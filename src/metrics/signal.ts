@@ -1,4 +1,5 @@
-import { countBelow, medianOf } from '../common/statistics/robust.ts';
+import { countBelow } from '../common/binary-search.ts';
+import { median } from '../common/statistics/quantile.ts';
 import { counterHintOf, type Role, roleOf } from './metric-names.ts';
 import type { Series, Thinned } from './series.ts';
 
@@ -99,7 +100,7 @@ export function ratesOf({ times, values }: Points, series: Series): Points & { r
 /** The median time between points. NaN for fewer than two. */
 export function usualInterval(times: Float64Array): number {
   const count = Math.max(0, Math.min(times.length - 1, 200));
-  return medianOf(
+  return median(
     Float64Array.from({ length: count }, (_, sample) => {
       const i = Math.floor((sample * (times.length - 1)) / count);
       return (times[i + 1] ?? 0) - (times[i] ?? 0);

@@ -1,7 +1,7 @@
 /** Ranks anomalies by how near they are to a cause, and the services that they belong to. */
 
+import { countBelow } from '../common/binary-search.ts';
 import { groupBy } from '../common/collections.ts';
-import { countBelow } from '../common/statistics/robust.ts';
 import type { SuspectRow } from './answer.ts';
 import { MAX_LAG_STEPS } from './correlations.ts';
 import { describeAnomaly, shortName, twoDecimals } from './describe.ts';

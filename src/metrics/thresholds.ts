@@ -2,7 +2,7 @@
 
 import { countedOf } from '../common/plural.ts';
 import { findUnit } from '../common/quantity.ts';
-import { quantileOfSorted, sortedCopy } from '../common/statistics/robust.ts';
+import { quantile } from '../common/statistics/quantile.ts';
 import { UserError } from '../common/user-error.ts';
 import type { ThresholdRow } from './answer.ts';
 import { formatTime, rounded, shortName } from './describe.ts';
@@ -40,7 +40,7 @@ const COMPARISONS = new Map<string, Comparison>([
 const percentile =
   (share: number): Statistic =>
   ({ values }) =>
-    quantileOfSorted(sortedCopy(values), share);
+    quantile(values, share);
 const mean: Statistic = ({ values }) => values.reduce((sum, value) => sum + value, 0) / values.length;
 const STATISTICS = new Map<string, Statistic>([
   ['min', (points) => extremesOf(points).min],

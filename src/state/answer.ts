@@ -1,8 +1,10 @@
 /** The answer of `compare_state`, and how it is cut to size. */
+
 import { memoize } from '../common/collections.ts';
 import type { Omission, OmissionList } from '../common/omission.ts';
-import { MAX_QUOTE_CHARS, truncateText } from '../common/safety/quote-line.ts';
+import { MAX_QUOTE_CHARS } from '../common/safety/quote-line.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
+import { truncateText } from '../common/shorten.ts';
 import { leadingRows } from '../common/size/choose-rows.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import { type DifferenceRow, describeDifference } from './describe.ts';

@@ -1,9 +1,11 @@
 /** Values as an answer shows them: masked, short, and without losing null, empty values or long integers. */
+
 import { counted } from '../common/plural.ts';
 import { isSecretField, isSecretName, maskFields } from '../common/safety/mask-secrets.ts';
-import { MAX_QUOTE_CHARS, truncateText } from '../common/safety/quote-line.ts';
+import { MAX_QUOTE_CHARS } from '../common/safety/quote-line.ts';
 import { sanitizeLine } from '../common/safety/safe-output.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
+import { truncateText } from '../common/shorten.ts';
 import type { Step } from './path.ts';
 import { isCommandLine, isMapping, memberOf, namesOf, rowKeyOf, sizeOf, type Value } from './value.ts';
 

@@ -1,8 +1,9 @@
 import { groupBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
+import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import { isAsyncChild, type PathSection } from './critical-path.ts';
 import { classifyCall, hasFailedChild, type Profile } from './profile.ts';
-import { quantile, robustDeviation, sorted } from './statistics.ts';
+import { robustDeviation } from './statistics.ts';
 import { formatMs } from './suspects/reason.ts';
 import type { TraceTree } from './tree.ts';
 import { children } from './tree.ts';
@@ -149,11 +150,11 @@ function baselineLatency(
 ): { limit: number; median: number; count: number } | undefined {
   const values = profile.work.get(key)?.local.values;
   if (values === undefined || values.length < MIN_BASELINE_SAMPLES) return undefined;
-  const ordered = sorted(values);
-  const median = quantile(ordered, 0.5);
+  const ordered = sortedCopy(values);
+  const median = quantileOfSorted(ordered, 0.5);
   return {
     median,
-    limit: Math.max(quantile(ordered, 0.95), median + 4 * robustDeviation(ordered, median)),
+    limit: Math.max(quantileOfSorted(ordered, 0.95), median + 4 * robustDeviation(ordered, median)),
     count: values.length,
   };
 }

@@ -1,5 +1,6 @@
+import { median } from '../common/statistics/quantile.ts';
 import { isAsyncChild } from './critical-path.ts';
-import { median, Sample } from './statistics.ts';
+import { Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
 /** Bounds on the clock offset of a callee relative to its caller, derived from their calls. */

@@ -1,10 +1,10 @@
 import { quoteLine } from '../common/safety/quote-line.ts';
+import { median } from '../common/statistics/quantile.ts';
 import { type Anomaly, findAnomalies } from './anomalies.ts';
 import type { PathRow, SpanRow, TraceDetail, TraceRow } from './answer.ts';
 import { type AdjustedStarts, adjustSkew } from './clock-skew.ts';
 import { criticalPath, findBottlenecks, type PathSection, selfTimes } from './critical-path.ts';
 import type { Profile } from './profile.ts';
-import { median } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
 /** The range of `Date`. */

@@ -1,5 +1,6 @@
+import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import type { LoggedMessage } from './readers/log-messages.ts';
-import { quantile, Sample, sorted } from './statistics.ts';
+import { Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
 interface EdgeRow {
@@ -193,8 +194,8 @@ export class FlowCounter {
     return {
       messages: this.#messages,
       edges: edges.map(({ from, to, count, errors, ms }) => {
-        const values = sorted(ms.values);
-        const at = (p: number): number => Math.round(quantile(values, p) * 1000) / 1000;
+        const values = sortedCopy(ms.values);
+        const at = (p: number): number => Math.round(quantileOfSorted(values, p) * 1000) / 1000;
         const times = values.length === 0 ? {} : { p50_ms: at(0.5), p95_ms: at(0.95), p99_ms: at(0.99) };
         return { from, to, count, errors, ...times };
       }),

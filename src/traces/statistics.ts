@@ -1,3 +1,4 @@
+import { median, quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import { rankSum } from '../common/statistics/significance.ts';
 
 /** A reservoir sample (Vitter's algorithm R) with a fixed seed. */
@@ -21,21 +22,6 @@ export class Sample {
     const at = Math.floor((this.#state / 2 ** 32) * this.count);
     if (at < this.#limit) this.values[at] = value;
   }
-}
-
-/** The nearest-rank quantile of sorted values. NaN if there are none. */
-export function quantile(sorted: ArrayLike<number>, p: number): number {
-  if (sorted.length === 0) return Number.NaN;
-  return sorted[Math.min(sorted.length - 1, Math.max(0, Math.ceil(sorted.length * p) - 1))] ?? Number.NaN;
-}
-
-/** A sorted copy. */
-export function sorted(values: ArrayLike<number>): Float64Array {
-  return Float64Array.from(values).sort();
-}
-
-export function median(values: ArrayLike<number>): number {
-  return quantile(sorted(values), 0.5);
 }
 
 /** A robust standard deviation: 1.4826 times the median absolute deviation. */
@@ -62,9 +48,9 @@ const WINSOR = 0.98;
 /** Returns undefined if either sample is too small. */
 export function compareSamples(first: Sample, second: Sample): Shift | undefined {
   if (first.values.length < MIN_VALUES || second.values.length < MIN_VALUES) return undefined;
-  const [a, b] = [sorted(first.values), sorted(second.values)];
-  const all = sorted([...a, ...b]);
-  const max = all.length >= 50 ? quantile(all, WINSOR) : Number.POSITIVE_INFINITY;
+  const [a, b] = [sortedCopy(first.values), sortedCopy(second.values)];
+  const all = sortedCopy([...a, ...b]);
+  const max = all.length >= 50 ? quantileOfSorted(all, WINSOR) : Number.POSITIVE_INFINITY;
   const [ma, mb] = [moments(a, max), moments(b, max)];
   const difference = mb.mean - ma.mean;
   const error = Math.sqrt(ma.variance / a.length + mb.variance / b.length) + 1e-9;
@@ -72,8 +58,8 @@ export function compareSamples(first: Sample, second: Sample): Shift | undefined
     difference,
     t: difference / error,
     z: rankSum(a, b).z,
-    medians: [quantile(a, 0.5), quantile(b, 0.5)],
-    tails: [quantile(a, 0.9), quantile(b, 0.9)],
+    medians: [quantileOfSorted(a, 0.5), quantileOfSorted(b, 0.5)],
+    tails: [quantileOfSorted(a, 0.9), quantileOfSorted(b, 0.9)],
   };
 }
 

@@ -1,11 +1,12 @@
 import { groupBy } from '../common/collections.ts';
+import { median, quantile } from '../common/statistics/quantile.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
 import { LogProfile, Profile } from './profile.ts';
 import type { ServiceGraph } from './service-graph.ts';
 import { normalizeId } from './span.ts';
-import { median, quantile, robustDeviation, sorted } from './statistics.ts';
+import { robustDeviation } from './statistics.ts';
 import { buildTree, type TraceTree } from './tree.ts';
 
 /** The properties of a trace that ranking uses. */
@@ -158,7 +159,10 @@ function markSlowPeriods(summaries: readonly TraceSummary[]): void {
       const traces = list.slice(i, i + BIN_TRACES);
       bins.push({ traces, medianUs: median(traces.map(({ durationUs }) => durationUs)) });
     }
-    const normal = quantile(sorted(bins.map(({ medianUs }) => medianUs)), 0.25);
+    const normal = quantile(
+      bins.map(({ medianUs }) => medianUs),
+      0.25,
+    );
     for (const { traces, medianUs } of bins)
       if (medianUs > normal * SLOW_PERIOD_FACTOR) for (const summary of traces) summary.affected = true;
   }

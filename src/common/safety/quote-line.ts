@@ -1,5 +1,8 @@
+import { truncateText } from '../shorten.ts';
 import { cleanText } from './clean-text.ts';
 import { sanitizeLine } from './safe-output.ts';
+
+export { truncateText };
 
 /** The maximum length of a quoted line. */
 export const MAX_QUOTE_CHARS = 300;
@@ -75,15 +78,4 @@ function startToInclude(line: string, words: string, start: number, maxChars: nu
   const before = line.slice(from, at);
   const gap = before.includes(',"') ? before.indexOf(',"') : before.search(/[ ,]\S/);
   return gap < 0 ? at : from + gap + 1;
-}
-
-/** Truncates text to at most `maxChars`, including a final `…`, without splitting a surrogate pair. */
-export function truncateText(text: string, maxChars: number): string {
-  if (text.length <= maxChars) return text;
-  const end = isHighSurrogate(text.charCodeAt(maxChars - 2)) ? maxChars - 2 : maxChars - 1;
-  return `${text.slice(0, end)}…`;
-}
-
-function isHighSurrogate(code: number): boolean {
-  return code >= 0xd800 && code <= 0xdbff;
 }

@@ -3,18 +3,33 @@ const FEW = 64;
 const buffer = new Float64Array(FEW);
 
 /** The median, or the lower of the two middle values. NaN for an empty list. */
-export function median(values: readonly number[]): number {
+export function median(values: ArrayLike<number>): number {
   return quantile(values, 0.5);
 }
 
 /** The quantile by nearest rank, for a `share` from 0 to 1. NaN for an empty list. */
-export function quantile(values: readonly number[], share: number): number {
+export function quantile(values: ArrayLike<number>, share: number): number {
   if (values.length === 0) return Number.NaN;
-  const sorted = values.length <= FEW ? sortIntoBuffer(values) : new Float64Array(values).sort();
-  return sorted[Math.max(0, Math.ceil(values.length * share) - 1)] ?? Number.NaN;
+  const sorted = values.length <= FEW ? sortIntoBuffer(values) : sortedCopy(values);
+  return sorted[nearestRank(values.length, share)] ?? Number.NaN;
 }
 
-function sortIntoBuffer(values: readonly number[]): Float64Array {
+/** Like {@link quantile}, for values that are already sorted. */
+export function quantileOfSorted(sorted: ArrayLike<number>, share: number): number {
+  return sorted[nearestRank(sorted.length, share)] ?? Number.NaN;
+}
+
+/** A sorted copy. The values must not be NaN. */
+export function sortedCopy(values: ArrayLike<number>): Float64Array {
+  return new Float64Array(values).sort();
+}
+
+/** The index of a quantile among sorted values. The tolerance absorbs rounding: 100 * 0.07 is more than 7. */
+function nearestRank(count: number, share: number): number {
+  return Math.max(0, Math.ceil(count * share - 1e-9) - 1);
+}
+
+function sortIntoBuffer(values: ArrayLike<number>): Float64Array {
   for (let i = 0; i < values.length; i++) {
     const value = values[i] ?? 0;
     let at = i;

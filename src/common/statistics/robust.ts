@@ -7,21 +7,6 @@ const SIGMA_PER_MAD = 1.4826;
 /** Estimates of spread use an evenly spaced sample of at most this many values. */
 const MAX_SAMPLE = 400;
 
-/** A sorted copy. The values must not be NaN. */
-export function sortedCopy(values: Float64Array): Float64Array {
-  return values.slice().sort();
-}
-
-/** The quantile of sorted values by nearest rank, for a `share` from 0 to 1. NaN if there are none. */
-export function quantileOfSorted(sorted: Float64Array, share: number): number {
-  return sorted[Math.max(0, Math.ceil(sorted.length * share - 1e-9) - 1)] ?? Number.NaN;
-}
-
-/** The median, or the lower of the two middle values. NaN if there are none. */
-export function medianOf(values: Float64Array): number {
-  return quantileOfSorted(sortedCopy(values), 0.5);
-}
-
 /** Sorted values without those of a sorted subset, in linear time. */
 export function withoutSorted(sorted: Float64Array, subset: Float64Array): Float64Array {
   const rest = new Float64Array(sorted.length - subset.length);
@@ -113,15 +98,4 @@ export function concatenate(parts: readonly Float64Array[]): Float64Array {
     at += part.length;
   }
   return all;
-}
-
-/** The number of sorted values that are less than `value`. */
-export function countBelow(sorted: Float64Array, value: number): number {
-  let [low, high] = [0, sorted.length];
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((sorted[middle] ?? 0) < value) low = middle + 1;
-    else high = middle;
-  }
-  return low;
 }

@@ -1,6 +1,7 @@
 import { isSecretField, maskFields, maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { MAX_QUOTE_CHARS, quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import { MAX_QUOTE_CHARS, quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { truncateText } from '../../common/shorten.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import { eventsOfText } from '../../logs/read-events.ts';

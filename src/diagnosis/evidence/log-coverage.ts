@@ -1,4 +1,5 @@
 import { START_SIGNALS } from '../../catalog/signals/signal.ts';
+import { narrowInterval } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { Activity } from '../facts/activity.ts';
@@ -19,27 +20,20 @@ export function activityOf(
   const { firstMs, lastMs } = activity;
   if (firstMs === undefined || lastMs === undefined || !activity.hasTimestamps) return [];
   const count = (fromMs: number, toMs: number): number => Math.round(activity.countBetween(fromMs, toMs));
+  const hasRecords = (fromMs: number, toMs: number): boolean => activity.countBetween(fromMs, toMs) > 0;
   const lastBefore = (ms: number): number | undefined => {
     if (ms < firstMs) return undefined;
-    let low = firstMs;
-    let high = Math.min(ms, lastMs);
-    while (high - low > activity.binMs) {
-      const middle = (low + high) / 2;
-      if (activity.countBetween(middle, high) > 0) low = middle;
-      else high = middle;
-    }
-    return high;
+    return narrowInterval([firstMs, Math.min(ms, lastMs)], activity.binMs, (_, middle, high) =>
+      hasRecords(middle, high),
+    ).high;
   };
   const firstAfter = (ms: number): number | undefined => {
     if (ms > lastMs) return undefined;
-    let low = Math.max(ms, firstMs);
-    let high = lastMs;
-    while (high - low > activity.binMs) {
-      const middle = (low + high) / 2;
-      if (activity.countBetween(low, middle) > 0) high = middle;
-      else low = middle;
-    }
-    return low;
+    return narrowInterval(
+      [Math.max(ms, firstMs), lastMs],
+      activity.binMs,
+      (low, middle) => !hasRecords(low, middle),
+    ).low;
   };
   const silentSince = (ms: number): number => lastBefore(ms) ?? Math.min(ms, startMs);
   return [[node, { firstMs, lastMs, ...kept, count, lastBefore, silentSince, firstAfter }]];

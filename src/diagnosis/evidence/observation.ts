@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../common/binary-search.ts';
 import { isProblem } from '../../logs/event.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { Node } from '../topology/node.ts';
@@ -136,12 +137,5 @@ function append(index: BySignal, observation: Observation): void {
 
 /** The index of the first record at or after a time, in a list in time order. */
 export function firstFrom(list: readonly { readonly timeMs: number }[], timeMs: number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if ((list[middle]?.timeMs ?? 0) < timeMs) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(list.length, (i) => (list[i]?.timeMs ?? 0) < timeMs);
 }

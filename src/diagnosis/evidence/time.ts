@@ -1,3 +1,5 @@
+import { partitionPoint } from '../../common/binary-search.ts';
+
 /** A period in milliseconds since the epoch. `endMs` is undefined if it lasts to the end of the logs. */
 export interface Interval {
   readonly startMs: number;
@@ -23,12 +25,7 @@ export function unionOf(intervals: readonly Interval[]): (timeMs: number) => boo
     return latestMs;
   });
   return (timeMs) => {
-    let begun = 0;
-    for (let high = sorted.length; begun < high; ) {
-      const middle = (begun + high) >> 1;
-      if ((sorted[middle]?.startMs ?? Infinity) <= timeMs) begun = middle + 1;
-      else high = middle;
-    }
+    const begun = partitionPoint(sorted.length, (i) => (sorted[i]?.startMs ?? Infinity) <= timeMs);
     return begun > 0 && timeMs <= (latestEnds[begun - 1] ?? -Infinity);
   };
 }

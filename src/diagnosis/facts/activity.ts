@@ -1,3 +1,4 @@
+import { countBelow } from '../../common/binary-search.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Level } from '../../logs/event.ts';
 import { type Omitted, spread } from './omitted.ts';
@@ -59,7 +60,7 @@ export class SparseBins {
     const first = Math.floor(fromMs / this.widthMs);
     const counts: number[] = [];
     let current = -1;
-    for (let i = this.#indexFrom(first); i < this.#numbers.length; i++) {
+    for (let i = countBelow(this.#numbers, first); i < this.#numbers.length; i++) {
       const window = Math.floor(((this.#numbers[i] ?? 0) - first) / step);
       if (window >= maxWindows) break;
       counts.push((window === current ? (counts.pop() ?? 0) : 0) + countAt(this.#totals, i));
@@ -83,22 +84,10 @@ export class SparseBins {
 
   #countBefore(timeMs: number): number {
     const number = Math.floor(timeMs / this.#widthMs);
-    const i = this.#indexFrom(number);
+    const i = countBelow(this.#numbers, number);
     const before = i === 0 ? 0 : (this.#totals[i - 1] ?? 0);
     if (this.#numbers[i] !== number) return before;
     return before + (countAt(this.#totals, i) * (timeMs - number * this.#widthMs)) / this.#widthMs;
-  }
-
-  /** The index of the first stored bin whose number is at least `number`. */
-  #indexFrom(number: number): number {
-    let low = 0;
-    let high = this.#numbers.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      if ((this.#numbers[middle] ?? 0) < number) low = middle + 1;
-      else high = middle;
-    }
-    return low;
   }
 
   #normalize(): void {

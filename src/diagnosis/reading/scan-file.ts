@@ -1,5 +1,6 @@
 import { counted, plural } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
+import { listFirst } from '../../common/shorten.ts';
 import type { StepCounts } from '../../input/captures/counts.ts';
 import type { FileReport, FileTiming, LogEvent, LogFile } from '../../logs/event.ts';
 import type { FileIndex } from '../../logs/indexing/file-index.ts';
@@ -139,7 +140,7 @@ const MAX_REVERSED_BYTES = 64 * 2 ** 20;
 const MAX_LISTED_LINES = 8;
 
 function concatenationWarning(name: string, joins: readonly number[]): string {
-  const lines = `${joins.slice(0, MAX_LISTED_LINES).join(', ')}${joins.length > MAX_LISTED_LINES ? ', ...' : ''}`;
+  const lines = listFirst(joins, MAX_LISTED_LINES);
   return `${name}: contains ${joins.length + 1} concatenated logs (split at ${plural(joins.length, 'line')} ${lines}); each is treated as a separate node. Pass separate files to get the node names too.`;
 }
 

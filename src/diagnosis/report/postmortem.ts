@@ -2,7 +2,7 @@
 
 import { counted, countedOf } from '../../common/plural.ts';
 import { inPlainTerms } from '../../common/safety/command-line.ts';
-import { truncateText } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import {
   type Block,
   type Detail,

@@ -1,7 +1,7 @@
 /** Arranges the lanes, findings and changes of an analysis as charts. */
 
 import { counted } from '../../common/plural.ts';
-import { truncateText } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { Lane, TimelineChart } from '../../pages/charts.ts';
 import type { Block } from '../../pages/document.ts';
 import { type ChartData, periodsOf } from '../answer/chart-data.ts';

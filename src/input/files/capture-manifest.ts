@@ -4,6 +4,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { z } from 'zod';
 import { counted } from '../../common/plural.ts';
+import { keepStart } from '../../common/shorten.ts';
 import { MANIFEST_FILE, META_FOLDER } from './capture-layout.ts';
 
 const MAX_MANIFEST_BYTES = 32 * 2 ** 20;
@@ -70,16 +71,19 @@ export function describeGaps({ folder, manifest }: Capture): string | undefined 
   if (gaps.length === 0) return undefined;
   const named = gaps
     .slice(0, GAPS_NAMED)
-    .map(({ what, why }) => `${shorten(what)} (${shorten(why).replace(/\.$/, '')})`);
+    .map(
+      ({ what, why }) =>
+        `${keepStart(what, MAX_GAP_CHARS)} (${keepStart(why, MAX_GAP_CHARS).replace(/\.$/, '')})`,
+    );
   const others = gaps.length > GAPS_NAMED ? `, and more (see ${META_FOLDER}/${MANIFEST_FILE})` : '';
-  return `the capture from ${shorten(manifest.source)} lacks ${named.join(', ')}${others}`;
+  return `the capture from ${keepStart(manifest.source, MAX_GAP_CHARS)} lacks ${named.join(', ')}${others}`;
 }
 
 /** How a capture was reduced, as a clause. Undefined if it holds every record. */
 export function describeReduction({ manifest }: Capture): string | undefined {
   if (manifest?.reduced === undefined) return undefined;
   const all = counted(manifest.reduced.records, 'record');
-  return `${shorten(manifest.source)} reduced ${all} to counts and ${counted(manifest.records, 'selected record')}`;
+  return `${keepStart(manifest.source, MAX_GAP_CHARS)} reduced ${all} to counts and ${counted(manifest.records, 'selected record')}`;
 }
 
 /** What every tool says about the captures that it reads. */
@@ -94,8 +98,4 @@ export function captureWarnings(capture: Capture): string[] {
           `Reduced input: ${reduction}. Only analyze_logs uses the counts; to search or count all records, fetch a shorter window.`,
         ]),
   ];
-}
-
-function shorten(text: string): string {
-  return text.length > MAX_GAP_CHARS ? `${text.slice(0, MAX_GAP_CHARS)}…` : text;
 }

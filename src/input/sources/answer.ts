@@ -3,7 +3,7 @@
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import { truncateText } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { Missing, Signal } from '../captures/entry.ts';
 import { type StoredCapture, sizeOf } from '../captures/retention.ts';
 import { MANIFEST_FILE, META_FOLDER } from '../files/capture-layout.ts';

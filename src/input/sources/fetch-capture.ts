@@ -3,7 +3,7 @@
 import { basename } from 'node:path';
 import { counted } from '../../common/plural.ts';
 import { errorCode } from '../../common/problems.ts';
-import { truncateText } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import { CaptureWriter, MAX_CAPTURE_FILES } from '../captures/capture-writer.ts';
 import { pruneCaptures, type StoredCapture } from '../captures/retention.ts';

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../common/binary-search.ts';
 import { UserError } from '../../common/user-error.ts';
 
 /** The sort key of a record: `order` (its time, or 0 within one file), then file, line and position on the line. */
@@ -59,15 +60,10 @@ export class RecordPage<Row> {
   }
 
   #indexFor(position: Position): number {
-    let low = 0;
-    let high = this.#entries.length;
-    while (low < high) {
-      const middle = (low + high) >> 1;
-      const entry = this.#entries[middle];
-      if (entry !== undefined && comparePositions(entry.position, position) < 0) low = middle + 1;
-      else high = middle;
-    }
-    return low;
+    return partitionPoint(this.#entries.length, (i) => {
+      const entry = this.#entries[i];
+      return entry !== undefined && comparePositions(entry.position, position) < 0;
+    });
   }
 }
 

@@ -1,7 +1,8 @@
 import { formatTime } from '../../common/iso.ts';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
-import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import { type LogEvent, lineNumberAt } from '../event.ts';
 import type { TextSearch } from './filters.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';

@@ -1,4 +1,4 @@
-import { truncateText } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { Candidate } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
 import { stem } from './stem.ts';

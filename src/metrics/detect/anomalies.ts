@@ -1,7 +1,9 @@
 /** Runs the detectors on one series and names what they find. */
 
+import { countBelow } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
-import { concatenate, countBelow, quantileOfSorted, sortedCopy } from '../../common/statistics/robust.ts';
+import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
+import { concatenate } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
   extremesOf,

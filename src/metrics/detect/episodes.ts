@@ -1,15 +1,13 @@
 /** Finds the stretch in which a series is furthest from its baseline: its change points are the stretch's ends. */
 
 import { maxBy } from '../../common/collections.ts';
+import { median, quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import {
   blockMedians,
   concatenate,
   densestInterval,
   type Interval,
-  medianOf,
-  quantileOfSorted,
   robustSpread,
-  sortedCopy,
   stepSpread,
   withoutSorted,
 } from '../../common/statistics/robust.ts';
@@ -82,7 +80,7 @@ function findRises(window: Sample, baseline: Sample | undefined, sensitivity: Se
   if (baseline === undefined) {
     // After an early step, the median is the new level.
     const head = values.subarray(0, Math.max(MIN_BASELINE_POINTS, Math.min(200, values.length / 20)));
-    const first = medianOf(head);
+    const first = median(head);
     if (first < center - noise)
       proposals.push(...propose(window, first, robustSpread(head, first), sensitivity));
   }

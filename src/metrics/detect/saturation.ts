@@ -1,11 +1,7 @@
 /** Finds a series that is held at a limit. */
 
-import {
-  densestInterval,
-  type Interval,
-  medianOf,
-  quantileOfSorted,
-} from '../../common/statistics/robust.ts';
+import { median, quantileOfSorted } from '../../common/statistics/quantile.ts';
+import { densestInterval, type Interval } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import type { Signal } from '../signal.ts';
 import { findExcursions, type Sample } from './significance.ts';
@@ -39,10 +35,10 @@ export function findSaturation(
   if (length < Math.max(isFull ? 3 : 4, Math.min(20, values.length / 10))) return undefined;
 
   const earlier = baseline?.values ?? values.subarray(0, from);
-  const during = medianOf(values.subarray(from, to));
+  const during = median(values.subarray(from, to));
   if (earlier.length === 0)
     return isFull && to === values.length ? { from, to, before: during, during, isNew: false } : undefined;
-  const before = medianOf(earlier);
+  const before = median(earlier);
   const others = [earlier, values.subarray(to)].flatMap((part) =>
     findExcursions(part, limit, Math.ceil(length / 2)),
   );

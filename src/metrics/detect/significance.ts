@@ -1,15 +1,14 @@
 /** Decides whether a stretch of high values differs from a baseline by more than the baseline's own noise. */
 
 import { mean, sampleStandardDeviation } from 'simple-statistics';
+import { countBelow } from '../../common/binary-search.ts';
+import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import {
   blockMedians,
   blocksOf,
-  countBelow,
   type Interval,
   normalScore,
-  quantileOfSorted,
   robustSpread,
-  sortedCopy,
   stepSpread,
 } from '../../common/statistics/robust.ts';
 import { logLikelihoodRatio } from '../../common/statistics/significance.ts';

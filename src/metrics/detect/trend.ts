@@ -1,7 +1,8 @@
 /** Finds steady growth or decline over a whole series, such as a leak. */
 
 import { linearRegression, mean, sampleCorrelation, sampleStandardDeviation } from 'simple-statistics';
-import { blockMedians, blocksOf, medianOf, normalScore, stepSpread } from '../../common/statistics/robust.ts';
+import { median } from '../../common/statistics/quantile.ts';
+import { blockMedians, blocksOf, normalScore, stepSpread } from '../../common/statistics/robust.ts';
 import {
   type Deviation,
   MIN_RELATIVE_CHANGE,
@@ -79,7 +80,7 @@ function orderScore(levels: readonly number[]): number {
 /** Troughs that rise each time, in a series that falls sharply again and again, are far from a random walk. */
 function ladderScore(troughs: readonly number[], values: Float64Array): number {
   if (differences(troughs).some((step) => step < 0)) return 0;
-  const sharp = Math.max(6 * stepSpread(values), 0.05 * Math.abs(medianOf(values)));
+  const sharp = Math.max(6 * stepSpread(values), 0.05 * Math.abs(median(values)));
   let balance = 0;
   for (let i = 1; i < values.length; i++) {
     const step = (values[i] ?? 0) - (values[i - 1] ?? 0);

@@ -1,4 +1,5 @@
 import { nearestName } from '../../common/nearest-name.ts';
+import { listFirst } from '../../common/shorten.ts';
 import { type Labels, parseSelector } from './labels.ts';
 
 const MAX_REMEMBERED = 5000;
@@ -84,8 +85,7 @@ export class Selection {
 }
 
 function list(names: readonly string[]): string {
-  const shown = names.slice(0, NAMES_SHOWN).map((name) => name.slice(0, MAX_SHOWN_CHARS));
-  return shown.join(', ') + (names.length > NAMES_SHOWN ? ', ...' : '');
+  return listFirst(names, NAMES_SHOWN, (name) => name.slice(0, MAX_SHOWN_CHARS));
 }
 
 /** Backtracks to the last star only, so the time is at most the product of the lengths. */

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
-import { quantileOfSorted, sortedCopy } from '../../common/statistics/robust.ts';
+import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Interval, ScalingChart, SeriesChart, Trace } from '../../pages/metrics-charts.ts';
 import type { ScalingRow } from '../answer.ts';
 import { describeAnomaly, rounded, shortName, unitOf } from '../describe.ts';

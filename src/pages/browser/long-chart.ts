@@ -12,10 +12,6 @@ export function matches(text: string, filter: string): boolean {
   return text.toLowerCase().includes(filter.toLowerCase());
 }
 
-export function shorten(text: string, maxChars: number): string {
-  return text.length > maxChars ? `${text.slice(0, Math.max(0, maxChars - 1))}…` : text;
-}
-
 /** A box that scrolls its rows under a fixed head. It is one tab stop, and the arrow keys move between its links. */
 export function scrollingBox(): { box: HTMLElement; show: (head: Element, rows: Element) => void } {
   const box = element('div', { class: 'rows' });

@@ -1,8 +1,8 @@
 /** Who calls whom, from left to right. */
 
 import { arrow, dot, plot, text } from '@observablehq/plot';
+import { truncateText } from '../../common/shorten.ts';
 import type { ServiceMapChart } from '../trace-charts.ts';
-import { shorten } from './long-chart.ts';
 import { element, legend } from './page.ts';
 
 const CALL_COLOR = 'var(--gray)';
@@ -83,7 +83,7 @@ export function drawServiceMap(
         x: 'column',
         y: 'row',
         dy: RADIUS + 10,
-        text: ({ name }) => shorten(name, Math.floor(columnWidth / CHAR_WIDTH)),
+        text: ({ name }) => truncateText(name, Math.floor(columnWidth / CHAR_WIDTH)),
         fill: 'var(--text)',
         ariaHidden: 'true',
       }),

@@ -1,8 +1,9 @@
 /** Events in causal order, one column for each host. The scales count hosts and events. */
 
 import { arrow, dot, type PlotOptions, plot, ruleX, text } from '@observablehq/plot';
+import { truncateText } from '../../common/shorten.ts';
 import type { SpaceTimeChart } from '../trace-charts.ts';
-import { filterField, matches, scrollingBox, shorten } from './long-chart.ts';
+import { filterField, matches, scrollingBox } from './long-chart.ts';
 import { element } from './page.ts';
 
 const ROW_HEIGHT = 22;
@@ -38,7 +39,7 @@ function drawColumns(
 ): [head: Element, rows: Element] {
   const column = Math.max(MIN_COLUMN, Math.min(MAX_COLUMN, Math.floor((width - MARGIN_LEFT) / hosts.length)));
   const fit = (name: string, columns: number): string =>
-    shorten(name, Math.floor((columns * column - 20) / CHAR_WIDTH));
+    truncateText(name, Math.floor((columns * column - 20) / CHAR_WIDTH));
   const frame: PlotOptions = {
     width: MARGIN_LEFT + hosts.length * column,
     margin: 0,

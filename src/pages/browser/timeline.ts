@@ -1,6 +1,7 @@
 /** The timeline of an incident: findings as spans, then one lane for each node. The y scale is in pixels. */
 
 import { axisX, dot, gridX, type Markish, plot, rect, ruleY, text } from '@observablehq/plot';
+import { truncateText } from '../../common/shorten.ts';
 import type { NodeState, Period, TimelineChart } from '../charts.ts';
 import type { Tone } from '../document.ts';
 import { element, legend } from './page.ts';
@@ -196,7 +197,7 @@ function spanMarks(
       return {
         ...bar,
         isInFront,
-        label: bar.label.length > room ? `${bar.label.slice(0, room - 1)}…` : bar.label,
+        label: truncateText(bar.label, room),
       };
     });
   return [
@@ -289,7 +290,7 @@ function isInside({ startMs, endMs }: Period, view: Period): boolean {
 /** Long names mostly differ at their ends. */
 function shortName(name: string): string {
   const half = MAX_NAME_CHARS / 2;
-  return name.length > MAX_NAME_CHARS ? `${name.slice(0, half - 1)}…${name.slice(-half)}` : name;
+  return name.length > MAX_NAME_CHARS ? truncateText(name, half) + name.slice(-half) : name;
 }
 
 function clock(timeMs: number): string {

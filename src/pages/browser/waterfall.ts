@@ -1,6 +1,7 @@
 /** The spans of a trace on a time axis, one row each. The y scale counts rows. */
 
 import { axisX, gridX, type Markish, type PlotOptions, plot, rect, text } from '@observablehq/plot';
+import { truncateText } from '../../common/shorten.ts';
 import {
   formatDuration,
   type Interval,
@@ -8,7 +9,7 @@ import {
   type WaterfallChart,
   type WaterfallRow,
 } from '../trace-charts.ts';
-import { filterField, matches, scrollingBox, shorten } from './long-chart.ts';
+import { filterField, matches, scrollingBox } from './long-chart.ts';
 import { element, legend } from './page.ts';
 import { enableZoom, ZOOM_HELP } from './zoom.ts';
 
@@ -137,7 +138,7 @@ function drawRows(
         frameAnchor: 'left',
         dx: 4 - marginLeft,
         y: ({ y }) => y + 0.5,
-        text: (row) => shorten(nameOf(row), Math.floor((marginLeft - 8) / CHAR_WIDTH)),
+        text: (row) => truncateText(nameOf(row), Math.floor((marginLeft - 8) / CHAR_WIDTH)),
         fill: ({ isFailed }) => (isFailed ? FAILED_COLOR : 'var(--text)'),
         fontFamily: 'ui-monospace, monospace',
         ariaHidden: 'true',

@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../common/binary-search.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
 
@@ -216,14 +217,7 @@ function findByCounter(
 
 /** The number of a host's events with a counter of at most `own`. */
 function countUpTo(events: readonly ClockEvent[], list: readonly number[], own: number): number {
-  let low = 0;
-  let high = list.length;
-  while (low < high) {
-    const middle = (low + high) >> 1;
-    if (ownCounter(events[list[middle] ?? 0]) <= own) low = middle + 1;
-    else high = middle;
-  }
-  return low;
+  return partitionPoint(list.length, (i) => ownCounter(events[list[i] ?? 0]) <= own);
 }
 
 /** The number of pairs ordered by happens-before. */

@@ -1,5 +1,6 @@
+import { median } from '../../common/statistics/quantile.ts';
 import type { Profile, WorkProfile } from '../profile.ts';
-import { compareSamples, median, type Shift } from '../statistics.ts';
+import { compareSamples, type Shift } from '../statistics.ts';
 import { bestPerService, FLOOR_MS, formatMs, type Reason, type SuspectInput } from './reason.ts';
 
 interface Slowdown {

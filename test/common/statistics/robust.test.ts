@@ -1,10 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import {
   blockMedians,
-  countBelow,
   densestInterval,
   normalScore,
-  quantileOfSorted,
   robustSpread,
   stepSpread,
   withoutSorted,
@@ -13,12 +11,6 @@ import {
 const of = (...values) => Float64Array.from(values);
 
 describe('robust statistics', () => {
-  it('takes quantiles by nearest rank, also where the product is inexact', () => {
-    const hundred = Float64Array.from({ length: 100 }, (_, i) => i + 1);
-    expect([0, 0.07, 0.5, 1].map((share) => quantileOfSorted(hundred, share))).toEqual([1, 7, 50, 100]);
-    expect(quantileOfSorted(of(), 0.5)).toBeNaN();
-  });
-
   it('measures spread without regard to an outlier or a step', () => {
     expect(robustSpread(of(9, 10, 11, 9, 1e9), 10)).toBeCloseTo(1.4826);
     expect(stepSpread(of(1, 2, 1, 501, 502, 501))).toBeCloseTo(1.4826);
@@ -31,10 +23,6 @@ describe('robust statistics', () => {
 
   it('removes one copy of each value of a subset', () => {
     expect(withoutSorted(of(1, 2, 2, 2, 3), of(2, 2, 3))).toEqual(of(1, 2));
-  });
-
-  it('counts the values below one that repeats', () => {
-    expect([0, 2, 9].map((value) => countBelow(of(1, 2, 2, 3), value))).toEqual([0, 1, 4]);
   });
 
   it('bridges a short dip but not a long one', () => {

@@ -1,5 +1,6 @@
 import type { OmissionList } from '../../../common/omission.ts';
-import { quoteEvidence, quoteLine, truncateText } from '../../../common/safety/quote-line.ts';
+import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
+import { truncateText } from '../../../common/shorten.ts';
 import { limitEvents } from '../../explain/event-list.ts';
 import { renderVerdict } from '../../explain/verdict.ts';
 import type {

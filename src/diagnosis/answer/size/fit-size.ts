@@ -1,7 +1,7 @@
 import type { Omission } from '../../../common/omission.ts';
 import type { SuggestedCall } from '../../../common/safety/markup.ts';
-import { truncateText } from '../../../common/safety/quote-line.ts';
 import { jsonBytes } from '../../../common/safety/safe-output.ts';
+import { truncateText } from '../../../common/shorten.ts';
 import { leadingRows } from '../../../common/size/choose-rows.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts';
 import { shorten } from '../../changes/record-text.ts';

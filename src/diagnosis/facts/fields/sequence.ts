@@ -1,3 +1,4 @@
+import { partitionPoint } from '../../../common/binary-search.ts';
 import type { Excerpt, RecordRef } from '../excerpt.ts';
 import { excerptOf } from '../excerpt.ts';
 
@@ -201,17 +202,8 @@ function isReset(runs: readonly Run[], value: number): boolean {
 
 /** Whether a value is in one of the sorted runs. */
 function covers(runs: readonly Run[], value: number): boolean {
-  let low = 0;
-  let high = runs.length - 1;
-  while (low <= high) {
-    const middle = (low + high) >> 1;
-    const run = runs[middle];
-    if (run === undefined) return false;
-    if (value < run.from) high = middle - 1;
-    else if (value > run.to) low = middle + 1;
-    else return true;
-  }
-  return false;
+  const run = runs[partitionPoint(runs.length, (i) => (runs[i]?.to ?? 0) < value)];
+  return run !== undefined && run.from <= value;
 }
 
 /** Whether most values of `theirs` are also in `own`, which implies a reset between them. */

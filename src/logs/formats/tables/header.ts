@@ -1,3 +1,4 @@
+import { listFirst } from '../../../common/shorten.ts';
 import { TimestampParser } from '../../times/timestamp-parser.ts';
 import { readLine } from '../registry.ts';
 import { splitCells } from './cells.ts';
@@ -96,7 +97,6 @@ const NAMES_SHOWN = 8;
 /** The warning for a table of kind `unknown`. */
 export function unknownTableWarning(fileName: string, { names, message, times, line }: TableHeader): string {
   const missing = [times.length === 0 && 'time', message < 0 && 'message'].filter(Boolean).join(' or ');
-  const shown = names.slice(0, NAMES_SHOWN).map((name) => name.slice(0, 30));
-  const columns = `${shown.join(', ')}${names.length > NAMES_SHOWN ? ', ...' : ''}`;
+  const columns = listFirst(names, NAMES_SHOWN, (name) => name.slice(0, 30));
   return `${fileName}: the table header on line ${line} (${columns}) has no known ${missing} column, so its rows were read as plain text; times, nodes and levels may be missing. If it is a log, name its columns timestamp, host, level and message.`;
 }

@@ -1,3 +1,4 @@
+import { listFirst } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
 import { isOwnerKey, normalKey } from '../labels.ts';
 import { quote } from '../metrics-file.ts';
@@ -184,8 +185,6 @@ function describeAmbiguity(values: readonly Profile[]): string[] {
 
 function describeIgnored(ignored: readonly Profile[]): string[] {
   if (ignored.length === 0) return [];
-  const names = ignored.slice(0, NAMES_SHOWN).map(({ name }) => quote(name));
-  return [
-    `text that changes within a series was not used as a label: ${names.join(', ')}${ignored.length > NAMES_SHOWN ? ', ...' : ''}`,
-  ];
+  const names = listFirst(ignored, NAMES_SHOWN, ({ name }) => quote(name));
+  return [`text that changes within a series was not used as a label: ${names}`];
 }

@@ -1,0 +1,27 @@
+/** Shortens text for display. The page scripts use this too, so it needs nothing from Node.js. */
+
+/** Truncates text to at most `maxChars`, including a final `…`, without splitting a surrogate pair. */
+export function truncateText(text: string, maxChars: number): string {
+  if (text.length <= maxChars) return text;
+  return keepStart(text, Math.max(0, maxChars - 1));
+}
+
+/** Keeps the first `chars` of a text, without splitting a surrogate pair, and adds `…` if there was more. */
+export function keepStart(text: string, chars: number): string {
+  if (text.length <= chars) return text;
+  return `${text.slice(0, isHighSurrogate(text.charCodeAt(chars - 1)) ? chars - 1 : chars)}…`;
+}
+
+/** The first `limit` items, separated by commas and followed by `...` if there are more. */
+export function listFirst<Item>(
+  items: readonly Item[],
+  limit: number,
+  format: (item: Item) => string = String,
+): string {
+  const shown = items.slice(0, limit).map((item) => format(item));
+  return [...shown, ...(items.length > limit ? ['...'] : [])].join(', ');
+}
+
+function isHighSurrogate(code: number): boolean {
+  return code >= 0xd800 && code <= 0xdbff;
+}
