@@ -84,3 +84,8 @@ export function connectedComponents<T>(all: readonly T[], links: Iterable<readon
       if (first !== undefined && rootOf(other) !== rootOf(first)) parents.set(rootOf(other), rootOf(first));
   return [...groupBy(all, rootOf).values()];
 }
+
+/** Some properties of an object, in the order of `keys`. */
+export function pick<T, Key extends keyof T>(from: T, keys: readonly Key[]): Pick<T, Key> {
+  return Object.fromEntries(keys.map((key) => [key, from[key]])) as Pick<T, Key>;
+}

@@ -1,4 +1,5 @@
 import type { Catalog } from '../patterns/catalog.ts';
+import type { PatternId, Signal } from '../patterns/names.ts';
 import type { SignalHit } from './read-log.ts';
 
 /** A part of the input that supports a pattern. */
@@ -52,7 +53,7 @@ interface SignalWeight {
 }
 
 /** Weights by signal, then by pattern. */
-export type SignalWeights = ReadonlyMap<string, ReadonlyMap<string, SignalWeight>>;
+export type SignalWeights = ReadonlyMap<Signal, ReadonlyMap<PatternId, SignalWeight>>;
 
 /** The largest weight that the catalog gives a signal. */
 const MAX_SIGNAL_WEIGHT = 3;
@@ -62,10 +63,10 @@ const MAX_SIGNAL_WEIGHT = 3;
  * for each.
  */
 export function weighSignals({ patterns }: Pick<Catalog, 'patterns'>): SignalWeights {
-  const bySignal = new Map<string, Map<string, SignalWeight>>();
+  const bySignal = new Map<Signal, Map<PatternId, SignalWeight>>();
   for (const { id, signals } of patterns.values()) {
     for (const { signal, weight, times } of signals) {
-      const weights = bySignal.get(signal) ?? new Map<string, SignalWeight>();
+      const weights = bySignal.get(signal) ?? new Map<PatternId, SignalWeight>();
       const known = weights.get(id);
       if (known === undefined || known.weight < weight) weights.set(id, { weight, times });
       bySignal.set(signal, weights);
@@ -96,13 +97,13 @@ export function signalEvidence(
   signals: Catalog['signals'],
   locate: (hit: SignalHit) => string,
 ): Evidence[] {
-  const first = new Map<string, SignalHit>();
-  const counts = new Map<string, number>();
+  const first = new Map<Signal, SignalHit>();
+  const counts = new Map<Signal, number>();
   for (const hit of hits) {
     if (!first.has(hit.signal)) first.set(hit.signal, hit);
     counts.set(hit.signal, (counts.get(hit.signal) ?? 0) + 1);
   }
-  const tone = (signal: string): string | undefined => signals.get(signal)?.tone;
+  const tone = (signal: Signal): string | undefined => signals.get(signal)?.tone;
   const nothingBad = ![...first.keys()].some((signal) => tone(signal) === 'bad');
   const evidence: Evidence[] = [];
   for (const [signal, hit] of first) {
@@ -125,7 +126,7 @@ export function signalEvidence(
 
 /** Recognizes a sequence of signals that indicates a pattern although no single line does. */
 interface SequenceRule {
-  pattern: string;
+  pattern: PatternId;
   /** The name shown in the answer. */
   name: string;
   weight: number;
@@ -192,7 +193,7 @@ export function sequenceEvidence(hits: readonly SignalHit[], locate: (hit: Signa
 }
 
 /** The transitions between the `on` and `off` states, on any node. Empty unless the state ends repeatedly. */
-function repetition(all: readonly SignalHit[], on: readonly string[], off: readonly string[]): SignalHit[] {
+function repetition(all: readonly SignalHit[], on: readonly Signal[], off: readonly Signal[]): SignalHit[] {
   const changes: SignalHit[] = [];
   let state: boolean | undefined;
   let ends = 0;

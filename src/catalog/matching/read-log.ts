@@ -1,11 +1,12 @@
 import type { LogEvent } from '../../logs/event.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
+import type { Signal } from '../patterns/names.ts';
 import type { SignalMatcher } from '../signals/signal-matcher.ts';
 
 /** One occurrence of a signal in a record. */
 export interface SignalHit {
-  signal: string;
+  signal: Signal;
   /** Line of the excerpt, from 1. */
   line: number;
   /** The whole line. */
@@ -28,7 +29,7 @@ const SEVERE_LEVELS = new Set(['warn', 'error', 'fatal']);
 export function readLog(
   text: string,
   matcher: SignalMatcher,
-  isBad: (signal: string) => boolean,
+  isBad: (signal: Signal) => boolean,
 ): ParsedExcerpt {
   const { events } = eventsOfText(stripEscapes(text), { asLines: true });
   const hits: SignalHit[] = [];

@@ -1,5 +1,6 @@
 import type { Calibration } from './calibration-schema.ts';
 import type { CoordinationEntry } from './coordination-schema.ts';
+import type { Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import { type PhraseSummary, summarizePhrases } from './phrase-summary.ts';
 import type { ProductsEntry } from './product-schema.ts';
@@ -8,7 +9,7 @@ import type { OrdinaryEntry, WordsEntry } from './word-schema.ts';
 
 /** The signals by ID, the failure patterns by slug, and the vocabulary of symptom descriptions. */
 export interface Catalog {
-  signals: ReadonlyMap<string, SignalEntry>;
+  signals: ReadonlyMap<Signal, SignalEntry>;
   /** Derived from `signals`. Only a compiled catalog has it. */
   phraseSummary?: PhraseSummary;
   /** Keyword heuristics for records that match no phrase. */

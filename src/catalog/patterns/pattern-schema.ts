@@ -1,6 +1,6 @@
 import * as z from 'zod';
 import type { Category } from './categories.ts';
-import { slug } from './signal-schema.ts';
+import { patternName, signalName, slug } from './signal-schema.ts';
 
 const text = z.string().trim().min(1, 'must not be empty');
 const texts = z.array(text).default([]);
@@ -15,7 +15,7 @@ const atLeast = <Item extends z.ZodType>(minimum: number, item: Item) =>
 const link = { title: text, url: z.url({ protocol: /^https?$/ }) };
 
 const reason = z.strictObject({
-  signal: slug.describe('A signal that a record of the fault also matches'),
+  signal: signalName.describe('A signal that a record of the fault also matches'),
   mostly: z.boolean().default(false).describe('One such record is not enough: most must match'),
   title: text.describe('Title of the finding; <title> is the default title, <node> the nodes at fault'),
   advice: z
@@ -42,10 +42,10 @@ const finding = z.strictObject({
     .optional()
     .describe("A first step before the pattern's advice; of several, the first that has all its values"),
   includes: z
-    .array(slug)
+    .array(patternName)
     .optional()
     .describe('Patterns that are part of this finding, and not reported again on its nodes during its time'),
-  reasons_of: slug.optional().describe('Another pattern whose reasons apply to this finding'),
+  reasons_of: patternName.optional().describe('Another pattern whose reasons apply to this finding'),
   against: z
     .record(z.string(), text)
     .optional()
@@ -70,13 +70,13 @@ const hasText = (each: { symptoms?: string | undefined; logs?: string | undefine
 const needsText = 'needs symptoms or logs';
 const matchCase = z.strictObject(caseText).refine(hasText, needsText);
 const confusableCase = z
-  .strictObject({ ...caseText, expect: slug.describe('The pattern that must rank higher') })
+  .strictObject({ ...caseText, expect: patternName.describe('The pattern that must rank higher') })
   .refine(hasText, needsText);
 
 /** The content of a failure pattern's file. */
 export const patternFile = z
   .strictObject({
-    id: slug.describe('Must equal the file name'),
+    id: patternName.describe('Must equal the file name'),
     title: text,
     status: z.enum(['experimental', 'stable', 'deprecated']),
     severity: z.enum(['critical', 'high', 'medium', 'low']).describe('Severity as a root cause'),
@@ -91,7 +91,7 @@ export const patternFile = z
     signals: z
       .array(
         z.strictObject({
-          signal: slug,
+          signal: signalName,
           from: z.enum(['culprit', 'peer', 'client', 'any']).default('any').describe('Which node logs it'),
           weight: z.number().positive().default(1),
           times: z.int().min(1).default(1).describe('Number of matches needed for the full weight'),
@@ -101,10 +101,13 @@ export const patternFile = z
       .describe('Signals that support it'),
     expects: atLeast(2, observation).describe('What to expect if the pattern applies, one observation each'),
     contradicts: atLeast(1, observation).describe('What contradicts the pattern, one observation each'),
-    causes: z.array(slug).default([]).describe('Patterns that it can cause'),
+    causes: z.array(patternName).default([]).describe('Patterns that it can cause'),
     confusable: atLeast(
       1,
-      z.strictObject({ pattern: slug, tell: text.describe('The observation that distinguishes the two') }),
+      z.strictObject({
+        pattern: patternName,
+        tell: text.describe('The observation that distinguishes the two'),
+      }),
     ).describe('Similar patterns'),
     collect: atLeast(2, text).describe('What to collect to confirm or refute it'),
     mitigations: atLeast(3, text).describe('What to do, in this order'),

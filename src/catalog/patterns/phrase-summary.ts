@@ -1,3 +1,4 @@
+import type { Signal } from './names.ts';
 import { type CaptureName, type Phrase, parsePhrase, phraseAnchor } from './phrase.ts';
 import type { SignalEntry } from './signal-schema.ts';
 
@@ -11,7 +12,7 @@ export interface PhraseSummary {
   /** The lower-case words with digits that occur in phrases, and the zeros that would negate a phrase. */
   significantTokens: readonly string[];
   /** Signals with a phrase that captures attributes. */
-  capturing: readonly string[];
+  capturing: readonly Signal[];
 }
 
 /** The distinct phrases of a signal, for all systems. */
@@ -24,7 +25,7 @@ export function matchingPhrases({ phrases }: SignalEntry): string[] {
 export function summarizePhrases(signals: Iterable<SignalEntry>): PhraseSummary {
   const anchors: string[] = [];
   const tokens = new Set<string>();
-  const capturing: string[] = [];
+  const capturing: Signal[] = [];
   for (const entry of signals) {
     const matching = matchingPhrases(entry).map(parsePhrase);
     for (const phrase of [...matching, ...entry.unless.map(parsePhrase)]) {

@@ -6,6 +6,7 @@ import { calibrationFile } from './calibration-schema.ts';
 import type { Catalog } from './catalog.ts';
 import { CATEGORIES } from './categories.ts';
 import { coordinationFile } from './coordination-schema.ts';
+import type { Signal } from './names.ts';
 import { type FindingSpec, type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { readYaml } from './read-yaml.ts';
@@ -67,9 +68,9 @@ function readOne<T extends z.ZodType>(
   return existsSync(path) ? readYaml(schema, name, readFileSync(path, 'utf8'), problems) : undefined;
 }
 
-function readSignals(folder: string, problems: string[]): Map<string, SignalEntry> {
-  const signals = new Map<string, SignalEntry>();
-  const definedIn = new Map<string, string>();
+function readSignals(folder: string, problems: string[]): Map<Signal, SignalEntry> {
+  const signals = new Map<Signal, SignalEntry>();
+  const definedIn = new Map<Signal, string>();
   for (const file of yamlFiles(join(folder, 'signals'))) {
     const name = `signals/${file}`;
     const entries = readOne(folder, name, signalFile, problems) ?? [];

@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import type { PatternId, Signal } from './names.ts';
 import { expandPhrase, MAX_EXPANSION, PhraseError, parsePhrase } from './phrase.ts';
 
 /** Names of signals, systems and patterns: lower-case words joined by hyphens. */
@@ -8,6 +9,11 @@ export const slug = z
     /^[a-z0-9]+(?:-[a-z0-9]+)*$/,
     'must be lower-case words joined by hyphens, such as peer-unreachable',
   );
+
+// Here validated text becomes a typed name. The types are generated from the catalog, and `checkReferences` rejects a
+// name that it does not define.
+export const signalName = slug as z.ZodType<Signal, string>;
+export const patternName = slug as z.ZodType<PatternId, string>;
 
 const text = z.string().trim().min(1, 'must not be empty');
 
@@ -31,7 +37,7 @@ const phrases = z.array(phrase).min(1, 'needs at least one phrase').transform(ex
 /** An event that logs report, and the phrases that systems use for it. */
 const signalEntry = z
   .strictObject({
-    signal: slug.describe('Name of the signal, unique across all files'),
+    signal: signalName.describe('Name of the signal, unique across all files'),
     summary: text.describe('What a matching record means'),
     tone: z.enum(['bad', 'good', 'neutral']).describe('Whether it indicates a problem, health, or neither'),
     about: z
@@ -79,7 +85,7 @@ const messages = z.array(z.string().trim().min(1)).min(1);
 export const hintsFile = z
   .array(
     z.strictObject({
-      signal: slug.describe('The signal that the keywords suggest'),
+      signal: signalName.describe('The signal that the keywords suggest'),
       words: z
         .array(z.array(word).min(1))
         .min(1)

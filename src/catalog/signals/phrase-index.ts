@@ -1,3 +1,4 @@
+import type { Signal } from '../patterns/names.ts';
 import { parsePhrase } from '../patterns/phrase.ts';
 import type { CanonicalLine } from './canonical-line.ts';
 import { type CompiledPhrase, compilePhrase, type PhraseFinder } from './phrase-finder.ts';
@@ -5,7 +6,7 @@ import { type CompiledPhrase, compilePhrase, type PhraseFinder } from './phrase-
 /** A phrase of the catalog and its effect on a signal. */
 export interface PhraseUse {
   source: string;
-  signal: string;
+  signal: Signal;
   /** A match cancels the signal (`unless`). */
   cancels: boolean;
   anchor: string;

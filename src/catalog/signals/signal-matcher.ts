@@ -2,6 +2,7 @@ import type { LogEvent } from '../../logs/event.ts';
 import { isProblem } from '../../logs/event.ts';
 import { isReplayed } from '../../logs/formats/ceph.ts';
 import type { Catalog } from '../patterns/catalog.ts';
+import type { Signal } from '../patterns/names.ts';
 import { matchingPhrases, summarizePhrases } from '../patterns/phrase-summary.ts';
 import { CanonicalLine } from './canonical-line.ts';
 import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
@@ -31,7 +32,7 @@ export class SignalMatcher {
   /** The lower-case words with digits that occur in phrases. The shape hash must keep them. */
   readonly significantTokens: ReadonlySet<string>;
   /** Signals with a phrase that captures attributes. For the others, `rematch` would only update the position. */
-  readonly capturing: ReadonlySet<string>;
+  readonly capturing: ReadonlySet<Signal>;
   readonly #index: PhraseIndex;
   /** Only the `unless` phrases. */
   readonly #exceptions: PhraseIndex;
@@ -42,13 +43,13 @@ export class SignalMatcher {
   #lineOffset = 0;
   #matches: SignalMatch[] = [];
   #found: Rule[] | undefined;
-  readonly #canceled = new Set<string>();
-  readonly #bad = new Set<string>();
+  readonly #canceled = new Set<Signal>();
+  readonly #bad = new Set<Signal>();
 
   constructor({ signals, phraseSummary }: Pick<Catalog, 'signals' | 'phraseSummary'>) {
     const { anchors, significantTokens, capturing } = phraseSummary ?? summarizePhrases(signals.values());
     const uses: PhraseUse[] = [];
-    const addPhrase = (source: string, signal: string, cancels: boolean) =>
+    const addPhrase = (source: string, signal: Signal, cancels: boolean) =>
       uses.push({ source, signal, cancels, anchor: anchors[uses.length] ?? '' });
     for (const entry of signals.values()) {
       if (entry.tone === 'bad') this.#bad.add(entry.signal);
@@ -77,7 +78,7 @@ export class SignalMatcher {
   }
 
   /** Whether a text contains one of the signal's `unless` phrases. */
-  rulesOut(signal: string, text: string): boolean {
+  rulesOut(signal: Signal, text: string): boolean {
     this.#found = undefined;
     // A match within logged settings cancels its signal too, and takes all phrases to find.
     const index = SETTINGS_MEMBER.test(text) ? this.#index : this.#exceptions;
@@ -162,7 +163,7 @@ export class SignalMatcher {
     }
   }
 
-  #known(signal: string): SignalMatch | undefined {
+  #known(signal: Signal): SignalMatch | undefined {
     for (const match of this.#matches) if (match.signal === signal) return match;
     return undefined;
   }

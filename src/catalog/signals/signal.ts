@@ -1,3 +1,5 @@
+import type { Signal } from '../patterns/names.ts';
+
 /** The values that a phrase captured. */
 export interface SignalAttrs {
   /** A duration in milliseconds. */
@@ -14,7 +16,7 @@ export interface SignalAttrs {
 /** A signal that a record matches, and where. */
 export interface SignalMatch {
   /** The signal's ID in the catalog. */
-  signal: string;
+  signal: Signal;
   /** 0 is the record's first line, k is `rest[k - 1]`. */
   lineOffset: number;
   /** The span of the match in that line, as string indices. */
@@ -24,4 +26,4 @@ export interface SignalMatch {
 }
 
 /** The signals for a process that starts and that is ready to serve. */
-export const START_SIGNALS = ['process-started', 'process-ready'];
+export const START_SIGNALS: readonly Signal[] = ['process-started', 'process-ready'];

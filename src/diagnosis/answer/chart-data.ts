@@ -1,5 +1,6 @@
 /** What a report draws: the state and the rate of each node over time, and the course of what changed. */
 
+import type { PatternId } from '../../catalog/patterns/names.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '../../pages/charts.ts';
 import type { Change } from '../changes/change.ts';
@@ -141,15 +142,15 @@ function silenceStates({ downtime }: ClusterTimeline, node: Node, logs: Period):
 }
 
 /** The states that a node's own log may not show, and a finding on it does. */
-const STATE_OF_PATTERN: Readonly<Record<string, NodeState>> = {
-  'node-crash': 'down',
-  'process-pause': 'paused',
-  'split-brain': 'leader',
-};
+const STATE_OF_PATTERN: ReadonlyMap<string, NodeState> = new Map<PatternId, NodeState>([
+  ['node-crash', 'down'],
+  ['process-pause', 'paused'],
+  ['split-brain', 'leader'],
+]);
 
 function diagnosedStates(own: readonly Finding[], lifecycle: readonly State[], logs: Period): State[] {
   return own.filter(isSerious).flatMap((finding) => {
-    const state = STATE_OF_PATTERN[finding.pattern];
+    const state = STATE_OF_PATTERN.get(finding.pattern);
     if (state === undefined || lifecycle.some((known) => known.state === state)) return [];
     return periodsOf(finding, logs).map((period) => ({ state, ...period }));
   });

@@ -1,3 +1,4 @@
+import type { PatternId } from '../../catalog/patterns/names.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
@@ -20,13 +21,12 @@ import type { Scored } from '../ranking/score.ts';
 import { isPastDeadline } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
 import { quotedLine } from '../scan/excerpt-log.ts';
-import { FIRST_LINES } from '../scan/excerpts.ts';
 import { isSystemProgram } from '../scan/programs.ts';
 import type { Node } from '../topology/node.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { lastRecord } from './summary.ts';
 
-const CRASHES = new Set(['node-crash', 'crash-loop']);
+const CRASHES: ReadonlySet<PatternId> = new Set(['node-crash', 'crash-loop']);
 /** The number of findings for which a file is read again. */
 const MAX_REREAD = 3;
 /** The last moment of a process is within this many lines of its last line. */
@@ -114,7 +114,7 @@ function findLastMoment({ candidate, timeline }: Scored): LastMoment | undefined
 
 /** In a crash loop that Kubernetes reports, the pod's log holds one short run. The candidate cites a line of it. */
 function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefined {
-  const last = evidence.find(({ observation }) => observation?.signal === FIRST_LINES);
+  const last = evidence.find(({ observation }) => observation?.signal === 'first-lines');
   if (last?.timeMs === undefined) return undefined;
   return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
 }

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import type { DigestInput } from '../changes/change.ts';
@@ -7,7 +8,7 @@ import { addressesIn } from '../topology/address.ts';
 import type { PeerReport } from '../types.ts';
 
 /** The connection problem for each signal, the most specific first. A record counts for the first that it matches. */
-const PROBLEMS: readonly (readonly [signal: string, problem: PeerReport['problem']])[] = [
+const PROBLEMS: readonly (readonly [signal: Signal, problem: PeerReport['problem']])[] = [
   ['dns-failure', 'dns'],
   ['certificate-rejected', 'tls'],
   ['tls-failure', 'tls'],

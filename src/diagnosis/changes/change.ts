@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { RecordSample, Variant } from '../scan/variants.ts';
@@ -40,7 +41,7 @@ export interface DigestInput {
   finalId(templateId: number): number;
   phaseOf(node: string, timeMs: number): Phase;
   /** Whether the catalog marks a signal as a sign of failure. */
-  isFailureSignal(signal: string): boolean;
+  isFailureSignal(signal: Signal): boolean;
   reference?: Reference | undefined;
 }
 
@@ -66,7 +67,7 @@ export interface Change {
   /** Equal for records that report the same error with different messages. Empty if there is no error. */
   detail: string;
   /** The signals that it matches. */
-  signals?: readonly string[];
+  signals?: readonly Signal[];
   routine?: Routine | undefined;
   /** Only one node logged it at startup, although its peers otherwise log the same. */
   isOutlier?: boolean;

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy, soleItem } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -51,7 +52,11 @@ const FORBIDDEN: StatedFault = {
   accepts: ({ signal, subjects }) => signal === 'right-lacking' || subjects.some(hasOwnLog),
 };
 
-const CERTIFICATE_FAULTS = ['certificate-rejected', 'own-certificate-refused', 'certificate-expired'];
+const CERTIFICATE_FAULTS: readonly Signal[] = [
+  'certificate-rejected',
+  'own-certificate-refused',
+  'certificate-expired',
+];
 /** This many failed attempts are not a mistyped password. */
 const MANY_ATTEMPTS = 6;
 /** Failed logins from this many unknown addresses are password guessing. */
@@ -115,7 +120,7 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
   const accepted = new Set(nodes.filter((node) => !partners.has(node)).map(({ cluster }) => cluster));
   return maxBy(partners.keys(), (node) => {
     const own = linesBy.get(node) ?? [];
-    const logs = (signal: string): boolean => observations.has([signal], { ...span, observer: node });
+    const logs = (signal: Signal): boolean => observations.has([signal], { ...span, observer: node });
     const points: Record<keyof typeof BLAME, number | boolean> = {
       changed: changed.includes(node),
       refused: logs('own-certificate-refused') || own.some(isOwnLogin),

@@ -1,3 +1,4 @@
+import type { FeatureOf } from '../../catalog/patterns/names.ts';
 import { isRequestName, isWaitName } from '../../logs/fields/names.ts';
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
@@ -14,6 +15,9 @@ import {
   citeLine,
   type Detector,
   type EvidenceLine,
+  type Features,
+  type MessageData,
+  type Occurrence,
   ramp,
   WEIGHT,
 } from './detector.ts';
@@ -46,27 +50,24 @@ function isArtifact({ outcome, field, reachedDownstream }: Queue): boolean {
 
 function explainQueue(timeline: ClusterTimeline, queue: Queue): Candidate {
   const paces = laggingInstances(queue);
-  const base = measureQueue(timeline, queue, paces);
-  const as = (pattern: string, id: string): Candidate => ({
-    ...base,
-    pattern,
-    message: { ...base.message, id },
-  });
+  const { data, ...base } = measureQueue(timeline, queue, paces);
   const isStopped = paces.every(isStalled);
   const retries = queue.isFlood ? [] : retriesAtHead(timeline, queue, base.culprits, isStopped);
   if (retries.length > 0)
     return {
-      ...as('poison-message', 'head-of-line'),
+      ...base,
+      pattern: 'poison-message',
+      message: { id: 'head-of-line', data },
       evidence: [...retries, ...base.evidence],
       // Pairs are quoted first and would crowd out the error.
       pairs: base.pairs?.slice(0, 1),
       features: { sameMessage: queue.stuckAt !== undefined },
       caveats: { nonspecific: queue.stuckAt === undefined },
     };
-  if (queue.outcome === 'lost') return as('message-loss', 'skipped');
+  if (queue.outcome === 'lost') return { ...base, pattern: 'message-loss', message: { id: 'skipped', data } };
   return isStopped && !queue.isFlood
-    ? as('throughput-collapse', 'stalled-consumer')
-    : as('message-delay', 'backlog');
+    ? { ...base, pattern: 'throughput-collapse', message: { id: 'stalled-consumer', data } }
+    : { ...base, pattern: 'message-delay', message: { id: 'backlog', data } };
 }
 
 /** The instances that processed less than before, or all of them if more was sent. */
@@ -80,7 +81,7 @@ function measureQueue(
   timeline: ClusterTimeline,
   queue: Queue,
   paces: readonly Pace[],
-): Omit<Candidate, 'pattern'> {
+): Occurrence & { data: MessageData; features: Features<FeatureOf<'skipped'>> } {
   const { startMs, endMs, untilMs, outcome, depth, isFlood, longestWaitMs } = queue;
   const consumers = nodesNamed(
     timeline,
@@ -106,7 +107,7 @@ function measureQueue(
     tries: queue.stuckAt?.tries,
   };
   return {
-    message: { id: 'backlog', data },
+    data,
     culprits: consumers,
     affected: [...senders, ...nodesNamed(timeline, queue.downstream)],
     interval: { startMs, endMs: outcome === 'growing' ? undefined : endMs },

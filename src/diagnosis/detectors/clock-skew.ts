@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../common/collections.ts';
 import { type FactOf, factsOf, type WrongClock } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -43,9 +44,9 @@ const MAX_STEPS_BACK = 3;
 /** This many records in a row can be written late. */
 const MAX_LATE_LINES = 5;
 /** What a process logs when it notices that its clock has changed. */
-const STEP_NOTICED = ['time-jump', 'clock-set-back', 'pause-noted'];
+const STEP_NOTICED: readonly Signal[] = ['time-jump', 'clock-set-back', 'pause-noted'];
 /** Waits up to a fixed limit, which delay records by as constant an amount as a wrong clock does. */
-const WAITS = [...TIMED_OUT, 'pool-exhausted', 'lock-wait', 'retry', 'retries-exhausted'];
+const WAITS: readonly Signal[] = [...TIMED_OUT, 'pool-exhausted', 'lock-wait', 'retry', 'retries-exhausted'];
 /** Two durations are the same if they differ by at most this share. */
 const SAME_AMOUNT = 0.25;
 

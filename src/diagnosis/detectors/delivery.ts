@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { isIdName, isRequestName, isWaitName } from '../../logs/fields/names.ts';
 import { type FactOf, factsOf, type NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -37,8 +38,13 @@ export const delivery: Detector = {
 /** Fewer repeated or missing IDs occur in normal operation. */
 const MIN_IDS = 3;
 const MANY_IDS = 30;
-const REDELIVERED = ['redelivery', 'duplicate'];
-const HANDLER_FAILED = [...GENERIC_FAILURE, 'program-error', 'unreadable-data', 'schema-mismatch'];
+const REDELIVERED: readonly Signal[] = ['redelivery', 'duplicate'];
+const HANDLER_FAILED: readonly Signal[] = [
+  ...GENERIC_FAILURE,
+  'program-error',
+  'unreadable-data',
+  'schema-mismatch',
+];
 
 /** A broker or consumer states that accepted messages were thrown away. One such line is enough. */
 const DISCARDED: readonly StatedFault[] = [
@@ -218,7 +224,7 @@ function lateArrivals(timeline: ClusterTimeline, fact: FactOf<'late-transfer'>):
 
 function linesDuring(
   { observations }: ClusterTimeline,
-  signals: readonly string[],
+  signals: readonly Signal[],
   fact: NodeFact,
 ): Observation[] {
   return observations.find(signals, {

@@ -1,3 +1,4 @@
+import type { Feature, FindingKind, PatternId } from '../../catalog/patterns/names.ts';
 import type { NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import type { Interval } from '../evidence/time.ts';
@@ -9,17 +10,42 @@ import type { Node } from '../topology/node.ts';
 /** Proposes explanations of one pattern or family. It is pure, and does not know what other detectors propose. */
 export interface Detector {
   readonly id: string;
-  readonly patterns: readonly string[];
+  readonly patterns: readonly PatternId[];
   /** Its candidates for the same node and time are alternatives: at most one of them is true. */
   readonly exclusive?: boolean;
   detect(timeline: ClusterTimeline): Candidate[];
 }
 
 /** A possible explanation: a pattern on some nodes during an interval. */
-export interface Candidate {
-  readonly pattern: string;
+export type Candidate = Claim & Occurrence;
+
+/**
+ * What a candidate claims. The message must be one of the pattern's, and each feature that it weighs must be given.
+ * Either the pattern or the message may be a choice among findings that these features suffice for.
+ */
+export type Claim<Kind = FindingKind> = Kind extends FindingKind
+  ?
+      | ClaimOf<Alike<Kind, 'pattern'>, Kind['message'], Kind['feature']>
+      | ClaimOf<Kind['pattern'], Alike<Kind, 'message'>, Kind['feature']>
+  : never;
+
+/** The values of one field in the findings that are otherwise like `Kind`. */
+type Alike<Kind, Field extends keyof FindingKind> = Extract<FindingKind, Omit<Kind, Field>>[Field];
+
+interface ClaimOf<Pattern, Message, Weighted extends Feature> {
+  readonly pattern: Pattern;
   /** `id` is a key under `findings` in the pattern's YAML, which holds the sentences and the feature weights. */
-  readonly message: { readonly id: string; readonly data?: MessageData };
+  readonly message: { readonly id: Message; readonly data?: MessageData };
+  readonly features: Features<Weighted>;
+}
+
+/** What was observed for and against a candidate: booleans, or numbers from 0 to 1. */
+export type Features<Weighted extends Feature = never> = {
+  readonly [Name in Weighted]: number | boolean;
+} & { readonly [Name in Feature]?: number | boolean };
+
+/** Where and when a candidate happened, and the lines that show it. */
+export interface Occurrence {
   /** Where the fault is; empty if the logs do not show it. */
   readonly culprits: readonly Node[];
   /** The other nodes that it affects. Culprits and duplicates are ignored. */
@@ -32,8 +58,6 @@ export interface Candidate {
   readonly pairs?: readonly Pair[] | undefined;
   /** The number of supporting records, if it is higher than the evidence shows. */
   readonly support?: number | undefined;
-  /** What was observed for and against it: booleans, or numbers from 0 to 1. */
-  readonly features: Readonly<Record<string, number | boolean>>;
   /** The evidence itself shows work that was not done, so no error has to confirm an effect. */
   readonly showsHarm?: boolean;
   readonly caveats?: Caveats | undefined;
@@ -158,6 +182,11 @@ export function term(id: Term): Phrase {
 /** Ids from a log as message data. */
 export function idList(ids: readonly string[]): Phrase {
   return { phrase: 'ids', ids };
+}
+
+/** Replaces the values for the placeholders of a claim's message. */
+export function withData<Some extends Claim>(claim: Some, data: MessageData): Some {
+  return { ...claim, message: { ...claim.message, data } };
 }
 
 /** Marks a candidate as one that any other fault at the same time explains. */

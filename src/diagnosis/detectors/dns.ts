@@ -1,3 +1,4 @@
+import type { FeatureOf, Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, soleItem } from '../../common/collections.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { PEER_SUSPECTED, TIMED_OUT } from '../evidence/signal-groups.ts';
@@ -17,8 +18,9 @@ import { isError } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
-import type { Candidate, Detector } from './detector.ts';
+import type { Candidate, Detector, Features } from './detector.ts';
 import {
+  type CommonFeatures,
   exitsDuring,
   isExcerpt,
   type StatedEpisode,
@@ -39,7 +41,7 @@ const LOOKUPS: StatedFault = {
 };
 
 /** These need a working network, not a working resolver. */
-const CONTACT_LOST = [...TIMED_OUT, ...PEER_SUSPECTED, 'no-route'];
+const CONTACT_LOST: readonly Signal[] = [...TIMED_OUT, ...PEER_SUSPECTED, 'no-route'];
 
 /** Host names that cannot be resolved. */
 export const dns: Detector = {
@@ -66,7 +68,10 @@ function candidateOf(episode: Episode, timeline: ClusterTimeline): Candidate {
   return statedCandidate(timeline, { ...LOOKUPS, data: () => data }, { episode, culprit });
 }
 
-function featuresOf({ episode }: StatedEpisode, timeline: ClusterTimeline): Candidate['features'] {
+function featuresOf(
+  { episode }: StatedEpisode,
+  timeline: ClusterTimeline,
+): Features<Exclude<FeatureOf<'lookups-fail'>, keyof CommonFeatures>> {
   const sinceFirstStart = hasAlwaysFailed(episode, timeline);
   const sinceRestart = !sinceFirstStart && beginsWithRestart(episode, timeline);
   return {

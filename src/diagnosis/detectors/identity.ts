@@ -4,8 +4,8 @@ import { CLOCK_TOLERANCE_MS, MAX_BACKOFF_MS, STARTUP_MS, TIMEOUT_MS } from '../e
 import type { Episode } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
-import type { Candidate, Detector } from './detector.ts';
-import { type StatedFault, statedCandidate, statedEpisodes } from './stated-fault.ts';
+import type { Candidate, Detector, Features } from './detector.ts';
+import { type StatedEpisode, type StatedFault, statedCandidate, statedEpisodes } from './stated-fault.ts';
 
 /** A node with the identity of another cluster or of another node. */
 export const identity: Detector = {
@@ -16,7 +16,7 @@ export const identity: Detector = {
 };
 
 /** Both ends log the conflict and each blames the other, so the lines are not split by culprit. */
-const CONFLICT = { culprit: () => undefined, gapMs: MAX_BACKOFF_MS };
+const CONFLICT = { culprit: () => undefined, gapMs: MAX_BACKOFF_MS, features: featuresOf };
 
 const OTHER_CLUSTER: StatedFault = {
   ...CONFLICT,
@@ -39,24 +39,24 @@ const SHARED_CLIENT_ID: StatedFault = {
   signals: ['session-replaced'],
   culprit: () => undefined,
   minLines: 5,
+  features: featuresOf,
 };
 
 function conflicts(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
   return statedEpisodes(timeline, fault).map(({ episode }) => {
-    const newcomer = newcomerAt(timeline, episode[0]);
-    const culprit = newcomer ?? commonParty(episode);
+    const culprit = newcomerAt(timeline, episode[0]) ?? commonParty(episode);
     const candidate = statedCandidate(timeline, fault, { episode, culprit });
     const peers = timeline.nodes.filter(({ cluster }) => cluster === culprit?.cluster);
-    return {
-      ...candidate,
-      affected: distinct(candidate.affected, peers),
-      features: {
-        ...candidate.features,
-        justStarted: newcomer !== undefined,
-        ongoing: candidate.interval.endMs === undefined,
-      },
-    };
+    return { ...candidate, affected: distinct(candidate.affected, peers) };
   });
+}
+
+function featuresOf(
+  { episode }: StatedEpisode,
+  timeline: ClusterTimeline,
+  endMs: number | undefined,
+): Features<'justStarted' | 'ongoing'> {
+  return { justStarted: newcomerAt(timeline, episode[0]) !== undefined, ongoing: endMs === undefined };
 }
 
 /** The one member that started shortly before a conflict. The identity of those that kept running has not changed. */

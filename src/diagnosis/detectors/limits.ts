@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
@@ -44,7 +45,12 @@ const RATE_LIMIT: StatedFault = {
   features: (stated, timeline) => ({ backlog: fallsBehind(stated, timeline) }),
 };
 
-const CONNECT_FAILED = ['connection-timeout', 'connection-refused', 'no-route', 'dns-failure'];
+const CONNECT_FAILED: readonly Signal[] = [
+  'connection-timeout',
+  'connection-refused',
+  'no-route',
+  'dns-failure',
+];
 
 /** Connections, pools, quotas and rate limits that are used up. */
 export const limits: Detector = {

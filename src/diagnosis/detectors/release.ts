@@ -1,7 +1,7 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
 import { factsOf } from '../evidence/evidence.ts';
 import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { PROBLEM } from '../scan/excerpts.ts';
 import { durationOf, type Episode, endOf, episodesOf, lineCount } from '../timeline/episodes.ts';
 import { isError, isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -56,14 +56,14 @@ interface Failures {
   readonly evidence: readonly EvidenceLine[];
 }
 
-const KIND_OF_SIGNAL: Readonly<Record<string, Failures['kind']>> = {
-  'version-mismatch': 'mismatch',
-  'schema-mismatch': 'mismatch',
-  'unreadable-data': 'input',
-  'program-error': 'code',
-  'request-failed': 'other',
-  [PROBLEM]: 'other',
-};
+const KIND_OF_SIGNAL: ReadonlyMap<Signal, Failures['kind']> = new Map([
+  ['version-mismatch', 'mismatch'],
+  ['schema-mismatch', 'mismatch'],
+  ['unreadable-data', 'input'],
+  ['program-error', 'code'],
+  ['request-failed', 'other'],
+  ['problem', 'other'],
+]);
 
 /** Every start causes a few errors. */
 const MIN_FAILURES = { count: 5, lastsMs: TIMEOUT_MS };
@@ -96,8 +96,8 @@ function failingRollouts(timeline: ClusterTimeline): Candidate[] {
 /** The episodes of each error template that its cluster had hardly logged before. */
 function newErrors({ observations }: ClusterTimeline): Failures[] {
   const errors = observations
-    .find(Object.keys(KIND_OF_SIGNAL), { keywords: true })
-    .filter((line) => !line.untimed && (line.signal === PROBLEM ? isError(line) : !isInfo(line)));
+    .find([...KIND_OF_SIGNAL.keys()], { keywords: true })
+    .filter((line) => !line.untimed && (line.signal === 'problem' ? isError(line) : !isInfo(line)));
   const byTemplate = groupBy(
     errors,
     ({ observer, signal, templateId }) => `${observer.cluster} ${signal} ${templateId}`,
@@ -115,7 +115,7 @@ function newErrors({ observations }: ClusterTimeline): Failures[] {
 
 function failuresOf(episode: Episode, count: number): Failures {
   const [{ signal, timeMs }] = episode;
-  const kind = KIND_OF_SIGNAL[signal] ?? 'other';
+  const kind = KIND_OF_SIGNAL.get(signal) ?? 'other';
   return {
     kind,
     nodes: distinct(episode.map(({ observer }) => observer)),

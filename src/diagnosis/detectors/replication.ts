@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { type FactOf, factsOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -98,7 +99,7 @@ function resumesAtOnce({ observations }: ClusterTimeline, { episode }: StatedEpi
   return placesOf(episode).size === 1 && observations.has(['replication-resumed'], soon);
 }
 
-const REPLICATION_STOPPED = ['replication-broken', 'replay-stopped'];
+const REPLICATION_STOPPED: readonly Signal[] = ['replication-broken', 'replay-stopped'];
 
 /** A replica that stops at a difference names its source, but is itself the one that differs. */
 function divergedNode({ observer, subjects, timeMs }: Observation, { observations }: ClusterTimeline): Node {
@@ -127,7 +128,12 @@ function followsOutage(
 }
 
 const MIN_RESYNCS = 4;
-const LINK_BROKEN = ['replication-broken', 'peer-unreachable', 'message-dropped', 'connection-reset'];
+const LINK_BROKEN: readonly Signal[] = [
+  'replication-broken',
+  'peer-unreachable',
+  'message-dropped',
+  'connection-reset',
+];
 
 /** Replicas that take a full copy again and again, although nothing restarted and the source is the same. */
 function resyncLoops(timeline: ClusterTimeline): Candidate[] {

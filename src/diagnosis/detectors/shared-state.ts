@@ -4,7 +4,16 @@ import { factsOf } from '../evidence/evidence.ts';
 import type { Contrast } from '../facts/excerpt.ts';
 import type { PairKind } from '../facts/note.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { type Candidate, citeLine, type Detector, idList, ramp, term, WEIGHT } from './detector.ts';
+import {
+  type Candidate,
+  citeLine,
+  type Detector,
+  idList,
+  type MessageData,
+  ramp,
+  term,
+  WEIGHT,
+} from './detector.ts';
 import { nodesNamed, pairsOf } from './fact-candidate.ts';
 
 /** State that the records themselves show to be wrong: replicas that differ at one version, and values that go back. */
@@ -32,21 +41,20 @@ function divergentReplicas(timeline: ClusterTimeline, divergence: Divergence): C
   const replicas = outliers.map(({ replica }) => replica);
   const named = nodesNamed(timeline, replicas);
   const cited = citePairs(timeline, conflicts, 'divergence');
+  const data: MessageData = {
+    count: conflicts.length,
+    total: conflicts.length + agreed,
+    agreed,
+    field: { phrase: 'ids', ids: [field], otherwise: 'unnamed-field' },
+    replicas: idList(replicas),
+    objects: idList(conflicts.map(({ object }) => object)),
+  };
   return [
     {
       ...cited,
-      pattern: isMerged ? 'crdt-merge-conflict' : 'state-divergence',
-      message: {
-        id: isMerged ? 'same-clock' : 'same-version',
-        data: {
-          count: conflicts.length,
-          total: conflicts.length + agreed,
-          agreed,
-          field: { phrase: 'ids', ids: [field], otherwise: 'unnamed-field' },
-          replicas: idList(replicas),
-          objects: idList(conflicts.map(({ object }) => object)),
-        },
-      },
+      ...(isMerged
+        ? { pattern: 'crdt-merge-conflict', message: { id: 'same-clock', data } }
+        : { pattern: 'state-divergence', message: { id: 'same-version', data } }),
       culprits:
         named.length > 0
           ? named

@@ -1,3 +1,4 @@
+import type { Feature, FindingKind, Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import {
@@ -14,7 +15,16 @@ import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance
 import { endsOf, isError, isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
-import { type Candidate, cite, type EvidenceLine, type MessageData, ramp, WEIGHT } from './detector.ts';
+import {
+  type Candidate,
+  type Claim,
+  cite,
+  type EvidenceLine,
+  type Features,
+  type MessageData,
+  ramp,
+  WEIGHT,
+} from './detector.ts';
 import { originsOf } from './error-origin.ts';
 
 /**
@@ -23,13 +33,31 @@ import { originsOf } from './error-origin.ts';
  * Its finding in the pattern's YAML needs a weight for each of `CommonFeatures`. Messages can use `<count>` (lines),
  * `<observers>` (who logged them) and `<longest:duration>` (the longest duration that they report).
  */
-export interface StatedFault {
-  readonly pattern: string;
-  /** A key under `findings` in the pattern's YAML. */
-  readonly message: string;
-  readonly signals: readonly string[];
+export type StatedFault<Kind = FindingKind> = Kind extends FindingKind
+  ? FaultLines & {
+      readonly pattern: Kind['pattern'];
+      /** A key under `findings` in the pattern's YAML. */
+      readonly message: Kind['message'];
+    } & OwnFeatures<Exclude<Kind['feature'], keyof CommonFeatures>>
+  : never;
+
+/** Features in addition to the common ones. They are required if the finding weighs any. */
+type OwnFeatures<Own extends Feature> = [Own] extends [never]
+  ? { readonly features?: OfEpisode<Features> }
+  : { readonly features: OfEpisode<Features<Own>> };
+
+/** `endMs` is the end of the fault; undefined while it lasts. */
+type OfEpisode<Result> = (
+  stated: StatedEpisode,
+  timeline: ClusterTimeline,
+  endMs: number | undefined,
+) => Result;
+
+/** How the lines of a stated fault are found and read. */
+export interface FaultLines {
+  readonly signals: readonly Signal[];
   /** Signals that show that it is over. */
-  readonly recovery?: readonly string[];
+  readonly recovery?: readonly Signal[];
   /**
    * Which node a line blames. `observer`: the node that wrote it. `subject`: the node that it names, or else the observer.
    * `origin`: the observer, unless it only relays an error of another node (see `originsOf`).
@@ -41,10 +69,8 @@ export interface StatedFault {
   readonly gapMs?: number;
   /** Whether a line counts. Default: all do. */
   accepts?(observation: Observation, timeline: ClusterTimeline): boolean;
-  /** Features in addition to the common ones. */
-  features?(stated: StatedEpisode, timeline: ClusterTimeline): Candidate['features'];
   /** Message data in addition to the common ones. */
-  data?(stated: StatedEpisode, timeline: ClusterTimeline): MessageData;
+  readonly data?: OfEpisode<MessageData>;
 }
 
 /** The node that a line blames; undefined if the logs do not show it. */
@@ -83,7 +109,7 @@ export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Can
 }
 
 /** The first half of `statedFaults`, for a detector that filters or regroups the episodes. */
-export function statedEpisodes(timeline: ClusterTimeline, fault: StatedFault): StatedEpisode[] {
+export function statedEpisodes(timeline: ClusterTimeline, fault: FaultLines): StatedEpisode[] {
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
   const matches = timeline.observations.find(signals, { keywords: true, baseline: true });
   const lines = withoutStartupNoise(matches, timeline).filter(
@@ -108,12 +134,20 @@ export function statedCandidate(
   const observers = distinct(episode.map(({ observer }) => observer));
   const { endMs, isConfirmed, line } = endOfFault(timeline, fault, stated);
   const longest = episode.reduce((most, { attrs }) => Math.max(most, attrs.ms ?? 0), 0) || undefined;
-  return {
+  // `StatedFault` has checked that these three fit. The compiler cannot follow that they come from the same fault.
+  const claim = {
     pattern: fault.pattern,
     message: {
       id: fault.message,
-      data: { count: lineCount(episode), observers, longest, ...fault.data?.(stated, timeline) },
+      data: { count: lineCount(episode), observers, longest, ...fault.data?.(stated, timeline, endMs) },
     },
+    features: {
+      ...commonFeatures(timeline, episode, fault.minLines),
+      ...fault.features?.(stated, timeline, endMs),
+    },
+  } as Claim;
+  return {
+    ...claim,
     culprits: culprit ? [culprit] : [],
     affected: distinct(
       observers,
@@ -121,7 +155,6 @@ export function statedCandidate(
     ),
     interval: { startMs: (episode.find(({ untimed }) => !untimed) ?? episode[0]).timeMs, endMs },
     evidence: [...citeEpisode(stated), ...(line ? [cite(line, WEIGHT.supporting, 'recovery')] : [])],
-    features: { ...commonFeatures(timeline, episode, fault.minLines), ...fault.features?.(stated, timeline) },
     caveats: { endUnconfirmed: endMs !== undefined && !isConfirmed },
   };
 }
@@ -189,7 +222,7 @@ function withoutStartupNoise(lines: readonly Observation[], { maintenance }: Clu
 }
 
 function blameOf(
-  { culprit }: StatedFault,
+  { culprit }: FaultLines,
   lines: readonly Observation[],
   timeline: ClusterTimeline,
 ): (line: Observation) => Node | undefined {
@@ -219,7 +252,7 @@ interface FaultEnd {
 }
 
 /** A fault ends with a recovery line, with the restart of a culprit that exited during it, or else with its last line. */
-function endOfFault(timeline: ClusterTimeline, fault: StatedFault, stated: StatedEpisode): FaultEnd {
+function endOfFault(timeline: ClusterTimeline, fault: FaultLines, stated: StatedEpisode): FaultEnd {
   const { episode, culprit } = stated;
   const last = lastOf(episode);
   const line = recoveryOf(timeline, fault, stated);
@@ -236,7 +269,7 @@ function endOfFault(timeline: ClusterTimeline, fault: StatedFault, stated: State
 /** The first recovery line from or about the culprit after an episode, unless the fault comes back before it. */
 function recoveryOf(
   { observations }: ClusterTimeline,
-  { recovery = [], signals }: StatedFault,
+  { recovery = [], signals }: FaultLines,
   { episode, culprit }: StatedEpisode,
 ): Observation | undefined {
   if (recovery.length === 0 || culprit === undefined) return undefined;

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, REACTION_MS } from '../evidence/time.ts';
 import { isInfo } from '../timeline/observed.ts';
@@ -85,7 +86,7 @@ function isLocal({ subjects }: Observation): boolean {
 /** Whether the node that wrote a line logs one of some signals at about the same time. */
 function alsoLogs(
   { observer, timeMs }: Observation,
-  signals: readonly string[],
+  signals: readonly Signal[],
   { observations }: ClusterTimeline,
 ): boolean {
   return observations.has(signals, { observer, fromMs: timeMs - RETRY_GAP_MS, toMs: timeMs + RETRY_GAP_MS });

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { TIMED_OUT } from '../evidence/signal-groups.ts';
@@ -10,12 +11,20 @@ import {
   REACTION_MS,
   SAME_MOMENT_MS,
 } from '../evidence/time.ts';
-import { CRASH_REPORT, FIRST_LINES } from '../scan/excerpts.ts';
 import { SYSTEMD } from '../scan/programs.ts';
 import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
-import { type Candidate, cite, citeAll, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';
+import {
+  type Candidate,
+  cite,
+  citeAll,
+  type Detector,
+  type EvidenceLine,
+  type Features,
+  type Occurrence,
+  WEIGHT,
+} from './detector.ts';
 
 /** systemd logs every restart. Kubernetes reports a back-off only after several. */
 const MIN_UNIT_RESTARTS = 3;
@@ -39,7 +48,7 @@ export const supervisor: Detector = {
   },
 };
 
-function statusReports({ observations }: ClusterTimeline, signals: readonly string[]): Observation[] {
+function statusReports({ observations }: ClusterTimeline, signals: readonly Signal[]): Observation[] {
   return observations.find(signals, { baseline: true }).filter(isStatusReport);
 }
 
@@ -48,7 +57,7 @@ function episodesByNode(lines: readonly Observation[], gapMs: number): Episode[]
 }
 
 /** The fields that all candidates of this detector have in common. A status report is filed under the node that it describes. */
-function about(episode: Episode, endMs: number | undefined): Omit<Candidate, 'pattern' | 'message'> {
+function about(episode: Episode, endMs: number | undefined): Occurrence & { features: Features } {
   const [first] = episode;
   const startMs = (episode.find(({ untimed }) => !untimed) ?? first).timeMs;
   return {
@@ -61,7 +70,7 @@ function about(episode: Episode, endMs: number | undefined): Omit<Candidate, 'pa
 }
 
 /** When the node of an episode first logged one of some signals after it. */
-function timeOfNext({ observations }: ClusterTimeline, episode: Episode, signal: string): number | undefined {
+function timeOfNext({ observations }: ClusterTimeline, episode: Episode, signal: Signal): number | undefined {
   const { observer, timeMs } = lastOf(episode);
   return observations
     .find([signal], { observer, fromMs: timeMs, baseline: true })
@@ -84,7 +93,7 @@ function restartLoops(timeline: ClusterTimeline): Candidate[] {
 function unitRestarts(timeline: ClusterTimeline, episode: Episode): Candidate {
   const [{ observer, timeMs }] = episode;
   const lastRestart = lastOf(episode).timeMs;
-  const errors = timeline.observations.find(['startup-failed', 'panic', CRASH_REPORT], {
+  const errors = timeline.observations.find(['startup-failed', 'panic', 'crash-report'], {
     observer,
     fromMs: timeMs - MIN_OUTAGE_MS,
     toMs: lastRestart + MIN_OUTAGE_MS,
@@ -101,7 +110,10 @@ function unitRestarts(timeline: ClusterTimeline, episode: Episode): Candidate {
 function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
   const common = about(episode, endOf(timeline, episode, MAX_BACKOFF_MS));
   const exits = timeline.observations
-    .find([CRASH_REPORT, 'killed-by-probe', 'oom-killed'], { observer: episode[0].observer, baseline: true })
+    .find(['crash-report', 'killed-by-probe', 'oom-killed'], {
+      observer: episode[0].observer,
+      baseline: true,
+    })
     .filter((line) => isStatusReport(line) && contains(common.interval, line.timeMs, MAX_BACKOFF_MS));
   const probe = exits.find(({ signal }) => signal === 'killed-by-probe');
   const oomKilled = exits.some(({ signal }) => signal === 'oom-killed');
@@ -124,7 +136,9 @@ function lastOutput(
   pod: Node,
   exits: readonly Observation[],
 ): EvidenceLine[] {
-  const last = observations.find([FIRST_LINES], { observer: pod }).findLast((line) => !isStatusReport(line));
+  const last = observations
+    .find(['first-lines'], { observer: pod })
+    .findLast((line) => !isStatusReport(line));
   const isNearExit =
     last && (last.untimed || exits.some(({ timeMs }) => Math.abs(timeMs - last.timeMs) <= REACTION_MS));
   return isNearExit ? [cite(last, WEIGHT.cause)] : [];
@@ -133,7 +147,7 @@ function lastOutput(
 /** A container that exited with an error or was restarted by its liveness probe, outside a loop. */
 function containerExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Candidate[] {
   const loopsOfNode = groupBy(loops, ({ culprits }) => culprits[0]);
-  const exits = statusReports(timeline, [CRASH_REPORT, 'killed-by-probe']).filter(
+  const exits = statusReports(timeline, ['crash-report', 'killed-by-probe']).filter(
     ({ observer, timeMs }) =>
       !loopsOfNode.get(observer)?.some(({ interval }) => contains(interval, timeMs, MAX_BACKOFF_MS)),
   );

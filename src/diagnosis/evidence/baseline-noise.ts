@@ -1,4 +1,5 @@
 import type { Catalog } from '../../catalog/patterns/catalog.ts';
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { TimeBins } from '../facts/time-bins.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
@@ -18,7 +19,7 @@ const EDGE_BINS = 3;
 const MIN_SPAN_MS = 600_000;
 
 /** Constant leader changes are normal for some software, such as locks and leases. */
-const LEADERSHIP = new Set(['leader-elected', 'role-primary', 'role-replica']);
+const LEADERSHIP: ReadonlySet<Signal> = new Set(['leader-elected', 'role-primary', 'role-replica']);
 
 /** A time range in milliseconds since the epoch. */
 interface Span {
@@ -39,7 +40,7 @@ export function splitBaseline(
 ): { baseline: SignalExcerpt[]; notable: SignalExcerpt[] } {
   const baseline: SignalExcerpt[] = [];
   const notable: SignalExcerpt[] = [];
-  const binsOf = (signal: string, own: readonly SignalExcerpt[]): boolean[] | undefined => {
+  const binsOf = (signal: Signal, own: readonly SignalExcerpt[]): boolean[] | undefined => {
     const canBeNoise = signals.get(signal)?.tone === 'bad' || LEADERSHIP.has(signal);
     if (!canBeNoise || span.endMs - span.startMs < MIN_SPAN_MS || beginsLate(own, span)) return undefined;
     const histograms = streams.flatMap(({ rates }) => rates.get(signal) ?? []);

@@ -1,4 +1,5 @@
 import type { Catalog } from '../../catalog/patterns/catalog.ts';
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { longestDurationMs } from '../../catalog/signals/captures.ts';
 import { quotedDataStart } from '../../catalog/signals/exclusions.ts';
 import { hintMatcher } from '../../catalog/signals/keyword-matcher.ts';
@@ -11,7 +12,6 @@ import type { RecordData } from '../facts/fields/values.ts';
 import type { ContinuationLine } from '../facts/stack-traces.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { PROBLEM, START_KEYWORD } from '../scan/excerpts.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { stripExceptionClass } from '../scan/record-template.ts';
 import type { ScanVocabulary } from '../scan/shape-catalog.ts';
@@ -21,9 +21,9 @@ import type { Observation } from './observation.ts';
 import type { NodeExcerpts } from './observe.ts';
 import { GENERIC_FAILURE, UNREACHABLE } from './signal-groups.ts';
 
-const HARMLESS = ['connection-probe', 'not-ready-yet'];
+const HARMLESS: readonly Signal[] = ['connection-probe', 'not-ready-yet'];
 /** These signals report a failure but not its cause, which keywords can add. */
-const CAUSE_UNSTATED = [
+const CAUSE_UNSTATED: readonly Signal[] = [
   ...UNREACHABLE,
   'write-failed',
   'startup-failed',
@@ -41,7 +41,7 @@ export type KeywordSearch = (
 
 /**
  * Returns a function that matches keywords in the records that no phrase explains, rarest templates first and up to a
- * limit. Other warnings and errors become `PROBLEM` and startup words `START_KEYWORD`. It caches its matches, so create
+ * limit. Other warnings and errors become `problem` and startup words `start-keyword`. It caches its matches, so create
  * one per scan.
  */
 export function keywordSearch(
@@ -136,7 +136,7 @@ const FRAME = /\\n(?: {2,8}|\\t)(?:at |File )/;
  * decodes replies.
  */
 function trimStack(text: string, { signal }: KeywordMatch): string {
-  const end = signal === 'peer-unreachable' || signal === PROBLEM ? text.search(FRAME) : -1;
+  const end = signal === 'peer-unreachable' || signal === 'problem' ? text.search(FRAME) : -1;
   return end < 0 ? text : text.slice(0, end);
 }
 
@@ -244,7 +244,7 @@ function keywordMatcher(
     hinted: hintIn(words)?.signal,
     start: startIn(words),
   }));
-  const rulesOut = memoize((signal: string) =>
+  const rulesOut = memoize((signal: Signal) =>
     signals.get(signal)?.unless.length
       ? byShape(kept, (text) => matcher.rulesOut(signal, text))
       : () => false,
@@ -253,14 +253,16 @@ function keywordMatcher(
     const { hinted, start } = hintsIn(words);
     if (hinted === undefined && start === undefined && !isProblem(level)) return [];
     const isValid = hinted !== undefined && ![words, line].some(rulesOut(hinted));
-    const signal = isValid ? hinted : isProblem(level) ? PROBLEM : undefined;
+    const signal = isValid ? hinted : isProblem(level) ? 'problem' : undefined;
     // Some programs log their startup as a warning, so that it appears at any log level.
     const mayBeStart = !isProblem(level) || (level === 'warn' && !isValid);
     const hint = count <= MAX_START_RECORDS && mayBeStart ? start : undefined;
     const attrs = signal === LOCK_SIGNAL ? { ms: longestDurationMs(words) ?? 0 } : {};
     return [
       ...(signal === undefined ? [] : [{ signal, attrs }]),
-      ...(hint === undefined ? [] : [{ signal: START_KEYWORD, attrs: {}, step: hints.indexOf(hint) }]),
+      ...(hint === undefined
+        ? []
+        : [{ signal: 'start-keyword' as const, attrs: {}, step: hints.indexOf(hint) }]),
     ];
   };
 }

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { partitionPoint } from '../../common/binary-search.ts';
 import { isProblem } from '../../logs/event.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
@@ -74,7 +75,7 @@ export interface ObservationFilter {
   readonly baseline?: boolean;
 }
 
-type BySignal = Map<string, Observation[]>;
+type BySignal = Map<Signal, Observation[]>;
 
 /** Observations in time order, searchable by signal, observer and time. */
 export class ObservationIndex {
@@ -99,18 +100,18 @@ export class ObservationIndex {
   }
 
   /** The observations of some signals, or of `any`, in time order. Both ends of the time range are included. */
-  find(signals: readonly string[] | 'any', filter: ObservationFilter = {}): Observation[] {
+  find(signals: readonly Signal[] | 'any', filter: ObservationFilter = {}): Observation[] {
     const found = this.#search(signals, filter, Infinity);
     return signals !== 'any' && signals.length > 1 && found.length > 1 ? found.sort(byTime) : found;
   }
 
   /** Whether `find` has any result. */
-  has(signals: readonly string[] | 'any', filter: ObservationFilter = {}): boolean {
+  has(signals: readonly Signal[] | 'any', filter: ObservationFilter = {}): boolean {
     return this.#search(signals, filter, 1).length > 0;
   }
 
   /** Up to `limit` matches, one signal after the other. */
-  #search(signals: readonly string[] | 'any', filter: ObservationFilter, limit: number): Observation[] {
+  #search(signals: readonly Signal[] | 'any', filter: ObservationFilter, limit: number): Observation[] {
     const { observer, subject, fromMs = -Infinity, toMs = Infinity, keywords, baseline } = filter;
     const scope = observer ? this.#byObserver.get(observer) : { all: this.all, bySignal: this.#bySignal };
     if (scope === undefined) return [];

@@ -1,7 +1,8 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
 import { readUnitMessage, type UnitEvent } from '../../logs/formats/text/systemd.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
-import { isStructuralSignal, NEW_PROCESS } from '../scan/excerpts.ts';
+import { isStructuralSignal } from '../scan/excerpts.ts';
 import { isSupervisor, isSystemProgram, SYSTEMD } from '../scan/programs.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { SystemdUnits } from '../scan/systemd-units.ts';
@@ -12,7 +13,7 @@ import { placeOf, placesOf } from './evidence.ts';
 // Separates a service's logs and records from those of the other programs on its machine or in its pod.
 
 /** These affect every program on a machine, whichever one logs them. */
-const MACHINE_WIDE = new Set([
+const MACHINE_WIDE: ReadonlySet<Signal> = new Set([
   'no-space',
   'disk-error',
   'out-of-memory',
@@ -129,7 +130,7 @@ function processIn(excerpt: SignalExcerpt): string {
 
 const MIN_LETTERS = 4;
 const ROUTINE_EVENTS = new Set<UnitEvent | undefined>(['started', 'stopping']);
-const START_SIGNALS = new Set(['process-started', NEW_PROCESS]);
+const START_SIGNALS: ReadonlySet<Signal> = new Set(['process-started', 'new-process']);
 /** Allows for timestamps to the second, and for last lines that are written after systemd reports the exit. */
 const MOMENT_MS = 1_000;
 /** An automatic restart usually takes less than this. */

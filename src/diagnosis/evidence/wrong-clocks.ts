@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy, maxBy } from '../../common/collections.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import type { Node } from '../topology/node.ts';
@@ -11,7 +12,7 @@ type Offset = Omit<WrongClock, 'node'>;
 type Offsets = ReadonlyMap<Node, ReadonlyMap<Node, Offset>>;
 
 /** Both ends of a connection log these at the same moment. */
-const LINK_EVENTS = new Set([
+const LINK_EVENTS: ReadonlySet<Signal> = new Set([
   'connection-established',
   'peer-reachable',
   'member-joined',
@@ -21,7 +22,7 @@ const LINK_EVENTS = new Set([
   'partition-detected',
 ]);
 /** All nodes log these about a third at the same moment. Timeouts are left out, because each expires on its own. */
-const BROADCAST_EVENTS = new Set([
+const BROADCAST_EVENTS: ReadonlySet<Signal> = new Set([
   ...LINK_EVENTS,
   'connection-reset',
   'connection-refused',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { PatternEntry } from '../../catalog/patterns/pattern-schema.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS } from '../evidence/time.ts';
@@ -5,7 +6,7 @@ import type { Ranked } from '../ranking/rank.ts';
 import type { Scored } from '../ranking/score.ts';
 import type { Selected } from '../ranking/select.ts';
 import { givenNames, listNames } from '../topology/node.ts';
-import { render } from './messages.ts';
+import { featureNamed, render } from './messages.ts';
 
 /** Another explanation of a root cause, and the observation that would decide. */
 export interface Alternative {
@@ -30,7 +31,7 @@ const MAX_SIGNALS_NAMED = 3;
 
 /** What else the first root causes could be: the runners-up of the selection, then the catalog's look-alikes. */
 export function alternativesOf(findings: readonly Ranked[], isOutOfTime = false): Alternative[] {
-  const listed = new Set(findings.map(({ lead }) => lead.pattern.id));
+  const listed = new Set<string>(findings.map(({ lead }) => lead.pattern.id));
   const isNew = ({ pattern }: Alternative): boolean => !listed.has(pattern) && Boolean(listed.add(pattern));
   return findings
     .filter(
@@ -56,7 +57,7 @@ function runnerUp(
   const { candidate, spec, score } = loser;
   const objections = Object.entries(spec.against ?? {}).flatMap(([key, template]) => {
     const isAbsence = key.startsWith('no-');
-    const isPresent = Boolean(candidate.features[isAbsence ? key.slice('no-'.length) : key]);
+    const isPresent = Boolean(featureNamed(candidate, isAbsence ? key.slice('no-'.length) : key));
     return isPresent === isAbsence ? [] : (render(template, candidate) ?? []);
   });
   const isRefuted = objections.length > 0 && score < RULED_OUT_SCORE;
@@ -118,7 +119,7 @@ function lookAlikes(winner: Selected): Alternative[] {
 }
 
 /** The signals that support one pattern and not another, the strongest first. */
-function distinguishingSignals(pattern: PatternEntry | undefined, from: PatternEntry): string[] {
+function distinguishingSignals(pattern: PatternEntry | undefined, from: PatternEntry): Signal[] {
   const shared = new Set(from.signals.map(({ signal }) => signal));
   const own = (pattern?.signals ?? []).filter(
     ({ signal, weight }) => weight >= MIN_SIGNAL_WEIGHT && !shared.has(signal),

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -55,21 +56,21 @@ const BECOMES_LEADER = 'becomes leader';
  * The event text for each signal. Primary and replica log replication in similar words, so those texts name no
  * role.
  */
-const EVENTS: Readonly<Record<string, string>> = {
-  'leader-stepped-down': 'steps down',
-  'leadership-transferred': 'reports a leadership transfer',
-  'quorum-lost': 'has no quorum',
-  'quorum-regained': 'regains quorum',
-  'partition-detected': 'reports a network partition',
-  'failover-started': 'starts a failover',
-  'read-only-rejected': 'write rejected as read-only',
-  'copy-begun': 'full resync starts',
-  'replication-broken': 'replication stops',
-  'replication-resumed': 'replication resumes',
-};
+const EVENTS: ReadonlyMap<Signal, string> = new Map([
+  ['leader-stepped-down', 'steps down'],
+  ['leadership-transferred', 'reports a leadership transfer'],
+  ['quorum-lost', 'has no quorum'],
+  ['quorum-regained', 'regains quorum'],
+  ['partition-detected', 'reports a network partition'],
+  ['failover-started', 'starts a failover'],
+  ['read-only-rejected', 'write rejected as read-only'],
+  ['copy-begun', 'full resync starts'],
+  ['replication-broken', 'replication stops'],
+  ['replication-resumed', 'replication resumes'],
+]);
 
 /** Signals that are expected while a cluster forms. */
-const NORMAL_AT_STARTUP = new Set([
+const NORMAL_AT_STARTUP: ReadonlySet<Signal> = new Set([
   'partition-detected',
   'quorum-lost',
   'quorum-regained',
@@ -78,8 +79,8 @@ const NORMAL_AT_STARTUP = new Set([
   'replication-resumed',
 ]);
 /** A recovery is listed only after a failure, because much software logs these lines all the time. */
-const RECOVERIES = new Set(['quorum-regained', 'replication-resumed']);
-const FAILURES = ['quorum-lost', 'leader-lost', 'replication-broken', 'replication-lag'];
+const RECOVERIES: ReadonlySet<Signal> = new Set(['quorum-regained', 'replication-resumed']);
+const FAILURES: readonly Signal[] = ['quorum-lost', 'leader-lost', 'replication-broken', 'replication-lag'];
 
 /** Process starts and exits, new leaders, and losses and recoveries of quorum and replication. Unordered. */
 function listTransitions(timeline: ClusterTimeline): Transition[] {
@@ -135,8 +136,8 @@ function loggedTransitions(
     ...observations.find(FAILURES, { observer }).map(({ timeMs }) => timeMs),
     ...(incarnations.get(observer) ?? []).slice(1).map(({ startMs }) => startMs),
   ];
-  const recoveredMs = new Map<string, number>();
-  return observations.find(Object.keys(EVENTS), { observer }).flatMap((observation) => {
+  const recoveredMs = new Map<Signal, number>();
+  return observations.find([...EVENTS.keys()], { observer }).flatMap((observation) => {
     const { signal, timeMs } = observation;
     if (RECOVERIES.has(signal)) {
       const sinceMs = recoveredMs.get(signal) ?? Number.NEGATIVE_INFINITY;
@@ -144,7 +145,7 @@ function loggedTransitions(
       if (!failureTimes.some((ms) => ms > sinceMs && ms <= timeMs && !isForming(ms))) return [];
     }
     if (NORMAL_AT_STARTUP.has(signal) && isForming(timeMs)) return [];
-    return transitionAt(observation, observer, EVENTS[signal] ?? signal);
+    return transitionAt(observation, observer, EVENTS.get(signal) ?? signal);
   });
 }
 

@@ -35,12 +35,19 @@ const BUILT_IN: Readonly<Record<string, (candidate: Candidate) => MessageData[st
   lines: ({ evidence }) => describeLines(evidence),
 };
 
+/** The value of a feature that a template or an objection in the catalog names. */
+export function featureNamed({ features }: Candidate, name: string): number | boolean | undefined {
+  const byName: Readonly<Record<string, number | boolean>> = features;
+  return byName[name];
+}
+
 /** Fills in a template; undefined if a placeholder has no value. Values are inserted as text and not read again. */
 export function render(template: string, candidate: Candidate, extra: MessageData = {}): string | undefined {
   const data = { ...candidate.message.data, ...extra };
   let isComplete = true;
   const text = template.replace(PLACEHOLDER, (_, not: string, name: string, suffix = '', at: number) => {
-    const given = name in data ? data[name] : (BUILT_IN[name] ?? (() => candidate.features[name]))(candidate);
+    const given =
+      name in data ? data[name] : (BUILT_IN[name] ?? (() => featureNamed(candidate, name)))(candidate);
     const value = typeof given === 'object' && 'phrase' in given ? describePhrase(given) : given;
     if (suffix === '?') {
       isComplete &&= (Array.isArray(value) ? value.length > 0 : Boolean(value)) === (not === '');

@@ -1,3 +1,4 @@
+import type { PatternId } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { shorten } from '../changes/record-text.ts';
@@ -7,6 +8,8 @@ import type { Analysis, DigestEntry, Finding } from '../types.ts';
 import { GRACEFUL_SHUTDOWN } from './event-list.ts';
 import { describeTimeSpan } from './fragments.ts';
 
+/** A finding of this pattern names no cause. */
+const UNEXPLAINED_ERROR: PatternId = 'program-error';
 const MAX_OTHER_CAUSES = 5;
 const MAX_CULPRITS = 4;
 const MAX_CONSEQUENCES = 2;
@@ -27,12 +30,13 @@ export function renderVerdict(analysis: Analysis, limit = 800): string {
 function conclusion(analysis: Analysis, limit: number): string {
   const { findings, outside, unexplained = [] } = analysis;
   const serious = findings.filter(isSerious);
-  if (outside !== undefined && outside.pattern !== 'program-error')
+  if (outside !== undefined && outside.pattern !== UNEXPLAINED_ERROR)
     return describeExcludedCause(outside, serious[0]);
   const roots = serious.filter((finding) => finding.role === 'root-cause');
   const [first, ...more] = roots.length > 0 ? roots : serious;
-  if (first === undefined || first.pattern === 'program-error') return describeWithoutCause(analysis, limit);
-  const others = more.filter(({ pattern }) => pattern !== 'program-error');
+  if (first === undefined || first.pattern === UNEXPLAINED_ERROR)
+    return describeWithoutCause(analysis, limit);
+  const others = more.filter(({ pattern }) => pattern !== UNEXPLAINED_ERROR);
   const doubt =
     unexplained.length === 0
       ? ''
@@ -42,7 +46,7 @@ function conclusion(analysis: Analysis, limit: number): string {
   const act = advice === undefined ? '' : ` Do first: ${advice}.`;
   const open = stillOngoing(
     first,
-    serious.filter(({ pattern }) => pattern !== 'program-error'),
+    serious.filter(({ pattern }) => pattern !== UNEXPLAINED_ERROR),
   );
   const rest = others.filter(
     (other) => patternAndCulprits(other) !== patternAndCulprits(first) && !open.includes(other),
@@ -97,7 +101,7 @@ function describeExcludedCause(cause: Finding, listed: Finding | undefined): str
  */
 function describeWithoutCause(analysis: Analysis, limit: number): string {
   const { findings, digest, unexplained = [], unread } = analysis;
-  const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== 'program-error');
+  const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== UNEXPLAINED_ERROR);
   const uncertain = lead
     ? ` Uncertain: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
     : describeEndedLogs(analysis);

@@ -1,3 +1,5 @@
+import type { Category } from '../../catalog/patterns/categories.ts';
+import type { PatternId } from '../../catalog/patterns/names.ts';
 import { formOf } from '../../logs/templates/message-form.ts';
 import type { Change } from '../changes/change.ts';
 import { isNewError } from '../changes/new-errors.ts';
@@ -26,9 +28,9 @@ const MAX_LINES_EXAMINED = 24;
 /** An error without other effects must repeat this often to be an effect itself. */
 const MIN_REPEATS = 3;
 /** Findings in these categories are wrong data, which is an effect in itself. */
-const DATA_CATEGORIES = new Set(['message-ordering', 'state-sync']);
+const DATA_CATEGORIES: ReadonlySet<Category> = new Set(['message-ordering', 'state-sync']);
 /** These are measured on the work itself. */
-const MEASURED_PATTERNS = new Set([
+const MEASURED_PATTERNS: ReadonlySet<PatternId> = new Set([
   'latency-spike',
   'throughput-collapse',
   'split-brain',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -178,7 +179,7 @@ const ID_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'shared-id',
 ]);
 /** Signals that end a period of memory growth. */
-const EXHAUSTION_SIGNALS = ['out-of-memory', 'oom-killed'];
+const EXHAUSTION_SIGNALS: readonly Signal[] = ['out-of-memory', 'oom-killed'];
 /** A fact or a signal weighs as much as twelve values of four times the usual. */
 const FACT_WEIGHT = 24;
 

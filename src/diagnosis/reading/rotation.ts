@@ -4,7 +4,6 @@ import { MAX_PROBED_BYTES } from '../../logs/file-context.ts';
 import { fileTail } from '../../logs/formats/probe/file-ends.ts';
 import { eventsOfText, readEvents } from '../../logs/read-events.ts';
 import { ExcerptLog } from '../scan/excerpt-log.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../scan/excerpts.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { continuations, groupStreams, sharedNames } from '../topology/streams.ts';
@@ -111,9 +110,9 @@ function dropFalseStarts(streams: readonly StreamScan[], { miner }: LogScan): vo
     const kept = new ExcerptLog();
     for (const excerpt of stream.excerpts.all()) {
       const isFalse =
-        excerpt.signal === FIRST_LINES
+        excerpt.signal === 'first-lines'
           ? isLater
-          : excerpt.signal === FIRST_LINES_AGAIN && recurring.has(miner.resolve(excerpt.templateId));
+          : excerpt.signal === 'first-lines-again' && recurring.has(miner.resolve(excerpt.templateId));
       if (!isFalse) kept.add(excerpt);
     }
     stream.excerpts = kept;

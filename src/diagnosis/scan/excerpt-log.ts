@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { SignalAttrs } from '../../catalog/signals/signal.ts';
 import { type Level, type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
@@ -14,7 +15,7 @@ export type PreviousEnd = 'routine' | 'shutdown';
 
 /** A record of one log stream that matches a signal. */
 export interface SignalExcerpt extends Excerpt {
-  signal: string;
+  signal: Signal;
   /** For a startup keyword match: the index of its hint in the catalog. Distinct hints are distinct startup steps. */
   step?: number | undefined;
   stream: string;

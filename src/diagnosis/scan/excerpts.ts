@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { type SignalMatch, START_SIGNALS } from '../../catalog/signals/signal.ts';
 import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
@@ -10,32 +11,15 @@ import type { ShapeInfo } from './record-template.ts';
 import { inferPreviousEnd } from './restarts.ts';
 import type { StreamScan } from './stream-scan.ts';
 
-// Signals that the code derives. They are not in the catalog.
-
-/** A template that opened the log appears again, which suggests a restart. */
-export const FIRST_LINES_AGAIN = 'first-lines-again';
-/** One of the records that open a log. */
-export const FIRST_LINES = 'first-lines';
-/** The PID changes after an exit line, or after one process was the only writer for a long time. */
-export const NEW_PROCESS = 'new-process';
-/** A runtime's report of an unhandled error. */
-export const CRASH_REPORT = 'crash-report';
-
-/** A warning or error that matches no signal of the catalog. */
-export const PROBLEM = 'problem';
-
-/** Keywords that a process rarely logs except at startup. */
-export const START_KEYWORD = 'start-keyword';
-
 /** Whether a signal is derived from the structure of a log instead of its text. */
-export function isStructuralSignal(signal: string): boolean {
-  return [FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS].includes(signal);
+export function isStructuralSignal(signal: Signal): boolean {
+  return signal === 'first-lines' || signal === 'first-lines-again' || signal === 'new-process';
 }
 
-const EXIT_SIGNALS = new Set(['process-stopping', 'panic', 'startup-failed']);
+const EXIT_SIGNALS: ReadonlySet<Signal> = new Set(['process-stopping', 'panic', 'startup-failed']);
 
 /** Whether any of a record's signals reports that its process exits. */
-export function signalsExit(signals: readonly string[]): boolean {
+export function signalsExit(signals: readonly Signal[]): boolean {
   return signals.some((signal) => EXIT_SIGNALS.has(signal));
 }
 
@@ -54,7 +38,7 @@ export function endsProcess(event: LogEvent): boolean {
 
 /** Builds the excerpt for a structural signal or a crash report. */
 export function structuralExcerpt(
-  signal: string,
+  signal: Signal,
   stream: StreamScan,
   event: LogEvent,
   templateId: number,
@@ -62,7 +46,7 @@ export function structuralExcerpt(
   previous: Excerpt | undefined,
 ): SignalExcerpt {
   // Quote the error of a crash report, not the location of the throw.
-  const unhandled = signal === CRASH_REPORT ? unhandledErrorOffset(event) : undefined;
+  const unhandled = signal === 'crash-report' ? unhandledErrorOffset(event) : undefined;
   const timeMs = timeOfLine(event, unhandled ?? 0);
   const own = event.own ?? event;
   const message = hasMessageOnNextLine(event) ? own.rest?.[0] : undefined;

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import type { FileReport, LogEvent } from '../../logs/event.ts';
 import { hasRest, LazyEvent, retain, withOwnFields } from '../../logs/lazy-event.ts';
@@ -11,15 +12,7 @@ import { strideFor } from '../facts/fields/column-set.ts';
 import { type Omitted, spread } from '../facts/omitted.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
 import { newSampling, type Sampling, shouldSample, trackBursts } from './excerpt-log.ts';
-import {
-  CRASH_REPORT,
-  endsProcess,
-  FIRST_LINES,
-  FIRST_LINES_AGAIN,
-  matchExcerpt,
-  NEW_PROCESS,
-  structuralExcerpt,
-} from './excerpts.ts';
+import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
 import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
@@ -243,7 +236,7 @@ export class LogScan {
       stream.facts.requests.offer(known.readRequest, event, file);
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))
-      stream.excerpts.add(this.#structuralExcerpt(CRASH_REPORT, stream, event, info));
+      stream.excerpts.add(this.#structuralExcerpt('crash-report', stream, event, info));
     if (event.pid !== undefined && event.pid !== stream.previousPid && !stream.pidsAreThreads)
       this.#changeProcess(stream, event, info);
     this.#addSignals(stream, event, info);
@@ -303,14 +296,17 @@ export class LogScan {
   /** Records the templates that open a log, and their recurrences. */
   #watchForRestart(stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     if (this.#restarts.addFirstLine(stream, event, info.known.template.id)) {
-      stream.excerpts.add(this.#structuralExcerpt(FIRST_LINES, stream, event, info));
+      stream.excerpts.add(this.#structuralExcerpt('first-lines', stream, event, info));
       return;
     }
     const first = this.#restarts.countRecurrence(stream, info.known.template.id);
     if (first === undefined) return;
     const previousEnd = first === 0 ? inferPreviousEnd(stream, event.timeMs) : undefined;
     if (first === 0) stream.lastRecurrenceMs = event.timeMs;
-    stream.excerpts.add({ ...this.#structuralExcerpt(FIRST_LINES_AGAIN, stream, event, info), previousEnd });
+    stream.excerpts.add({
+      ...this.#structuralExcerpt('first-lines-again', stream, event, info),
+      previousEnd,
+    });
   }
 
   /**
@@ -335,13 +331,13 @@ export class LogScan {
       (!stream.loggedExit || info.known.signals.includes('server-answer'))
     )
       return;
-    if (stream.loggedExit) stream.excerpts.add(this.#structuralExcerpt(NEW_PROCESS, stream, event, info));
+    if (stream.loggedExit) stream.excerpts.add(this.#structuralExcerpt('new-process', stream, event, info));
     else if (wasSoleWriter)
-      stream.pendingNewProcess = this.#structuralExcerpt(NEW_PROCESS, stream, event, info);
+      stream.pendingNewProcess = this.#structuralExcerpt('new-process', stream, event, info);
     stream.loggedExit = false;
   }
 
-  #structuralExcerpt(signal: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): SignalExcerpt {
+  #structuralExcerpt(signal: Signal, stream: StreamScan, event: LogEvent, info: ShapeInfo): SignalExcerpt {
     const previous = previousRecord(stream, this.#last);
     return structuralExcerpt(signal, stream, retain(event), info.known.template.id, this.#clockMs, previous);
   }

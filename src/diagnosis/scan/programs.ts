@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { START_SIGNALS } from '../../catalog/signals/signal.ts';
 import { groupBy, maxBy } from '../../common/collections.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -5,7 +6,7 @@ import { hasMembershipSignals } from '../topology/machines.ts';
 import { type KnownServer, products, serverNamed } from '../topology/products.ts';
 import { SystemdUnits } from './systemd-units.ts';
 
-const LIFECYCLE_SIGNALS = new Set([...START_SIGNALS, 'process-stopping']);
+const LIFECYCLE_SIGNALS: ReadonlySet<Signal> = new Set([...START_SIGNALS, 'process-stopping']);
 const MAX_PROGRAMS = 200;
 /** Fewer records show no regular pattern. */
 const MIN_RECORDS = 5;
@@ -29,7 +30,7 @@ export type RolesByStream = ReadonlyMap<string, ProgramRoles>;
 
 interface Program extends ProgramStats {
   isSystem: boolean;
-  signals: Set<string>;
+  signals: Set<Signal>;
   firstMs: number;
   lastMs: number;
   longestGapMs: number;
@@ -62,7 +63,7 @@ export class Programs {
   readonly units = new SystemdUnits();
 
   /** Adds a record of a program, with the signals that it matches. */
-  add(tag: string, event: LogEvent, signals: readonly string[]): void {
+  add(tag: string, event: LogEvent, signals: readonly Signal[]): void {
     const { timeMs } = event;
     if (tag === SYSTEMD) this.units.add(event.message, timeMs ?? 0);
     const program = this.#byTag.get(tag) ?? this.#register(tag, timeMs ?? 0);
@@ -212,7 +213,7 @@ export class Programs {
     const program = this.#bySuite.get(suite) ?? {
       name: suite,
       isSystem,
-      signals: new Set<string>(),
+      signals: new Set<Signal>(),
       records: 0,
       firstMs: timeMs,
       lastMs: timeMs,
@@ -244,7 +245,7 @@ export interface ProgramStats {
   /** The program's tag, or the log's path relative to its host's folder. */
   name: string;
   records: number;
-  signals: ReadonlySet<string>;
+  signals: ReadonlySet<Signal>;
 }
 
 /** The service logs at least this many times the records and distinct signals of an auxiliary program. */

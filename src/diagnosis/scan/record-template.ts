@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Rule } from '../../catalog/signals/phrase-index.ts';
 import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -12,7 +13,7 @@ import type { Variant, VariantKind } from './variants.ts';
 /** What is computed once for all records of a shape, in any log. */
 export interface KnownShape {
   template: Template;
-  signals: readonly string[];
+  signals: readonly Signal[];
   /** The matching phrases with captures. They are matched again on each sampled record. */
   capturing: readonly Rule[];
   /** The other matches, taken from the first record. */

@@ -1,5 +1,4 @@
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
-import { FIRST_LINES_AGAIN } from './excerpts.ts';
 import type { StreamScan } from './stream-scan.ts';
 
 /** With this many logs that have a template but do not open with it, it is not a startup line. */
@@ -27,7 +26,7 @@ export function dropRoutineRecurrences(streams: readonly StreamScan[], miner: Te
   for (const { excerpts } of streams) {
     const all = excerpts.all();
     const kept = all.filter(
-      ({ signal, templateId }) => signal !== FIRST_LINES_AGAIN || !isRoutine(templateId),
+      ({ signal, templateId }) => signal !== 'first-lines-again' || !isRoutine(templateId),
     );
     if (kept.length < all.length) excerpts.replace(kept);
   }

@@ -1,4 +1,5 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Rule } from '../../catalog/signals/phrase-index.ts';
 import { SignalMatcher } from '../../catalog/signals/signal-matcher.ts';
 import { isProblem, type LogEvent } from '../../logs/event.ts';
@@ -73,7 +74,7 @@ export class ShapeCatalog {
     const found: Rule[] = [];
     const matches = matcher.match(event, found);
     const signals = matches.map((match) => match.signal);
-    const isCapturing = (signal: string): boolean => matcher.capturing.has(signal);
+    const isCapturing = (signal: Signal): boolean => matcher.capturing.has(signal);
     return {
       template,
       signals,

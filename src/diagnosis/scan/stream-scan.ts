@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isProblem } from '../../logs/event.ts';
 import { LazyLine } from '../../logs/lazy-event.ts';
@@ -42,7 +43,7 @@ export interface StreamScan {
   colocatedFacts: FactCollector | undefined;
   excerpts: ExcerptLog;
   /** Matching records over time, by signal. These counts are exact, while the excerpts are sampled. */
-  rates: Map<string, TimeBins>;
+  rates: Map<Signal, TimeBins>;
   /** The number of shapes by format. */
   formats: Map<string, number>;
   /** The templates of its first records. Their recurrence suggests a restart. */
@@ -144,7 +145,7 @@ export function factCollectors({ facts, colocatedFacts }: StreamScan): FactColle
 }
 
 /** Signals whose excerpts keep the previous record, because the gap before them matters. */
-export const NEEDS_PREVIOUS = new Set([
+export const NEEDS_PREVIOUS: ReadonlySet<Signal> = new Set([
   'process-started',
   'process-ready',
   'panic',
@@ -181,7 +182,7 @@ export function previousRecord(of: StreamScan, last: StreamScan | undefined): Ex
 export function countSignals(
   stream: StreamScan,
   timeMs: number | undefined,
-  signals: readonly string[],
+  signals: readonly Signal[],
 ): boolean {
   if (timeMs === undefined || !isPlausibleTime(timeMs)) return false;
   const known = stream.rates.size;
@@ -190,7 +191,7 @@ export function countSignals(
 }
 
 /** Finds or creates the histogram of a signal. */
-export function rateOf({ rates }: StreamScan, signal: string): TimeBins {
+export function rateOf({ rates }: StreamScan, signal: Signal): TimeBins {
   let bins = rates.get(signal);
   if (!bins) {
     bins = new TimeBins(RATE_BIN_MS, RATE_BINS);

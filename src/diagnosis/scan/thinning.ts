@@ -1,8 +1,9 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 
 /** The parts of an excerpt that thinning reads. */
 interface Weighted {
-  signal: string;
+  signal: Signal;
   templateId: number;
   placedMs: number | undefined;
   weight: number;

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { isProblem, type Level, type LogEvent } from '../../logs/event.ts';
 import { LazyEvent, parseAt, type RecordLocation } from '../../logs/lazy-event.ts';
 import { isFrame, parseStackTrace, type StackTrace } from '../../logs/stack-trace.ts';
@@ -50,7 +51,7 @@ export interface VariantKind {
   level: Level | undefined;
   /** The form of its root cause, error field or continuation lines. Empty if it has none. */
   detail: string;
-  signals: readonly string[];
+  signals: readonly Signal[];
 }
 
 /** A variant and when it was logged. */
@@ -109,7 +110,7 @@ export class VariantTable {
 }
 
 /** The variant of a record with a known template and signals. */
-export function variantKind(event: LogEvent, template: Template, signals: readonly string[]): VariantKind {
+export function variantKind(event: LogEvent, template: Template, signals: readonly Signal[]): VariantKind {
   const { level } = event;
   const detail = errorDetail(event);
   return {

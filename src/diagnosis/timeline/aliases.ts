@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, soleItem } from '../../common/collections.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { RECONNECTED, TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
@@ -13,8 +14,8 @@ import type { Observed } from './observed.ts';
 type FailuresByAlias = ReadonlyMap<Node, readonly Observation[]>;
 
 /** A node that is down makes no login attempts, so these help to rule out owners of an address. */
-const REJECTED = ['auth-failure', 'tls-failure'];
-const NO_ANSWER = [...TIMED_OUT, 'no-route'];
+const REJECTED: readonly Signal[] = ['auth-failure', 'tls-failure'];
+const NO_ANSWER: readonly Signal[] = [...TIMED_OUT, 'no-route'];
 /** The share of the failures of an address that must name its owner as well. */
 const MIN_NAMED_SHARE = 0.5;
 

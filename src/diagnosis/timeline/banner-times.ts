@@ -1,11 +1,11 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { ClusterEvidence, NodeActivity } from '../evidence/evidence.ts';
 import { byTime, type Observation } from '../evidence/observation.ts';
 import { MIN_OUTAGE_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
-import { FIRST_LINES_AGAIN } from '../scan/excerpts.ts';
 import { SAME_PROCESS_MS } from './node-log.ts';
 
-const START_SIGNALS = ['process-started', 'process-ready', FIRST_LINES_AGAIN];
+const START_SIGNALS: readonly Signal[] = ['process-started', 'process-ready', 'first-lines-again'];
 /** A banner belongs to a timestamped start line at most this many lines further down. */
 const MAX_LINES_APART = 3;
 

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { byTime, type Observation } from '../evidence/observation.ts';
@@ -9,9 +10,14 @@ import { lineCount } from './episodes.ts';
 import type { Incarnations } from './incarnations.ts';
 import type { Observed } from './observed.ts';
 
-const REJECTED = ['auth-failure', 'certificate-rejected', 'tls-failure', 'permission-denied'];
+const REJECTED: readonly Signal[] = [
+  'auth-failure',
+  'certificate-rejected',
+  'tls-failure',
+  'permission-denied',
+];
 /** Errors that a healthy system logs all day about scanners, probes, forgotten jobs and optional services. */
-const ROUTINE_ERRORS = [
+const ROUTINE_ERRORS: readonly Signal[] = [
   ...UNREACHABLE,
   ...GENERIC_FAILURE,
   ...REJECTED,
@@ -21,7 +27,7 @@ const ROUTINE_ERRORS = [
   'unreadable-data',
 ];
 /** A node that these name is a member of the cluster, even if its log is missing. */
-const MEMBERSHIP = [
+const MEMBERSHIP: readonly Signal[] = [
   'members-listed',
   'member-suspected',
   'member-removed',
@@ -114,9 +120,14 @@ function hasSteadyRate(errors: readonly Observation[], fromMs: number, toMs: num
   return [...parts.values()].every((part) => lineCount(part) <= limit);
 }
 
-const DISCONNECTED = ['peer-unreachable', 'connection-reset', 'connection-timeout', 'unreadable-data'];
+const DISCONNECTED: readonly Signal[] = [
+  'peer-unreachable',
+  'connection-reset',
+  'connection-timeout',
+  'unreadable-data',
+];
 /** These show that the observer opened the connection. */
-const OUTBOUND = ['connect-unanswered', 'connection-refused', 'upstream-failed'];
+const OUTBOUND: readonly Signal[] = ['connect-unanswered', 'connection-refused', 'upstream-failed'];
 const MIN_CONNECTIONS = 3;
 /** The share of a client's ports that may be reused by chance. */
 const REUSED_PORT_SHARE = 0.1;
@@ -146,7 +157,7 @@ function portOfSubject({ text, head = '', subjects }: Observation): number | und
 }
 
 /** Settings and tuning advice that a process prints at its start contain the keywords of these. */
-const SHORTAGES = [
+const SHORTAGES: readonly Signal[] = [
   'out-of-memory',
   'oom-killed',
   'memory-pressure',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct } from '../../common/collections.ts';
 import { type FactOf, factsOf, placeOf } from '../evidence/evidence.ts';
 import { hostOf } from '../topology/address.ts';
@@ -9,7 +10,7 @@ import type { Observed } from './observed.ts';
 export type Dependencies = ReadonlyMap<Node, ReadonlySet<Node>>;
 
 /** What a caller logs about its callee. */
-const CALL_FAILED = [
+const CALL_FAILED: readonly Signal[] = [
   'upstream-failed',
   'request-timeout',
   'request-failed',

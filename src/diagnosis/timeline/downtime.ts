@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { longestDurationMs } from '../../catalog/signals/captures.ts';
 import { groupBy } from '../../common/collections.ts';
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
@@ -35,7 +36,7 @@ export interface SilentDowntime extends Interval {
 }
 
 /** A process noticed that time passed without it. */
-export const LOST_TIME: readonly string[] = [
+export const LOST_TIME: readonly Signal[] = [
   'pause-noted',
   'gc-pause',
   'heartbeat-late',

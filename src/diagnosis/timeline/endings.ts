@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { isProblem } from '../../logs/event.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { isAboutChildProcess, isAfter, type Observation } from '../evidence/observation.ts';
@@ -9,7 +10,6 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { CRASH_REPORT } from '../scan/excerpts.ts';
 import { FATAL_SIGNALS, linesOf, type Run } from './node-log.ts';
 import { isInfo } from './observed.ts';
 
@@ -40,7 +40,7 @@ export function endingOf(run: Run): Ending {
 }
 
 /** Lines near the end of a run after which the process did not report being ready. */
-function lastLines(run: Run, signals: readonly string[]): Observation[] {
+function lastLines(run: Run, signals: readonly Signal[]): Observation[] {
   const fromMs = run.endMs - LONG_TIMEOUT_MS;
   const ready = linesOf(run, ['process-ready'], fromMs).at(-1);
   return linesOf(run, signals, fromMs).filter((line) => !ready || !isAfter(ready, line));
@@ -55,7 +55,7 @@ function fatalLine(run: Run): Observation | undefined {
       line.subjects.length === 0 &&
       !quoted.has(placeOf(line)) &&
       !isAboutChildProcess(line) &&
-      (line.signal !== CRASH_REPORT || line.level === 'fatal') &&
+      (line.signal !== 'crash-report' || line.level === 'fatal') &&
       (run.nextStart !== undefined || run.endMs - line.timeMs < REACTION_MS),
   );
 }

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, soleItem } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -57,7 +58,7 @@ function lossBehind(observed: Observed, gaps: LogGaps, node: Node, lookups: Epis
 /** Whether a node's connections timed out, and the name server then answered that its name does not exist. */
 function timedOutBefore({ observations }: Observed, node: Node, timeMs: number): boolean {
   const before = { fromMs: timeMs - LONG_TIMEOUT_MS, toMs: timeMs - 1 };
-  const signals = [...TIMED_OUT, 'no-route'];
+  const signals: readonly Signal[] = [...TIMED_OUT, 'no-route'];
   return (
     observations.has(['name-unknown'], { subject: node, fromMs: timeMs, toMs: timeMs + QUIET_GAP_MS }) &&
     (observations.has(signals, { ...before, subject: node }) ||

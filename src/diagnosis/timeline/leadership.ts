@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { type Observation, ObservationIndex } from '../evidence/observation.ts';
@@ -42,9 +43,9 @@ export interface Leadership {
 /** A term while its lines are being collected. */
 type OpenTerm = Omit<LeaderTerm, 'term' | 'lines'> & { term: number | undefined; lines: Observation[] };
 
-const CLAIMS = ['leader-elected', 'role-primary', 'leader-replaced'];
+const CLAIMS: readonly Signal[] = ['leader-elected', 'role-primary', 'leader-replaced'];
 /** A leader gives up its role. */
-export const STEPPED_DOWN: readonly string[] = [
+export const STEPPED_DOWN: readonly Signal[] = [
   'role-replica',
   'leader-stepped-down',
   'leadership-transferred',

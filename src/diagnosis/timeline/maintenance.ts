@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { isAfter } from '../evidence/observation.ts';
 import {
@@ -30,7 +31,7 @@ export type Maintenance = ReadonlyMap<Node, readonly MaintenanceWindow[]>;
 export const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
 
 /** Faults on which some software shuts down in an orderly way. */
-const FORCES_SHUTDOWN = [
+const FORCES_SHUTDOWN: readonly Signal[] = [
   'no-route',
   'connection-timeout',
   'quorum-lost',

@@ -1,8 +1,8 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import type { NodeActivity } from '../evidence/evidence.ts';
 import { firstFrom, isAfter, isStatusReport, type Observation } from '../evidence/observation.ts';
 import { UNREACHABLE } from '../evidence/signal-groups.ts';
-import { CRASH_REPORT } from '../scan/excerpts.ts';
 import { hasOwnLog, type Node } from '../topology/node.ts';
 import type { Observed } from './observed.ts';
 
@@ -11,9 +11,9 @@ export interface NodeLog {
   readonly node: Node;
   readonly activity: NodeActivity;
   /** Its own lines that match the phrases of some signals. */
-  lines(signals: readonly string[], fromMs?: number, toMs?: number): Observation[];
+  lines(signals: readonly Signal[], fromMs?: number, toMs?: number): Observation[];
   /** The same, with keyword matches. */
-  linesWithKeywords(signals: readonly string[], fromMs?: number, toMs?: number): Observation[];
+  linesWithKeywords(signals: readonly Signal[], fromMs?: number, toMs?: number): Observation[];
   /** The lines in which other nodes report it as unreachable. */
   reports(fromMs: number, toMs: number): Observation[];
 }
@@ -43,9 +43,9 @@ export const MIN_GAP_MS = 300;
 /** Start or exit lines that are closer together than this are from one process. */
 export const SAME_PROCESS_MS = 500;
 /** A process died. */
-export const FATAL_SIGNALS: readonly string[] = ['panic', 'oom-killed', 'process-killed', CRASH_REPORT];
+export const FATAL_SIGNALS: readonly Signal[] = ['panic', 'oom-killed', 'process-killed', 'crash-report'];
 /** A process ends, for any reason. */
-export const EXIT_SIGNALS: readonly string[] = [...FATAL_SIGNALS, 'process-stopping', 'startup-failed'];
+export const EXIT_SIGNALS: readonly Signal[] = [...FATAL_SIGNALS, 'process-stopping', 'startup-failed'];
 
 /** The logs of the nodes that wrote records with timestamps. */
 export function nodeLogsOf({ nodes, activity: activities, observations }: Observed): NodeLog[] {
@@ -90,7 +90,7 @@ export function runsOf(log: NodeLog, starts: readonly Start[]): Run[] {
 /** The lines of a run that match some signals. */
 export function linesOf(
   { log, start, nextStart, startMs }: Run,
-  signals: readonly string[],
+  signals: readonly Signal[],
   fromMs = -Infinity,
 ): Observation[] {
   return log

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { byTime, firstFrom, type Observation, recordOf } from '../evidence/observation.ts';
@@ -52,7 +53,7 @@ export interface Outage {
 }
 
 /** The signals of lost contact, most specific first. A record that matches several counts as the first of them. */
-const LOSS_SIGNALS = [
+const LOSS_SIGNALS: readonly Signal[] = [
   'no-route',
   'connection-refused',
   'connection-timeout',
@@ -66,7 +67,7 @@ const LOSS_SIGNALS = [
   'read-unanswered',
 ];
 /** The kind of a record is that of the first of these signals that it matches. */
-const KINDS: readonly (readonly [string, LossKind])[] = [
+const KINDS: readonly (readonly [Signal, LossKind])[] = [
   ['no-route', 'no-route'],
   ['connection-refused', 'refused'],
   ['connect-unanswered', 'connect-timeout'],
@@ -80,9 +81,9 @@ const KINDS: readonly (readonly [string, LossKind])[] = [
 /** A record that names more nodes than this is a list of members. */
 const MAX_SUBJECTS = 3;
 /** What a node logs when a connection was closed on purpose. */
-const CLOSED = ['connection-reset', 'peer-unreachable'];
+const CLOSED: readonly Signal[] = ['connection-reset', 'peer-unreachable'];
 /** Contact a moment later retracts these: a new leader needs a moment to listen, and a member refutes a false report that it failed. */
-const RETRACTABLE = ['connection-refused', 'peer-unreachable', 'member-removed'];
+const RETRACTABLE: readonly Signal[] = ['connection-refused', 'peer-unreachable', 'member-removed'];
 /** An HTTP 5xx status, but not the digits of `10:00:05,503`, `sshd[503]`, `main.go:503` or `503 ms`. */
 const SERVER_ERROR = /(?<![\w.*#]|\d,|\w[-[]|\.[a-z]{1,4}:)5\d\d(?![\w.#]| ms\b)/;
 

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { isAfter, type Observation } from '../evidence/observation.ts';
@@ -11,7 +12,6 @@ import {
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS } from '../scan/excerpts.ts';
 import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
 import {
   type Burst,
@@ -27,7 +27,12 @@ import {
 
 const BANNER = 'process-started';
 /** A process that resumes after a pause logs these. A new one has no connection or role to lose yet. */
-const RESUME_SIGNALS = ['pause-noted', 'connection-timeout', 'connection-reset', 'leader-stepped-down'];
+const RESUME_SIGNALS: readonly Signal[] = [
+  'pause-noted',
+  'connection-timeout',
+  'connection-reset',
+  'leader-stepped-down',
+];
 
 /**
  * The points for each sign of a restart. No single sign proves one: a component can log a banner, and a process that
@@ -88,11 +93,11 @@ export function startsOf(log: NodeLog): Start[] {
   return starts;
 }
 
-function withSignal(burst: Burst, signal: string): Observation[] {
+function withSignal(burst: Burst, signal: Signal): Observation[] {
   return burst.filter((line) => line.signal === signal);
 }
 
-function has(burst: Burst, signal: string): boolean {
+function has(burst: Burst, signal: Signal): boolean {
   return burst.some((line) => line.signal === signal);
 }
 
@@ -114,7 +119,7 @@ function opensLog(log: NodeLog, burst: Burst): boolean {
     has(burst, BANNER) || has(burst, 'process-ready') || keywordSteps(burst) >= MIN_KEYWORD_STEPS;
   const followsPreamble =
     count(firstMs, first.timeMs - 1) <= MAX_PREAMBLE_RECORDS &&
-    (first.signal !== FIRST_LINES_AGAIN || has(burst, BANNER));
+    (first.signal !== 'first-lines-again' || has(burst, BANNER));
   const hasRun = log
     .lines([...EXIT_SIGNALS, 'leader-stepped-down'], firstMs, first.timeMs)
     .some((line) => !line.untimed && isAfter(first, line));
@@ -134,7 +139,7 @@ function firstStart({ activity: { firstMs }, reports }: NodeLog, opening: Burst)
 
 /** The first lines of the node's files, up to a start. */
 function firstLinesOf(log: NodeLog, start: Burst): Observation[] {
-  return log.lines([FIRST_LINES], log.activity.firstMs, start[0].timeMs + REACTION_MS);
+  return log.lines(['first-lines'], log.activity.firstMs, start[0].timeMs + REACTION_MS);
 }
 
 /** The templates of the first start of which a restart repeats at least one. */
@@ -159,7 +164,7 @@ function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
     has(burst, BANNER) && gapMs > SETTLE_MS && log.reports(first.timeMs - gapMs, first.timeMs).length > 0;
   const beginsAgain =
     burst.some(({ templateId }) => beginning.has(templateId)) ||
-    (has(burst, FIRST_LINES_AGAIN) && (hasOtherPid(first) || followsDowntime));
+    (has(burst, 'first-lines-again') && (hasOtherPid(first) || followsDowntime));
   return first.timeMs - readyMs <= SUSTAINED_MS && !beginsAgain;
 }
 
@@ -170,7 +175,7 @@ function pointsOf(signs: Signs): number {
 
 /** What the lines of a burst show by themselves. */
 function signsInLines(log: NodeLog, burst: Burst, signature: ReadonlySet<number> | undefined): Signs {
-  const firstLines = withSignal(burst, FIRST_LINES_AGAIN);
+  const firstLines = withSignal(burst, 'first-lines-again');
   const banner = has(burst, BANNER);
   return {
     banner,
@@ -180,7 +185,7 @@ function signsInLines(log: NodeLog, burst: Burst, signature: ReadonlySet<number>
     repeatsFirstStart: firstLines.some((line) => repeatsFirstStart(log, line)),
     unlikeFirstStart:
       signature !== undefined && !banner && !burst.some(({ templateId }) => signature.has(templateId)),
-    newProcess: has(burst, NEW_PROCESS),
+    newProcess: has(burst, 'new-process'),
     otherPid: firstLines.some(hasOtherPid),
   };
 }
@@ -206,7 +211,7 @@ function signsAround(log: NodeLog, burst: Burst, lastStart: Burst | undefined): 
       (gap || exit?.signal === 'process-stopping') && Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
     interruptsRoutine:
       gapMs >= TIMEOUT_MS &&
-      withSignal(burst, FIRST_LINES_AGAIN).some(({ previousEnd }) => previousEnd === 'routine'),
+      withSignal(burst, 'first-lines-again').some(({ previousEnd }) => previousEnd === 'routine'),
     samePid: !exit && withPid.length > 0 && withPid.every(({ pid }) => pid === withPid[0]?.previousPid),
     exitBefore:
       first.previousEnd === 'shutdown' || (exit !== undefined && !(lastStart && isAfter(lastStart[0], exit))),

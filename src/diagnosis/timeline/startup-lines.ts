@@ -1,22 +1,22 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { isAfter, type Observation } from '../evidence/observation.ts';
 import { REACTION_MS, SAME_MOMENT_MS, SETTLE_MS } from '../evidence/time.ts';
-import { FIRST_LINES, FIRST_LINES_AGAIN, NEW_PROCESS, START_KEYWORD } from '../scan/excerpts.ts';
 import { EXIT_SIGNALS, gapBefore, MIN_GAP_MS, type NodeLog, type Start } from './node-log.ts';
 
 /** Consecutive lines that may belong to one start, in time order. */
 export type Burst = readonly [Observation, ...Observation[]];
 
 /** Phrases that report a start explicitly. */
-export const EXPLICIT_START: readonly string[] = [
+export const EXPLICIT_START: readonly Signal[] = [
   'process-started',
   'process-ready',
   'unit-started',
   'unclean-shutdown-recovery',
 ];
 /** These only suggest one: the first lines of the log recur, or keywords match. */
-const SUGGESTED = [FIRST_LINES_AGAIN, START_KEYWORD];
+const SUGGESTED: readonly Signal[] = ['first-lines-again', 'start-keyword'];
 /** This many different startup steps in keywords suggest a start. */
 export const MIN_KEYWORD_STEPS = 2;
 /** A template that recurs more often is routine, unless most occurrences have another sign of a start. */
@@ -37,9 +37,9 @@ export function startupBursts(log: NodeLog): Burst[] {
 function startupLines(log: NodeLog): Observation[] {
   const shutdowns = placesOf(log.lines(['process-stopping']));
   const lines = log
-    .linesWithKeywords([...EXPLICIT_START, ...SUGGESTED, NEW_PROCESS])
+    .linesWithKeywords([...EXPLICIT_START, ...SUGGESTED, 'new-process'])
     .filter(
-      (line) => (line.match === 'phrase' || line.signal === START_KEYWORD) && !shutdowns.has(placeOf(line)),
+      (line) => (line.match === 'phrase' || line.signal === 'start-keyword') && !shutdowns.has(placeOf(line)),
     );
   const suggested = lines.filter(({ signal }) => SUGGESTED.includes(signal));
   const isRoutine = (same: readonly Observation[]): boolean => {
@@ -56,7 +56,7 @@ function hasOtherSign(log: NodeLog, line: Observation): boolean {
   if (log.lines(EXPLICIT_START, timeMs - REACTION_MS, timeMs + REACTION_MS).length > 0) return true;
   const gapMs = gapBefore(startAt(log, line));
   if (gapMs < MIN_GAP_MS) return false;
-  const keywords = log.linesWithKeywords([START_KEYWORD], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS);
+  const keywords = log.linesWithKeywords(['start-keyword'], timeMs - SAME_MOMENT_MS, timeMs + SAME_MOMENT_MS);
   return (
     repeatsFirstStart(log, line) ||
     keywordSteps(keywords) >= MIN_KEYWORD_STEPS ||
@@ -79,7 +79,7 @@ function belongsTo(log: NodeLog, burst: Burst, line: Observation): boolean {
 /** Whether the file begins with a line's template, shortly followed by a banner or a ready line. */
 export function repeatsFirstStart(log: NodeLog, { templateId, file }: Observation): boolean {
   const { firstMs } = log.activity;
-  const firstLines = log.lines([FIRST_LINES], firstMs, firstMs + SETTLE_MS);
+  const firstLines = log.lines(['first-lines'], firstMs, firstMs + SETTLE_MS);
   const first = firstLines.find((line) => line.templateId === templateId && line.file === file);
   if (first === undefined) return false;
   const stated = log.lines(EXPLICIT_START, first.timeMs, first.timeMs + REACTION_MS);
@@ -88,7 +88,7 @@ export function repeatsFirstStart(log: NodeLog, { templateId, file }: Observatio
 
 /** How many different steps of a start the keywords of some lines suggest: version, settings, ports and so on. */
 export function keywordSteps(lines: readonly Observation[]): number {
-  return new Set(lines.filter(({ signal }) => signal === START_KEYWORD).map(({ step }) => step)).size;
+  return new Set(lines.filter(({ signal }) => signal === 'start-keyword').map(({ step }) => step)).size;
 }
 
 /** The last exit line from a time up to a line. A startup error that the line follows at once was survived. */

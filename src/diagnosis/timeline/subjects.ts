@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy, soleItem } from '../../common/collections.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { firstFrom, isAfter, type Observation, recordOf } from '../evidence/observation.ts';
@@ -17,9 +18,14 @@ type Inference = (observation: Observation) => Node | undefined;
 /** Prepares an inference. Each rule reads only the subjects that the records name themselves. */
 type Rule = (observed: Observed, gaps: LogGaps) => Inference;
 
-const SOCKET_FAILURES = [...UNREACHABLE, 'connect-unanswered', 'read-unanswered'];
-const REPLICATION = ['replication-broken', 'replication-resumed'];
-const CONNECT_FAILURES = ['connection-refused', 'connection-timeout', 'no-route', 'connect-unanswered'];
+const SOCKET_FAILURES: readonly Signal[] = [...UNREACHABLE, 'connect-unanswered', 'read-unanswered'];
+const REPLICATION: readonly Signal[] = ['replication-broken', 'replication-resumed'];
+const CONNECT_FAILURES: readonly Signal[] = [
+  'connection-refused',
+  'connection-timeout',
+  'no-route',
+  'connect-unanswered',
+];
 /** Fewer failures can fall into a gap in some log by chance. */
 const MIN_FAILURES = 3;
 
@@ -53,7 +59,7 @@ export function inferSubjects(observed: Observed, gaps: LogGaps): Observation[] 
 
 /** Another phrase of the same line, or another line of the same stack trace, names the node. */
 function sameRecord({ observations }: Observed): Inference {
-  const signals = [...SOCKET_FAILURES, 'replication-broken', 'replication-lag'];
+  const signals: readonly Signal[] = [...SOCKET_FAILURES, 'replication-broken', 'replication-lag'];
   const named = observations.all.filter(({ subjects, tone }) => subjects.length > 0 && tone === 'bad');
   const byTime = groupBy(named, ({ timeMs }) => timeMs);
   const byRecord = new Map<number, Map<string, Observation[]>>();

@@ -1,4 +1,5 @@
 import { dirname } from 'node:path/posix';
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { append, connectedComponents, groupBy } from '../../common/collections.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { baseName } from './names.ts';
@@ -97,7 +98,7 @@ export function mergeByServer(nodes: readonly Node[], servers: ReadonlyMap<Node,
 
 /** The part of an observation that clustering needs. */
 interface Statement {
-  readonly signal: string;
+  readonly signal: Signal;
   readonly text: string;
   readonly timeMs: number;
   readonly attrs: { readonly peer?: string | undefined };
@@ -131,7 +132,7 @@ export function refineClusters(
 }
 
 const MIN_LISTED = 2;
-const VOTES = ['vote-granted', 'vote-refused', 'higher-term-seen'];
+const VOTES: readonly Signal[] = ['vote-granted', 'vote-refused', 'higher-term-seen'];
 
 /**
  * Merges the clusters of nodes that are in one membership list or take part in one vote. They are peers even if their

@@ -1,3 +1,4 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
 import { append, groupBy } from '../../common/collections.ts';
 import { isAddress } from './address.ts';
 import { baseName, isOpaqueId } from './names.ts';
@@ -251,7 +252,7 @@ function streamServer(
   );
 }
 
-const MEMBERSHIP_SIGNALS = [
+const MEMBERSHIP_SIGNALS: readonly Signal[] = [
   'role-primary',
   'role-replica',
   'leader-elected',
@@ -264,6 +265,6 @@ const MEMBERSHIP_SIGNALS = [
 ];
 
 /** Whether the signals of a log show that its writer is a cluster member. */
-export function hasMembershipSignals(signals: { has(signal: string): boolean }): boolean {
+export function hasMembershipSignals(signals: { has(signal: Signal): boolean }): boolean {
   return MEMBERSHIP_SIGNALS.some((signal) => signals.has(signal));
 }

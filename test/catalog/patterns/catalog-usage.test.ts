@@ -9,7 +9,7 @@ const { patterns, signals, hints } = readCatalog(join(ROOT, 'patterns'));
 
 /** The string literals that could be ids, for each source file. */
 const literalsByFile = readdirSync(join(ROOT, 'src'), { recursive: true, encoding: 'utf8' })
-  .filter((file) => file.endsWith('.ts'))
+  .filter((file) => file.endsWith('.ts') && !file.endsWith('generated-names.ts'))
   .map((file) => readFileSync(join(ROOT, 'src', file), 'utf8'))
   .map((source) => new Set([...source.matchAll(/'([a-z\d-]+)'/g)].map(([, literal]) => literal)));
 

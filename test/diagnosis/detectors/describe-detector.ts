@@ -76,17 +76,13 @@ function checkedFindings(logs: Logs): Finding[] {
   return findings;
 }
 
-/** Scoring treats a missing feature as 0 and leaves out incomplete sentences, so neither mistake shows otherwise. */
+/** A sentence with a missing value is left out, so the mistake does not show otherwise. */
 function mismatchesOf({ candidate, spec }: Scored): string[] {
-  const { pattern, message, features } = candidate;
-  const unusedWeights = Object.keys(spec.score).filter((name) => name !== 'base' && !(name in features));
-  const incomplete = (['title', 'summary'] as const).filter(
-    (key) => renderAll(spec[key], candidate).length === 0,
-  );
-  return [
-    ...unusedWeights.map((name) => `has a weight for "${name}", which the candidate does not emit`),
-    ...incomplete.map((key) => `has no ${key} that the candidate can fill in`),
-  ].map((problem) => `${pattern}/${message.id} ${problem}`);
+  return (['title', 'summary'] as const)
+    .filter((key) => renderAll(spec[key], candidate).length === 0)
+    .map(
+      (key) => `${candidate.pattern}/${candidate.message.id} has no ${key} that the candidate can fill in`,
+    );
 }
 
 function summarize({ role, pattern, culprits, start, confidence, title }: Finding): string {

@@ -1,5 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import { FIRST_LINES, FIRST_LINES_AGAIN } from '../../../src/diagnosis/scan/excerpts.ts';
 import { LogScan } from '../../../src/diagnosis/scan/log-scan.ts';
 import { ShapeCatalog } from '../../../src/diagnosis/scan/shape-catalog.ts';
 import type { Finding } from '../../../src/diagnosis/types.ts';
@@ -79,6 +78,8 @@ describe('a scan', () => {
   it('has no excerpts if no record matches a signal', () => {
     const scan = scanLogs(one(logs, 'redis1.log'));
     const found = [...scan.streams.values()].flatMap((each) => each.excerpts.all());
-    expect(found.filter(({ signal }) => signal !== FIRST_LINES && signal !== FIRST_LINES_AGAIN)).toEqual([]);
+    expect(found.filter(({ signal }) => signal !== 'first-lines' && signal !== 'first-lines-again')).toEqual(
+      [],
+    );
   });
 });

@@ -1,3 +1,4 @@
+import type { PatternId } from '../../../catalog/patterns/names.ts';
 import type { OmissionList } from '../../../common/omission.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
 import { truncateText } from '../../../common/shorten.ts';
@@ -120,7 +121,9 @@ function capFinding(
 ): Finding {
   const limit = evidenceLimit(finding, caps);
   // Keep the best lines, which come first. Show them in time order unless the clocks are wrong.
-  const evidence = finding.evidence.slice(0, limit).sort(finding.pattern === 'clock-skew' ? byPlace : byTime);
+  const evidence = finding.evidence
+    .slice(0, limit)
+    .sort(finding.pattern === ('clock-skew' satisfies PatternId) ? byPlace : byTime);
   omitted.count(
     'evidence lines',
     Math.max(finding.evidence.length, finding.evidence_count) - evidence.length,

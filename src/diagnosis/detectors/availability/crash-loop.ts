@@ -1,7 +1,6 @@
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { isStatusReport } from '../../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
-import { CRASH_REPORT } from '../../scan/excerpts.ts';
 import type { Incarnation } from '../../timeline/incarnations.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
@@ -106,7 +105,7 @@ function hasOutlasted({ endMs }: ClusterTimeline, next: Incarnation, series: Ser
 /** Fatal errors in a log without timestamps, such as the output of a container that fails before it sets up logging. */
 export function untimedCrashes({ observations, activity }: ClusterTimeline): Candidate[] {
   const lines = observations
-    .find([CRASH_REPORT, 'startup-failed'])
+    .find(['crash-report', 'startup-failed'])
     .filter((line) => line.level === 'fatal' && !activity.has(line.observer) && !isStatusReport(line));
   return [...groupBy(lines, ({ observer }) => observer)].map(([node, own]) => {
     const byTemplate = groupBy(own, ({ signal, templateId }) => `${signal} ${templateId}`);

@@ -36,7 +36,7 @@ function crash(timeline: ClusterTimeline, exit: Exit): Candidate {
   const witnesses = distinct(reports.map(({ observer }) => observer));
   const replacement = next?.node === node ? undefined : next?.node;
   const common = {
-    pattern: 'node-crash',
+    pattern: 'node-crash' as const,
     culprits: [node],
     affected: witnesses,
     interval: { startMs: timeMs, endMs: endMs && Math.max(endMs, timeMs) },

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../common/collections.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { CONNECTION_CLOSED, LEADERLESS, TIMED_OUT, UNREACHABLE } from '../../evidence/signal-groups.ts';
@@ -32,7 +33,7 @@ export interface Exit {
   readonly onset: Onset | undefined;
 }
 
-const SIDE_EFFECTS = [
+const SIDE_EFFECTS: readonly Signal[] = [
   ...UNREACHABLE,
   ...LEADERLESS,
   'replication-broken',

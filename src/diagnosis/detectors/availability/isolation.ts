@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../common/collections.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
@@ -11,7 +12,7 @@ import { MIN_FLAPS } from './flapping.ts';
 import { ISOLATED, isSymptom, type Suspect } from './suspects.ts';
 
 /** One such record is enough: it names the network as the problem. */
-const EXPLICIT = ['link-down', 'no-route', 'partition-detected'];
+const EXPLICIT: readonly Signal[] = ['link-down', 'no-route', 'partition-detected'];
 
 /** Partitions that show only in the isolated node's own log, in records that name no other node. */
 export function isolationCandidates(timeline: ClusterTimeline, suspects: readonly Suspect[]): Candidate[] {
@@ -111,7 +112,7 @@ function flappingLink(timeline: ClusterTimeline, episode: Episode): Candidate | 
   };
 }
 
-function hasSignal(episode: Episode, signals: readonly string[]): boolean {
+function hasSignal(episode: Episode, signals: readonly Signal[]): boolean {
   return episode.some(({ signal }) => signals.includes(signal));
 }
 

@@ -1,5 +1,14 @@
+import { pick } from '../../../common/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { type Candidate, cite, citeAll, type EvidenceLine, WEIGHT } from '../detector.ts';
+import {
+  type Candidate,
+  cite,
+  citeAll,
+  type EvidenceLine,
+  type MessageData,
+  type Occurrence,
+  WEIGHT,
+} from '../detector.ts';
 import { flapsOf, MIN_FLAPS } from './flapping.ts';
 import { isolationCandidates } from './isolation.ts';
 import { type Contacts, contactsOf, type Signs, signsOf } from './signs.ts';
@@ -122,14 +131,17 @@ function explanationsOf(profile: Profile): Candidate[] {
 function partition(profile: Profile): Candidate {
   const { signs } = profile;
   const ambiguous = !signs.logging && !signs.noRoute && !signs.reportsLoss;
-  return propose(profile, 'network-partition', 'isolated', { ambiguous, nonspecific: signs.keywords });
+  return {
+    ...propose(profile, 'isolated', { ambiguous, nonspecific: signs.keywords }),
+    pattern: 'network-partition',
+  };
 }
 
 /** One link or one direction failed. Nothing shows which end of a single link is at fault, so both are culprits. */
 function partialPartition(profile: Profile): Candidate {
   const { suspect, contacts, signs } = profile;
   const { onlyPartner, lost, witnesses, unaffected, heard } = contacts;
-  const base = propose(profile, 'asymmetric-partition', 'link', { nonspecific: signs.keywords });
+  const base = propose(profile, 'link', { nonspecific: signs.keywords });
   const other = onlyPartner && [onlyPartner];
   const [from, to] = lost.length > 0 ? [suspect.nodes, other ?? lost] : [other ?? witnesses, suspect.nodes];
   const isMutual = onlyPartner !== undefined && signs.bothDirections;
@@ -137,6 +149,7 @@ function partialPartition(profile: Profile): Candidate {
   const data = { from, to, unaffected, hearers, center: suspect.nodes[0], isMutual };
   return {
     ...base,
+    pattern: 'asymmetric-partition',
     message: { id: 'link', data },
     culprits: [...suspect.nodes, ...(other ?? [])],
     evidence: [...base.evidence, ...citeAll(heard, WEIGHT.supporting)],
@@ -144,19 +157,26 @@ function partialPartition(profile: Profile): Candidate {
 }
 
 function crash(profile: Profile): Candidate {
-  return propose(profile, 'node-crash', 'refusing', { ambiguous: profile.signs.refused === 0 });
+  return {
+    ...propose(profile, 'refusing', { ambiguous: profile.signs.refused === 0 }),
+    pattern: 'node-crash',
+  };
 }
 
 function pause(profile: Profile): Candidate {
   const { wokeUp, keywords } = profile.signs;
-  return propose(profile, 'process-pause', 'unresponsive', { ambiguous: !wokeUp, nonspecific: keywords });
+  return {
+    ...propose(profile, 'unresponsive', { ambiguous: !wokeUp, nonspecific: keywords }),
+    pattern: 'process-pause',
+  };
 }
 
 function flapping(profile: Profile): Candidate {
   const { suspect } = profile;
-  const base = propose(profile, 'membership-flapping', 'flapping', {});
+  const base = propose(profile, 'flapping', {});
   return {
     ...base,
+    pattern: 'membership-flapping',
     message: { id: 'flapping', data: { partners: suspect.partners, times: timesLost(suspect) } },
     evidence: [...base.evidence, ...citeAll(suspect.recoveries, WEIGHT.supporting)],
   };
@@ -167,23 +187,25 @@ function timesLost(suspect: Suspect): number {
   return rejoins >= MIN_FLAPS ? rejoins : bursts;
 }
 
-function propose(
+/** A candidate without its pattern. */
+function propose<Id extends keyof typeof FEATURES>(
   { suspect, contacts, signs }: Profile,
-  pattern: string,
-  id: keyof typeof FEATURES,
+  id: Id,
   caveats: Candidate['caveats'],
-): Candidate {
+): Occurrence & {
+  message: { id: Id; data: MessageData };
+  features: Pick<Signs, (typeof FEATURES)[Id][number]>;
+} {
   const { nodes, partners, interval, recovery, losses } = suspect;
   const { witnesses: observers, lost } = contacts;
   return {
-    pattern,
     message: { id, data: { partners, observers, lost, noLog: signs.noLog, keptLogging: signs.logging > 0 } },
     culprits: nodes,
     affected: partners,
     interval,
     evidence: evidenceOf(suspect),
     support: losses.length,
-    features: Object.fromEntries(FEATURES[id].map((name) => [name, signs[name]])),
+    features: pick(signs, FEATURES[id]),
     caveats: { ...caveats, endUnconfirmed: recovery === undefined && interval.endMs !== undefined },
   };
 }

@@ -3,7 +3,15 @@ import type { Observation } from '../../evidence/observation.ts';
 import { AFTERMATH_MS, type Interval, MIN_OUTAGE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import { reportedMs, showsLostTime } from '../../timeline/downtime.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
-import { type Candidate, citeAll, citeLine, type EvidenceLine, WEIGHT } from '../detector.ts';
+import {
+  type Candidate,
+  type Claim,
+  citeAll,
+  citeLine,
+  type EvidenceLine,
+  WEIGHT,
+  withData,
+} from '../detector.ts';
 import { contextFeatures, ownFeatures, reportFeatures, successorOf } from './silence-features.ts';
 import { between, type Silence, silencesOf } from './silences.ts';
 import { sharedStalls, statedStalls } from './stalls.ts';
@@ -20,59 +28,76 @@ export function pauseCandidates(timeline: ClusterTimeline): Candidate[] {
 
 function explanationsOf(timeline: ClusterTimeline, silence: Silence): Candidate[] {
   const { endMs, reports, downtime, onResume, outbound } = silence;
-  const propose = (pattern: string, id: string, features: Candidate['features']): Candidate =>
-    candidateOf(timeline, silence, { pattern, id, features });
+  const propose = (claim: Claim): Candidate => candidateOf(timeline, silence, claim);
   const own = ownFeatures(timeline, silence);
   if (reports.length === 0) {
     const context = contextFeatures(timeline, silence);
     // A log that ends unnoticed usually belongs to a finished job, unless the node's peers still have work.
-    if (endMs === undefined) return context.peersWorking ? [propose('node-crash', 'log-ended', {})] : [];
+    if (endMs === undefined)
+      return context.peersWorking
+        ? [propose({ pattern: 'node-crash', message: { id: 'log-ended' }, features: {} })]
+        : [];
     const hasSign =
       own.lostTime || own.replaced || context.falseTimeout || context.wholeCluster || own.backlog > 0.5;
-    return downtime || hasSign ? [propose('process-pause', 'silent', { ...own, ...context })] : [];
+    return downtime || hasSign
+      ? [propose({ pattern: 'process-pause', message: { id: 'silent' }, features: { ...own, ...context } })]
+      : [];
   }
   const others = reportFeatures(timeline, silence);
-  const pause = propose('process-pause', 'silent-and-unreachable', { ...own, ...others });
+  const pause = propose({
+    pattern: 'process-pause',
+    message: { id: 'silent-and-unreachable' },
+    features: { ...own, ...others },
+  });
   // Without downtime the reports are the only evidence, and `partitionCandidates` explains those.
   if (downtime === undefined) return [pause];
   const { lostTime, backlog, lostOthersFirst, stillUnreachable } = own;
   const { refused, connectTimeouts, noRoute, timeouts } = others;
-  const crash = propose('node-crash', 'log-stopped', {
-    refused,
-    closedFirst: reports[0]?.kind === 'closed',
-    timeouts,
-    resumed: endMs !== undefined,
+  const crash = propose({
+    pattern: 'node-crash',
+    message: { id: 'log-stopped' },
+    features: {
+      refused,
+      closedFirst: reports[0]?.kind === 'closed',
+      timeouts,
+      resumed: endMs !== undefined,
+    },
   });
-  const partition = propose('network-partition', 'no-traffic', {
-    connectTimeouts,
-    noRoute,
-    lostOthersFirst,
-    stillUnreachable,
-    ownLosses: between(outbound, silence.startMs, onResume.at(-1)?.timeMs ?? silence.startMs).length > 0,
-    refused,
-    lostTime,
-    backlog,
+  const partition = propose({
+    pattern: 'network-partition',
+    message: { id: 'no-traffic' },
+    features: {
+      connectTimeouts,
+      noRoute,
+      lostOthersFirst,
+      stillUnreachable,
+      ownLosses: between(outbound, silence.startMs, onResume.at(-1)?.timeMs ?? silence.startMs).length > 0,
+      refused,
+      lostTime,
+      backlog,
+    },
   });
   return [pause, crash, partition];
 }
 
-function candidateOf(
-  timeline: ClusterTimeline,
-  silence: Silence,
-  { pattern, id, features }: { pattern: string; id: string; features: Candidate['features'] },
-): Candidate {
+function candidateOf(timeline: ClusterTimeline, silence: Silence, claim: Claim): Candidate {
+  const { pattern, features } = claim;
   const { node, startMs, endMs, reports, onResume, waitsFor } = silence;
   const noticed = reports.length > 0 ? reports.map(({ line }) => line) : silence.timeouts;
   const observers = distinct(noticed.map(({ observer }) => observer));
   const election = successorOf(timeline, silence)?.lines.slice(0, 1) ?? [];
   const lostMs = onResume.filter(showsLostTime).map(reportedMs)[0];
   const isConfirmed = features.lostTime === true || features.replaced === true;
+  const data = {
+    silentFrom: startMs,
+    observers,
+    noticedAt: noticed[0]?.timeMs,
+    lostMs,
+    waitsFor,
+    isConfirmed,
+  };
   return {
-    pattern,
-    message: {
-      id,
-      data: { silentFrom: startMs, observers, noticedAt: noticed[0]?.timeMs, lostMs, waitsFor, isConfirmed },
-    },
+    ...withData(claim, data),
     culprits: [node],
     affected: observers,
     ...timesOf(silence, noticed[0] ?? election[0], lostMs),
@@ -82,7 +107,6 @@ function candidateOf(
       ...citeAll(election, WEIGHT.supporting),
       ...citeLateReports(silence),
     ],
-    features,
     caveats: {
       ambiguous: pattern === 'process-pause' && !isConfirmed && features.severalPeers !== true,
       mayBePlanned:

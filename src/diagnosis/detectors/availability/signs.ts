@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct } from '../../../common/collections.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
@@ -37,9 +38,9 @@ export interface Contacts {
 }
 
 /** A node logs these about a message that it received. */
-const RECEIVED = ['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'];
+const RECEIVED: readonly Signal[] = ['vote-refused', 'vote-granted', 'accusation-heard', 'higher-term-seen'];
 /** Faults that break connections without the network being at fault. */
-const OTHER_FAULTS = [
+const OTHER_FAULTS: readonly Signal[] = [
   'no-space',
   'disk-error',
   'out-of-memory',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct } from '../../../common/collections.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, RECONNECTED, TIMED_OUT, UNREACHABLE } from '../../evidence/signal-groups.ts';
@@ -22,7 +23,7 @@ import { between, REPLACED, RESUME_MS, type Silence, TIMER_EXPIRED } from './sil
 // A paused process and one that is cut off are both silent and unreachable. These features tell them apart.
 
 /** Reports that say that no answer came, not only that something failed. */
-const UNANSWERED = [...TIMED_OUT, 'member-suspected', 'member-removed'];
+const UNANSWERED: readonly Signal[] = [...TIMED_OUT, 'member-suspected', 'member-removed'];
 /** Peers that log this share of their usual rate, and at least this many lines, still have work. */
 const WORKING = { share: 0.8, lines: 5 };
 /** Peers took over a node's work if together they log this share of its rate more than before. */
@@ -32,7 +33,7 @@ const TAKEN_OVER_SHARE = 0.3;
 export function ownFeatures(timeline: ClusterTimeline, silence: Silence) {
   const { observations, incarnations } = timeline;
   const { node, startMs, endMs = timeline.endMs, downtime, onResume, inbound, outbound } = silence;
-  const logged = (signals: readonly string[], fromMs: number, toMs: number): boolean =>
+  const logged = (signals: readonly Signal[], fromMs: number, toMs: number): boolean =>
     observations.has(signals, { observer: node, fromMs, toMs });
   const later = [endMs + MIN_OUTAGE_MS, endMs + SETTLE_MS] as const;
   const role = observations
@@ -161,6 +162,6 @@ function rateOf({ activity }: ClusterTimeline, node: Node, fromMs: number, toMs:
   return log && sinceMs < toMs ? log.count(sinceMs, toMs) / (toMs - sinceMs) : 0;
 }
 
-function hasAny(lines: readonly Observation[], signals: readonly string[]): boolean {
+function hasAny(lines: readonly Observation[], signals: readonly Signal[]): boolean {
   return lines.some(({ signal }) => signals.includes(signal));
 }

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../common/collections.ts';
 import { firstFrom, type Observation } from '../../evidence/observation.ts';
 import { TIMED_OUT } from '../../evidence/signal-groups.ts';
@@ -36,21 +37,21 @@ export interface Silence extends Gap {
 }
 
 /** A node finds that its role or its task went to another. */
-export const REPLACED: readonly string[] = [
+export const REPLACED: readonly Signal[] = [
   'higher-term-seen',
   'leader-stepped-down',
   'role-replica',
   'claim-lost',
 ];
 /** A timer of the node expired. */
-export const TIMER_EXPIRED: readonly string[] = [
+export const TIMER_EXPIRED: readonly Signal[] = [
   'connection-timeout',
   'member-suspected',
   'leader-lost',
   'election-started',
 ];
 /** Errors that stop a node's work, or that of its callers, while its process runs. */
-const OTHER_FAULTS = [
+const OTHER_FAULTS: readonly Signal[] = [
   'connections-exhausted',
   'no-space',
   'out-of-memory',

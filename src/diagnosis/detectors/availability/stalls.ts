@@ -13,8 +13,14 @@ import { reportedMs } from '../../timeline/downtime.ts';
 import { lastOf } from '../../timeline/episodes.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
-import { type Candidate, citeAll, citeLine, ramp, WEIGHT } from '../detector.ts';
-import { type StatedFault, statedCandidate, statedEpisodes, statedFaults } from '../stated-fault.ts';
+import { type Candidate, citeAll, citeLine, ramp, WEIGHT, withData } from '../detector.ts';
+import {
+  type FaultLines,
+  type StatedFault,
+  statedCandidate,
+  statedEpisodes,
+  statedFaults,
+} from '../stated-fault.ts';
 import { backlogOf } from './silence-features.ts';
 import { between, type Silence } from './silences.ts';
 
@@ -26,9 +32,7 @@ const BLOCKED: StatedFault = {
   signals: ['blocked-by-command'],
   culprit: 'subject',
 };
-const STALLING: StatedFault = {
-  pattern: 'process-pause',
-  message: 'stalling',
+const STALLING: FaultLines = {
   signals: ['pause-noted', 'gc-pause', 'heartbeat-late', 'cpu-starvation'],
   culprit: 'observer',
   accepts: ({ match }) => match === 'phrase',
@@ -47,25 +51,28 @@ export function statedStalls(timeline: ClusterTimeline, silences: readonly Silen
     .filter(({ episode }) => !episode.every((line) => afterGap.has(line)))
     .map((stated): Candidate => {
       const { episode } = stated;
-      const candidate = statedCandidate(timeline, STALLING, stated);
       const longest = episode.reduce((most, line) => Math.max(most, reportedMs(line) ?? 0), 0);
       const startMs = episode[0].timeMs - (reportedMs(episode[0]) ?? 0);
       const toMs = lastOf(episode).timeMs + MIN_OUTAGE_MS;
       const reports = between(losses.get(episode[0].observer) ?? [], startMs, toMs).map(({ line }) => line);
       const observers = distinct(reports.map(({ observer }) => observer));
-      return {
-        ...candidate,
-        message: { ...candidate.message, data: { longest: longest || undefined, observers } },
-        affected: observers,
-        interval: { ...candidate.interval, startMs },
-        evidence: [...candidate.evidence, ...citeAll(reports, WEIGHT.supporting)],
-        features: {
-          ...candidate.features,
+      const fault: StatedFault = {
+        ...STALLING,
+        pattern: 'process-pause',
+        message: 'stalling',
+        features: () => ({
           long: ramp(longest, SAME_MOMENT_MS, TIMEOUT_MS),
           unreachable: reports.length > 0,
           // Heartbeats are also late if the disk or the network is slow.
           onlyHeartbeats: episode.every(({ signal }) => signal === 'heartbeat-late'),
-        },
+        }),
+      };
+      const candidate = statedCandidate(timeline, fault, stated);
+      return {
+        ...withData(candidate, { longest: longest || undefined, observers }),
+        affected: observers,
+        interval: { ...candidate.interval, startMs },
+        evidence: [...candidate.evidence, ...citeAll(reports, WEIGHT.supporting)],
       };
     });
   return [...stalls, ...statedFaults(timeline, BLOCKED)];

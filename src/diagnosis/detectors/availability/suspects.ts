@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { factsOf } from '../../evidence/evidence.ts';
 import { byTime, type Observation } from '../../evidence/observation.ts';
@@ -46,7 +47,7 @@ export interface Suspect {
 }
 
 /** What a node logs when it is alone. */
-export const ISOLATED: readonly string[] = [
+export const ISOLATED: readonly Signal[] = [
   ...LEADERLESS,
   'no-route',
   'link-down',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { groupBy } from '../../../common/collections.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
 import { type Interval, MIN_OUTAGE_MS } from '../../evidence/time.ts';
@@ -27,7 +28,7 @@ export interface Absence extends Interval {
   readonly evidence: readonly EvidenceLine[];
 }
 
-const VOTING = [
+const VOTING: readonly Signal[] = [
   ...LEADERLESS,
   'vote-granted',
   'vote-refused',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct } from '../../../common/collections.ts';
 import { placeOf, placesOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
@@ -46,7 +47,7 @@ function candidatesOf(timeline: ClusterTimeline, cluster: Cluster): Candidate[] 
 /** A smaller cluster has no majority that survives a failure. */
 const MIN_MEMBERS = 3;
 /** A member has a leader or a majority. */
-const HAS_LEADER = ['leader-elected', 'role-primary', 'quorum-regained'];
+const HAS_LEADER: readonly Signal[] = ['leader-elected', 'role-primary', 'quorum-regained'];
 
 /** Absences of different members that overlap. */
 interface AbsentTogether extends Interval {
@@ -82,7 +83,7 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
   const latest = absences.filter((one) => one.startMs >= startMs - SETTLE_MS);
   const firstMs = latest[0]?.startMs ?? startMs;
   const untilMs = endMs ?? timeline.endMs;
-  const loggedBySurvivors = (signals: readonly string[], fromMs: number, toMs: number): Observation[] =>
+  const loggedBySurvivors = (signals: readonly Signal[], fromMs: number, toMs: number): Observation[] =>
     timeline.observations.find(signals, { fromMs, toMs }).filter(({ observer }) => survivors.has(observer));
   // The election that chose the current leader is not a sign of this loss.
   const electedMs = termAt(timeline.leadership, cluster.name, startMs + REACTION_MS)?.startMs ?? -Infinity;

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { soleItem } from '../../../common/collections.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, UNREACHABLE } from '../../evidence/signal-groups.ts';
@@ -47,8 +48,8 @@ const TWO_ACTIVE: StatedFault = {
     ),
 };
 
-const RESIGNED = [...STEPPED_DOWN, ...LEADERLESS, 'process-stopping'];
-const CONFLICTING_WRITES = ['writes-discarded', 'replication-diverged'];
+const RESIGNED: readonly Signal[] = [...STEPPED_DOWN, ...LEADERLESS, 'process-stopping'];
+const CONFLICTING_WRITES: readonly Signal[] = ['writes-discarded', 'replication-diverged'];
 
 /** A new term begins while the previous leader runs and has not given up its role. */
 function overlappingTerms(

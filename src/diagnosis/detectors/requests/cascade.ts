@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, maxBy } from '../../../common/collections.ts';
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
@@ -34,9 +35,9 @@ import {
 /** `responses`: a node's own request log shows server errors. `calls`: callers log that a callee returned errors. */
 type Failure = Symptom<'responses' | 'calls'> & { readonly tookMs?: number };
 
-const CALL_FAILED = ['upstream-failed', 'circuit-open'];
+const CALL_FAILED: readonly Signal[] = ['upstream-failed', 'circuit-open'];
 /** The call did not get as far as a response, so it does not show that the callee fails. */
-const NOT_REACHED = [
+const NOT_REACHED: readonly Signal[] = [
   'connection-refused',
   'connection-timeout',
   'no-route',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { maxBy } from '../../../common/collections.ts';
 import { isBareDuration, isWaitName } from '../../../logs/fields/names.ts';
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
@@ -42,7 +43,12 @@ import {
 type Kind = 'durations' | 'timeouts' | 'slow-operations' | 'held-workers';
 type Slowness = Symptom<Kind> & { readonly usualMs?: number; readonly slowMs?: number };
 
-const NOT_CONNECTED = ['connection-refused', 'connect-unanswered', 'no-route', 'dns-failure'];
+const NOT_CONNECTED: readonly Signal[] = [
+  'connection-refused',
+  'connect-unanswered',
+  'no-route',
+  'dns-failure',
+];
 /** A rise in logged durations that matters. */
 const MIN_SHIFT = { factor: 3, ms: 50, records: 5 };
 /** Every system has a few timeouts and slow operations. */

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { gaugeKind, isProgressName, isWaitName } from '../../../logs/fields/names.ts';
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
@@ -27,10 +28,15 @@ import {
   totalOf,
 } from './symptoms.ts';
 
-const RETRIES = ['retry', 'retries-exhausted'];
-const CALL_FAILED = [...TIMED_OUT, 'upstream-failed', 'request-failed', 'connection-refused'];
+const RETRIES: readonly Signal[] = ['retry', 'retries-exhausted'];
+const CALL_FAILED: readonly Signal[] = [
+  ...TIMED_OUT,
+  'upstream-failed',
+  'request-failed',
+  'connection-refused',
+];
 /** Logged by requests that wait for a busy key or shard. */
-const CONTENTION = [
+const CONTENTION: readonly Signal[] = [
   'slow-operation',
   'request-timeout',
   'lock-wait',

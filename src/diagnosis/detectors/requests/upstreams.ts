@@ -1,3 +1,4 @@
+import type { PatternWith } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import { overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
@@ -33,7 +34,7 @@ type BadRequests = FactOf<'bad-requests'>;
 type Outcome = BadRequests['problem'];
 
 /** The patterns that fit each outcome of a forwarded request, the most typical first. */
-const UPSTREAM_PATTERNS: Readonly<Partial<Record<Outcome, readonly string[]>>> = {
+const UPSTREAM_PATTERNS: Readonly<Partial<Record<Outcome, readonly PatternWith<'upstream'>[]>>> = {
   refused: ['node-crash', 'cascading-failure'],
   'none-healthy': ['node-crash', 'network-partition', 'cascading-failure'],
   unreachable: ['network-partition', 'node-crash'],
@@ -42,13 +43,13 @@ const UPSTREAM_PATTERNS: Readonly<Partial<Record<Outcome, readonly string[]>>> =
   error: ['cascading-failure'],
   slow: ['latency-spike'],
 };
-const ROUTE_PATTERNS: Readonly<Partial<Record<Outcome, string>>> = {
+const ROUTE_PATTERNS: Readonly<Partial<Record<Outcome, PatternWith<'route'>>>> = {
   error: 'cascading-failure',
   timeout: 'latency-spike',
   slow: 'latency-spike',
 };
 /** The client errors that a fault of the server can cause, by status. Any scanner causes the others. */
-const REJECTION_PATTERNS: Readonly<Record<number, string>> = {
+const REJECTION_PATTERNS: Readonly<Record<number, PatternWith<'rejected-requests'>>> = {
   401: 'tls-auth-failure',
   403: 'tls-auth-failure',
   429: 'limit-reached',

@@ -1,3 +1,4 @@
+import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../../common/collections.ts';
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import { type Observation, recordOf } from '../../evidence/observation.ts';
@@ -53,10 +54,14 @@ const BAD_INPUT: StatedFault = {
   signals: ['unreadable-data', 'program-error'],
   culprit: 'observer',
   minLines: 8,
+  features: ({ episode }, timeline) => ({
+    workedBefore: workedBefore(episode, timeline),
+    frequent: durationOf(episode) / lineCount(episode) <= MIN_OUTAGE_MS,
+  }),
 };
 
 /** Errors that come from the environment, not from the work. */
-const EXTERNAL_ERRORS = [
+const EXTERNAL_ERRORS: readonly Signal[] = [
   ...UNREACHABLE,
   'dns-failure',
   'upstream-failed',
@@ -156,22 +161,16 @@ function retriedInput(
 
 /** The instances of a service begin to throw on their input. The errors do not show that it is always the same message. */
 function badInput(timeline: ClusterTimeline, episode: Episode): Candidate[] {
-  const [{ observer, timeMs }] = episode;
   if (lineCount(episode) < (BAD_INPUT.minLines ?? 0) || durationOf(episode) < TIMEOUT_MS) return [];
-  const stated = statedCandidate(timeline, BAD_INPUT, { episode, culprit: observer });
+  const stated = statedCandidate(timeline, BAD_INPUT, { episode, culprit: episode[0].observer });
+  return [{ ...asNonspecific(stated), culprits: distinct(episode.map((line) => line.observer)) }];
+}
+
+/** Whether the writer of the first error had run for a while without it. */
+function workedBefore([{ observer, signal, timeMs }]: Episode, timeline: ClusterTimeline): boolean {
   const logStartMs = timeline.activity.get(observer)?.firstMs ?? timeline.startMs;
-  const workedBefore =
+  return (
     timeMs - logStartMs >= SETTLE_MS &&
-    !timeline.observations.has([episode[0].signal], { observer, toMs: timeMs - 1, baseline: true });
-  return [
-    {
-      ...asNonspecific(stated),
-      culprits: distinct(episode.map((line) => line.observer)),
-      features: {
-        ...stated.features,
-        workedBefore,
-        frequent: durationOf(episode) / lineCount(episode) <= MIN_OUTAGE_MS,
-      },
-    },
-  ];
+    !timeline.observations.has([signal], { observer, toMs: timeMs - 1, baseline: true })
+  );
 }
