@@ -92,10 +92,13 @@ export class JsonReader<Place> {
       this.#breakOff();
       this.#scan();
     }
-    if (this.#isInValue && !this.#isInDocument()) this.#deliver();
     if (!this.#isInValue) this.#mark();
     if (this.#isInDocument()) this.#fault('truncated');
-    else if (this.#frame.parent !== undefined) this.#fault('unclosed');
+    else {
+      // Even a valid number may have lost digits.
+      if (this.#isInValue) this.#fault('scalar');
+      if (this.#frame.parent !== undefined) this.#fault('unclosed');
+    }
     this.#leaveAll();
   }
 

@@ -59,7 +59,9 @@ export class ValueScanner {
     let { depth, isInString, isEscaped } = this;
     let at = from;
     for (; at < end; at++) {
-      const byte = bytes[at];
+      let byte = bytes[at] ?? 0;
+      // Most of a document is plain text inside strings.
+      if (isInString && !isEscaped) while (byte > 34 && byte !== 92 && at + 1 < end) byte = bytes[++at] ?? 0;
       if (byte === 10) break;
       if (isInString) {
         if (isEscaped) isEscaped = false;

@@ -93,7 +93,7 @@ describe('valid JSON', () => {
   });
 
   it('may be several documents, with or without line breaks', () => {
-    expect(read('{"a":1}{"a":2}\r\n{"a":3} 4')).toMatchObject({ plain: [1, 2, 3, 4], faults: [] });
+    expect(read('{"a":1}{"a":2}\r\n{"a":3} 4\n')).toMatchObject({ plain: [1, 2, 3, 4], faults: [] });
   });
 
   it.each([1, 1000])('has the line on which each value starts, in chunks of %d bytes', (size) => {
@@ -114,6 +114,7 @@ describe('damaged JSON', () => {
     ['{"list":[1},2]}]', [1, 2], ['unmatched', 'unmatched']],
     ['\ufeff{"a":1}', [1], ['punctuation', 'punctuation', 'punctuation']],
     ['"open\n{"a":1}', [1], ['scalar']],
+    ['{"a":1}200', [1], ['scalar']],
     ['{"list":[1,23', [1], ['truncated']],
     ['[{"a":1},{"a"', [{ a: 1 }], ['truncated']],
     ['[{"a":1},', [{ a: 1 }], ['unclosed']],
