@@ -1,5 +1,5 @@
+import { isObject } from '../common/json.ts';
 import type { FileTiming, Level, LogEvent } from './event.ts';
-import { isObject } from './formats/json/parse.ts';
 
 /** What many records have in common besides their shape: who wrote them, how severe they are, and their structure. */
 export interface RecordLabel extends Pick<LogEvent, 'level' | 'node' | 'origin' | 'program' | 'format'> {

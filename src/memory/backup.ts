@@ -1,9 +1,10 @@
 import { existsSync } from 'node:fs';
 import { z } from 'zod';
+import { isObject } from '../common/json.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { UserError } from '../common/user-error.ts';
 import { changeMemory, explainFault } from './connection.ts';
-import { indexText, isObject, readContent, safeJson, safeLine } from './content.ts';
+import { indexText, readContent, safeJson, safeLine } from './content.ts';
 import {
   distinctLinks,
   readEvidence,

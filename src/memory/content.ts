@@ -1,3 +1,4 @@
+import { isObject, parseJson } from '../common/json.ts';
 import { cleanText } from '../common/safety/clean-text.ts';
 import { maskFields, maskSecrets } from '../common/safety/mask-secrets.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
@@ -126,16 +127,7 @@ export function contentWords(text: string, isJson: boolean): string {
 }
 
 function parsedObject(text: string): unknown {
-  if (!text.trimStart().startsWith('{')) return undefined;
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
-export function isObject(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
+  return text.trimStart().startsWith('{') ? parseJson(text) : undefined;
 }
 
 function nonBlank(value: unknown): string | undefined {

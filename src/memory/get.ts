@@ -1,7 +1,7 @@
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
+import { isObject } from '../common/json.ts';
 import { UserError } from '../common/user-error.ts';
 import { readMemory } from './connection.ts';
-import { isObject } from './content.ts';
 import { modulePath } from './fields.ts';
 import {
   findBySeq,

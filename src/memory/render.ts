@@ -1,8 +1,8 @@
+import { isObject } from '../common/json.ts';
 import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
 import type { GetAnswer, ModuleAnswer, SearchResults } from './answers.ts';
-import { isObject } from './content.ts';
 import type { StatsAnswer } from './stats.ts';
 import type { DetailView, HitView } from './views.ts';
 

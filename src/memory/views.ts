@@ -1,5 +1,6 @@
+import { isObject } from '../common/json.ts';
 import { truncateText } from '../common/shorten.ts';
-import { contentWords, isObject } from './content.ts';
+import { contentWords } from './content.ts';
 import type { MemoryDetails } from './get.ts';
 import type { SearchHit } from './search.ts';
 import type { HistoryRow } from './store/memories.ts';

@@ -1,7 +1,8 @@
+import { isObject } from '../../common/json.ts';
 import type { LogEvent } from '../event.ts';
 import { type FormatContext, type LogFormat, type ReadResult, setRawJson } from './format.ts';
 import { recordOfObject } from './json/envelopes.ts';
-import { isObject, parseJson, parseLooseJson, parseTruncatedJson } from './json/parse.ts';
+import { parseJsonLine, parseLooseJson, parseTruncatedJson } from './json/parse.ts';
 import { recordOfMembers } from './json/record.ts';
 
 /**
@@ -9,7 +10,7 @@ import { recordOfMembers } from './json/record.ts';
  * time.
  */
 export function readJson(text: string, context: FormatContext): ReadResult {
-  const value = parseJson(text);
+  const value = parseJsonLine(text);
   if (Array.isArray(value)) {
     if (value.length === 0 || !value.every(isObject)) return undefined;
     return value.flatMap((item) => setRawJson(recordOfObject(item, text, context), item));
@@ -40,7 +41,7 @@ function readConcatenated(text: string, context: FormatContext): LogEvent[] | un
     .slice(1)
     .flatMap((rest) => {
       const raw = opening + rest;
-      const record = timedRecord(parseJson(raw) ?? parseTruncatedJson(raw), raw, context);
+      const record = timedRecord(parseJsonLine(raw) ?? parseTruncatedJson(raw), raw, context);
       if (record !== undefined) record.raw = raw;
       return record ?? [];
     });

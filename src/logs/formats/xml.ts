@@ -1,6 +1,6 @@
+import type { JsonObject } from '../../common/json.ts';
 import type { Level, LogEvent } from '../event.ts';
 import { createEvent, type FormatContext, type LogFormat, type ReadResult } from './format.ts';
-import type { JsonObject } from './json/parse.ts';
 import { recordOfMembers, timeOfValue } from './json/record.ts';
 import { levelOfWord } from './text/levels.ts';
 

@@ -1,11 +1,12 @@
 import { SPACE } from '../../common/chars.ts';
 import { groupBy } from '../../common/collections.ts';
+import { isObject } from '../../common/json.ts';
 import { errorReason } from '../../common/problems.ts';
 import { encodingOf, textEnd } from '../../input/files/line-decoder.ts';
 import type { LogEvent } from '../event.ts';
 import { createEvent, type FormatContext } from '../formats/format.ts';
 import { JsonLayouts, JsonValues, type Path } from '../formats/json/layouts.ts';
-import { isObject, parseJson } from '../formats/json/parse.ts';
+import { parseJsonLine } from '../formats/json/parse.ts';
 import type { RecordSource } from '../lazy-event.ts';
 import { BlockParser, lineEnd } from './block-parser.ts';
 import type { BlockBytes } from './byte-search.ts';
@@ -132,7 +133,11 @@ export class IndexedText implements RecordSource {
     let to = Math.min(end - offset, bytes.length);
     while (to > from && (bytes[to - 1] ?? 0) < SPACE) to--;
     let members = layouts.find(bytes, from, to, values);
-    if (members === undefined && layouts.hasRoom && isObject(parseJson(bytes.toString('utf8', from, to)))) {
+    if (
+      members === undefined &&
+      layouts.hasRoom &&
+      isObject(parseJsonLine(bytes.toString('utf8', from, to)))
+    ) {
       layouts.add(bytes.toString('utf8', from, to), (paths) =>
         groupBy(
           paths.map((path, index) => ({ path, index })),

@@ -1,10 +1,11 @@
+import { isObject } from '../../common/json.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
 import { findHeadMembers, type HeadMembers } from '../formats/json/envelopes.ts';
 import { roleOfKey } from '../formats/json/keys.ts';
 import { JsonLayouts, JsonValues, type Path } from '../formats/json/layouts.ts';
 import type { Member } from '../formats/json/members.ts';
-import { isObject, parseJson } from '../formats/json/parse.ts';
+import { parseJsonLine } from '../formats/json/parse.ts';
 import { parsePid, timeOfValue } from '../formats/json/record.ts';
 import { hasShapeNumbers, isShapeNumber, isShapePath, mix, ShapeTable } from '../templates/record-shape.ts';
 import { type KeptTokens, shapeOf, shapeOfBytes } from '../templates/shape.ts';
@@ -82,7 +83,7 @@ export class JsonMatcher implements LineMatcher {
   /** Finds or adds the layout of a line, and fills `#values`. */
   #layoutOf({ bytes, start, end }: Line, text: string): Layout | undefined {
     const known = this.#layouts.find(bytes, start, end, this.#values);
-    if (known !== undefined || !this.#layouts.hasRoom || !isObject(parseJson(text))) return known;
+    if (known !== undefined || !this.#layouts.hasRoom || !isObject(parseJsonLine(text))) return known;
     this.#layouts.add(text, (paths) => ({
       paths,
       head: undefined,
@@ -95,7 +96,7 @@ export class JsonMatcher implements LineMatcher {
 
   #learnLabel(layout: Layout, context: FormatContext, { raw }: LogEvent, label: Interned): boolean {
     const values = this.#values;
-    const members = findHeadMembers(parseJson(raw), context);
+    const members = findHeadMembers(parseJsonLine(raw), context);
     if (members === undefined) return false;
     const head = layout.head ?? new JsonHeader({ paths: layout.paths, values, members }, this.#kept, context);
     if (!head.covers(members, values)) return false;

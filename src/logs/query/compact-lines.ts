@@ -1,9 +1,9 @@
 import { formatTime } from '../../common/iso.ts';
+import { isObject, type JsonObject } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../formats/json/members.ts';
-import { isObject, type JsonObject } from '../formats/json/parse.ts';
 import { shapeOf } from '../templates/shape.ts';
 import type { TextSearch } from './filters.ts';
 import {

@@ -1,3 +1,4 @@
+import { isObject, type JsonObject } from '../../common/json.ts';
 import { findUnit } from '../../common/quantity.ts';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { isSecretField, maskSecrets } from '../../common/safety/mask-secrets.ts';
@@ -5,7 +6,7 @@ import { MAX_QUOTE_CHARS, quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { LogEvent, LogFile } from '../event.ts';
 import { scanFields } from '../fields/text-fields.ts';
-import { isObject, type JsonObject, parseJson } from '../formats/json/parse.ts';
+import { parseJsonLine } from '../formats/json/parse.ts';
 import { continueCell, opensCell } from '../formats/tables/cells.ts';
 import type { TableHeader } from '../formats/tables/columns.ts';
 import { cellsOfRow } from '../formats/tables/rows.ts';
@@ -174,7 +175,7 @@ function addNames(object: JsonObject, prefix: string, names: Set<string>, depth:
 /** The JSON object that ends a text: `request done {"status":500}`. */
 function embeddedJson(text: string): JsonObject | undefined {
   const start = text.indexOf('{"');
-  const value = start < 0 ? undefined : parseJson(text.slice(start));
+  const value = start < 0 ? undefined : parseJsonLine(text.slice(start));
   return isObject(value) ? value : undefined;
 }
 

@@ -1,6 +1,6 @@
+import { isObject } from '../../common/json.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
-import { isObject } from '../formats/json/parse.ts';
 import { getField } from '../lazy-event.ts';
 import {
   failureFromFlags,

@@ -1,3 +1,4 @@
+import { isObject } from '../../../common/json.ts';
 import type { Quantity } from '../../../common/quantity.ts';
 import { isClockName } from '../../../logs/fields/names.ts';
 import { type FieldSink, scanFields } from '../../../logs/fields/text-fields.ts';
@@ -24,7 +25,6 @@ import {
 import {
   copyRecord,
   hasVaryingText,
-  isRecord,
   type KeptRecord,
   type RecordData,
   toValue,
@@ -209,7 +209,7 @@ export class ColumnSet implements FieldSink {
     for (const key in fields) {
       const value = fields[key];
       if (value === message) continue;
-      if (!isRecord(value)) this.#discoverField(key, key, undefined, value);
+      if (!isObject(value)) this.#discoverField(key, key, undefined, value);
       else if (!isClockName(key))
         for (const sub in value) this.#discoverField(`${key}.${sub}`, key, sub, value[sub]);
     }

@@ -1,3 +1,4 @@
+import { isObject } from '../../../common/json.ts';
 import { parseQuantity, type Quantity } from '../../../common/quantity.ts';
 import { type LogEvent, lineNumberAt } from '../../../logs/event.ts';
 import { isClockName } from '../../../logs/fields/names.ts';
@@ -39,11 +40,6 @@ export function hasVaryingText(records: readonly KeptRecord[]): boolean {
   );
 }
 
-/** A plain object, not an array. */
-export function isRecord(value: unknown): value is Record<string, unknown> {
-  return typeof value === 'object' && value !== null && !Array.isArray(value);
-}
-
 /** Converts a raw field to a number, a word, or a quantity with a unit (`"312.3ms"`). */
 export function toValue(raw: unknown): number | string | Quantity | undefined {
   if (typeof raw === 'number') return raw;
@@ -74,7 +70,7 @@ export function recordValues({ fields, message }: RecordData): Map<string, Value
   };
   for (const key in fields) {
     const raw = fields[key];
-    if (!isRecord(raw)) member(key, raw);
+    if (!isObject(raw)) member(key, raw);
     else if (!isClockName(key)) for (const sub in raw) member(sub, raw[sub]);
   }
   const resource = path === undefined ? undefined : IN_PATH.exec(path)?.[1];

@@ -1,5 +1,6 @@
+import { isObject } from '../../../common/json.ts';
 import { isClockName } from '../../../logs/fields/names.ts';
-import { isRecord, type RecordData } from '../../facts/fields/values.ts';
+import type { RecordData } from '../../facts/fields/values.ts';
 import type { EventWord, Vocabulary } from './vocabulary.ts';
 
 /** What a record says, in the same form whether it is JSON, logfmt or prose. */
@@ -78,9 +79,9 @@ class StatementReader {
         continue;
       }
       if (this.#addVector(name, countersOf(value)) && isClockName(key)) continue;
-      if (!isRecord(value) || this.#vocabulary.means(name, 'value'))
+      if (!isObject(value) || this.#vocabulary.means(name, 'value'))
         this.#add(name, canonicalJson(value, depth));
-      if (isRecord(value) && depth < MAX_DEPTH) this.readFields(value, message, `${name}.`, depth + 1);
+      if (isObject(value) && depth < MAX_DEPTH) this.readFields(value, message, `${name}.`, depth + 1);
     }
   }
 

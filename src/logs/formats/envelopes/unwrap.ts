@@ -11,12 +11,12 @@ import {
   SPACE,
   trimEnd,
 } from '../../../common/chars.ts';
+import { isObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { isWeekdayAt, monthAt } from '../../times/calendar.ts';
 import { roundToZoneOffset } from '../../times/zones.ts';
 import { readCrash, readTrace } from '../crash.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
-import { isObject } from '../json/parse.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 

@@ -9,18 +9,16 @@ import {
   QUOTE,
   SPACE,
 } from '../../../common/chars.ts';
-import { parseJson as parseStrict } from '../../../common/json.ts';
+import { parseJson } from '../../../common/json.ts';
 import { quoteNonFinite, replaceOutsideStrings } from '../../../input/json/text.ts';
 
-export { isObject, type JsonObject } from '../../../common/json.ts';
-
 /** Parses an object or an array, which may be followed by a comma. Undefined if it is invalid. */
-export function parseJson(text: string): unknown {
+export function parseJsonLine(text: string): unknown {
   let last = text.length - 1;
   while (last > 0 && (codeAt(text, last) <= SPACE || codeAt(text, last) === COMMA)) last--;
   const close = codeAt(text, last);
   if (close !== CLOSE_BRACE && close !== CLOSE_BRACKET) return undefined;
-  return parseStrict(last === text.length - 1 ? text : text.slice(0, last + 1));
+  return parseJson(last === text.length - 1 ? text : text.slice(0, last + 1));
 }
 
 const TRAILING_COMMA = /,(?= ?[}\]])/g;
@@ -30,7 +28,7 @@ const MAX_LOOSE_CHARS = 65_536;
 export function parseLooseJson(text: string): unknown {
   if (text.length > MAX_LOOSE_CHARS || !text.endsWith('}')) return undefined;
   const strict = replaceOutsideStrings(quoteNonFinite(text), TRAILING_COMMA, () => '');
-  return strict === text ? undefined : parseJson(strict);
+  return strict === text ? undefined : parseJsonLine(strict);
 }
 
 const MAX_DEPTH = 16;
@@ -58,5 +56,5 @@ export function parseTruncatedJson(text: string): unknown {
   if (!inString && !text.endsWith(',')) return undefined;
   // Truncation right after a backslash leaves half an escape.
   const complete = at > text.length || !inString ? text.slice(0, -1) : text;
-  return parseStrict(`${complete}${inString ? '"' : ''}${open.reverse().join('')}`);
+  return parseJson(`${complete}${inString ? '"' : ''}${open.reverse().join('')}`);
 }

@@ -1,7 +1,8 @@
+import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { createEvent, type FormatContext } from '../format.ts';
-import { isObject, type JsonObject, parseJson } from '../json/parse.ts';
+import { parseJsonLine } from '../json/parse.ts';
 import { recordOfMembers, timeOfValue } from '../json/record.ts';
 import type { Cell } from './cells.ts';
 import type { TableHeader } from './columns.ts';
@@ -37,7 +38,7 @@ function rowLabels(cells: readonly Cell[], { keys, message, times }: TableHeader
   for (const [i, key] of keys.entries()) {
     const value = cells[i]?.value.trim() ?? '';
     if (value === '' || i === message || times.includes(i)) continue;
-    const labels = value.startsWith('{') ? parseJson(value) : undefined;
+    const labels = value.startsWith('{') ? parseJsonLine(value) : undefined;
     if (isObject(labels)) Object.assign(members, labels);
     else members[key] = value;
   }

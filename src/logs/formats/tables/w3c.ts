@@ -1,6 +1,6 @@
+import type { JsonObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { createEvent, type FormatContext } from '../format.ts';
-import type { JsonObject } from '../json/parse.ts';
 import { timeOfValue } from '../json/record.ts';
 import { createHeader, type TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';

@@ -15,7 +15,7 @@ import {
   SPACE,
   UNDERSCORE,
 } from '../../../common/chars.ts';
-import type { JsonObject } from '../json/parse.ts';
+import type { JsonObject } from '../../../common/json.ts';
 
 export function keyEndAt(text: string, pos: number): number {
   let at = pos;

@@ -2,6 +2,7 @@
 
 import { unescape as percentDecode } from 'node:querystring';
 import { z } from 'zod';
+import { parseJson } from '../../../../common/json.ts';
 import { counted, countedOf } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { type Endpoint, HttpClient, HttpError, type HttpRequest } from '../../http.ts';
@@ -222,7 +223,7 @@ export class SearchClient {
       return await this.#http.text(call);
     } catch (error) {
       if (!(error instanceof HttpError) || error.status === 401 || error.status === 403) throw error;
-      const refusal = Refusal.safeParse(tryJson(error.body)).data?.error;
+      const refusal = Refusal.safeParse(parseJson(error.body)).data?.error;
       if (!refusal) throw error;
       const cause = refusal.root_cause?.[0] ?? refusal.caused_by ?? refusal;
       if (cause.type === 'index_not_found_exception') throw this.#noIndex(cause.reason);
@@ -275,16 +276,8 @@ function listed(names: readonly string[]): string {
   return `${names.slice(0, 5).join(', ')}${rest}`;
 }
 
-function tryJson(text: string): unknown {
-  try {
-    return JSON.parse(text);
-  } catch {
-    return undefined;
-  }
-}
-
 function parse<Value>(schema: z.ZodType<Value>, text: string): Value {
-  const parsed = schema.safeParse(tryJson(text));
+  const parsed = schema.safeParse(parseJson(text));
   if (parsed.success) return parsed.data;
   throw new UserError(
     `The server's answer is not that of OpenSearch or Elasticsearch. Check that the URL is the cluster's and not that of Dashboards or Kibana. It starts with: ${text.slice(0, 200).replace(/\s+/g, ' ')}`,
