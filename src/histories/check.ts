@@ -1,4 +1,5 @@
 import { setImmediate } from 'node:timers/promises';
+import { increment } from '../common/counting.ts';
 import type { Operation } from './operation.ts';
 
 export type Verdict = 'valid' | 'invalid' | 'unknown';
@@ -40,7 +41,7 @@ export class AnomalyList {
   add(type: string, operations: readonly Operation[], summarize: () => string): void {
     const kept = this.#byType.get(type) ?? [];
     this.#byType.set(type, kept);
-    this.#counts.set(type, (this.#counts.get(type) ?? 0) + 1);
+    increment(this.#counts, type);
     if (kept.length < MAX_EXAMPLES) kept.push({ type, summary: summarize(), operations });
   }
 

@@ -1,4 +1,5 @@
-import { groupBy } from '../common/collections.ts';
+import { groupBy, tally } from '../common/collections.ts';
+import { highestFirst } from '../common/counting.ts';
 import { counted, plural } from '../common/plural.ts';
 import type { HistoryArguments } from './arguments.ts';
 import { AnomalyList, type Budget, type CheckResult } from './check.ts';
@@ -58,11 +59,7 @@ function totalBalance(value: Value | undefined): number | undefined {
 
 /** Ties go to the first value. */
 function mostCommon(totals: readonly number[]): number {
-  const counts = new Map<number, number>();
-  for (const total of totals) counts.set(total, (counts.get(total) ?? 0) + 1);
-  let best = totals[0] ?? 0;
-  for (const [total, count] of counts) if (count > (counts.get(best) ?? 0)) best = total;
-  return best;
+  return highestFirst(tally(totals))[0]?.[0] ?? 0;
 }
 
 /** Running totals of increments and decrements, of the operations invoked and of those completed. */

@@ -1,6 +1,7 @@
 /** The analysis behind `analyze_metrics`: reads the series, runs each step and assembles the answer. */
 
 import { groupBy, maxBy, soleItem } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
@@ -324,7 +325,7 @@ function summarize(signals: readonly Signal[], searched: readonly Subject[]): Me
   const own = searched.length > 0 ? 'the rest of each series' : undefined;
   return {
     series: series.length,
-    points: series.reduce((sum, { points }) => sum + points, 0),
+    points: sumBy(series, ({ points }) => points),
     ...spanOf(dated.length > 0 ? dated : series),
     baseline: compared
       ? compared.isContinuous

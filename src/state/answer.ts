@@ -1,6 +1,7 @@
 /** The answer of `compare_state`, and how it is cut to size. */
 
 import { memoize } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
 import type { Omission, OmissionList } from '../common/omission.ts';
 import { MAX_QUOTE_CHARS } from '../common/safety/quote-line.ts';
 import { jsonBytes } from '../common/safety/safe-output.ts';
@@ -133,7 +134,7 @@ function abridge(
   const values = full.values
     .slice(0, Math.max(2, length))
     .map((row) => ({ ...row, nodes: row.nodes.slice(0, length) }));
-  const shown = values.reduce((sum, row) => sum + row.nodes.length, 0);
+  const shown = sumBy(values, (row) => row.nodes.length);
   omitted.count('nodes in the difference shown', difference.sides.length - shown);
   return { ...full, ...(full.behind && { behind: full.behind.slice(0, length) }), values };
 }

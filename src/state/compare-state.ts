@@ -1,4 +1,5 @@
 import { basename, dirname } from 'node:path';
+import { highestFirst } from '../common/counting.ts';
 import { counted, plural } from '../common/plural.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { takeTurns } from '../common/take-turns.ts';
@@ -74,7 +75,7 @@ export async function compareState(request: StateArguments, context: StateContex
     ),
   };
   const page = tally.ranked().slice(request.offset);
-  const [name, count = 0] = [...tally.fields].sort(([, a], [, b]) => b - a)[0] ?? [];
+  const [name, count = 0] = highestFirst(tally.fields)[0] ?? [];
   return {
     answer,
     page,

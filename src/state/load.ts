@@ -1,6 +1,7 @@
 /** Reads the snapshots one after another. Only the first is kept whole; of the others, what differs. */
 import { isDeepStrictEqual } from 'node:util';
 import { getHeapStatistics } from 'node:v8';
+import { sumBy } from '../common/counting.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { type Snapshot, SnapshotColumns } from './identity.ts';
 import { Normalizer, type Rules } from './normalize.ts';
@@ -85,7 +86,7 @@ class Loader {
 
   async load(files: readonly SnapshotFile[]): Promise<Loaded> {
     const { deadlineMs = Infinity, onProgress } = this.#context;
-    const totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
+    const totalBytes = sumBy(files, ({ bytes }) => bytes);
     let doneBytes = 0;
     let msPerByte = 0;
     for (const [i, file] of files.entries()) {

@@ -1,3 +1,4 @@
+import { increment } from '../common/counting.ts';
 import type { Difference } from './differences.ts';
 import { RELATIONS, type Relation } from './relation.ts';
 
@@ -73,8 +74,4 @@ export class Tally {
       before.findIndex((other, first) => other === group && values[first] === values[node]),
     );
   }
-}
-
-function increment<Key>(counts: Map<Key, number>, key: Key): void {
-  counts.set(key, (counts.get(key) ?? 0) + 1);
 }

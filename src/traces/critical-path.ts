@@ -1,3 +1,4 @@
+import { sumBy } from '../common/counting.ts';
 import type { TraceTree } from './tree.ts';
 
 /** An interval of the critical path that is attributed to one span. */
@@ -179,7 +180,7 @@ export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): 
     operation: tree.spans[first]?.operation ?? '',
     critical_ms: us / 1000,
     share: Math.round((us / Math.max(1, total)) * 1000) / 1000,
-    saves_ms: sections.reduce((sum, section) => sum + computeDrag(tree, section, budget), 0) / 1000,
+    saves_ms: sumBy(sections, (section) => computeDrag(tree, section, budget)) / 1000,
   }));
 }
 

@@ -1,3 +1,5 @@
+import { append } from '../common/collections.ts';
+import { highestFirst, increment } from '../common/counting.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { median } from '../common/statistics/quantile.ts';
 import { type Anomaly, findAnomalies } from './anomalies.ts';
@@ -33,8 +35,8 @@ export function timeExtent(tree: TraceTree): { startUs: number; endUs: number } 
 /** The services of a trace, most spans first. */
 function rankServices(tree: TraceTree): string[] {
   const counts = new Map<string, number>();
-  for (const { service } of tree.spans) counts.set(service, (counts.get(service) ?? 0) + 1);
-  return [...counts].sort((a, b) => b[1] - a[1]).map(([service]) => service);
+  for (const { service } of tree.spans) increment(counts, service);
+  return highestFirst(counts).map(([service]) => service);
 }
 
 const startField = (us: number): { start?: string } => {
@@ -171,9 +173,7 @@ function skewByService(tree: TraceTree, startUs: Float64Array): { service: strin
     const skewMs = ((tree.startUs[at] ?? 0) - (startUs[at] ?? 0)) / 1000;
     if (skewMs === 0) continue;
     const service = tree.spans[at]?.service ?? '';
-    const known = shifts.get(service);
-    if (known === undefined) shifts.set(service, [skewMs]);
-    else known.push(skewMs);
+    append(shifts, service, skewMs);
   }
   return [...shifts].map(([service, values]) => ({ service, skew_ms: median(values) }));
 }

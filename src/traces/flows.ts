@@ -1,3 +1,4 @@
+import { increment, sumBy } from '../common/counting.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import type { LoggedMessage } from './readers/log-messages.ts';
 import { Sample } from './statistics.ts';
@@ -86,7 +87,7 @@ export class FlowCounter {
         this.#peers.set(`${caller.service}\n${caller.operation}`, span.service);
         const sender =
           spans[parent[above] ?? -1]?.service === caller.service ? (parent[above] ?? above) : above;
-        sent.set(sender, (sent.get(sender) ?? 0) + 1);
+        increment(sent, sender);
         const edge = this.#edge(caller.service, span.service);
         edge.count += 1;
         if (span.error || caller.error) edge.errors += 1;
@@ -102,9 +103,8 @@ export class FlowCounter {
       const childless = childFrom[at] === childFrom[at + 1];
       if (childless && (span.kind === 'client' || span.kind === 'producer')) {
         const key = span.peer === undefined ? `${span.service}\n${span.operation}` : '';
-        if (span.peer !== undefined)
-          this.#unanswered.set(span.peer, (this.#unanswered.get(span.peer) ?? 0) + 1);
-        else this.#peerless.set(key, (this.#peerless.get(key) ?? 0) + 1);
+        if (span.peer !== undefined) increment(this.#unanswered, span.peer);
+        else increment(this.#peerless, key);
       }
       this.#duplicates += countDuplicates(tree, at, childList);
     }
@@ -170,7 +170,7 @@ export class FlowCounter {
         }
       }
       path.push(service);
-      onPath.set(service, (onPath.get(service) ?? 0) + 1);
+      increment(onPath, service);
     }
   }
 
@@ -204,7 +204,7 @@ export class FlowCounter {
       unmatched_sends: unmatched,
       unmatched_receives: this.#unmatchedReceives,
       duplicates: this.#duplicates,
-      reordered: edges.reduce((sum, { deliveries }) => sum + inversions(deliveries), 0),
+      reordered: sumBy(edges, ({ deliveries }) => inversions(deliveries)),
     };
   }
 }
@@ -219,7 +219,7 @@ function countDuplicates(tree: TraceTree, at: number, childList: Int32Array): nu
     const child = tree.spans[childList[c] ?? 0];
     if (child?.kind !== 'consumer') continue;
     const key = `${child.service}\n${child.operation}`;
-    received.set(key, (received.get(key) ?? 0) + 1);
+    increment(received, key);
   }
   let duplicates = 0;
   for (const count of received.values()) duplicates += count - 1;

@@ -1,4 +1,5 @@
 import { groupBy } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
 import type { JsonObject } from '../common/json.ts';
 import type { LoadedTraces, TraceContext } from './load-traces.ts';
 import type { TraceRecord } from './readers/log-records.ts';
@@ -37,8 +38,8 @@ export async function loadAnnotations(
   const collector = new Collector(spans.filter(({ fromLog }) => !fromLog));
   const isLate = (): boolean => performance.now() > (context.deadlineMs ?? Number.POSITIVE_INFINITY);
   const shouldStop = (): boolean => collector.isDone() || isLate();
-  const totalBytes = loaded.spanFiles.reduce((sum, { file }) => sum + file.bytes, 0);
-  const readBefore = loaded.files.reduce((sum, file) => sum + file.bytes, 0);
+  const totalBytes = sumBy(loaded.spanFiles, ({ file }) => file.bytes);
+  const readBefore = sumBy(loaded.files, (file) => file.bytes);
   let doneBytes = 0;
   const onBytes = (bytes: number): void => {
     doneBytes += bytes;

@@ -1,4 +1,5 @@
 import { groupBy } from '../common/collections.ts';
+import { increment, sumBy } from '../common/counting.ts';
 import { counted } from '../common/plural.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { FoundFiles } from '../logs/find-files.ts';
@@ -80,7 +81,7 @@ export async function loadTraces(
     warnings: [...found.warnings],
     unread: [],
   };
-  const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
+  const totalBytes = sumBy(files, (file) => file.bytes);
   const deadlineMs = context.deadlineMs ?? Number.POSITIVE_INFINITY;
   let stopped = false;
   /** Latches, so that `stopped` is true exactly if a reader was told to stop. */
@@ -146,8 +147,7 @@ async function readSpans(
 ): Promise<SpanFileReport> {
   const report = await readJsonSpans(file, layout, loaded.store, reading);
   if (report.spans > 0) loaded.spanFiles.push({ file, layout });
-  for (const [format, spans] of report.formats)
-    loaded.formats.set(format, (loaded.formats.get(format) ?? 0) + spans);
+  for (const [format, spans] of report.formats) increment(loaded.formats, format, spans);
   return report;
 }
 

@@ -1,3 +1,4 @@
+import { increment } from '../common/counting.ts';
 import { selfTimes } from './critical-path.ts';
 import type { TraceRecord } from './readers/log-records.ts';
 import { normalizeId } from './span.ts';
@@ -64,10 +65,10 @@ export class Profile {
     for (const at of tree.order) {
       const span = tree.spans[at];
       if (span === undefined) continue;
-      this.services.set(span.service, (this.services.get(span.service) ?? 0) + 1);
+      increment(this.services, span.service);
       const operation = `${span.service}\n${span.operation}`;
       if (this.operations.size < MAX_OPERATIONS || this.operations.has(operation))
-        this.operations.set(operation, (this.operations.get(operation) ?? 0) + 1);
+        increment(this.operations, operation);
       if (span.kind === 'consumer') this.consumers.add(operation);
       const call = classifyCall(tree, at);
       const work = this.#getWork(span.service, span.operation, call.callee);
@@ -81,7 +82,7 @@ export class Profile {
         const key = `${child.service}\n${child.operation}`;
         work.children ??= new Map();
         if (work.children.size < MAX_CHILD_OPERATIONS || work.children.has(key))
-          work.children.set(key, (work.children.get(key) ?? 0) + 1);
+          increment(work.children, key);
       }
       if (!span.error) continue;
       work.errors += 1;
@@ -111,7 +112,7 @@ export class Profile {
 
   #countCall(caller: string, operation: string, callee: string): void {
     const known = this.callees.get(operation);
-    if (known !== undefined) known.set(callee, (known.get(callee) ?? 0) + 1);
+    if (known !== undefined) increment(known, callee);
     else if (this.callees.size < MAX_OPERATIONS) this.callees.set(operation, new Map([[callee, 1]]));
     const key = `${caller}\n${callee}`;
     const call = this.calls.get(key);

@@ -1,4 +1,5 @@
-import { groupBy } from '../common/collections.ts';
+import { append, groupBy } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
 import { median, quantile } from '../common/statistics/quantile.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
@@ -76,9 +77,7 @@ export function surveyTraces(
     counters.graph?.add(tree);
     names.add(tree);
     summaries.push(summary);
-    const list = durations.get(summary.rootOperation);
-    if (list === undefined) durations.set(summary.rootOperation, [summary.durationUs]);
-    else list.push(summary.durationUs);
+    append(durations, summary.rootOperation, summary.durationUs);
   }
   markAffected(summaries, durations);
   const left = new Set(outside.map(({ number }) => normalizeId(store.getTraceId(number))));
@@ -111,7 +110,7 @@ function summarizeTrace(number: number, tree: TraceTree): TraceSummary {
     rootOperation: `${span?.service}\n${span?.operation}`,
     startUs: tree.startUs[root] ?? 0,
     durationUs: (tree.endUs[root] ?? 0) - (tree.startUs[root] ?? 0),
-    errors: tree.spans.reduce((sum, one) => sum + (one.error ? 1 : 0), 0),
+    errors: sumBy(tree.spans, (one) => (one.error ? 1 : 0)),
     slowdown: 1,
     affected: false,
   };

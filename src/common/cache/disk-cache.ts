@@ -15,6 +15,7 @@ import {
   writeSync,
 } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { sumBy } from '../counting.ts';
 import { HEADER_BYTES, readEntry, writeEntry } from './entry-file.ts';
 import { makePrivateFolder, ownFolder } from './private-folder.ts';
 
@@ -88,7 +89,7 @@ export class DiskCache {
   /** @throws if the folder cannot be used */
   size(): { entries: number; bytes: number } {
     const files = this.#exists() ? listFiles(this.#entries) : [];
-    return { entries: files.length, bytes: files.reduce((sum, { size }) => sum + size, 0) };
+    return { entries: files.length, bytes: sumBy(files, ({ size }) => size) };
   }
 
   /** @throws if the folder cannot be created or written, or its disk is full */
@@ -136,7 +137,7 @@ export class DiskCache {
   #evict(maxBlocks: number, limitBytes: number): number {
     this.#removeStale();
     const files = listFiles(this.#entries).sort((a, b) => a.usedMs - b.usedMs);
-    let blocks = files.reduce((sum, { size }) => sum + blocksOf(size, limitBytes), 0);
+    let blocks = sumBy(files, ({ size }) => blocksOf(size, limitBytes));
     for (const { path, size } of files) {
       if (blocks <= maxBlocks) break;
       remove(path);

@@ -1,3 +1,4 @@
+import { append } from '../../common/collections.ts';
 import type { AnomalyList } from '../check.ts';
 import type { Operation } from '../operation.ts';
 import { formatValue, isList, type Value, valueKey } from '../value.ts';
@@ -28,9 +29,7 @@ export function analyzeListAppend(
     checkInternalLists(transaction, anomalies);
     for (const { f, key, value } of transaction.ops) {
       if (f !== 'read') continue;
-      const forKey = reads.get(key) ?? [];
-      forKey.push({ transaction, list: isList(value) ? value : value === null ? [] : [value] });
-      reads.set(key, forKey);
+      append(reads, key, { transaction, list: isList(value) ? value : value === null ? [] : [value] });
     }
   }
   const keys = new Set([...reads.keys(), ...writers.keys()]);

@@ -3,6 +3,7 @@
 import { existsSync, lstatSync, readdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { makePrivateFolder, ownFolder } from '../../common/cache/private-folder.ts';
+import { sumBy } from '../../common/counting.ts';
 import { errorCode } from '../../common/problems.ts';
 import { type Manifest, readManifest } from '../files/capture-manifest.ts';
 import { type CaptureSettings, captureSettings } from './settings.ts';
@@ -32,7 +33,7 @@ export function listCaptures(folder: string): StoredCapture[] {
 }
 
 export function sizeOf({ files }: Manifest): number {
-  return files.reduce((sum, { bytes }) => sum + bytes, 0);
+  return sumBy(files, ({ bytes }) => bytes);
 }
 
 /** Creates the capture folder, removes what has expired, and returns the folder. */

@@ -1,5 +1,6 @@
 import { isUtf8 } from 'node:buffer';
 import { OPEN_BRACE } from '../../common/chars.ts';
+import { increment } from '../../common/counting.ts';
 import { Utf8Converter } from '../../input/files/encoding.ts';
 import { type KnownEncoding, type LineProblems, textEnd } from '../../input/files/line-decoder.ts';
 import type { LogEvent } from '../event.ts';
@@ -265,7 +266,7 @@ class BlockPass {
   }
 
   #countLines(format: string, lines: number): void {
-    this.#formats.set(format, (this.#formats.get(format) ?? 0) + lines);
+    increment(this.#formats, format, lines);
   }
 
   /** Adds the regular rows to the formats, and returns the bytes in the others. */

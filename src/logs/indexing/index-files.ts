@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { sumBy } from '../../common/counting.ts';
 import { UserError } from '../../common/user-error.ts';
 import { Utf8Converter } from '../../input/files/encoding.ts';
 import { MARK_BYTES, startsWithMark } from '../../input/files/line-decoder.ts';
@@ -89,9 +90,7 @@ function largeFiles(files: readonly LogFile[], minBytes: number | undefined): Lo
     const bytes = file.bytes * (inspect(file)?.isCompressed ? COMPRESSION_RATIO : 1);
     return bytes >= MIN_FILE_BYTES ? { file, bytes } : [];
   });
-  return sized.reduce((sum, { bytes }) => sum + bytes, 0) >= MIN_TOTAL_BYTES
-    ? sized.map(({ file }) => file)
-    : [];
+  return sumBy(sized, ({ bytes }) => bytes) >= MIN_TOTAL_BYTES ? sized.map(({ file }) => file) : [];
 }
 
 async function openIndexes(
@@ -102,7 +101,7 @@ async function openIndexes(
   const indexes = new Map<LogFile, FileIndex>();
   const spool = new Spool();
   const untilMs = performance.now() + (deadlineMs - performance.now()) * DECOMPRESSION_SHARE;
-  let bytesLeft = files.reduce((sum, { bytes }) => sum + bytes, 0);
+  let bytesLeft = sumBy(files, ({ bytes }) => bytes);
   for (const file of files) {
     signal?.throwIfAborted();
     const nowMs = performance.now();

@@ -1,4 +1,5 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
+import { increment, sumBy } from '../../common/counting.ts';
 import { errorReason } from '../../common/problems.ts';
 import { type LineProblems, lineWarnings, noLineProblems } from '../../input/files/line-decoder.ts';
 import { isUnterminated } from '../../input/files/line-splitter.ts';
@@ -178,8 +179,7 @@ function reportOf({ name }: LogFile, index: FileIndex, text: IndexedText): FileR
   const problems = noLineProblems();
   const { time } = text.context;
   for (const block of blocks) {
-    for (const [format, lines] of Object.entries(block.formats))
-      formats.set(format, (formats.get(format) ?? 0) + lines);
+    for (const [format, lines] of Object.entries(block.formats)) increment(formats, format, lines);
     for (const [kind, { count, first }] of Object.entries(block.problems)) {
       const total = problems[kind as keyof LineProblems];
       if (total.count === 0) total.first = block.firstLine + first - 1;
@@ -188,8 +188,7 @@ function reportOf({ name }: LogFile, index: FileIndex, text: IndexedText): FileR
     time.sawZoneless ||= block.sawZoneless;
     time.sawYearless ||= block.sawYearless;
   }
-  const sum = (key: 'lines' | 'events' | 'unparsed'): number =>
-    blocks.reduce((all, block) => all + block[key], 0);
+  const sum = (key: 'lines' | 'events' | 'unparsed'): number => sumBy(blocks, (block) => block[key]);
   const ending = text.textBetween(Math.max(0, end - LAST_BYTES), end);
   const problem = text.problem ?? index.text.problem;
   const oversized = blocks.flatMap((block) => block.oversized.map((line) => block.firstLine + line - 1));

@@ -1,3 +1,4 @@
+import { sum, sumBy } from '../../common/counting.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Candidate } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
@@ -39,7 +40,7 @@ export function rank(
     for (const word of query.words.values()) (present.stems.has(word.stem) ? matched : missing).push(word);
     const evidence =
       candidate.bm25 +
-      COVERAGE * sum(matched) +
+      COVERAGE * totalWeight(matched) +
       PAIR * pairWeight(present.pairs, pairs) +
       SYNONYM * synonymWeight(missing, present.stems);
     const share = Math.max(...query.phrasings.map((stems) => coverage(stems, query, present.stems)));
@@ -105,7 +106,7 @@ function synonymWeight(missing: readonly QueryWord[], stems: ReadonlySet<string>
 /** The score of a memory that contains the whole phrasing once, in order. */
 function idealScore(stems: readonly string[], { words }: SearchQuery): number {
   const weights = [...new Set(stems)].map((key) => words.get(key)?.weight ?? 0);
-  const all = weights.reduce((total, weight) => total + weight, 0);
+  const all = sum(weights);
   return all * (1 + COVERAGE + PAIR);
 }
 
@@ -120,8 +121,8 @@ function coverage(stems: readonly string[], { words }: SearchQuery, present: Rea
   return all === 0 ? 0 : found / all;
 }
 
-function sum(words: readonly QueryWord[]): number {
-  return words.reduce((total, { weight }) => total + weight, 0);
+function totalWeight(words: readonly QueryWord[]): number {
+  return sumBy(words, ({ weight }) => weight);
 }
 
 const MONTH_MS = 30 * 86_400_000;

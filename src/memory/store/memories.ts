@@ -1,4 +1,5 @@
 import { z } from 'zod';
+import { increment } from '../../common/counting.ts';
 import type { Database } from './database.ts';
 import { type SqlValue, unlessDamaged } from './driver.ts';
 import { filterClause, type MemoryFilter } from './filter.ts';
@@ -244,7 +245,7 @@ export function mergeHistory(db: Database, memoryId: string, entries: readonly H
   const keyOf = ({ at_ms, action }: HistoryEntry): string => `${at_ms} ${action}`;
   const known = fullHistory(db, memoryId);
   const unmatched = new Map<string, number>();
-  for (const key of known.map(keyOf)) unmatched.set(key, (unmatched.get(key) ?? 0) + 1);
+  for (const key of known.map(keyOf)) increment(unmatched, key);
   const missing: HistoryEntry[] = [];
   for (const entry of entries) {
     const left = unmatched.get(keyOf(entry)) ?? 0;

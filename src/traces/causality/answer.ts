@@ -1,3 +1,4 @@
+import { append } from '../../common/collections.ts';
 import { type CausalOrder, causalOrder, eventName, type Violation } from './causal-order.ts';
 import type { Execution } from './vector-clock.ts';
 
@@ -128,20 +129,14 @@ function findMotifs(order: CausalOrder): Motifs {
   const sends = new Map<number, number[]>();
   const receives = new Map<number, number[]>();
   for (const { from, to } of order.messages) {
-    push(sends, from, to);
-    push(receives, to, from);
+    append(sends, from, to);
+    append(receives, to, from);
   }
   return {
     request_response: requestResponse(order, sends, receives),
     broadcast: countRuns(order, sends, receives),
     gather: countRuns(order, receives, sends),
   };
-}
-
-function push(map: Map<number, number[]>, key: number, value: number): void {
-  const list = map.get(key);
-  if (list === undefined) map.set(key, [value]);
-  else list.push(value);
 }
 
 function requestResponse(

@@ -1,4 +1,6 @@
 import { partitionPoint } from '../../common/binary-search.ts';
+import { append } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { type ClockEvent, type Execution, findDecrease } from './vector-clock.ts';
 
@@ -73,9 +75,7 @@ function groupByHost(events: readonly ClockEvent[], violations: Violation[]): Ma
         events: [`${event.host}:?`],
         summary: `line ${event.line}: the clock of ${event.host} has no entry for that host`,
       });
-    const list = byHost.get(event.host);
-    if (list === undefined) byHost.set(event.host, [i]);
-    else list.push(i);
+    append(byHost, event.host, i);
   }
   for (const list of byHost.values()) {
     checkOrder(events, list, violations);
@@ -158,13 +158,11 @@ function findMessages(
         if (other === host || count <= (before.get(other) ?? 0)) continue;
         const theirs = byHost.get(other);
         if (theirs === undefined) {
-          const known = unknown.get(other);
-          if (known === undefined) unknown.set(other, [eventName(event)]);
-          else known.push(eventName(event));
+          append(unknown, other, eventName(event));
           continue;
         }
         const from = findByCounter(events, theirs, count);
-        if (from === undefined) unsent.set(other, (unsent.get(other) ?? 0) + 1);
+        if (from === undefined) increment(unsent, other);
         else learned.push({ from, host: other, count });
       }
       for (const one of learned) {

@@ -1,3 +1,4 @@
+import { append } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { DescribedTrace } from '../describe-trace.ts';
 
@@ -39,9 +40,7 @@ export function criticalSections(
 ): Map<number, { startUs: number; endUs: number }[]> {
   const sections = new Map<number, { startUs: number; endUs: number }[]>();
   for (const { span, startUs, endUs } of described.path) {
-    const known = sections.get(span);
-    if (known === undefined) sections.set(span, [{ startUs, endUs }]);
-    else known.push({ startUs, endUs });
+    append(sections, span, { startUs, endUs });
   }
   return sections;
 }

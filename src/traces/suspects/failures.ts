@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import { countedOf } from '../../common/plural.ts';
 import type { Profile } from '../profile.ts';
 import { bestPerService, type Reason } from './reason.ts';
@@ -90,8 +91,7 @@ function byOperation(profile: Profile): Map<string, OperationTotals> {
     }
     work.count += count;
     work.errors += errors;
-    for (const [child, times] of children ?? [])
-      work.children.set(child, (work.children.get(child) ?? 0) + times);
+    for (const [child, times] of children ?? []) increment(work.children, child, times);
   }
   return totals;
 }

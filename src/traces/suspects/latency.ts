@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import type { Profile, WorkProfile } from '../profile.ts';
 import { compareSamples, type Shift } from '../statistics.ts';
@@ -26,7 +27,7 @@ export function slowness({ before, during, baseline }: SuspectInput): Reason[] {
     if (found !== undefined) slower.push(found);
   }
   const blamed = blame(slower, during);
-  const total = [...blamed.values()].reduce((sum, one) => sum + one.extraMs, 0);
+  const total = sumBy(blamed.values(), (one) => one.extraMs);
   const best = Math.max(...[...blamed.values()].map((one) => one.relative), 0);
   if (total <= 0 || best <= 0) return [];
   // A few slow traces among many are normal.

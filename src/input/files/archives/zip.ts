@@ -1,6 +1,7 @@
 import { Readable } from 'node:stream';
 import { crc32 } from 'node:zlib';
 import yauzl, { type Entry, type ZipFile } from 'yauzl';
+import { sumBy } from '../../../common/counting.ts';
 import { errorReason } from '../../../common/problems.ts';
 import { type Located, type OpenContent, openContent, readPart } from '../content.ts';
 import { SpoolError } from '../spool.ts';
@@ -15,7 +16,7 @@ export async function unpackZip(file: Located, writer: MemberWriter, limits: Unp
   const content = openContent(file);
   try {
     const { zip, entries } = await listEntries(content, writer, limits);
-    limits.expect(entries.reduce((sum, entry) => sum + entry.uncompressedSize, 0));
+    limits.expect(sumBy(entries, (entry) => entry.uncompressedSize));
     for (const entry of entries) if (zip !== undefined) await unpackEntry(zip, entry, writer, limits);
   } finally {
     content.close();

@@ -4,6 +4,7 @@
  */
 
 import * as z from 'zod';
+import { highestFirst } from '../../../common/counting.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
 import { formatNanos } from '../../captures/log-entry.ts';
@@ -268,7 +269,7 @@ function lastStartUs(spans: readonly Span[]): number {
 
 function toCursor(fromUs: number, written: ReadonlyMap<string, number>): Cursor {
   if (written.size <= MAX_CURSOR_TRACES) return { fromUs, written: [...written] };
-  const latest = [...written].sort(([, a], [, b]) => b - a).slice(0, MAX_CURSOR_TRACES);
+  const latest = highestFirst(written).slice(0, MAX_CURSOR_TRACES);
   return { fromUs, written: latest, hasForgotten: true };
 }
 

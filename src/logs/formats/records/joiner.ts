@@ -1,4 +1,5 @@
 import { codeAt, EQUALS, GREATER, isSpace, trimEnd } from '../../../common/chars.ts';
+import { increment } from '../../../common/counting.ts';
 import type { EventReceiver, LogEvent } from '../../event.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
@@ -279,8 +280,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   }
 
   function countFormat(next: string): void {
-    if (countedLines > 0)
-      joiner.formats.set(countedFormat, (joiner.formats.get(countedFormat) ?? 0) + countedLines);
+    if (countedLines > 0) increment(joiner.formats, countedFormat, countedLines);
     countedFormat = next;
     countedLines = 0;
   }

@@ -1,5 +1,6 @@
 /** Chooses, from the counts of a step, the records that are worth fetching. Times are offsets from the step's start. */
 
+import { highestFirst, increment, sumBy } from '../../../../common/counting.ts';
 import { median } from '../../../../common/statistics/quantile.ts';
 
 /** Records by time bucket. */
@@ -99,7 +100,7 @@ export function chooseRecords(counts: Counts, budget: Budget): Choice {
   const around = ({ bucket }: Cue): [number, number] => [bucket - (before ?? 0), bucket + (after ?? 0)];
   // The nodes that changed come first, and then their neighbors.
   for (const cue of cues) {
-    for (const [node] of [...cue.nodes].sort(([, a], [, b]) => b - a))
+    for (const [node] of highestFirst(cue.nodes))
       if (!quiet.has(node) && !windows.add(node, ...around(cue))) windows.add(node, cue.bucket, cue.bucket);
   }
   for (const cue of cues) for (const node of busy) windows.add(node, ...around(cue));
@@ -156,7 +157,7 @@ class Windows {
     for (let bucket = Math.max(0, from); bucket <= Math.min(to, this.#buckets - 1); bucket++)
       if (!whole.has(bucket)) added.push(bucket);
     if (added.length === 0) return true;
-    const records = added.reduce((sum, bucket) => sum + (node.counts.get(bucket) ?? 0), 0);
+    const records = sumBy(added, (bucket) => node.counts.get(bucket) ?? 0);
     const bytes = (this.#sizeOf(node) * records) / node.records;
     if (bytes > Math.min(this.#leftBytes, this.#maxBytes) || this.#leftWindows === 0) return false;
     this.#leftBytes -= bytes;
@@ -189,7 +190,7 @@ function findCues({ nodes, series, bucketMs, buckets }: Counts): Cue[] {
     for (const bucket of changed) {
       const cue = cues.get(bucket) ?? { bucket, score: 0, nodes: new Map<NodeCounts, number>() };
       cues.set(bucket, cue);
-      cue.nodes.set(node, (cue.nodes.get(node) ?? 0) + weight / changed.length);
+      increment(cue.nodes, node, weight / changed.length);
     }
   };
   for (const one of series) add(one.node, changedBuckets(one, bucketMs), one.isProblem ? PROBLEM_WEIGHT : 1);

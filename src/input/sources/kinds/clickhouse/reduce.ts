@@ -7,6 +7,7 @@
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
+import { sumBy } from '../../../../common/counting.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { countsEntry, type SeriesCounts } from '../../../captures/counts.ts';
@@ -98,7 +99,7 @@ export async function planReduction(
       GROUP BY intDiv(${ms}, ${Math.ceil((untilMs - sinceMs) / TIME_SLOTS)}) ORDER BY _a`,
     z.object({ _a: number, _z: number, _r: number }),
   );
-  const records = slots.reduce((sum, { _r }) => sum + _r, 0);
+  const records = sumBy(slots, ({ _r }) => _r);
   if (Math.min(records, maxRecords) * storedBytes <= sizes.reduce_above_mb) return undefined;
   const stepRecords = records / Math.max(1, Math.round((records * storedBytes) / sizes.reduce_step_mb));
   const bounds: number[] = [];

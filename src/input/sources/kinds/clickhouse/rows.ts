@@ -5,6 +5,7 @@
 
 import { createHash } from 'node:crypto';
 import { z } from 'zod';
+import { sumBy } from '../../../../common/counting.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
@@ -111,7 +112,7 @@ async function* readRows(
     toNanos(request.untilMs),
     sliceRows,
   );
-  const total = slices.reduce((sum, { rows }) => sum + rows, 0);
+  const total = sumBy(slices, ({ rows }) => rows);
   const pager = new Pager(table, start, total);
 
   for (const [index, slice] of slices.entries()) {

@@ -1,6 +1,7 @@
 /** Reads the log of one run of a container within a time window, from any position. */
 
 import { z } from 'zod';
+import { sumBy } from '../../../../common/counting.ts';
 import type { Missing } from '../../../captures/entry.ts';
 import { type Command, type Kubectl, KubectlError } from './kubectl.ts';
 import { containerName, type Run, STATUS_TOLERANCE_MS, type Window } from './pods.ts';
@@ -101,7 +102,7 @@ export class ContainerLog {
     const { lines: taken, newest, recent } = this.#position;
     const resume = recent ? resumeSecond(newest) : '';
     const sinceTime = resume > since ? resume : since.slice(0, SECOND_LENGTH);
-    let skip = recent ? recent.reduce((sum, [, count]) => sum + count, 0) : taken;
+    let skip = recent ? sumBy(recent, ([, count]) => count) : taken;
     let [chars, batchChars, isPastWindow] = [0, 0, false];
     const add = (printed: string): void => {
       const line = withUtcStamp(printed);
