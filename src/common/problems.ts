@@ -1,3 +1,5 @@
+import { andMore } from './shorten.ts';
+
 /** The code of a system error (`ENOENT`), if it is one. */
 export function errorCode(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
@@ -52,8 +54,7 @@ export class GroupedWarnings {
   /** One line per problem: `a.log, b.log, c.log and 17 more: problem`. `nameOf` formats the paths. */
   lines(nameOf: (path: string) => string): string[] {
     return Array.from(this.#groups, ([problem, { count, paths }]) => {
-      const more = count > paths.length ? ` and ${count - paths.length} more` : '';
-      return `${paths.map(nameOf).join(', ')}${more}: ${problem}`;
+      return `${paths.map(nameOf).join(', ')}${andMore(count - paths.length)}: ${problem}`;
     });
   }
 }

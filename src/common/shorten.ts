@@ -22,6 +22,21 @@ export function listFirst<Item>(
   return [...shown, ...(items.length > limit ? ['...'] : [])].join(', ');
 }
 
+/** The first `limit` items and the number of the others: `a, b, c and 4 more`. */
+export function listAndCount<Item>(
+  items: readonly Item[],
+  limit: number,
+  format: (item: Item) => string = String,
+): string {
+  const shown = items.slice(0, limit).map((item) => format(item));
+  return shown.join(', ') + andMore(items.length - limit);
+}
+
+/** The end of a list from which `count` items were left out; empty if none were. */
+export function andMore(count: number): string {
+  return count > 0 ? ` and ${count} more` : '';
+}
+
 function isHighSurrogate(code: number): boolean {
   return code >= 0xd800 && code <= 0xdbff;
 }

@@ -1,7 +1,7 @@
 import { omissionLines } from '../common/omission.ts';
 import { counted } from '../common/plural.ts';
 import { cleanName } from '../common/safety/clean-text.ts';
-import { codeBlock, type MarkdownStyle, PLAIN_STYLE } from '../common/safety/markup.ts';
+import { codeBlock, listSection, type MarkdownStyle, PLAIN_STYLE, section } from '../common/safety/markup.ts';
 import { truncateText } from '../common/shorten.ts';
 import type { HistoryAnswer, OperationRow } from './answer.ts';
 import { describeOperation, type Operation } from './operation.ts';
@@ -40,13 +40,7 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
     ]);
     parts.push(section('Anomalies', lines));
   }
-  if (answer.warnings)
-    parts.push(
-      section(
-        'Warnings',
-        answer.warnings.map((warning) => `- ${warning}`),
-      ),
-    );
+  if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
   if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
   return parts.join('\n\n');
 }
@@ -54,10 +48,6 @@ export function renderHistoryMarkdown(answer: HistoryAnswer, style: MarkdownStyl
 /** Whether the rows repeat the smallest counterexample, which is already shown. */
 function isSameRows(rows: readonly OperationRow[], smallest: readonly OperationRow[]): boolean {
   return rows.length === smallest.length && rows.every(({ line }, i) => line === smallest[i]?.line);
-}
-
-function section(title: string, lines: readonly string[]): string {
-  return [`## ${title}`, ...lines].join('\n');
 }
 
 function operationLine({ line, end_line: end, process, operation, outcome }: OperationRow): string {

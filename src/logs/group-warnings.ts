@@ -1,3 +1,5 @@
+import { listAndCount } from '../common/shorten.ts';
+
 const MAX_NAMES = 3;
 
 /** The warnings from reading one file. Each starts with the file's name. */
@@ -22,12 +24,8 @@ export function groupWarnings(files: readonly FileWarnings[]): string[] {
     }
   }
   return Array.from(groups.values(), ({ warning, others }) =>
-    others.length === 0 ? warning : `${warning} ${describeOthers(others)}`,
+    others.length === 0
+      ? warning
+      : `${warning} (${others.length + 1} files in total: also ${listAndCount(others, MAX_NAMES)})`,
   );
-}
-
-function describeOthers(names: readonly string[]): string {
-  const shown = names.slice(0, MAX_NAMES).join(', ');
-  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
-  return `(${names.length + 1} files in total: also ${shown}${more})`;
 }

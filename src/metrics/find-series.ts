@@ -1,7 +1,7 @@
 /** Finds the series that a name in an argument refers to. */
 
 import { nearestName } from '../common/nearest-name.ts';
-import { truncateText } from '../common/shorten.ts';
+import { listAndCount, truncateText } from '../common/shorten.ts';
 import { Selection } from './read/selection.ts';
 import type { Series } from './series.ts';
 
@@ -36,6 +36,5 @@ const MAX_LISTED = 12;
 export function suggestNames(given: string, known: readonly string[]): string {
   const names = [...new Set(known)].map((name) => truncateText(name, 80));
   const near = nearestName(given.slice(0, 80), names.slice(0, 2000));
-  const more = names.length > MAX_LISTED ? ` and ${names.length - MAX_LISTED} more` : '';
-  return `${near === undefined ? '.' : `; did you mean '${near}'?`} Found: ${names.slice(0, MAX_LISTED).join(', ')}${more}.`;
+  return `${near === undefined ? '.' : `; did you mean '${near}'?`} Found: ${listAndCount(names, MAX_LISTED)}.`;
 }

@@ -1,7 +1,7 @@
 /** An answer as Markdown, and the parts of it that the report shares. */
 
 import { counted } from '../common/plural.ts';
-import { escapeLineStart, type MarkdownStyle } from '../common/safety/markup.ts';
+import { escapeLineStart, listSection, type MarkdownStyle, section } from '../common/safety/markup.ts';
 import type { MetricsAnswer } from './answer.ts';
 import { WEAK_EVIDENCE } from './verdict.ts';
 
@@ -58,15 +58,13 @@ export function renderMetricsMarkdown(answer: MetricsAnswer, style: MarkdownStyl
   const line = (cells: readonly string[]): string =>
     `| ${cells.map((cell) => cell.replace(/(?<!\\)\|/g, '\\|')).join(' | ')} |`;
   const list = (title: string, items: readonly string[]): string[] =>
-    items.length > 0
-      ? [[`## ${title}`, ...items.map((item) => `- ${escapeLineStart(item)}`)].join('\n')]
-      : [];
+    items.length > 0 ? [listSection(title, items.map(escapeLineStart))] : [];
   return [
     `**${findings}${style.advice(advice)}**`,
     describeInput(answer),
     ...(answer.report_path === undefined ? [] : [`Report: ${answer.report_path}`]),
     ...tablesOf(answer).map(({ title, columns, rows }) =>
-      [`## ${title}`, line(columns), `|${'---|'.repeat(columns.length)}`, ...rows.map(line)].join('\n'),
+      section(title, [line(columns), `|${'---|'.repeat(columns.length)}`, ...rows.map(line)]),
     ),
     ...list('Warnings', answer.warnings),
     ...list(

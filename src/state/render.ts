@@ -1,5 +1,5 @@
 import { omissionLines } from '../common/omission.ts';
-import type { MarkdownStyle } from '../common/safety/markup.ts';
+import { listSection, type MarkdownStyle, section } from '../common/safety/markup.ts';
 import type { StateAnswer } from './answer.ts';
 import type { DifferenceRow, ValueRow } from './describe.ts';
 
@@ -21,25 +21,17 @@ export function renderStateMarkdown(answer: StateAnswer, style: MarkdownStyle): 
     ['Rows matched by', answer.inferred_keys?.join(', ')],
     ['Ignored', answer.ignored?.map(style.code).join(', ')],
   ];
+  const { differences = [], warnings = [], omissions = [] } = answer;
+  const lines = differences.flatMap((row) => differenceLines(row, style));
   return [
     `**${verdict}: ${summary}**`,
     facts.flatMap(([label, text]) => (text ? `${label}: ${text}` : [])).join('\n'),
-    section(
-      'Differences',
-      answer.differences?.flatMap((row) => differenceLines(row, style)),
-    ),
-    section(
-      'Warnings',
-      answer.warnings?.map((warning) => `- ${warning}`),
-    ),
-    section('Left out', omissionLines(answer.omissions ?? [], style)),
+    lines.length > 0 ? section('Differences', lines) : '',
+    warnings.length > 0 ? listSection('Warnings', warnings) : '',
+    omissions.length > 0 ? section('Left out', omissionLines(omissions, style)) : '',
   ]
     .filter((part) => part !== '')
     .join('\n\n');
-}
-
-function section(title: string, lines: readonly string[] = []): string {
-  return lines.length === 0 ? '' : [`## ${title}`, ...lines].join('\n');
 }
 
 function differenceLines(row: DifferenceRow, style: MarkdownStyle): string[] {

@@ -72,3 +72,14 @@ export const PLAIN_STYLE: MarkdownStyle = {
   code: codeSpan,
   quote: (text) => text,
 };
+
+/** A Markdown section with its lines. */
+export function section(title: string, lines: readonly string[]): string {
+  return [`## ${title}`, ...lines].join('\n');
+}
+
+/** A Markdown section that is one list. */
+export function listSection(title: string, items: readonly string[]): string {
+  const lines = items.map((item) => `- ${item}`);
+  return section(title, lines);
+}

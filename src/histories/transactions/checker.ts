@@ -1,3 +1,4 @@
+import { listAndCount } from '../../common/shorten.ts';
 import type { HistoryArguments } from '../arguments.ts';
 import type { Anomaly, Budget, CheckResult } from '../check.ts';
 import { AnomalyList } from '../check.ts';
@@ -87,6 +88,5 @@ export async function checkTransactions(
 
 function formatNote(what: string, examples: readonly string[]): string[] {
   if (examples.length === 0) return [];
-  const more = examples.length > MAX_NOTE_EXAMPLES ? ` and ${examples.length - MAX_NOTE_EXAMPLES} more` : '';
-  return [`${examples.slice(0, MAX_NOTE_EXAMPLES).join(', ')}${more}: ${what}`];
+  return [`${listAndCount(examples, MAX_NOTE_EXAMPLES)}: ${what}`];
 }

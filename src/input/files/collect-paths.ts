@@ -4,6 +4,7 @@ import { homedir } from 'node:os';
 import { basename, dirname, isAbsolute, join, posix, relative, resolve, sep } from 'node:path';
 import { editDistance } from '../../common/nearest-name.ts';
 import { errorCode, errorReason, type GroupedWarnings } from '../../common/problems.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import { type GlobPattern, isGlob, matchesPath, parseGlob } from './glob-pattern.ts';
 import { type WalkedFile, walkFolder } from './walk-folder.ts';
@@ -235,9 +236,8 @@ function describeSurroundings(path: string, mayRead: (path: string) => boolean):
   const names = namesIn(folder);
   const similar = similarNames(basename(wanted), names);
   if (similar.length > 0) return `Similar names in ${folder}: ${similar.join(', ')}.`;
-  const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
-  const shown = names.slice(0, NAMES_SHOWN).join(', ');
-  return `The nearest existing folder is ${folder}; it ${shown === '' ? 'is empty' : `contains: ${shown}${more}`}.`;
+  const shown = listAndCount(names, NAMES_SHOWN);
+  return `The nearest existing folder is ${folder}; it ${shown === '' ? 'is empty' : `contains: ${shown}`}.`;
 }
 
 /** The names most like the wanted one, best first: differing in case, substrings, or a few edits away. */

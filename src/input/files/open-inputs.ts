@@ -1,6 +1,7 @@
 import { join } from 'node:path';
 import type { GroupedWarnings } from '../../common/problems.ts';
 import { errorReason } from '../../common/problems.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { takeTurns } from '../../common/take-turns.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Unpacked } from './archives/unpack.ts';
@@ -130,9 +131,6 @@ export class InputOpener {
 
 function checkPart(part: ArchivePart, archive: string, { members }: Unpacked): void {
   if (members.some(({ name }) => isInPart(name, part))) return;
-  const shown = members.slice(0, MEMBERS_SHOWN).map(({ name }) => name || 'one compressed file');
-  const more = members.length > shown.length ? ` and ${members.length - shown.length} more` : '';
-  throw new UserError(
-    `No file matches ${part.given}. ${archive} contains: ${shown.join(', ') || 'no files'}${more}.`,
-  );
+  const shown = listAndCount(members, MEMBERS_SHOWN, ({ name }) => name || 'one compressed file');
+  throw new UserError(`No file matches ${part.given}. ${archive} contains: ${shown || 'no files'}.`);
 }

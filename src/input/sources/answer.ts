@@ -2,7 +2,7 @@
 
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
-import type { MarkdownStyle } from '../../common/safety/markup.ts';
+import { listSection, type MarkdownStyle } from '../../common/safety/markup.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Missing, Signal } from '../captures/entry.ts';
 import { type StoredCapture, sizeOf } from '../captures/retention.ts';
@@ -106,7 +106,7 @@ function resumeStep({ path, manifest: { source, asked } }: StoredCapture): Step 
 export function renderFetchMarkdown(answer: FetchAnswer, style: MarkdownStyle): string {
   const { summary, path, sources = [], missing = [], warnings = [], next_steps: steps = [] } = answer;
   const section = (title: string, rows: readonly string[]): string[] =>
-    rows.length > 0 ? ['', `## ${title}`, ...rows.map((row) => `- ${row}`)] : [];
+    rows.length > 0 ? ['', listSection(title, rows)] : [];
   return [
     summary,
     ...(path === undefined ? [] : ['', `Capture of ${answer.signal}: ${style.code(path)}`]),

@@ -1,6 +1,7 @@
 /** The part of a page that shows one trace: its waterfall and tables, and a detail for each span. */
 
 import { counted } from '../../common/plural.ts';
+import { andMore } from '../../common/shorten.ts';
 import { type Block, type Detail, type Inline, section, type Text } from '../../pages/document.ts';
 import { formatDuration, type WaterfallChart, type WaterfallRow } from '../../pages/trace-charts.ts';
 import { selfTimes } from '../critical-path.ts';
@@ -124,7 +125,7 @@ function timing(span: Span, { time, critical }: WaterfallRow, selfUs: number, to
 }
 
 function identity({ spanId, kind, host, peer, links = [] }: Span, parent: WaterfallRow | undefined): Text {
-  const more = links.length > MAX_LINKS ? ` and ${links.length - MAX_LINKS} more` : '';
+  const more = andMore(links.length - MAX_LINKS);
   const linked = links.slice(0, MAX_LINKS).map((link) => label(link));
   return [
     'Span ',

@@ -1,7 +1,7 @@
 import { omissionLines } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
-import { codeBlock } from '../../common/safety/markup.ts';
+import { codeBlock, listSection, section } from '../../common/safety/markup.ts';
 import type { SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { Flows } from '../flows.ts';
@@ -43,19 +43,9 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
     const body = text === undefined ? [] : [codeBlock(text, language)];
     parts.push(section(`Diagram (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]));
   }
-  if (answer.warnings)
-    parts.push(
-      section(
-        'Warnings',
-        answer.warnings.map((warning) => `- ${warning}`),
-      ),
-    );
+  if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
   if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
   return parts.join('\n\n');
-}
-
-function section(title: string, lines: readonly string[]): string {
-  return [`## ${title}`, ...lines].join('\n');
 }
 
 function renderOverview(traces: NonNullable<TraceAnswer['traces']>): string {

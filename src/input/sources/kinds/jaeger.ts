@@ -5,6 +5,7 @@
 
 import * as z from 'zod';
 import { highestFirst } from '../../../common/counting.ts';
+import { listAndCount } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
 import { formatNanos } from '../../captures/log-entry.ts';
@@ -250,9 +251,8 @@ function chooseServices(wanted: string[], known: readonly string[]): string[] {
   const unknown = wanted.find((service) => !known.includes(service));
   if (unknown === undefined)
     return wanted.length > 0 ? wanted : known.filter((name) => !OWN_SERVICE.test(name));
-  const more = known.length > 40 ? ` and ${known.length - 40} more` : '';
   throw new UserError(
-    `Jaeger has no service "${unknown.slice(0, 100)}". Its services: ${known.slice(0, 40).join(', ') || 'none'}${more}.`,
+    `Jaeger has no service "${unknown.slice(0, 100)}". Its services: ${listAndCount(known, 40) || 'none'}.`,
   );
 }
 
