@@ -5,6 +5,11 @@ export function errorCode(error: unknown): string | undefined {
   return error instanceof Error && 'code' in error && typeof error.code === 'string' ? error.code : undefined;
 }
 
+/** The message of an error, or whatever else was thrown as text. */
+export function errorMessage(error: unknown): string {
+  return error instanceof Error ? error.message : String(error);
+}
+
 /** The reason for a failure. Known system errors are worded without the path, so that they can be grouped. */
 export function errorReason(error: unknown): string {
   switch (errorCode(error)) {
@@ -25,7 +30,7 @@ export function errorReason(error: unknown): string {
     case 'EIO':
       return 'disk I/O error';
     default:
-      return error instanceof Error ? error.message : String(error);
+      return errorMessage(error);
   }
 }
 

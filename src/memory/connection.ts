@@ -2,6 +2,7 @@ import { AsyncLocalStorage } from 'node:async_hooks';
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '../common/problems.ts';
 import { UserError } from '../common/user-error.ts';
 import { type StoreFault, storeFault } from './store/driver.ts';
 import { loadDriver } from './store/load-driver.ts';
@@ -114,7 +115,7 @@ export async function closeMemory(path?: string): Promise<void> {
 
 /** The message for a fault of the database at `path`, with what to do about it. */
 export function explainFault(fault: StoreFault, path: string, error: unknown): string {
-  const reason = error instanceof Error ? error.message : String(error);
+  const reason = errorMessage(error);
   switch (fault) {
     case 'busy':
       return `The memory at ${path} was locked by another process for more than 15 s; nothing was changed. Try again, or run dsdebug doctor.`;

@@ -1,4 +1,6 @@
 /** Paths into a snapshot: how answers write them, and how `ignore` patterns match them. */
+
+import { matchesParts } from '../common/text-search.ts';
 import { UserError } from '../common/user-error.ts';
 
 /** A member's name, a position in a list, a range of positions, or the id of a row and the fields it is made of. */
@@ -85,24 +87,10 @@ function advance(state: IgnoreState, name: string): IgnoreState {
   for (const position of state) {
     let at: Position | undefined = position;
     for (; at?.matcher === 'any-depth'; at = at.next) if (!below.includes(at)) below.push(at);
-    if (at?.matcher && at.next && matchesName(at.matcher, name) && !below.includes(at.next))
+    if (at?.matcher && at.next && matchesParts(at.matcher, name) && !below.includes(at.next))
       below.push(at.next);
   }
   return below;
-}
-
-function matchesName(parts: readonly string[], name: string): boolean {
-  const first = parts[0] ?? '';
-  if (parts.length === 1) return name === first;
-  if (!name.startsWith(first)) return false;
-  let at = first.length;
-  for (const part of parts.slice(1, -1)) {
-    const found = name.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  const last = parts.at(-1) ?? '';
-  return name.length - last.length >= at && name.endsWith(last);
 }
 
 function parsePattern(pattern: string): Matcher[] {

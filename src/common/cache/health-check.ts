@@ -1,4 +1,5 @@
 import { counted } from '../plural.ts';
+import { errorMessage } from '../problems.ts';
 import { DiskCache } from './disk-cache.ts';
 import { cacheSettings, MIB } from './settings.ts';
 
@@ -27,7 +28,7 @@ function folderCheck(folder: string | undefined, limitBytes: number): CacheCheck
     const size = `${(bytes / MIB).toFixed(1)} of ${limitBytes / MIB} MiB`;
     return { ok: true, text: `cache: ${folder} (${counted(entries, 'file')}, ${size})` };
   } catch (error) {
-    const reason = error instanceof Error ? error.message : String(error);
+    const reason = errorMessage(error);
     return warning(`${folder} cannot be used (${reason}). ${CONSEQUENCE}`);
   }
 }

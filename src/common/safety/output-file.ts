@@ -4,7 +4,7 @@ import { lstat, open, readFile, realpath } from 'node:fs/promises';
 import { basename, dirname, extname, join, resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
-import { errorCode } from '../problems.ts';
+import { errorCode, errorMessage } from '../problems.ts';
 import { UserError } from '../user-error.ts';
 
 /** The first line of an output holds the SHA-256 of everything after it. Earlier versions wrote no hash. */
@@ -106,10 +106,6 @@ async function reasonToKeep(path: string): Promise<string | undefined> {
   } finally {
     await file.close();
   }
-}
-
-function errorMessage(error: unknown): string {
-  return error instanceof Error ? error.message : String(error);
 }
 
 /** How long to wait for the reader of a full, non-blocking pipe. */

@@ -42,3 +42,8 @@ export function logEntry({ node, timeNs, text: stored, level, fields = {} }: Sto
   const record = { time, ...(level && { level }), [hasHeader ? 'log' : 'message']: text };
   return { file, text: JSON.stringify({ ...record, ...fields, ...record }) };
 }
+
+/** Milliseconds as nanoseconds. A fraction of a millisecond is rounded. */
+export function toNanos(timeMs: number): bigint {
+  return BigInt(Math.round(timeMs)) * 1_000_000n;
+}

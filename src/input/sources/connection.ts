@@ -1,3 +1,4 @@
+import { errorMessage } from '../../common/problems.ts';
 import { maskSecrets, removeSecrets } from '../../common/safety/mask-secrets.ts';
 import { UserError } from '../../common/user-error.ts';
 import { loadKind } from './config.ts';
@@ -50,7 +51,7 @@ export async function checkSource(
     connection = await connect(config, env, signal);
     return { ok: true, text: `${label}: ${connection.scrub(await connection.source.check())}` };
   } catch (error) {
-    const said = error instanceof Error ? error.message : String(error);
+    const said = errorMessage(error);
     const isLate = signal.aborted && !(error instanceof UserError);
     const problem = isLate ? `no answer within ${CHECK_TIMEOUT_MS / 1000} s; check its address` : said;
     return { ok: false, text: `${label}: ${(connection?.scrub ?? maskSecrets)(problem)}` };

@@ -2,7 +2,7 @@
 
 import { basename } from 'node:path';
 import { counted } from '../../common/plural.ts';
-import { errorCode } from '../../common/problems.ts';
+import { errorCode, errorMessage } from '../../common/problems.ts';
 import { truncateText } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import { CaptureWriter, MAX_CAPTURE_FILES } from '../captures/capture-writer.ts';
@@ -147,7 +147,7 @@ async function storePages(
   } catch (error) {
     if (isWriting) throw error;
     if (signal?.aborted) return stopped();
-    const message = scrub(error instanceof Error ? error.message : String(error));
+    const message = scrub(errorMessage(error));
     const why = error instanceof UserError ? message : `its answer could not be processed: ${message}`;
     return { why: truncateText(why, MAX_MESSAGE_CHARS), isFailure: true };
   }

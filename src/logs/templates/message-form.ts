@@ -1,4 +1,5 @@
 import { COLON, LESS } from '../../common/chars.ts';
+import { matchesAt } from '../../common/text-search.ts';
 
 /** Stands for the part of a message that varies. */
 export const WILDCARD = '<*>';
@@ -179,11 +180,6 @@ function isEmptyValue({ tokens, spaced }: MessageForm, token: string, space: boo
   if (before === '=') return space && spaced[last] === false && last > 0;
   if (!((before === '(' && token === ')') || (before === '[' && token === ']'))) return false;
   return spaced[last] === true || tokens[last - 1] === '=';
-}
-
-function matchesAt(pattern: RegExp, text: string, at: number): boolean {
-  pattern.lastIndex = at;
-  return pattern.test(text);
 }
 
 function classify(code: number): number {

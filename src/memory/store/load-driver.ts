@@ -1,5 +1,6 @@
 import { fileURLToPath } from 'node:url';
 import { packageFile } from '../../common/package-files.ts';
+import { errorMessage } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { betterSqlite } from './better-sqlite.ts';
 import type { Driver } from './driver.ts';
@@ -57,7 +58,7 @@ function requireFullTextSearch(candidate: Driver): Driver {
 }
 
 function failureReason(error: unknown): string {
-  const message = error instanceof Error ? error.message : String(error);
+  const message = errorMessage(error);
   if (message.includes('NODE_MODULE_VERSION')) return 'compiled for another version of Node';
   return (message.split('\n')[0] ?? '').slice(0, MAX_REASON_CHARS);
 }

@@ -1,6 +1,7 @@
 import { chmodSync, closeSync, existsSync, mkdirSync, openSync, readSync, statSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorMessage } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { Database } from './database.ts';
 import { type Driver, storeFault } from './driver.ts';
@@ -241,7 +242,7 @@ export function checkStore(driver: Driver, path: string): Integrity {
     };
   } catch (error) {
     if (storeFault(error) !== 'damaged') throw error;
-    return { state: 'damaged', details: [error instanceof Error ? error.message : String(error)] };
+    return { state: 'damaged', details: [errorMessage(error)] };
   } finally {
     db?.close();
   }

@@ -12,6 +12,7 @@ import {
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 import { plural } from '../../common/plural.ts';
+import { errorCode, errorMessage } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { Database } from './database.ts';
 import type { Connection, Driver } from './driver.ts';
@@ -40,7 +41,7 @@ function writeRefusal(path: string): string | undefined {
     accessSync(path, constants.W_OK);
     return undefined;
   } catch (error) {
-    return error instanceof Error && 'code' in error ? String(error.code) : 'EACCES';
+    return errorCode(error) ?? 'EACCES';
   }
 }
 
@@ -137,7 +138,7 @@ function recoverCopy(driver: Driver, path: string, journals: readonly string[], 
   } catch (error) {
     if (storeFault(error) === 'damaged') throw error;
     throw new UserError(
-      `The memory at ${path} has changes in its ${journals.join(' and ')} ${plural(journals.length, 'file')}. Reading them needs a temporary copy, which failed (${error instanceof Error ? error.message : String(error)}). Set TMPDIR to a writable folder with free space.`,
+      `The memory at ${path} has changes in its ${journals.join(' and ')} ${plural(journals.length, 'file')}. Reading them needs a temporary copy, which failed (${errorMessage(error)}). Set TMPDIR to a writable folder with free space.`,
     );
   } finally {
     removeCopy();

@@ -1,6 +1,7 @@
 import { closeSync, existsSync, openSync, readdirSync, renameSync, statSync, unlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { errorCode } from '../../common/problems.ts';
 
 const LOCK_WAIT_MS = 10_000;
 /** A lock this old was left by a crashed process. */
@@ -56,7 +57,7 @@ async function takeLock(lock: string): Promise<void> {
       closeSync(openSync(lock, 'wx', 0o600));
       return;
     } catch (error) {
-      const isHeld = error instanceof Error && 'code' in error && error.code === 'EEXIST';
+      const isHeld = errorCode(error) === 'EEXIST';
       if (!isHeld || performance.now() > deadlineMs) throw error;
       const age = Date.now() - (statSync(lock, { throwIfNoEntry: false })?.mtimeMs ?? Date.now());
       if (age > LOCK_STALE_MS) removeIfThere(lock);

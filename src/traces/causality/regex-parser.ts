@@ -1,4 +1,5 @@
 import type { Matcher, RE2JS } from 're2js';
+import { errorMessage } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { type ClockEvent, type Execution, readClock } from './vector-clock.ts';
 
@@ -34,7 +35,7 @@ async function compile(parameter: string, source: string): Promise<RE2JS> {
     return RE2JS.compile(source, RE2JS.MULTILINE);
   } catch (error) {
     throw new UserError(
-      `"${parameter}" is not a valid RE2 regular expression: ${error instanceof Error ? error.message : String(error)}. ` +
+      `"${parameter}" is not a valid RE2 regular expression: ${errorMessage(error)}. ` +
         `RE2 does not support lookaround or backreferences. Example parser: ${EXAMPLE}`,
     );
   }

@@ -3,7 +3,7 @@
 import * as z from 'zod';
 import { UserError } from '../../../common/user-error.ts';
 import type { Entry, Missing } from '../../captures/entry.ts';
-import { formatNanos, logEntry } from '../../captures/log-entry.ts';
+import { formatNanos, logEntry, toNanos } from '../../captures/log-entry.ts';
 import { HttpClient, HttpError, ResponseTooLarge } from '../http.ts';
 import type { FetchRequest, Page, Source, SourceConfig, SourceContext, SourceKind } from '../source.ts';
 
@@ -322,10 +322,6 @@ function oppositeMatchers(rows: readonly Row[], used: readonly string[]): string
 function compareRows(a: Row, b: Row): number {
   if (a.timeNs !== b.timeNs) return a.timeNs < b.timeNs ? -1 : 1;
   return a.streamKey === b.streamKey ? 0 : a.streamKey < b.streamKey ? -1 : 1;
-}
-
-function toNanos(ms: number): bigint {
-  return BigInt(Math.round(ms)) * 1_000_000n;
 }
 
 function notLoki(): UserError {

@@ -1,6 +1,5 @@
 import {
   AT,
-  BACKSLASH,
   COLON,
   COMMA,
   codeAt,
@@ -16,6 +15,7 @@ import {
   UNDERSCORE,
 } from '../../../common/chars.ts';
 import type { JsonObject } from '../../../common/json.ts';
+import { endOfString } from '../../../input/json/text.ts';
 
 export function keyEndAt(text: string, pos: number): number {
   let at = pos;
@@ -52,7 +52,7 @@ export function logfmtFields(text: string, pos: number): JsonObject | undefined 
       const key = text.slice(at, keyEnd);
       const start = keyEnd + 1;
       const quoted = codeAt(text, start) === QUOTE;
-      at = quoted ? quoteEnd(text, start) : valueEnd(text, start);
+      at = quoted ? endOfString(text, start) : valueEnd(text, start);
       fields[key] = quoted ? unquote(text.slice(start, at)) : text.slice(start, at);
       pairs++;
     } else {
@@ -69,16 +69,6 @@ function valueEnd(text: string, pos: number): number {
   const stop = end < 0 ? text.length : end;
   const tab = text.indexOf('\t', pos);
   return tab >= 0 && tab < stop ? tab : stop;
-}
-
-/** The position after the quote that closes the one at `pos`. */
-function quoteEnd(text: string, pos: number): number {
-  for (let at = pos + 1; at < text.length; at++) {
-    const c = codeAt(text, at);
-    if (c === BACKSLASH) at++;
-    else if (c === QUOTE) return at + 1;
-  }
-  return text.length;
 }
 
 /** The text inside double quotes, escapes resolved. */

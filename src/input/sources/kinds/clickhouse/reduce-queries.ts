@@ -5,9 +5,10 @@
 
 import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
+import { toNanos } from '../../../captures/log-entry.ts';
 import { type ClickHouseClient, literal } from './client.ts';
 import type { Choice, Counts, Histogram, NodeCounts, Series } from './reduce-choice.ts';
-import { orderRows, Row, selectRows, toNanos } from './rows.ts';
+import { orderRows, Row, selectRows } from './rows.ts';
 import type { LogTable } from './table.ts';
 
 /** A template is a text without the words that have a digit. It is cut after masking, where lengths no longer vary. */

@@ -12,7 +12,7 @@ import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { countsEntry, type SeriesCounts } from '../../../captures/counts.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
-import { logEntry } from '../../../captures/log-entry.ts';
+import { logEntry, toNanos } from '../../../captures/log-entry.ts';
 import type { FetchRequest, Page, SourceConfig } from '../../source.ts';
 import type { ClickHouseClient } from './client.ts';
 import {
@@ -24,7 +24,7 @@ import {
   type Series,
 } from './reduce-choice.ts';
 import { type ChosenRow, MAX_NODES, StepQueries } from './reduce-queries.ts';
-import { toLog, toNanos } from './rows.ts';
+import { toLog } from './rows.ts';
 import type { LogTable } from './table.ts';
 
 const MIB = 2 ** 20;

@@ -9,7 +9,7 @@ import { sumBy } from '../../../../common/counting.ts';
 import { counted } from '../../../../common/plural.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
-import { formatNanos, logEntry, type StoredLog } from '../../../captures/log-entry.ts';
+import { formatNanos, logEntry, type StoredLog, toNanos } from '../../../captures/log-entry.ts';
 import type { FetchRequest, Page } from '../../source.ts';
 import { flatten } from '../flatten.ts';
 import { NamespaceClashes } from '../namespace-clashes.ts';
@@ -281,8 +281,4 @@ export function toLog(table: LogTable, row: Row): StoredLog {
 
 function hashOf(row: Row): string {
   return createHash('sha256').update(JSON.stringify(row)).digest('hex').slice(0, 16);
-}
-
-export function toNanos(timeMs: number): bigint {
-  return BigInt(Math.round(timeMs)) * 1_000_000n;
 }
