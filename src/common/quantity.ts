@@ -1,4 +1,6 @@
-import { codeAt, isDigit } from './chars.ts';
+import { codeAt, DOT, isDigit, MINUS } from './chars.ts';
+
+export const MIB = 2 ** 20;
 
 /** A number with its unit; durations in milliseconds, sizes in bytes. */
 export interface Quantity {
@@ -41,9 +43,6 @@ const UNITS = new Map<string, { factor: number; unit: Quantity['unit'] }>([
 export function findUnit(word: string): { factor: number; unit: Quantity['unit'] } | undefined {
   return UNITS.get(word) ?? UNITS.get(word.toLowerCase());
 }
-
-const DOT = 46;
-const MINUS = 45;
 
 /**
  * Reads `text[from, to)` as one number with an optional unit: `12`, `-3.5`, `80%`, `312.3ms`, `512MB`, `1m30.5s`.

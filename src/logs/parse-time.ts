@@ -1,6 +1,6 @@
 import { nearestName } from '../common/nearest-name.ts';
 import { UserError } from '../common/user-error.ts';
-import { DAY_MS } from './times/calendar.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from './times/calendar.ts';
 import { localClock, wallClockMs } from './times/zones.ts';
 
 const ISO =
@@ -123,8 +123,6 @@ export interface TimeOfDay {
   isUtc: boolean;
 }
 
-const MINUTE_MS = 60_000;
-const HOUR_MS = 3_600_000;
 const MAX_LENGTH = 80;
 
 const UNIT_NAMES: readonly (readonly [string, number])[] = [

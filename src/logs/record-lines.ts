@@ -1,4 +1,4 @@
-import { skipSpaces } from '../common/chars.ts';
+import { HASH, skipSpaces } from '../common/chars.ts';
 import { SecretPairs } from '../common/safety/secrets/secret-names.ts';
 import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
@@ -22,7 +22,6 @@ interface Line {
 
 /** The start or end of a Markdown code block. */
 export const FENCE = /^```[\w-]{0,20}\s*$/;
-const HASH = 35;
 
 /**
  * Prepares a file's lines for parsing. It removes the margin, finds the header of a table or a W3C log, joins the lines

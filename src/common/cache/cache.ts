@@ -1,6 +1,7 @@
+import { MIB } from '../quantity.ts';
 import { DiskCache } from './disk-cache.ts';
 import { MemoryCache } from './memory-cache.ts';
-import { cacheSettings, MIB } from './settings.ts';
+import { cacheSettings } from './settings.ts';
 
 /** Bytes by key. Any entry may be evicted at any time. Neither method throws. Never store log text in it. */
 export interface Cache {

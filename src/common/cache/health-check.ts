@@ -1,7 +1,8 @@
 import { counted } from '../plural.ts';
 import { errorMessage } from '../problems.ts';
+import { MIB } from '../quantity.ts';
 import { DiskCache } from './disk-cache.ts';
-import { cacheSettings, MIB } from './settings.ts';
+import { cacheSettings } from './settings.ts';
 
 /** One line of `dsdebug doctor`. Every tool works without the cache, so a problem is only a warning. */
 interface CacheCheck {

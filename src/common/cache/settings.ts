@@ -1,6 +1,6 @@
 import { resolve } from 'node:path';
+import { MIB } from '../quantity.ts';
 
-export const MIB = 2 ** 20;
 const DEFAULT_LIMIT_BYTES = 2048 * MIB;
 
 // The module throws while it loads if the user has no home folder.

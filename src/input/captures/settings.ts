@@ -1,5 +1,6 @@
 import { join } from 'node:path';
-import { cacheSettings, MIB } from '../../common/cache/settings.ts';
+import { cacheSettings } from '../../common/cache/settings.ts';
+import { MIB } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
 
 const HOUR_MS = 3_600_000;

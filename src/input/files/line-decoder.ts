@@ -1,9 +1,9 @@
 import { isAscii, isUtf8 } from 'node:buffer';
+import { CARRIAGE_RETURN } from '../../common/chars.ts';
 
 const DEFAULT_MAX_LINE_BYTES = 64 * 1024;
 /** One line of JSON may hold a batch of records, or the entire response of a log store. */
 const MAX_JSON_LINE_BYTES = 64 * 1024 * 1024;
-const CARRIAGE_RETURN = 13;
 /** A shorter run of NULs within a line may be a buffer that a program printed. */
 const HOLE = Buffer.alloc(256);
 /** A line is JSON if an object begins in its first bytes; a collector's prefix may precede it. */

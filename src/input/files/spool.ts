@@ -3,6 +3,7 @@ import { close, ftruncateSync, openSync, unlinkSync, writeSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { errorReason } from '../../common/problems.ts';
+import { MIB } from '../../common/quantity.ts';
 import { type Content, fileRange } from './content.ts';
 
 /** The spool cannot take more: a limit was reached or the disk is full. The message follows the input's name. */
@@ -10,7 +11,6 @@ export class SpoolError extends Error {}
 
 /** The environment variable that replaces the limits on unpacked size. */
 export const LIMIT_VARIABLE = 'DSDEBUG_MAX_UNPACKED_MB';
-export const MIB = 2 ** 20;
 const DEFAULT_LIMIT_BYTES = 4096 * MIB;
 
 const closer = new FinalizationRegistry<number>((fd) => close(fd, () => {}));

@@ -18,7 +18,8 @@ import { userCache } from '../../../src/common/cache/cache.ts';
 import { DiskCache } from '../../../src/common/cache/disk-cache.ts';
 import { checkCache } from '../../../src/common/cache/health-check.ts';
 import { MemoryCache } from '../../../src/common/cache/memory-cache.ts';
-import { cacheSettings, MIB } from '../../../src/common/cache/settings.ts';
+import { cacheSettings } from '../../../src/common/cache/settings.ts';
+import { MIB } from '../../../src/common/quantity.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 
 const BYTES = Buffer.from('some bytes');

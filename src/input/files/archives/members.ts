@@ -1,5 +1,6 @@
+import { MIB } from '../../../common/quantity.ts';
 import type { Content } from '../content.ts';
-import { configuredLimitBytes, LIMIT_VARIABLE, MIB, type Spool, SpoolError } from '../spool.ts';
+import { configuredLimitBytes, LIMIT_VARIABLE, type Spool, SpoolError } from '../spool.ts';
 
 /** A file that came out of an archive. */
 export interface Member {

@@ -9,6 +9,7 @@ import { z } from 'zod';
 import { groupBy } from '../../../../common/collections.ts';
 import { sumBy } from '../../../../common/counting.ts';
 import { counted } from '../../../../common/plural.ts';
+import { MIB } from '../../../../common/quantity.ts';
 import { UserError } from '../../../../common/user-error.ts';
 import { countsEntry, type SeriesCounts } from '../../../captures/counts.ts';
 import type { Entry, Missing } from '../../../captures/entry.ts';
@@ -27,7 +28,6 @@ import { type ChosenRow, MAX_NODES, StepQueries } from './reduce-queries.ts';
 import { toLog } from './rows.ts';
 import type { LogTable } from './table.ts';
 
-const MIB = 2 ** 20;
 const DEFAULT_MB = { reduce_above_mb: 256, reduce_step_mb: 512 };
 export const REDUCE_OPTIONS = Object.keys(DEFAULT_MB);
 
