@@ -43,8 +43,6 @@ const ENTRY_POINTS = [
   'app/service/worker.ts',
   'catalog/patterns/compile-catalog.ts',
 ];
-/** Used only by the catalog's tests, to explain why a phrase does not match. */
-const TEST_ONLY = ['catalog/signals/explain-miss.ts'];
 /** Restricted imports: the module, the files that may import it, and the reason. */
 const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   [
@@ -181,7 +179,7 @@ describe('imports', () => {
       reached.add(name);
       for (const specifier of file.imports) visit(resolveImport(file, specifier) ?? '');
     };
-    for (const entry of [...ENTRY_POINTS, ...TEST_ONLY, ...pageScripts]) visit(entry);
+    for (const entry of [...ENTRY_POINTS, ...pageScripts]) visit(entry);
     expect(files.map((file) => file.name).filter((name) => !reached.has(name))).toEqual([]);
   });
 });

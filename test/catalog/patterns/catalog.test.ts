@@ -1,9 +1,9 @@
 import { fileURLToPath } from 'node:url';
 import { describe, expect, it } from 'vitest';
 import { checkReferences, readCatalog } from '../../../src/catalog/patterns/read-catalog.ts';
-import { explainMiss } from '../../../src/catalog/signals/explain-miss.ts';
 import type { Rule } from '../../../src/catalog/signals/phrase-index.ts';
 import { SignalMatcher } from '../../../src/catalog/signals/signal-matcher.ts';
+import { explainMiss } from '../signals/explain-miss.ts';
 import { recordOf } from '../signals/signals-fixture.ts';
 
 const catalog = readCatalog(fileURLToPath(new URL('../../../patterns', import.meta.url)));

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import type { SignalEntry } from '../../../src/catalog/patterns/signal-schema.ts';
-import { explainMiss } from '../../../src/catalog/signals/explain-miss.ts';
+import { explainMiss } from './explain-miss.ts';
 import { recordOf } from './signals-fixture.ts';
 
 const entry: SignalEntry = {

@@ -1,8 +1,8 @@
-import { type Phrase, parsePhrase } from '../patterns/phrase.ts';
-import type { SignalEntry } from '../patterns/signal-schema.ts';
-import { CanonicalLine } from './canonical-line.ts';
-import { compilePhrase, PhraseFinder } from './phrase-finder.ts';
-import type { MatchedRecord } from './signal-matcher.ts';
+import { type Phrase, parsePhrase } from '../../../src/catalog/patterns/phrase.ts';
+import type { SignalEntry } from '../../../src/catalog/patterns/signal-schema.ts';
+import { CanonicalLine } from '../../../src/catalog/signals/canonical-line.ts';
+import { compilePhrase, PhraseFinder } from '../../../src/catalog/signals/phrase-finder.ts';
+import type { MatchedRecord } from '../../../src/catalog/signals/signal-matcher.ts';
 
 interface PartialMatch {
   phrase: string;
