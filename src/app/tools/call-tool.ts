@@ -15,7 +15,7 @@ const MAX_ERROR_BYTES = 1900;
 const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
 
 /** A sanitized answer: `data` becomes structuredContent, and `text` is its Markdown form. */
-export interface ToolAnswer<Data = object> {
+interface ToolAnswer<Data = object> {
   data: Data;
   text: string;
   /** The file that the call wrote. */
