@@ -1,10 +1,11 @@
 /** What the argument schemas of all tools share. */
+
 import { z } from 'zod';
 import { flag } from './flags.ts';
+import { MAX_ANSWER_BYTES } from './size/fit-to-size.ts';
 
-/** Default and maximum size of structuredContent, in bytes. */
+/** Default size of structuredContent, in bytes. */
 export const DEFAULT_MAX_BYTES = 16_000;
-const MAX_ANSWER_BYTES = 40_000;
 
 /** A larger size than the maximum is not an error: it is parsed as the maximum. */
 export const maxBytesParam = z

@@ -5,6 +5,7 @@ import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
 import { packageFile } from '../../common/package-files.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
+import { MAX_ANSWER_BYTES } from '../../common/size/fit-to-size.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { AnalysisStore } from '../../diagnosis/analysis-store.ts';
 import { findAnalysis } from '../../diagnosis/reuse/restore-analysis.ts';
@@ -162,7 +163,7 @@ const analyses: ResourceProvider = {
   async read(id, context) {
     const kept = await findAnalysis(id, context);
     if (kept === undefined) return undefined;
-    const { fitSize, MAX_ANSWER_BYTES } = await import('../../diagnosis/answer/size/fit-size.ts');
+    const { fitSize } = await import('../../diagnosis/answer/size/fit-size.ts');
     const { renderMarkdown } = await import('../../diagnosis/answer/render/markdown.ts');
     const { analysis, call } = kept;
     return renderMarkdown(sanitize(fitSize(analysis, { detail: 'full', maxBytes: MAX_ANSWER_BYTES, call })));

@@ -2,6 +2,8 @@ import { z } from 'zod';
 import { CATEGORIES, SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { withoutDefaults } from '../../common/arguments.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
+import { jsonBytes } from '../../common/safety/safe-output.ts';
+import { leadingRows } from '../../common/size/choose-rows.ts';
 import { UserError } from '../../common/user-error.ts';
 import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/arguments.ts';
 import type { Finding } from '../../diagnosis/types.ts';
@@ -259,13 +261,14 @@ async function recallForFindings(
   const causes = findings.filter(({ role }) => role === 'root-cause').slice(0, 3);
   if (causes.length === 0) return { rows: [], bytes: 0 };
   const { recallMemories } = await import('../../memory/search.ts');
-  const rows = await recallMemories({
+  const recalled = await recallMemories({
     patterns: [...new Set(causes.map(({ pattern }) => pattern))],
     phrasings: causes.map(({ title, summary }) => `${title}. ${summary}`),
   });
-  const bytes = (): number => (rows.length === 0 ? 0 : Buffer.byteLength(JSON.stringify({ memories: rows })));
-  while (bytes() > maxBytes * MEMORY_SHARE) rows.pop();
-  return { rows, bytes: bytes() };
+  // The last row has no comma.
+  const room = maxBytes * MEMORY_SHARE - jsonBytes({ memories: [] }) + 1;
+  const rows = leadingRows(recalled, room, (row) => row);
+  return { rows, bytes: rows.length === 0 ? 0 : jsonBytes({ memories: rows }) };
 }
 
 function renderRecalled(rows: readonly RecalledMemory[], style: MarkdownStyle): string[] {

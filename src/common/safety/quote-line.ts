@@ -2,8 +2,6 @@ import { truncateText } from '../shorten.ts';
 import { cleanText } from './clean-text.ts';
 import { sanitizeLine } from './safe-output.ts';
 
-export { truncateText };
-
 /** The maximum length of a quoted line. */
 export const MAX_QUOTE_CHARS = 300;
 

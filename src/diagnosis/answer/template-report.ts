@@ -1,4 +1,5 @@
 import { iso } from '../../common/iso.ts';
+import { median } from '../../common/statistics/quantile.ts';
 import type { TemplateProfile } from '../baseline/template-stats.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { hasConfidentCause, stripJsonHeader } from '../explain/findings.ts';
@@ -182,7 +183,7 @@ function findBursts(rates: readonly TimeBins[]): TemplateBurst[] {
     .slice(1)
     .map(([timeMs], i) => timeMs - (moments[i]?.[0] ?? timeMs))
     .sort((a, b) => b - a);
-  const usualMs = gaps.length > 2 ? (gaps[gaps.length >> 1] ?? 0) : 0;
+  const usualMs = gaps.length > 2 ? median(gaps) : 0;
   const splitMs = Math.max(BURST_GAP.minMs, usualMs * BURST_GAP.times, (gaps[MAX_BURSTS - 1] ?? 0) + 1);
   const spells: { startMs: number; endMs: number; count: number }[] = [];
   for (const [timeMs, count] of moments) {

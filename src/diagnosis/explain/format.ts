@@ -1,4 +1,5 @@
-import { quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import type { Onset } from '../detectors/detector.ts';

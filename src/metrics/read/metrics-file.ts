@@ -1,4 +1,5 @@
 import { counted } from '../../common/plural.ts';
+import { keepStart } from '../../common/shorten.ts';
 import type { LineReceiver } from '../../input/files/line-splitter.ts';
 import { LineSplitter } from '../../input/files/line-splitter.ts';
 import { type ReadBytesOptions, readText } from '../../input/files/read-bytes.ts';
@@ -107,7 +108,7 @@ export class MetricsFile {
 
 /** Input text for a message. */
 export function quote(text: string): string {
-  return `'${text.length > MAX_EXAMPLE_CHARS ? `${text.slice(0, MAX_EXAMPLE_CHARS)}…` : text}'`;
+  return `'${keepStart(text, MAX_EXAMPLE_CHARS)}'`;
 }
 
 const MAX_CACHE_ENTRIES = 100_000;

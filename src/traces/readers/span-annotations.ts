@@ -2,8 +2,9 @@
 
 import { asNumber, asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
 import { isSecretField } from '../../common/safety/mask-secrets.ts';
-import { quoteLine, truncateText } from '../../common/safety/quote-line.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { truncateText } from '../../common/shorten.ts';
 import type { Span } from '../span.ts';
 import { detectOtherUnit, nanosToMicros } from './span-fields.ts';
 

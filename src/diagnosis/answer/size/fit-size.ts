@@ -10,8 +10,6 @@ import type { Analysis, AnalysisAnswer, DigestEntry, DigestRows, Finding, Templa
 import { applyCaps } from './apply-caps.ts';
 import { CAP_STEPS, START_CAPS } from './size-caps.ts';
 
-export { MAX_ANSWER_BYTES };
-
 export interface FitOptions {
   detail: 'concise' | 'full';
   /** The maximum size of the answer as JSON. */
