@@ -33,7 +33,7 @@ const LAYERS = {
     ['facts', 'topology'],
   ],
   catalog: [['matching'], ['signals'], ['patterns']],
-  input: [['sources'], ['captures'], ['files']],
+  input: [['sources'], ['captures'], ['files', 'json']],
 };
 /** The entry points: the command line, the library, worker threads, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [

@@ -18,6 +18,7 @@ const DOCUMENTS = [
   'reference/checklists',
   'patterns',
   'sessions',
+  'eval',
   'eval/lab',
   'eval/recordings',
   ...foldersOf('sessions'),
@@ -81,6 +82,16 @@ describe.each(DOCUMENTS)('%s', (path) => {
     const named = text.match(/(?<=npm run )\w[\w:-]*\w/g) ?? [];
     expect(named.filter((name) => !(name in PACKAGE.scripts))).toEqual([]);
   });
+
+  // These speak of the user's code or of earlier commits.
+  it.skipIf(['docs/memory.md', 'reference/memory.md', 'eval/recordings/README.md'].includes(path))(
+    'names only paths of the repository that exist',
+    () => {
+      const named = text.match(/(?<![\w/.-])(?:src|test|eval|packaging)\/[\w./-]*[\w/]/g) ?? [];
+      const concrete = named.map((name) => name.replace(/[A-Z]{4,}.*/, ''));
+      expect(concrete.filter((name) => !existsSync(join(ROOT, name)))).toEqual([]);
+    },
+  );
 
   it('shows only calls that the tools take', () => {
     const known = TOOLS.map((tool) => tool.name);
