@@ -1,4 +1,5 @@
 import { randomBytes } from 'node:crypto';
+import { findPattern } from '../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { truncateText } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
@@ -204,7 +205,7 @@ export function readLink({ rel, to }: NonNullable<MemoryFields['links']>[number]
   if (/^mem-[0-9a-f]{12}$/.test(target)) return as('memory', target, 'related');
   if (/^an-[0-9a-f]{4,32}$/.test(target)) return as('analysis', target, 'analysis');
   const slug = target.split('/').at(-1) ?? '';
-  if (loadCatalog().patterns.has(slug) && !/\.\w+$/.test(target)) return as('pattern', slug, 'pattern');
+  if (findPattern(loadCatalog(), slug) && !/\.\w+$/.test(target)) return as('pattern', slug, 'pattern');
   if (/[\\/]|\.\w{1,8}$/.test(target)) return as('module', modulePath(target), 'module');
   throw new UserError(
     `"links": "${target.slice(0, 60)}" is not a valid link target; expected the slug of a failure pattern (such as split-brain), a memory id (mem-...), an analysis id (an-...), the path of a module, or a URL`,

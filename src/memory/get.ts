@@ -1,3 +1,4 @@
+import { findPattern } from '../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../catalog/patterns/load-catalog.ts';
 import { isObject } from '../common/json.ts';
 import { UserError } from '../common/user-error.ts';
@@ -65,7 +66,7 @@ function loadDetails(store: Store, id: string): MemoryDetails {
 
 function linkTitle({ kind, target }: Link, titles: ReadonlyMap<string, string>): string | undefined {
   if (kind === 'memory') return titles.get(target);
-  return kind === 'pattern' ? loadCatalog().patterns.get(target)?.title : undefined;
+  return kind === 'pattern' ? findPattern(loadCatalog(), target)?.title : undefined;
 }
 
 /** A known issue of a module, with the memory that states it. */

@@ -1,5 +1,6 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
+import { findPattern } from '../../catalog/patterns/catalog.ts';
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { renderPattern } from '../../catalog/patterns/render-pattern.ts';
 import { packageFile } from '../../common/package-files.ts';
@@ -55,7 +56,7 @@ const patterns: ResourceProvider = {
       description: summary,
     })),
   read: (slug) => {
-    const entry = loadCatalog().patterns.get(slug);
+    const entry = findPattern(loadCatalog(), slug);
     return entry && renderPattern(entry);
   },
 };

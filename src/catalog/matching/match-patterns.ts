@@ -1,6 +1,7 @@
 import type { Omission } from '../../common/omission.ts';
 import { plural } from '../../common/plural.ts';
 import { quoteEvidence } from '../../common/safety/quote-line.ts';
+import { findPattern } from '../patterns/catalog.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import { fitMatches, type MatchAnswer, type PatternMatch } from './answer.ts';
 import type { MatchArguments } from './arguments.ts';
@@ -29,11 +30,11 @@ const HINT =
 /** Ranks the catalog's failure patterns by the evidence in symptoms, a log excerpt and findings. */
 export function matchPatterns(matcher: Matcher, request: MatchRequest): MatchAnswer {
   const { scored, passages, records } = scoreRequest(matcher, request);
-  const { patterns } = matcher.catalog;
   const { category } = request;
   const ranked = scored.filter(
     ({ pattern, score }) =>
-      score >= MIN_LISTED_SCORE && (category === undefined || patterns.get(pattern)?.category === category),
+      score >= MIN_LISTED_SCORE &&
+      (category === undefined || findPattern(matcher.catalog, pattern)?.category === category),
   );
   const verdict = chooseVerdict(ranked);
   const shown = ranked.slice(0, verdict === 'none' ? Math.min(MAX_UNMATCHED, request.limit) : request.limit);
@@ -99,7 +100,7 @@ function explain(
   shown: readonly ScoredPattern[],
   passages: readonly Passage[],
 ): PatternMatch {
-  const entry = matcher.catalog.patterns.get(pattern);
+  const entry = findPattern(matcher.catalog, pattern);
   if (entry === undefined) throw new Error(`no pattern ${pattern} in the catalog`);
   const others = new Set(shown.map((each) => each.pattern));
   return {

@@ -1,3 +1,4 @@
+import { findPattern } from '../patterns/catalog.ts';
 import type { Evidence } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
 import type { Passage } from './read-text.ts';
@@ -35,7 +36,7 @@ export function symptomEvidence(matcher: Matcher, text: string, passages: readon
     weight:
       each.weight *
       (1 + EXPLAINED_GAIN * (explained.get(each.pattern) ?? 0)) *
-      (matcher.catalog.patterns.has(each.pattern) ? 1 : ordinaryShare),
+      (findPattern(matcher.catalog, each.pattern) ? 1 : ordinaryShare),
   }));
 }
 

@@ -1,6 +1,6 @@
 import type { Calibration } from './calibration-schema.ts';
 import type { CoordinationEntry } from './coordination-schema.ts';
-import type { Signal } from './names.ts';
+import type { PatternId, Signal } from './names.ts';
 import type { PatternEntry } from './pattern-schema.ts';
 import { type PhraseSummary, summarizePhrases } from './phrase-summary.ts';
 import type { ProductsEntry } from './product-schema.ts';
@@ -14,7 +14,7 @@ export interface Catalog {
   phraseSummary?: PhraseSummary;
   /** Keyword heuristics for records that match no phrase. */
   hints: readonly HintEntry[];
-  patterns: ReadonlyMap<string, PatternEntry>;
+  patterns: ReadonlyMap<PatternId, PatternEntry>;
   words: WordsEntry;
   products: ProductsEntry;
   coordination: CoordinationEntry;
@@ -22,6 +22,12 @@ export interface Catalog {
   ordinary: readonly OrdinaryEntry[];
   /** Maps a finding's features to its confidence. Without it, the score is used. */
   calibration?: Calibration | undefined;
+}
+
+/** Looks up a slug that comes from outside the code, and so may name no pattern. */
+export function findPattern({ patterns }: Catalog, slug: string): PatternEntry | undefined {
+  const bySlug: ReadonlyMap<string, PatternEntry> = patterns;
+  return bySlug.get(slug);
 }
 
 /** The catalog as one JSON file. It is validated at build time, not at startup. */

@@ -6,7 +6,7 @@ import { calibrationFile } from './calibration-schema.ts';
 import type { Catalog } from './catalog.ts';
 import { CATEGORIES } from './categories.ts';
 import { coordinationFile } from './coordination-schema.ts';
-import type { Signal } from './names.ts';
+import type { PatternId, Signal } from './names.ts';
 import { type FindingSpec, type PatternEntry, patternFile, symptomsFile } from './pattern-schema.ts';
 import { productsFile } from './product-schema.ts';
 import { readYaml } from './read-yaml.ts';
@@ -85,8 +85,8 @@ function readSignals(folder: string, problems: string[]): Map<Signal, SignalEntr
   return signals;
 }
 
-function readPatterns(folder: string, problems: string[]): Map<string, PatternEntry> {
-  const patterns = new Map<string, PatternEntry>();
+function readPatterns(folder: string, problems: string[]): Map<PatternId, PatternEntry> {
+  const patterns = new Map<PatternId, PatternEntry>();
   for (const category of CATEGORIES) {
     const files = yamlFiles(join(folder, category));
     for (const file of files) {
