@@ -9,7 +9,7 @@ import { temporaryFolder } from '../input/files/temporary-folder.ts';
 describe.skipIf(spawnSync('prlimit', ['--version']).status !== 0)('a report on a full disk', () => {
   it('is an error that leaves the earlier report intact', () => {
     const folder = temporaryFolder();
-    const logs = fileURLToPath(new URL('../../../sessions/etcd-leader-cut-off/logs', import.meta.url));
+    const logs = fileURLToPath(new URL('../../sessions/etcd-leader-cut-off/logs', import.meta.url));
     const args = [CLI, 'analyze', logs, '--report', 'report.md'];
     expect(spawnSync(process.execPath, args, { cwd: folder }).status).toBe(0);
     const before = readFileSync(join(folder, 'report.md'), 'utf8');
