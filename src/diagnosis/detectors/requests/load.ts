@@ -1,5 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
+import { keepStart } from '../../../common/shorten.ts';
 import { gaugeKind, isProgressName, isWaitName } from '../../../logs/fields/names.ts';
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
@@ -252,7 +253,7 @@ function hotKeys(timeline: ClusterTimeline): Candidate[] {
     const slow = distinct(slowdowns.map((fact) => fact.node));
     const shard = timeline.nodes.find(({ name }) => name.toLowerCase() === value.toLowerCase());
     const overloaded = preferred(deepestOf(timeline.dependencies, reporters), [(one) => slow.includes(one)]);
-    const key = value.length > MAX_KEY_LENGTH ? `${value.slice(0, MAX_KEY_LENGTH)}…` : value;
+    const key = keepStart(value, MAX_KEY_LENGTH);
     return {
       pattern: 'hot-spot',
       message: { id: 'key', data: { reporter: node, field, key, share, usualShare, count, slow } },
