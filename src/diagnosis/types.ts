@@ -11,58 +11,63 @@ export { SEVERITIES };
 /** A line that supports a claim. `text` is a verbatim part of that line (secrets masked, control characters made visible). */
 export interface Evidence {
   /** Relative to the root of the analysis. */
-  file: string;
-  line: number;
+  readonly file: string;
+  readonly line: number;
   /** ISO 8601 UTC, milliseconds; absent where the line carries no time. */
-  time?: string;
-  node: string;
-  text: string;
+  readonly time?: string;
+  readonly node: string;
+  readonly text: string;
   /** The first line of its record, if it is a continuation line. */
-  record?: string;
+  readonly record?: string;
   /** Why the line is quoted, if its text does not show that: `last line before the gap`. */
-  note?: string;
+  readonly note?: string;
   /** The part of `text` to keep when it is shortened. Internal: removed from answers. */
-  words?: string;
+  readonly words?: string;
 }
 
 /** A suggested follow-up call. */
 export interface NextStep {
-  tool: string;
-  arguments: Record<string, unknown>;
-  why: string;
+  readonly tool: string;
+  readonly arguments: Readonly<Record<string, unknown>>;
+  readonly why: string;
 }
 
 /** A fault, with the lines that support it. */
 export interface Finding {
-  id: string;
-  pattern: string;
-  category: Category;
-  severity: Severity;
+  readonly id: string;
+  readonly pattern: string;
+  readonly category: Category;
+  readonly severity: Severity;
   /** From 0 to 1, calibrated: four in five findings at 0.8 are right. */
-  confidence: number;
-  title: string;
-  summary: string;
-  role: 'root-cause' | 'consequence' | 'background';
-  caused_by?: string[];
+  readonly confidence: number;
+  readonly title: string;
+  readonly summary: string;
+  readonly role: 'root-cause' | 'consequence' | 'background';
+  readonly caused_by?: readonly string[];
   /** Where the fault is. */
-  culprits: string[];
+  readonly culprits: readonly string[];
   /** All nodes that are affected. */
-  nodes: string[];
-  start?: string;
+  readonly nodes: readonly string[];
+  readonly start?: string;
   /** Null if it is ongoing at the end of the logs. */
-  end?: string | null;
+  readonly end?: string | null;
   /** `end` is the last symptom, and no recovery was logged. Never set on minor findings. */
-  end_unconfirmed?: true;
+  readonly end_unconfirmed?: true;
   /** Each occurrence of a recurring fault. `start`, `end` and the evidence describe the first. */
-  occurrences?: { start: string; end: string | null }[];
-  evidence: Evidence[];
-  evidence_count: number;
+  readonly occurrences?: readonly { readonly start: string; readonly end: string | null }[];
+  readonly evidence: readonly Evidence[];
+  readonly evidence_count: number;
   /** What to do, in order. Set for root causes and severe findings. */
-  recommendations?: string[];
+  readonly recommendations?: readonly string[];
   /** For root causes: how to confirm the fix, then which side effects to watch for. */
-  verify?: string[];
-  next_steps?: NextStep[];
+  readonly verify?: readonly string[];
+  readonly next_steps?: readonly NextStep[];
 }
+
+/** The shortened copy of a finding that an answer has. It belongs to the caller, who may edit it. */
+export type ShownFinding = { -readonly [Key in keyof Finding]: Editable<Finding[Key]> };
+
+type Editable<Value> = Value extends readonly (infer Item)[] ? Item[] : Value;
 
 /** A next-best explanation, and what evidence would decide. */
 interface RuledOut {
@@ -247,7 +252,7 @@ export interface Analysis {
     formats: { format: string; files: number; lines: number }[];
     nodes: NodeSummary[];
   };
-  findings: Finding[];
+  readonly findings: readonly Finding[];
   digest?: DigestRows;
   /** New errors that no known pattern explains, the most important first; the verdict names them. */
   unexplained?: DigestEntry[];
@@ -290,8 +295,12 @@ export interface AnalyzeRequest
 
 /** The answer of `analyze_logs`, within its size limit and with the verdict first. */
 export interface AnalysisAnswer
-  extends Omit<Analysis, 'digest' | 'unexplained' | 'outside' | 'unread' | 'reduction' | 'onlySnapshots'> {
+  extends Omit<
+    Analysis,
+    'findings' | 'digest' | 'unexplained' | 'outside' | 'unread' | 'reduction' | 'onlySnapshots'
+  > {
   verdict: string;
+  findings: ShownFinding[];
   /** What differs from normal, in time order, whatever the findings say. */
   changes?: ChangeRow[];
   /** One line of every other template, if all of them fit: `file:line time (count) text`. */

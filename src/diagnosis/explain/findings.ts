@@ -67,8 +67,8 @@ function toFinding(conclusion: Conclusion, context: FindingContext, suggested: S
       }),
     evidence,
     evidence_count: Math.max(text.support, evidence.length),
-    ...(needsAdvice && { recommendations: [...text.advice] }),
-    ...(role === 'root-cause' && { verify: [...text.verify] }),
+    ...(needsAdvice && { recommendations: text.advice }),
+    ...(role === 'root-cause' && { verify: text.verify }),
     ...(steps.length > 0 && { next_steps: steps }),
   };
 }

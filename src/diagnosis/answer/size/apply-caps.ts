@@ -11,6 +11,7 @@ import type {
   Evidence,
   Finding,
   NodeSummary,
+  ShownFinding,
   TemplateRow,
   TimelineEntry,
 } from '../../types.ts';
@@ -118,7 +119,7 @@ function capFinding(
   kept: ReadonlySet<string>,
   caps: SizeCaps,
   omitted: OmissionList,
-): Finding {
+): ShownFinding {
   const limit = evidenceLimit(finding, caps);
   // Keep the best lines, which come first. Show them in time order unless the clocks are wrong.
   const evidence = finding.evidence
@@ -128,8 +129,11 @@ function capFinding(
     'evidence lines',
     Math.max(finding.evidence.length, finding.evidence_count) - evidence.length,
   );
-  const capped: Finding = {
-    ...finding,
+  // The optional lists keep their place among the keys, and are replaced below.
+  const required: Omit<Finding, 'occurrences' | 'caused_by' | 'recommendations' | 'verify' | 'next_steps'> =
+    finding;
+  const capped: ShownFinding = {
+    ...required,
     title: quoteLine(finding.title, 200),
     summary: quoteLine(finding.summary, caps.prose),
     culprits: capCulprits(finding.culprits, caps, omitted),

@@ -6,7 +6,15 @@ import { leadingRows } from '../../../common/size/choose-rows.ts';
 import { fitToSize, MAX_ANSWER_BYTES } from '../../../common/size/fit-to-size.ts';
 import { shorten } from '../../changes/record-text.ts';
 import { placeOf } from '../../evidence/evidence.ts';
-import type { Analysis, AnalysisAnswer, DigestEntry, DigestRows, Finding, TemplateRow } from '../../types.ts';
+import type {
+  Analysis,
+  AnalysisAnswer,
+  DigestEntry,
+  DigestRows,
+  Finding,
+  ShownFinding,
+  TemplateRow,
+} from '../../types.ts';
 import { applyCaps } from './apply-caps.ts';
 import { CAP_STEPS, START_CAPS } from './size-caps.ts';
 
@@ -61,7 +69,7 @@ export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer
   });
 }
 
-function shortenNames(finding: Finding): Finding {
+function shortenNames(finding: ShownFinding): ShownFinding {
   const truncate = (name: string): string => truncateText(name, 60);
   return {
     ...finding,
