@@ -49,8 +49,6 @@ const current: { text: Loaded; start: number; members: Members | undefined } = {
 export class IndexedText implements RecordSource {
   /** Why some text could not be read, worded to follow the file's name. Its records are then empty. */
   problem: string | undefined;
-  /** The number of rows that were parsed. */
-  parsedRows = 0;
   readonly #index: FileIndex;
   readonly #parser: BlockParser;
   #events: LogEvent[] = [];
@@ -74,12 +72,6 @@ export class IndexedText implements RecordSource {
     this.#block = block;
     this.#singleReads = 0;
     if (loaded.owner === this) loaded = NOTHING;
-  }
-
-  /** All bytes of a block, valid until another block is read. Fewer if they cannot be read. */
-  bytesOf(block: Block): Buffer {
-    this.enter(block);
-    return this.#load(block.offset, block.offset + block.bytes).bytes;
   }
 
   /** The block that contains a row. It is the same object for all its rows. */
@@ -106,7 +98,6 @@ export class IndexedText implements RecordSource {
   /** The records in a row. */
   parseAll(start: number, end: number, line: number): LogEvent[] {
     const { bytes, offset, encoding, hasNul } = this.#load(start, end);
-    this.parsedRows++;
     this.#events = [];
     this.#parser.decoder.hasNul = hasNul;
     this.#parser.parse(bytes, start - offset, Math.min(end - offset, bytes.length), line, encoding);

@@ -38,8 +38,8 @@ export interface ReadRecordsOptions {
   pace?: (() => Promise<void>) | undefined;
   /** Blocks without a time in one of these may be skipped. Other records are still delivered. */
   windows?: readonly Window[] | undefined;
-  /** Whether to deliver the records of a block. `text.bytesOf(block)` gives its bytes. */
-  wantsBlock?: ((block: Block, text: IndexedText) => boolean) | undefined;
+  /** Whether to deliver the records of a block. */
+  wantsBlock?: ((block: Block) => boolean) | undefined;
 }
 
 /**
@@ -70,7 +70,7 @@ export async function readRecords(
   const { text } = reader;
   const isInWindows = blockFilter(index, options.windows, file.clockAheadMs ?? 0);
   for (const [at, block] of index.blocks.entries()) {
-    const isWanted = isInWindows(at) && options.wantsBlock?.(block, text) !== false;
+    const isWanted = isInWindows(at) && options.wantsBlock?.(block) !== false;
     if (isWanted && !reader.read(block)) break;
     onShare?.(block.bytes / index.text.bytes);
     if (!isWanted && options.wantsBlock === undefined) continue;

@@ -24,14 +24,13 @@ const zeroKeys = new WeakMap<KeptTokens, Map<string, boolean>>();
 /**
  * Hashes a record to its shape. It covers the first line (for JSON, the message and the members that describe the
  * event) and the continuation lines. Records of one shape have the same template and signals.
- * @param shapeOfLine the shape of the first line, if already computed.
  */
-export function shapeOfRecord(event: LogEvent, kept: KeptTokens, shapeOfLine?: number): number {
+export function shapeOfRecord(event: LogEvent, kept: KeptTokens): number {
   const { raw, rest } = event.own ?? event;
   let shape =
     event.fields !== undefined && raw.charCodeAt(0) === 123
       ? shapeOfMembers(event, event.fields, kept)
-      : ((event.own === undefined ? shapeOfLine : undefined) ?? shapeOf(raw, kept));
+      : shapeOf(raw, kept);
   if (rest !== undefined) {
     for (let i = 0; i < rest.length; i++) {
       const line = rest[i] ?? '';

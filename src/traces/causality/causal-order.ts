@@ -25,7 +25,6 @@ export interface CausalOrder {
   /** The event indexes of each host, sorted by its own counter. */
   byHost: Map<string, number[]>;
   messages: Message[];
-  happensBefore: number;
   concurrent: number;
   longestChain: number;
   violations: Violation[];
@@ -53,7 +52,6 @@ export function causalOrder({ events }: Execution): CausalOrder {
     hosts: [...byHost.keys()],
     byHost,
     messages,
-    happensBefore,
     concurrent: Math.max(0, pairs - happensBefore),
     longestChain: longestChain(events, byHost, messages),
     violations: limitViolations(violations),
