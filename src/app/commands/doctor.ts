@@ -3,8 +3,10 @@ import { basename, delimiter, isAbsolute, join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
 import { checkCache } from '../../common/cache/health-check.ts';
+import { sum } from '../../common/counting.ts';
 import { builtFile } from '../../common/package-files.ts';
 import { counted } from '../../common/plural.ts';
+import { errorMessage } from '../../common/problems.ts';
 import {
   type AllowedFolders,
   allowedFolders,
@@ -86,7 +88,7 @@ function catalogCheck(): Check {
   } catch (error) {
     return {
       ok: false,
-      text: `catalog: ${error instanceof Error ? error.message : String(error)}; reinstall, or run npm run build`,
+      text: `catalog: ${errorMessage(error)}; reinstall, or run npm run build`,
     };
   }
 }
@@ -115,14 +117,14 @@ async function sourceChecks(definitions: readonly string[]): Promise<Check[]> {
     if (sources.length === 0) return [];
     const folder = prepareCaptures();
     const sizes = listCaptures(folder).map(({ manifest }) => sizeOf(manifest));
-    const megabytes = Math.round(sizes.reduce((sum, bytes) => sum + bytes, 0) / 1e6);
+    const megabytes = Math.round(sum(sizes) / 1e6);
     const checks = await Promise.all(sources.map((source) => checkSource(source, process.env)));
     return [
       { ok: true, text: `captures: ${folder} (${counted(sizes.length, 'capture')}, ${megabytes} MB)` },
       ...checks.map(({ ok, text }) => ({ ok, text: sanitizeLine(text) })),
     ];
   } catch (error) {
-    return [{ ok: false, text: `sources: ${error instanceof Error ? error.message : String(error)}` }];
+    return [{ ok: false, text: `sources: ${errorMessage(error)}` }];
   }
 }
 

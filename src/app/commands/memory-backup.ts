@@ -14,6 +14,7 @@ import {
 import { basename, dirname, join, resolve } from 'node:path';
 import { StringDecoder } from 'node:string_decoder';
 import { counted } from '../../common/plural.ts';
+import { errorMessage } from '../../common/problems.ts';
 import { replaceFile, writeAll } from '../../common/safety/output-file.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -164,7 +165,7 @@ export async function* textLines(path: string): AsyncGenerator<string> {
       }
     }
   } catch (error) {
-    throw new UserError(`cannot read ${path}: ${error instanceof Error ? error.message : String(error)}`);
+    throw new UserError(`cannot read ${path}: ${errorMessage(error)}`);
   }
   if (line !== '') yield stripBom(line);
 }

@@ -1,4 +1,5 @@
 import type { MessagePort } from 'node:worker_threads';
+import { errorMessage } from '../../common/problems.ts';
 import { watchTemporaryFiles } from '../../common/safety/output-file.ts';
 import { UserError } from '../../common/user-error.ts';
 import { type FromWorker, processClockMs, type RunMessage, type ToWorker } from './messages.ts';
@@ -24,7 +25,7 @@ export function answerCalls(port: MessagePort, service: Service): void {
       control.signal?.throwIfAborted();
       send({ type: 'result', id, output: await service.run(request.name, request.input, control) });
     } catch (error) {
-      const message = error instanceof Error ? error.message : String(error);
+      const message = errorMessage(error);
       send({ type: 'error', id, message, isUserError: error instanceof UserError });
     } finally {
       running.delete(id);

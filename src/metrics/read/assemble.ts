@@ -1,5 +1,7 @@
 import { groupBy } from '../../common/collections.ts';
+import { increment, sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import type { Series } from '../series.ts';
 import { summarizeHistograms } from './histograms.ts';
 import type { Draft } from './identity.ts';
@@ -51,9 +53,7 @@ function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {
       : { header, file: same[0]?.file ?? '' },
   );
   for (const [file, columns] of groupBy(empty, ({ file }) => file)) {
-    const names = columns.slice(0, NAMES_SHOWN).map(({ header }) => quote(header));
-    const more = columns.length > NAMES_SHOWN ? ` and ${columns.length - NAMES_SHOWN} more` : '';
-    warn(`no values under ${names.join(', ')}${more}`, file);
+    warn(`no values under ${listAndCount(columns, NAMES_SHOWN, ({ header }) => quote(header))}`, file);
   }
 }
 
@@ -62,7 +62,7 @@ function withDistinctTimes(parts: readonly Part[], warn: Warn): Part[] {
   const conflicts = new Map<string, number>();
   for (const { column, file, identity } of parts) {
     const count = countConflicts(column);
-    if (count > 0) conflicts.set(file, (conflicts.get(file) ?? 0) + count);
+    if (count > 0) increment(conflicts, file, count);
     if (identity.header !== undefined && count > column.times.length * COARSE_SHARE) coarse.add(file);
   }
   for (const [file, count] of conflicts) {
@@ -124,7 +124,7 @@ function join(first: Part, parts: readonly Part[], fileNode: string | undefined)
   });
   const column = dropRepeats(joinColumns(columns));
   const points = column.thinned
-    ? parts.reduce((sum, part) => sum + part.points.present, 0)
+    ? sumBy(parts, (part) => part.points.present)
     : column.values.reduce((present, value) => present + Number(!Number.isNaN(value)), 0);
   return {
     ...identity,

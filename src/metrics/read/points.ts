@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import type { Thinned } from '../series.ts';
 
 const INITIAL_CAPACITY = 4;
@@ -163,7 +164,7 @@ export function joinColumns(parts: readonly Column[]): Column {
   const [first] = parts;
   if (first !== undefined && parts.length === 1) return first;
   const concat = (arrayOf: (part: Column) => Float64Array): Float64Array => {
-    const all = new Float64Array(parts.reduce((sum, { times }) => sum + times.length, 0));
+    const all = new Float64Array(sumBy(parts, ({ times }) => times.length));
     let at = 0;
     for (const part of parts) {
       all.set(arrayOf(part), at);

@@ -1,3 +1,4 @@
+import { BACKSLASH, CLOSE_BRACE, HASH, OPEN_BRACE, QUOTE, SPACE, skipSpaces } from '../../common/chars.ts';
 import { fileTail } from '../../logs/formats/probe/file-ends.ts';
 import { epochToMs } from '../../logs/times/epoch.ts';
 import { TimestampParser } from '../../logs/times/timestamp-parser.ts';
@@ -10,13 +11,6 @@ import { type Origin, timeInName } from './origins.ts';
 import type { Track } from './series-store.ts';
 import { parseUnit, unitOfName } from './units.ts';
 
-const TAB = 9;
-const SPACE = 32;
-const QUOTE = 34;
-const HASH = 35;
-const BACKSLASH = 92;
-const OPEN_BRACE = 123;
-const CLOSE_BRACE = 125;
 const METADATA = /^#\s*(TYPE|UNIT|HELP)\s+("[^"]*"|\S+)\s*(\S*)/;
 const METRIC_NAME = /^[a-zA-Z_:][\w:.]*$/;
 const SUFFIX = /_(?:total|bucket|sum|count|created)$/;
@@ -130,11 +124,11 @@ class ExpositionReader {
     const guess = this.#last?.next;
     const isGuessed = guess !== undefined && startsWithName(text, guess.text);
     const nameEnd = isGuessed ? guess.text.length : endOfName(text);
-    const valueStart = skipBlanks(text, nameEnd);
+    const valueStart = skipSpaces(text, nameEnd);
     const valueEnd = endOfWord(text, valueStart);
     const value = plainNumber(text, valueStart, valueEnd);
     if (Number.isNaN(value) && !SPECIAL_VALUE.test(text.slice(valueStart, valueEnd))) return false;
-    const stampStart = skipBlanks(text, valueEnd);
+    const stampStart = skipSpaces(text, valueEnd);
     // An exemplar follows a hash.
     const hasStamp = stampStart < text.length && text.charCodeAt(stampStart) !== HASH;
     const stamp = hasStamp ? plainNumber(text, stampStart, endOfWord(text, stampStart)) : 0;
@@ -224,7 +218,7 @@ function startsWithName(text: string, name: string): boolean {
 function endOfName(text: string): number {
   let at = 0;
   for (let code = text.charCodeAt(0); code > SPACE && code !== OPEN_BRACE; ) code = text.charCodeAt(++at);
-  const brace = skipBlanks(text, at);
+  const brace = skipSpaces(text, at);
   if (text.charCodeAt(brace) !== OPEN_BRACE) return at;
   let isQuoted = false;
   for (at = brace + 1; at < text.length; at++) {
@@ -234,12 +228,6 @@ function endOfName(text: string): number {
     else if (code === CLOSE_BRACE && !isQuoted) return at + 1;
   }
   return text.length;
-}
-
-function skipBlanks(text: string, from: number): number {
-  let at = from;
-  while (at < text.length && (text.charCodeAt(at) === SPACE || text.charCodeAt(at) === TAB)) at++;
-  return at;
 }
 
 function endOfWord(text: string, from: number): number {

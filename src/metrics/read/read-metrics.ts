@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import { GroupedWarnings } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -56,7 +57,7 @@ export async function readMetrics(
   localClock(timezone);
   const found = await findFiles(paths, { ...context, purpose: 'metrics' });
   const problems = new GroupedWarnings();
-  const totalBytes = found.files.reduce((sum, { bytes }) => sum + bytes, 0);
+  const totalBytes = sumBy(found.files, ({ bytes }) => bytes);
   let doneBytes = 0;
   const store = new SeriesStore(new Selection(select, keep), limits);
   const run: Run = {

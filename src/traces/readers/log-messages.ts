@@ -1,3 +1,4 @@
+import { append } from '../../common/collections.ts';
 import { asString } from '../../common/json.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import { resolveService } from './log-records.ts';
@@ -55,9 +56,7 @@ export class LogMessages {
       return;
     }
     message.sender ??= found.peer;
-    const times = message.received.get(service);
-    if (times === undefined) message.received.set(service, [timeMs]);
-    else times.push(timeMs);
+    append(message.received, service, timeMs);
   }
 
   #getMessage(id: string): Message | undefined {

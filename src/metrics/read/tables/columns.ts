@@ -1,3 +1,4 @@
+import { sumBy } from '../../../common/counting.ts';
 import { listFirst } from '../../../common/shorten.ts';
 import { UserError } from '../../../common/user-error.ts';
 import { isOwnerKey, normalKey } from '../labels.ts';
@@ -139,7 +140,7 @@ function profileColumns(
     const lean = numbers > texts ? marks[','] - marks['.'] : 0;
     return { index, name, key: normalKey(name), cells, numbers, texts, ambiguous, lean };
   });
-  const tableLean = counted.reduce((sum, { lean }) => sum + lean, 0);
+  const tableLean = sumBy(counted, ({ lean }) => lean);
   return counted.map(({ lean, ambiguous, ...profile }) => {
     const evidence = lean || tableLean;
     if (evidence !== 0) return { ...profile, decimal: evidence > 0 ? ',' : '.', ambiguous: undefined };

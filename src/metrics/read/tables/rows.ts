@@ -1,11 +1,10 @@
 import Papa from 'papaparse';
+import { QUOTE, SPACE } from '../../../common/chars.ts';
 
 /** Lines are parsed in batches of about this size. Small batches die young, which keeps the heap small. */
 const BATCH_CHARS = 32 * 1024;
 /** A quote that stays open for this long is a stray one. */
 const MAX_BATCH_CHARS = 1024 * 1024;
-const SPACE = 32;
-const QUOTE = 34;
 
 export interface Row {
   /** The line on which it starts, from 1. */
