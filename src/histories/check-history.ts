@@ -1,4 +1,5 @@
 import { counted } from '../common/plural.ts';
+import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
 import { ANOMALY_PATTERNS, type AnomalyRow, type HistoryAnswer, type OperationRow } from './answer.ts';
 import { type HistoryArguments, MODELS, type ModelName } from './arguments.ts';
@@ -6,7 +7,7 @@ import { type Anomaly, Budget, type CheckResult } from './check.ts';
 import { checkBank, checkCounter, checkLongFork, checkSet } from './invariants.ts';
 import { checkLinearizability } from './linearizability/checker.ts';
 import { describeOperation, isFunction, type Operation, partition } from './operation.ts';
-import { type HistoryContext, loadHistory, pairEvents } from './read/load.ts';
+import { loadHistory, pairEvents } from './read/load.ts';
 import { drawTimeline } from './render.ts';
 import { checkTransactions } from './transactions/checker.ts';
 import { formatValue, isList, isMap, type Value } from './value.ts';
@@ -15,10 +16,7 @@ import { formatValue, isList, isMap, type Value } from './value.ts';
  * Checks whether a correct system could have produced a history of operations.
  * @throws UserError if the history or the request is invalid
  */
-export async function checkHistory(
-  request: HistoryArguments,
-  context: HistoryContext,
-): Promise<HistoryAnswer> {
+export async function checkHistory(request: HistoryArguments, context: RunContext): Promise<HistoryAnswer> {
   const startMs = performance.now();
   const endMs = Math.min(startMs + request.timeout_ms, context.deadlineMs ?? Infinity);
   const budget = new Budget(endMs, request.max_memory_mb * 2 ** 20, context.signal);

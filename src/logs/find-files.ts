@@ -1,11 +1,11 @@
-import { dirname, join, relative, sep } from 'node:path';
+import { join, relative, sep } from 'node:path';
 import { counted } from '../common/plural.ts';
 import { GroupedWarnings } from '../common/problems.ts';
 import { listFirst } from '../common/shorten.ts';
 import { UserError } from '../common/user-error.ts';
 import { findCaptureFolders, isCaptureMetadata } from '../input/files/capture-layout.ts';
 import type { Capture } from '../input/files/capture-manifest.ts';
-import { type Collected, collectPaths } from '../input/files/collect-paths.ts';
+import { type Collected, collectPaths, commonFolder } from '../input/files/collect-paths.ts';
 import { InputOpener, streamName, type TextFile } from '../input/files/open-inputs.ts';
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
 import type { LogFile } from './event.ts';
@@ -218,16 +218,6 @@ function streamedName(path: string, streams: ReadonlyMap<string, string>): strin
       return name + path.slice(origin.length).replaceAll(sep, '/');
   }
   return undefined;
-}
-
-function commonFolder(paths: readonly string[]): string {
-  let common = dirname(paths[0] ?? sep);
-  for (const path of paths) {
-    while (common !== dirname(common) && !path.startsWith(common.endsWith(sep) ? common : common + sep)) {
-      common = dirname(common);
-    }
-  }
-  return common;
 }
 
 function nameUnder(root: string, path: string): string {

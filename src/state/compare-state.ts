@@ -1,6 +1,7 @@
 import { basename, dirname } from 'node:path';
 import { highestFirst } from '../common/counting.ts';
 import { counted, plural } from '../common/plural.ts';
+import type { RunContext } from '../common/run-context.ts';
 import { quoteLine } from '../common/safety/quote-line.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { UserError } from '../common/user-error.ts';
@@ -11,7 +12,7 @@ import { findDifferences } from './differences.ts';
 import { identify, type Snapshot } from './identity.ts';
 import { loadSnapshots } from './load.ts';
 import { formatPath, IgnorePatterns } from './path.ts';
-import { findSnapshots, type StateContext } from './read/files.ts';
+import { findSnapshots } from './read/files.ts';
 import { RELATIONS } from './relation.ts';
 import { RowKeys } from './rows.ts';
 import { Tally } from './tally.ts';
@@ -23,7 +24,7 @@ const CHECK_EVERY = 256;
  * Compares one snapshot of each node.
  * @throws UserError if a path or pattern is invalid, or fewer than two snapshots are usable
  */
-export async function compareState(request: StateArguments, context: StateContext): Promise<Comparison> {
+export async function compareState(request: StateArguments, context: RunContext): Promise<Comparison> {
   const ignore = new IgnorePatterns(request.ignore ?? []);
   const keys = new RowKeys(keyFields(request));
   const found = await findSnapshots(request.paths, context);
@@ -99,7 +100,7 @@ async function walk(
   snapshots: readonly Snapshot[],
   ignored: string[][],
   tally: Tally,
-  context: StateContext,
+  context: RunContext,
 ): Promise<boolean> {
   let count = 0;
   for (const difference of findDifferences(

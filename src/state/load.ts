@@ -2,11 +2,12 @@
 import { isDeepStrictEqual } from 'node:util';
 import { getHeapStatistics } from 'node:v8';
 import { sumBy } from '../common/counting.ts';
+import type { RunContext } from '../common/run-context.ts';
 import { takeTurns } from '../common/take-turns.ts';
 import { type Snapshot, SnapshotColumns } from './identity.ts';
 import { Normalizer, type Rules } from './normalize.ts';
 import type { IgnorePatterns } from './path.ts';
-import { readSnapshot, type SnapshotFile, type StateContext } from './read/files.ts';
+import { readSnapshot, type SnapshotFile } from './read/files.ts';
 import { type Format, parseSnapshot } from './read/formats.ts';
 import { MalformedSnapshot } from './read/text.ts';
 import type { RowKeys } from './rows.ts';
@@ -38,7 +39,7 @@ export async function loadSnapshots(
   files: readonly SnapshotFile[],
   keys: RowKeys,
   ignore: IgnorePatterns,
-  context: StateContext,
+  context: RunContext,
 ): Promise<Loaded> {
   const nowMs = performance.now();
   const deadlineMs = nowMs + ((context.deadlineMs ?? Infinity) - nowMs) * READING_SHARE;
@@ -74,11 +75,11 @@ class Loader {
   readonly #loaded: Loaded = { snapshots: [], malformed: [], warnings: [] };
   readonly #rules: Rules;
   readonly #columns: SnapshotColumns;
-  readonly #context: StateContext;
+  readonly #context: RunContext;
   /** The first snapshot that is not a file of rows. */
   #model: Value | undefined;
 
-  constructor(rules: Rules, columns: SnapshotColumns, context: StateContext) {
+  constructor(rules: Rules, columns: SnapshotColumns, context: RunContext) {
     this.#rules = rules;
     this.#columns = columns;
     this.#context = context;

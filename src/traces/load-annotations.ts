@@ -1,7 +1,8 @@
 import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import type { JsonObject } from '../common/json.ts';
-import type { LoadedTraces, TraceContext } from './load-traces.ts';
+import type { RunContext } from '../common/run-context.ts';
+import type { LoadedTraces } from './load-traces.ts';
 import type { TraceRecord } from './readers/log-records.ts';
 import { readJsonSpans, type SpanInspector } from './readers/read-json-spans.ts';
 import {
@@ -33,7 +34,7 @@ const DISCARD: SpanSink = { add: () => {}, open: () => 0, close: () => {} };
 export async function loadAnnotations(
   loaded: LoadedTraces,
   spans: readonly Span[],
-  context: TraceContext,
+  context: RunContext,
 ): Promise<LoadedAnnotations> {
   const collector = new Collector(spans.filter(({ fromLog }) => !fromLog));
   const isLate = (): boolean => performance.now() > (context.deadlineMs ?? Number.POSITIVE_INFINITY);

@@ -1,6 +1,7 @@
 import { groupBy } from '../common/collections.ts';
 import { increment, sumBy } from '../common/counting.ts';
 import { counted } from '../common/plural.ts';
+import type { RunContext } from '../common/run-context.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { FoundFiles } from '../logs/find-files.ts';
 import { readEvents } from '../logs/read-events.ts';
@@ -13,16 +14,6 @@ import { readJsonSpans, type SpanFileReport } from './readers/read-json-spans.ts
 import { detectSpanLayout, isSpanLine, type SpanLayout } from './readers/span-layout.ts';
 import { normalizeId, type Span } from './span.ts';
 import { SpanStore } from './span-store.ts';
-
-/** The environment of a run: base for relative paths, read permission, cancellation and progress. */
-export interface TraceContext {
-  baseFolder: string;
-  mayRead?: (realPath: string) => boolean;
-  signal?: AbortSignal;
-  onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** The `performance.now()` value at which the run stops and returns a partial result. */
-  deadlineMs?: number;
-}
 
 /** The spans of the input files, and the log records with trace ids. */
 export interface LoadedTraces {
@@ -63,7 +54,7 @@ interface LoadOptions {
 /** Reads the spans of all files, detecting the format of each. An unreadable file causes a warning. */
 export async function loadTraces(
   found: FoundFiles,
-  context: TraceContext,
+  context: RunContext,
   options: LoadOptions = {},
 ): Promise<LoadedTraces> {
   const { root, files } = found;

@@ -1,5 +1,6 @@
 import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
+import type { RunContext } from '../common/run-context.ts';
 import { UserError } from '../common/user-error.ts';
 import { findFiles } from '../logs/find-files.ts';
 import { checkTimezone, type TimeRange } from '../logs/parse-time.ts';
@@ -13,7 +14,7 @@ import { addEvents, loadExecutions } from './causality/load-executions.ts';
 import { skewedServices } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
-import { type LoadedTraces, loadTraces, type TraceContext } from './load-traces.ts';
+import { type LoadedTraces, loadTraces } from './load-traces.ts';
 import { type ServiceEdge, ServiceGraph } from './service-graph.ts';
 import { normalizeId } from './span.ts';
 import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSummary } from './survey.ts';
@@ -45,10 +46,7 @@ export const MIN_TRACES = 3;
  * clocks.
  * @throws UserError for problems that the caller can fix
  */
-export async function reconstructTraces(
-  request: TraceRequest,
-  context: TraceContext,
-): Promise<Reconstruction> {
+export async function reconstructTraces(request: TraceRequest, context: RunContext): Promise<Reconstruction> {
   const timezone = checkTimezone(request.timezone);
   // A diagram needs the service graph, and the top trace if no trace id is given.
   const isDrawn = request.visualize !== 'none' || request.output_path !== undefined;

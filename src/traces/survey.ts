@@ -1,6 +1,7 @@
 import { append, groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { median, quantile } from '../common/statistics/quantile.ts';
+import type { TimeRange } from '../logs/parse-time.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
@@ -39,17 +40,13 @@ export interface Survey {
 }
 
 /** Milliseconds since the Unix epoch. */
-interface TimeWindow {
-  sinceMs?: number;
-  untilMs?: number;
-}
 
 /** Aggregates all traces in the time range in one pass. The `requested` trace is included regardless of its time. */
 export function surveyTraces(
   loaded: LoadedTraces,
   counters: { flows?: boolean; graph?: ServiceGraph | undefined },
   requested: TraceTree | undefined,
-  { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY }: TimeWindow,
+  { sinceMs = Number.NEGATIVE_INFINITY, untilMs = Number.POSITIVE_INFINITY }: TimeRange,
 ): Survey {
   const { store } = loaded;
   const all = new Profile();

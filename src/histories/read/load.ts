@@ -1,4 +1,5 @@
 import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readLines } from '../../input/files/read-lines.ts';
 import { findFiles } from '../../logs/find-files.ts';
@@ -11,15 +12,6 @@ import { parseHistory } from './parse.ts';
 const MAX_CHARS = 256 * 1024 * 1024;
 const MAX_LINE_BYTES = 64 * 1024 * 1024;
 
-export interface HistoryContext {
-  baseFolder: string;
-  mayRead?: (realPath: string) => boolean;
-  signal?: AbortSignal;
-  onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** The `performance.now()` value at which the check stops and returns a partial result. */
-  deadlineMs?: number;
-}
-
 interface LoadedHistory {
   root?: string;
   file?: string;
@@ -30,7 +22,7 @@ interface LoadedHistory {
 /** Loads a history from a file or from the request. Throws a `UserError` if there is none. */
 export async function loadHistory(
   { path, history }: Pick<HistoryArguments, 'path' | 'history'>,
-  context: HistoryContext,
+  context: RunContext,
 ): Promise<LoadedHistory> {
   if ((path === undefined) === (history === undefined)) {
     throw new UserError('Pass either "path" (a history file) or "history" (its text).');

@@ -271,3 +271,14 @@ function namesIn(folder: string): string[] {
     return [];
   }
 }
+
+/** The deepest folder that contains all the paths. */
+export function commonFolder(paths: readonly string[]): string {
+  let common = dirname(paths[0] ?? sep);
+  for (const path of paths) {
+    while (common !== dirname(common) && !path.startsWith(common.endsWith(sep) ? common : common + sep)) {
+      common = dirname(common);
+    }
+  }
+  return common;
+}

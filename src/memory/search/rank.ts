@@ -3,7 +3,7 @@ import { truncateText } from '../../common/shorten.ts';
 import type { Candidate } from '../store/search-index.ts';
 import { type QueryWord, type SearchQuery, synonyms } from './query.ts';
 import { stem } from './stem.ts';
-import { stemAll } from './words.ts';
+import { stemAll, WORD } from './words.ts';
 
 /** Weights of the terms that are added to BM25: query words present, adjacent word pairs, and synonyms. */
 const COVERAGE = 1;
@@ -150,7 +150,6 @@ export function metadataBoost(candidate: Candidate, nowMs: number): number {
 }
 
 const SNIPPET_CHARS = 180;
-const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
 
 /** The one-line excerpt with the greatest weight of query words, or the start of the text if it has none. */
 export function bestSnippet(text: string, weights: ReadonlyMap<string, number>): string {

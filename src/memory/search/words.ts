@@ -7,7 +7,7 @@ const STOP = new Set(
   ),
 );
 
-const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
+export const WORD = /[\p{L}\p{N}\p{Co}]+/gu;
 
 /** The words of a text as SQLite's tokenizer `unicode61` splits and folds them: letters and digits, no case, no accents. */
 export function tokenize(text: string): string[] {

@@ -1,23 +1,15 @@
 /** Finds snapshot files and reads their text. Unlike logs, files with equal content are separate nodes. */
 import { isUtf8 } from 'node:buffer';
-import { dirname, relative, sep } from 'node:path';
+import { relative, sep } from 'node:path';
 import { GroupedWarnings } from '../../common/problems.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
-import { collectPaths } from '../../input/files/collect-paths.ts';
+import { collectPaths, commonFolder } from '../../input/files/collect-paths.ts';
 import type { Located } from '../../input/files/content.ts';
 import { InputOpener, streamName } from '../../input/files/open-inputs.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import { COMPRESSED, detectFormat, type Format } from './formats.ts';
 import { MalformedSnapshot } from './text.ts';
-
-export interface StateContext {
-  baseFolder: string;
-  mayRead?: (realPath: string) => boolean;
-  signal?: AbortSignal;
-  onProgress?: (doneBytes: number, totalBytes: number) => void;
-  /** The `performance.now()` value at which the comparison stops and returns a partial result. */
-  deadlineMs?: number;
-}
 
 export interface SnapshotFile extends Located {
   /** Relative to the root, with forward slashes. */
@@ -45,7 +37,7 @@ const HEAD_BYTES = 16 * 1024;
 const OTHER_FILE = /\.(?:log|md|rst|html?|sh|py|[cm]?js|ts)$|(?:^|\/)(?:\.(?!env)|README|LICENSE)[^/]*$/i;
 
 /** @throws UserError if a path is missing or not allowed, or if there are too many files */
-export async function findSnapshots(paths: readonly string[], context: StateContext): Promise<SnapshotFiles> {
+export async function findSnapshots(paths: readonly string[], context: RunContext): Promise<SnapshotFiles> {
   const { baseFolder, mayRead, signal, deadlineMs = Infinity } = context;
   const problems = new GroupedWarnings();
   const onDisk = paths.filter((path) => streamName(path) === undefined);
@@ -69,7 +61,8 @@ export async function findSnapshots(paths: readonly string[], context: StateCont
   if (collected.leftOut > 0 || opener.texts.length > MAX_FILES)
     throw new UserError(`"paths" selects more than ${MAX_FILES} files. Pass one snapshot for each node.`);
 
-  const root = commonFolder([...collected.candidates.values()].map(({ path }) => path)) ?? baseFolder;
+  const candidates = [...collected.candidates.values()].map(({ path }) => path);
+  const root = candidates.length > 0 ? commonFolder(candidates) : baseFolder;
   const nameOf = (path: string): string => streamName(path) ?? relative(root, path).replaceAll(sep, '/');
   const files: SnapshotFile[] = [];
   for (const { path, content, bytes, named } of opener.texts) {
@@ -90,18 +83,11 @@ export async function findSnapshots(paths: readonly string[], context: StateCont
   return { root, files, warnings, unusable: problems.unread, isLate: opener.isLate };
 }
 
-function commonFolder(paths: readonly string[]): string | undefined {
-  let folder = paths[0] && dirname(paths[0]);
-  const holdsAll = (prefix: string): boolean => paths.every((path) => path.startsWith(prefix));
-  while (folder && folder !== dirname(folder) && !holdsAll(folder + sep)) folder = dirname(folder);
-  return folder;
-}
-
 /**
  * The entire text of a snapshot.
  * @throws MalformedSnapshot if it cannot be read to its end
  */
-export async function readSnapshot(file: SnapshotFile, context: StateContext): Promise<string> {
+export async function readSnapshot(file: SnapshotFile, context: RunContext): Promise<string> {
   const maxBytes = MAX_SNAPSHOT_MIB * 2 ** 20;
   const { text, problem } = await readUpTo(file, maxBytes, context, false);
   if (problem !== undefined) throw new MalformedSnapshot(`it ${problem.split(';')[0]}`);
@@ -112,7 +98,7 @@ export async function readSnapshot(file: SnapshotFile, context: StateContext): P
 async function readUpTo(
   file: Located,
   maxBytes: number,
-  { signal, deadlineMs }: StateContext,
+  { signal, deadlineMs }: RunContext,
   takesPart = true,
 ): Promise<{ text: string; problem: string | undefined }> {
   const chunks: Buffer[] = [];

@@ -2,6 +2,7 @@
 
 import { flagsOf } from '../../common/flags.ts';
 import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
 import { commandLine, inPlainTerms } from '../../common/safety/command-line.ts';
 import { sanitize } from '../../common/safety/safe-output.ts';
 import { absolutePattern } from '../../input/files/collect-paths.ts';
@@ -11,7 +12,6 @@ import type { TraceAnswer, TraceRow } from '../answer.ts';
 import { reconstructTraceInput } from '../arguments.ts';
 import type { Flows } from '../flows.ts';
 import { loadAnnotations } from '../load-annotations.ts';
-import type { TraceContext } from '../load-traces.ts';
 import { MIN_TRACES, type Reconstruction } from '../reconstruct-traces.ts';
 import { label } from '../render/layout.ts';
 import { waterfallChart } from '../render/waterfall.ts';
@@ -32,7 +32,7 @@ interface Input {
 export async function buildTracePage(
   found: Reconstruction,
   input: Input,
-  context: TraceContext,
+  context: RunContext,
 ): Promise<PageDocument> {
   const { answer } = found;
   const traces = drawTraces(found);

@@ -1,7 +1,7 @@
+import type { RunContext } from '../../common/run-context.ts';
 import { checkOutputPath, writeOutput } from '../../common/safety/output-file.ts';
 import type { Visualization } from '../answer.ts';
 import type { TraceArguments } from '../arguments.ts';
-import type { TraceContext } from '../load-traces.ts';
 import type { Reconstruction } from '../reconstruct-traces.ts';
 import { drawFlowSequence, drawFlowTree } from './flow-diagrams.ts';
 import { label } from './layout.ts';
@@ -22,7 +22,7 @@ export async function drawDiagram(
   found: Reconstruction,
   args: TraceArguments,
   path: string | undefined,
-  context: TraceContext,
+  context: RunContext,
 ): Promise<Visualization | undefined> {
   const kind = args.visualize;
   if (kind === 'none' && path === undefined) return undefined;
@@ -62,7 +62,7 @@ async function drawFile(
   found: Reconstruction,
   args: TraceArguments,
   isSvg: boolean,
-  context: TraceContext,
+  context: RunContext,
 ): Promise<string | undefined> {
   const { described, orders, edges } = found;
   const order = args.visualize === 'space-time' || described === undefined ? orders[0] : undefined;
@@ -80,7 +80,7 @@ async function drawFile(
 /** Validates the output path: `output_path`, or a default name for `html`. Undefined if no file is written. */
 export async function checkDiagramPath(
   requested: TraceArguments,
-  context: TraceContext,
+  context: RunContext,
 ): Promise<string | undefined> {
   const path = requested.output_path ?? (requested.visualize === 'html' ? 'dsdebug-trace.html' : undefined);
   if (path === undefined) return undefined;
