@@ -13,7 +13,7 @@ export const MAX_ANSWER_BYTES = 40_000;
  * - A level, such as `{ evidence: 3, diagram: false }`, sets some caps. It never raises a number.
  * - A search, such as `{ shrink: 'rows', to: 1 }`, lowers one finite cap as little as possible, and at most to `to`.
  */
-export type Reduction<Caps> = Partial<Caps> | Search<Caps>;
+type Reduction<Caps> = Partial<Caps> | Search<Caps>;
 
 interface Search<Caps> {
   shrink: { [Name in keyof Caps]: Caps[Name] extends number ? Name : never }[keyof Caps];

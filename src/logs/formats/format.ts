@@ -107,7 +107,7 @@ export interface BaseFormat {
 }
 
 /** A format whose lines do not start with a timestamp. */
-export interface LineFormat extends BaseFormat {
+interface LineFormat extends BaseFormat {
   readonly after?: undefined;
   readonly parse: (text: string, context: FormatContext) => ReadResult;
 }

@@ -1,4 +1,4 @@
-// Checked by `npm run typecheck`, not run. Each misspelled name follows its correct twin and must not compile.
+// Compiled by `npm run test:full`, not run. Each misspelled name follows its correct twin and must not compile.
 import type { HintEntry } from '../../../src/catalog/patterns/signal-schema.ts';
 import type { Candidate, Claim } from '../../../src/diagnosis/detectors/detector.ts';
 import type { StatedFault } from '../../../src/diagnosis/detectors/stated-fault.ts';
