@@ -156,13 +156,6 @@ export class Programs {
     return roles.colocated.has(tag) || (roles.excludesSystem && this.#byTag.get(tag)?.isSystem === true);
   }
 
-  /** Whether the complete log confirms guessed roles. A guess never includes extra servers. */
-  confirms(guess: ProgramRoles | undefined): boolean {
-    const roles = this.roles();
-    const isRight = (tag: string): boolean => this.isColocated(guess, tag) === this.isColocated(roles, tag);
-    return !roles?.extraServers.size && [...this.#byTag.keys()].every(isRight);
-  }
-
   /** Whether the records name their programs. */
   get isTagged(): boolean {
     return this.#byTag.size > 0;
