@@ -1,3 +1,4 @@
+import { sumBy } from '../common/counting.ts';
 import type { RunContext } from '../common/run-context.ts';
 
 /** The share of the budget after which each stage stops. The rest is for ranking and for building the answer. */
@@ -56,7 +57,7 @@ const SMALL_FILES_SHARE = 0.4;
 
 /** The context for scanning some files. Its deadline is earlier if they are many and small. */
 export function withTimeForNodes(context: RunContext, files: readonly { bytes: number }[]): RunContext {
-  const bytes = files.reduce((sum, file) => sum + file.bytes, 0);
+  const bytes = sumBy(files, (file) => file.bytes);
   if (files.length <= MANY_FILES || bytes > files.length * SMALL_FILE_BYTES) return context;
   const nowMs = performance.now();
   return { ...context, deadlineMs: nowMs + ((context.deadlineMs ?? Infinity) - nowMs) * SMALL_FILES_SHARE };

@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import type { DigestInput } from '../changes/change.ts';
 import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
@@ -57,7 +58,7 @@ export function peerReports(input: ClusterEvidence, phaseOf: DigestInput['phaseO
         from: first.observation.observer.name,
         to: first.to,
         problem: first.problem,
-        count: Math.round(all.reduce((sum, { weight }) => sum + weight, 0)),
+        count: Math.round(sumBy(all, ({ weight }) => weight)),
         ...(firstMs !== undefined && { time: iso(firstMs) }),
         ...(lastMs !== undefined && lastMs !== firstMs && { last: iso(lastMs) }),
       };

@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import type { TemplateProfile } from '../baseline/template-stats.ts';
@@ -176,7 +177,7 @@ function findBursts(rates: readonly TimeBins[]): TemplateBurst[] {
   for (const rate of rates)
     for (let i = 0; i < rate.length; i++) {
       const count = rate.count(i);
-      if (count > 0) counts.set(rate.startOf(i), (counts.get(rate.startOf(i)) ?? 0) + count);
+      if (count > 0) increment(counts, rate.startOf(i), count);
     }
   const moments = [...counts].sort((a, b) => a[0] - b[0]);
   const gaps = moments

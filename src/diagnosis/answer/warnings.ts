@@ -1,7 +1,9 @@
 import { groupBy } from '../../common/collections.ts';
+import { highestFirst, increment } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { findNeighbors } from '../evidence/colocated.ts';
 import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
@@ -98,11 +100,8 @@ const MAX_EMPTY_LOGS = 4;
 /** A warning about empty logs, because their nodes may appear nowhere else in the answer. */
 export function emptyLogWarnings(empty: readonly EmptyLog[]): string[] {
   if (empty.length === 0) return [];
-  const named = empty.slice(0, MAX_EMPTY_LOGS).map(({ file }) => file);
-  const more = empty.length > MAX_EMPTY_LOGS ? ` and ${empty.length - MAX_EMPTY_LOGS} more` : '';
-  return [
-    `${named.join(', ')}${more}: empty. If a process should log there, check whether it ever started or logs elsewhere.`,
-  ];
+  const named = listAndCount(empty, MAX_EMPTY_LOGS, ({ file }) => file);
+  return [`${named}: empty. If a process should log there, check whether it ever started or logs elsewhere.`];
 }
 
 const MAX_PROGRAMS = 6;
@@ -116,14 +115,13 @@ export function colocatedProgramWarnings({ streamsOf, input }: BuiltEvidence): s
     for (const excerpt of logs.flatMap(({ excerpts }) => excerpts.all())) {
       const isError = input.catalog.signals.get(excerpt.signal)?.tone === 'bad';
       const name = isError ? neighbors.writerOf(excerpt)?.split('/').at(-1) : undefined;
-      if (name !== undefined) counts.set(name, (counts.get(name) ?? 0) + excerpt.weight);
+      if (name !== undefined) increment(counts, name, excerpt.weight);
     }
   }
   if (counts.size === 0) return [];
-  const names = [...counts].sort((a, b) => b[1] - a[1]).map(([name]) => quoteLine(name, MAX_NAME_CHARS));
-  const more = names.length > MAX_PROGRAMS ? ` and ${names.length - MAX_PROGRAMS} more` : '';
+  const names = highestFirst(counts).map(([name]) => quoteLine(name, MAX_NAME_CHARS));
   return [
-    `Other programs on these hosts logged problems that were not diagnosed: ${names.slice(0, MAX_PROGRAMS).join(', ')}${more}. To diagnose one of them, pass only its lines.`,
+    `Other programs on these hosts logged problems that were not diagnosed: ${listAndCount(names, MAX_PROGRAMS)}. To diagnose one of them, pass only its lines.`,
   ];
 }
 

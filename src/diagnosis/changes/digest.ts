@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { Change, DigestInput, RecordSeverity } from './change.ts';
 import { groupVariants, toChange } from './groups.ts';
 import { findOnset } from './new-errors.ts';
@@ -61,7 +62,7 @@ function mergeAcrossNodes(changes: readonly Change[]): Change[] {
     const [first] = perNode.sort((a, b) => (a.startMs ?? 0) - (b.startMs ?? 0));
     if (first === undefined) return [];
     const nodes = [...new Set(perNode.flatMap((change) => change.nodes))];
-    return [{ ...first, nodes, count: perNode.reduce((sum, { count }) => sum + count, 0) }];
+    return [{ ...first, nodes, count: sumBy(perNode, ({ count }) => count) }];
   });
 }
 

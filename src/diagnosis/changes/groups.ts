@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { type Episode, type RecordSample, sampleAt, type Variant } from '../scan/variants.ts';
 import type { Change, DigestInput, NodeLog, RecordSeverity } from './change.ts';
 import { parseSample, recordSeverity } from './record-text.ts';
@@ -91,5 +92,5 @@ export function toChange(
 }
 
 export function countRecords(episodes: readonly Episode[]): number {
-  return episodes.reduce((sum, { count }) => sum + count, 0);
+  return sumBy(episodes, ({ count }) => count);
 }

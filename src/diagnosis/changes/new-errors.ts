@@ -1,8 +1,8 @@
 import { maxBy } from '../../common/collections.ts';
+import { MINUTE_MS } from '../../logs/times/calendar.ts';
 import type { Change } from './change.ts';
 import { isAtLeast } from './record-text.ts';
 
-const MINUTE_MS = 60_000;
 /** A burst has at least this many records in a minute. */
 const MIN_BURST_RECORDS = 10;
 /** New errors are routine if there are this many, and some first appear in each of this many equal parts of the logs. */

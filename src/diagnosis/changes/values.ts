@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { Quantity } from '../../common/quantity.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
@@ -42,7 +43,7 @@ const IDENTIFIER = /(?:\b|_)(?:id|pid|port|seq|offset|index|key|lsn|timestamp)$|
 
 /** Numbers and states that changed, with their values before, during and after. */
 export function valueChanges(input: DigestInput): Change[] {
-  const series = input.nodes.reduce((sum, { records }) => sum + records.size, 0);
+  const series = sumBy(input.nodes, ({ records }) => records.size);
   const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_TOTAL_ROWS / series));
   return input.nodes.flatMap((node) => {
     const measured = node.facts.flatMap((fact) => factToChange(fact, node, input));

@@ -1,4 +1,5 @@
 import type { FeatureOf } from '../../catalog/patterns/names.ts';
+import { sumBy } from '../../common/counting.ts';
 import { isRequestName, isWaitName } from '../../logs/fields/names.ts';
 import { type FactOf, factsOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
@@ -89,8 +90,7 @@ function measureQueue(
   );
   const senders = nodesNamed(timeline, queue.senders);
   const pairs = pairsOf(queue, 'late-processing');
-  const sumOf = (key: 'done' | 'expected'): number =>
-    Math.round(paces.reduce((sum, pace) => sum + pace[key], 0));
+  const sumOf = (key: 'done' | 'expected'): number => Math.round(sumBy(paces, (pace) => pace[key]));
   const endsEarly = (node: Node): boolean =>
     (timeline.activity.get(node)?.lastMs ?? untilMs) < untilMs - MIN_OUTAGE_MS;
   const data = {
@@ -149,7 +149,7 @@ function retriesAtHead(
       Math.abs(burst.startMs - startMs) <= REACTION_MS &&
       burst.endMs >= endMs - MIN_OUTAGE_MS,
   );
-  const count = errors.reduce((sum, burst) => sum + burst.count, 0);
+  const count = sumBy(errors, (burst) => burst.count);
   return isStopped && count < depth * ERRORS_PER_MESSAGE
     ? errors.flatMap((burst) => citeFact(burst, WEIGHT.cause))
     : [];

@@ -1,5 +1,6 @@
 import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import { groupBy, tally } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { once } from '../../common/once.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
@@ -74,7 +75,7 @@ export function buildEvidence(
   /** The part of the budget for some streams, in proportion to the observations of their nodes among all. */
   const budgetOf = (own: readonly StreamScan[]): number => {
     const nodes = new Set(own.flatMap(({ key }) => all.directory.ofStream(key) ?? []));
-    const count = [...nodes].reduce((sum, node) => sum + (observed().get(node) ?? 0), 0);
+    const count = sumBy(nodes, (node) => observed().get(node) ?? 0);
     return Math.max(MIN_BUDGET, (MAX_OBSERVATIONS * count) / Math.max(1, all.input.observations.length));
   };
   /** Treats some streams as if there were no others, but keeps the names that their nodes have among all. */

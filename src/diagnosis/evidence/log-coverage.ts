@@ -1,6 +1,7 @@
 import { START_SIGNALS } from '../../catalog/signals/signal.ts';
 import { narrowInterval } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -127,7 +128,7 @@ export function tailedLogs(scan: LogScan): TailedLogs | undefined {
 function logsOf({ streams: all, lengths }: LogScan): Log[] {
   return [...groupBy(all.values(), ({ file }) => file)].flatMap(([file, streams]): Log | Log[] => {
     const { lines = 0, events } = lengths.get(file) ?? {};
-    const isFromTop = streams.reduce((sum, { records }) => sum + records, 0) === events;
+    const isFromTop = sumBy(streams, ({ records }) => records) === events;
     const max = streams.reduce((known, { records }) => Math.max(known, records), 0);
     const isEach = max % ROUND === 0 && streams.filter(({ records }) => records === max).length > 1;
     return isEach

@@ -1,4 +1,5 @@
 import { append, groupBy, memoize } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { isProblem } from '../../logs/event.ts';
 import { crossStreamFacts } from '../facts/cross-stream/compare-streams.ts';
 import { dropPerClientIds, isSharedCounter } from '../facts/cross-stream/counters.ts';
@@ -97,8 +98,7 @@ const GREP_TERMS = /error|warn|fail|fatal|exception|panic|crit/i;
 
 /** Whether the logs were filtered to warnings and errors, by level or with grep. */
 export function hasOnlyErrors(nodes: readonly FactCollector[]): boolean {
-  const count = (of: (node: FactCollector) => number): number =>
-    nodes.reduce((sum, node) => sum + of(node), 0);
+  const count = (of: (node: FactCollector) => number): number => sumBy(nodes, of);
   const records = count(({ activity }) => activity.total);
   if (records < MIN_RECORDS) return false;
   const problems = count(({ activity }) => activity.warnings + activity.errors);

@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import { thinFairly } from '../scan/thinning.ts';
 import type { NodeExcerpts } from './observe.ts';
 
@@ -43,5 +44,5 @@ function limitExcerpts(nodes: readonly NodeExcerpts[], limit: number): NodeExcer
 }
 
 function sizeOf(nodes: readonly NodeExcerpts[]): number {
-  return nodes.reduce((sum, { excerpts }) => sum + excerpts.length, 0);
+  return sumBy(nodes, ({ excerpts }) => excerpts.length);
 }

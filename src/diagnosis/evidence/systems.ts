@@ -1,5 +1,6 @@
 import { basename, dirname } from 'node:path/posix';
 import { append, connectedComponents, groupBy, memoize } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { referToEachOther } from '../topology/clusters.ts';
 import { foldersAbove } from '../topology/display-names.ts';
@@ -148,7 +149,7 @@ function spanOf({ activity, startMs, endMs }: ClusterEvidence, nodes: readonly N
 
 function isActive({ activity }: ClusterEvidence, { nodes, startMs, endMs }: Span): boolean {
   const fromMs = endMs - (endMs - startMs) / 4;
-  const records = nodes.reduce((sum, node) => sum + (activity.get(node)?.count(fromMs, endMs) ?? 0), 0);
+  const records = sumBy(nodes, (node) => activity.get(node)?.count(fromMs, endMs) ?? 0);
   return endMs - startMs >= MIN_ACTIVE_MS && records >= MIN_LATE_RECORDS;
 }
 

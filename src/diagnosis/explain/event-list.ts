@@ -1,6 +1,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { contains, type Interval } from '../evidence/time.ts';
 import type { Incarnation } from '../timeline/incarnations.ts';
@@ -209,8 +210,7 @@ function foldRepeats(run: Run): Transition[] {
 function foldNodes([first, ...others]: Run): Transition {
   const names = [...new Set(others.map(({ node }) => node))];
   if (names.length === 0) return first;
-  const more = names.length > MAX_NAMES ? ` and ${names.length - MAX_NAMES} more` : '';
-  return { ...first, event: `${first.event}; also ${names.slice(0, MAX_NAMES).join(', ')}${more}` };
+  return { ...first, event: `${first.event}; also ${listAndCount(names, MAX_NAMES)}` };
 }
 
 /**

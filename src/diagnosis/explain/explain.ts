@@ -1,4 +1,5 @@
 import type { Reason } from '../../catalog/patterns/pattern-schema.ts';
+import { sumBy } from '../../common/counting.ts';
 import { counted, plural } from '../../common/plural.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { parseSample, quoteRecord } from '../changes/record-text.ts';
@@ -49,7 +50,7 @@ export function explain(
   const { reason, line } = reasonOf(lead) ?? {};
   const [exitError] = exitErrors.lines;
   const error = exitError && (exitErrors.summary ?? quoteRecord(parseSample(exitError), EXIT_ERROR_CHARS));
-  const support = group.members.reduce((sum, { candidate }) => sum + supportOf(candidate), 0);
+  const support = sumBy(group.members, ({ candidate }) => supportOf(candidate));
   const fix =
     exitError &&
     `fix what ${exitError.node.name} logged before it exited: "${error}" (${placeOf(exitError)})`;

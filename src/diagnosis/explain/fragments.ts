@@ -1,3 +1,4 @@
+import { andMore } from '../../common/shorten.ts';
 import type { ChangeRow, Finding, NodeSummary } from '../types.ts';
 
 /** The values of `ending` that do not read as English after "ends". */
@@ -22,7 +23,7 @@ export function describeChange(row: ChangeRow): string {
 
 /** The nodes of a change: `a, b, c and 4 more`. */
 export function describeNodes({ nodes, node_count: count = nodes.length }: ChangeRow): string {
-  return nodes.join(', ') + (count > nodes.length ? ` and ${count - nodes.length} more` : '');
+  return nodes.join(', ') + andMore(count - nodes.length);
 }
 
 /** How a node's log ends, as a clause that starts with a semicolon. Empty if unknown. */

@@ -1,6 +1,7 @@
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { counted, plural } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { shorten } from '../changes/record-text.ts';
 import { AFTERMATH_MS } from '../evidence/time.ts';
 import { isSerious } from '../ranking/conclusions.ts';
@@ -191,8 +192,7 @@ function describePlannedStops({ timeline = [] }: Analysis): string {
     timeline.flatMap(({ event, node }) => (event.startsWith(GRACEFUL_SHUTDOWN) ? [node] : [])),
   );
   if (stopped.size === 0) return '';
-  const names = [...stopped].slice(0, 4).join(', ');
-  return ` Assumed planned: graceful shutdown of ${names}${stopped.size > 4 ? ` and ${stopped.size - 4} more` : ''}.`;
+  return ` Assumed planned: graceful shutdown of ${listAndCount([...stopped], 4)}.`;
 }
 
 function describeRepeats(first: Finding, others: readonly Finding[]): string {
@@ -238,8 +238,7 @@ function describeOtherCauses(first: Finding, others: readonly Finding[], limit: 
 
 /** The pattern of a finding and its first few culprits: `node-crash on db2`. */
 function patternAndCulprits({ pattern, culprits }: Finding): string {
-  const more = culprits.length > MAX_CULPRITS ? ` and ${culprits.length - MAX_CULPRITS} more` : '';
-  return culprits.length > 0 ? `${pattern} on ${culprits.slice(0, MAX_CULPRITS).join(', ')}${more}` : pattern;
+  return culprits.length > 0 ? `${pattern} on ${listAndCount(culprits, MAX_CULPRITS)}` : pattern;
 }
 
 function areConcurrent(a: Finding, b: Finding): boolean {

@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import type { Level, LogEvent } from '../../logs/event.ts';
 import { Activity } from './activity.ts';
 import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
@@ -219,7 +220,7 @@ export class FactCollector {
       ...findLostUpdates(stream, id, set.chain, startMs),
     ];
     let duplicates: DuplicateFact[] = [];
-    const idCount = (found: readonly DuplicateFact[]): number => found.reduce((sum, { ids }) => sum + ids, 0);
+    const idCount = (found: readonly DuplicateFact[]): number => sumBy(found, ({ ids }) => ids);
     for (const column of set.columns) {
       facts.push(...findFieldShifts(stream, id, column, startMs), ...findGrowth(stream, id, column));
       facts.push(...(column.shares?.findHotKeys(stream, id, column.label) ?? []));

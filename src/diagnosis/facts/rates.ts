@@ -1,3 +1,4 @@
+import { sum } from '../../common/counting.ts';
 import { median, quantile } from '../../common/statistics/quantile.ts';
 import { isProblem } from '../../logs/event.ts';
 import type { Activity } from './activity.ts';
@@ -176,10 +177,4 @@ function findRuns(
     else runs.push([i, i + 1]);
   }
   return runs;
-}
-
-function sum(values: readonly number[]): number {
-  let total = 0;
-  for (const value of values) total += value;
-  return total;
 }

@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { hasRest } from '../../logs/lazy-event.ts';
 import type { Excerpt } from './excerpt.ts';
@@ -81,7 +82,7 @@ export class RepeatedErrors {
           ({ count, firstMs, lastMs }) =>
             count >= MIN_REPEATS && (lastMs - firstMs) / count <= MAX_INTERVAL_MS,
         );
-      const times = repeated.reduce((sum, { count }) => sum + count, 0);
+      const times = sumBy(repeated, ({ count }) => count);
       const startMs = Math.min(...repeated.map(({ firstMs }) => firstMs));
       const endMs = Math.max(...repeated.map(({ lastMs }) => lastMs));
       if (repeated.length === 0 || endMs - startMs < MIN_DURATION_MS) return [];

@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { isProblem } from '../../logs/event.ts';
 import { isRequestName, isWorkName, roleOfField } from '../../logs/fields/names.ts';
@@ -17,7 +18,7 @@ const MAX_RECORDS = 60_000;
 /** Builds the ledger of some streams. It is empty if the logs are too long to track every task. */
 export function taskLedger(collectors: readonly FactCollector[]): TaskLedger {
   const mentions = new Map<string, Mentions>();
-  const isShort = collectors.reduce((sum, { activity }) => sum + activity.total, 0) <= MAX_RECORDS;
+  const isShort = sumBy(collectors, ({ activity }) => activity.total) <= MAX_RECORDS;
   for (const collector of isShort && collectors.length > 1 ? collectors : []) {
     const own = collectMentions(collector);
     if (own !== undefined) mentions.set(collector.stream, own);

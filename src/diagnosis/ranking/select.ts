@@ -1,4 +1,5 @@
 import { append, maxBy } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import { WEIGHT } from '../detectors/detector.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import {
@@ -111,8 +112,7 @@ function explainersOf(
   let total = 0;
   for (const line of evidence) {
     total += line.weight;
-    for (const winner of winnersAt.get(placeOf(line)) ?? [])
-      explained.set(winner, (explained.get(winner) ?? 0) + line.weight);
+    for (const winner of winnersAt.get(placeOf(line)) ?? []) increment(explained, winner, line.weight);
   }
   const key = maxBy(evidence, ({ weight }) => weight);
   const possible =

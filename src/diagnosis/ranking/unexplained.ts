@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder } from '../changes/digest.ts';
 import { isErrorBurst, isNewError } from '../changes/new-errors.ts';
@@ -124,7 +125,7 @@ function candidateOf(
     affected: nodesOf(errors.flatMap(({ nodes: names }) => names)),
     interval: { startMs, endMs },
     evidence,
-    support: errors.reduce((sum, { count }) => sum + count, 0),
+    support: sumBy(errors, ({ count }) => count),
     features: { fatal: lead.severity === 'fatal' },
     caveats: { endUnconfirmed: true },
   };

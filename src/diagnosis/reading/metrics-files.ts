@@ -1,6 +1,7 @@
 /** What an analysis of logs says about the files of metrics among its inputs. */
 
 import { plural } from '../../common/plural.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { MetricsPath } from '../../logs/find-files.ts';
 import type { NextStep } from '../types.ts';
@@ -14,8 +15,7 @@ function pathsToPass(files: readonly MetricsPath[], given: readonly string[]): s
 }
 
 function listFiles(files: readonly MetricsPath[]): string {
-  const names = files.slice(0, NAMES_SHOWN).map(({ name }) => name);
-  return names.join(', ') + (files.length > NAMES_SHOWN ? ` and ${files.length - NAMES_SHOWN} more` : '');
+  return listAndCount(files, NAMES_SHOWN, ({ name }) => name);
 }
 
 export function metricsWarnings(files: readonly MetricsPath[]): string[] {

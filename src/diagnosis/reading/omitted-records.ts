@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import type { SeriesCounts, StepCounts } from '../../input/captures/counts.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
 import type { Window } from '../../logs/indexing/read-records.ts';
@@ -149,7 +150,7 @@ function divide(series: SeriesCounts, total: number, parts: readonly Window[], p
     const [fromMs, toMs] = [Math.max(part.fromMs, series.firstMs), Math.min(part.toMs, series.lastMs)];
     return { fromMs, toMs, length: Math.max(0, toMs - fromMs + 1) };
   });
-  let lengthLeft = own.reduce((sum, { length }) => sum + length, 0);
+  let lengthLeft = sumBy(own, ({ length }) => length);
   let left = total;
   for (const [i, { fromMs, toMs, length }] of own.entries()) {
     const count = length === 0 ? 0 : Math.round((left * length) / lengthLeft);

@@ -1,4 +1,5 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { LogEvent } from '../../logs/event.ts';
@@ -200,14 +201,13 @@ function chooseWindows(input: ClusterEvidence, collectors: readonly FactCollecto
       .map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, weight: FACT_WEIGHT })),
   ];
   const recordsIn = ({ fromMs, toMs }: Window): number =>
-    collectors.reduce((sum, { activity }) => sum + activity.countBetween(fromMs, toMs), 0);
+    sumBy(collectors, ({ activity }) => activity.countBetween(fromMs, toMs));
   let windows: Window[] = [];
   for (const { startMs, endMs } of cues.sort((a, b) => b.weight - a.weight)) {
     const lastedMs = endMs - startMs;
     if (lastedMs > spanMs * MAX_WINDOW_SHARE) continue;
     const more = mergeWindow(windows, { fromMs: startMs - BEFORE_MS - lastedMs, toMs: endMs + AFTER_MS });
-    if (more.length <= MAX_WINDOWS && more.reduce((sum, each) => sum + recordsIn(each), 0) <= MAX_RECORDS)
-      windows = more;
+    if (more.length <= MAX_WINDOWS && sumBy(more, recordsIn) <= MAX_RECORDS) windows = more;
   }
   return windows;
 }

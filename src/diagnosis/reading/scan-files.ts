@@ -1,5 +1,6 @@
 import { userCache } from '../../common/cache/cache.ts';
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import type { Omission } from '../../common/omission.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -60,7 +61,7 @@ export async function scanFiles(
   const progress = new Progress(files, context);
   const indexes = known ?? (await buildIndexes(logs.flat(), request, context, vocabulary, progress));
   const sizeOf = (some: readonly LogFile[]): number =>
-    some.reduce((sum, { name, bytes }) => sum + (indexes.get(name)?.text.bytes ?? bytes), 0);
+    sumBy(some, ({ name, bytes }) => indexes.get(name)?.text.bytes ?? bytes);
   const totalBytes = sizeOf(files);
   const shapes = new ShapeCatalog(vocabulary);
   const scan = new LogScan(shapes);
@@ -119,7 +120,7 @@ class Progress {
   #doneBytes = 0;
 
   constructor(files: readonly LogFile[], context: RunContext) {
-    this.#totalBytes = files.reduce((sum, { bytes }) => sum + bytes, 0);
+    this.#totalBytes = sumBy(files, ({ bytes }) => bytes);
     this.#context = context;
   }
 

@@ -1,8 +1,9 @@
 /** An analysis as the draft of a postmortem. The HTML and the Markdown report are both rendered from it. */
 
+import { sumBy } from '../../common/counting.ts';
 import { counted, countedOf } from '../../common/plural.ts';
 import { inPlainTerms } from '../../common/safety/command-line.ts';
-import { truncateText } from '../../common/shorten.ts';
+import { listAndCount, truncateText } from '../../common/shorten.ts';
 import {
   type Block,
   type Detail,
@@ -86,7 +87,7 @@ function impact({ findings, summary }: AnalysisAnswer, style: ReportStyle): Bloc
     describePeriod(finding, style),
     listNames(finding.nodes),
   ]);
-  const sum = (key: 'errors' | 'warnings'): number => summary.nodes.reduce((all, node) => all + node[key], 0);
+  const sum = (key: 'errors' | 'warnings'): number => sumBy(summary.nodes, (node) => node[key]);
   const totals = `${counted(summary.nodes.length, 'node')} logged ${counted(sum('errors'), 'error')} and ${counted(sum('warnings'), 'warning')}.`;
   return [
     { head: ['Finding', 'Severity', 'When', 'Affected nodes'], table: rows },
@@ -298,6 +299,5 @@ function describePeriod(
 }
 
 function listNames(names: readonly string[]): string {
-  const more = names.length - MAX_NAMES;
-  return names.slice(0, MAX_NAMES).join(', ') + (more > 0 ? ` and ${more} more` : '');
+  return listAndCount(names, MAX_NAMES);
 }

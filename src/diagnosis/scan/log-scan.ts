@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../catalog/signals/signal.ts';
+import { increment } from '../../common/counting.ts';
 import type { FileReport, LogEvent } from '../../logs/event.ts';
 import { hasRest, LazyEvent, retain, withOwnFields } from '../../logs/lazy-event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
@@ -281,7 +282,7 @@ export class LogScan {
     const known = this.#catalog.describe(shape, event);
     const { template } = known;
     this.#catalog.addOrigin(template, file, event);
-    stream.formats.set(event.format, (stream.formats.get(event.format) ?? 0) + 1);
+    increment(stream.formats, event.format);
     let sampling = this.#samplings.get(template.id);
     if (!sampling) {
       sampling = newSampling(this.#records, this.#stride > 1);

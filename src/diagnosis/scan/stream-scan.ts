@@ -1,4 +1,5 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
+import { increment } from '../../common/counting.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isProblem } from '../../logs/event.ts';
 import { LazyLine } from '../../logs/lazy-event.ts';
@@ -125,7 +126,7 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
   }
   ours.records += theirs.records;
   for (const file of theirs.files) ours.files.add(file);
-  for (const [format, n] of theirs.formats) ours.formats.set(format, (ours.formats.get(format) ?? 0) + n);
+  for (const [format, n] of theirs.formats) increment(ours.formats, format, n);
   mergeIdentityHints(ours.hints, theirs.hints);
   ours.facts.merge(theirs.facts);
   if (ours.colocatedFacts && theirs.colocatedFacts) ours.colocatedFacts.merge(theirs.colocatedFacts);

@@ -1,3 +1,4 @@
+import { sumBy } from '../../common/counting.ts';
 import { readUnitMessage, type UnitEvent, type UnitMessage } from '../../logs/formats/text/systemd.ts';
 
 const MAX_UNITS = 2_000;
@@ -94,6 +95,6 @@ export class SystemdUnits {
     const eventCounts = [name, this.#descriptionByName.get(name) ?? ''].map((each) =>
       this.#eventCounts.get(each),
     );
-    return (event) => eventCounts.reduce((sum, counts) => sum + (counts?.get(event) ?? 0), 0);
+    return (event) => sumBy(eventCounts, (counts) => counts?.get(event) ?? 0);
   }
 }

@@ -1,3 +1,4 @@
+import { sum } from '../../common/counting.ts';
 import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SETTLE_MS } from '../evidence/time.ts';
@@ -92,7 +93,7 @@ export function rangeOf(episode: Episode, slackMs = 0): { fromMs: number; toMs: 
 /** How many lines some observations stand for. A line with several signals counts once, a sampled line several times. */
 export function lineCount(observations: readonly Observation[]): number {
   const weights = new Map(observations.map((line) => [placeOf(line), line.weight]));
-  return Math.round([...weights.values()].reduce((sum, weight) => sum + weight, 0));
+  return Math.round(sum([...weights.values()]));
 }
 
 /** The time of the last of some records, or undefined if the logs end too soon after it to know that it was the last. */

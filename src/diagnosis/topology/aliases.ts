@@ -1,4 +1,5 @@
 import { groupBy, tally } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import { isAddress } from './address.ts';
 import { JOINED_LOG } from './display-names.ts';
 import { baseName, isOpaqueId, workloadOf } from './names.ts';
@@ -37,7 +38,7 @@ export function addServiceNames(directory: NodeDirectory): void {
     const name = node.name.toLowerCase();
     const service = INSTANCE.exec(name)?.[1] ?? workloadOf(name);
     if (service === name || isAddress(service)) return [];
-    instances.set(service, (instances.get(service) ?? 0) + 1);
+    increment(instances, service);
     return [{ node, service }];
   });
   for (const { node, service } of found) {

@@ -1,4 +1,5 @@
 import { append, groupBy, memoize, tally } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { allMatches } from '../../common/text-search.ts';
 import { hostOf, isAddress } from './address.ts';
 import { clientIn, withoutWord } from './mentions.ts';
@@ -39,7 +40,7 @@ export function assignAddressesByMention(directory: NodeDirectory, lines: Iterab
   }
   for (const [address, counts] of votes) {
     const possible = [...counts].filter(([node]) => !mentionedBy.get(address)?.has(node));
-    const total = possible.reduce((sum, [, n]) => sum + n, 0);
+    const total = sumBy(possible, ([, n]) => n);
     const [best] = possible.sort((a, b) => b[1] - a[1]);
     if (best && best[1] >= MIN_VOTES && best[1] / total >= MIN_VOTE_SHARE) directory.merge(address, best[0]);
   }

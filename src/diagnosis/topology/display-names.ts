@@ -1,4 +1,5 @@
 import { groupBy, memoize } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import { serverNamed } from './products.ts';
 import { type Stream, sharedNames } from './streams.ts';
@@ -150,7 +151,7 @@ function distinctiveParts(sources: readonly string[], hostPaths: ReadonlySet<str
     const hasSeveralNodes = !isProcessFolder && isAmongMembers;
     names.set(source, hasSeveralNodes ? `${folder}/${stem}`.replace(/^\//, '') : folder || stem);
     const path = own.slice(0, depth + 1).join('/');
-    if (!hasSeveralNodes && depth >= 0) machines.set(path, (machines.get(path) ?? 0) + 1);
+    if (!hasSeveralNodes && depth >= 0) increment(machines, path);
   }
   const isSingleNode = (folder: string): boolean =>
     stemsByFolder.get(folder)?.size === 1 || (hostPaths.has(folder) && !hasMembers(folder));
@@ -223,7 +224,7 @@ function nameAsSiblings(
   isSingleNode: (folder: string) => boolean,
 ): Map<string, string> {
   const siblings = new Map<string, number>();
-  for (const path of machines.keys()) siblings.set(parentOf(path), (siblings.get(parentOf(path)) ?? 0) + 1);
+  for (const path of machines.keys()) increment(siblings, parentOf(path));
   return new Map(
     [...names].map(([source, name]) => {
       const folder = folderOf(source);
@@ -336,7 +337,7 @@ function stemsOf(sources: readonly string[]): Map<string, string> {
       ROLE_SUFFIX.exec(stemOf(source)))?.[1] ?? stemOf(source);
   for (const source of sources) {
     const key = `${folderOf(source)}/${baseOf(source)}`;
-    bases.set(key, (bases.get(key) ?? 0) + 1);
+    increment(bases, key);
   }
   return new Map(
     sources.map((source) => {

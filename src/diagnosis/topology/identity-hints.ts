@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import { allMatches } from '../../common/text-search.ts';
 import {
   type AddressMention,
@@ -252,7 +253,7 @@ export function mergeIdentityHints(
   rename = (name: string) => name,
 ): void {
   const add = (sums: Map<string, number>, counts: ReadonlyMap<string, number>): void => {
-    for (const [name, n] of counts) sums.set(rename(name), (sums.get(rename(name)) ?? 0) + n);
+    for (const [name, n] of counts) increment(sums, rename(name), n);
   };
   for (const [key, values] of from.self) add(countsFor(into.self, key), values);
   for (const kind of ['pairs', 'before', 'addresses'] as const) add(into[kind], from[kind]);

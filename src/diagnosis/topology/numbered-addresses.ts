@@ -1,4 +1,5 @@
 import { groupBy, tally } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import { isAddress, networkOf } from './address.ts';
 import { baseName } from './names.ts';
 import type { Node } from './node.ts';
@@ -64,7 +65,7 @@ class WaitingGroups {
     const size = this.#sizes.get(base) ?? 0;
     this.#sizes.set(base, size - by);
     if (size >= 2) this.#counts.set(size, (this.#counts.get(size) ?? 0) - 1);
-    if (size - by >= 2) this.#counts.set(size - by, (this.#counts.get(size - by) ?? 0) + 1);
+    if (size - by >= 2) increment(this.#counts, size - by);
   }
 }
 

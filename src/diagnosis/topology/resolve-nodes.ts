@@ -1,4 +1,5 @@
 import { append, groupBy, tally } from '../../common/collections.ts';
+import { highestFirst, increment, sum } from '../../common/counting.ts';
 import { cleanName } from '../../common/safety/clean-text.ts';
 import { isAddress } from './address.ts';
 import { addAddressesByElimination, addCompanionAddresses, addServedAddresses } from './address-inference.ts';
@@ -163,7 +164,7 @@ type Pairs = readonly (readonly [name: string, address: string])[];
 function pairsOf(streams: readonly HintedStream[], kind: 'pairs' | 'before'): Pairs {
   const totals = new Map<string, number>();
   for (const stream of streams) {
-    for (const [pair, n] of stream.hints[kind]) totals.set(pair, (totals.get(pair) ?? 0) + n);
+    for (const [pair, n] of stream.hints[kind]) increment(totals, pair, n);
   }
   return consistentPairs(totals);
 }
@@ -232,8 +233,8 @@ function consistentPairs(totals: ReadonlyMap<string, number>): [string, string][
     partners.set(name, known.set(address, n));
   }
   return [...partners].flatMap(([name, addresses]): [string, string][] => {
-    const total = [...addresses.values()].reduce((sum, n) => sum + n, 0);
-    const [best] = [...addresses].sort((a, b) => b[1] - a[1]);
+    const total = sum([...addresses.values()]);
+    const [best] = highestFirst(addresses);
     return best && best[1] / total >= MIN_PAIR_SHARE ? [[name, best[0]]] : [];
   });
 }

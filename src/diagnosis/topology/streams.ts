@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { isAddress } from './address.ts';
 import { type IdentityHints, SESSIONS } from './identity-hints.ts';
 import { isPod } from './names.ts';
@@ -124,7 +125,7 @@ const DOMINANT_SHARE = 0.9;
  * (`"host":"rabbitmq"`).
  */
 function dropCalleeLabels(list: HintedStream[], source: string, paths: ReadonlySet<string>): HintedStream[] {
-  const total = list.reduce((sum, { records }) => sum + records, 0);
+  const total = sumBy(list, ({ records }) => records);
   const main = list.find(({ records }) => records >= total * DOMINANT_SHARE);
   const namesOtherLog = (name = ''): boolean => paths.has(name) && !pathNames(source).includes(name);
   if (main === undefined || namesOtherLog(main.rawNode?.toLowerCase())) return list;
@@ -151,7 +152,7 @@ function fileStem(source: string): string {
  * not. In a mostly unlabeled log, labels usually name peers, unless several have a substantial share.
  */
 function minNodeRecords(list: readonly HintedStream[]): number {
-  const total = list.reduce((sum, stream) => sum + stream.records, 0);
+  const total = sumBy(list, (stream) => stream.records);
   const unnamed = list.find((stream) => stream.rawNode === undefined)?.records ?? 0;
   const substantial = total * 0.05;
   const writers = list.filter(({ rawNode, records }) => rawNode !== undefined && records >= substantial);

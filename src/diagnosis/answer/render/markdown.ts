@@ -1,6 +1,11 @@
 import { renderOmissions } from '../../../common/omission.ts';
 import { counted, countedOf } from '../../../common/plural.ts';
-import { escapeLineStart, type MarkdownStyle, PLAIN_STYLE } from '../../../common/safety/markup.ts';
+import {
+  escapeLineStart,
+  listSection,
+  type MarkdownStyle,
+  PLAIN_STYLE,
+} from '../../../common/safety/markup.ts';
 import { describeChange, describeEnding, describeNodes, describeTimeSpan } from '../../explain/fragments.ts';
 import type {
   AnalysisAnswer,
@@ -29,27 +34,27 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
   for (const finding of answer.findings) parts.push(renderFinding(finding, day, style));
   if (answer.changes)
     parts.push(
-      section(
+      listSection(
         'What changed',
         answer.changes.map((row) => renderChange(row, day, style)),
       ),
     );
   if (answer.other_lines)
-    parts.push(section('All other lines, one of each template', answer.other_lines.map(style.quote)));
+    parts.push(listSection('All other lines, one of each template', answer.other_lines.map(style.quote)));
   if (answer.peers)
     parts.push(
-      section(
+      listSection(
         'Connection problems',
         answer.peers.map((row) => renderPeer(row, day)),
       ),
     );
-  if (answer.ruled_out) parts.push(section('Alternatives', answer.ruled_out.map(renderRuledOut)));
+  if (answer.ruled_out) parts.push(listSection('Alternatives', answer.ruled_out.map(renderRuledOut)));
   const events = answer.timeline?.map((entry) => renderEntry(entry, day));
-  if (events) parts.push(section('Timeline', events));
+  if (events) parts.push(listSection('Timeline', events));
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
   parts.push(...renderTemplates(answer, day, style));
   parts.push(overview(answer, day));
-  if (answer.warnings) parts.push(section('Warnings', answer.warnings));
+  if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
   if (answer.omissions && answer.omissions.length > 0) parts.push(renderOmissions(answer.omissions, style));
   if (answer.report) parts.push(`Report: ${answer.report}`);
   return parts.join('\n\n');
@@ -85,7 +90,7 @@ function overview({ summary, templates }: AnalysisAnswer, day: string | undefine
     const files = node.files.length > 0 ? ` (${node.files.join(', ')})` : '';
     return `${node.node}${files}: ${counted(node.lines, 'line')}, ${counted(node.errors, 'error')}, ${counted(node.warnings, 'warning')}${span}${describeSilence(node, day)}${describeEnding(node)}`;
   });
-  return section('Logs read', [
+  return listSection('Logs read', [
     `${counted(summary.files, 'file')}, ${counted(summary.lines, 'line')} (${summary.unparsed_lines} unparsed), ${counted(summary.bytes, 'byte')}, ${counted(templates.total, 'template')}; formats: ${formats}`,
     ...rows,
   ]);
@@ -190,7 +195,7 @@ function renderTemplates(
   for (const [title, rows] of lists) {
     if (rows === undefined || rows.length === 0) continue;
     parts.push(
-      section(
+      listSection(
         title,
         rows.map((row) => renderTemplate(row, day, style)),
       ),
@@ -216,10 +221,6 @@ function renderTemplate(
 function renderBurst({ start, end, count }: TemplateBurst, total: number, day: string | undefined): string {
   const times = [...new Set([start, end])].map((time) => formatClock(time, day).replace('.000', ''));
   return `${times.join(' to ')}${count > 1 && count < total ? ` ×${count}` : ''}`;
-}
-
-function section(title: string, rows: readonly string[]): string {
-  return [`## ${title}`, ...rows.map((row) => `- ${row}`)].join('\n');
 }
 
 /** The baseline comparison as Markdown. */

@@ -1,3 +1,4 @@
+import { sumBy } from '../../../common/counting.ts';
 import type { Node } from '../../topology/node.ts';
 
 /** For each node, the nodes that it lost or that lost it. */
@@ -22,8 +23,7 @@ export function splitAround(center: Node, links: Graph): [Node[], Node[]] | unde
     partnersOf(node).filter((partner) => sideOf.get(partner) !== sideOf.get(node)).length;
   const linksAt = (node: Node): number => links.get(node)?.size ?? 0;
   const nodes = [...sideOf.keys()];
-  const total = (count: (node: Node) => number): number =>
-    nodes.reduce((sum, node) => sum + count(node), 0) / 2;
+  const total = (count: (node: Node) => number): number => sumBy(nodes, count) / 2;
   if (total(linksAt) < nodes.length * MIN_LINKS_PER_NODE) return undefined;
   // An unrelated link puts the nodes that were reached through it on the wrong side.
   for (let pass = 0; pass < CORRECTION_PASSES; pass++)

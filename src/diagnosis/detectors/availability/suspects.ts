@@ -1,5 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { factsOf } from '../../evidence/evidence.ts';
 import { byTime, type Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, TIMED_OUT } from '../../evidence/signal-groups.ts';
@@ -233,7 +234,7 @@ function wideSideOf(
   if (!sides?.every(({ length }) => length > MAX_SUSPECTS)) return undefined;
   const blames = new Map(sides.flat().map((node) => [node, blame(node)]));
   const blameOf = (node: Node): number => blames.get(node) ?? 0;
-  const side = maxBy(sides, (nodes) => nodes.reduce((sum, node) => sum + blameOf(node), 0) / nodes.length);
+  const side = maxBy(sides, (nodes) => sumBy(nodes, blameOf) / nodes.length);
   const [first, ...others] = side?.toSorted((a, b) => blameOf(b) - blameOf(a)) ?? [];
   return first && [first, ...others];
 }

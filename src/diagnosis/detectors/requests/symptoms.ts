@@ -2,6 +2,7 @@
 // time and blamed on the deepest service.
 
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { type FactOf, factsOf, type NodeFact } from '../../evidence/evidence.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import {
@@ -187,7 +188,7 @@ export function nodesOf(symptoms: readonly Symptom[]): Node[] {
 
 /** The sum of the counts of some symptoms or facts. */
 export function totalOf(items: readonly { count: number }[]): number {
-  return items.reduce((sum, { count }) => sum + count, 0);
+  return sumBy(items, ({ count }) => count);
 }
 
 /** From the first start of some periods to their last end. */

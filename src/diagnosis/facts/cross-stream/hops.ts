@@ -1,4 +1,5 @@
 import { groupBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { median, quantile } from '../../../common/statistics/quantile.ts';
 import { isProblem } from '../../../logs/event.ts';
 import type { Excerpt } from '../excerpt.ts';
@@ -36,7 +37,7 @@ export function groupSteps(sources: readonly IdSource[], serviceOf: ServiceOf): 
     sources,
     (source) => `${serviceOf(source.collector.stream)} ${source.templateId} ${source.field}`,
   );
-  const totalOf = (own: readonly IdSource[]): number => own.reduce((sum, { set }) => sum + set.total, 0);
+  const totalOf = (own: readonly IdSource[]): number => sumBy(own, ({ set }) => set.total);
   const largest = [...alike.values()].sort((a, b) => totalOf(b) - totalOf(a)).slice(0, MAX_STEPS);
   return largest.flatMap((own) => {
     const mask = commonMask(own);

@@ -1,4 +1,5 @@
 import { groupBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import { isProblem } from '../../../logs/event.ts';
 import { isIdName, isRequestName, isTopologyName } from '../../../logs/fields/names.ts';
@@ -200,7 +201,7 @@ function findHandoffs(
     endMs: Math.max(...all.map((entry) => entry.lastMs)),
     excerpts: first.excerpts,
     ids: hashes.length,
-    times: all.reduce((sum, { count }) => sum + count, 0),
+    times: sumBy(all, ({ count }) => count),
   };
 }
 
@@ -270,7 +271,7 @@ export function failingWork(
     }
     const startMs = Math.min(...failing.map((entry) => entry.firstMs));
     const endMs = Math.max(...failing.map((entry) => entry.lastMs));
-    const times = failing.reduce((sum, { count }) => sum + count, 0);
+    const times = sumBy(failing, ({ count }) => count);
     if (times < MIN_FAILURES || endMs - startMs < MIN_FAILING_MS) continue;
     if (
       !others.some(

@@ -1,4 +1,4 @@
-import { groupBy } from '../../../common/collections.ts';
+import { append, groupBy } from '../../../common/collections.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import { isIdName, isShardKeyName } from '../../../logs/fields/names.ts';
 import { compareExcerpts, toContrasts } from '../excerpt.ts';
@@ -85,9 +85,7 @@ function changingEntities(field: string, collectors: readonly FactCollector[]): 
   for (const { stream, versions } of collectors) {
     for (const record of versions.records.get(field) ?? []) {
       if ((record.hash & mask) !== 0) continue;
-      const known = entities.get(record.hash);
-      if (known === undefined) entities.set(record.hash, [{ ...record, stream }]);
-      else known.push({ ...record, stream });
+      append(entities, record.hash, { ...record, stream });
     }
   }
   return [...entities.values()]

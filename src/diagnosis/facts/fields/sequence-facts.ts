@@ -1,3 +1,4 @@
+import { sumBy } from '../../../common/counting.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import type { Excerpt } from '../excerpt.ts';
 import type { OutOfOrderFact, SequenceHoleFact } from '../fact.ts';
@@ -31,7 +32,7 @@ export function findLateArrivals(
     inEpisodes += episode.length;
     facts.push({ kind: 'out-of-order', stream, templateId, field, ...fact });
   }
-  const elsewhere = sequence.count - facts.reduce((sum, fact) => sum + fact.among, 0);
+  const elsewhere = sequence.count - sumBy(facts, (fact) => fact.among);
   if (inEpisodes < late.length * MIN_IN_EPISODES || elsewhere < MIN_VALUES / 2) return [];
   return facts.sort((a, b) => b.late - a.late).slice(0, MAX_EPISODES);
 }

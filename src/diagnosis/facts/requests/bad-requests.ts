@@ -1,4 +1,5 @@
 import { groupBy } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
 import { logLikelihoodRatio } from '../../../common/statistics/significance.ts';
 import type { Failure } from '../../../logs/requests/served-request.ts';
 import { compareExcerpts } from '../excerpt.ts';
@@ -42,16 +43,16 @@ export function findBadRequests(stream: string, parts: readonly ServiceTracks[])
   return PROBLEMS.flatMap((problem) =>
     groupRuns(runsOf(parts, problem)).flatMap((group) => {
       const { runs, servers, healthyServers } = blame(group, parts);
-      const count = sum(runs, ({ bad }) => bad);
-      const among = sum(runs, (run) => run.among);
+      const count = sumBy(runs, ({ bad }) => bad);
+      const among = sumBy(runs, (run) => run.among);
       // Servers without a known service may do different work, so each is compared with its own baseline.
       const isOwn = problem !== 'unanswered' && parts[0]?.service === undefined && servers.length > 0;
       const tracks = parts.flatMap((part) =>
         isOwn ? servers.flatMap((name) => part.servers.get(name) ?? []) : part.all,
       );
       const baseline = {
-        bad: sum(tracks, (track) => track.badCount(problem)) - count,
-        among: sum(tracks, (track) => track.judgedCount(problem)) - among,
+        bad: sumBy(tracks, (track) => track.badCount(problem)) - count,
+        among: sumBy(tracks, (track) => track.judgedCount(problem)) - among,
       };
       if (!standsOut(problem, { bad: count, among }, baseline, runs.length)) return [];
       const last = runs.map((run) => run.last).sort(compareExcerpts);
@@ -71,11 +72,11 @@ export function findBadRequests(stream: string, parts: readonly ServiceTracks[])
         healthyServers,
         count,
         among,
-        retried: sum(runs, ({ retried }) => retried),
+        retried: sumBy(runs, ({ retried }) => retried),
         usualShare:
           baseline.among < MIN_BASELINE_REQUESTS ? undefined : Math.max(0, baseline.bad) / baseline.among,
         usualMs: tracks[0]?.usualMs,
-        tookMs: Math.exp(sum(runs, ({ logMs }) => logMs) / count),
+        tookMs: Math.exp(sumBy(runs, ({ logMs }) => logMs) / count),
       };
     }),
   );
@@ -124,7 +125,7 @@ function blame(
       firstMs < longest.endMs && lastMs > longest.startMs ? server : [],
     ),
   );
-  const isServerSpecific = sum(runs, ({ bad }) => bad) >= sum(serviceRuns, ({ bad }) => bad) * MAJORITY;
+  const isServerSpecific = sumBy(runs, ({ bad }) => bad) >= sumBy(serviceRuns, ({ bad }) => bad) * MAJORITY;
   if (!isServerSpecific)
     return { runs: serviceRuns, servers: parts[0]?.service === undefined ? [] : servers, healthyServers: [] };
   const healthyServers = [...new Set(inUse)].filter((server) => !servers.includes(server)).sort();
@@ -176,13 +177,9 @@ function standsOut(problem: Problem, then: Share, baseline: Share, runs: number)
 const FAILURES: readonly Failure[] = ['refused', 'unreachable', 'timeout', 'overflow'];
 
 function commonestFailure(runs: readonly Run[]): Failure {
-  const countOf = (failure: Failure): number => sum(runs, ({ failures }) => failures[failure] ?? 0);
+  const countOf = (failure: Failure): number => sumBy(runs, ({ failures }) => failures[failure] ?? 0);
   const [max = 'refused'] = FAILURES.toSorted((a, b) => countOf(b) - countOf(a));
   return countOf(max) > 0 ? max : 'none-healthy';
-}
-
-function sum<T>(items: readonly T[], of: (item: T) => number): number {
-  return items.reduce((all, item) => all + of(item), 0);
 }
 
 type Interval = Pick<BadRequestsFact, 'startMs' | 'endMs'>;
@@ -228,16 +225,16 @@ export function findBadRoutes(
 /** Whether a route was in use during an interval and had few problems of any type. */
 function isHealthy(tracks: readonly RequestTrack[], time: Interval): boolean {
   const runs = tracks.flatMap((track) => PROBLEMS.flatMap((problem) => track.runsOf(problem)));
-  const bad = runs.reduce((sum, run) => sum + run.bad * shareIn(time, run), 0);
+  const bad = sumBy(runs, (run) => run.bad * shareIn(time, run));
   const expected = expectedIn(tracks, time);
   return expected >= MIN_REQUESTS && bad <= expected * MAX_BAD_SHARE;
 }
 
 /** The number of requests that the tracks' mean rates predict for an interval. */
 function expectedIn(tracks: readonly RequestTrack[], time: Interval): number {
-  return tracks.reduce(
-    (sum, { total, firstMs, lastMs }) => sum + total * shareIn(time, { startMs: firstMs, endMs: lastMs }),
-    0,
+  return sumBy(
+    tracks,
+    ({ total, firstMs, lastMs }) => total * shareIn(time, { startMs: firstMs, endMs: lastMs }),
   );
 }
 
