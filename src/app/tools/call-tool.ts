@@ -1,4 +1,5 @@
 import type { z } from 'zod';
+import { errorMessage } from '../../common/problems.ts';
 import { type FolderStatus, HOW_TO_ALLOW } from '../../common/safety/allowed-paths.ts';
 import { cleanText } from '../../common/safety/clean-text.ts';
 import { type MarkdownStyle, PLAIN_STYLE } from '../../common/safety/markup.ts';
@@ -49,7 +50,7 @@ export async function callTool<Output extends z.ZodObject>(
     };
   } catch (error) {
     if (error instanceof UserError) return { ok: false, message: safeMessage(style.advice(error.message)) };
-    const words = error instanceof Error ? error.message : String(error);
+    const words = errorMessage(error);
     return {
       ok: false,
       message: safeMessage(

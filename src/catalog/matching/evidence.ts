@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import type { PatternId, Signal } from '../patterns/names.ts';
 import type { SignalHit } from './read-log.ts';
@@ -101,7 +102,7 @@ export function signalEvidence(
   const counts = new Map<Signal, number>();
   for (const hit of hits) {
     if (!first.has(hit.signal)) first.set(hit.signal, hit);
-    counts.set(hit.signal, (counts.get(hit.signal) ?? 0) + 1);
+    increment(counts, hit.signal);
   }
   const tone = (signal: Signal): string | undefined => signals.get(signal)?.tone;
   const nothingBad = ![...first.keys()].some((signal) => tone(signal) === 'bad');

@@ -1,3 +1,5 @@
+import { append } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import type { MatchArguments } from './arguments.ts';
 import {
@@ -59,7 +61,7 @@ export function scoreRequest(
   ];
   const fits = words.fit(description);
   for (const [pattern, fit] of words.fit(joinMessages(log.messages)))
-    fits.set(pattern, (fits.get(pattern) ?? 0) + fit * EXCERPT_FIT_FACTOR);
+    increment(fits, pattern, fit * EXCERPT_FIT_FACTOR);
   const requestShare = passages.length === 0 ? 0 : 1 - reports.length / passages.length;
   return { scored: scorePatterns(catalog, evidence, fits, requestShare), passages, records: log.records };
 }
@@ -124,10 +126,8 @@ export function scorePatterns(
   const byPattern = new Map<string, Evidence[]>();
   const sums = new Map<string, number>();
   for (const each of evidence) {
-    const own = byPattern.get(each.pattern);
-    if (own === undefined) byPattern.set(each.pattern, [each]);
-    else own.push(each);
-    sums.set(each.pattern, (sums.get(each.pattern) ?? 0) + each.weight);
+    append(byPattern, each.pattern, each);
+    increment(sums, each.pattern, each.weight);
   }
   const totals: [pattern: string, total: number][] = [];
   for (const [id, entry] of catalog.patterns) {

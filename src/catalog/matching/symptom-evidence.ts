@@ -1,3 +1,4 @@
+import { groupBy } from '../../common/collections.ts';
 import { findPattern } from '../patterns/catalog.ts';
 import type { Evidence } from './evidence.ts';
 import type { Matcher } from './matcher.ts';
@@ -71,7 +72,7 @@ function phraseEvidence(
   locate: (passage: Passage) => { quote: string; where: string },
 ): Evidence[] {
   const shares = ambiguityDiscounts(matches);
-  const bySubject = groupBySubject(matches);
+  const bySubject = groupBy(matches, ({ subject }) => subject);
   const evidence: Evidence[] = [];
   for (const [subject, own] of bySubject) {
     own.sort((a, b) => b.weight - a.weight);
@@ -111,14 +112,4 @@ function ambiguityDiscounts(matches: readonly PhraseMatch[]): Map<PhraseMatch, n
   for (const [match, key] of keys)
     shares.set(match, 1 / (1 + SHARED_COST * ((subjects.get(key)?.size ?? 1) - 1)));
   return shares;
-}
-
-function groupBySubject(matches: readonly PhraseMatch[]): Map<string, PhraseMatch[]> {
-  const groups = new Map<string, PhraseMatch[]>();
-  for (const match of matches) {
-    const group = groups.get(match.subject);
-    if (group === undefined) groups.set(match.subject, [match]);
-    else group.push(match);
-  }
-  return groups;
 }

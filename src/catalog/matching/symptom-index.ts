@@ -1,3 +1,5 @@
+import { append } from '../../common/collections.ts';
+import { increment } from '../../common/counting.ts';
 import type { PatternEntry } from '../patterns/pattern-schema.ts';
 import type { OrdinaryEntry } from '../patterns/word-schema.ts';
 import { type Passage, readText, type Unit } from './read-text.ts';
@@ -97,7 +99,7 @@ export class SymptomIndex {
     let size = 0;
     for (const { units } of phrases) {
       for (const feature of units.flatMap(({ features }) => features)) {
-        counts.set(feature, (counts.get(feature) ?? 0) + 1);
+        increment(counts, feature);
         size += 1;
       }
     }
@@ -106,7 +108,7 @@ export class SymptomIndex {
         feature,
         (this.#frequencies.get(feature) ?? 0) + count / (count + HALF_SATURATION_COUNT),
       );
-      if (!ordinary) this.#counts.set(feature, (this.#counts.get(feature) ?? 0) + count);
+      if (!ordinary) increment(this.#counts, feature, count);
     }
     if (ordinary) return;
     this.#words.set(id, counts);
@@ -125,9 +127,7 @@ export class SymptomIndex {
     this.#phrases.push({ subject, text, name, units, weights, total });
     for (const [at, unit] of units.entries()) {
       for (const feature of unit.features) {
-        const postings = this.#postings.get(feature);
-        if (postings === undefined) this.#postings.set(feature, [{ phrase: index, unit: at }]);
-        else postings.push({ phrase: index, unit: at });
+        append(this.#postings, feature, { phrase: index, unit: at });
       }
     }
   }

@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import type { Catalog } from '../patterns/catalog.ts';
 import { readText } from './read-text.ts';
 import type { Vocabulary } from './vocabulary.ts';
@@ -77,7 +78,7 @@ class WordModel {
     for (const { counts, total } of this.#patterns.values()) {
       for (const [word, count] of counts) {
         const share = count / total / this.#patterns.size;
-        this.#shares.set(word, (this.#shares.get(word) ?? 0) + share);
+        increment(this.#shares, word, share);
       }
     }
   }
@@ -108,7 +109,7 @@ function countWords(texts: readonly string[], vocabulary: Vocabulary): WordCount
   let total = 0;
   for (const text of texts) {
     for (const word of extractTerms(text, vocabulary)) {
-      counts.set(word, (counts.get(word) ?? 0) + 1);
+      increment(counts, word);
       total += 1;
     }
   }

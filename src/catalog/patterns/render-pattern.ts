@@ -1,4 +1,5 @@
 import { counted } from '../../common/plural.ts';
+import { listSection } from '../../common/safety/markup.ts';
 import type { PatternEntry, Reason } from './pattern-schema.ts';
 
 const MAX_SYMPTOMS = 20;
@@ -51,7 +52,7 @@ function limitSymptoms(symptoms: readonly string[]): string[] {
 }
 
 function list(title: string, items: readonly string[]): string {
-  return items.length === 0 ? '' : [`## ${title}`, ...items.map((item) => `- ${item}`)].join('\n');
+  return items.length === 0 ? '' : listSection(title, items);
 }
 
 function fenced(text: string): string {

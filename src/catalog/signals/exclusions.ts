@@ -1,3 +1,4 @@
+import { matchesAt } from '../../common/text-search.ts';
 import { COUNTED } from '../patterns/phrase-summary.ts';
 
 /** The value must end its clause. In `write failed: 0 bytes written` and `failed: no route` it begins the reason. */
@@ -22,11 +23,6 @@ export function isNegated(line: string, start: number, end: number): boolean {
     matchesAt(NO_AFTER, line, end) ||
     matchesAt(ZERO_AFTER, line, end)
   );
-}
-
-function matchesAt(pattern: RegExp, line: string, at: number): boolean {
-  pattern.lastIndex = at;
-  return pattern.test(line);
 }
 
 /** The characters of a URL's path and query (RFC 3986, 3.3 and 3.4), except those that also separate log fields. */

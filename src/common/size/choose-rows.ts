@@ -1,5 +1,6 @@
 /** Chooses the rows that fit into a part of an answer. A row takes its size as JSON and a comma. */
 
+import { sum, sumBy } from '../counting.ts';
 import { jsonBytes } from '../safety/safe-output.ts';
 
 function rowBytes(row: unknown): number {
@@ -44,11 +45,11 @@ export function shareSpace(lists: readonly WeightedList[], maxBytes: number): Ma
   const chosen = new Map<string, number[]>();
   let open = lists.map((list) => {
     const sizes = list.items.map(rowBytes);
-    return { ...list, sizes, need: sizes.reduce((sum, bytes) => sum + bytes, 0) };
+    return { ...list, sizes, need: sum(sizes) };
   });
   let left = maxBytes;
   while (open.length > 0) {
-    const total = open.reduce((sum, { weight }) => sum + weight, 0);
+    const total = sumBy(open, ({ weight }) => weight);
     const shareOf = ({ weight }: WeightedList): number => (left * weight) / total;
     const satisfied = open.filter((list) => list.need <= shareOf(list));
     if (satisfied.length === 0) break;
@@ -58,7 +59,7 @@ export function shareSpace(lists: readonly WeightedList[], maxBytes: number): Ma
     }
     open = open.filter(({ name }) => !chosen.has(name));
   }
-  const total = open.reduce((sum, { weight }) => sum + weight, 0);
+  const total = sumBy(open, ({ weight }) => weight);
   for (const { name, sizes, priority, weight } of open)
     chosen.set(name, chooseItems(sizes, priority ?? sizes.keys(), (left * weight) / total));
   return chosen;

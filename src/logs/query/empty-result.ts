@@ -1,7 +1,9 @@
+import { highestFirst } from '../../common/counting.ts';
 import { formatTime } from '../../common/iso.ts';
 import { nearestName } from '../../common/nearest-name.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { listAndCount } from '../../common/shorten.ts';
 import type { LogEvent } from '../event.ts';
 import { shapeOf } from '../templates/shape.ts';
 import type { FieldValue, QueryRecord } from './record-fields.ts';
@@ -137,16 +139,15 @@ export class FieldCatalog {
 
   /** Says that no record had these fields, and lists those that exist, most frequent first. */
   describeMissing(missing: readonly string[]): string {
-    const names = [...this.#names].sort((a, b) => b[1] - a[1]).map(([name]) => name);
+    const names = highestFirst(this.#names).map(([name]) => name);
     const described = missing.map((name) => {
       const nested = names.find((other) => other.toLowerCase().endsWith(`.${name.toLowerCase()}`));
       const near = nested ?? nearestName(name, names);
       const suggestion = near === undefined ? '' : ` (did you mean '${quoteLine(near, 100)}'?)`;
       return `'${quoteLine(name, MAX_NAME_CHARS)}'${suggestion}`;
     });
-    const shown = names.slice(0, NAMES_SHOWN).map((name) => quoteLine(name, MAX_NAME_CHARS));
-    const more = names.length > NAMES_SHOWN ? ` and ${names.length - NAMES_SHOWN} more` : '';
-    return `No selected record has a field ${described.join(' or ')}. Fields found: ${shown.join(', ')}${more}.`;
+    const shown = listAndCount(names, NAMES_SHOWN, (name) => quoteLine(name, MAX_NAME_CHARS));
+    return `No selected record has a field ${described.join(' or ')}. Fields found: ${shown}.`;
   }
 
   #sample(record: QueryRecord): void {

@@ -1,3 +1,4 @@
+import { increment } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 
 /** The distribution of a numeric field. Percentiles are by nearest rank. */
@@ -50,7 +51,7 @@ export class Distribution {
     if (this.#buckets === undefined && (this.#budget.remaining > 0 || this.#count <= ALWAYS_EXACT)) {
       this.#values.push(value);
       this.#budget.remaining -= 1;
-    } else addTo(this.#toBuckets(), bucketOf(value), 1);
+    } else increment(this.#toBuckets(), bucketOf(value));
   }
 
   /** Moves the values of another distribution into this one. */
@@ -58,7 +59,7 @@ export class Distribution {
     this.#budget.remaining += other.#values.length;
     for (const value of other.#values) this.add(value);
     for (const [bucket, count] of other.#buckets ?? []) {
-      addTo(this.#toBuckets(), bucket, count);
+      increment(this.#toBuckets(), bucket, count);
       this.#count += count;
     }
     this.#max = Math.max(this.#max, other.#max);
@@ -84,16 +85,12 @@ export class Distribution {
   #toBuckets(): Map<number, number> {
     if (this.#buckets === undefined) {
       this.#buckets = new Map();
-      for (const value of this.#values) addTo(this.#buckets, bucketOf(value), 1);
+      for (const value of this.#values) increment(this.#buckets, bucketOf(value));
       this.#budget.remaining += this.#values.length;
       this.#values = [];
     }
     return this.#buckets;
   }
-}
-
-function addTo(buckets: Map<number, number>, bucket: number, count: number): void {
-  buckets.set(bucket, (buckets.get(bucket) ?? 0) + count);
 }
 
 function bucketOf(value: number): number {

@@ -1,4 +1,5 @@
 import { unknownValue } from '../../common/nearest-name.ts';
+import { errorMessage } from '../../common/problems.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { Level, LogEvent } from '../event.ts';
@@ -221,7 +222,7 @@ async function regexSearch(source: string, flagText: string, parameter: string):
     };
   } catch (error) {
     throw new UserError(
-      `"${parameter}" is not a valid RE2 regular expression: ${error instanceof Error ? error.message : String(error)}. ` +
+      `"${parameter}" is not a valid RE2 regular expression: ${errorMessage(error)}. ` +
         'RE2 does not support lookaround or backreferences. Remove the slashes to search for the literal text.',
     );
   }

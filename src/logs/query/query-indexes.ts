@@ -1,4 +1,5 @@
 import { userCache } from '../../common/cache/cache.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogFile } from '../event.ts';
 import type { FileIndex } from '../indexing/file-index.ts';
@@ -25,7 +26,7 @@ export async function queryIndexes(
   { timezone, kept }: LogSource,
   { signal, deadlineMs = Number.POSITIVE_INFINITY, onProgress, indexing }: QueryContext,
 ): Promise<QueryIndexes> {
-  const totalBytes = files.reduce((sum, file) => sum + file.bytes, 0);
+  const totalBytes = sumBy(files, (file) => file.bytes);
   let doneBytes = 0;
   const advance = (bytes: number): void => {
     if (!(bytes > 0)) return;

@@ -8,6 +8,7 @@ import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../event.ts';
 import { shapeOf } from '../templates/shape.ts';
 import { type Template, TemplateMiner } from '../templates/template-miner.ts';
+import { DAY_MS, MINUTE_MS } from '../times/calendar.ts';
 import type { FieldCatalog } from './empty-result.ts';
 import { toQuantity, unitFromName } from './field-conditions.ts';
 import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
@@ -20,8 +21,6 @@ export type Grouping =
   | { by: 'time' | 'minute'; bucketMs: number }
   | { by: 'field'; name: string };
 
-const MINUTE_MS = 60_000;
-const DAY_MS = 86_400_000;
 const FIELD_PREFIX = 'field:';
 const GROUPINGS = ['template', 'node', 'level', 'minute', 'time', `${FIELD_PREFIX}NAME`];
 

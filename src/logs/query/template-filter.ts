@@ -1,4 +1,5 @@
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { matchesParts } from '../../common/text-search.ts';
 import type { LogEvent } from '../event.ts';
 import { WordFilter } from '../indexing/word-filter.ts';
 import { ShapeMemo } from './shape-memo.ts';
@@ -21,7 +22,7 @@ export function matchTemplate(template: string): (event: LogEvent) => boolean {
   const parts = squeeze(open).split('<*>');
   const words = open.match(/\w+/g) ?? [];
   const matches = (text: string): boolean =>
-    words.every((word) => text.includes(word)) && fits(squeeze(text), parts);
+    words.every((word) => text.includes(word)) && matchesParts(parts, squeeze(text));
   const filter = new WordFilter([words.join(' ')]);
   // A message that matches without its variable tokens does so whatever they are.
   const alwaysMatches = new ShapeMemo(
@@ -38,18 +39,4 @@ function withoutVariables(message: string): string {
 /** Removes whitespace and collapses repeated punctuation, in which templates and lines may differ. */
 function squeeze(text: string): string {
   return text.replace(/\s+/g, '').replace(/\.{2,}|-{2,}|={2,}|\*{2,}/g, (marks) => marks.charAt(0));
-}
-
-function fits(text: string, parts: readonly string[]): boolean {
-  const first = parts[0] ?? '';
-  const last = parts.length > 1 ? (parts.at(-1) ?? '') : '';
-  if (parts.length === 1) return text === first;
-  if (!text.startsWith(first) || !text.endsWith(last)) return false;
-  let at = first.length;
-  for (const part of parts.slice(1, -1)) {
-    const found = text.indexOf(part, at);
-    if (found < 0) return false;
-    at = found + part.length;
-  }
-  return at <= text.length - last.length;
 }
