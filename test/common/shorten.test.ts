@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { keepStart, listFirst, truncateText } from '../../src/common/shorten.ts';
+import { keepStart, listAndCount, listFirst, truncateText } from '../../src/common/shorten.ts';
 
 describe('shortening', () => {
   it('counts the ellipsis toward the limit of truncateText', () => {
@@ -19,4 +19,12 @@ describe('shortening', () => {
     expect(listFirst([1, 2], 2)).toBe('1, 2');
     expect(listFirst(['a', 'b', 'c'], 2, (name) => `'${name}'`)).toBe("'a', 'b', ...");
   });
+});
+
+describe('listAndCount', () => {
+  it.each([
+    [[], ''],
+    [['a', 'b'], 'a, b'],
+    [['a', 'b', 'c'], 'a, b and 1 more'],
+  ])('lists %j', (items, text) => expect(listAndCount(items, 2)).toBe(text));
 });
