@@ -179,6 +179,8 @@ export class JsonReader<Place> {
     if (!fits) this.#fault('punctuation');
     frame.isEmpty = false;
     if (isContainer) {
+      // Without its name, no visitor can use the value.
+      if (frame.key === undefined) this.#fault('scalar');
       frame.key ??= '';
       const isArray = first === OPEN_BRACKET;
       const place = this.#visitor.enter(frame.place, frame.key, isArray);

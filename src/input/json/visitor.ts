@@ -2,7 +2,7 @@
 export const ELEMENT = '*';
 
 /**
- * - `scalar`, `container`: a value is malformed or too long, and is skipped.
+ * - `scalar`, `container`: a value is malformed or too long, and is skipped. A missing name counts as a scalar.
  * - `punctuation`: a token is missing or out of place. Nothing is lost.
  * - `unmatched`: a closing bracket has no opening one, and is ignored.
  * - `cut`: a document breaks off, and reading resumes with the next one.

@@ -75,6 +75,15 @@ describe('OTLP metrics', () => {
     expect(warnings).toEqual([expect.stringContaining('skipped 1 part of the JSON')]);
   });
 
+  it('warn of a list that has lost its name', async () => {
+    const text = lines(3, (i) =>
+      exported([gauge(i)]).replace('"dataPoints":', i === 1 ? '"dataPoints":null' : '$&'),
+    );
+    const { values, warnings } = await read({ 'a.json': text });
+    expect(values).toEqual({ 'cart-1:heap': [0, 2] });
+    expect(warnings).toEqual([expect.stringContaining('skipped 1 part of the JSON')]);
+  });
+
   it('are rejected without data points', async () => {
     await expect(read({ 'a.json': exported([]) })).rejects.toThrow('no data points');
   });
