@@ -77,7 +77,7 @@ describe('OTLP metrics', () => {
 
   it('warn of a list that has lost its name', async () => {
     const text = lines(3, (i) =>
-      exported([gauge(i)]).replace('"dataPoints":', i === 1 ? '"dataPoints":null' : '$&'),
+      exported([gauge(i)]).replace('"metrics":', i === 1 ? '"metrics":null' : '$&'),
     );
     const { values, warnings } = await read({ 'a.json': text });
     expect(values).toEqual({ 'cart-1:heap': [0, 2] });
