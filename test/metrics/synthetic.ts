@@ -2,23 +2,12 @@
 
 import { analyzeSeries } from '../../src/metrics/analyze-metrics.ts';
 
+export { HEALTHY, seeded } from '../../eval/scripts/noise-series.mjs';
+
 const START = Date.parse('2026-11-02T10:00:00Z');
 const STEP_MS = 10_000;
 export const timeOf = (index) => START + index * STEP_MS;
 export const isoOf = (index) => new Date(timeOf(index)).toISOString();
-
-/** Uniform and normal random numbers from a 32-bit integer hash of a counter. */
-export function seeded(seed) {
-  let counter = Math.imul(seed + 1, 0x9e3779b9);
-  const uniform = () => {
-    counter = (counter + 0x9e3779b9) | 0;
-    let x = Math.imul(counter ^ (counter >>> 16), 0x85ebca6b);
-    x = Math.imul(x ^ (x >>> 13), 0xc2b2ae35);
-    return (((x ^ (x >>> 16)) >>> 0) + 0.5) / 2 ** 32;
-  };
-  const normal = () => Math.sqrt(-2 * Math.log(uniform())) * Math.cos(2 * Math.PI * uniform());
-  return { uniform, normal };
-}
 
 export const generate = (length, valueAt) => Array.from({ length }, (_, i) => valueAt(i));
 
@@ -53,53 +42,3 @@ export async function analyze(all, request = {}, baseline = undefined) {
   const { answer } = await analyzeSeries(metricsOf(all), baseline && metricsOf(baseline), request, {});
   return answer;
 }
-
-function autoregressive({ normal }, memory) {
-  let level = normal();
-  return () => {
-    level = memory * level + Math.sqrt(1 - memory ** 2) * normal();
-    return level;
-  };
-}
-
-function poisson({ uniform }, mean) {
-  let count = 0;
-  for (let product = uniform(); product > Math.exp(-mean); product *= uniform()) count++;
-  return count;
-}
-
-/** Kinds of healthy series. Each takes a source of random numbers and returns the value at each index. */
-export const HEALTHY = {
-  gaussian: (random) => () => 100 + 10 * random.normal(),
-  'log-normal': (random) => () => 20 * Math.exp(0.8 * random.normal()),
-  pareto: (random) => () => 10 * random.uniform() ** (-1 / 2.5),
-  student:
-    ({ normal }) =>
-    () =>
-      100 + (5 * normal()) / Math.sqrt((normal() ** 2 + normal() ** 2 + normal() ** 2) / 3),
-  autocorrelated(random) {
-    const next = autoregressive(random, 0.9);
-    return () => 100 + 15 * next();
-  },
-  periodic({ uniform, normal }) {
-    const [period, phase] = [10 + 50 * uniform(), 7 * uniform()];
-    return (i) => 100 + 50 * Math.sin(phase + (2 * Math.PI * i) / period) + 2 * normal();
-  },
-  sawtooth({ uniform, normal }) {
-    const [period, phase] = [8 + Math.floor(40 * uniform()), Math.floor(50 * uniform())];
-    return (i) => 200 + (300 * ((i + phase) % period)) / period + 2 * normal();
-  },
-  'scheduled job'({ uniform, normal }) {
-    const [period, phase] = [30 + Math.floor(20 * uniform()), Math.floor(50 * uniform())];
-    return (i) => ((i + phase) % period < 4 ? 80 : 10) + normal();
-  },
-  'rare events'(random) {
-    const mean = 0.3 * random.uniform() ** 3;
-    return () => poisson(random, mean);
-  },
-  'small counts'(random) {
-    const mean = 0.5 + 5 * random.uniform();
-    return () => poisson(random, mean);
-  },
-  'missing cells': (random) => () => (random.uniform() < 0.1 ? Number.NaN : 100 + 10 * random.normal()),
-};
