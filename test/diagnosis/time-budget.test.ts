@@ -1,4 +1,4 @@
-import { afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { RunContext } from '../../src/common/run-context.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
@@ -37,10 +37,16 @@ async function analyze(logs: Record<string, string>, context: Partial<RunContext
 function afterFirstDetector(after: () => void): void {
   const [first] = DETECTORS;
   if (first === undefined) throw new Error('no detectors');
-  const { detect } = first;
-  vi.spyOn(first, 'detect').mockImplementation((timeline) => {
-    after();
-    return detect(timeline);
+  // The detector is replaced, not changed: another test in this process may have frozen it.
+  DETECTORS[0] = {
+    ...first,
+    detect(timeline) {
+      after();
+      return first.detect(timeline);
+    },
+  };
+  onTestFinished(() => {
+    DETECTORS[0] = first;
   });
 }
 
