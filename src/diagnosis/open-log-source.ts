@@ -2,7 +2,6 @@
 import type { RunContext } from '../common/run-context.ts';
 import { inferDateOrders } from '../logs/date-orders.ts';
 import type { LogFile } from '../logs/event.ts';
-import { findFiles } from '../logs/find-files.ts';
 import { streamName } from '../logs/formats/envelopes/origin.ts';
 import type { QueryArguments } from '../logs/query/arguments.ts';
 import type { LogSource } from '../logs/query/log-source.ts';
@@ -10,6 +9,7 @@ import type { KeptTokens } from '../logs/templates/shape.ts';
 import { inferTimeZones } from '../logs/time-zones.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
+import { findLogs, otherFileWarnings } from './reading/other-telemetry.ts';
 import { standardVocabulary } from './scan/shape-catalog.ts';
 import { displayNames } from './topology/display-names.ts';
 
@@ -50,8 +50,9 @@ async function sourceFromPaths(
   context: RunContext,
   dateOrder: DateOrder | undefined,
 ): Promise<LogSource> {
-  const found = await findFiles(paths, context);
-  const { root, warnings } = found;
+  const found = await findLogs(paths, context, ['spans']);
+  const { root } = found;
+  const warnings = [...otherFileWarnings(found.others), ...found.warnings];
   const files = inferTimeZones(await inferDateOrders(found.files, dateOrder, context));
   return { root, files, timezone: undefined, warnings, nodeOf: nodeByFile(files), isAnalyzed: false, kept };
 }

@@ -260,6 +260,8 @@ export interface Analysis {
   outside?: Finding;
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
+  /** The sentence about the spans and metrics among the input. */
+  notAnalyzed?: string;
   /** How a source reduced the input. The verdict ends with it. */
   reduction?: string;
   /** All files look like state snapshots, so the verdict gives no all-clear. */
@@ -297,7 +299,14 @@ export interface AnalyzeRequest
 export interface AnalysisAnswer
   extends Omit<
     Analysis,
-    'findings' | 'digest' | 'unexplained' | 'outside' | 'unread' | 'reduction' | 'onlySnapshots'
+    | 'findings'
+    | 'digest'
+    | 'unexplained'
+    | 'outside'
+    | 'unread'
+    | 'notAnalyzed'
+    | 'reduction'
+    | 'onlySnapshots'
   > {
   verdict: string;
   findings: ShownFinding[];

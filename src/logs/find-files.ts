@@ -10,7 +10,6 @@ import { InputOpener, streamName, type TextFile } from '../input/files/open-inpu
 import { compareRotations, type Rotation, readRotation } from '../input/files/rotation.ts';
 import type { LogFile } from './event.ts';
 import { END_BYTES, fileHead, filePart } from './formats/probe/file-ends.ts';
-import { isMetricsFile } from './formats/probe/metrics.ts';
 import { beginsWithStatus, isStatusReport } from './states/status-report.ts';
 
 export const DEFAULT_MAX_FILES = 20_000;
@@ -29,15 +28,17 @@ export interface FindOptions {
   deadlineMs?: number;
   /** Files beyond this number are left out, and a warning says how many; default 20,000. */
   maxFiles?: number;
-  /**
-   * `diagnosis` sets files of metrics apart, even if the caller names them; there may then be no log. `metrics` returns
-   * every text file, since scrapes look like copies of each other.
-   */
-  purpose?: 'diagnosis' | 'metrics';
+  /** `metrics` returns every text file, since scrapes look like copies of each other. */
+  purpose?: 'metrics';
+  /** The kind of a file that belongs in `others`. There may then be no log. */
+  setApart?: (file: TextFile) => Promise<OtherKind | undefined>;
 }
 
-/** A file of metrics that was set apart. */
-export interface MetricsPath {
+export type OtherKind = 'spans' | 'metrics';
+
+/** A file of telemetry that is not a log. */
+export interface OtherFile {
+  kind: OtherKind;
   name: string;
   /** What another call can pass to read it. */
   path: string;
@@ -48,8 +49,8 @@ export interface FoundFiles {
   root: string;
   /** Sorted by path, rotated files oldest first. Includes empty files. */
   files: LogFile[];
-  /** Empty unless the purpose is `diagnosis`. */
-  metrics: MetricsPath[];
+  /** The files that were set apart. */
+  others: OtherFile[];
   /** The captures that the files belong to. `warnings` says what they lack. */
   captures: Capture[];
   warnings: string[];
@@ -83,18 +84,23 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   collected.leftOut += opener.texts.splice(maxFiles).length;
 
   const inputs = dropCaptureMetadata(opener.texts, problems);
-  const metrics = new Set(purpose === 'diagnosis' ? findMetrics(inputs, signal) : []);
-  const others = inputs.filter((file) => !metrics.has(file));
+  const others = new Map<TextFile, OtherKind>();
+  for (const file of inputs) {
+    signal?.throwIfAborted();
+    const kind = await options.setApart?.(file);
+    if (kind !== undefined) others.set(file, kind);
+  }
+  const rest = inputs.filter((file) => !others.has(file));
   const texts =
     purpose === 'metrics'
-      ? others
-      : dropCopies(dropNonLogs(others, problems, signal), signal, (path) =>
+      ? rest
+      : dropCopies(dropNonLogs(rest, problems, signal), signal, (path) =>
           problems.addSkipped('duplicate of another file or of its beginning, skipped', path),
         );
-  if (metrics.size === 0 && !texts.some((file) => file.bytes > 0))
+  if (others.size === 0 && !texts.some((file) => file.bytes > 0))
     throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
 
-  const rooted = texts.length > 0 ? texts : [...metrics];
+  const rooted = texts.length > 0 ? texts : [...others.keys()];
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
@@ -103,7 +109,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     root,
     captures,
     files: inReadingOrder(texts, nameOf),
-    metrics: Array.from(metrics, ({ path }) => ({ name: nameOf(path), path })),
+    others: Array.from(others, ([{ path }, kind]) => ({ kind, name: nameOf(path), path })),
     unread: problems.unread + collected.leftOut,
     leftOut: collected.leftOut,
     isLate: opener.isLate,
@@ -150,14 +156,6 @@ function streamsIn(paths: readonly string[]): Map<string, string> {
     streams.set(path, name);
   }
   return streams;
-}
-
-/** A file named `.log` is not examined unless the caller named it, since there may be thousands. */
-function findMetrics(texts: readonly TextFile[], signal: AbortSignal | undefined): TextFile[] {
-  return texts.filter((file) => {
-    signal?.throwIfAborted();
-    return (file.named || !file.path.endsWith('.log')) && isMetricsFile(file, fileHead(file));
-  });
 }
 
 /** Drops text files that are not logs, unless the caller named them. */

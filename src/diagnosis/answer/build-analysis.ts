@@ -10,7 +10,7 @@ import { stepsWithoutFinding } from '../explain/next-steps.ts';
 import type { Shortfall } from '../explain/partial-result.ts';
 import { conclude, isSerious } from '../ranking/conclusions.ts';
 import type { Ranking } from '../ranking/rank.ts';
-import { metricsSteps, metricsWarnings } from '../reading/metrics-files.ts';
+import { describeOtherFiles, otherFileSteps, otherFileWarnings } from '../reading/other-telemetry.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Analysis } from '../types.ts';
@@ -63,7 +63,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const snapshots = findSnapshots(pass, request.paths);
   const steps = [
     ...(selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id)),
-    ...metricsSteps(input.found.metrics, request.paths),
+    ...otherFileSteps(input.found.others, request.paths),
     ...(snapshots ? [snapshots.step] : []),
   ];
   const peers = peerReports(built.input, changeList.phaseOf);
@@ -87,6 +87,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...(outside && { outside }),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
     ...(shortfall.reduction !== undefined && { reduction: shortfall.reduction }),
+    ...(input.found.others.length > 0 && { notAnalyzed: describeOtherFiles(input.found.others) }),
     ...(snapshots?.isAllInput && { onlySnapshots: true }),
     ...(peers.length > 0 && { peers }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
@@ -111,7 +112,7 @@ function collectWarnings(
 ): string[] {
   return [
     ...(extended.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
-    ...metricsWarnings(found.metrics),
+    ...otherFileWarnings(found.others),
     ...truncatedLogWarnings(extended),
     ...missingLogWarnings(findings, extended),
     ...unfollowedWarnings(pass.scan),

@@ -97,16 +97,16 @@ function describeExcludedCause(cause: Finding, listed: Finding | undefined): str
 }
 
 /**
- * The verdict if no pattern fits: it quotes what is new. An all-clear requires that all logs were read and nothing
+ * The verdict if no pattern fits: it quotes what is new. An all-clear requires that all input was read and nothing
  * is new.
  */
 function describeWithoutCause(analysis: Analysis, limit: number): string {
-  const { findings, digest, unexplained = [], unread } = analysis;
+  const { findings, digest, unexplained = [], unread, notAnalyzed } = analysis;
   const lead = findings.find(({ severity, pattern }) => severity !== 'info' && pattern !== UNEXPLAINED_ERROR);
   const uncertain = lead
     ? ` Uncertain: ${lead.title} (${lead.pattern}, confidence ${lead.confidence.toFixed(2)}).`
     : describeEndedLogs(analysis);
-  const rest = uncertain + describePlannedStops(analysis);
+  const rest = uncertain + describePlannedStops(analysis) + (notAnalyzed ? ` ${notAnalyzed}` : '');
   const entries = digest?.changes ?? [];
   const rows = (test: (entry: DigestEntry) => boolean): DigestEntry[] => entries.filter(test);
   const notable: [one: string, many: string, rows: DigestEntry[]][] = [
@@ -145,7 +145,7 @@ function describeWithoutCause(analysis: Analysis, limit: number): string {
   }
   if (analysis.onlySnapshots)
     return 'No known failure pattern; these files look like state snapshots, not logs. Use compare_state to see whether they differ.';
-  if (uncertain !== '' || unread !== undefined)
+  if (uncertain !== '' || unread !== undefined || notAnalyzed !== undefined)
     return `No known failure pattern${describeInput(analysis)}.${rest}`;
   const minor = findings.length === 0 ? '' : `; ${counted(findings.length, 'minor observation')}`;
   return `No failure found${describeInput(analysis)}${minor}.${rest}`;

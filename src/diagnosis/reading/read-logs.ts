@@ -5,7 +5,7 @@ import type { RunContext } from '../../common/run-context.ts';
 import { UserError } from '../../common/user-error.ts';
 import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogFile } from '../../logs/event.ts';
-import { DEFAULT_MAX_FILES, type FoundFiles, findFiles } from '../../logs/find-files.ts';
+import { DEFAULT_MAX_FILES, type FoundFiles } from '../../logs/find-files.ts';
 import { overlap } from '../../logs/indexing/read-records.ts';
 import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../../logs/time-range.ts';
@@ -18,7 +18,7 @@ import { standardVocabulary } from '../scan/shape-catalog.ts';
 import { withTimeForNodes } from '../time-budget.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
-import { onlyMetrics } from './metrics-files.ts';
+import { findLogs } from './other-telemetry.ts';
 import { rescanWindows } from './rescan.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
 
@@ -45,7 +45,7 @@ export interface LogInput extends Reading {
   interval: Interval;
   baseline: (Run & { root: string }) | undefined;
   /** The files that were left out before reading. */
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'metrics' | 'captures'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures'>;
   warnings: string[];
   omissions: Omission[];
 }
@@ -64,8 +64,7 @@ export async function readLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
 ): Promise<LogInput> {
-  const found = await findFiles(given.paths, { ...context, purpose: 'diagnosis' });
-  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, given.paths);
+  const found = await findLogs(given.paths, context);
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
   const dated = await inferDateOrders(found.files, given.date_order, context);
@@ -170,8 +169,7 @@ async function readBaseline(
   notes: { warnings: string[]; omissions: Omission[] },
 ): Promise<(Run & { root: string }) | undefined> {
   if (request.baseline_paths === undefined) return undefined;
-  const found = await findFiles(request.baseline_paths, { ...context, purpose: 'diagnosis' });
-  if (!found.files.some(({ bytes }) => bytes > 0)) throw onlyMetrics(found.metrics, request.baseline_paths);
+  const found = await findLogs(request.baseline_paths, context);
   checkFileLimit(found);
   found.files = await inferDateOrders(found.files, request.date_order, context);
   const unbounded: AnalyzeRequest = { ...request };

@@ -15,7 +15,7 @@ export function isOtlpSpan(value: JsonObject): boolean {
 }
 
 /**
- * Reads a span of an OTLP export or a Tempo response. Its service comes from the enclosing resource. Calls
+ * Reads a span of an OTLP export or a Tempo response. Its service comes from its own or the enclosing resource. Calls
  * `onUnit` if the times are not in nanoseconds.
  */
 export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void): Span | undefined {
@@ -35,13 +35,14 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     }
   }
   const known = readAttributes(value.attributes);
+  const own = readResource(value.resource);
   const status = membersOf(value.status);
   const failed = hasStatus(status.code, 2, 'error');
   const message = failed ? (asString(status.message) ?? known.message) : known.message;
   const links = readLinks(value.links, traceId);
   return createSpan(traceId, spanId, {
     parentId: readId(value.parentSpanId ?? value.parent_span_id),
-    service: known.service ?? '',
+    service: known.service ?? own?.service ?? '',
     operation: asString(value.name) ?? '',
     kind: parseSpanKind(value.kind) ?? 'internal',
     startUs,
@@ -49,7 +50,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
     // An explicit "ok" outweighs the attributes.
     error: failed || (known.error && !hasStatus(status.code, 1, 'ok')),
     message: message ?? (failed ? exceptionMessage(value.events) : undefined),
-    host: known.host,
+    host: known.host ?? own?.host,
     peer: known.peer,
     links,
   });

@@ -4,6 +4,7 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
+import { consoleSpanToOtlp } from './console-spans.ts';
 import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
 import type { SpanLayout } from './span-layout.ts';
@@ -66,7 +67,8 @@ export async function readJsonSpans(
 
   const { inspector } = options;
 
-  const addSpan = (value: unknown): void => {
+  const addSpan = (given: unknown): void => {
+    const value = (isObject(given) && consoleSpanToOtlp(given)) || given;
     const found = isObject(value) ? readSpan(value, onUnit) : undefined;
     if (found?.span === undefined) {
       unknown += 1;

@@ -1,6 +1,6 @@
 /** The attributes and events of a span, in any format. Only a page shows them, so the analysis does not keep them. */
 
-import { asNumber, asString, isObject, type JsonObject, objectsIn } from '../../common/json.ts';
+import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { isSecretField } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
@@ -58,7 +58,7 @@ export function readAnnotations(value: JsonObject): Annotations {
   return {
     attributes,
     events: kept,
-    resource: isObject(value.process) ? limit(flatten(value.process.tags)) : [],
+    resource: limit(flatten(membersOf(value.process).tags ?? membersOf(value.resource).attributes)),
     omitted,
   };
 }

@@ -1,6 +1,7 @@
 import { asNumber, isObject, type JsonObject } from '../../common/json.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
+import { isConsoleSpan } from './console-spans.ts';
 import { isJaegerSpan } from './jaeger.ts';
 import { SpanSplitter } from './span-splitter.ts';
 import { isZipkinSpan } from './zipkin.ts';
@@ -64,7 +65,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
 }
 
 /** Top-level fields of a log record that no span format has. */
-const LOG_FIELDS = ['message', 'msg', 'level', 'severity', 'body'];
+export const LOG_FIELDS = ['message', 'msg', 'level', 'severity', 'body'];
 
 const OTLP_SPANS = ['resourceSpans', 'resource_spans'];
 const OTLP_LOGS = ['resourceLogs', 'resource_logs'];
@@ -107,11 +108,11 @@ export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
   return hasList(fields, OTLP_SPANS) || isSpanDocument(fields);
 }
 
-/** Whether an object has fields that occur only in OTLP, Jaeger or Zipkin spans. */
+/** Whether an object has fields that occur only in OTLP, Jaeger, Zipkin or console spans. */
 export function hasSpanOnlyFields(value: JsonObject): boolean {
   if ('localEndpoint' in value || 'binaryAnnotations' in value) return isZipkinSpan(value);
   if ('operationName' in value && 'startTime' in value) return isJaegerSpan(value);
-  return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value;
+  return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value || isConsoleSpan(value);
 }
 
 /** Unwraps the documents of an Elasticsearch dump or search response. Any other value is returned as it is. */

@@ -2,22 +2,49 @@ import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
-import { findFiles } from '../../../src/logs/find-files.ts';
+import { findLogs } from '../../../src/diagnosis/reading/other-telemetry.ts';
+import { runCommand } from '../../app/run-command.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { lines, second } from '../../metrics/read/read.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
+import { CONSOLE_SPANS } from '../../traces/console-output.ts';
 
 const table = (header, rowOf) => `${header}\n${lines(5, (i) => `${second(i)},${rowOf(i)}`)}`;
 const TABLE = table('time,latency_ms', (i) => i * 200);
 const LOG = lines(5, (i) => `2026-11-02T10:00:0${i}Z INFO request done`);
 const wide = (cellOf) => Array.from({ length: 3000 }, (_, i) => cellOf(i)).join(',');
 
-async function isMetrics(content) {
-  const baseFolder = temporaryFolder({ data: content });
-  return (await findFiles(['data'], { baseFolder, purpose: 'diagnosis' })).metrics.length > 0;
+const json = (value, indent) => `${JSON.stringify(value, null, indent)}\n`;
+const batches = [
+  {
+    scopeSpans: [
+      { spans: [{ traceId: 'a1', spanId: 'b1', startTimeUnixNano: '1', status: { message: 'x' } }] },
+    ],
+  },
+];
+const OTLP = json({ resourceSpans: batches });
+const JAEGER = { traceID: 'a1', spanID: 'b1', operationName: 'get', startTime: 1 };
+const ZIPKIN = { traceId: 'a1', id: 'b1', timestamp: 1, localEndpoint: {}, tags: { message: 'x' } };
+
+async function kindOf(content) {
+  const baseFolder = temporaryFolder({ data: content, 'api.log': 'started' });
+  return (await findLogs(['data', 'api.log'], { baseFolder })).others[0]?.kind ?? 'logs';
 }
 
 describe('a file', () => {
+  it.each([
+    ['OTLP', OTLP],
+    ['compressed OTLP', gzipSync(OTLP.repeat(2_000))],
+    ['OTLP metrics and spans', `{"resourceMetrics":[]}\n${OTLP}`],
+    ['an answer of Tempo', json({ trace: { batches }, status: 'PARTIAL', message: 'too large' })],
+    ['an answer of Jaeger', json({ data: [{ spans: [JAEGER] }] }, 2)],
+    ['lines of Jaeger', json(JAEGER).repeat(3)],
+    ['an answer of Zipkin', json([[ZIPKIN]])],
+    ['console output', CONSOLE_SPANS.Python.join('')],
+  ])('is spans if it is %s', async (_, content) => {
+    expect(await kindOf(content)).toBe('spans');
+  });
+
   it.each([
     ['a wide table', TABLE],
     [
@@ -35,7 +62,7 @@ describe('a file', () => {
     ['a range query', '{"status":"success","data":{"resultType":"matrix","result":[]}}'],
     ['OTLP metrics', '{"resourceMetrics":[]}'],
   ])('is metrics if it is %s', async (_, content) => {
-    expect(await isMetrics(content)).toBe(true);
+    expect(await kindOf(content)).toBe('metrics');
   });
 
   it.each([
@@ -48,9 +75,15 @@ describe('a file', () => {
     ['a table of states', table('time,node,term,role', () => 'n1,4,leader')],
     ['a JSON log of numbers', lines(3, (i) => `{"status":200,"ts":${second(i)},"latency":3}`)],
     ['an answer of Loki', '{"status":"success","data":{"resultType":"streams","result":[]}}'],
+    ['OTLP logs after many spans', gzipSync(`${OTLP.repeat(2_000)}{"resourceLogs":[]}`)],
+    ['OTLP logs after metrics', '{"resourceMetrics":[]}\n{"resourceLogs":[]}'],
+    ['text after console spans', CONSOLE_SPANS.Python.join('') + LOG],
+    ['JSON records after spans', json(ZIPKIN) + json({ level: 'error', msg: 'failed' })],
+    ['records with span ids', json({ traceId: 'a1', spanId: 'b1', event: 'paid', spans: [{ name: 'a' }] })],
+    ['a capture from Jaeger', json({ level: 'info', msg: 'get', ...JAEGER })],
     ['OTLP logs', '{"resourceLogs":[]}'],
   ])('is a log if it is %s', async (_, content) => {
-    expect(await isMetrics(content)).toBe(false);
+    expect(await kindOf(content)).toBe('logs');
   });
 });
 
@@ -79,8 +112,21 @@ describe('an analysis of logs', () => {
     expect(JSON.stringify(analysis)).not.toContain('analyze_metrics');
   });
 
-  it('leaves a table of metrics readable for queries', async () => {
-    const { files } = await findFiles(['m.csv'], { baseFolder: temporaryFolder({ 'm.csv': TABLE }) });
-    expect(files.map(({ name }) => name)).toEqual(['m.csv']);
+  it('gives no all-clear for spans that it did not read', async () => {
+    const cwd = temporaryFolder({ 'api.log': LOG, 'spans.log': OTLP });
+    const answer = JSON.parse((await runCommand(['analyze', '.', '--json'], { cwd })).stdout);
+    expect(answer.verdict).toMatch(/^No known failure pattern in 5 records.*The spans were not analyzed/);
+    expect(answer.warnings).toContainEqual(expect.stringMatching(/^spans\.log: spans, not read/));
+    expect(answer).not.toHaveProperty('notAnalyzed');
+    await expect(analyze(cwd, ['spans.log'])).rejects.toThrow('holds spans. Use reconstruct_trace');
   });
+});
+
+it('queries a table of metrics, but no spans', async () => {
+  const cwd = temporaryFolder({ 'm.csv': TABLE, 't.json': OTLP });
+  const { records, warnings } = JSON.parse(
+    (await runCommand(['query', '--logs', '.', '--json'], { cwd })).stdout,
+  );
+  expect(new Set(records.map(({ file }) => file))).toEqual(new Set(['m.csv']));
+  expect(warnings).toContainEqual(expect.stringMatching(/^t\.json: spans/));
 });
