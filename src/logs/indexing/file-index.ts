@@ -1,5 +1,6 @@
 import { createHash, randomUUID } from 'node:crypto';
 import { readFileSync, statSync } from 'node:fs';
+import { crc32 } from 'node:zlib';
 import type { Cache } from '../../common/cache/cache.ts';
 import { packageFile } from '../../common/package-files.ts';
 import type { KeptTokens } from '../templates/shape.ts';
@@ -8,18 +9,24 @@ import type { ParserSettings } from './block-parser.ts';
 import { type LogText, readAt } from './log-text.ts';
 import { type RecordTable, unpackTable } from './record-table.ts';
 
+/** Identifies the bytes of a block. */
+export interface BlockDigest {
+  /** The fingerprint of its last bytes, which is cheap enough to check at every reading. */
+  tail: string;
+  /** The CRC-32 of all its bytes, which is checked when the file has changed. */
+  checksum: number;
+}
+
 /** A run of whole records. */
-export interface Block extends BlockSummary {
+export interface Block extends BlockSummary, BlockDigest {
   /** Its position in the file's text. */
   offset: number;
   firstLine: number;
-  /** The fingerprint of its last bytes. */
-  tail: string;
 }
 
 /** What the cache holds for a file, besides the table of each block. */
 interface Manifest {
-  /** Names the tables. It stays the same while the file only grows. */
+  /** Names the tables. It stays the same while blocks are reused. */
   id: string;
   stored: LogText['stored'];
   /** The fingerprint of the file's first bytes, and of how they are parsed. */
@@ -43,6 +50,10 @@ const CHANGED = 'it changed while it was being read';
 /** Identifies the end of some bytes without revealing them. */
 export function fingerprint(bytes: Uint8Array): string {
   return createHash('sha256').update(bytes.subarray(-FINGERPRINT_BYTES)).digest('base64url').slice(0, 16);
+}
+
+export function digestBlock(bytes: Buffer): BlockDigest {
+  return { tail: fingerprint(bytes), checksum: crc32(bytes) };
 }
 
 let build: string | undefined;
@@ -88,6 +99,7 @@ export class FileIndex {
     const known: Manifest | undefined = cached && JSON.parse(cached.toString());
     const empty = { id: randomUUID(), head, blocks: [], isComplete: false, needsSequence: false };
     this.#manifest = { ...((known?.head === head && stillValid(known, text)) || empty), stored: text.stored };
+    if (this.isComplete && known?.stored.version !== text.stored.version) this.save();
   }
 
   get blocks(): readonly Block[] {
@@ -129,9 +141,14 @@ export class FileIndex {
   }
 
   /** Adds the block that starts at `end`. */
-  append({ summary, table }: IndexedBlock, tail: string): void {
+  append({ summary, table }: IndexedBlock, digest: BlockDigest): void {
     const last = this.blocks.at(-1);
-    const block = { ...summary, offset: this.end, firstLine: last ? last.firstLine + last.lines : 1, tail };
+    const block = {
+      ...summary,
+      offset: this.end,
+      firstLine: last ? last.firstLine + last.lines : 1,
+      ...digest,
+    };
     this.#environment.cache.write(this.#tableKey(block), table);
     this.#manifest.blocks.push(block);
     this.#manifest.isComplete = this.text.isComplete && this.end >= this.text.bytes;
@@ -157,28 +174,33 @@ export class FileIndex {
     if (cached !== undefined) return unpackTable(cached);
     this.#indexer ??= new BlockIndexer(kept());
     const bytes = readAt(this.text, block.offset, Buffer.allocUnsafe(block.bytes));
-    const rebuilt = fingerprint(bytes) === block.tail ? this.#indexer.index(bytes, this.settings) : undefined;
+    const rebuilt = crc32(bytes) === block.checksum ? this.#indexer.index(bytes, this.settings) : undefined;
     if (rebuilt === undefined) throw new Error(CHANGED);
     cache.write(this.#tableKey(block), rebuilt.table);
     return unpackTable(rebuilt.table);
   }
 
-  #tableKey({ offset, bytes, tail }: Block): string {
-    return `table ${this.#manifest.id} ${offset} ${bytes} ${tail}`;
+  #tableKey({ offset, bytes, checksum }: Block): string {
+    return `table ${this.#manifest.id} ${offset} ${bytes} ${checksum}`;
   }
 }
 
-/** The part of a manifest that holds for a file which is unchanged or has only grown. */
+/** The part of a manifest that still holds: its blocks up to the first one that has changed. */
 function stillValid(known: Manifest, text: LogText): Manifest | undefined {
-  const { bytes, modifiedMs } = text.stored;
-  const isSame = bytes === known.stored.bytes && modifiedMs === known.stored.modifiedMs;
-  if (!isSame && bytes <= known.stored.bytes) return undefined;
-  // The last record of a file that has grown may have further lines now.
-  const all = !isSame && known.isComplete ? known.blocks.slice(0, -1) : known.blocks;
-  const blocks = all.filter((block) => block.offset + block.bytes <= text.bytes);
-  const last = blocks.at(-1);
-  if (last !== undefined && !isUnchanged(last, text)) return undefined;
-  return { ...known, blocks, isComplete: known.isComplete && blocks.length === known.blocks.length };
+  const { bytes, version } = text.stored;
+  const isSame = version !== undefined && version === known.stored.version;
+  if (known.needsSequence) return isSame || bytes > known.stored.bytes ? known : undefined;
+  let buffer = Buffer.alloc(0);
+  const changed = known.blocks.findIndex((block) => {
+    if (block.offset + block.bytes > text.bytes) return true;
+    if (isSame) return false;
+    if (buffer.length < block.bytes) buffer = Buffer.allocUnsafe(2 * block.bytes);
+    return crc32(readAt(text, block.offset, buffer.subarray(0, block.bytes))) !== block.checksum;
+  });
+  if (changed < 0 && (!known.isComplete || bytes === known.stored.bytes)) return known;
+  // The last record before new text may have further lines now.
+  const blocks = known.blocks.slice(0, changed < 0 ? -1 : Math.max(0, changed - 1));
+  return { ...known, blocks, isComplete: false };
 }
 
 /** Whether a text still has the last bytes of a block. */

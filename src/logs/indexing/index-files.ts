@@ -11,7 +11,13 @@ import { FENCE } from '../record-lines.ts';
 import { beginsWithStatus } from '../states/status-report.ts';
 import type { IndexedBlock } from './block-indexer.ts';
 import { lastRecordStart, parserSettings } from './block-parser.ts';
-import { FileIndex, fingerprint, type IndexEnvironment } from './file-index.ts';
+import {
+  type BlockDigest,
+  digestBlock,
+  FileIndex,
+  fingerprint,
+  type IndexEnvironment,
+} from './file-index.ts';
 import { IndexPool, MAX_BLOCK_BYTES, threadsFor } from './index-pool.ts';
 import { inspect, type LogText, logText, readAt } from './log-text.ts';
 import { inTurns, type Pace } from './turns.ts';
@@ -175,7 +181,7 @@ class IndexBuilder {
     const { signal, deadlineMs = Number.POSITIVE_INFINITY } = this.#options;
     const { text } = index;
     /** The blocks that are indexed but wait for an earlier one, by offset. */
-    const done = new Map<number, { block: IndexedBlock | undefined; tail: string }>();
+    const done = new Map<number, { block: IndexedBlock | undefined; digest: BlockDigest }>();
     for (let offset = index.end; offset < text.bytes && !index.needsSequence; ) {
       await pace(offset / text.bytes);
       // Lets results and cancellations arrive.
@@ -195,12 +201,12 @@ class IndexBuilder {
         if (text.isComplete) this.#giveUp(index);
         return;
       }
-      const [at, tail] = [offset, fingerprint(bytes)];
+      const [at, digest] = [offset, digestBlock(bytes)];
       this.#pool.submit(bytes, index.settings, (block) => {
-        done.set(at, { block, tail });
+        done.set(at, { block, digest });
         for (let next = done.get(index.end); next && !index.needsSequence; next = done.get(index.end)) {
           done.delete(index.end);
-          this.#append(file, index, next.block, next.tail);
+          this.#append(file, index, next.block, next.digest);
         }
       });
       offset += bytes.length;
@@ -213,13 +219,13 @@ class IndexBuilder {
     this.#savedAtMs = performance.now();
   }
 
-  #append(file: LogFile, index: FileIndex, block: IndexedBlock | undefined, tail: string): void {
+  #append(file: LogFile, index: FileIndex, block: IndexedBlock | undefined, digest: BlockDigest): void {
     const { bytes = 0, irregularBytes = 0 } = block?.summary ?? {};
     if (block === undefined || (index.blocks.length === 0 && irregularBytes > bytes * MAX_IRREGULAR_SHARE)) {
       this.#giveUp(index);
       return;
     }
-    index.append(block, tail);
+    index.append(block, digest);
     this.#unsaved.add(index);
     this.#work.indexedBytes += bytes;
     this.#work.parsedLines += block.parsedLines;

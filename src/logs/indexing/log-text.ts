@@ -8,8 +8,8 @@ import { tryReading } from '../formats/probe/file-ends.ts';
 /** The text of a log file, readable at any position. */
 export interface LogText extends Located {
   bytes: number;
-  /** The size and modification time of the stored file. */
-  stored: { bytes: number; modifiedMs: number };
+  /** The size of the stored file, and its version if it is on disk. */
+  stored: { bytes: number; version: string | undefined };
   /** False if decompression stopped at the deadline. */
   isComplete: boolean;
   /** Why the text ends early, worded to follow the file's name. */
@@ -45,7 +45,7 @@ export async function logText(
   const found = inspect(file);
   if (found === undefined) return undefined;
   const { path, content } = file;
-  const stored = { bytes: found.size, modifiedMs: found.modifiedMs };
+  const stored = { bytes: found.size, version: found.version };
   if (!found.isCompressed)
     return { path, ...(content && { content }), bytes: found.size, stored, isComplete: true };
   const known = decompressed.get(content ?? file);

@@ -2,6 +2,7 @@ import {
   appendFileSync,
   readdirSync,
   readFileSync,
+  renameSync,
   rmSync,
   truncateSync,
   utimesSync,
@@ -80,7 +81,11 @@ describe('a cached index', () => {
 
   it.each([
     ['rewritten in the middle', LOG.replace('INFO shop: order 500 ', 'WARN shop: order 500 ')],
-    ['truncated', logOf(900, line)],
+    ['truncated', logOf(500, line)],
+    [
+      'edited and has grown',
+      `${LOG.replace('INFO shop: order 500 ', 'WARN shop: order 500 ')}${line(2_000)}\n`,
+    ],
     ['replaced by a longer one', logOf(1_200, (i) => line(i + 1))],
     ['replaced by a longer one with the same start', logOf(1_200, (i) => line(i < 100 ? i : i + 1))],
   ])('is built anew for a file that was %s', async (_, text) => {
@@ -90,6 +95,24 @@ describe('a cached index', () => {
     const again = await index();
     expect(again.indexedBytes).toBe(text.length);
     await expectSameReading(again.file, again.index);
+  });
+
+  it('notices an edit that keeps the size and the modification time', async () => {
+    const { path, index } = setUp();
+    await index();
+    writeFileSync(`${path}.new`, LOG.replace('INFO shop: order 1000 ', 'WARN shop: order 1000 '));
+    utimesSync(`${path}.new`, new Date('2026-04-01'), new Date('2026-04-01'));
+    renameSync(`${path}.new`, path);
+    const again = await index();
+    expect(again.indexedBytes).toBeLessThan(LOG.length);
+    await expectSameReading(again.file, again.index);
+  });
+
+  it('is kept for a file that was only touched', async () => {
+    const { path, index } = setUp();
+    await index();
+    utimesSync(path, new Date('2026-04-02'), new Date('2026-04-02'));
+    expect((await index()).indexedBytes).toBe(0);
   });
 
   it('has its evicted tables rebuilt, once', async () => {
