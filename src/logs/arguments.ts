@@ -33,9 +33,12 @@ export const untilParam = z
 
 export const timezoneParam = z
   .string()
-  .describe('IANA zone for logs without one; default UTC')
+  .describe('IANA zone or offset of times without one; default UTC')
   .optional()
-  .register(flag, { value: 'ZONE', help: 'Time zone of timestamps that have none (default: UTC)' });
+  .register(flag, {
+    value: 'ZONE',
+    help: 'Zone or offset (-08:00) of timestamps that have none (default: UTC)',
+  });
 
 export const dateOrderParam = z
   .enum(DATE_ORDERS)

@@ -1,7 +1,7 @@
 import { nearestName } from '../common/nearest-name.ts';
 import { UserError } from '../common/user-error.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './times/calendar.ts';
-import { localClock, wallClockMs } from './times/zones.ts';
+import { fixedZone, localClock, parseOffset, wallClockMs } from './times/zones.ts';
 
 const ISO =
   /^(\d{4}-\d{2}-\d{2})(?:[T ](\d{2}:\d{2})(:\d{2})?(?:[.,](\d{1,9}))?\s?(Z|UTC|[+-]\d{2}:?\d{2})?)?$/i;
@@ -96,16 +96,18 @@ export function parseTimeRange(since?: string, until?: string): TimeRange {
   );
 }
 
-/** The canonical name of the argument `timezone`. Throws a `UserError` unless this machine knows the zone. */
+/** The canonical name of the argument `timezone`. Throws a `UserError` unless it is an offset or a zone that this machine knows. */
 export function checkTimezone(name: string | undefined): string | undefined {
   if (name === undefined) return undefined;
+  const offset = parseOffset(name.trim());
+  if (offset !== undefined) return offset === 0 ? 'UTC' : fixedZone(offset);
   try {
     return new Intl.DateTimeFormat('en', { timeZone: name }).resolvedOptions().timeZone;
   } catch {
     const shown = name.slice(0, 60);
     const near = nearestName(shown, Intl.supportedValuesOf('timeZone'));
     throw new UserError(
-      `"timezone" is not an IANA zone: "${shown}"; ${near ? `did you mean ${near}?` : 'expected one such as Europe/Berlin or UTC'}`,
+      `"timezone" is not an IANA zone or an offset: "${shown}"; ${near ? `did you mean ${near}?` : 'expected one such as Europe/Berlin, UTC or +08:00'}`,
     );
   }
 }

@@ -1,3 +1,4 @@
+import { groupBy } from '../common/collections.ts';
 import type { LogFile } from './event.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
@@ -9,6 +10,8 @@ import { fixedZone, roundToZoneOffset } from './times/zones.ts';
 
 /** Each file has to be sampled, and more than this are unlikely to be the nodes of one incident. */
 const MAX_FILES = 200;
+/** Enough to get past a start-up banner. */
+const SAMPLE_LINES = 50;
 const NEAR_MS = 60_000;
 /** Busy logs that were collected together end within this time of each other. */
 const SAME_END_MS = 5_000;
@@ -26,27 +29,44 @@ interface Span {
 /**
  * Sets `timezone` on logs whose timestamps have no zone and are evidently not in the zone of the others. Read as UTC,
  * such a log starts and ends a zone offset away from them, or ends that far away to within seconds, or has envelopes
- * that differ by that offset from the records inside them. Other files are returned unchanged.
+ * that differ by that offset from the records inside them. Envelopes that state their zone also reveal that of the
+ * program's own times, which then holds for all files of that log. Other files are returned unchanged.
  */
 export function inferTimeZones(files: readonly LogFile[]): LogFile[] {
   if (files.length > MAX_FILES) return [...files];
   const spans = files.flatMap((file) => readSpan(file) ?? []);
   const reference = referenceSpans(spans, overlaps);
   const atEnd = offsetsFromEnds(spans);
+  const revealed = offsetsFromEnvelopes(files, spans);
   return files.map((file) => {
     const span = spans.find((each) => each.file === file);
     if (span?.envelopeOffset !== undefined) return { ...file, timezone: fixedZone(span.envelopeOffset) };
+    const own = revealed.get(file.source ?? file.name);
+    if (own !== undefined) return { ...file, timezone: fixedZone(own) };
     if (span === undefined || !span.zoneless) return file;
     const minutes = offsetFromReference(span, reference, spans) ?? atEnd.get(span);
     return minutes === undefined ? file : { ...file, timezone: fixedZone(minutes) };
   });
 }
 
-function readSpan(file: LogFile): Span | undefined {
-  const tail = fileTail(file);
-  if (tail === '') return undefined;
+/** By log: the UTC offset of the times inside envelopes that state their zone. */
+function offsetsFromEnvelopes(files: readonly LogFile[], spans: readonly Span[]): Map<string, number> {
+  const offsets = new Map<string, number>();
+  for (const [source, pieces] of groupBy(files, ({ name, source = name }) => source)) {
+    if (pieces.every((piece) => spans.some(({ file, zoneless }) => file === piece && !zoneless))) continue;
+    for (const file of pieces.length > 1 ? pieces : []) {
+      const context = utcContext(file);
+      for (const line of fileHead(file).split('\n', SAMPLE_LINES)) readLine(line, context);
+      if (context.recordShift && context.envelopesAhead?.size === 0)
+        offsets.set(source, -context.recordShift);
+    }
+  }
+  return offsets;
+}
+
+function utcContext(file: LogFile): FormatContext {
   const latestMs = file.modifiedMs + DAY_MS;
-  const context: FormatContext = {
+  return {
     time: new TimestampParser({ timezone: 'UTC', latestMs, dateOrders: file.dates }),
     writtenMs: file.modifiedMs,
     depth: 0,
@@ -54,6 +74,12 @@ function readSpan(file: LogFile): Span | undefined {
     readLine,
     envelopesAhead: new Set(),
   };
+}
+
+function readSpan(file: LogFile): Span | undefined {
+  const tail = fileTail(file);
+  if (tail === '') return undefined;
+  const context = utcContext(file);
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
   const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];

@@ -37,7 +37,7 @@ export const analyzeMetricsInput = z.strictObject({
     .describe('Series, column or label with the system size: fits O(1) to O(n^3)')
     .optional()
     .register(flag, { value: 'NAME' }),
-  timezone: timezoneParam.describe('IANA zone for times without one; default UTC'),
+  timezone: timezoneParam,
   output_path: z.string().min(1).describe('Write a report: .md or .html').optional().register(flag, {
     value: 'FILE',
     help: 'Write a report to an .md file, or with charts to an .html file',

@@ -19,7 +19,7 @@ export const command = defineCommand({
     timezone: {
       type: 'string',
       value: 'ZONE',
-      help: 'Time zone of timestamps that have none (default: UTC)',
+      help: 'Zone or offset (-08:00) of timestamps that have none (default: UTC)',
     },
   },
   async run(input, terminal) {

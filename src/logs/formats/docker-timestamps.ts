@@ -3,17 +3,19 @@ import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 
 /**
- * Length of `2026-10-06T16:13:48.2501552Z`. A shorter timestamp is the program's own, unless a date follows
- * it, as in the output of `ts`.
+ * Length of `2026-10-06T16:13:48.2501552`, which a zone follows. A shorter timestamp is the program's own, unless a
+ * date follows it, as in the output of `ts`.
  */
-const STAMP_LENGTH = 28;
+const STAMP_LENGTH = 27;
+const FRACTION_START = 20;
 
 /**
  * Some programs write such timestamps themselves. Their header has no second time, and their lines are left
  * to the generic format.
  */
 function readStamped(text: string, end: number, context: FormatContext): ReadResult {
-  const isStamp = end >= STAMP_LENGTH && text[end - 1] === 'Z' && text[10] === 'T';
+  const zoneAt = end > STAMP_LENGTH && text[10] === 'T' ? digitsEnd(text, FRACTION_START) : 0;
+  const isStamp = zoneAt >= STAMP_LENGTH && zoneAt < end;
   if (!isStamp && !beginsWithDate(text, end + 1)) return undefined;
   const timeMs = context.time.ms;
   const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);

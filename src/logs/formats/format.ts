@@ -34,8 +34,10 @@ export interface FormatContext {
   isTimedByEnvelope?: boolean;
   /** The timestamp of the last line's outermost envelope. */
   envelopeMs?: number | undefined;
-  /** If set, collects the zone offsets by which envelopes were ahead of their records, in minutes. */
+  /** If set, collects the zone offsets by which envelopes without a zone were ahead of their records, in minutes. */
   envelopesAhead?: Set<number>;
+  /** What was added to the last time without a zone that its envelope confirmed, in minutes. */
+  recordShift?: number;
   /** The open record is a crash report, which syslog receives line by line. */
   isInReport?: boolean;
   /** The file or host that the latest section heading named. */

@@ -58,6 +58,8 @@ export class TimestampParser {
   ms = 0;
   /** The position after the last timestamp. */
   end = 0;
+  /** The UTC offset that the last timestamp states, in minutes, or `NO_ZONE`. */
+  offset = NO_ZONE;
   /** Whether some timestamp had no zone, no year, no date. */
   sawZoneless = false;
   sawYearless = false;
@@ -230,6 +232,7 @@ export class TimestampParser {
     const ms = end > 0 && digitsEnd - pos >= 10 ? epochTextToMs(text.slice(pos, end)) : undefined;
     if (ms === undefined) return false;
     this.ms = ms;
+    this.offset = 0;
     this.end = end;
     return true;
   }
@@ -327,6 +330,7 @@ export class TimestampParser {
   /** Sets the result, using the zone at `pos` or else the file's zone. */
   #finish(text: string, localMs: number, pos: number): void {
     const offset = this.#zone.read(text, pos);
+    this.offset = offset;
     if (offset === NO_ZONE) {
       this.sawZoneless = true;
       this.ms = this.local.toUtc(localMs, this.ms);

@@ -89,17 +89,25 @@ export function fixedZone(minutes: number): string {
   return `UTC${minutes < 0 ? '-' : '+'}${clock.map((part) => String(part).padStart(2, '0')).join(':')}`;
 }
 
+const OFFSET = /^(?:UTC|GMT)? ?([+\u2212-])(\d\d?)(?::?([0-5]\d))?$/i;
+
+/** The minutes east of Greenwich in `+08:00`, `-0530`, `+8`, `UTC+8`, `UTC` or `Z`. Undefined for any other text. */
+export function parseOffset(zone: string): number | undefined {
+  if (zone === 'UTC' || zone === 'Z') return 0;
+  const [, sign, hours, minutes = 0] = OFFSET.exec(zone) ?? [];
+  const total = Number(hours) * 60 + Number(minutes);
+  if (sign === undefined || total > MAX_OFFSET_MINUTES) return undefined;
+  return sign === '+' ? total : -total;
+}
+
 /**
  * The clock of an IANA or fixed zone. Offsets from `Intl` are cached for 15 minutes of log time.
  * @throws UserError when the zone is unknown.
  */
 export function localClock(timezone: string): LocalClock {
-  const fixed = /^UTC(?:([+-])(\d\d):(\d\d))?$/.exec(timezone);
-  if (fixed) {
-    const [, sign, hours = 0, minutes = 0] = fixed;
-    const offsetMs = (Number(hours) * 60 + Number(minutes)) * MINUTE_MS * (sign === '-' ? -1 : 1);
-    return { toUtc: (localMs) => localMs - offsetMs, isInRepeatedHour: () => false };
-  }
+  const fixed = parseOffset(timezone);
+  if (fixed !== undefined)
+    return { toUtc: (localMs) => localMs - fixed * MINUTE_MS, isInRepeatedHour: () => false };
   const parts = zoneFormat(timezone);
   let cachedFrom = Number.NaN;
   let [first, second] = [0, 0];
@@ -117,11 +125,12 @@ export function localClock(timezone: string): LocalClock {
 }
 
 /**
- * What the clock of an IANA zone shows at an instant, in ms as if it were UTC.
+ * What the clock of an IANA or fixed zone shows at an instant, in ms as if it were UTC.
  * @throws UserError when the zone is not known.
  */
 export function wallClockMs(timezone: string, utcMs: number): number {
-  return timezone === 'UTC' ? utcMs : utcMs + offsetAt(zoneFormat(timezone), utcMs);
+  const fixed = parseOffset(timezone);
+  return utcMs + (fixed === undefined ? offsetAt(zoneFormat(timezone), utcMs) : fixed * MINUTE_MS);
 }
 
 /**
@@ -141,7 +150,7 @@ function zoneFormat(timezone: string): Intl.DateTimeFormat {
     return new Intl.DateTimeFormat('en-US', { timeZone: timezone, timeZoneName: 'longOffset' });
   } catch {
     throw new UserError(
-      `Unknown time zone ${JSON.stringify(timezone)}. Expected an IANA name such as "Europe/Berlin" or "UTC".`,
+      `Unknown time zone ${JSON.stringify(timezone)}. Expected an IANA name such as "Europe/Berlin", or an offset such as "+08:00".`,
     );
   }
 }

@@ -13,8 +13,8 @@ import {
 } from '../../../common/chars.ts';
 import { isObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
-import { isWeekdayAt, monthAt } from '../../times/calendar.ts';
-import { roundToZoneOffset } from '../../times/zones.ts';
+import { isWeekdayAt, MINUTE_MS, monthAt } from '../../times/calendar.ts';
+import { NO_ZONE, roundToZoneOffset } from '../../times/zones.ts';
 import { readCrash, readTrace } from '../crash.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { stripEscapes } from '../text/escapes.ts';
@@ -25,6 +25,8 @@ const MAX_WRITERS = 1_000;
 const WORDS_SEARCHED = 3;
 /** A collector stamps a line at most this long after it was written. */
 const MAX_FORWARD_DELAY_MS = 5_000;
+/** Buffered output is stamped later. Half of the distance between zones is the most that can be told from a zone. */
+const MAX_BUFFER_DELAY_MS = 15 * MINUTE_MS;
 const HALF_DAY_MS = 43_200_000;
 /** A precise timestamp that happens to fall on a full second. */
 const ZERO_FRACTION = /:\d\d[.,]000/;
@@ -93,7 +95,9 @@ export function rejectEnvelope(context: FormatContext): undefined {
 
 function readInner(text: string, outerMs: number | undefined, context: FormatContext): LogEvent | undefined {
   const { time } = context;
-  const { latestMs, sawZoneless } = time;
+  const { latestMs, sawZoneless, sawDateless } = time;
+  // A time that did not come from the parser is a number, and so is in UTC.
+  const outerOffset = time.ms === outerMs ? time.offset : 0;
   if (outerMs !== undefined && startsYearless(text)) time.setLatest(outerMs + HALF_DAY_MS, true);
   context.depth++;
   const found = context.readLine(text, context);
@@ -102,14 +106,38 @@ function readInner(text: string, outerMs: number | undefined, context: FormatCon
   const record = Array.isArray(found) ? found[0] : found;
   if (record?.timeMs === undefined || outerMs === undefined) return record;
   // Lines without a header have only the envelope's time, so all records are moved to the envelope's zone.
-  const minutes = roundToZoneOffset(outerMs - record.timeMs, MAX_FORWARD_DELAY_MS);
+  let minutes = roundToZoneOffset(outerMs - record.timeMs, MAX_FORWARD_DELAY_MS);
+  if (minutes !== undefined) {
+    time.sawDateless = sawDateless;
+    if (time.offset === NO_ZONE) context.recordShift = minutes;
+  } else if (outerOffset !== NO_ZONE && time.offset === NO_ZONE && time.ms === record.timeMs)
+    minutes = shiftOfLateRecord(record.timeMs, outerMs, outerOffset, context);
   if (minutes === undefined) return record;
-  record.timeMs += minutes * 60_000;
+  record.timeMs += minutes * MINUTE_MS;
   // A time in whole seconds would sort the record before lines that it follows.
   if (record.timeMs === outerMs - (outerMs % 1_000) && !ZERO_FRACTION.test(text)) record.timeMs = outerMs;
   time.sawZoneless = sawZoneless;
-  if (minutes !== 0) context.envelopesAhead?.add(minutes);
+  if (minutes !== 0 && outerOffset === NO_ZONE) context.envelopesAhead?.add(minutes);
   return record;
+}
+
+/**
+ * The minutes to add to a time without a zone, if its envelope states one but was not stamped at once. The record is in
+ * the zone of the earlier records, of the envelope or of the file: whichever has it written last, but before its stamp.
+ * Undefined if it stays in the file's zone.
+ */
+function shiftOfLateRecord(
+  recordMs: number,
+  outerMs: number,
+  outerOffset: number,
+  { time, recordShift = 0 }: FormatContext,
+): number | undefined {
+  const fileOffset = Math.round((recordMs - time.local.toUtc(recordMs, 0)) / MINUTE_MS);
+  const delayMs = outerMs - recordMs;
+  const shifts = [recordShift, outerOffset === 0 ? 0 : fileOffset - outerOffset, 0];
+  const possible = shifts.filter((minutes) => minutes * MINUTE_MS < delayMs + MAX_BUFFER_DELAY_MS);
+  const shift = possible.length > 0 ? Math.max(...possible) : roundToZoneOffset(delayMs, MAX_BUFFER_DELAY_MS);
+  return shift === 0 ? undefined : shift;
 }
 
 /**
