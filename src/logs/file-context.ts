@@ -36,6 +36,11 @@ export function lastWriteMs(file: LogFile, nowMs: number = Date.now()): number {
   return Math.min(file.modifiedMs, nowMs);
 }
 
+/** The latest time that a record of a file can have, in any zone. */
+export function latestTimeMs(file: LogFile): number {
+  return lastWriteMs(file) + DAY_MS;
+}
+
 /** The complete lines at both ends of a file. Undefined for compressed files, which must be decoded from the start. */
 export function linesAtEnds(file: LogFile): string[] | undefined {
   const tail = fileTail(file);

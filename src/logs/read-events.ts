@@ -62,7 +62,7 @@ export async function readEvents(
 
 /** Applies what the analysis found out about a file: its overlap with the previous one, its duplicates and its clock. */
 export function withCorrections(file: LogFile, onEvent: EventReceiver): EventReceiver {
-  return skipOverlap(skipDuplicates(correctClock(onEvent, file.clockAheadMs), file), file);
+  return skipOverlap(skipDuplicates(correctClock(onEvent, file), file), file);
 }
 
 function skipOverlap(onEvent: EventReceiver, { repeatedLines }: LogFile): EventReceiver {
@@ -80,10 +80,12 @@ function skipDuplicates(onEvent: EventReceiver, { isDoubled }: LogFile): EventRe
   };
 }
 
-function correctClock(onEvent: EventReceiver, aheadMs: number | undefined): EventReceiver {
-  if (aheadMs === undefined) return onEvent;
+function correctClock(onEvent: EventReceiver, { clockAheadMs = 0, strayTimes = [] }: LogFile): EventReceiver {
+  if (clockAheadMs === 0 && strayTimes.length === 0) return onEvent;
   return (event) => {
-    if (event.timeMs !== undefined) event.timeMs -= aheadMs;
+    for (const { line, timeMs, neighborMs } of strayTimes)
+      if (event.line === line && event.timeMs === timeMs) event.timeMs = neighborMs;
+    if (event.timeMs !== undefined) event.timeMs -= clockAheadMs;
     return onEvent(event);
   };
 }

@@ -1,6 +1,8 @@
 import { counted, plural } from '../common/plural.ts';
-import type { LogEvent } from './event.ts';
+import type { StrayTime } from './event.ts';
 import { POD_STATUS } from './states/pod-records.ts';
+import { isOrchestratorFormat } from './states/status-report.ts';
+import { StrayTimes, type TimedRecord } from './stray-times.ts';
 import { isDstTransition } from './times/zones.ts';
 
 /** Threads write slightly out of order, which times given to the second turn into steps of one second. */
@@ -19,9 +21,6 @@ const MIN_JITTER_STEPS = 10;
 const OUTLIER_RATIO = 5;
 const LARGEST_KEPT = MAX_REPEATED_CLOCK_STEPS + 2;
 const MAX_STREAMS = 2_000;
-
-export type TimedRecord = Pick<LogEvent, 'timeMs' | 'line' | 'origin'> &
-  Partial<Pick<LogEvent, 'node' | 'program' | 'format'>>;
 
 /** The records of one program on one node. Formats are kept apart, since they may use different time zones. */
 interface Stream {
@@ -103,6 +102,7 @@ const MIN_UNTIMED = 3;
 /** Tracks the timestamps of one file's records, to detect and warn of unusual order. */
 export class TimeOrder {
   readonly #latestMs: number;
+  readonly #strays: StrayTimes;
   readonly #steps = new StreamSteps();
   #first = Number.NEGATIVE_INFINITY;
   #last = Number.NEGATIVE_INFINITY;
@@ -119,7 +119,9 @@ export class TimeOrder {
   #dstLine: number | undefined;
   #origin: string | undefined;
 
-  constructor(nowMs: number = Date.now()) {
+  /** @param writtenMs when the file was last modified */
+  constructor(nowMs: number = Date.now(), writtenMs: number = nowMs) {
+    this.#strays = new StrayTimes(Math.min(nowMs, writtenMs) + FUTURE_MS);
     this.#latestMs = nowMs + FUTURE_MS;
   }
 
@@ -130,6 +132,8 @@ export class TimeOrder {
       return;
     }
     this.#steps.add(record, timeMs);
+    // A status report lists events of any age.
+    if (!isOrchestratorFormat(format ?? '')) this.#strays.add(record, timeMs);
     if (timeMs < this.#earliest) this.#earliest = timeMs;
     if (timeMs > this.#latest) this.#latest = timeMs;
     if (this.#timed++ === 0) this.#first = timeMs;
@@ -142,6 +146,11 @@ export class TimeOrder {
     else if (timeMs < this.#last) this.#down += 1;
     else if (timeMs > this.#last && this.#timed > 1) this.#up += 1;
     this.#last = timeMs;
+  }
+
+  /** Call after the last record. */
+  findStrays(): StrayTime[] {
+    return this.#strays.find();
   }
 
   /** The earliest and latest time. Undefined if no record has one. */
@@ -159,8 +168,8 @@ export class TimeOrder {
     return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);
   }
 
-  /** Each warning starts with the file's name. `isSorted`: whether the records were sorted for the analysis. */
-  warnings(name: string, isSorted = false): string[] {
+  /** Warns of missing and doubtful times. Each warning starts with the file's name. */
+  timeWarnings(name: string): string[] {
     const found: string[] = [];
     if (this.#timed === 0 && this.#untimed >= MIN_UNTIMED) {
       found.push(
@@ -177,6 +186,12 @@ export class TimeOrder {
         `${name}: times jump by an hour at line ${this.#dstLine}, as local times do at a daylight saving change; findings within an hour of it may be artifacts. Set "timezone" (such as Europe/Berlin).`,
       );
     }
+    return found;
+  }
+
+  /** Also warns of the order. `isSorted`: whether the records were sorted for the analysis. */
+  warnings(name: string, isSorted = false): string[] {
+    const found = this.timeWarnings(name);
     if (isSorted || this.isUnordered) {
       const { count, firstLine } = this.#steps.back;
       const outcome = isSorted

@@ -1,10 +1,11 @@
 import { takeTurns } from '../common/take-turns.ts';
 import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
-import { createContext, END_LINES, lastWriteMs, linesAtEnds } from './file-context.ts';
+import { createContext, END_LINES, lastWriteMs, latestTimeMs, linesAtEnds } from './file-context.ts';
 import { fileTail } from './formats/probe/file-ends.ts';
 import { recordTimes } from './formats/probe/tail.ts';
 import { readEvents } from './read-events.ts';
+import { withoutStrays } from './stray-times.ts';
 
 /** Plain files up to this size are parsed in full, which is exact for any order of records. */
 const SMALL_BYTES = 256 * 1024;
@@ -38,26 +39,27 @@ export async function readTimeSpans(
     signal?.throwIfAborted();
     if (spans.length > 0 && performance.now() > deadlineMs) break;
     const zone = timezone ?? file.timezone ?? 'UTC';
-    const span = { startMs: Infinity, endMs: -Infinity };
-    const add = (ms: number): void => {
-      span.startMs = Math.min(span.startMs, ms);
-      span.endMs = Math.max(span.endMs, ms);
-    };
+    const times: number[] = [];
     const plain = linesAtEnds(file);
     if (plain === undefined || file.bytes > SMALL_BYTES) {
       const context = createContext(fileTail(file), zone, lastWriteMs(file), file.dates);
       for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context))
-        add(ms - (file.clockAheadMs ?? 0));
+        times.push(ms - (file.clockAheadMs ?? 0));
     }
-    if (span.startMs > span.endMs) {
+    if (times.length === 0) {
       await readEvents(
         file,
         ({ timeMs, line }) => {
-          if (timeMs !== undefined) add(timeMs);
+          if (timeMs !== undefined) times.push(timeMs);
           return line % 4096 === 0 && performance.now() > deadlineMs ? false : undefined;
         },
         { timezone: zone, deadlineMs, ...(signal && { signal }) },
       );
+    }
+    const span = { startMs: Infinity, endMs: -Infinity };
+    for (const ms of withoutStrays(times, latestTimeMs(file))) {
+      span.startMs = Math.min(span.startMs, ms);
+      span.endMs = Math.max(span.endMs, ms);
     }
     if (span.startMs <= span.endMs) spans.push(span);
   }

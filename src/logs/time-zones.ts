@@ -1,9 +1,11 @@
 import { groupBy } from '../common/collections.ts';
 import type { LogFile } from './event.ts';
+import { latestTimeMs } from './file-context.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
 import { detectMargin, inferYear, recordTimes } from './formats/probe/tail.ts';
 import { readLine } from './formats/registry.ts';
+import { withoutStrays } from './stray-times.ts';
 import { DAY_MS } from './times/calendar.ts';
 import { TimestampParser } from './times/timestamp-parser.ts';
 import { fixedZone, roundToZoneOffset } from './times/zones.ts';
@@ -83,7 +85,9 @@ function readSpan(file: LogFile): Span | undefined {
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
   const ends = file.bytes <= END_BYTES ? [tail] : [fileHead(file), tail.slice(tail.indexOf('\n') + 1)];
-  const times = ends.flatMap((text) => recordTimes(text.split('\n'), context));
+  const times = ends.flatMap((text) =>
+    withoutStrays(recordTimes(text.split('\n'), context), latestTimeMs(file)),
+  );
   const [firstMs] = times;
   if (firstMs === undefined || context.time.sawDateless) return undefined;
   const span = { file, firstMs, lastMs: Math.max(...times), zoneless: context.time.sawZoneless };

@@ -1,6 +1,7 @@
 import type { FileTiming, LogEvent } from '../../logs/event.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
 import { LazyLine } from '../../logs/lazy-event.ts';
+import { STRAY_RATIO } from '../../logs/stray-times.ts';
 import { isDstTransition } from '../../logs/times/zones.ts';
 import { type Excerpt, excerptOf, firstAndLast, makeExcerpt } from './excerpt.ts';
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';
@@ -62,6 +63,8 @@ export class FileClock {
   /** The total time spent in gaps of 2^i to 2^(i+1) ms. Used to estimate the typical gap. */
   readonly timeInGaps = new Float64Array(40);
   readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new LazyLine(), message: undefined, format: '' };
+  /** The time of the record before the last. */
+  #previousMs = 0;
   #minGapMs = MIN_GAP_MS;
   #pending: PendingJump | undefined;
   #otherFormatRecords = 0;
@@ -153,6 +156,7 @@ export class FileClock {
 
   #setLast(timeMs: number, event: LogEvent): void {
     const last = this.#last;
+    this.#previousMs = last.timeMs;
     last.timeMs = timeMs;
     last.line = event.line;
     last.raw.hold(event);
@@ -172,6 +176,14 @@ export class FileClock {
     if (event.format !== last.format) {
       this.#otherFormatRecords++;
       if (this.#otherFormatRecords >= CONFIRMING_RECORDS) this.#setLast(timeMs, event);
+      return;
+    }
+    // A single record that is ahead of both its neighbors is neither a step nor the end of a gap.
+    const apartMs = this.records === 2 ? 0 : Math.abs(timeMs - this.#previousMs);
+    if (this.#pending === undefined && apartMs * STRAY_RATIO < last.timeMs - timeMs) {
+      const gap = this.#gaps.findIndex(({ toMs }) => toMs === last.timeMs);
+      if (gap >= 0) this.#gaps.splice(gap, 1);
+      this.#setLast(timeMs, event);
       return;
     }
     const before = this.#lastExcerpt();

@@ -1,8 +1,9 @@
 import { groupBy } from '../../common/collections.ts';
 import type { FileTiming, LogFile } from '../../logs/event.ts';
-import { MAX_PROBED_BYTES } from '../../logs/file-context.ts';
+import { latestTimeMs, MAX_PROBED_BYTES } from '../../logs/file-context.ts';
 import { fileTail } from '../../logs/formats/probe/file-ends.ts';
 import { eventsOfText, readEvents } from '../../logs/read-events.ts';
+import { withoutStrays } from '../../logs/stray-times.ts';
 import { ExcerptLog } from '../scan/excerpt-log.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
@@ -10,6 +11,8 @@ import { continuations, groupStreams, sharedNames } from '../topology/streams.ts
 
 /** The number of lines searched for a file's first timestamp. */
 const MAX_PROBED_LINES = 200;
+/** Enough to see whether the first one is stray. */
+const PROBED_TIMES = 8;
 
 /**
  * Groups the files of each rotated log, oldest first. Names do not always show the age (container ids, increasing
@@ -26,15 +29,16 @@ export async function groupRotated(files: readonly LogFile[]): Promise<LogFile[]
 async function oldestFirst(pieces: LogFile[]): Promise<LogFile[]> {
   const dated: { file: LogFile; firstMs: number }[] = [];
   for (const file of pieces) {
-    let firstMs = file.bytes === 0 ? 0 : undefined;
+    const times = file.bytes === 0 ? [0] : [];
     await readEvents(
       file,
       ({ timeMs, line }) => {
-        firstMs ??= timeMs;
-        return firstMs === undefined && line < MAX_PROBED_LINES ? undefined : false;
+        if (timeMs !== undefined) times.push(timeMs);
+        return times.length < PROBED_TIMES && line < MAX_PROBED_LINES ? undefined : false;
       },
       { maxBytes: MAX_PROBED_BYTES },
     );
+    const [firstMs] = withoutStrays(times, latestTimeMs(file));
     if (firstMs === undefined) return pieces;
     dated.push({ file, firstMs });
   }

@@ -5,6 +5,7 @@ import type { StepCounts } from '../../input/captures/counts.ts';
 import type { FileReport, FileTiming, LogEvent, LogFile } from '../../logs/event.ts';
 import type { FileIndex } from '../../logs/indexing/file-index.ts';
 import { type ReadRecordsOptions, readRecords, type Window } from '../../logs/indexing/read-records.ts';
+import { strayWarnings } from '../../logs/stray-times.ts';
 import { TimeOrder } from '../../logs/time-order.ts';
 import { sourceOf } from '../evidence/record-source.ts';
 import type { AnalyzeRequest } from '../types.ts';
@@ -25,7 +26,7 @@ export interface ScanContext extends RunContext, Pick<ReadRecordsOptions, 'pace'
 export type RecordSink = (file: string, source: string, event: LogEvent) => void;
 
 /** How a file deviates from one log in time order. */
-type Layout = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSorting'>;
+type Layout = Pick<LogFile, 'joins' | 'newestFirst' | 'isDoubled' | 'needsSorting' | 'strayTimes'>;
 
 /** The result of reading one file. */
 export interface FilePass {
@@ -54,7 +55,7 @@ export async function scanFile(
     file.joins !== undefined || file.newestFirst === true || file.isDoubled === true || isSorted;
   const index = context.indexes.get(file.name);
   const isInOrder = index?.isInOrder === true;
-  const order = new TimeOrder();
+  const order = new TimeOrder(Date.now(), file.modifiedMs);
   const fileTiming: FileTiming = { isUnordered: false, uncoveredBeforeMs: 0 };
   const joined = new ConcatenationDetector();
   const doubled = new DuplicateDetector();
@@ -108,12 +109,20 @@ export async function scanFile(
   if (!isPartial) replay?.end();
   fileTiming.isUnordered =
     !isSorted && file.joins === undefined && (order.isUnordered || order.isNewestFirst);
-  const detectedLayout = hasKnownLayout ? undefined : detectLayout(order, joined, doubled, report);
+  const layout = hasKnownLayout ? undefined : detectLayout(order, joined, doubled, report);
+  // A stray time looks like the start of another log, so the layout is taken from a reading without it.
+  const strayTimes = hasKnownLayout || file.strayTimes !== undefined ? [] : order.findStrays();
+  const detectedLayout = strayTimes.length > 0 ? { strayTimes } : layout;
   const orderWarnings =
     file.joins === undefined
       ? order.warnings(file.name, isSorted)
       : [concatenationWarning(file.name, file.joins)];
-  const warnings = [...report.warnings, ...orderWarnings, ...duplicateWarnings(file)];
+  const warnings = [
+    ...report.warnings,
+    ...strayWarnings(file.name, file.strayTimes),
+    ...orderWarnings,
+    ...duplicateWarnings(file),
+  ];
   const span = isInOrder ? shifted(index.span, -(file.clockAheadMs ?? 0)) : order.span;
   return { file, report, span, fileTiming, warnings, detectedLayout, isPartial };
 }

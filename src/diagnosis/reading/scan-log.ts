@@ -55,12 +55,16 @@ export async function scanLog(
   }
   const again = { ...context, onShare: undefined };
   let first = await read(pieces, context);
-  const arranged = withLayouts(first.reads);
-  if (arranged !== undefined && !isPastDeadline(context))
-    first = betterOf(first, await read(arranged, again));
+  let arranged = pieces;
+  for (let next = withLayouts(first.reads); next !== undefined && !isPastDeadline(context); ) {
+    arranged = next;
+    const second = await read(arranged, again);
+    first = betterOf(first, second);
+    next = withLayouts(second.reads);
+  }
   const roles = first.scan.programRoles();
   if (roles.size === 0 || isPastDeadline(context)) return first;
-  return betterOf(first, await read(arranged ?? pieces, again, roles));
+  return betterOf(first, await read(arranged, again, roles));
 }
 
 /** A complete first reading is better than a partial second one. */
@@ -94,8 +98,12 @@ async function survey(
     );
     return { scan, reads };
   };
-  const first = await look(pieces);
-  const arranged = withLayouts(first.reads);
+  let first = await look(pieces);
+  let arranged = withLayouts(first.reads);
+  if (arranged !== undefined && first.reads.some(({ detectedLayout }) => detectedLayout?.strayTimes)) {
+    first = await look(arranged);
+    arranged = withLayouts(first.reads) ?? arranged;
+  }
   const { scan } = arranged === undefined || first.scan.streams.size === 0 ? first : await look(arranged);
   return { files: pieces.map((file, i) => arranged?.[i] ?? file), roles: scan.programRoles() };
 }

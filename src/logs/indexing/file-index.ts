@@ -3,7 +3,9 @@ import { readFileSync, statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import type { Cache } from '../../common/cache/cache.ts';
 import { packageFile } from '../../common/package-files.ts';
+import { WRONG_YEAR_MS } from '../stray-times.ts';
 import type { KeptTokens } from '../templates/shape.ts';
+import { DAY_MS } from '../times/calendar.ts';
 import { BlockIndexer, type BlockSummary, followsInOrder, type IndexedBlock } from './block-indexer.ts';
 import type { ParserSettings } from './block-parser.ts';
 import { type LogText, readAt } from './log-text.ts';
@@ -129,13 +131,16 @@ export class FileIndex {
       : spans.reduce((a, b) => ({ fromMs: Math.min(a.fromMs, b.fromMs), toMs: Math.max(a.toMs, b.toMs) }));
   }
 
-  /** Whether it has timestamps, none far in the future, and in an order that needs no closer look. */
+  /** Whether it has timestamps, none that may be stray or is in the future, and in an order that needs no closer look. */
   get isInOrder(): boolean {
     let latestMs: number | undefined;
     for (const { span, isInOrder } of this.blocks) {
       if (!isInOrder || (span && latestMs !== undefined && !followsInOrder(latestMs, span.fromMs)))
         return false;
-      if (span) latestMs = Math.max(latestMs ?? span.toMs, span.toMs);
+      if (span === undefined) continue;
+      const leapMs = span.toMs - (latestMs ?? span.fromMs);
+      if (leapMs > (span.toMs > this.settings.writtenMs + DAY_MS ? DAY_MS : WRONG_YEAR_MS)) return false;
+      latestMs = Math.max(latestMs ?? span.toMs, span.toMs);
     }
     return latestMs !== undefined && latestMs <= Date.now();
   }
