@@ -129,6 +129,10 @@ export interface FileReport {
   isIncomplete?: true;
   /** The number of records without a recognized header. */
   unparsed: number;
+  /** The number of spans, or batches of them, that were skipped. */
+  spans: number;
+  /** Set if the file was not understood. If it is garbled, even the text of a record is no message. */
+  misread?: { file: string; reason: string; isGarbled: boolean };
   /** Lines read by each format. */
   formats: Map<string, number>;
   /** Truncated lines, an inferred year or zone, a corrupt archive and the like. Each warning names the file. */

@@ -2,7 +2,7 @@ import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import type { FormatContext } from './formats/format.ts';
 import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
-import { detectMargin, inferYear } from './formats/probe/tail.ts';
+import { adoptYear, detectMargin, inferYear } from './formats/probe/tail.ts';
 import { readLine } from './formats/registry.ts';
 import { DAY_MS } from './times/calendar.ts';
 import type { FileDateOrders } from './times/numeric-date.ts';
@@ -28,6 +28,14 @@ export function createContext(
   const context: FormatContext = { time, writtenMs, depth: 0, continues: false, readLine };
   context.margin = detectMargin(tail, context);
   inferYear(tail, context);
+  return context;
+}
+
+/** The context for reading a file's records. Its dated lines give the year to those that have none. */
+export function createFileContext(file: LogFile, timezone: string, nowMs?: number): FormatContext {
+  const tail = fileTail(file);
+  const context = createContext(tail, timezone, lastWriteMs(file, nowMs), file.dates);
+  adoptYear(fileHead(file), tail, context);
   return context;
 }
 

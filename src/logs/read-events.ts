@@ -2,11 +2,12 @@ import { isUnterminated } from '../input/files/line-splitter.ts';
 import { type LinesReport, type ReadLinesOptions, readLines } from '../input/files/read-lines.ts';
 import { inferDateOrders } from './date-orders.ts';
 import { type EventReceiver, type FileReport, type LogEvent, type LogFile, recordKey } from './event.ts';
-import { createContext, lastWriteMs } from './file-context.ts';
+import { createContext, createFileContext } from './file-context.ts';
 import { oversizedWarnings } from './formats/envelopes/partial-lines.ts';
 import type { FormatContext } from './formats/format.ts';
-import { END_BYTES, fileHead, fileTail } from './formats/probe/file-ends.ts';
+import { END_BYTES, fileHead } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
+import { judgeReading } from './misreading.ts';
 import { RecordLines } from './record-lines.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 
@@ -33,7 +34,7 @@ export async function readEvents(
 ): Promise<FileReport> {
   const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
-  const context = createContext(fileTail(file), timezone, lastWriteMs(file, options.nowMs), dates);
+  const context = createFileContext({ ...file, ...(dates && { dates }) }, timezone, options.nowMs);
   if (await isDocument(file, options)) context.isDocument = true;
   const joiner = createRecordJoiner(context, withCorrections(file, onEvent));
   const newestFirst = file.newestFirst === true;
@@ -45,7 +46,7 @@ export async function readEvents(
   status?.end();
   joiner.end();
   const report = createReport(joiner, lines);
-  return {
+  const read: FileReport = {
     ...report,
     ...(lines.isIncomplete && { isIncomplete: true }),
     warnings: [
@@ -58,6 +59,7 @@ export async function readEvents(
       ...timestampWarnings(file, dates, context, options),
     ],
   };
+  return status === undefined ? judgeReading(file.name, read, joiner.doubts) : read;
 }
 
 /** Applies what the analysis found out about a file: its overlap with the previous one, its duplicates and its clock. */
@@ -135,8 +137,8 @@ function createReport(
   joiner: RecordJoiner,
   { lines, bytes, endsMidLine }: Pick<LinesReport, 'lines' | 'bytes' | 'endsMidLine'>,
 ): FileReport {
-  const { events, unparsed, formats } = joiner;
-  return { lines, bytes, endsMidLine, events, unparsed, formats, warnings: [] };
+  const { events, unparsed, spans, formats } = joiner;
+  return { lines, bytes, endsMidLine, events, unparsed, spans, formats, warnings: [] };
 }
 
 /** Warns of what had to be assumed to read a file's timestamps. */
@@ -177,7 +179,9 @@ function timeWarnings(
         : `${name}: timestamps have no time zone and were read as ${inferredZone}, which aligns them with the other logs; set "timezone" if that is wrong.`,
     );
   if (sawYearless)
-    warnings.push(`${name}: timestamps have no year; it was inferred from the file's modification time.`);
+    warnings.push(
+      `${name}: timestamps have no year; it was inferred from the file's modification time or its dated lines.`,
+    );
   if (sawDateless)
     warnings.push(
       `${name}: timestamps have no date; it was inferred from the file's modification time or from dated lines at its end, and may be wrong.`,

@@ -1,8 +1,7 @@
 import { takeTurns } from '../common/take-turns.ts';
 import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
-import { createContext, END_LINES, lastWriteMs, latestTimeMs, linesAtEnds } from './file-context.ts';
-import { fileTail } from './formats/probe/file-ends.ts';
+import { createFileContext, END_LINES, latestTimeMs, linesAtEnds } from './file-context.ts';
 import { recordTimes } from './formats/probe/tail.ts';
 import { readEvents } from './read-events.ts';
 import { withoutStrays } from './stray-times.ts';
@@ -42,7 +41,7 @@ export async function readTimeSpans(
     const times: number[] = [];
     const plain = linesAtEnds(file);
     if (plain === undefined || file.bytes > SMALL_BYTES) {
-      const context = createContext(fileTail(file), zone, lastWriteMs(file), file.dates);
+      const context = createFileContext(file, zone);
       for (const ms of recordTimes(plain ?? (await decodeEnds(file, options)), context))
         times.push(ms - (file.clockAheadMs ?? 0));
     }

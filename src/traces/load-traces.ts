@@ -4,6 +4,7 @@ import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import type { LogFile } from '../logs/event.ts';
 import type { FoundFiles } from '../logs/find-files.ts';
+import { hasPrintedSpan } from '../logs/formats/records/printed-span.ts';
 import { readEvents } from '../logs/read-events.ts';
 import type { TemplateMiner } from '../logs/templates/template-miner.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
@@ -126,8 +127,12 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
     }
   }
   const log = await readLog(file, loaded, layout === undefined ? reading : rereading, false);
-  const inLog = log.hasSpans ? await readSpans(file, 'in-log', loaded, rereading) : undefined;
-  loaded.warnings.push(...(inLog?.warnings ?? log.whyEmpty));
+  for (const inner of log.hasSpans ? (['printed', 'in-log'] as const) : []) {
+    const { spans, warnings } = await readSpans(file, inner, loaded, rereading);
+    loaded.warnings.push(...warnings);
+    if (spans > 0) return;
+  }
+  loaded.warnings.push(...log.whyEmpty);
 }
 
 async function readSpans(
@@ -160,6 +165,8 @@ async function readLog(
       // The log reader appends a line of invalid JSON to the record before it.
       if (event.rest !== undefined && event.raw.startsWith('{"'))
         invalid += event.rest.filter((line) => line.startsWith('{"')).length;
+      // Inside an envelope, a printed span continues the record before it.
+      hasSpans ||= event.own?.rest !== undefined && hasPrintedSpan(event.own.rest.join('\n'));
       if (isSpanLine(event)) hasSpans = true;
       else if (!amongSpans || event.timeMs !== undefined) {
         if (loaded.logs.add(event, file)) used += 1;
@@ -180,7 +187,7 @@ async function readLog(
   used += loaded.clocks?.endFile(file) ?? 0;
   const isEmpty = used === 0 && events > 0;
   return {
-    hasSpans,
+    hasSpans: hasSpans || report.spans > 0,
     whyEmpty: isEmpty ? [`${file.name}: no trace id in ${counted(events, 'record')}`] : [],
   };
 }

@@ -1,6 +1,7 @@
 import type { Omission } from '../../common/omission.ts';
-import { counted } from '../../common/plural.ts';
+import { counted, plural } from '../../common/plural.ts';
 import { describeGaps, describeReduction } from '../../input/files/capture-manifest.ts';
+import type { FileReport } from '../../logs/event.ts';
 import { DEFAULT_MAX_FILES, type FoundFiles } from '../../logs/find-files.ts';
 import { PARTIAL_CONFIDENCE } from '../ranking/conclusions.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -15,7 +16,7 @@ interface Coverage {
   found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures'>;
   pass: {
     scan: LogScan;
-    reports: readonly { isIncomplete?: boolean | undefined }[];
+    reports: readonly Pick<FileReport, 'isIncomplete' | 'misread'>[];
     readShare: number;
     omissions: readonly Omission[];
   };
@@ -38,7 +39,11 @@ export interface Shortfall {
 /** @param skipped the steps that the time budget left no room for */
 export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Shortfall {
   const isOutOfTime = input.omissions.length > 0 || skipped.size > 0;
-  const reasons = [...(isOutOfTime ? [describeBudget(input)] : []), ...describeLimits(input, isOutOfTime)];
+  const reasons = [
+    ...describeMisread(input),
+    ...(isOutOfTime ? [describeBudget(input)] : []),
+    ...describeLimits(input, isOutOfTime),
+  ];
   const omission = {
     what: `steps skipped because the time budget ended: ${[...skipped].join('; ')}. Pass fewer files, or "since" and "until"`,
     count: skipped.size,
@@ -49,6 +54,18 @@ export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Sh
     isOutOfTime,
     omissions: skipped.size > 0 ? [omission] : [],
   };
+}
+
+function describeMisread({ pass }: Coverage): string[] {
+  const [first, ...others] = pass.reports
+    .flatMap(({ misread }) => misread ?? [])
+    .sort((a, b) => Number(b.isGarbled) - Number(a.isGarbled));
+  if (first === undefined) return [];
+  const more =
+    others.length === 0
+      ? ''
+      : `, nor ${plural(others.length, 'was', 'were')} ${counted(others.length, 'more file')}`;
+  return [`${first.file} was not understood (${first.reason})${more}`];
 }
 
 function describeBudget({ pass, found }: Coverage): string {

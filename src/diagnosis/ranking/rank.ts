@@ -52,6 +52,8 @@ export interface RankingContext {
   readonly requested?: Interval | undefined;
   /** The candidates of a healthy run. */
   readonly baseline?: readonly Scored[] | undefined;
+  /** The files whose records were misread. No finding rests on them. */
+  readonly garbledFiles?: ReadonlySet<string> | undefined;
 }
 
 /** The share of its confidence that a root cause keeps if a new error before it, or after it, is unexplained. */
@@ -83,10 +85,11 @@ export function detect(timeline: ClusterTimeline, detectors: readonly Detector[]
 /** Selects among the candidates of all systems, links effects to causes, and sets confidence, severity and order. */
 export function rank(
   timelines: readonly ClusterTimeline[],
-  candidates: readonly Scored[],
+  proposed: readonly Scored[],
   context: RankingContext = {},
 ): Ranking {
-  const { changes, requested, baseline = [] } = context;
+  const { changes, requested, baseline = [], garbledFiles = new Set() } = context;
+  const candidates = proposed.filter(({ candidate }) => !restsOn(candidate, garbledFiles));
   const isRequested = ({ candidate, isTimed }: Scored): boolean =>
     requested === undefined || !isTimed || overlap(candidate.interval, requested);
   const hasNewFault = candidates.some((one) => !one.isChronic && one.score >= LIKELY && isRequested(one));
@@ -112,7 +115,9 @@ export function rank(
     .flatMap(({ group, impact }) =>
       group.members.map((scored) => ({ scored, isWidespread: !!impact?.isWidespread })),
     );
-  const unexplained = unexplainedErrors(changes ?? [], explanations);
+  const unexplained = unexplainedErrors(changes ?? [], explanations).filter(
+    ({ sample }) => !garbledFiles.has(sample.file),
+  );
   const all = inOrder(unexplained.length === 0 ? firstPass : judge(assessed, unexplained));
 
   const touched = new Set(all.filter(({ group }) => group.members.some(isRequested)).flatMap(chainOf));
@@ -126,6 +131,17 @@ export function rank(
       (one) => !touched.has(one) && !one.cause && !one.background && one.confidence >= LIKELY,
     ),
   };
+}
+
+/** Whether at least half of a candidate's weightiest lines are in some files. */
+function restsOn({ evidence, pairs = [] }: Candidate, files: ReadonlySet<string>): boolean {
+  if (files.size === 0) return false;
+  const highest = maxBy(evidence, ({ weight }) => weight)?.weight;
+  const lines = [
+    ...evidence.filter(({ weight }) => weight === highest),
+    ...pairs.flatMap(({ lines }) => lines),
+  ];
+  return 2 * lines.filter(({ file }) => files.has(file)).length >= lines.length;
 }
 
 /** What is known about a finding before the unexplained errors are. */

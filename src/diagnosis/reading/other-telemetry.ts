@@ -15,6 +15,7 @@ import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { isMetricsFile } from '../../logs/formats/probe/metrics.ts';
 import { classifyExport } from '../../traces/readers/export-kind.ts';
 import type { NextStep } from '../types.ts';
+import type { Pass } from './scan-files.ts';
 
 const NAMES_SHOWN = 3;
 /** With more files, the suggested call repeats the caller's paths. Both tools accept logs under them. */
@@ -56,6 +57,14 @@ export async function findLogs(
       `${listFiles(files)} ${plural(files.length, 'holds', 'hold')} ${kind}. Use ${READERS[kind].tool} with: ${pathsToPass(files, paths).slice(0, MAX_PATHS).join(' ')}`,
   );
   throw new UserError(`No logs to analyze: ${referrals.join('; ')}`);
+}
+
+/** The logs in which spans were skipped. */
+export function logsWithSpans({ files, reports }: Pass): OtherFile[] {
+  const names = new Set(reports.flatMap(({ name, spans }) => (spans > 0 ? name : [])));
+  return files.flatMap(({ name, path }) =>
+    names.has(name) ? { kind: 'spans', name: `part of ${name}`, path } : [],
+  );
 }
 
 export function otherFileWarnings(others: readonly OtherFile[]): string[] {

@@ -33,7 +33,7 @@ export interface Pass {
   scan: LogScan;
   /** All files. Those that were read include their detected layout. */
   files: LogFile[];
-  reports: FileReport[];
+  reports: (FileReport & Pick<LogFile, 'name'>)[];
   /** By file name. Small files have none. */
   indexes: ReadonlyMap<string, FileIndex>;
   /** The times in each file that was read and has any, regardless of the requested time. */
@@ -160,15 +160,17 @@ function assemble(
   dropRoutineRecurrences([...scan.streams.values()], scan.miner);
   const unfinished = files.filter(({ name }) => byName.get(name)?.isPartial !== false);
   const readShare = unfinished.length > 0 ? progress.scannedShare : 1;
+  // A short answer keeps only the first warnings.
+  const misreadFirst = reads.toSorted((a, b) => Number(!a.report.misread) - Number(!b.report.misread));
   const rest = { scan, indexes, request, readShare };
   return {
     scan,
     files: files.map((file) => byName.get(file.name)?.file ?? file),
-    reports: reads.map(({ report }) => report),
+    reports: reads.map(({ file, report }) => ({ ...report, name: file.name })),
     indexes,
     spans: new Map(reads.flatMap(({ file, span }) => (span ? [[file, span] as const] : []))),
     readShare,
-    warnings: groupWarnings(reads.map(({ file, warnings }) => ({ name: file.name, warnings }))),
+    warnings: groupWarnings(misreadFirst.map(({ file, warnings }) => ({ name: file.name, warnings }))),
     omissions: unfinished.length > 0 ? [continuation(unfinished, rest)] : [],
   };
 }

@@ -1,10 +1,10 @@
-import { codeAt, digitsEnd, MINUS, OPEN_BRACKET, SLASH } from '../../common/chars.ts';
+import { codeAt, digitsEnd, isLower, MINUS, OPEN_BRACE, OPEN_BRACKET, SLASH } from '../../common/chars.ts';
 import { isCrashOutput, rejectEnvelope, unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 
 /**
  * Length of `2026-10-06T16:13:48.2501552`, which a zone follows. A shorter timestamp is the program's own, unless a
- * date follows it, as in the output of `ts`.
+ * date or a structured record follows it, as in the output of `ts`.
  */
 const STAMP_LENGTH = 27;
 const FRACTION_START = 20;
@@ -16,7 +16,7 @@ const FRACTION_START = 20;
 function readStamped(text: string, end: number, context: FormatContext): ReadResult {
   const zoneAt = end > STAMP_LENGTH && text[10] === 'T' ? digitsEnd(text, FRACTION_START) : 0;
   const isStamp = zoneAt >= STAMP_LENGTH && zoneAt < end;
-  if (!isStamp && !beginsWithDate(text, end + 1)) return undefined;
+  if (!isStamp && !beginsWithDate(text, end + 1) && !isStructured(text, end + 1)) return undefined;
   const timeMs = context.time.ms;
   const event = unwrap(text.slice(end + 1), 'stamped', { timeMs }, context);
   context.time.readAt(text, 0);
@@ -24,6 +24,12 @@ function readStamped(text: string, end: number, context: FormatContext): ReadRes
   const isCollected = context.selfTimed?.has('stamped') || isCrashOutput(event.message, context);
   if (!isPlain || context.continues || (isStamp && isCollected)) return event;
   return rejectEnvelope(context);
+}
+
+/** Whether JSON or logfmt with a level starts at `pos`. */
+function isStructured(text: string, pos: number): boolean {
+  if (codeAt(text, pos) === OPEN_BRACE) return text.endsWith('}') && /"(?:level|severity)":/.test(text);
+  return isLower(codeAt(text, pos)) && /^(?:t\w{0,8}=\S{1,40} )?level=/.test(text.slice(pos));
 }
 
 /** Whether a year and a month start at `pos`, with or without a bracket. */

@@ -40,6 +40,12 @@ export interface FormatContext {
   recordShift?: number;
   /** The open record is a crash report, which syslog receives line by line. */
   isInReport?: boolean;
+  /** The time of the envelope around the text being parsed. */
+  enclosingMs?: number | undefined;
+  /** The text being parsed follows a progress bar. */
+  isAfterBar?: boolean;
+  /** The labels of the last line of `logcli` with their padding, and its time. */
+  lastLabels?: { padded: string; timeMs: number };
   /** The file or host that the latest section heading named. */
   heading?: string;
   /** Whether the file's first structured record names its node. Undefined until that record is read. */

@@ -17,7 +17,7 @@ import type { LogEvent } from '../event.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
 import { readTimed, readUntimed } from './header/record.ts';
 import { readJson } from './json-lines.ts';
-import { lettersEnd, levelBetween, levelOfWord } from './text/levels.ts';
+import { lettersEnd, levelBetween } from './text/levels.ts';
 
 // Layouts that belong to no particular product. The header scanner finds their level, logger and message.
 
@@ -89,17 +89,6 @@ function readWordPrefix(text: string, context: FormatContext): ReadResult {
   return readTimed(text, context.time.end, false, context);
 }
 
-/** The text before a full timestamp that words follow. A timestamp followed only by a zone is a value. */
-const BEFORE_TIME =
-  /^([^="]{1,64}?)(?<![\d.])(?=\d{4}[-/]\d\d[-/]\d\d[ T-]\d\d:\d\d:\d\d\S{0,16} .{0,40}?[a-z]{3})/;
-/** A prefix that cannot start a sentence: `Orders[812]: `, `[web-1 app] `, `<`. */
-const NAME =
-  /^(?:(?:\[[^\]]{1,60}\]|([^\s[(<{]{1,64}?)(?:\[(\d{1,8})\])?)(?::| -)? {1,8}|\S{1,40}::)?[[(<{|]? ?$/;
-/** A prefix that is a sentence, even if it contains a level: `Error seen at `. */
-const SENTENCE = / [a-z]{2,20}:? {1,8}$/;
-const UPPERCASE_WORD = /\b[A-Z]{3,8}\b/g;
-const CLOSING_BRACKET = /[\])>}]/;
-
 /** A tag with no space before the time: `MSG:[`, `AUDIT:`, `orders|`. */
 const ATTACHED_TAG = /^(?:([A-Z]{3,8}):(\[)?|([A-Za-z][\w.-]{1,40})\|)(?=\d{4}-\d\d-\d\d|\d\d:\d\d:\d\d)/;
 
@@ -110,30 +99,6 @@ function readTagPrefix(text: string, context: FormatContext): ReadResult {
   const closer = bracket ? ']' : name ? '|' : ' ';
   if (text[end] !== closer) return undefined;
   return readTimed(text, bracket ? end + 1 : end, false, context, uppercase ?? name);
-}
-
-/** With the longest prefix, the first colon of the timestamp is at this position. */
-const MAX_COLON_AT = 64 + '2024-01-15 10'.length;
-
-function readCustomPrefix(text: string, context: FormatContext): ReadResult {
-  // Every continuation line gets here, and `BEFORE_TIME` is slow to fail.
-  const colon = text.indexOf(':');
-  if (colon < 0 || colon > MAX_COLON_AT) return undefined;
-  const before = BEFORE_TIME.exec(text)?.[1];
-  if (before === undefined || SENTENCE.test(before)) return undefined;
-  const [alone, name, pid] = NAME.exec(before) ?? [];
-  const level = before
-    .match(UPPERCASE_WORD)
-    ?.map(levelOfWord)
-    .find((one) => one !== undefined);
-  if ((alone ?? level) === undefined || !context.time.readAt(text, before.length)) return undefined;
-  const { end } = context.time;
-  const isClosed = CLOSING_BRACKET.test(text[end] ?? '');
-  const isOpen = !isClosed && before.lastIndexOf('[') > before.lastIndexOf(']');
-  const event = readTimed(text, isClosed ? end + 1 : end, isOpen, context, name);
-  event.level = level ?? event.level;
-  if (pid !== undefined) event.pid = Number(pid);
-  return event;
 }
 
 function readBracketedTime(text: string, pos: number, context: FormatContext): LogEvent {
@@ -259,21 +224,6 @@ export const wordPrefixFormat: LogFormat = {
       time: '2024-01-15T10:30:45.000Z',
       level: 'info',
       message: 'became leader',
-    },
-  ],
-};
-
-/** A name, a level or both before the time, in any other layout. */
-export const customPrefixFormat: LogFormat = {
-  name: 'custom-prefix',
-  lead: /^[^ \t]/,
-  parse: readCustomPrefix,
-  samples: [
-    {
-      text: 'Orders[812]: 2024-01-15 10:30:45,123 ERROR boom',
-      time: '2024-01-15T10:30:45.123Z',
-      level: 'error',
-      message: 'boom',
     },
   ],
 };

@@ -5,7 +5,7 @@ export const KUBERNETES_EVENT = 'kubernetes-event';
 
 /** Optional namespace, age (`90s`, `3h12m`, with repeats `2d (x5 over 4d)`), type, reason and object. */
 const EVENT =
-  /^(?:[a-z][\w-]{0,62} +)?((?:\d{1,4}[dhms]){1,3}) +(?:\(x\d+ over \w+\) +)?(Normal|Warning) +([A-Z]\w+) +([a-z]+)\/([\w.-]+)(?: +|$)/;
+  /^(?:[a-z][\w-]{0,62} +)?((?:\d{1,4}[dhms]){1,3}) +(?:\(x\d+ over \w+\) +)?(Normal|Warning) +([A-Z]\w+) +([A-Za-z]+)\/([\w.-]+)(?: +|$)/;
 const UNITS: Readonly<Record<string, number>> = {
   y: 365 * DAY_MS,
   d: DAY_MS,
@@ -40,7 +40,7 @@ export function timeAgo(age: string, context: FormatContext): number {
   return ms;
 }
 
-/** The output of `kubectl get events`. */
+/** The output of `kubectl get events` and `kubectl events`. */
 export const kubernetesEventsFormat: LogFormat = {
   name: KUBERNETES_EVENT,
   lead: /^[a-z\d]/,

@@ -5,6 +5,7 @@ import { cefFormat } from './cef.ts';
 import { cephDumpFormat } from './ceph.ts';
 import { composeFormat } from './compose.ts';
 import { crashFormat } from './crash.ts';
+import { customPrefixFormat, labeledRecordFormat } from './custom-prefix.ts';
 import { createLineParser } from './dispatch.ts';
 import { dockerTimestampsFormat } from './docker-timestamps.ts';
 import { dotnetConsoleFormat } from './dotnet.ts';
@@ -12,7 +13,6 @@ import { fluentdFormat } from './fluentd.ts';
 import type { FormatContext, LogFormat } from './format.ts';
 import {
   bracketedTimeFormat,
-  customPrefixFormat,
   indentedFormat,
   levelFirstFormat,
   levelPrefixFormat,
@@ -21,6 +21,7 @@ import {
   timeFirstFormat,
   wordPrefixFormat,
 } from './generic.ts';
+import { githubActionsFormat } from './github-actions.ts';
 import { grepFormat } from './grep.ts';
 import { hclogFormat } from './hclog.ts';
 import { addressLabelFormat, hostLabelFormat, srunFormat } from './host-label.ts';
@@ -36,6 +37,7 @@ import { logfmtFormat } from './logfmt.ts';
 import { minioFormat } from './minio.ts';
 import { mysqlSlowFormat } from './mysql-slow.ts';
 import { postgresCsvFormat, postgresFormat } from './postgres.ts';
+import { progressBarFormat } from './progress-bar.ts';
 import { redisFormat } from './redis.ts';
 import { APPLICATION_ROWS } from './rows/applications.ts';
 import { COLLECTOR_ROWS } from './rows/collectors.ts';
@@ -80,6 +82,7 @@ export const FORMATS: readonly LogFormat[] = [
   fluentdFormat,
   postgresCsvFormat,
   tidbFormat,
+  githubActionsFormat,
   // Angle brackets, from the most specific to the least.
   log4jXmlFormat,
   xmlFormat,
@@ -124,8 +127,10 @@ export const FORMATS: readonly LogFormat[] = [
   // Last resort: a timestamp in any other layout.
   timeFirstFormat,
   bracketedTimeFormat,
-  customPrefixFormat,
   tagPrefixFormat,
+  progressBarFormat,
+  labeledRecordFormat,
+  customPrefixFormat,
 ];
 
 /** Parses a line without trailing white space. Undefined if it has no known header. */

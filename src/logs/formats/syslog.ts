@@ -106,6 +106,10 @@ function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadR
   const spaced = text.indexOf(' ', tagStart) < tag.nameEnd && text.indexOf(' ', tagStart) >= 0;
   const isLevel = levelBetween(text, tagStart, lettersEnd(text, tagStart)) !== undefined;
   if (spaced || isLevel || !isHost(text, pos + 1, hostEnd)) return undefined;
+  // Without a colon, `read item[3] twice` looks alike, unless it has rsyslog's numeric zone or a typical host name.
+  const hasColon = codeAt(text, tag.end - 2) !== CLOSE_BRACKET || tag.end >= text.length;
+  if (!hasColon && !/^[+-]| [A-Za-z]{0,63}[\d.-]/.test(text.slice(pos - '+00:00'.length, hostEnd)))
+    return undefined;
   if (tag.pid === undefined && isSentence(text.slice(10, tag.nameEnd))) return undefined;
   return readHostAndTag(text, pos, { timeMs: context.time.ms }, context);
 }
@@ -114,7 +118,7 @@ function readIsoSyslog(text: string, pos: number, context: FormatContext): ReadR
  * Signs of a program's own line: a time without a zone, or a capitalized and a plain word (`Requested flags:
  * `).
  */
-const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [a-z]{1,30}$/;
+const SENTENCE = /^T[\d:.,]{5,20} |^\S{1,40} [A-Z][a-z]{1,30} [A-Z]?[a-z]{1,30}$/;
 const isSentence = (header: string): boolean => SENTENCE.test(header) && !header.endsWith(' kernel');
 
 /** Reads Heroku's `app[web.1]: message`. */

@@ -7,6 +7,7 @@ import type { LogEvent } from '../event.ts';
 import { isPartialCriLine } from '../formats/envelopes/partial-lines.ts';
 import { hasContinuationRules } from '../formats/records/open-record.ts';
 import { mayStartTrace } from '../formats/traces/joiner.ts';
+import type { Doubts } from '../misreading.ts';
 import { shapeOfRecord } from '../templates/record-shape.ts';
 import type { KeptTokens } from '../templates/shape.ts';
 import { isDstTransition } from '../times/zones.ts';
@@ -32,6 +33,8 @@ export interface BlockSummary {
   lines: number;
   events: number;
   unparsed: number;
+  spans: number;
+  doubts: Doubts;
   /** Lines by format. */
   formats: Record<string, number>;
   /** The earliest and latest time. Absent if no record has one. */
@@ -156,6 +159,8 @@ class BlockPass {
       lines,
       events: joiner.events + this.#matched,
       unparsed: joiner.unparsed,
+      spans: joiner.spans,
+      doubts: joiner.doubts,
       formats: Object.fromEntries(this.#formats),
       ...timing(table.times, this.#irregularTimes),
       startsUntimed: Number.isNaN(table.times[0]),
@@ -241,7 +246,7 @@ class BlockPass {
     this.#lastRow = { line: event.line, label: row.label };
     const end = textEnd(bytes, start, lineEnd(bytes, start, bytes.length));
     if (Buffer.byteLength(event.raw) !== end - start) this.#makeIrregular(undefined);
-    else if (!parsed.isBare && standsAlone(event))
+    else if (!parsed.isBare && !this.#parser.joiner.isDoubtful && standsAlone(event))
       (bytes[start] === OPEN_BRACE ? json : text).learn(
         { bytes, start, end },
         this.#parser.context,

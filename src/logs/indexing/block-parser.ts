@@ -1,9 +1,8 @@
 import { SPACE } from '../../common/chars.ts';
 import { encodingOf, type KnownEncoding, LineDecoder } from '../../input/files/line-decoder.ts';
 import type { EventReceiver, LogFile } from '../event.ts';
-import { createContext, lastWriteMs } from '../file-context.ts';
+import { createFileContext } from '../file-context.ts';
 import type { FormatContext } from '../formats/format.ts';
-import { fileTail } from '../formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from '../formats/records/joiner.ts';
 import { readLine } from '../formats/registry.ts';
 import { DEFAULT_ZONE } from '../read-events.ts';
@@ -75,8 +74,7 @@ export function parserSettings(
   head: Buffer,
   timezone: string = file.timezone ?? DEFAULT_ZONE,
 ): { settings: ParserSettings; firstMs: number | undefined } | undefined {
-  const writtenMs = lastWriteMs(file);
-  const { margin, time } = createContext(fileTail(file), timezone, writtenMs, file.dates);
+  const { margin, time, writtenMs } = createFileContext(file, timezone);
   const known = { writtenMs, time: { timezone, latestMs: time.latestMs, dateOrders: file.dates } };
   let firstMs: number | undefined;
   const parser = new BlockParser(known, ({ timeMs }) => {

@@ -6,6 +6,7 @@ import { isUnterminated } from '../../input/files/line-splitter.ts';
 import type { EventReceiver, FileReport, LogEvent, LogFile } from '../event.ts';
 import { oversizedWarnings } from '../formats/envelopes/partial-lines.ts';
 import { LazyEvent, labelOf, type RecordLabel } from '../lazy-event.ts';
+import { judgeReading, sumDoubts } from '../misreading.ts';
 import { readEvents, timestampWarnings, withCorrections } from '../read-events.ts';
 import { ShapeTable } from '../templates/record-shape.ts';
 import type { Block, FileIndex } from './file-index.ts';
@@ -81,7 +82,7 @@ export async function readRecords(
   text.enter(undefined);
   const report = reportOf(file, index, text);
   report.warnings.push(...timestampWarnings(file, file.dates, text.context, zone));
-  return report;
+  return judgeReading(file.name, report, sumDoubts(index.blocks.map(({ doubts }) => doubts)));
 }
 
 /** Tests blocks by position. Records without a time follow the record before them, which may be in an earlier block. */
@@ -188,7 +189,8 @@ function reportOf({ name }: LogFile, index: FileIndex, text: IndexedText): FileR
     time.sawZoneless ||= block.sawZoneless;
     time.sawYearless ||= block.sawYearless;
   }
-  const sum = (key: 'lines' | 'events' | 'unparsed'): number => sumBy(blocks, (block) => block[key]);
+  const sum = (key: 'lines' | 'events' | 'unparsed' | 'spans'): number =>
+    sumBy(blocks, (block) => block[key]);
   const ending = text.textBetween(Math.max(0, end - LAST_BYTES), end);
   const problem = text.problem ?? index.text.problem;
   const oversized = blocks.flatMap((block) => block.oversized.map((line) => block.firstLine + line - 1));
@@ -201,6 +203,7 @@ function reportOf({ name }: LogFile, index: FileIndex, text: IndexedText): FileR
       isUnterminated(ending.slice(ending.lastIndexOf('\n') + 1).replaceAll('\0', '')),
     ...((problem !== undefined || problems.truncatedJson.count > 0) && { isIncomplete: true }),
     unparsed: sum('unparsed'),
+    spans: sum('spans'),
     formats,
     warnings: [
       ...(problem === undefined ? [] : [`${name} ${problem}`]),

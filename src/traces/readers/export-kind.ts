@@ -8,6 +8,8 @@ import { detectSpanLayout, isLogDocument, LOG_FIELDS } from './span-layout.ts';
 const OTLP_LIST = /"resource_?(logs|spans|metrics)"/gi;
 /** The start of a line of JSON, of a comment or of a Markdown fence. */
 const NOT_TEXT = /^(?:[\s{}\],"#]|\[\s*(?:[[\]{]|$)|\/\/|```|$)/;
+/** A member of a log record that a console exporter printed on several lines. */
+const PRINTED_LOG_FIELD = /^\s{1,4}"?severity_?text"?:/i;
 const LOG_FIELD = new RegExp(`"(?:${LOG_FIELDS.join('|')})"`);
 
 /**
@@ -37,7 +39,7 @@ export async function classifyExport(
 }
 
 function isLogLine(text: string): boolean {
-  if (!NOT_TEXT.test(text)) return true;
+  if (!NOT_TEXT.test(text) || PRINTED_LOG_FIELD.test(text)) return true;
   // An export may have a `message` next to its spans.
   if (!text.startsWith('{') || (text.includes('"startTime') && text.includes('"spans"'))) return false;
   const value = membersOf(LOG_FIELD.test(text) ? parseJson(text) : undefined);

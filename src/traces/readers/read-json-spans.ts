@@ -1,12 +1,15 @@
 import { asString, isObject, type JsonObject } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { LineSplitter } from '../../input/files/line-splitter.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
+import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
 import type { ServiceName, Span, SpanSink } from '../span.ts';
 import { consoleSpanToOtlp } from './console-spans.ts';
 import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
+import { PrintedObjects, parsePrinted } from './printed-objects.ts';
 import type { SpanLayout } from './span-layout.ts';
 import { hasSpanOnlyFields, isLogDocument, isSpanDocument, unwrapHits } from './span-layout.ts';
 import { SpanSplitter } from './span-splitter.ts';
@@ -43,7 +46,7 @@ const MAX_MESSAGE_CHARS = 200;
 
 /**
  * Streams the spans of a JSON file into the sink. Reads OTLP, Jaeger and Zipkin exports, as one document or JSON
- * lines. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest is read.
+ * lines, and console output. Memory holds one span and its envelope. Invalid parts cause warnings, and the rest is read.
  */
 export async function readJsonSpans(
   file: LogFile,
@@ -113,15 +116,25 @@ export async function readJsonSpans(
     },
     layout === 'bare',
   );
+  const printed = new PrintedObjects((text) => {
+    const isSpan = hasPrintedSpan(text);
+    const value = isSpan ? parsePrinted(text) : undefined;
+    if (value !== undefined) addSpan(value);
+    else if (isSpan) splitter.broken += 1;
+    else report.hasLogs = true;
+  });
+  const reader = layout === 'printed' ? new LineSplitter((text) => printed.push(text)) : splitter;
   const problem = await readText(
     file,
     (chunk) => {
-      splitter.push(chunk);
+      reader.push(chunk);
       return options.shouldStop?.() !== true;
     },
     options,
   );
-  splitter.end();
+  reader.end();
+  printed.end();
+  report.hasLogs ||= printed.hasOtherLines;
   const warn = (message: string): void => void report.warnings.push(`${file.name}: ${message}`);
   if (problem !== undefined) warn(problem);
   if (partial !== undefined)

@@ -1,6 +1,8 @@
 import { asNumber, isObject, type JsonObject } from '../../common/json.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
+import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
+import { stripEscapes } from '../../logs/formats/text/escapes.ts';
 import { isConsoleSpan } from './console-spans.ts';
 import { isJaegerSpan } from './jaeger.ts';
 import { SpanSplitter } from './span-splitter.ts';
@@ -8,9 +10,10 @@ import { isZipkinSpan } from './zipkin.ts';
 
 /**
  * Where the spans of a file are: `nested` in lists named `spans`, `bare` as documents or elements of the outermost
- * lists, or `in-log` on some lines of a log. `unknown` is a document that did not end within the probe.
+ * lists, `in-log` on some lines of a log, or `printed` by a console exporter on several lines each.
+ * `unknown` is a document that did not end within the probe.
  */
-export type SpanLayout = 'nested' | 'bare' | 'in-log' | 'unknown';
+export type SpanLayout = 'nested' | 'bare' | 'in-log' | 'printed' | 'unknown';
 
 /** A file is a log if the documents in this many bytes are something other than spans. */
 const HEAD_BYTES = 64 * 1024;
@@ -61,6 +64,7 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
     return true;
   };
   await readText(file, probe, signal ? { signal } : {});
+  if (/^\{\r?\n/.test(start) && hasPrintedSpan(stripEscapes(start))) return 'printed';
   return isUndecided() && depth > 0 ? 'unknown' : layout;
 }
 

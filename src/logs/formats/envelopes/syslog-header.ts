@@ -77,7 +77,7 @@ function readPriority(text: string, pos: number, parts: EventParts): number {
 }
 
 /**
- * `sshd[123]: `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `;
+ * `sshd[123]: `, `sshd[123] `, `kernel: `, `sshd(pam_unix)[123]: `, `syslogd 1.4.1: `, `launchd[1] (com.apple.x): `;
  * undefined when the message has no tag.
  */
 export function readTag(
@@ -105,10 +105,12 @@ export function readTag(
     const paren = closingBracket(text, end + 1);
     if (paren > 0) end = paren + 1;
   }
-  if (codeAt(text, end) !== COLON) return undefined;
   const digits = digitsEnd(text, at + 1);
   const pid = digits > at + 1 && digits - at < 11 ? numberBetween(text, at + 1, digits) : undefined;
-  return { nameEnd: at, pid, end: skipOneSpace(text, end + 1) };
+  if (codeAt(text, end) === COLON) return { nameEnd: at, pid, end: skipOneSpace(text, end + 1) };
+  // rsyslog adds no colon to a message that it received in the format of RFC 5424.
+  const isProcess = pid !== undefined && digits === close && codeAt(text, close + 1) === SPACE;
+  return isProcess ? { nameEnd: at, pid, end: close + 2 } : undefined;
 }
 
 /**

@@ -99,8 +99,11 @@ function readInner(text: string, outerMs: number | undefined, context: FormatCon
   // A time that did not come from the parser is a number, and so is in UTC.
   const outerOffset = time.ms === outerMs ? time.offset : 0;
   if (outerMs !== undefined && startsYearless(text)) time.setLatest(outerMs + HALF_DAY_MS, true);
+  const { enclosingMs } = context;
+  context.enclosingMs = outerMs ?? enclosingMs;
   context.depth++;
   const found = context.readLine(text, context);
+  context.enclosingMs = enclosingMs;
   context.depth--;
   if (time.latestMs !== latestMs) time.setLatest(latestMs, false);
   const record = Array.isArray(found) ? found[0] : found;

@@ -93,6 +93,36 @@ export function inferYear(tail: string, context: FormatContext): void {
   time.forgetLines();
 }
 
+const YEAR_MS = 365.25 * DAY_MS;
+/** The lines sampled at each end. */
+const YEAR_SAMPLE_LINES = 16;
+
+/**
+ * Places timestamps without a year near the dated records at the ends of the same log, if the file was modified much
+ * later, as a copy is. A date at another time of the year than the records without one is a stray.
+ */
+export function adoptYear(head: string, tail: string, context: FormatContext): void {
+  const { time } = context;
+  const dated: number[] = [];
+  const yearless: number[] = [];
+  let hasDates = true;
+  const lines = [...head.split('\n', YEAR_SAMPLE_LINES), ...tail.split('\n').slice(-YEAR_SAMPLE_LINES)];
+  for (const line of new Set(lines)) {
+    const times = recordTimes([line], context);
+    (time.sawYearless ? yearless : dated).push(...times);
+    hasDates &&= !time.sawDateless;
+    time.forgetLines();
+  }
+  const isInSeason = (ms: number): boolean =>
+    yearless.length === 0 ||
+    yearless.some(
+      (other) => Math.abs(other - ms - Math.round((other - ms) / YEAR_MS) * YEAR_MS) <= 7 * DAY_MS,
+    );
+  const latestMs = Math.max(...dated.filter(isInSeason)) + YEAR_MS / 2;
+  // A clock that was never set shows 1970.
+  if (hasDates && latestMs > 2 * YEAR_MS && latestMs < time.latestMs) time.setLatest(latestMs, false);
+}
+
 /**
  * The end of a log in which one logger writes dates and another only the time of day, if both wrote in its
  * last hour. This is more reliable than the modification time, which copying changes.

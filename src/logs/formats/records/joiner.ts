@@ -1,6 +1,7 @@
 import { codeAt, EQUALS, GREATER, isSpace, trimEnd } from '../../../common/chars.ts';
 import { increment } from '../../../common/counting.ts';
 import type { EventReceiver, LogEvent } from '../../event.ts';
+import { addDoubts, type Doubts, sumDoubts } from '../../misreading.ts';
 import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
 import { PartialLines } from '../envelopes/partial-lines.ts';
@@ -11,7 +12,7 @@ import type { TableHeader } from '../tables/columns.ts';
 import { recordOfRow } from '../tables/exports.ts';
 import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
-import { levelOfMessage } from '../text/levels.ts';
+import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
 import {
   closesBlock,
@@ -31,9 +32,12 @@ import {
   repeatsLastLine,
   takesLine,
 } from './open-record.ts';
+import { hasPrintedSpan } from './printed-span.ts';
 
 /** A record with this many lines takes only obvious continuation lines. */
 const MAX_REST = 200;
+/** The level of a line without a header may follow a program's name: `srun: error: ...`. */
+const LEVEL_WORDS = 2;
 /** A collector stamps the lines of one write within this time. */
 const SAME_WRITE_MS = 100;
 /** A record's own stack trace follows within this time, even if envelopes have whole seconds. */
@@ -54,6 +58,11 @@ export interface RecordJoiner {
   /** Number of records without a known header. */
   unparsed: number;
   events: number;
+  /** Number of spans, or batches of them, that were skipped. */
+  spans: number;
+  doubts: Doubts;
+  /** Whether the latest record added to `doubts`. */
+  isDoubtful: boolean;
   /** Lines by format. */
   formats: Map<string, number>;
   /** First lines of the records whose partial lines exceeded the size limit. */
@@ -87,6 +96,9 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     end,
     unparsed: 0,
     events: 0,
+    spans: 0,
+    doubts: sumDoubts([]),
+    isDoubtful: false,
     formats: new Map(),
     oversized: partials.oversized,
   };
@@ -191,6 +203,10 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     if (!closed && open.lines.length < MAX_BLOCK_LINES) return !stopped;
     block = undefined;
     context.continues = context.isBare = false;
+    if (closed && hasPrintedSpan(stripEscapes(open.lines.join('\n')))) {
+      joiner.spans++;
+      return !stopped;
+    }
     const found = closed ? recordsOfBlock(open, context) : undefined;
     if (found === undefined) return replay(open);
     if (found.length > 1) context.continues = context.isBare = false;
@@ -243,7 +259,8 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     flush();
     if (trace !== undefined) return begin(trace, raw, line);
     joiner.unparsed++;
-    return begin(createEvent('unknown', text.trim(), { level: levelOfMessage(text) }), raw, line);
+    const level = levelOfMessage(text) ?? levelInside(text, LEVEL_WORDS);
+    return begin(createEvent('unknown', text.trim(), { level }), raw, line);
   }
 
   function isHolding(): boolean {
@@ -273,6 +290,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
 
   function add(event: LogEvent): void {
     joiner.events++;
+    joiner.isDoubtful = addDoubts(event, joiner.doubts);
     const lines = 1 + (event.rest?.length ?? 0);
     if (event.format !== countedFormat) countFormat(event.format);
     countedLines += lines;

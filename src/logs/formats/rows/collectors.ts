@@ -75,6 +75,13 @@ export const COLLECTOR_ROWS: readonly FormatRow[] = [
       },
     ],
   },
+  // The annotations of GitHub Actions and Azure Pipelines.
+  {
+    name: 'ci-annotation',
+    lead: /^##/,
+    pattern: /##\[(?<level>error|warning|notice|debug)\]/y,
+    samples: [{ text: '##[error]boom', level: 'error', message: 'boom' }],
+  },
   {
     name: 'pm2',
     lead: /^\d[\d|]/,

@@ -3,6 +3,8 @@ const NO_BREAK_SPACE = '\u00a0';
 const ESCAPE_IN_JSON = '\\u001b';
 const COLORS = /\u001b\[[0-9;?]*[A-Za-z]/g;
 const COLORS_IN_JSON = /(?<!\\)\\u001b\[[0-9;?]*[A-Za-z]/g;
+/** `gh` and `cat -v` write the escape character as `^[`. */
+const COLORS_WITH_CARET = /\^\[\[[0-9;]{0,40}[mK]/g;
 
 /** rsyslog writes a control character as `#` and three octal digits. */
 const OCTAL = '#0';
@@ -11,13 +13,14 @@ const COLORS_IN_OCTAL = /#033\[[0-9;?]*[A-Za-z]/g;
 const SPACE_IN_OCTAL = /#01[125](?=[A-Za-z#{[<]| {2})|(?<=\S)#01[25]$/g;
 
 /**
- * Removes terminal color codes (ECMA-48), also as JSON and rsyslog escape them. Replaces rsyslog's `#011` and
+ * Removes terminal color codes (ECMA-48), also as JSON, `gh` and rsyslog escape them. Replaces rsyslog's `#011` and
  * `#012` and the no-break spaces of text copied from a web page with white space. All of these hide word
  * boundaries.
  */
 export function stripEscapes(line: string): string {
   let text = line.includes(ESCAPE) ? line.replace(COLORS, '') : line;
   if (text.includes(ESCAPE_IN_JSON)) text = text.replace(COLORS_IN_JSON, '');
+  if (text.includes('^')) text = text.replace(COLORS_WITH_CARET, '');
   if (text.includes(NO_BREAK_SPACE)) text = text.replaceAll(NO_BREAK_SPACE, ' ');
   if (!text.includes(OCTAL)) return text;
   return text.replace(COLORS_IN_OCTAL, '').replace(SPACE_IN_OCTAL, (code) => (code === '#011' ? '\t' : ' '));

@@ -210,15 +210,26 @@ function isMark(text: string, at: number): boolean {
   return MARKS.has(text.charAt(at)) && codeAt(text, at + 2) === SPACE;
 }
 
+/** What encloses the level in a header without spaces: `app:ERROR:`, `(ERROR)`. */
+const DELIMITERS = new Set(['::', ';;', ',,', '--', '**', '()']);
+
 function isSetApart(text: string, start: number, end: number, word: number): boolean {
   const before = codeAt(text, start - 1);
   const after = codeAt(text, end);
+  // `test_levels[error]` has no message after it.
+  if (before === OPEN_BRACKET && end + 1 === text.length && isLetter(codeAt(text, start - 2))) return false;
   if (before === OPEN_BRACKET)
     return after === CLOSE_BRACKET || (after === SPACE && codeAt(text, end + 1) === CLOSE_BRACKET);
   if (before === TAB && after === TAB) return true;
   if (before === LESS) return after === GREATER;
-  if (start > 0 && !isSpace(before) && before !== PIPE) return false;
   const isUppercase = isUpper(codeAt(text, start + 1));
+  if (start > 0 && !isSpace(before) && before !== PIPE)
+    return (
+      isUppercase &&
+      word === 0 &&
+      end - start > 3 &&
+      DELIMITERS.has(text.charAt(start - 1) + text.charAt(end))
+    );
   if (isUppercase) return isSpace(after) || after === COLON || after === PIPE || after === COMMA;
   if (end - start === 3 && text.startsWith('log', start)) return false;
   const previous = lastBefore(text, start);
