@@ -12,7 +12,7 @@ import {
   type OtherKind,
 } from '../../logs/find-files.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
-import { isMetricsFile } from '../../logs/formats/probe/metrics.ts';
+import { isMetricsFile } from '../../metrics/read/probe.ts';
 import { classifyExport } from '../../traces/readers/export-kind.ts';
 import type { NextStep } from '../types.ts';
 import type { Pass } from './scan-files.ts';
@@ -20,6 +20,7 @@ import type { Pass } from './scan-files.ts';
 const NAMES_SHOWN = 3;
 /** With more files, the suggested call repeats the caller's paths. Both tools accept logs under them. */
 const MAX_PATHS = 5;
+const MAX_EXAMINED_LOGS = 100;
 
 const READERS = {
   spans: {
@@ -38,13 +39,15 @@ export async function findLogs(
   options: FindOptions,
   kinds: readonly OtherKind[] = ['spans', 'metrics'],
 ): Promise<FoundFiles> {
+  let examinedLogs = 0;
   const found = await findFiles(paths, {
     ...options,
     setApart: async (file) => {
       const head = fileHead(file);
       // The test for metrics is too slow for thousands of files named `.log`.
       const isMetrics = (): boolean =>
-        (file.named || !file.path.endsWith('.log')) && isMetricsFile(file, head);
+        (file.named || !file.path.endsWith('.log') || examinedLogs++ < MAX_EXAMINED_LOGS) &&
+        isMetricsFile(file, head);
       const kind =
         (await classifyExport({ ...file, name: file.path }, head, options)) ??
         (isMetrics() ? 'metrics' : 'logs');

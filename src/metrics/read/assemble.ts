@@ -10,7 +10,7 @@ import { quote } from './metrics-file.ts';
 import type { Origin } from './origins.ts';
 import { type Column, countConflicts, dropRepeats, joinColumns, spreadRepeats } from './points.ts';
 import type { Track } from './series-store.ts';
-import { convert } from './units.ts';
+import { baseUnit, convert, type Unit } from './units.ts';
 
 /** If more of a table's points than this share repeat a time, its times are coarser than its rows. */
 const COARSE_SHARE = 0.2;
@@ -39,10 +39,25 @@ export function assembleSeries(tracks: readonly Track[], warn: Warn): Series[] {
     nodes.has(origin) && (owner.instance === undefined || identity.clock !== 'epoch')
       ? origin.name
       : undefined;
+  const units = commonUnits(parts);
   const drafts = [...groupBy(parts, (part) => `${fileNode(part)}\n${part.key}`).values()].flatMap((same) =>
-    same[0] === undefined ? [] : join(same[0], same, fileNode(same[0])),
+    same[0] === undefined
+      ? []
+      : join({ ...same[0], unit: units.get(unitKey(same[0])) ?? same[0].unit }, same, fileNode(same[0])),
   );
   return toSeries(summarizeHistograms(drafts).filter(({ points }) => points > 0));
+}
+
+const unitKey = ({ identity, unit }: Part): string => `${identity.metric}\n${unit?.base}`;
+
+/** The base unit of each metric whose series have different units, so that its nodes can be compared. */
+function commonUnits(parts: readonly Part[]): Map<string, Unit> {
+  const units = new Map<string, Unit>();
+  for (const [name, [first, ...others]] of groupBy(parts, unitKey)) {
+    if (first?.unit && others.some(({ unit }) => unit?.factor !== first.unit?.factor))
+      units.set(name, baseUnit(first.unit));
+  }
+  return units;
 }
 
 function warnOfEmptyColumns(tracks: readonly Track[], warn: Warn): void {

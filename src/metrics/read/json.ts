@@ -6,9 +6,9 @@ import { plainNumber } from './numbers.ts';
 
 /** A line that starts a document. Reading recovers there if the previous one broke off. */
 const DOCUMENT_START = /^\{ ?"(?:resourceMetrics|resource_metrics|status)"/;
-const MAX_VALUE_MB = 64;
+export const MAX_VALUE_MB = 64;
 /** The faults that lose data. */
-const LOSSES: readonly JsonFault[] = ['scalar', 'container', 'cut', 'truncated'];
+export const LOSSES: readonly JsonFault[] = ['scalar', 'container', 'cut', 'truncated'];
 
 /** Reads one JSON format of metrics. A place is its name for an object or array, and documents are in place ''. */
 export interface JsonFormat extends Pick<JsonVisitor<string>, 'enter' | 'value' | 'leave'> {

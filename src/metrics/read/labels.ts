@@ -113,8 +113,13 @@ const RULE_LEVEL =
 const RULE_OPERATION = /^(?:\w{1,40}_)?i?(?:rate|increase)\d+[smhd]$|^(?:sum|ratio)$/;
 const ADDRESS = /^[\w.-]+:\d{2,5}$/;
 
-/** Splits `service:metric` or `host:port:metric`. Undefined for recording rules, addresses and other names. */
+/** Splits `service:metric`, `host:port:metric` or `p99 web-1`. Undefined for recording rules, addresses and other names. */
 export function splitOwner(name: string): { owner: string; metric: string } | undefined {
+  const words = name.split(' ').filter((word) => word !== '-');
+  const [node, another] = words.filter(isNodeName);
+  const rest = words.filter((word) => word !== node).join(' ');
+  if (node !== undefined && another === undefined && rest !== '' && !/[:({]/.test(rest))
+    return { owner: node, metric: rest };
   const colon = name.lastIndexOf(':');
   const [owner, metric] = [name.slice(0, colon).trim(), name.slice(colon + 1).trim()];
   if (colon < 0 || owner === '' || /^\d*$/.test(metric) || /[([{]/.test(owner)) return undefined;
@@ -125,8 +130,9 @@ export function splitOwner(name: string): { owner: string; metric: string } | un
 
 const NUMBERED_NODE =
   /(?:^|[-_.])(?:node|host|server|worker|agent|pod|replica|broker|instance|member|web|db)(?:[-_ ]?\d+|[-_][a-z])$/i;
+const EC2_INSTANCE = /^i-\d[\da-f]{1,16}$|^ip(?:-\d{1,3}){4}(?:\.[\w.-]{1,60})?$/;
 
 /** Whether a column or a file is named like a machine: `node-1`, `10.0.0.7:9100`. */
 export function isNodeName(name: string): boolean {
-  return ADDRESS.test(name) || NUMBERED_NODE.test(name);
+  return ADDRESS.test(name) || NUMBERED_NODE.test(name) || EC2_INSTANCE.test(name);
 }

@@ -4,7 +4,7 @@ import { knownUnit, parseUnit, type Unit } from './units.ts';
 export type DecimalMark = '.' | ',';
 
 const MISSING =
-  /^(?:|[-–—?.:]+|n\/?a|n\.a\.|[+-]?nan|null|nil|none|undefined|no data|no value|missing|#[\p{L}\d/!?_ ]{1,14}|#+)$/iu;
+  /^(?:|[-–—?.:]+|n\/?a|n\.a\.|[+-]?nan|null|nil|none|undefined|no data|no value|missing|<(?:unknown|none)>|-- \/ --|#[\p{L}\d/!?_ ]{1,14}|#+)$/iu;
 const INFINITE = /^[+-]?(?:inf(?:inity)?|∞)$/i;
 /** A sign, digits with marks between them, and an exponent. */
 const NUMBER = /^([+-]?)[$€£]?(\d+(?:[.,' ]\d+)*\.?|[.,]\d+)(e[+-]?\d+)?/i;
@@ -104,4 +104,23 @@ export class NumberReader {
     this.mark = mark;
     return `${whole.replace(/\D/g, '')}.${fraction}`;
   }
+}
+
+const probe = new NumberReader();
+
+/** The parts of `320MiB / 2GiB` or `2|0`. Around a slash without blanks both need a unit, since `1/3` may be a date or a fraction. */
+export function splitPair(cell: string): string[] | undefined {
+  if (!cell.includes('/')) return /^(\d{1,20})\|(\d{1,20})$/.exec(cell)?.slice(1);
+  const isSpaced = cell.includes(' / ');
+  const parts = cell.split(isSpaced ? ' / ' : '/', 3);
+  const isPart = (part: string): boolean =>
+    probe.read(part, '.') !== undefined && (isSpaced || probe.unit !== undefined);
+  return parts.length === 2 && parts.every(isPart) ? parts : undefined;
+}
+
+/** Whether a trimmed cell is a number, with or without a unit, or a pair of them. */
+export function isQuantity(cell: string): boolean {
+  return (
+    !Number.isNaN(plainNumber(cell)) || probe.read(cell, '.') !== undefined || splitPair(cell) !== undefined
+  );
 }

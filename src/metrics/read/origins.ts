@@ -21,7 +21,8 @@ const SEQUENCE = /(?<![a-z])(?:scrape|snapshot|snap|sample|dump|part|chunk|page|
 const SCRAPE_SEQUENCE = /(?:^|(?<=\/)|(?<![a-z])(?:metrics?|prom|m|s)[-_.]?|[-_.](?=0\d\d))\d+$/i;
 const SCRAPE_FILE = /\.(?:prom|om|metrics|txt)(?:\.|$)|^[^.]*$/i;
 /** Words that say nothing about the node or the metric. Grafana appends `data` and the name of a transformation. */
-const FILLER = /(?<![a-z\d])(?:metrics?|stats|export|scrapes?|data(?:-as-[a-z]{1,24})?)(?![a-z\d])/gi;
+const FILLER =
+  /(?<![a-z\d])(?:grafana(?=_data_export)|metrics?|stats|export|scrapes?|data(?:-as-[a-z]{1,24})?)(?![a-z\d])/gi;
 
 /** Groups files by origin, each group in the natural order of its names. */
 export function findOrigins(files: readonly LogFile[]): Origin[] {

@@ -4,7 +4,6 @@ import { GroupedWarnings } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import { type FindOptions, findFiles } from '../../logs/find-files.ts';
-import { metricsFormat } from '../../logs/formats/probe/metrics.ts';
 import { localClock } from '../../logs/times/zones.ts';
 import type { Series } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
@@ -12,12 +11,17 @@ import { readJson } from './json.ts';
 import { MetricsFile, type Run } from './metrics-file.ts';
 import { findOrigins } from './origins.ts';
 import { OtlpExport } from './otlp.ts';
+import { Preview } from './preview.ts';
+import { PrintedReader } from './printed/printed-reader.ts';
+import { metricsFormat } from './probe.ts';
 import { PrometheusAnswer } from './prometheus-json.ts';
 import { readPrometheusText } from './prometheus-text.ts';
 import { Selection } from './selection.ts';
 import { DEFAULT_LIMITS, type Limits, SeriesStore } from './series-store.ts';
+import { JsonDocuments } from './shapes/documents.ts';
+import { readDelimited } from './tables/delimited.ts';
 import { findLayout, type TableLayout } from './tables/layout.ts';
-import { readTable } from './tables/table.ts';
+import { TableSet } from './tables/table-set.ts';
 
 const HEAD_BYTES = 64 * 1024;
 const REASONS_SHOWN = 3;
@@ -45,7 +49,7 @@ export interface Metrics {
 }
 
 /**
- * Reads the series of tables, Prometheus text, Prometheus query answers and OTLP exports in bounded memory. A file that
+ * Reads the series of tables, the output of tools, Prometheus text and JSON exports in bounded memory. A file that
  * cannot be used is a warning.
  * @throws UserError if no file has a series, or `select` matches none
  */
@@ -108,7 +112,7 @@ async function readFiles(inputs: readonly MetricsFile[], run: Run): Promise<void
       const layout = await readUnlessTable(input);
       if (layout === undefined) return;
       if (layout.ambiguousDate !== undefined && inputs.length > 1) waiting.push(input);
-      else await readTable(input, layout);
+      else await readDelimited(input, layout);
       if (layout.ambiguousDate === undefined && layout.timeOptions.dateOrder)
         orders.add(layout.timeOptions.dateOrder);
     });
@@ -122,7 +126,7 @@ async function readFiles(inputs: readonly MetricsFile[], run: Run): Promise<void
         timeOptions: { ...layout.timeOptions, dateOrder },
         ambiguousDate: undefined,
       };
-      await readTable(input, dateOrder === undefined ? layout : settled);
+      await readDelimited(input, dateOrder === undefined ? layout : settled);
     });
   }
 }
@@ -143,7 +147,7 @@ async function attempt(input: MetricsFile, run: Run, read: () => Promise<void>):
   for (const problem of input.describeTallies()) input.warn(problem);
 }
 
-/** Reads a file in one of the Prometheus or OTLP formats. For any other file, returns its layout as a table. */
+/** Reads a file, unless it is CSV or TSV: then it returns the layout. */
 async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefined> {
   let head = '';
   const problem = await readText(input.file, (chunk) => {
@@ -154,19 +158,47 @@ async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefi
     input.run.isPartial = true;
     throw new UserError(problem);
   }
-  const format = metricsFormat(head.replace(/^\ufeff/, ''));
+  head = head.replace(/^\ufeff/, '');
+  const format = metricsFormat(head) ?? new Preview(head).kind;
   if (format === 'prometheus-text') await readPrometheusText(input);
   else if (format === 'prometheus-json') await readJson(input, new PrometheusAnswer(input));
   else if (format === 'otlp') await readJson(input, new OtlpExport(input));
-  else if (/^\s*(?:\[\s*)?\{\s*"/.test(head)) throw new UserError(describeOtherJson(head));
+  else if (format === 'json') await readJsonRows(input, head);
+  else if (format === 'printed') await readPrinted(input);
   else return findLayout(input);
   return undefined;
 }
 
-function describeOtherJson(head: string): string {
+async function readPrinted(input: MetricsFile): Promise<void> {
+  const tables = new TableSet(input, 'printed');
+  const reader = new PrintedReader(tables);
+  await input.readLines((text, line) => reader.push(text, line));
+  reader.end();
+  tables.end();
+}
+
+async function readJsonRows(input: MetricsFile, head: string): Promise<void> {
   if (/"(?:resourceSpans|spans|traceI[dD])"/.test(head) && !/"(?:msg|message|resourceLogs)"/.test(head))
-    return 'holds traces. Use reconstruct_trace for it';
-  return 'is JSON, but neither a Prometheus answer nor OTLP metrics. If it is a log, use analyze_logs, or query_logs for the percentiles of a field';
+    throw new UserError('holds traces. Use reconstruct_trace for it');
+  const { rows, skipped } = new Preview(head);
+  const isLog = skipped.length > rows.length || /"resourceLogs"|"resultType"\s*:\s*"streams"/.test(head);
+  // One object without a time is as likely a file of settings.
+  const isLone =
+    rows.length === 1 &&
+    rows[0]?.time === '' &&
+    input.origin.files.length === 1 &&
+    head.length < HEAD_BYTES / 4;
+  if (!isLog && !isLone) {
+    const tables = new TableSet(input, 'json');
+    const { reader } = new JsonDocuments(tables);
+    await input.readChunks((chunk) => reader.push(chunk));
+    reader.end();
+    tables.end();
+  }
+  if (!input.hasSeries)
+    throw new UserError(
+      'is JSON without rows of measurements. If it is an export, check its time range. If it is a log, use analyze_logs, or query_logs for the percentiles of a field',
+    );
 }
 
 function describeLimit({ series }: Limits): string {
@@ -182,7 +214,7 @@ function noSeries(warnings: readonly string[], points: number): UserError {
     [
       'No metrics found.',
       ...reasons,
-      'Expected CSV or TSV with numbers, Prometheus or OpenMetrics text, a Prometheus query answer or OTLP metrics JSON.',
+      'Expected CSV or TSV with numbers, columns as sar or kubectl top print them, Prometheus text, or JSON with rows or series.',
     ].join(' '),
   );
 }

@@ -24,9 +24,14 @@ define('ms', 86_400_000, 'd day days');
 define('%', 1, '% percent pct');
 define('bytes', 1, 'bytes B By byte');
 define('bytes', 1 / 8, 'bits b bit');
+const PREFIX_WORDS = ['kilo', 'mega', 'giga', 'tera', 'peta'];
 for (const [i, prefix] of ['k', 'M', 'G', 'T', 'P'].entries()) {
   const [upper, lower] = [prefix.toUpperCase(), prefix.toLowerCase()];
-  define('bytes', 1000 ** (i + 1), `${prefix}B ${upper}B ${prefix}By ${lower}b ${upper}b`);
+  define(
+    'bytes',
+    1000 ** (i + 1),
+    `${prefix}B ${upper}B ${prefix}By ${lower}b ${upper}b ${PREFIX_WORDS[i]}bytes`,
+  );
   define('bytes', 1024 ** (i + 1), `${upper}iB ${upper}i ${upper}iBy ${lower}ib`);
   define('bytes', 1000 ** (i + 1) / 8, `${prefix}bit ${lower}bit`);
   define('bytes/s', 1000 ** (i + 1) / 8, `${prefix}bit/s ${prefix}b/s ${prefix}bps ${lower}bps`);
@@ -46,8 +51,9 @@ const OTHER_UNIT = /^(?:[\p{L}°$€£]{1,12}(?:\/\p{L}{1,7})?|\/\p{L}{1,7})$/u;
 /** A unit of time, size, throughput or percent. */
 export function knownUnit(text: string): Unit | undefined {
   const unit = UNITS.get(text) ?? UNITS.get(text.toLowerCase());
-  if (unit !== undefined || !text.endsWith('/s')) return unit;
-  const size = UNITS.get(text.slice(0, -2));
+  if (unit !== undefined || !/\/(?:s|Second)$/.test(text)) return unit;
+  const amount = text.slice(0, text.lastIndexOf('/'));
+  const size = UNITS.get(amount) ?? UNITS.get(amount.toLowerCase());
   return size?.base === 'bytes'
     ? { name: `${size.name}/s`, base: 'bytes/s', factor: size.factor }
     : undefined;
@@ -56,7 +62,7 @@ export function knownUnit(text: string): Unit | undefined {
 /** Any word that can be a unit, such as `req/s` or `K req/s`. A multiplier alone has the base ''. */
 export function parseUnit(text: string): Unit | undefined {
   const known = knownUnit(text);
-  if (known !== undefined) return known;
+  if (known !== undefined || text === 'None' || text === 'Count') return known;
   const [first = '', rest = '', more] = text.split(' ', 3);
   const factor = MULTIPLIERS.get(first);
   if (factor !== undefined && more === undefined && (rest === '' || OTHER_UNIT.test(rest)))

@@ -6,6 +6,7 @@ import { findLogs } from '../../../src/diagnosis/reading/other-telemetry.ts';
 import { runCommand } from '../../app/run-command.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { lines, second } from '../../metrics/read/read.ts';
+import { iso, pods, SAMPLES } from '../../metrics/read/tool-samples.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { CONSOLE_SPANS } from '../../traces/console-output.ts';
 
@@ -46,6 +47,7 @@ describe('a file', () => {
   });
 
   it.each([
+    ...SAMPLES,
     ['a wide table', TABLE],
     [
       'a compressed table with a long header',
@@ -81,6 +83,19 @@ describe('a file', () => {
     ['JSON records after spans', json(ZIPKIN) + json({ level: 'error', msg: 'failed' })],
     ['records with span ids', json({ traceId: 'a1', spanId: 'b1', event: 'paid', spans: [{ name: 'a' }] })],
     ['a capture from Jaeger', json({ level: 'info', msg: 'get', ...JAEGER })],
+    ['a log that prints columns', LOG + lines(30, pods)],
+    ['figures that end in a crash', `${lines(900, pods)}panic: out of memory\n`],
+    ['a list of pods', lines(3, () => 'NAME   READY   STATUS    RESTARTS\ncart   1/1     Running   4')],
+    ['aligned requests', lines(5, (i) => `${iso(i)}  GET  /a  500  12ms`)],
+    ['aligned events', `time  node  action  term\n${lines(5, (i) => `${iso(i)}  a  voted  ${i}`)}`],
+    ['JSON events', lines(5, (i) => `{"ts":${second(i)},"name":"OrderLost","items":2}`)],
+    ['JSON reasons', lines(5, (i) => `{"ts":${second(i)},"reason":"lease lost","term":2}`)],
+    ['JSON writes', lines(5, (i) => `{"ts":${second(i)},"type":"write","value":2}`)],
+    [
+      'JSON figures that end in a message',
+      `${lines(900, (i) => `{"ts":${second(i)},"cpu":2}`)}{"msg":"killed"}\n`,
+    ],
+    ['a version vector', '{"clock":{"1664252980":70,"1856505439":3}}'],
     ['OTLP logs', '{"resourceLogs":[]}'],
   ])('is a log if it is %s', async (_, content) => {
     expect(await kindOf(content)).toBe('logs');
@@ -105,6 +120,10 @@ describe('an analysis of logs', () => {
     await expect(analyze(folder, ['m.csv'])).rejects.toThrow(
       `Use analyze_metrics with: ${join(folder, 'm.csv')}`,
     );
+  });
+
+  it('knows the output of a tool that is named like a log', async () => {
+    await expect(analyze(temporaryFolder({ 'top.log': lines(3, pods) }))).rejects.toThrow('holds metrics');
   });
 
   it('does not mention the tool without metrics', async () => {

@@ -4,6 +4,7 @@ import { UserError } from '../../../common/user-error.ts';
 import { isOwnerKey, normalKey } from '../labels.ts';
 import { quote } from '../metrics-file.ts';
 import { type DecimalMark, isMissing, NumberReader } from '../numbers.ts';
+import type { Field } from './conventions.ts';
 import type { Header } from './header.ts';
 import { findTimeColumn, type SampledColumn, type TimeColumn } from './time-column.ts';
 
@@ -39,6 +40,7 @@ export interface Columns {
 interface Profile extends SampledColumn {
   readonly index: number;
   readonly key: string;
+  readonly role: Field['role'];
   /** The number of cells that are numbers, and that are other text. */
   readonly numbers: number;
   readonly texts: number;
@@ -58,10 +60,11 @@ export function isValueName(name: string): boolean {
  */
 export function classifyColumns(
   header: Header,
+  fields: readonly Field[],
   rows: readonly (readonly string[])[],
   isNeeded: (name: string) => boolean,
 ): Columns {
-  const profiles = profileColumns(header, rows);
+  const profiles = profileColumns(fields, header.delimiter, rows);
   const message = profiles.find(({ key, cells }) => MESSAGE_NAME.test(key) && isProse(cells));
   if (message !== undefined)
     throw new UserError(
@@ -72,8 +75,14 @@ export function classifyColumns(
     time ? `${cells[time.column]} ${cells[time.clockColumn ?? -1]}` : String(i),
   );
   const timeCount = new Set(times).size;
-  const rest = profiles.filter((one) => !others.has(one.index) && !isRowIndex(one, header));
-  const isLabel = ({ name, key, numbers, texts, cells }: Profile): boolean => {
+  // A long table has its values in one column, so that an empty column is an unused label.
+  const isLong =
+    profiles.some(({ name }) => isValueName(name)) && profiles.some(({ key }) => METRIC_NAME.test(key));
+  const isUnused = ({ role, name, numbers, texts }: Profile): boolean =>
+    role === 'ignored' || (isLong && numbers + texts === 0 && !isValueName(name) && !isOwnerKey(name));
+  const rest = profiles.filter((one) => !others.has(one.index) && !isRowIndex(one, header) && !isUnused(one));
+  const isLabel = ({ name, key, role, numbers, texts, cells }: Profile): boolean => {
+    if (role !== undefined) return role === 'label' || role === 'instance';
     if (texts > numbers) return true;
     if (numbers === 0) return isOwnerKey(name);
     if (isNeeded(name) && !isOwnerKey(name)) return false;
@@ -104,7 +113,9 @@ export function classifyColumns(
     textual.find(({ key }) => hasValueColumn && WEAK_METRIC_NAME.test(key));
   const unit = textual.find(({ key }) => /^units?$/.test(key));
   const candidates = textual.filter((one) => one !== metric && one !== unit && !NOTE_NAME.test(one.key));
-  const optional = candidates.filter(({ name }) => !isOwnerKey(name) && !isNeeded(name));
+  const optional = candidates.filter(
+    ({ name, role }) => role === undefined && !isOwnerKey(name) && !isNeeded(name),
+  );
   const ids = optional.filter(({ cells }) => new Set(cells).size * 2 > rows.length && timeCount >= 3);
   const dimensions = textual.filter((one) => !ids.includes(one));
   const ignored = optional.filter((one) => ids.includes(one) || describesMoment(one, dimensions, times));
@@ -121,11 +132,12 @@ export function classifyColumns(
 }
 
 function profileColumns(
-  { names, width, delimiter }: Header,
+  fields: readonly Field[],
+  delimiter: string,
   rows: readonly (readonly string[])[],
 ): Profile[] {
   const reader = new NumberReader();
-  const counted = Array.from({ length: width }, (_, index) => {
+  const counted = fields.map(({ name, role }, index) => {
     const cells = rows.map((row) => row[index] ?? '');
     const marks = { '.': 0, ',': 0, either: 0 };
     let [numbers, texts] = [0, 0];
@@ -136,9 +148,8 @@ function profileColumns(
       if (reader.mark !== undefined) marks[reader.mark]++;
       if (reader.mark === 'either') ambiguous ??= cell;
     }
-    const name = names === undefined ? `column_${index + 1}` : (names[index] ?? '');
     const lean = numbers > texts ? marks[','] - marks['.'] : 0;
-    return { index, name, key: normalKey(name), cells, numbers, texts, ambiguous, lean };
+    return { index, name, role, key: normalKey(name), cells, numbers, texts, ambiguous, lean };
   });
   const tableLean = sumBy(counted, ({ lean }) => lean);
   return counted.map(({ lean, ambiguous, ...profile }) => {

@@ -1,5 +1,5 @@
 import { maxBy, tally } from '../../../common/collections.ts';
-import { isMissing, NumberReader } from '../numbers.ts';
+import { isMissing, isQuantity } from '../numbers.ts';
 import { knownUnit, parseUnit } from '../units.ts';
 import { type Row, splitRows } from './rows.ts';
 import { isTimeText } from './time-column.ts';
@@ -28,11 +28,9 @@ export interface Header {
 
 type CellKind = 'missing' | 'value' | 'text';
 
-const numbers = new NumberReader();
-
 function kindOf(cell: string): CellKind {
   if (isMissing(cell)) return 'missing';
-  return numbers.read(cell, '.') !== undefined || isTimeText(cell) ? 'value' : 'text';
+  return isQuantity(cell) || isTimeText(cell) ? 'value' : 'text';
 }
 
 /** Whether the first filled cell of a row announces a total or an average. */

@@ -4,6 +4,7 @@ import type { Identity } from '../identity.ts';
 import {
   isNodeName,
   isOwnerKey,
+  type Labels,
   normalKey,
   ownerOf,
   parseLabels,
@@ -14,6 +15,7 @@ import { isMissing } from '../numbers.ts';
 import { parseUnit, splitUnit, unitOfName } from '../units.ts';
 import { type Columns, isValueName } from './columns.ts';
 import type { Header } from './header.ts';
+import type { TableLayout } from './layout.ts';
 
 const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
 
@@ -21,19 +23,28 @@ const LABEL_LIST_NAME = /^(?:labels|tags|attributes|dimensions)$/;
 export class SeriesNames {
   readonly #header: Header;
   readonly #columns: Columns;
+  readonly #fields: TableLayout['fields'];
+  readonly #context: Labels;
   readonly #clock: Series['clock'];
   readonly #title: string;
   /** The name of each column of values, made unique. */
   readonly #names = new Map<number, string>();
   /** How many columns have each name, apart from a unit. `memory (MB)` and `memory (%)` keep theirs. */
   readonly #bareUses: ReadonlyMap<string, number>;
-  /** Whether each column is a node, as when a dashboard panel shows one metric for all of them. */
+  /** Whether each name is a node, as when a dashboard panel shows one metric for all of them. */
   readonly #areNodes: boolean;
 
   /** @param title the name of a metric that has no other */
-  constructor(header: Header, columns: Columns, clock: Series['clock'], title: string) {
+  constructor(
+    { header, fields, columns, sample }: TableLayout,
+    context: Labels,
+    clock: Series['clock'],
+    title: string,
+  ) {
     this.#header = header;
     this.#columns = columns;
+    this.#fields = fields;
+    this.#context = context;
     this.#clock = clock;
     this.#title = title;
     const uses = new Map<string, number>();
@@ -44,7 +55,11 @@ export class SeriesNames {
       this.#names.set(column, use === 1 ? name : `${name} #${use}`);
     }
     this.#bareUses = tally([...this.#names.values()].map((name) => splitUnit(name).name));
-    this.#areNodes = uses.size > 1 && [...uses.keys()].every((name) => isNodeName(splitUnit(name).name));
+    const { metric, values } = columns;
+    const isLong = metric !== undefined && values.length === 1;
+    const written = isLong ? new Set(sample.map((cells) => cells[metric] ?? '')) : uses;
+    this.#areNodes =
+      (isLong || uses.size > 1) && [...written.keys()].every((name) => isNodeName(splitUnit(name).name));
   }
 
   /** The name of a cell's series as the table writes it. */
@@ -68,7 +83,16 @@ export class SeriesNames {
       const key = this.#areNodes || isNodeName(owned.owner) ? 'instance' : 'service';
       ofRow.set(ofRow.has(key) || written.has(key) ? 'component' : key, owned.owner);
     }
-    const { instance, group } = ownerOf(ofRow);
+    const hidden = new Map(this.#context);
+    const named =
+      this.#fields[this.#columns.labels.find((at) => this.#fields[at]?.role === 'instance') ?? -1]?.name ??
+      '';
+    const instanceName = ofRow.get(named);
+    if (instanceName !== undefined) {
+      hidden.set(named, instanceName).set('instance', instanceName);
+      ofRow.delete(named);
+    }
+    const { instance, group } = ownerOf(new Map([...hidden, ...ofRow]));
     const owner = instance ?? group;
     const unit =
       ownUnit ??
@@ -77,10 +101,10 @@ export class SeriesNames {
       unitOfName(metric);
     return {
       metric,
-      labels: new Map([...ofRow, ...written]),
+      labels: new Map([...hidden, ...ofRow, ...written]),
       prefix: owner === undefined ? '' : `${owner}:`,
       shown: new Map([...[...ofRow].filter(([key]) => !isOwnerKey(key)), ...written]),
-      kind: 'unknown',
+      kind: this.#fields[column]?.role === 'counter' ? 'counter' : 'unknown',
       unit,
       clock: this.#clock,
       header,

@@ -1,11 +1,13 @@
+import type { Labels } from '../labels.ts';
 import { type MetricsFile, NameCache, quote } from '../metrics-file.ts';
 import { isMissing, NumberReader, plainNumber } from '../numbers.ts';
 import type { Origin } from '../origins.ts';
 import type { Track } from '../series-store.ts';
 import { baseUnit, convert, type Unit } from '../units.ts';
+import { applyFields } from './conventions.ts';
 import { isSummaryRow } from './header.ts';
 import { hasExtraCells, repeatsHeader, type TableLayout } from './layout.ts';
-import { RowSplitter, rejoinLabels } from './rows.ts';
+import { rejoinLabels } from './rows.ts';
 import { SeriesNames } from './series-names.ts';
 import { TimeReader } from './time-column.ts';
 
@@ -15,17 +17,10 @@ const NINE = 57;
 /** The rows read so far. The files of one origin continue each other. */
 const rowsByOrigin = new WeakMap<Origin, number>();
 
-/** Reads the rows of a CSV or TSV file, wide or long. */
-export async function readTable(input: MetricsFile, layout: TableLayout): Promise<void> {
-  const { header } = layout;
-  const reader = new TableReader(input, layout);
-  const splitter = new RowSplitter(header.delimiter, (cells, line) => reader.read(cells, line));
-  await input.readLines((text, line, isUnterminated) => {
-    if (isUnterminated) reader.unterminatedLine = line;
-    if (line >= header.dataLine) splitter.push(text, line);
-  });
-  splitter.flush();
-  for (const note of reader.finish()) input.warn(note);
+function countRow(origin: Origin): number {
+  const count = (rowsByOrigin.get(origin) ?? 0) + 1;
+  rowsByOrigin.set(origin, count);
+  return count;
 }
 
 /** Where the cells of one column go, for one combination of labels. */
@@ -46,7 +41,8 @@ interface RowKind {
   next: RowKind | undefined;
 }
 
-class TableReader {
+/** Turns the rows of one table into points. */
+export class TableReader {
   /** The last line, if it has no line ending. */
   unterminatedLine = 0;
   readonly #input: MetricsFile;
@@ -58,10 +54,20 @@ class TableReader {
   readonly #kinds = new NameCache<RowKind>();
   readonly #cellUnits: ReadonlyMap<string, Unit>;
   #lastKind: RowKind | undefined;
-  #rows = 0;
+  readonly #numberOf: (cells: readonly string[]) => number;
+  readonly #rewrites: boolean;
 
-  constructor(input: MetricsFile, layout: TableLayout) {
-    const { header, columns, timeOptions } = layout;
+  /**
+   * @param context labels of all rows
+   * @param numberOf the position of a row if the table has no times; by default, rows are counted
+   */
+  constructor(
+    input: MetricsFile,
+    layout: TableLayout,
+    context: Labels = new Map(),
+    numberOf: (cells: readonly string[]) => number = () => countRow(input.origin),
+  ) {
+    const { columns, timeOptions } = layout;
     const { time, labels, metric, unit } = columns;
     const clock =
       time === undefined
@@ -71,17 +77,23 @@ class TableReader {
           : 'epoch';
     this.#input = input;
     this.#layout = layout;
-    this.#names = new SeriesNames(header, columns, clock, input.origin.title);
+    this.#names = new SeriesNames(layout, context, clock, input.origin.title);
     this.#times = time && new TimeReader(time, timeOptions);
     this.#keyColumns = [...labels, metric ?? [], unit ?? []].flat();
     this.#cellUnits = this.#findCellUnits();
-    this.#rows = rowsByOrigin.get(input.origin) ?? 0;
+    this.#numberOf = numberOf;
+    this.#rewrites = layout.fields.some(({ rewrite }) => rewrite !== undefined);
+  }
+
+  /** The time or number of the next row; NaN if it has none. */
+  timeOf(cells: readonly string[]): number {
+    return this.#times === undefined ? this.#rowNumber(cells) : this.#times.read(cells);
   }
 
   read(parts: readonly string[], line: number): void {
     const { header } = this.#layout;
     const cells = parts.length > header.width ? rejoinLabels(parts, header.delimiter) : parts;
-    const time = this.#times === undefined ? this.#rowNumber(cells) : this.#times.read(cells);
+    const time = this.timeOf(cells);
     if (Number.isNaN(time)) this.#skip(cells, line);
     else if (hasExtraCells(cells, header))
       this.#input.tally(
@@ -94,15 +106,15 @@ class TableReader {
       this.#input.tally('row', 'skipped because the file ends in it', line, cells.join(header.delimiter));
     else {
       const { store } = this.#input.run;
-      for (const target of this.#targetsOf(cells))
-        store.add(target.track, time, this.#valueOf(cells, target, line));
+      const row = this.#rewrites ? applyFields(this.#layout.fields, cells) : cells;
+      for (const target of this.#targetsOf(row))
+        store.add(target.track, time, this.#valueOf(row, target, line));
       store.enforceBudget();
     }
   }
 
-  /** Ends the table, and returns what was assumed about it. */
-  finish(): string[] {
-    rowsByOrigin.set(this.#input.origin, this.#rows);
+  /** Ends the table, and warns of what was assumed about it. */
+  finish(): void {
     const { header, columns, timeOptions, ambiguousDate } = this.#layout;
     const { time, names } = columns;
     const name = quote(names[time?.column ?? -1] ?? '');
@@ -118,14 +130,16 @@ class TableReader {
       notes.push(`column ${name} was read as elapsed seconds. For another unit, name it like elapsed_ms`);
     if (this.#times?.parser.sawDateless || this.#times?.parser.sawYearless)
       notes.push(`column ${name} has no full date; the rest was taken from the file's modification time`);
-    return notes;
+    for (const note of notes) this.#input.warn(note);
   }
 
   /** NaN for a row without numbers, and for a total. */
   #rowNumber(cells: readonly string[]): number {
     const { columns, header } = this.#layout;
     const hasDigits = columns.values.some((column) => /\d/.test(cells[column] ?? ''));
-    return hasDigits && !isSummaryRow(cells) && !repeatsHeader(cells, header) ? ++this.#rows : Number.NaN;
+    return hasDigits && !isSummaryRow(cells) && !repeatsHeader(cells, header)
+      ? this.#numberOf(cells)
+      : Number.NaN;
   }
 
   #skip(cells: readonly string[], line: number): void {

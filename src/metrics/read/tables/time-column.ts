@@ -51,6 +51,15 @@ export function isTimeText(cell: string): boolean {
   return !Number.isNaN(parseTimeText(probe, cell));
 }
 
+export function isTimeOfDay(cell: string): boolean {
+  return CLOCK_ONLY.test(cell);
+}
+
+/** Whether a column or key of this name holds the time of its row. */
+export function isTimeName(name: string): boolean {
+  return TIME_NAME.test(normalKey(name));
+}
+
 /** A column as the search for times sees it. */
 export interface SampledColumn {
   readonly name: string;
@@ -149,6 +158,8 @@ export interface TimeOptions {
   writtenMs: number;
   decimal: DecimalMark;
   dateOrder?: DateOrder | undefined;
+  /** Whether rows carry the date on which the recording started, also after midnight. */
+  hasStartDate?: boolean | undefined;
 }
 
 /** Reads the time of each row. */
@@ -157,10 +168,16 @@ export class TimeReader {
   readonly #time: TimeColumn;
   readonly #decimal: DecimalMark;
   readonly #numbers = new NumberReader();
+  readonly #hasStartDate: boolean;
+  #midnights = 0;
   #lastText = '';
   #lastMs = Number.NaN;
 
-  constructor(time: TimeColumn, { timezone, writtenMs, decimal, dateOrder }: TimeOptions) {
+  constructor(
+    time: TimeColumn,
+    { timezone, writtenMs, decimal, dateOrder, hasStartDate = false }: TimeOptions,
+  ) {
+    this.#hasStartDate = hasStartDate;
     this.#time = time;
     this.#decimal = decimal;
     this.parser = new TimestampParser({
@@ -181,8 +198,13 @@ export class TimeReader {
   read(cells: readonly string[]): number {
     const text = this.textOf(cells);
     if (text !== this.#lastText) {
+      const ms = text === '' || text.length > MAX_TIME_CHARS ? Number.NaN : this.#parse(text);
+      if (this.#hasStartDate) {
+        if (!this.#lastText.startsWith(text.split(' ', 1)[0] ?? '')) this.#midnights = 0;
+        else if (ms + this.#midnights * DAY_MS < this.#lastMs - DAY_MS / 2) this.#midnights++;
+      }
       this.#lastText = text;
-      this.#lastMs = text === '' || text.length > MAX_TIME_CHARS ? Number.NaN : this.#parse(text);
+      this.#lastMs = ms + this.#midnights * DAY_MS;
     }
     return this.#lastMs;
   }
@@ -250,10 +272,11 @@ export class DateOrderSurvey {
     if (best === undefined) return undefined;
     const [day, month] = evidence.example.split(/\D/).map(Number);
     const isSymmetric = day === month && best.endMs - best.startMs < DAY_MS;
+    const endsWhenWritten = Math.abs(best.endMs - this.#reader.parser.latestMs) < DAY_MS;
     return {
       order: best.order,
       example: evidence.example,
-      isGuess: this.isOpen && best.continuous === 0 && !isSymmetric,
+      isGuess: this.isOpen && best.continuous === 0 && !isSymmetric && !endsWhenWritten,
     };
   }
 }

@@ -1,10 +1,14 @@
 /** Tells files of metrics from logs by their first lines. */
 
-import type { Located } from '../../../input/files/content.ts';
-import { toUtf8 } from '../../../input/files/encoding.ts';
-import { readHead } from '../../../input/files/inspect-file.ts';
-import { splitCells } from '../tables/cells.ts';
-import { END_BYTES, tryReading } from './file-ends.ts';
+import type { Located } from '../../input/files/content.ts';
+import { toUtf8 } from '../../input/files/encoding.ts';
+import { readHead } from '../../input/files/inspect-file.ts';
+import { END_BYTES, fileTail, tryReading } from '../../logs/formats/probe/file-ends.ts';
+import { splitCells } from '../../logs/formats/tables/cells.ts';
+import { isNodeName, normalKey } from './labels.ts';
+import { isMissing, isQuantity, splitPair } from './numbers.ts';
+import { Preview } from './preview.ts';
+import { isTimeText } from './tables/time-column.ts';
 
 const LINES = 40;
 const METADATA =
@@ -16,7 +20,7 @@ const QUERY_ANSWER =
   /^\s*(?:\[\s*)?\{\s*"(?:status|data|resultType|result|metric|error|errorType|warnings)"\s*:/;
 /** Loki answers in the same envelope, with the result type `streams`. */
 const QUERY_RESULT =
-  /"resultType"\s*:\s*"(?:matrix|vector|scalar)"|"metric"\s*:\s*\{[^{}]*\}\s*,\s*"values?"\s*:\s*\[|"errorType"\s*:\s*"(?:bad_data|timeout|canceled|execution|unavailable|internal|not_found|422)"/;
+  /"resultType"\s*:\s*"(?:matrix|vector|scalar)"|"metric"\s*:\s*\{[^{}]*\}\s*,\s*(?:"value"\s*:\s*\[|"values"\s*:\s*\[\s*[[\]])|"errorType"\s*:\s*"(?:bad_data|timeout|canceled|execution|unavailable|internal|not_found|422)"/;
 
 /** The format of a text that starts like Prometheus text, a Prometheus query answer or OTLP metrics. */
 export function metricsFormat(head: string): 'prometheus-text' | 'prometheus-json' | 'otlp' | undefined {
@@ -69,20 +73,32 @@ const MAX_TITLE_LINES = 8;
 const NUMBER = /^[+-]?[\d.][\d.,' \u00a0\u202f]{0,30}(?:e[+-]?\d+)? ?(?:%|[a-zµ/]{1,6})?$/i;
 const TIME =
   /^(?:\d{1,4}[-/.]\d\d?[-/.]\d{1,4}|\d\d? \w{3,9} \d{4}|\w{3,9} \d\d?, \d{4}|\d\d?:\d\d)[\d\s:.,TZ+-]{0,30}(?:[A-Z]{2,4})?(?: m=[+-][\d.]{1,24})?$/;
-const MISSING = /^(?:|-|n\/?a|nan|null|[+-]?inf|#\S{1,10})$/i;
 /** Columns of logs, requests and spans. Their values may well be numbers. */
 const LOG_COLUMN =
   /^(?:@?message|msg|log|line|content|level|severity|priority|event(?:_?(?:id|code))?|(?:http_|response_?)?(?:status|code)(?:_?code)?|exit_?code|errno|error_?code|(?:trace|span|request)_?id|(?:src|dst)_?port)$/;
 /** The only columns of text that a table may have and still be taken for metrics. */
 const LABEL_COLUMN =
-  /^(?:(?:service|job|instance|pod|node|host|server|app|container|agent|worker|metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|device)$/;
+  /^(?:(?:service|job|instance|pod|node|host|server|app|container|agent|worker|metric|series|kpi)(?:_?(?:name|id))?|__name__|name|measurement|units?|labels|tags|namespace|cluster|region|zone|env|(?:disk_)?device|dev|iface|intr|filesystem|mounted_on|row|_field|_measurement)$/;
+/** Further columns of text in a table of processes or containers. */
+const DETAIL_COLUMN = /^(?:id|cpu|user|command|cmd|tty|s|stat|pr|start|time\+?)$/;
+const RESOURCE_COLUMN = /cpu|mem|^command$|^metric|^value$/;
+/** The `message` of an envelope may just confirm the request. */
+const LOG_MEMBER =
+  /"(?:@?message|msg|log|level|severity|body|(?:trace|span)_?id)" ?: ?(?:"(?!(?:ok|success)?")|[\d{])/i;
+const FAILURE = /error|exception|fatal|panic|fail|warn/i;
+/** The share of a tool's output that may be other lines, such as titles. */
+const STRAY_SHARE = 0.2;
+/** Exports of CloudWatch, sysstat and k6 name themselves. */
+const EXPORT_START =
+  /^\s*\{\s*"(?:MetricDataResults|sysstat)"|^METRICDATARESULTS\t|^# hostname;interval;timestamp;|^metric_name,timestamp,metric_value,|^\{"(?:metric":"\w{1,80}",")?type":"Metric","data"/;
 
 /**
  * Whether a file certainly holds metrics. A table must have nothing but numbers, times and well-known labels, so that
  * tables of log records or requests stay logs.
  * @param head the start of the file, as `fileHead` returns it
  */
-export function isMetricsFile(file: Located, head: string): boolean {
+export function isMetricsFile(file: Located & { bytes: number }, head: string): boolean {
+  if (EXPORT_START.test(head) || (!LOG_MEMBER.test(head) && hasOnlyMeasurements(file, head))) return true;
   // Most logs end the test here.
   if (head.split('\n', 2).filter((line) => CLOCK_NEAR_START.test(line)).length === 2) return false;
   if (metricsFormat(head) !== undefined) return true;
@@ -92,14 +108,61 @@ export function isMetricsFile(file: Located, head: string): boolean {
   return [',', ';', '\t'].some((separator) => isNumberTable(rows, separator));
 }
 
+/** Whether a file is the output of a tool, or JSON, whose rows all are measurements. */
+function hasOnlyMeasurements(file: Located & { bytes: number }, head: string): boolean {
+  const { kind, rows, skipped } = new Preview(Buffer.from(head, 'latin1').toString());
+  if (kind === undefined || rows.length < MIN_ROWS) return false;
+  // A time with words is a log record.
+  if (skipped.some((line) => /\d:\d\d:\d/.test(line) && / [a-z]{2,20} [a-z]{2}/i.test(line))) return false;
+  if (skipped.length > (kind === 'json' ? 0 : rows.length * STRAY_SHARE)) return false;
+  if (!rows.every((row) => isMeasurementRow(row))) return false;
+  // A program may print figures for a long time before it logs its failure.
+  const ends = `${head}\n${fileTail(file)}`;
+  const names = new Set(rows.flatMap(({ table }) => table.names));
+  const isReport = (line: string): boolean =>
+    FAILURE.test(line) &&
+    !/\t|=>/.test(line) &&
+    !line.split(/\s+/).some((word) => FAILURE.test(word) && names.has(word));
+  if (kind === 'printed') return !ends.split('\n').some(isReport);
+  return (
+    !LOG_MEMBER.test(ends) && !ends.split('\n').some((line) => !line.includes('"') && FAILURE.test(line))
+  );
+}
+
+function isMeasurementRow({ table, time, cells }: Preview['rows'][number]): boolean {
+  const isJson = table.family !== undefined;
+  const keys = table.names.map(normalKey);
+  const hasResources =
+    keys.some((key) => RESOURCE_COLUMN.test(key)) || (isJson && table.context?.has('host'));
+  if (table.names.some((name) => LOG_COLUMN.test(normalKey(name.slice(name.lastIndexOf('.') + 1)))))
+    return false;
+  // JSON without times may be a snapshot of state, and a name in it may be that of an event.
+  if (isJson && !hasResources && ((time === '' && !keys.includes('time')) || keys.includes('name')))
+    return false;
+  // Without a header, `GET /a 500 12ms` differs from `web-1 218m 322Mi` only by a number without a unit.
+  if (table.isHeadless && keys.includes('instance') && cells.some((cell) => /^\d+$/.test(cell))) return false;
+  return cells.every((cell, i) => {
+    const key = keys[i] ?? '';
+    return (
+      isQuantity(cell) ||
+      isMissing(cell) ||
+      isTimeText(cell) ||
+      LABEL_COLUMN.test(key) ||
+      (hasResources && DETAIL_COLUMN.test(key))
+    );
+  });
+}
+
 function wideHead(file: Located): string {
   return tryReading(file, (content) => toUtf8(readHead(content, WIDE_HEAD_BYTES).head).toString()) ?? '';
 }
 
 function isNumberTable(lines: readonly string[], separator: string): boolean {
   const cellsOf = (line: string): string[] => splitCells(line, separator, 100).map(({ value }) => value);
-  const isValue = (cell: string): boolean => NUMBER.test(cell) || TIME.test(cell);
-  const isName = (cell: string): boolean => !isValue(cell) && !/\d:\d\d:\d/.test(cell);
+  const isValue = (cell: string): boolean =>
+    NUMBER.test(cell) || TIME.test(cell) || splitPair(cell) !== undefined;
+  const isName = (cell: string): boolean =>
+    ((isNodeName(cell) && cell.includes('.')) || !isValue(cell)) && !/\d:\d\d:\d/.test(cell);
   const top = lines
     .slice(0, MAX_TITLE_LINES + 2)
     .map((line) => (line.includes(separator) ? cellsOf(line) : []));
@@ -117,7 +180,7 @@ function isNumberTable(lines: readonly string[], separator: string): boolean {
   const rows = lines.slice(at + 1).map(cellsOf);
   const isMeasurement = (cells: readonly string[]): boolean =>
     cells.length === keys.length &&
-    cells.every((cell, i) => isValue(cell) || MISSING.test(cell) || LABEL_COLUMN.test(keys[i] ?? ''));
+    cells.every((cell, i) => isValue(cell) || isMissing(cell) || LABEL_COLUMN.test(keys[i] ?? ''));
   const hasNumbers = rows.some((cells) =>
     cells.some(
       (cell, i) =>

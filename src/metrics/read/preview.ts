@@ -1,0 +1,49 @@
+import { soleTime } from './printed/line-times.ts';
+import { PrintedReader } from './printed/printed-reader.ts';
+import type { RowSink, Table } from './row-sink.ts';
+import { JsonDocuments } from './shapes/documents.ts';
+
+const JSON_START = /^\s*(?:\[\s*){0,2}\{\s*"|^\s*\[\s*\[/;
+const LINES = 120;
+/** Titles and banners may take up this many lines. */
+const LINES_BEFORE_ROWS = 20;
+
+/** What the general readers find in the start of a file. */
+export class Preview implements RowSink {
+  readonly rows: { table: Table; time: string; cells: readonly string[] }[] = [];
+  readonly skipped: string[] = [];
+  /** Undefined for other text, such as CSV or a log. */
+  readonly kind: 'json' | 'printed' | undefined;
+
+  constructor(head: string) {
+    if (JSON_START.test(head)) {
+      const { reader } = new JsonDocuments(this);
+      reader.push(Buffer.from(head));
+      reader.end();
+      this.kind = 'json';
+      return;
+    }
+    const reader = new PrintedReader(this);
+    for (const [i, text] of head.split(/\r\n?|\n/, LINES).entries()) {
+      reader.push(text, i + 1);
+      if (this.skipped.length > LINES_BEFORE_ROWS + this.rows.length) break;
+    }
+    const hasTabs = reader.hasTabs || (this.rows[0]?.table.isHeadless && head.includes('\t'));
+    const hasBlocks = reader.timeLines > 1 && soleTime(head.split('\n', 1)[0]?.trim() ?? '') !== undefined;
+    const isDelimited =
+      (hasTabs && !hasBlocks) || this.rows.every(({ time, cells }) => time === '' && cells.length < 2);
+    this.kind = !isDelimited && this.rows.length > this.skipped.length ? 'printed' : undefined;
+  }
+
+  row(table: Table, time: string, cells: readonly string[]): void {
+    this.rows.push({ table, time, cells });
+  }
+
+  skip(text: string): void {
+    this.skipped.push(text);
+  }
+
+  lack(): void {
+    // The start of a file is expected to be incomplete.
+  }
+}

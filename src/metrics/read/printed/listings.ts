@@ -1,0 +1,55 @@
+import { type RowSink, tableOf } from '../row-sink.ts';
+import { isTimeText } from '../tables/time-column.ts';
+
+const POINTS = tableOf(['metric', 'value', 'unit']);
+const SYSSTAT_POINTS = tableOf(['host', 'device', 'metric', 'value']);
+const PROMTOOL_POINT = /^(\S{1,40}) @\[([\d.]{1,24})\]$/;
+
+/** Reads output that lists points without a header: `promtool query`, `aws cloudwatch --output text`, `sadf -p`. */
+export class Listings {
+  readonly #sink: RowSink;
+  #series = '';
+  /** The times of a series whose values follow, and the number of values so far. */
+  #times: string[] = [];
+  #values = 0;
+
+  constructor(sink: RowSink) {
+    this.#sink = sink;
+  }
+
+  /**
+   * Returns whether the trimmed line belongs to a listing.
+   * @param title the line above, if it is still unexplained
+   */
+  read(text: string, line: number, title: string | undefined): boolean {
+    if (text.endsWith(']') || text.endsWith(' =>')) return this.#readPromtool(text, line);
+    if (!text.includes('\t')) return false;
+    const [tag = '', ...cells] = text.split('\t');
+    const [first = '', second = ''] = cells;
+    if (tag === 'DATAPOINTS') {
+      this.#series = title ?? this.#series;
+      const [time = '', unit = ''] = cells.splice(-2);
+      // The output does not name its statistics.
+      for (const [i, value] of cells.entries())
+        this.#sink.row(POINTS, time, [this.#series + (i > 0 ? ` #${i + 1}` : ''), value, unit], line);
+    } else if (tag === 'METRICDATARESULTS') [this.#series, this.#times, this.#values] = [second, [], 0];
+    else if (tag === 'TIMESTAMPS') this.#times.push(first);
+    else if (tag === 'VALUES' && this.#values < this.#times.length)
+      this.#sink.row(POINTS, this.#times[this.#values++] ?? '', [this.#series, first, ''], line);
+    else if (cells.length === 5 && /^\d+$/.test(first) && second.endsWith(' UTC') && isTimeText(second)) {
+      if (title !== undefined || !/^[%a-z]/i.test(cells[3] ?? '')) return false;
+      this.#sink.row(SYSSTAT_POINTS, second, [tag, ...cells.slice(2)], line);
+    } else return false;
+    return true;
+  }
+
+  #readPromtool(text: string, line: number): boolean {
+    const arrow = text.lastIndexOf(' =>');
+    const point = arrow < 0 ? text : text.slice(arrow + 4);
+    const [, value, time = ''] = PROMTOOL_POINT.exec(point) ?? [];
+    if (value === undefined && point !== '') return false;
+    if (arrow >= 0) this.#series = text.slice(0, arrow);
+    if (value !== undefined) this.#sink.row(POINTS, time, [this.#series, value, ''], line);
+    return true;
+  }
+}
