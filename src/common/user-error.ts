@@ -7,3 +7,9 @@
 export class UserError extends Error {
   override readonly name = 'UserError';
 }
+
+/** For `catch`: turns a `UserError` into undefined, and throws any other error. */
+export function ignoreUserError(error: unknown): undefined {
+  if (error instanceof UserError) return undefined;
+  throw error;
+}

@@ -1,6 +1,26 @@
 import type { LogEvent, LogFile } from '../logs/event.ts';
+import type { DateOrder } from '../logs/times/numeric-date.ts';
 import type { ChartData } from './answer/chart-data.ts';
 import type { Analysis, Finding } from './types.ts';
+
+/** The state of a file on disk. */
+export interface FileStamp {
+  /** Changes when the file is replaced or modified. */
+  version: string;
+  inode: number;
+  bytes: number;
+  /** The fingerprint of its last bytes. */
+  tail?: string | undefined;
+}
+
+/** What an analysis was given, and the state of those files when it began. */
+export interface AnalysisInputs {
+  /** Absolute. */
+  paths: readonly string[];
+  dateOrder: DateOrder | undefined;
+  /** By path. */
+  stamps: ReadonlyMap<string, FileStamp>;
+}
 
 /** What later calls need from an analysis: its findings, and enough to read the same records again. */
 export interface StoredAnalysis {
@@ -17,6 +37,10 @@ export interface StoredAnalysis {
   findings?: readonly Finding[];
   /** For a rebuilt analysis: how it may differ from the original. Every answer that uses it repeats them. */
   warnings?: readonly string[];
+  /** What a query must say first. */
+  notices?: readonly string[];
+  /** Absent for pasted text and pipes. */
+  inputs?: AnalysisInputs | undefined;
 }
 
 /** A stored analysis and its result. It must not refer to the scan, which is far larger. */

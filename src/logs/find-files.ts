@@ -218,7 +218,8 @@ function streamedName(path: string, streams: ReadonlyMap<string, string>): strin
   return undefined;
 }
 
-function nameUnder(root: string, path: string): string {
+/** A path relative to a root, with forward slashes. One outside the root stays absolute. */
+export function nameUnder(root: string, path: string): string {
   // Most paths start with the root, and `relative` is slow.
   const name = path.startsWith(root + sep) ? path.slice(root.length + 1) : relative(root, path);
   return name.startsWith('..') ? path : name.replaceAll(sep, '/');

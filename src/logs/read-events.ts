@@ -9,6 +9,7 @@ import { END_BYTES, fileHead } from './formats/probe/file-ends.ts';
 import { createRecordJoiner, type RecordJoiner } from './formats/records/joiner.ts';
 import { judgeReading } from './misreading.ts';
 import { RecordLines } from './record-lines.ts';
+import { skipLines } from './skip-lines.ts';
 import { beginsWithStatus, isStatusReport, StatusReport } from './states/status-report.ts';
 
 export const DEFAULT_ZONE = 'UTC';
@@ -20,6 +21,8 @@ export interface ReadEventsOptions extends ReadLinesOptions {
   nowMs?: number;
   /** Whether a status report is read line by line instead of being converted to records. */
   asLines?: boolean;
+  /** Records before this line may be missing or incomplete. */
+  fromLine?: number;
 }
 
 /**
@@ -40,7 +43,8 @@ export async function readEvents(
   const newestFirst = file.newestFirst === true;
   const status =
     options.asLines !== true && isStatusReport(file) ? new StatusReport(file, context, joiner) : undefined;
-  const texts = new RecordLines(context, (status ?? joiner).push, newestFirst, file.name);
+  const push = status?.push ?? skipLines(newestFirst ? 0 : (options.fromLine ?? 0), joiner, context);
+  const texts = new RecordLines(context, push, newestFirst, file.name);
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), options);
   texts.end();
   status?.end();

@@ -163,6 +163,11 @@ export class TimeOrder {
     return this.#down > this.#up && this.#last < this.#first && !this.#steps.forward.isDisorder(this.#timed);
   }
 
+  /** The first line at which a node's time steps back, unless the file is newest first. */
+  get firstStepBack(): number | undefined {
+    return this.#steps.back.count === 0 || this.isNewestFirst ? undefined : this.#steps.back.firstLine;
+  }
+
   /** Whether the records of its nodes are in neither ascending nor descending time order. */
   get isUnordered(): boolean {
     return !this.isNewestFirst && this.#steps.back.isDisorder(this.#timed);

@@ -13,7 +13,7 @@ import { parseInput } from './parse-input.ts';
 const MAX_ERROR_BYTES = 1900;
 
 /** The fields of an answer that may tell the caller to change a parameter or to call another tool. */
-const ADVICE_FIELD = /^(?:warnings|hint|omissions\.what)$/;
+const ADVICE_FIELD = /^(?:notice|warnings|hint|omissions\.what)$/;
 
 /** A sanitized answer: `data` becomes structuredContent, and `text` is its Markdown form. */
 interface ToolAnswer<Data = object> {

@@ -27,6 +27,7 @@ const distribution = {
 };
 
 export const queryLogsOutput = z.object({
+  notice: optionalString,
   root: string,
   records: rows({
     ...place,
@@ -91,6 +92,7 @@ export const queryLogsTool = defineTool({
     const { queryLogs } = await import('../../logs/query/query-logs.ts');
     const { openLogSource } = await import('../../diagnosis/open-log-source.ts');
     const { restoreAnalysis } = await import('../../diagnosis/reuse/restore-analysis.ts');
+    const { withCurrentFiles } = await import('../../diagnosis/reuse/current-files.ts');
     const { renderRecords } = await import('../../logs/query/render.ts');
     const { checkTimezone } = await import('../../logs/parse-time.ts');
     const { parseGrouping } = await import('../../logs/query/record-groups.ts');
@@ -116,7 +118,10 @@ export const queryLogsTool = defineTool({
     const timezone = checkTimezone(args.timezone);
     const from =
       args.paths === undefined
-        ? await restoreAnalysis(args.analysis_id ?? '', context, REBUILD_SHARE)
+        ? await withCurrentFiles(
+            await restoreAnalysis(args.analysis_id ?? '', context, REBUILD_SHARE),
+            context,
+          )
         : { paths: args.paths };
     const source = await openLogSource(from, { ...args, timezone }, context);
     return toolResult(await queryLogs(source, args, context), renderRecords);

@@ -3,7 +3,7 @@
 import { groupBy } from '../../common/collections.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
-import { readAround } from '../../logs/query/read-records.ts';
+import { readAround } from '../../logs/query/read-around.ts';
 import type { RecordRow } from '../../logs/query/record-row.ts';
 import type { Block, Detail, Inline, Line } from '../../pages/document.ts';
 import type { StoredAnalysis } from '../analysis-store.ts';

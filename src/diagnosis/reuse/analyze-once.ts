@@ -6,7 +6,7 @@ import { absoluteArguments } from '../../logs/time-range.ts';
 import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
 import { type AnalysisRun, analyzeLogs } from '../analyze-logs.ts';
 import type { AnalyzeRequest } from '../types.ts';
-import { type FileVersions, fileVersions } from './file-versions.ts';
+import { type FileVersions, fileVersions, stampInputs } from './file-versions.ts';
 import { type SavedCall, saveCall } from './saved-call.ts';
 
 /**
@@ -35,8 +35,10 @@ export async function analyzeOnce(
   context.signal?.throwIfAborted();
   kept = { ...kept, call: request.isRelative === true ? { ...call, ...absoluteArguments(range) } : call };
   if (logs !== undefined) {
+    const saved = await savedRequest(request, range, context.baseFolder);
+    kept.inputs ??= stampInputs(saved, logs, kept.files);
     saveCall(kept.id, {
-      request: await savedRequest(request, range, context.baseFolder),
+      request: saved,
       hadNodes: request.nodes !== undefined,
       version: logs.stable,
       ...(baseline && { baselineVersion: baseline.stable }),

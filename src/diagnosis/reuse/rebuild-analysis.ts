@@ -1,16 +1,18 @@
 import type { RunContext } from '../../common/run-context.ts';
-import { UserError } from '../../common/user-error.ts';
+import { ignoreUserError, UserError } from '../../common/user-error.ts';
 import { absoluteArguments } from '../../logs/time-range.ts';
 import type { AnalysisStore, KeptAnalysis } from '../analysis-store.ts';
 import { analyzeLogs } from '../analyze-logs.ts';
 import { keep } from './analyze-once.ts';
-import { fileVersions } from './file-versions.ts';
+import { STALE } from './current-files.ts';
+import { fileVersions, stampInputs } from './file-versions.ts';
 import type { SavedCall } from './saved-call.ts';
 
 const CHANGED =
   'The files have changed since this analysis ran. It was rebuilt from their current content, so its findings, node names and line numbers may differ.';
 const NO_BASELINE = 'This analysis was rebuilt without its baseline, which can no longer be read.';
 const ALL_NODES = 'This analysis was rebuilt for all nodes, because the cache stores no node names.';
+const UNNAMED = 'The analysis could not be rebuilt in time, so node names may differ.';
 const PARTIAL =
   'The time budget ended while this analysis was rebuilt, so its findings are incomplete and nodes are named after their files or streams. Repeat the call to try again.';
 
@@ -37,7 +39,8 @@ export async function rebuildAnalysis(
 
 async function runAgain(id: string, saved: SavedCall, context: RunContext): Promise<KeptAnalysis> {
   const { baseline_paths, ...withoutBaseline } = saved.request;
-  const version = (await fileVersions(saved.request.paths, context))?.stable;
+  const logs = await fileVersions(saved.request.paths, context);
+  const version = logs?.stable;
   const baselineVersion = await readableVersion(baseline_paths ?? [], context);
   const request = baselineVersion === undefined ? withoutBaseline : saved.request;
   const run = await analyzeLogs({ ...request, analysisId: id }, context);
@@ -49,7 +52,12 @@ async function runAgain(id: string, saved: SavedCall, context: RunContext): Prom
     ...(baseline_paths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),
     ...(saved.hadNodes ? [ALL_NODES] : []),
   ];
-  const kept = { ...keep(run, toolArguments(request)), warnings };
+  const kept = {
+    ...keep(run, toolArguments(request)),
+    warnings,
+    notices: [...(version === saved.version ? [] : [STALE]), ...(run.isOutOfTime ? [UNNAMED] : [])],
+    inputs: logs && stampInputs(request, logs, run.stored.files),
+  };
   if (warnings.length > 0) kept.analysis.warnings = [...warnings, ...(kept.analysis.warnings ?? [])];
   // Nodes whose logs were not reached would have no name at all.
   const { resolveNode, nodesNamed, ...withoutNames } = kept;
@@ -58,13 +66,8 @@ async function runAgain(id: string, saved: SavedCall, context: RunContext): Prom
 
 /** Undefined if the paths lead to no file that may be read. */
 async function readableVersion(paths: readonly string[], context: RunContext): Promise<string | undefined> {
-  try {
-    const versions = await fileVersions(paths, context);
-    return versions?.count === 0 ? undefined : versions?.stable;
-  } catch (error) {
-    if (error instanceof UserError) return undefined;
-    throw error;
-  }
+  const versions = await fileVersions(paths, context).catch(ignoreUserError);
+  return versions?.stamps.size === 0 ? undefined : versions?.stable;
 }
 
 function toolArguments(request: SavedCall['request']): Record<string, unknown> {

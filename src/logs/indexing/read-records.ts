@@ -31,6 +31,8 @@ export interface ReadRecordsOptions {
   signal?: AbortSignal | undefined;
   /** See `ReadEventsOptions`. A status report has no index. */
   asLines?: boolean | undefined;
+  /** Records before this line may be missing or incomplete. */
+  fromLine?: number;
   /** Ends a sequential reading that finds no records. The receiver ends any other. */
   deadlineMs?: number | undefined;
   /** Called with the share of the file that was just read or skipped. */
@@ -54,7 +56,7 @@ export async function readRecords(
   onEvent: EventReceiver,
   options: ReadRecordsOptions = {},
 ): Promise<FileReport> {
-  const { timezone, signal, onShare, pace, deadlineMs, asLines = false } = options;
+  const { timezone, signal, onShare, pace, deadlineMs, asLines = false, fromLine = 0 } = options;
   const zone = timezone === undefined ? {} : { timezone };
   if (index === undefined || file.newestFirst === true) {
     const onBytes = (bytes: number): void => onShare?.(bytes / Math.max(1, file.bytes));
@@ -65,13 +67,15 @@ export async function readRecords(
       pace,
       deadlineMs,
       asLines,
+      fromLine,
     });
   }
   const reader = new TableReader(index, withCorrections(file, onEvent));
   const { text } = reader;
   const isInWindows = blockFilter(index, options.windows, file.clockAheadMs ?? 0);
   for (const [at, block] of index.blocks.entries()) {
-    const isWanted = isInWindows(at) && options.wantsBlock?.(block) !== false;
+    const isWanted =
+      block.firstLine + block.lines >= fromLine && isInWindows(at) && options.wantsBlock?.(block) !== false;
     if (isWanted && !reader.read(block)) break;
     onShare?.(block.bytes / index.text.bytes);
     if (!isWanted && options.wantsBlock === undefined) continue;

@@ -9,6 +9,8 @@ import type { RecordRow } from './record-row.ts';
 
 /** The answer of `query_logs`. */
 export interface QueryAnswer {
+  /** Says that the answer is partial or stale. It comes first. */
+  notice?: string;
   root: string;
   records: RecordRow[];
   /** The UTC date of the times in `lines` that have none. */
@@ -25,12 +27,12 @@ export interface QueryAnswer {
   omissions?: Omission[];
 }
 
-interface PageLimits {
+export interface PageLimits {
   limit: number;
   max_bytes: number;
   call: Record<string, unknown>;
-  /** Appended to the cursor. */
-  cursorSuffix?: string;
+  /** The cursor of the call that shows a page. */
+  cursorOf: (page: string) => string;
 }
 
 interface Layout {
@@ -90,7 +92,7 @@ export function fitGroups(
 function fitPage(
   answer: QueryAnswer,
   items: number,
-  { max_bytes: maxBytes, call, cursorSuffix = '' }: PageLimits,
+  { max_bytes: maxBytes, call, cursorOf }: PageLimits,
   take: (count: number) => PagePart,
 ): QueryAnswer {
   return fitToSize(maxBytes, {
@@ -99,7 +101,7 @@ function fitPage(
     build(caps, omitted): QueryAnswer {
       const { shown, rest } = take(caps.items);
       if (rest.cursor === undefined) return { ...answer, ...shown };
-      const cursor = rest.cursor + cursorSuffix;
+      const cursor = cursorOf(rest.cursor);
       const see = { tool: 'query_logs', arguments: { ...call, cursor } };
       omitted.add({ what: rest.what, count: rest.count, see });
       return { ...answer, ...shown, next_cursor: cursor };

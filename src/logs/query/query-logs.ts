@@ -2,7 +2,9 @@ import { withoutDefaults } from '../../common/arguments.ts';
 import type { Omission } from '../../common/omission.ts';
 import { counted, plural } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
+import { listFirst } from '../../common/shorten.ts';
 import { UserError } from '../../common/user-error.ts';
+import { LazyEvent, parseAt } from '../lazy-event.ts';
 import { parseRequestedRange, type RequestedRange } from '../parse-time.ts';
 import { absoluteArguments, cursorSuffix, describeRange, resolveRange, splitCursor } from '../time-range.ts';
 import { type QueryArguments, queryLogsInput } from './arguments.ts';
@@ -10,17 +12,36 @@ import { compactText, RepeatFolder } from './compact-lines.ts';
 import { DataProfile, FieldCatalog } from './empty-result.ts';
 import type { TextSearch } from './filters.ts';
 import { type NamedTest, passes, type RecordFilters, recordTests } from './filters.ts';
-import { fitAround, fitGroups, fitRecords, type QueryAnswer, showRows } from './fit-answer.ts';
+import {
+  fitAround,
+  fitGroups,
+  fitRecords,
+  type PageLimits,
+  type QueryAnswer,
+  showRows,
+} from './fit-answer.ts';
 import { findFile, type LogSource } from './log-source.ts';
 import { type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
-import { readAround, type Stop, scanRecords } from './read-records.ts';
+import { readAround } from './read-around.ts';
+import { type Scan, scanRecords } from './read-records.ts';
 import type { QueryRecord } from './record-fields.ts';
 import { FieldSummary, type Grouping, MAX_GROUPS, parseGrouping, RecordGroups } from './record-groups.ts';
 import { type Position, parseGroupCursor, RecordPage } from './record-page.ts';
 import { fieldsRow, hiddenMatches, type RecordRow, recordRow } from './record-row.ts';
+import {
+  describeMark,
+  isStart,
+  nextPart,
+  parsePlan,
+  planCursor,
+  type ScanPlan,
+  splitPlan,
+} from './scan-plan.ts';
 
 const MAX_WARNINGS = 10;
-const UNREAD_HINT = 'The time budget ran out before any matching record was read; see "omissions".';
+const NAMES_SHOWN = 3;
+const UNREAD_HINT =
+  'Nothing matches in the part that was read within the time budget; see "omissions" for the rest.';
 
 /** The arguments, with the absolute range that `since` and `until` stand for. */
 interface QueryRequest extends QueryArguments, RequestedRange {
@@ -37,13 +58,12 @@ interface Collector {
   /** Adds statistics, warnings and omissions. Runs before `fit`, which needs their size. */
   finish(answer: QueryAnswer, warnings: string[], omissions: Omission[]): void;
   /** The answer with as many records, lines or groups as the size limit allows. */
-  fit(answer: QueryAnswer): QueryAnswer;
+  fit(answer: QueryAnswer, limits: PageLimits, page: string | undefined): QueryAnswer;
 }
 
 /**
  * Finds records by node, level, time, text, template, trace or field; counts or summarizes them by group; or shows
- * the lines around one. Reads large files through their index, in bounded memory. Records of several files are merged by time, those of one file
- * keep their order.
+ * the lines around one. Reads large files through their index, in bounded memory. Records are sorted by time.
  * @throws UserError for a problem that the caller can fix.
  */
 export async function queryLogs(
@@ -89,10 +109,10 @@ async function queryAround(
   request: QueryRequest,
   context: QueryContext,
 ): Promise<QueryAnswer> {
-  const file = findFile(source, around.file);
+  const file = await findFile(source, around.file);
   const window = { first: Math.max(1, around.line - around.before), last: around.line + around.after };
   const asLines = request.format === 'lines';
-  const { rows, warnings, stopped } = await readAround(
+  const { rows, reached, problem } = await readAround(
     source,
     file,
     [window],
@@ -100,17 +120,23 @@ async function queryAround(
     asLines ? compactText : undefined,
   );
   const layout = { asLines, withFile: false };
+  const cut =
+    problem === undefined ? [] : [`Partial: ${file.name} could be read only up to line ${reached}.`];
   const answer: QueryAnswer = {
+    ...toNotice([...cut, ...(source.isAnalyzed ? source.notices : [])]),
     root: source.root,
     records: [],
     total: rows.length,
     ...showRows(rows, layout),
   };
-  if (warnings.length > 0) answer.warnings = warnings;
-  else if (rows.length === 0)
-    answer.hint = stopped ? UNREAD_HINT : `${file.name} ends before line ${window.first}.`;
-  if (stopped !== undefined) answer.omissions = [budgetOmission(stopped, request.call)];
-  if (source.isAnalyzed && source.warnings.length > 0) answer.warnings = [...source.warnings, ...warnings];
+  const warnings = [
+    ...(source.isAnalyzed ? source.warnings : []),
+    ...(problem === undefined ? [] : [problem]),
+  ];
+  if (warnings.length > 0) answer.warnings = warnings.slice(0, MAX_WARNINGS);
+  if (problem === undefined && rows.length === 0)
+    answer.hint =
+      reached < window.first ? `${file.name} ends before line ${window.first}.` : 'These lines are blank.';
   return fitAround(answer, rows, { line: around.line, maxBytes: request.max_bytes }, layout);
 }
 
@@ -124,15 +150,22 @@ async function queryRecords(
   const profile = new DataProfile(tests.map((test) => test.name));
   const { stats, fields, where, sinceMs, untilMs } = request;
   const groupBy = parseGrouping(request.group_by, request.bucket);
-  const collector =
-    groupBy !== undefined || stats !== undefined
-      ? groupCollector(request, groupBy, catalog)
-      : recordCollector(request, catalog, search, source.files.length > 1);
-  const indexed = source.files.filter((file) => file.newestFirst !== true);
+  const isGrouped = groupBy !== undefined || stats !== undefined;
+  const planned = parsePlan(request.cursor, source.files);
+  const { from, current } = planned;
+  const paged = { ...request, cursor: current.page };
+  const collector = isGrouped
+    ? groupCollector(paged, groupBy, catalog)
+    : recordCollector(paged, catalog, search, source.files.length > 1);
+  const indexed = source.files.filter((file, i) => i >= from.fileIndex && file.newestFirst !== true);
   const indexes = await queryIndexes(indexed, source, context);
   const hasRange = (sinceMs ?? untilMs) !== undefined;
   const options = {
     indexes,
+    from,
+    to: current.to,
+    isContinued: request.cursor !== undefined,
+    isSorted: !isGrouped,
     window: hasRange ? { fromMs: sinceMs ?? -Infinity, toMs: untilMs ?? Infinity } : undefined,
     asLines: isPlainTextSearch(request),
     readsFields: groupBy?.by === 'field' || [stats, fields, where].some((option) => option !== undefined),
@@ -147,16 +180,34 @@ async function queryRecords(
     collector.add(record, position);
   });
 
-  const { nodes } = resolveNodes(request, source);
-  if (scan.hasSkipped && !scan.stopped && (total === 0 || unknownNodes(nodes, profile, total).length > 0))
+  // The halves of a part have other groups than the whole, so their pages start over.
+  const splittable = isGrouped ? { ...planned, current: { to: current.to } } : planned;
+  const plan = scan.stopped === undefined ? planned : splitPlan(splittable, scan.stopped);
+  const rest = nextPart(plan);
+  const isWhole = isStart(from) && rest === undefined;
+  const nodes = isWhole ? resolveNodes(request, source).nodes : undefined;
+  if (scan.hasSkipped && isWhole && (total === 0 || unknownNodes(nodes, profile, total).length > 0))
     await completeProfile(profile, tests, source, indexes, context);
 
-  const answer: QueryAnswer = { root: source.root, records: [], total };
+  const notice = toNotice([...describeCoverage(plan, scan, source), ...source.notices]);
+  const answer: QueryAnswer = { ...notice, root: source.root, records: [], total };
   const asked = request.isRelative === true ? ` The requested time range was ${describeRange(request)}.` : '';
-  if (scan.stopped !== undefined && profile.records === 0) answer.hint = UNREAD_HINT;
+  if (total === 0 && rest !== undefined) answer.hint = UNREAD_HINT;
+  else if (total === 0 && !isWhole && (scan.hasSkipped || profile.records === 0))
+    answer.hint = 'Nothing matches in this last part.';
   else if (total === 0) answer.hint = explainEmpty(tests, profile, catalog) + asked;
   const warnings = [...unknownNodes(nodes, profile, total), ...assumedUnits(tests)];
-  const omissions = scan.stopped === undefined ? [] : [budgetOmission(scan.stopped, request.call)];
+  const cursorOf = (left: ScanPlan, page?: string): string =>
+    planCursor(left, source.files, page) + (request.cursorSuffix ?? '');
+  const omissions: Omission[] = [];
+  if (rest !== undefined) {
+    answer.next_cursor = cursorOf(rest);
+    omissions.push({
+      what: `everything from ${describeMark(rest.from, source.files)} on: the time budget ran out. Files not read completely`,
+      count: source.files.length - rest.from.fileIndex,
+      see: { tool: 'query_logs', arguments: { ...request.call, cursor: answer.next_cursor } },
+    });
+  }
   collector.finish(answer, warnings, omissions);
   warnings.push(...(request.rangeWarnings ?? []), ...source.warnings, ...scan.warnings);
   if (warnings.length > 0) answer.warnings = warnings.slice(0, MAX_WARNINGS);
@@ -166,7 +217,7 @@ async function queryRecords(
       count: warnings.length - MAX_WARNINGS,
     });
   if (omissions.length > 0) answer.omissions = omissions;
-  return collector.fit(answer);
+  return collector.fit(answer, { ...request, cursorOf: (page) => cursorOf(plan, page) }, plan.current.page);
 }
 
 /** Adds the records outside the time range to a profile. That takes their times and labels, but not their text. */
@@ -199,8 +250,13 @@ function recordCollector(
     return { ...row, ...hiddenMatches(record.event, row.text ?? '', search) };
   };
   const keep = (record: QueryRecord): (() => RecordRow) => {
-    const kept = record.retain();
-    return () => toRow(kept);
+    const { event, node } = record;
+    // In a newest-first file each record is on the page for a moment, so only those that stay are parsed.
+    const location = event instanceof LazyEvent ? { ...event } : undefined;
+    return () => {
+      record.moveTo(location === undefined ? event : parseAt(location), node);
+      return toRow(record);
+    };
   };
   return {
     add(record, position) {
@@ -215,9 +271,9 @@ function recordCollector(
       if (missing.length === fields?.length) answer.hint = catalog.describeMissing(missing);
       else warnings.push(catalog.describeMissing(missing));
     },
-    fit(answer) {
+    fit(answer, limits) {
       if (answer.hint !== undefined) return answer;
-      return fitRecords(answer, page, request, { asLines: folder !== undefined, withFile });
+      return fitRecords(answer, page, limits, { asLines: folder !== undefined, withFile });
     },
   };
 }
@@ -261,9 +317,9 @@ function groupCollector(
           `"stats" skipped ${counted(skipped, 'value')} of '${field}' (not numeric, or in a different unit).`,
         );
     },
-    fit(answer) {
+    fit(answer, limits, page) {
       if (groups === undefined || answer.hint !== undefined) return answer;
-      return fitGroups(answer, groups, offset, request);
+      return fitGroups(answer, groups, page === undefined ? 0 : offset, limits);
     },
   };
 }
@@ -284,22 +340,30 @@ function isPlainTextSearch({ text, nodes, levels, sinceMs, untilMs }: RecordFilt
   return text !== undefined && [nodes, levels, sinceMs, untilMs].every((filter) => filter === undefined);
 }
 
-/** Where the scan stopped, and the call that reads the rest. */
-function budgetOmission({ file, line, unread, isResumable }: Stop, call: Record<string, unknown>): Omission {
-  const what = `everything after ${file.name} line ${line}: the time budget ran out.`;
-  if (isResumable)
-    return {
-      what: `${what} The index is kept, so the same call gets further. Files not read completely`,
-      count: unread.length,
-      see: { tool: 'query_logs', arguments: call },
-    };
-  const { analysis_id, cursor, ...filters } = call;
-  const paths = unread.slice(0, 20).map((other) => other.path);
-  return {
-    what: `${what} Files not read completely`,
-    count: unread.length,
-    see: { tool: 'query_logs', arguments: { ...filters, paths } },
-  };
+/** The sentences that say which part of the input an answer covers. None if it covers all. */
+function describeCoverage(
+  { from, current: { to } }: ScanPlan,
+  { incomplete }: Scan,
+  { files }: LogSource,
+): string[] {
+  const sentences: string[] = [];
+  if (to !== undefined)
+    sentences.push(
+      `Partial: the time budget ran out at ${describeMark(to, files)}. Counts and time order hold only for the part that was read; the cursor continues from there.`,
+    );
+  if (incomplete.length > 0)
+    sentences.push(
+      `Partial: ${listFirst(incomplete, NAMES_SHOWN)} could not be read completely (see "warnings").`,
+    );
+  if (!isStart(from))
+    sentences.push(
+      `Continued from ${describeMark(from, files)}: the records before it are neither counted nor merged by time here.`,
+    );
+  return sentences;
+}
+
+function toNotice(sentences: readonly string[]): Pick<QueryAnswer, 'notice'> {
+  return sentences.length === 0 ? {} : { notice: sentences.join(' ') };
 }
 
 /** If a `where` condition removed the last records, its field is described first. */

@@ -1,17 +1,16 @@
 import type { RunContext } from '../../common/run-context.ts';
-import { quoteLine } from '../../common/safety/quote-line.ts';
-import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { LogEvent, LogFile } from '../event.ts';
 import { type FileWarnings, groupWarnings } from '../group-warnings.ts';
-import type { FileIndex } from '../indexing/file-index.ts';
 import { readRecords, type Window } from '../indexing/read-records.ts';
 import { LazyEvent, type RecordLabel } from '../lazy-event.ts';
+import { readEvents } from '../read-events.ts';
+import { strayWarnings } from '../stray-times.ts';
 import { TimeOrder } from '../time-order.ts';
 import type { LogSource } from './log-source.ts';
-import { indexedLines, type QueryContext, type QueryIndexes, queryIndexes } from './query-indexes.ts';
+import { indexedLines, type QueryIndexes } from './query-indexes.ts';
 import { QueryRecord, readCsvHeader } from './record-fields.ts';
 import type { Position } from './record-page.ts';
-import { type RecordRow, recordRow } from './record-row.ts';
+import { type Mark, START } from './scan-plan.ts';
 
 export interface ScanOptions {
   indexes: QueryIndexes;
@@ -23,25 +22,37 @@ export interface ScanOptions {
   readsFields?: boolean;
   /** Whether to warn about files whose times have no zone. */
   warnAboutZone?: boolean;
-}
-
-/** Where the time budget ended a reading. */
-export interface Stop {
-  file: LogFile;
-  /** The last line read. */
-  line: number;
-  /** The files not read to their end. */
-  unread: readonly LogFile[];
-  /** Whether only their indexes are unfinished, which the same call continues. */
-  isResumable: boolean;
+  /** The records to read; by default all. */
+  from?: Mark;
+  to?: Mark | undefined;
+  /** Whether the call has a cursor. It then gets further even if the time budget has ended. */
+  isContinued?: boolean;
+  /** Whether the positions are used to sort records. */
+  isSorted?: boolean;
 }
 
 export interface Scan {
   warnings: string[];
   /** Whether records outside the window may have been skipped. */
   hasSkipped: boolean;
-  stopped?: Stop | undefined;
+  /** The files that cannot be read to their end. */
+  incomplete: string[];
+  /** Where the time budget ended the reading. */
+  stopped?: Mark | undefined;
 }
+
+interface FileScan extends FileWarnings, Pick<Scan, 'hasSkipped' | 'stopped'> {
+  isIncomplete: boolean;
+}
+
+type RecordReceiver = (record: QueryRecord, position: Position) => void;
+
+/** The clock is read once in this many indexed records, and a continued scan reads at least as many. */
+const BATCH_RECORDS = 1024;
+/** The time beyond the budget in which a continued scan may look for its start. Hosts allow 15 s beyond the default. */
+const SEEK_MS = 10_000;
+/** Probing each of more files than this would take as long as the query. */
+const MAX_PROBED_FILES = 200;
 
 /**
  * Streams the records of all files with their position in the answer. Stops at the deadline.
@@ -50,67 +61,142 @@ export interface Scan {
 export async function scanRecords(
   source: LogSource,
   options: ScanOptions,
-  { signal, deadlineMs = Number.POSITIVE_INFINITY }: RunContext,
-  onRecord: (record: QueryRecord, position: Position) => void,
+  context: RunContext,
+  onRecord: RecordReceiver,
 ): Promise<Scan> {
-  const { indexes, window, asLines } = options;
-  const isMerged = source.files.length > 1;
-  const fileWarnings: FileWarnings[] = [];
-  let hasSkipped = false;
-  let stopped: Stop | undefined;
+  const { from = START, to = { ...START, fileIndex: Infinity } } = options;
+  const { deadlineMs = Infinity } = context;
+  const scans: FileScan[] = [];
+  let stopped: Mark | undefined;
   for (const [fileIndex, file] of source.files.entries()) {
-    const index = file.newestFirst === true ? undefined : indexes.byName.get(file.name);
-    const header = options.readsFields ? await readCsvHeader(file) : undefined;
-    // The warnings about a file that is out of order take all its times.
-    const timeOrder = index?.isInOrder === true ? undefined : new TimeOrder();
-    const windows = window === undefined || timeOrder !== undefined ? undefined : [window];
-    hasSkipped ||= windows !== undefined;
-    const nodeOf = nodeResolver(source, file);
-    const position: Position = { order: 0, fileIndex, line: 0, place: 0 };
-    let record: QueryRecord | undefined;
-    let count = 0;
-    let late = false;
-    const onEvent = (event: LogEvent): false | undefined => {
-      position.place = event.line === position.line ? position.place + 1 : 0;
-      position.line = event.line;
-      if (isMerged) position.order = event.timeMs ?? position.order;
-      timeOrder?.add(event);
-      record ??= new QueryRecord(event, file.name, undefined, header);
-      record.moveTo(event, nodeOf(event));
-      onRecord(record, position);
-      count += 1;
-      late = (count & 1023) === 0 && performance.now() > deadlineMs;
-      return late ? false : undefined;
+    if (fileIndex < from.fileIndex) continue;
+    if (fileIndex > to.fileIndex || (fileIndex === to.fileIndex && to.line === 0)) break;
+    const isFirst = fileIndex === from.fileIndex;
+    const range = {
+      from: isFirst ? from : { ...START, fileIndex },
+      to: fileIndex === to.fileIndex ? to : undefined,
+      isContinued: isFirst && options.isContinued === true,
     };
-    // The reader warns only if it is given no zone, so naming its default turns the warning off.
-    const timezone = source.timezone ?? (options.warnAboutZone ? undefined : (file.timezone ?? 'UTC'));
-    const onShare = (share: number): void => indexes.onRead(file, share);
-    const reading = { asLines, deadlineMs, timezone, signal, windows, onShare };
-    const report = await readRecords(file, index, onEvent, reading);
-    signal?.throwIfAborted();
-    late ||= report.isIncomplete === true && performance.now() > deadlineMs;
-    const warnings = [...report.warnings, ...(timeOrder?.warnings(file.name) ?? [])];
-    fileWarnings.push({ name: file.name, warnings });
-    if (!late && index?.isComplete === false) stopped = joinStops(stopped, endOfIndex(file, index));
-    const next = late ? fileIndex : fileIndex + 1;
-    if (late || (next < source.files.length && performance.now() > deadlineMs)) {
-      const unread = source.files.slice(next);
-      stopped = joinStops(stopped, { file, line: position.line, unread, isResumable: false });
-      break;
+    if (!isFirst && performance.now() > deadlineMs) stopped = range.from;
+    else {
+      scans.push(await scanFile(source, file, { ...options, ...range }, context, onRecord));
+      stopped = scans.at(-1)?.stopped;
     }
+    if (stopped !== undefined) break;
   }
-  return { warnings: groupWarnings(fileWarnings), hasSkipped, stopped };
+  return {
+    warnings: groupWarnings(scans),
+    hasSkipped: scans.some(({ hasSkipped }) => hasSkipped),
+    incomplete: scans.filter(({ isIncomplete }) => isIncomplete).map(({ name }) => name),
+    stopped,
+  };
 }
 
-/** Decompression starts over in each call, so a file that it did not finish gets no further by itself. */
-function endOfIndex(file: LogFile, index: FileIndex): Stop {
-  return { file, line: indexedLines(index), unread: [file], isResumable: index.text.isComplete };
+async function scanFile(
+  source: LogSource,
+  file: LogFile,
+  { indexes, window, from = START, to, isContinued, ...options }: ScanOptions,
+  { signal, deadlineMs = Infinity }: RunContext,
+  onRecord: RecordReceiver,
+): Promise<FileScan> {
+  const { name, newestFirst = false } = file;
+  const built = newestFirst ? undefined : indexes.byName.get(name);
+  const index = built && (built.isComplete || indexedLines(built) > from.line) ? built : undefined;
+  const header = options.readsFields ? await readCsvHeader(file) : undefined;
+  // The warnings about a file that is out of order take all its times.
+  const timeOrder = index?.isInOrder === true ? undefined : new TimeOrder(Date.now(), file.modifiedMs);
+  const windows = window === undefined || timeOrder !== undefined ? undefined : [window];
+  const isProbed = options.isSorted === true && source.files.length <= MAX_PROBED_FILES;
+  const direction = newestFirst || (isProbed && (await startsNewestFirst(file))) ? -1 : 1;
+  const nodeOf = nodeResolver(source, file);
+  const lastMs = isContinued ? deadlineMs + SEEK_MS : deadlineMs;
+  const position: Position = { order: 0, fileIndex: from.fileIndex, line: 0, place: 0 };
+  const hasReached = (mark: Mark, line: number): boolean =>
+    line === mark.line ? position.place >= mark.place : mark.line === 0 || line < mark.line === newestFirst;
+  /** Just after the farthest record that was read. */
+  const next = { ...from };
+  let record: QueryRecord | undefined;
+  let count = 0;
+  let isLate = false;
+  let isDone = false;
+  const onEvent = (event: LogEvent): false | undefined => {
+    const { line } = event;
+    position.place = line * direction === position.line ? position.place + 1 : 0;
+    position.line = line * direction;
+    position.order = event.timeMs ?? position.order;
+    if (hasReached(next, line)) {
+      isDone = to !== undefined && hasReached(to, line);
+      // A sequential reading that the deadline ends may deliver half a record, so each one is checked.
+      if (!isDone && (index === undefined || count % BATCH_RECORDS === BATCH_RECORDS - 1))
+        isLate = performance.now() > (count < BATCH_RECORDS - 1 ? lastMs : deadlineMs);
+      if (isDone || isLate) return false;
+      next.line = line;
+      next.place = position.place + 1;
+    } else if (count === 0) return undefined;
+    count += 1;
+    timeOrder?.add(event);
+    record ??= new QueryRecord(event, name, undefined, header);
+    record.moveTo(event, nodeOf(event));
+    onRecord(record, position);
+    return undefined;
+  };
+  const report = await readRecords(file, index, onEvent, {
+    asLines: options.asLines,
+    deadlineMs: lastMs,
+    // The reader warns only if it is given no zone, so naming its default turns the warning off.
+    timezone: source.timezone ?? (options.warnAboutZone ? undefined : (file.timezone ?? 'UTC')),
+    signal,
+    windows,
+    fromLine: from.line,
+    onShare: (share) => indexes.onRead(file, share),
+  });
+  signal?.throwIfAborted();
+  isLate ||= !isDone && index === undefined && report.isIncomplete === true && performance.now() > lastMs;
+  const warnings = [
+    ...report.warnings,
+    ...(timeOrder ? timeWarnings(name, timeOrder, options.isSorted) : []),
+  ];
+  const scan = { name, warnings, hasSkipped: windows !== undefined, isIncomplete: false };
+  if (isLate && isContinued && count === 0) {
+    warnings.unshift(
+      `${name}: the time budget is too short to read past line ${from.line}, so the rest was skipped. Split or decompress the file, or raise DSDEBUG_BUDGET_MS.`,
+    );
+    return { ...scan, isIncomplete: true };
+  }
+  if (isLate) return { ...scan, stopped: next };
+  const endLine = index?.isComplete === false ? indexedLines(index) + 1 : Infinity;
+  if (!isDone && endLine < Infinity && (to === undefined || endLine <= to.line))
+    return { ...scan, stopped: { ...from, line: endLine, place: 0 } };
+  return { ...scan, isIncomplete: report.isIncomplete === true };
 }
 
-function joinStops(first: Stop | undefined, next: Stop): Stop {
-  if (first === undefined) return next;
-  const isResumable = first.isResumable && next.isResumable;
-  return { ...first, unread: [...first.unread, ...next.unread], isResumable };
+function timeWarnings(name: string, order: TimeOrder, isSorted = false): string[] {
+  const strays = strayWarnings(name, order.findStrays(), 'is sorted and filtered by it');
+  if (strays.length > 0) return strays;
+  const warnings = order.timeWarnings(name);
+  if (isSorted && order.firstStepBack !== undefined)
+    warnings.push(
+      `${name}: time steps back at line ${order.firstStepBack}, so the file is out of order. Records are listed by time; "around" shows them as written.`,
+    );
+  return warnings;
+}
+
+/** Threads cause single steps back, so a direction needs a lead of this many steps, or the end of the sample. */
+const DECIDING_STEPS = 4;
+const PROBED_BYTES = 2 ** 20;
+
+/** Whether times fall at the start of a file. Of two records with the same time, the lower one is then the earlier. */
+async function startsNewestFirst(file: LogFile): Promise<boolean> {
+  let lead = 0;
+  let records = 0;
+  let previousMs: number | undefined;
+  const add = ({ timeMs }: LogEvent): false | undefined => {
+    if (timeMs !== undefined) lead += Math.sign(timeMs - (previousMs ?? timeMs));
+    previousMs = timeMs ?? previousMs;
+    return Math.abs(lead) < DECIDING_STEPS && ++records < BATCH_RECORDS ? undefined : false;
+  };
+  await readEvents(file, add, { maxBytes: PROBED_BYTES });
+  return lead < 0;
 }
 
 /** Names the writer of each record of a file, once per label in each of the logs that were concatenated into it. */
@@ -130,72 +216,4 @@ function nodeResolver(source: LogSource, file: LogFile): (event: LogEvent) => st
     }
     return node;
   };
-}
-
-/** Parsing this many lines is faster than indexing a large file. */
-const MAX_SEQUENTIAL_LINES = 20_000;
-
-/**
- * The lines in a window, in file order. Each continuation line of a record gets its own row, and blank lines get
- * none. A warning or `stopped` says why the file could not be read that far.
- * @param formatText replaces the verbatim quote of a record's first line.
- */
-export async function readAround(
-  source: LogSource,
-  file: LogFile,
-  windows: readonly { first: number; last: number }[],
-  context: QueryContext,
-  formatText?: (event: LogEvent) => string,
-): Promise<{ rows: RecordRow[]; warnings: string[]; stopped?: Stop }> {
-  const rows: RecordRow[] = [];
-  const end = Math.max(...windows.map(({ last }) => last));
-  const overlaps = (from: number, to = from): boolean =>
-    windows.some(({ first, last }) => to >= first && from <= last);
-  let isPassed = false;
-  const collect = (event: LogEvent): false | undefined => {
-    isPassed = event.line > end;
-    if (isPassed) return false;
-    if (overlaps(event.line)) {
-      const row = recordRow(file.name, event, source.nodeOf(file, event), formatText?.(event));
-      delete row.more_lines;
-      if (row.text !== '') rows.push(row);
-    }
-    for (const [i, text] of (event.rest ?? []).entries()) {
-      const line = event.line + 1 + i;
-      if (!overlaps(line)) continue;
-      const quoted = quoteLine(text);
-      if (quoted !== '') rows.push({ file: file.name, line, text: quoted });
-    }
-    return undefined;
-  };
-  const { timezone } = source;
-  const isFar = windows.some(({ first }) => first > MAX_SEQUENTIAL_LINES);
-  const index = isFar ? (await queryIndexes([file], source, context)).byName.get(file.name) : undefined;
-  // Show the lines as they are in the file, even if it is reversed or duplicated.
-  const report = await readRecords({ ...file, newestFirst: false, isDoubled: false }, index, collect, {
-    asLines: true,
-    timezone,
-    signal: context.signal,
-    deadlineMs: context.deadlineMs,
-    wantsBlock: ({ firstLine, lines }) =>
-      overlaps(firstLine, firstLine + lines - 1) || firstLine + lines > end,
-  });
-  maskKeyEndings(rows);
-  // The report of an index also covers what follows the window.
-  if (index !== undefined && isPassed) return { rows, warnings: [] };
-  const warnings = report.isIncomplete ? report.warnings.slice(0, 1) : [];
-  return { rows, warnings, ...(index?.isComplete === false && { stopped: endOfIndex(file, index) }) };
-}
-
-/** A word of base64 at the end of a line, alone or after a collector's timestamp. */
-const SHORT_KEY_LINE = /^(\S{1,40} )?[A-Za-z\d+/]{2,76}={0,2}$/;
-const KEY_END = /-----END [A-Z ]{0,20}PRIVATE KEY/;
-
-/** The last line of a private key is too short to be recognized alone, but its neighbors show what it is. */
-function maskKeyEndings(rows: readonly RecordRow[]): void {
-  const texts = rows.map(({ text = '' }) => text);
-  for (const [i, row] of rows.entries()) {
-    const isInKey = KEY_END.test(texts[i + 1] ?? '') || (i === rows.length - 1 && texts[i - 1] === REDACTED);
-    if (isInKey && row.text !== undefined) row.text = row.text.replace(SHORT_KEY_LINE, `$1${REDACTED}`);
-  }
 }

@@ -1,10 +1,11 @@
 import { partitionPoint } from '../../common/binary-search.ts';
 import { UserError } from '../../common/user-error.ts';
 
-/** The sort key of a record: `order` (its time, or 0 within one file), then file, line and position on the line. */
+/** The sort key of a record: `order` (its time, else that of the record before it), then file, line and position on the line. */
 export interface Position {
   order: number;
   fileIndex: number;
+  /** Negative in a file that has its newest record first. */
   line: number;
   /** The index among the records on one line. */
   place: number;
@@ -73,7 +74,7 @@ export function comparePositions(a: Position, b: Position): number {
 }
 
 function parseCursor(cursor: string): Position {
-  const parts = /^(-?\d{1,17}(?:\.\d{1,12})?)_(\d{1,9})_(\d{1,12})_(\d{1,9})$/.exec(cursor);
+  const parts = /^(-?\d{1,17}(?:\.\d{1,24})?)_(\d{1,9})_(-?\d{1,12})_(\d{1,9})$/.exec(cursor);
   if (parts === null) throw badCursor(cursor);
   const [order = 0, fileIndex = 0, line = 0, place = 0] = parts.slice(1).map(Number);
   return { order, fileIndex, line, place };
@@ -90,7 +91,7 @@ export function parseGroupCursor(cursor: string): number {
   return Number(cursor.slice(1));
 }
 
-function badCursor(cursor: string): UserError {
+export function badCursor(cursor: string): UserError {
   return new UserError(
     `"cursor" must come from an earlier answer to the same query, but got "${cursor.slice(0, 60)}"`,
   );

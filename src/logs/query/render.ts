@@ -7,7 +7,7 @@ import type { QueryAnswer } from './fit-answer.ts';
 import type { GroupRow } from './record-groups.ts';
 import type { RecordRow } from './record-row.ts';
 
-/** The answer of `query_logs` as Markdown: how many match, then the records, lines or groups in one block. */
+/** The answer of `query_logs` as Markdown: its notice and how many match, then the records, lines or groups in one block. */
 export function renderRecords(answer: QueryAnswer, style: MarkdownStyle): string {
   const { groups, lines, records, stats, date } = answer;
   const shown = groups
@@ -21,7 +21,7 @@ export function renderRecords(answer: QueryAnswer, style: MarkdownStyle): string
     `files under ${answer.root}`,
   ];
   const parts = [
-    `**${counted(answer.total, 'record matches', 'records match')}** (${present(facts).join('; ')})`,
+    `${answer.notice === undefined ? '' : `${answer.notice} `}**${counted(answer.total, 'record matches', 'records match')}** (${present(facts).join('; ')})`,
   ];
   if (answer.hint !== undefined) parts.push(answer.hint);
   if (stats) parts.push(`${stats.field}${stats.unit ? ` (${stats.unit})` : ''}: ${statsText(stats)}`);

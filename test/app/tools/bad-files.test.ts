@@ -42,9 +42,9 @@ const FILES: [string, string | Buffer, number, RegExp | undefined][] = [
     'future.log',
     `${log('future', 5)}2199-01-01T00:00:00Z INFO late\n`,
     6,
-    /future\.log: 1 record is in the future.*line 6.*until/,
+    /future\.log: line 6 has a stray timestamp.*future/,
   ],
-  ['shuffled.log', shuffled(log('shuffled', 100)), 100, /shuffled\.log: \d+ records are .* out of order/],
+  ['shuffled.log', shuffled(log('shuffled', 100)), 100, /shuffled\.log: time steps back .* out of order/],
   ['noend.log', log('noend', 5).trimEnd(), 5, undefined],
 ];
 

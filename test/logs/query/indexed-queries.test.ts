@@ -201,18 +201,20 @@ describe('the work of a query', () => {
 });
 
 describe('an index that the deadline left incomplete', () => {
-  it('gives a partial answer, which the same call completes', async () => {
+  it('gives a partial answer, which its cursor completes', async () => {
     const request = { paths: [write('partial.jsonl', PLAIN_LOG)], limit: 20 };
-    const none = await query(request, { deadlineMs: 0 });
-    expect(none.hint).toContain('time budget');
+    expect((await query(request, { deadlineMs: 0 })).total).toBe(RECORDS);
     const clock = vi.spyOn(performance, 'now').mockReturnValue(0);
     const onShare = (_: LogFile, share: number): void => void (share > 0 && clock.mockReturnValue(2));
     const some = await query(request, { deadlineMs: 1, onShare });
     expect(some.total).toBeGreaterThan(0);
     expect(some.omissions?.[0]).toMatchObject({
-      what: expect.stringContaining(`after partial.jsonl line ${some.total}:`),
+      what: expect.stringContaining(`from partial.jsonl line ${some.total + 1} on:`),
       see: { tool: 'query_logs', arguments: request },
     });
+    const rest = some.omissions[0].see.arguments;
+    expect((await query(rest, { deadlineMs: 0 })).total).toBe(RECORDS - some.total);
+    expect((await bothWays(rest)).total).toBe(RECORDS - some.total);
     expect((await bothWays(request)).total).toBe(RECORDS);
   });
 });

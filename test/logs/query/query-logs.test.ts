@@ -189,7 +189,8 @@ describe('queryLogs', () => {
       { baseFolder: folder, deadlineMs: performance.now() - 1 },
     );
     expect(answer.omissions?.[0]?.what).toContain('time budget');
-    expect(answer.omissions?.[0]?.see?.arguments.paths).toEqual([join(folder, 'logs', 'beta.log')]);
+    expect(answer.omissions?.[0]?.see?.arguments.cursor).toBe(answer.next_cursor);
+    expect(answer.notice).toMatch(/^Partial: the time budget ran out at the start of /);
   });
 
   it.each<[string, Partial<QueryArguments>, RegExp]>([
