@@ -32,10 +32,15 @@ export function createContext(
 }
 
 /** The context for reading a file's records. Its dated lines give the year to those that have none. */
-export function createFileContext(file: LogFile, timezone: string, nowMs?: number): FormatContext {
+export function createFileContext(
+  file: LogFile,
+  timezone: string,
+  nowMs?: number,
+  head: string = fileHead(file),
+): FormatContext {
   const tail = fileTail(file);
   const context = createContext(tail, timezone, lastWriteMs(file, nowMs), file.dates);
-  adoptYear(fileHead(file), tail, context);
+  adoptYear(head, tail, context);
   return context;
 }
 

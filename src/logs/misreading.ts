@@ -48,22 +48,14 @@ export function addDoubts(event: LogEvent, doubts: Doubts): boolean {
   // Nearly all records end the test here. Only a file's first line can be a whole log that lost its line feeds.
   if (level !== undefined && rest === undefined && raw.length < BULKY_CHARS && event.line > 1) return false;
   if (event.format === 'crash') return false;
-  if (
-    rest === undefined ? raw.length >= MIN_MERGED_CHARS : level === undefined || rest.length >= MIN_MERGED
-  ) {
-    const lines = rest?.filter((line) => !isFrame(line)) ?? [];
+  // Under a level, a tab starts a frame or a setting.
+  const lines = rest?.filter((line) => (level === undefined || line[0] !== '\t') && !isFrame(line)) ?? [];
+  if (raw.length >= MIN_MERGED_CHARS || lines.length >= MIN_MERGED) {
     const text = [raw, ...lines].join('\n');
-    const [times, levels] = [count(TIMES, text), count(LEVELS, text)];
-    const isBulky = level === undefined && text.length >= BULKY_CHARS && lines.length === (rest?.length ?? 0);
-    if (isBulky && (timeMs === undefined || times >= MIN_DOUBTS)) doubts.bulky++;
-    // Under a header, times alone or levels alone are data, unless they are on lines that could be records.
-    const merged =
-      timeMs === undefined && level === undefined
-        ? Math.max(times, levels)
-        : Math.max(
-            Math.min(times, levels),
-            lines.filter((line) => !DETAIL.test(line) && hasHeader(line)).length,
-          );
+    const isLong = text.length >= BULKY_CHARS && lines.length === (rest?.length ?? 0);
+    if (isLong && level === undefined && (timeMs === undefined || count(TIMES, text) >= MIN_DOUBTS))
+      doubts.bulky++;
+    const merged = countMerged(event, text, lines);
     if (merged >= MIN_MERGED) {
       doubts.merged += merged;
       return true;
@@ -75,6 +67,14 @@ export function addDoubts(event: LogEvent, doubts: Doubts): boolean {
   else if (fields !== undefined && hasLevelValue(fields)) doubts.unleveled++;
   else return false;
   return true;
+}
+
+/** Under a header, times alone or levels alone are data, unless they are on lines that could be records. */
+function countMerged({ timeMs, level }: LogEvent, text: string, lines: readonly string[]): number {
+  const levels = count(LEVELS, text);
+  if (timeMs === undefined && level === undefined) return Math.max(levels, count(TIMES, text));
+  const both = levels < MIN_MERGED ? 0 : Math.min(levels, count(TIMES, text));
+  return Math.max(both, lines.filter((line) => !DETAIL.test(line) && hasHeader(line)).length);
 }
 
 function count(pattern: RegExp, text: string): number {

@@ -37,12 +37,15 @@ export async function readEvents(
 ): Promise<FileReport> {
   const dates = file.dates ?? (await inferDateOrders([file], undefined, options))[0]?.dates;
   const timezone = options.timezone ?? file.timezone ?? DEFAULT_ZONE;
-  const context = createFileContext({ ...file, ...(dates && { dates }) }, timezone, options.nowMs);
-  if (await isDocument(file, options)) context.isDocument = true;
+  const head = fileHead(file);
+  const context = createFileContext({ ...file, ...(dates && { dates }) }, timezone, options.nowMs, head);
+  if (await isDocument(file, head, options)) context.isDocument = true;
   const joiner = createRecordJoiner(context, withCorrections(file, onEvent));
   const newestFirst = file.newestFirst === true;
   const status =
-    options.asLines !== true && isStatusReport(file) ? new StatusReport(file, context, joiner) : undefined;
+    options.asLines !== true && beginsWithStatus(head) && isStatusReport(file)
+      ? new StatusReport(file, context, joiner)
+      : undefined;
   const push = status?.push ?? skipLines(newestFirst ? 0 : (options.fromLine ?? 0), joiner, context);
   const texts = new RecordLines(context, push, newestFirst, file.name);
   const lines = await readLines(file, (text, line) => (texts.push(text, line) ? undefined : false), options);
@@ -97,8 +100,11 @@ function correctClock(onEvent: EventReceiver, { clockAheadMs = 0, strayTimes = [
 }
 
 /** Whether a file is one long line of JSON, as search results of log stores often are. */
-async function isDocument(file: LogFile, { signal, deadlineMs }: ReadLinesOptions): Promise<boolean> {
-  const head = fileHead(file);
+async function isDocument(
+  file: LogFile,
+  head: string,
+  { signal, deadlineMs }: ReadLinesOptions,
+): Promise<boolean> {
   if (!/^\s{0,16}[[{]/.test(head) || head.trimEnd().includes('\n')) return false;
   let lines = 0;
   const count = (text: string): false | undefined => (text.trim() !== '' && ++lines > 1 ? false : undefined);

@@ -96,6 +96,7 @@ export function inferYear(tail: string, context: FormatContext): void {
 const YEAR_MS = 365.25 * DAY_MS;
 /** The lines sampled at each end. */
 const YEAR_SAMPLE_LINES = 16;
+const LAYOUT_CHARS = 12;
 
 /**
  * Places timestamps without a year near the dated records at the ends of the same log, if the file was modified much
@@ -106,8 +107,13 @@ export function adoptYear(head: string, tail: string, context: FormatContext): v
   const dated: number[] = [];
   const yearless: number[] = [];
   let hasDates = true;
-  const lines = [...head.split('\n', YEAR_SAMPLE_LINES), ...tail.split('\n').slice(-YEAR_SAMPLE_LINES)];
-  for (const line of new Set(lines)) {
+  const lines = [
+    ...head.split('\n', YEAR_SAMPLE_LINES),
+    ...tail.split('\n').slice(-YEAR_SAMPLE_LINES),
+  ].filter((line) => /^\S/.test(line) && line.includes(':'));
+  // One line stands for all that start alike.
+  const layouts = new Map(lines.map((line) => [line.slice(0, LAYOUT_CHARS).replace(/\d/g, '0'), line]));
+  for (const line of layouts.values()) {
     const times = recordTimes([line], context);
     (time.sawYearless ? yearless : dated).push(...times);
     hasDates &&= !time.sawDateless;
