@@ -1,7 +1,21 @@
+import { decodeBase64Text } from '../base64.ts';
+import { isObject } from '../json.ts';
+import { findCardNumbers, isCardField } from './secrets/cards.ts';
 import { findClientPasswords, findStatementSecrets } from './secrets/commands.ts';
 import { findHttpSecrets, findUserInfo } from './secrets/http.ts';
+import { findSecretData, holdsSecretData } from './secrets/kubernetes.ts';
 import { findNamedValues, isSecretField, isSecretName } from './secrets/named-values.ts';
-import { REDACTED, redactSpans, type Span } from './secrets/redaction.ts';
+import {
+  findListedSecrets,
+  findPairedSecrets,
+  findValuesAboveNames,
+  isSecretNeighbor,
+  PAIR_NAME,
+  PAIR_VALUE,
+  pairName,
+  TYPE_WRAPPER,
+} from './secrets/neighbors.ts';
+import { matchSpans, REDACTED, redactSpans, type Span } from './secrets/redaction.ts';
 import { findPrivateKeys, findVendorTokens } from './secrets/tokens.ts';
 
 export { isSecretField, isSecretName };
@@ -14,7 +28,26 @@ const FINDERS: readonly ((text: string) => Span[])[] = [
   findNamedValues,
   findClientPasswords,
   findStatementSecrets,
+  findListedSecrets,
+  findPairedSecrets,
+  findValuesAboveNames,
+  findSecretData,
+  findCardNumbers,
+  findEncodedSecrets,
 ];
+
+const BASE64_RUN = /(?<![A-Za-z\d+/])[A-Za-z\d+/]{16,}={0,2}/g;
+/** How ASCII begins in base64. This spares decoding most names, paths and hashes. */
+const ENCODED_ASCII = /^(?:[A-Za-f][A-HQ-Xg-nw-z0-3][ABEFIJMNQRUVYZcdghklopstwx014589].){3}/;
+
+/** Finds base64, whole or truncated, of a text that holds a secret. Each level of encoding is a quarter shorter. */
+function findEncodedSecrets(text: string): Span[] {
+  // All runs are found first, because the finders use the same expression.
+  return matchSpans(text, BASE64_RUN, (run) => ENCODED_ASCII.test(run)).filter(({ start, end }) => {
+    const decoded = decodeBase64Text(text.slice(start, end - ((end - start) % 4)));
+    return decoded !== undefined && FINDERS.some((find) => find(decoded).length > 0);
+  });
+}
 
 /** A color code, including those whose escape character is spelled out, as in JSON, shells and syslog. */
 const COLOR = /(?:(?:\u001b|\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033|␛)\[|\u009b)[\d;:]{0,40}[mK]/g;
@@ -23,7 +56,7 @@ const COLOR = /(?:(?:\u001b|\\{1,4}(?:u001[bB]|x1[bB]|033|e)|#033|␛)\[|\u009b)
 const MAX_PASSES = 6;
 
 /**
- * Replaces passwords, tokens and private keys with `[REDACTED]` and keeps the key before them. Identifiers that an
+ * Replaces passwords, tokens, keys and card numbers with `[REDACTED]` and keeps the key before them. Identifiers that an
  * investigation needs (trace ids, UUIDs, commit hashes, fencing tokens) stay. Color codes are ignored: a text with a
  * secret is returned without them, any other text unchanged.
  * Call it before truncating or splitting a text, since most secrets are recognized by their context. It is idempotent
@@ -44,35 +77,56 @@ export function maskSecrets(text: string): string {
 
 /** Deeper values are replaced as a whole, so that no input overflows the stack. */
 const MAX_DEPTH = 200;
-/** OTLP wraps a value in an object that names its type. */
-const TYPED_VALUE = /^(?:string|int)_?value$/i;
 
 /**
  * Copies a JSON object and masks values that are secret by position: under a secret's name (`{"password": 1234}`), in
- * such a name/value pair, or in an argument list. Secrets inside a string are left to {@link maskSecrets}.
+ * such a name/value pair, after such a name in a list, or in a Kubernetes Secret. Secrets inside a string are left to
+ * {@link maskSecrets}.
  */
 export function maskFields(object: object): Record<string, unknown> {
   return maskMembers(object, '', 0);
 }
 
-function maskMembers(object: object, parentKey: string, depth: number): Record<string, unknown> {
+/** @param listKind the `kind` of the Kubernetes list that the object is an item of */
+function maskMembers(
+  object: object,
+  parentKey: string,
+  depth: number,
+  listKind?: unknown,
+): Record<string, unknown> {
   const members: [string, unknown][] = Object.entries(object);
-  const pairName = members.find(([key]) => /^(?:name|key)$/i.test(key))?.[1];
-  const nameOf = (key: string): string => {
-    if (typeof pairName === 'string' && /^value$/i.test(key)) return pairName;
-    return TYPED_VALUE.test(key) ? parentKey : key;
+  const label = members.find(([key]) => PAIR_NAME.test(key))?.[1];
+  const kind = 'kind' in object ? object.kind : listKind;
+  const mask = (key: string, value: unknown): unknown => {
+    if (holdsSecretData(kind, key) && isObject(value))
+      return Object.fromEntries(Object.keys(value).map((name) => [name, REDACTED]));
+    if (typeof value !== 'object' && isCardField(`${parentKey}.${key}`, String(value))) return REDACTED;
+    if (typeof label === 'string' && PAIR_VALUE.test(key))
+      return maskValue(pairName(label), value, depth + 1);
+    return maskValue(
+      TYPE_WRAPPER.test(key) ? parentKey : key,
+      value,
+      depth + 1,
+      key === 'items' ? kind : undefined,
+    );
   };
-  return Object.fromEntries(members.map(([key, value]) => [key, maskValue(nameOf(key), value, depth + 1)]));
+  return Object.fromEntries(members.map(([key, value]) => [key, mask(key, value)]));
 }
 
-function maskValue(key: string, value: unknown, depth: number): unknown {
+function maskValue(key: string, value: unknown, depth: number, listKind?: unknown): unknown {
   if (typeof value === 'string' || typeof value === 'number')
     return isSecretField(key, value) ? REDACTED : value;
   if (typeof value !== 'object' || value === null) return value;
   if (depth > MAX_DEPTH) return REDACTED;
-  if (!Array.isArray(value)) return maskMembers(value, key, depth);
-  if (!isSecretName(key) && value.every((item) => typeof item === 'string')) return maskArguments(value);
-  return value.map((item) => maskValue(key, item, depth + 1));
+  if (!Array.isArray(value)) return maskMembers(value, key, depth, listKind);
+  const items = value.map((item, i) =>
+    typeof value[i - 1] === 'string' &&
+    typeof item !== 'object' &&
+    isSecretNeighbor(value[i - 1], String(item))
+      ? REDACTED
+      : maskValue(key, item, depth + 1, listKind),
+  );
+  return items.every((item) => typeof item === 'string') ? maskArguments(items) : items;
 }
 
 /** Masks arguments in the context of their neighbors: `["redis-cli", "-a", "x"]`. */
@@ -97,4 +151,19 @@ export function removeSecrets(text: string, secrets: readonly string[]): string 
     .map((secret) => secret.trim())
     .filter((secret) => secret.length >= MIN_KNOWN_CHARS)
     .reduce((rest, secret) => rest.replaceAll(secret, '[REDACTED]'), text);
+}
+
+/** More secrets of one record do not fit into a quote. */
+const MAX_REWRITTEN_SECRETS = 100;
+
+/** Masks, in a flattened form of a record, the secrets that only the structure of the original reveals. */
+export function maskRewritten(text: string, original: string): string {
+  const spans = [findSecretData, findPairedSecrets, findListedSecrets].flatMap((find) =>
+    find(original).slice(0, MAX_REWRITTEN_SECRETS),
+  );
+  const secrets = spans.map(({ start, end }) => original.slice(start, end));
+  return removeSecrets(
+    text,
+    secrets.sort((a, b) => b.length - a.length),
+  );
 }

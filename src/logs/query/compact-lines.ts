@@ -1,6 +1,7 @@
 import { formatTime } from '../../common/iso.ts';
 import { isObject, type JsonObject } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
+import { maskRewritten } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { LogEvent } from '../event.ts';
 import { findMembers } from '../formats/json/members.ts';
@@ -111,7 +112,7 @@ export class RepeatFolder {
 export function compactText(event: LogEvent): string {
   const line = ownLine(event);
   // What was read as the end of the header may be the key of a secret: `INFO password: ...`.
-  return quoteLine(isMaskedByContext(event.message, line) ? line : recordBody(event));
+  return quoteLine(isMaskedByContext(event.message, line) ? line : maskRewritten(recordBody(event), line));
 }
 
 /**

@@ -3,6 +3,7 @@ import { formatTime } from '../../common/iso.ts';
 import { nearestName } from '../../common/nearest-name.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { LogEvent } from '../event.ts';
 import { shapeOf } from '../templates/shape.ts';
@@ -156,6 +157,9 @@ export class FieldCatalog {
     if (this.#misses++ % SAMPLE_EVERY !== 0 && this.#shapes.size === known) return;
     for (const name of record.fieldNames()) {
       const count = this.#names.get(name);
+      // A secret in base64 ends in `=`, like the name of a field.
+      if (count === undefined && this.#names.size < MAX_NAMES && record.quote('', name) === REDACTED)
+        continue;
       if (count !== undefined || this.#names.size < MAX_NAMES) this.#names.set(name, (count ?? 0) + 1);
     }
   }

@@ -1,7 +1,7 @@
 import { formatTime } from '../../common/iso.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
 import { parseDurationMs, type Quantity } from '../../common/quantity.ts';
-import { isSecretName } from '../../common/safety/mask-secrets.ts';
+import { isSecretField, isSecretName } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { UserError } from '../../common/user-error.ts';
@@ -223,7 +223,7 @@ export class RecordGroups {
     const found = this.#catalog.read(record, name);
     if (found === undefined) return undefined;
     const value = String(found);
-    if (typeof found !== 'string' && !isSecretName(name)) return value;
+    if (typeof found !== 'string' && !isSecretField(name, value)) return value;
     let key = this.#fieldKeys.get(value);
     if (key === undefined) {
       // No new group can be created, so the value is either a key already or never shown.

@@ -3,6 +3,7 @@
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { isSecretField } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
+import { isSecretNeighbor } from '../../common/safety/secrets/neighbors.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Span } from '../span.ts';
@@ -93,7 +94,13 @@ const ANY_VALUE = /^(string|int|bool|double|bytes|array|kvlist)(?:Value|_value)$
 function flattenValue(key: string, value: unknown, depth: number): Pair[] {
   if (typeof value !== 'object' || value === null) return [[key, String(value ?? '')]];
   if (depth >= MAX_DEPTH) return [[key, '…']];
-  if (Array.isArray(value)) return value.flatMap((item) => flattenValue(key, item, depth + 1));
+  if (Array.isArray(value))
+    return value
+      .flatMap((item) => flattenValue(key, item, depth + 1))
+      .map(([name, item], i, items) => [
+        name,
+        isSecretNeighbor(items[i - 1]?.[1] ?? '', item) ? REDACTED : item,
+      ]);
   const [name = '', inner] = Object.entries(value)[0] ?? [];
   if (name === '' && inner === undefined) return [[key, '']];
   const type = ANY_VALUE.exec(name)?.[1];

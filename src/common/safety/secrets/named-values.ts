@@ -1,5 +1,6 @@
+import { isCardField } from './cards.ts';
 import { type Span, textAt } from './redaction.ts';
-import { KEY_QUALIFIERS, PASSWORD_WORDS } from './secret-names.ts';
+import { ENCODING, KEY_QUALIFIERS, PASSWORD_WORDS } from './secret-names.ts';
 import {
   endOfSecret,
   isNumber,
@@ -16,11 +17,11 @@ import {
 const NAMES = [
   `${PASSWORD_WORDS}(?:[_-]?(?:confirmation|hash)|\\d)?`,
   `(?:${KEY_QUALIFIERS}|shared[_-]?access)[_.-]?key(?:[_-]?base)?`,
-  'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson',
+  'secret|token|credentials?|erlang[_-]?cookie|client-key-data|dockerconfigjson|tls\\.key|cvv2?',
   'pass|pwd?|auth',
 ].join('|');
-const NAME = new RegExp(`(?:${NAMES})(?![a-z])`, 'gi');
-const NAME_AT_END = new RegExp(`(?:${NAMES})$`, 'i');
+const NAME = new RegExp(`(${NAMES})${ENCODING}(?![a-z])`, 'gi');
+const NAME_AT_END = new RegExp(`(${NAMES})${ENCODING}$`, 'i');
 /** The number of characters before a name that are examined. */
 const PREFIX_CHARS = 40;
 
@@ -75,7 +76,7 @@ function classifyName(name: string, before: string): Kind | undefined {
 function classifyKey(key: string): Kind | undefined {
   const end = key.slice(-2 * PREFIX_CHARS);
   const match = NAME_AT_END.exec(end);
-  return match === null ? undefined : classifyName(match[0], end.slice(0, match.index));
+  return match === null ? undefined : classifyName(match[1] ?? '', end.slice(0, match.index));
 }
 
 /**
@@ -89,20 +90,24 @@ export function isSecretName(key: string): boolean {
 /** Whether a value is a secret because of its key. */
 export function isSecretField(key: string, value: string | number): boolean {
   const kind = classifyKey(key);
-  return kind !== undefined && isSecretValue(kind, key, String(value));
+  return kind === undefined ? isCardField(key, String(value)) : isSecretValue(kind, key, String(value));
 }
 
 function isSecretValue(kind: Kind, name: string, value: string): boolean {
   if (isPlaceholder(value) || isStatus(value)) return false;
   if (kind === 'auth') return isCredentialPair(value);
   if (isNumber(value)) return kind !== 'token' && value.length >= (kind === 'pass' ? 4 : 3);
+  // This is also the name of a file, and of the option that gives its path.
+  if (/tls\.key$/i.test(name)) return /^[A-Za-z\d+][A-Za-z\d+/=]{15,}$/.test(value);
   if (/pwd$/i.test(name)) return !/^[/~.]|^[a-z]:\\/i.test(value);
   if (/pass$/i.test(name) && /^https?:\/\//.test(value)) return false;
   return kind !== 'pass' || !/^\d{1,9}(?:[/.]\d{1,9})?(?:%|m?s|[.:])?$/.test(value);
 }
 
-/** `user:password` in base64. */
+/** `user:password`, in base64 or plain. An address (`auth:8080`) or an image (`auth:v1.2`) is none. */
 function isCredentialPair(value: string): boolean {
+  const password = /^[\w.-]{1,64}:(?!\/|v?\d{1,5}\b)([^\s:]{6,200})$/.exec(value)?.[1];
+  if (password !== undefined) return looksSecret(password);
   return (
     /^[A-Za-z\d+/]{8,}={0,2}$/.test(value) &&
     /^[!-9;-~]*:[\s!-~]+$/.test(Buffer.from(value, 'base64').toString())
@@ -123,7 +128,7 @@ export function findNamedValues(text: string): Span[] {
   NAME.lastIndex = 0;
   for (let match = NAME.exec(text); match !== null; match = NAME.exec(text)) {
     const before = text.slice(Math.max(0, match.index - PREFIX_CHARS), match.index);
-    const kind = classifyName(match[0], before);
+    const kind = classifyName(match[1] ?? '', before);
     if (kind === undefined) continue;
     const name = { text: match[0], kind, before, end: NAME.lastIndex };
     for (const read of READERS) {

@@ -1,0 +1,111 @@
+// Secrets whose name is itself a value: the item before them in a list, or another member of their object.
+import { decodeBase64Text } from '../../base64.ts';
+import { isSecretField } from './named-values.ts';
+import { type Span, textAt } from './redaction.ts';
+import { isSecretName } from './secret-names.ts';
+import { isPlaceholder, looksSecret, readValue, type Value } from './values.ts';
+
+/** The members of a pair. */
+export const PAIR_NAME = /^(?:(?:variable|parameter|option|setting|config)_?)?(?:name|key)$/i;
+export const PAIR_VALUE = /^(?:(?:variable|parameter|option|setting|config)_?)?value$|^setting$/i;
+
+/** What follows `password` in a list of columns or of required fields. */
+const FIELD_NAME =
+  /^(?:[a-z]{1,20}(?:_[a-z]{1,20}){1,4}|[A-Z]{1,20}(?:_[A-Z]{1,20}){1,4}|[a-z]{0,20}(?:[nN]ame|Id|At)|id|user|login|e?mail|phone|address|roles?|salt|host|port|database|url|key|value|type|status|active|created|string|text)$/;
+
+/** Whether an item of a list is a secret because of the item before it: `["user", "app", "password", "x"]`. */
+export function isSecretNeighbor(name: string, item: string): boolean {
+  if (!/^[\w./:][\w./:-]{0,200}$/.test(name) || FIELD_NAME.test(item) || isPlaceholder(item)) return false;
+  if (/^(?:(?:proxy-)?authorization|(?:set-)?cookie)$/i.test(name)) return /[ =\d]/.test(item);
+  if (!isSecretField(name, item)) return false;
+  // `pass`, `token` and `secret` are also ordinary items: results, tags and kinds.
+  return looksSecret(item) || !(isSecretName(item) || /^(?:pass|token|secret|credentials?)$/i.test(name));
+}
+
+/** The name of a pair as it is judged: decoded, as etcd's keys must be, and `secret` anywhere below such a folder. */
+export function pairName(written: string): string {
+  const name = (isSecretName(written) ? undefined : decodeBase64Text(written)) ?? written;
+  return /(?:^|\/)(?:secret|password|credential)s?\//i.test(name) ? 'secret' : name;
+}
+
+/** A quoted item and what parts it from the next: a comma, a space or redis-cli's numbering. */
+const QUOTED_ITEM =
+  /(?:^|[[({,)\]"'\n])\s{0,40}b?\\{0,7}["']([\w./:-]{2,200})(?=(\\{0,7}["'](?:,\s{0,40}|\s{1,40}\d{1,9}\) | )))/g;
+/** The same in an array of OTLP. */
+const TYPED_ITEM =
+  /Value\\{0,7}": ?\\{0,7}"([\w./:-]{2,200})(?=(\\{0,7}" ?\}, ?\{ ?\\{0,7}"stringValue\\{0,7}": ?))/g;
+/** A list without quotes, as Go, Java and YAML print it. */
+const BARE_LIST = /\[[^[\]"'\n]{8,2000}\]|(?:^ {0,40}- [^\s"']{1,200}(?:\n|$)){2,200}/gm;
+const NAME_HINT = /pass|pw|secret|token|[a-z_.-]key|auth|cookie|credential/i;
+
+/** Finds secrets that follow their name in a list. */
+export function findListedSecrets(text: string): Span[] {
+  if (!NAME_HINT.test(text)) return [];
+  const spans: Span[] = [];
+  const items = [...text.matchAll(QUOTED_ITEM), ...text.matchAll(TYPED_ITEM)].sort(
+    (a, b) => a.index - b.index,
+  );
+  for (const { 0: item, 1: name = '', 2: gap = '', index } of items) {
+    if (!NAME_HINT.test(name) || index < (spans.at(-1)?.end ?? 0)) continue;
+    const value = readValue(text, index + item.length + gap.length);
+    const isItem = value.isQuoted
+      ? !/^\\{0,7}["']:/.test(text.slice(value.end, value.end + 9))
+      : gap.includes(',') && /^\d+$/.test(value.text);
+    if (isItem && isSecretNeighbor(name, value.text)) spans.push(value);
+  }
+  for (const list of text.matchAll(BARE_LIST)) {
+    let name = '';
+    for (const { 0: item, index } of list[0].matchAll(/[^\s,[\]-][^\s,[\]]*/g)) {
+      // Without quotes this may be a sentence, in which `secret` and `token` precede the name of one.
+      if (
+        looksSecret(item) &&
+        !/=[^=]/.test(item) &&
+        !/^(?:pass|token|secret)$/i.test(name) &&
+        isSecretNeighbor(name, item)
+      )
+        spans.push({ start: list.index + index, end: list.index + index + item.length });
+      name = item;
+    }
+  }
+  return spans;
+}
+
+const VALUE_ABOVE_NAME = /- value: (?=([^\n]{1,500})\n {1,80}(?:name|key): ["']?([\w./-]{1,200}))/g;
+
+/** Finds the values of YAML pairs that have the name last. */
+export function findValuesAboveNames(text: string): Span[] {
+  if (!text.includes('\n')) return [];
+  return [...text.matchAll(VALUE_ABOVE_NAME)].flatMap(({ 0: key, 1: value = '', 2: name = '', index }) =>
+    isSecretField(name, value) ? { start: index + key.length, end: index + key.length + value.length } : [],
+  );
+}
+
+const MEMBER_OR_BRACE = /[{}]|["'](\w{3,20})\\{0,7}["'] ?: ?/g;
+const QUOTED_NAME = /\\{0,7}["'][^\s"'\\]{1,400}(?=\\{0,7}["'])/y;
+/** OTLP wraps a value in objects that name its type. */
+export const TYPE_WRAPPER = /^(?:(?:string|int|bytes|array)_?value|values)$/i;
+
+/** Finds the values of JSON objects whose `name` or `key` is a secret's, in any order and among other members. */
+export function findPairedSecrets(text: string): Span[] {
+  if (!/(?:value|setting)\\{0,7}["'] ?:/i.test(text)) return [];
+  const spans: Span[] = [];
+  const open: { name?: string; values: Value[]; wraps?: Value[] | undefined }[] = [{ values: [] }];
+  const close = (): void => {
+    const { name, values = [] } = open.pop() ?? {};
+    for (const value of values) if (name !== undefined && isSecretField(name, value.text)) spans.push(value);
+  };
+  for (const { 0: token, 1: member = '', index } of text.matchAll(MEMBER_OR_BRACE)) {
+    const object = open.at(-1);
+    if (token === '{') open.push({ values: [], wraps: object?.wraps });
+    else if (token === '}') close();
+    else if (object !== undefined) {
+      const at = index + token.length;
+      if (PAIR_NAME.test(member))
+        object.name = pairName(textAt(QUOTED_NAME, text, at).replace(/^\\*["']/, ''));
+      if (PAIR_VALUE.test(member)) object.wraps = object.values;
+      if (PAIR_VALUE.test(member) || TYPE_WRAPPER.test(member)) object.wraps?.push(readValue(text, at));
+    }
+  }
+  while (open.length > 0) close();
+  return spans;
+}
