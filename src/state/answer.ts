@@ -11,6 +11,7 @@ import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import { type DifferenceRow, describeDifference } from './describe.ts';
 import type { Difference } from './differences.ts';
 import type { Relation } from './relation.ts';
+import type { Value } from './value.ts';
 
 export interface StateAnswer {
   /** `unknown` if a limit cut the comparison short before it found a difference. */
@@ -37,6 +38,8 @@ export interface Comparison {
   /** The requested page of differences, and the number of those after it. */
   page: readonly Difference[];
   later: number;
+  /** The snapshots, which show whether a value is secret. */
+  trees: readonly Value[];
   /** Set if most differences are in one field. */
   commonField?: { name: string; count: number };
   /** The files that a limit left unread, after one that was read. */
@@ -65,7 +68,7 @@ export function fitStateAnswer(
   maxBytes: number,
   call: Readonly<Record<string, unknown>> & { offset?: number },
 ): StateAnswer {
-  const { answer, page, later, commonField, remaining } = comparison;
+  const { answer, page, later, trees, commonField, remaining } = comparison;
   const see = (changes: Record<string, unknown>): Pick<Omission, 'see'> => {
     const merged = { ...call, ...changes };
     return jsonBytes(merged) > maxBytes / 5 ? {} : { see: { tool: 'compare_state', arguments: merged } };
@@ -86,7 +89,7 @@ export function fitStateAnswer(
   const field = commonField
     ? ` (${commonField.count} of all are in the field ${truncateText(commonField.name, 60)})`
     : '';
-  const describe = memoize((difference: Difference) => describeDifference(difference, answer.nodes));
+  const describe = memoize((difference: Difference) => describeDifference(difference, answer.nodes, trees));
   const rows = Math.max(1, leadingRows(page, maxBytes, describe).length);
   return fitToSize<{ rows: number; abridgment?: Abridgment }, StateAnswer>(maxBytes, {
     caps: { rows },
@@ -109,7 +112,7 @@ export function fitStateAnswer(
         ...(shown.length > 0 ? see({ offset: (call.offset ?? 0) + shown.length }) : larger),
       });
       const differences = shown.map((difference) =>
-        abridgment ? abridge(difference, answer.nodes, abridgment, omitted) : describe(difference),
+        abridgment ? abridge(difference, comparison, abridgment, omitted) : describe(difference),
       );
       for (const omission of cutLists) omitted.add(omission);
       return {
@@ -126,11 +129,11 @@ export function fitStateAnswer(
 
 function abridge(
   difference: Difference,
-  nodes: readonly string[],
+  { answer, trees }: Comparison,
   { length, chars }: Abridgment,
   omitted: OmissionList,
 ): DifferenceRow {
-  const full = describeDifference(difference, nodes, chars);
+  const full = describeDifference(difference, answer.nodes, trees, chars);
   const values = full.values
     .slice(0, Math.max(2, length))
     .map((row) => ({ ...row, nodes: row.nodes.slice(0, length) }));

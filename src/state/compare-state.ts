@@ -9,13 +9,16 @@ import type { Comparison, StateAnswer } from './answer.ts';
 import type { StateArguments } from './arguments.ts';
 import { describeTally } from './describe.ts';
 import { findDifferences } from './differences.ts';
+import { describeHidden, skippedFields } from './hidden.ts';
 import { identify, type Snapshot } from './identity.ts';
 import { loadSnapshots } from './load.ts';
-import { formatPath, IgnorePatterns } from './path.ts';
+import { IgnorePatterns } from './path.ts';
 import { findSnapshots } from './read/files.ts';
+import { FORMAT_NAMES } from './read/formats.ts';
 import { RELATIONS } from './relation.ts';
 import { RowKeys } from './rows.ts';
 import { Tally } from './tally.ts';
+import { findTextDifference } from './text-check.ts';
 
 /** Differences between two looks at the clock and the signal. */
 const CHECK_EVERY = 256;
@@ -33,12 +36,35 @@ export async function compareState(request: StateArguments, context: RunContext)
   if (snapshots.length < 2 && unread === undefined && !found.isLate) throw tooFew(snapshots, problems);
 
   const { nodes, ignored } = identify(snapshots);
-  const tally = new Tally(snapshots.length, request.offset + request.limit);
+  const trees = snapshots.map(({ tree }) => tree);
+  const tally = new Tally(trees, request.offset + request.limit);
   const isWalked = await walk(snapshots, ignored, tally, context);
   const limit = unread?.limit ?? (isWalked && !found.isLate ? undefined : 'time budget');
   const unusable = malformed.length + found.unusable;
   const files = snapshots.map(({ file }) => file);
-  const columns = new Set(snapshots.flatMap((snapshot) => [...snapshot.columns.keys()]));
+  const verdict = verdictOf(tally, limit !== undefined);
+  const skipped = skippedFields(snapshots, ignored);
+  const differing = skipped.filter(({ values }) => new Set(values).size > 1);
+  const hidden = describeHidden(snapshots, differing, verdict === 'equal');
+  if (ignore.matched.size > 0) hidden.push('the paths in "ignore"');
+  else if (verdict === 'equal') {
+    const explained = differing.flatMap(({ path, values }) => [...path.split('.'), ...values.map(String)]);
+    const where = await findTextDifference(
+      found.files.filter(({ name }) => files.includes(name)),
+      explained,
+      context,
+    );
+    if (where !== undefined) {
+      hidden.push('differences in how the files are written (see warnings)');
+      warnings.push(
+        `${where} in text that is not compared, such as comments, titles, quotes, empty rows, repeated keys or the spelling of a value. Run diff on the files if that matters.`,
+      );
+    }
+  }
+  if (tally.total > 0 && snapshots.some(({ pairOrder }) => pairOrder !== undefined))
+    warnings.push(
+      'The items were read as alternating names and values. If they are a plain list, each path is the item before the one that differs.',
+    );
 
   let summary = describeTally(tally, nodes);
   if (limit !== undefined) {
@@ -49,9 +75,10 @@ export async function compareState(request: StateArguments, context: RunContext)
   }
   if (unusable > 0)
     summary += `; ${counted(unusable, 'file')} could not be used and ${plural(unusable, 'was', 'were')} not compared (see warnings)`;
+  if (hidden.length > 0 && verdict !== 'diverged') summary += `. Not counted: ${hidden.join('; ')}`;
   const advice = limit === undefined ? adviceOn(request, keys, ignore, tally) : [];
   const answer: StateAnswer = {
-    verdict: verdictOf(tally, limit !== undefined),
+    verdict,
     summary: `${summary}.`,
     ...(limit !== undefined && { partial: true }),
     root: found.root,
@@ -64,13 +91,7 @@ export async function compareState(request: StateArguments, context: RunContext)
       ),
     ),
     inferred_keys: [...keys.inferred.keys()].map((key) => quoteLine(key)),
-    ignored: [
-      ...new Set([
-        ...ignored.map(formatPath),
-        ...[...columns].map((name) => `[*].${name}`),
-        ...ignore.matched,
-      ]),
-    ],
+    ignored: [...new Set([...skipped.map(({ path }) => path), ...ignore.matched])],
     warnings: [...problems, ...layoutWarnings(files), ...warnings, ...advice].map((warning) =>
       quoteLine(warning, 400),
     ),
@@ -80,6 +101,7 @@ export async function compareState(request: StateArguments, context: RunContext)
   return {
     answer,
     page,
+    trees,
     later: Math.max(0, tally.total - request.offset - page.length),
     ...(name !== undefined && count > 1 && count * 2 > tally.total && { commonField: { name, count } }),
     ...(unread &&
@@ -125,7 +147,7 @@ function tooFew(snapshots: readonly Snapshot[], problems: readonly string[]): Us
   const found = snapshots[0] === undefined ? 'none is usable' : `only ${snapshots[0].file} is usable`;
   const reasons = problems.slice(0, 5).map((problem) => ` ${problem.replace(/\.$/, '')}.`);
   return new UserError(
-    `At least two snapshots are needed, but ${found}.${reasons.join('')} Pass one file for each node (JSON, JSON lines, YAML, CSV or key=value text), or a folder of them.`,
+    `At least two snapshots are needed, but ${found}.${reasons.join('')} Pass one file for each node (${FORMAT_NAMES}), or a folder of them.`,
   );
 }
 

@@ -1,12 +1,15 @@
 /** Puts differences and the result of a comparison into words. */
+
 import { counted, plural } from '../common/plural.ts';
 import { MAX_QUOTE_CHARS, quoteLine } from '../common/safety/quote-line.ts';
 import type { Difference } from './differences.ts';
 import { formatPath } from './path.ts';
 import { type Caveat, RELATIONS, type Relation, writeTimeOf } from './relation.ts';
+import { numberByValue } from './scalars.ts';
+import { surroundingsAt } from './secrecy.ts';
 import { type ShownValue, showValues } from './show-value.ts';
 import type { Tally } from './tally.ts';
-import { rowKeyOf, type Value } from './value.ts';
+import { isScalar, rowKeyOf, type Value } from './value.ts';
 import { formatVersion } from './version.ts';
 
 export interface ValueRow extends ShownValue {
@@ -34,6 +37,9 @@ const NOTES: Readonly<Record<Caveat, string>> = {
   'version-only': 'A version, not data.',
   reordered: 'The same items in another order. If the list is a set, this is no fault.',
   prefix: 'The shorter lists are prefixes of the longest, as when an append-only log lags.',
+  members: 'The lists are in different orders; shown are the items that not all of them have.',
+  // The summary says it once.
+  unrelated: '',
 };
 const NAMES_SHOWN = 4;
 
@@ -41,6 +47,7 @@ const NAMES_SHOWN = 4;
 export function describeDifference(
   difference: Difference,
   nodes: readonly string[],
+  trees: readonly Value[],
   maxChars: number = MAX_QUOTE_CHARS,
 ): DifferenceRow {
   const { path, relation, behind, sides, caveat } = difference;
@@ -55,7 +62,7 @@ export function describeDifference(
   const isShared = versions.length === 1 && relation === 'same-version';
   const shown = showValues(
     holders.map(([value]) => value),
-    path,
+    surroundingsAt(trees, path),
     maxChars,
   );
   const values = holders.map(([, members], i): ValueRow => {
@@ -72,9 +79,14 @@ export function describeDifference(
   const lookAlike = new Set(shown.map((value) => JSON.stringify(value).normalize())).size < shown.length;
   const areKeyedApart =
     new Set(holders.flatMap(([value]) => (isFilledList(value) ? [rowKeyOf(value)] : []))).size > 1;
+  const isRespelled =
+    holders.every(([value]) => isScalar(value)) &&
+    new Set(holders.map(([value]) => String(value))).size > 1 &&
+    new Set(holders.map(([value]) => numberByValue(String(value)))).size === 1;
   const note = [
     caveat ? NOTES[caveat] : relation === 'unknown' && describeTimes(difference, nodes),
     areKeyedApart && 'The rows of these lists have no id field in common.',
+    isRespelled && 'Equal as numbers, different as text.',
     lookAlike && 'Values that look alike differ in masked, invisible or omitted parts.',
   ]
     .filter(Boolean)
@@ -108,7 +120,8 @@ function describeTimes({ entries }: Difference, nodes: readonly string[]): strin
     : `Older ${times[0]?.name} on ${listNames(older)}: possibly lag, but wall clocks are weak evidence.`;
 }
 
-function listNames(names: readonly string[]): string {
+/** `a, b and c`, or the first names and the number of the others. */
+export function listNames(names: readonly string[]): string {
   if (names.length > NAMES_SHOWN)
     return `${names.slice(0, NAMES_SHOWN - 1).join(', ')} and ${names.length - NAMES_SHOWN + 1} more`;
   return names.length < 2 ? names.join('') : `${names.slice(0, -1).join(', ')} and ${names.at(-1)}`;
@@ -145,5 +158,9 @@ export function describeTally(tally: Tally, nodes: readonly string[]): string {
     largest.length * 2 > nodes.length
       ? `${listNames(others.flat().map((node) => nodes[node] ?? ''))} ${plural(others.flat().length, 'differs', 'differ')} from the other ${largest.length} nodes`
       : `The ${nodes.length} nodes hold ${others.length + 1} different states`;
-  return `${subject}: ${parts.length > 1 ? `${differences}, of which ` : ''}${listNames(parts)}`;
+  const unrelated =
+    tally.unrelated > 0
+      ? '. Objects with different uids, or from different clusters, are not replicas, so their versions say nothing about lag'
+      : '';
+  return `${subject}: ${parts.length > 1 ? `${differences}, of which ` : ''}${listNames(parts)}${unrelated}`;
 }

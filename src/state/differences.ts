@@ -1,4 +1,5 @@
 /** Walks the trees of all nodes at once and yields where they differ. The trees come from `share`. */
+import { isSecretName } from '../common/safety/mask-secrets.ts';
 import { type Role, roleOf } from './fields.ts';
 import type { Step } from './path.ts';
 import { type Caveat, type Judgment, judge, Scope, type Side, writeTimeOf } from './relation.ts';
@@ -10,13 +11,15 @@ import {
   isFields,
   isMapping,
   isScalar,
+  type Mapping,
   memberOf,
+  namesOf,
   namesToCompare,
   rowKeyOf,
   setField,
   type Value,
 } from './value.ts';
-import { countOf, findVersion, type Version } from './version.ts';
+import { countOf, findOrigin, findVersion, type Version } from './version.ts';
 
 export interface Difference extends Judgment {
   path: readonly Step[];
@@ -94,17 +97,42 @@ function isSmall(value: Value | undefined): boolean {
 function* visitRows(sides: readonly Side[], place: Place): Differences {
   const tables = sides.map(({ value }) => (isMapping(value) ? value : {}));
   const key = tables.map(rowKeyOf).find((name) => name !== undefined) ?? '';
+  const origins = originsOfRows(sides, tables[0] ?? {});
+  const scope = origins ? new Scope(place.path, [], place.scope, origins) : place.scope;
   for (const id of namesToCompare(tables)) {
     const rows = membersOf(sides, id);
-    if (!agree(rows)) yield* visit(rows, { ...place, path: [...place.path, { key, id }], skipped: [] });
+    if (!agree(rows))
+      yield* visit(rows, { ...place, scope, path: [...place.path, { key, id }], skipped: [] });
   }
+}
+
+/** The id of the object on each node; undefined unless they differ. */
+function originsOf(sides: readonly Side[]): (string | undefined)[] | undefined {
+  const origins: (string | undefined)[] = [];
+  for (const { node, value } of sides) {
+    const origin = findOrigin(value);
+    if (origin !== undefined) origins[node] = origin;
+  }
+  return origins.length > 0 && new Set(origins.filter(Boolean)).size > 1 ? origins : undefined;
+}
+
+/** Lists in which all namesakes are different objects are from different systems: a missing row is not on its way. */
+function originsOfRows(sides: readonly Side[], first: Mapping): (string | undefined)[] | undefined {
+  let origins: (string | undefined)[] | undefined;
+  for (const id of namesOf(first)) {
+    const rows = membersOf(sides, id);
+    if (rows.some(({ value }) => value === undefined)) continue;
+    origins = originsOf(rows);
+    if (origins === undefined) break;
+  }
+  return origins;
 }
 
 function membersOf(sides: readonly Side[], name: string): Side[] {
   return sides.map(({ node, value }) => ({ node, value: memberOf(value, name) }));
 }
 
-/** The scope inside an object: a new one if the object has a version on any node. */
+/** The scope inside an object: a new one if the object has a version on any node, or is not the same object. */
 function scopeOf(sides: readonly Side[], { path, scope }: Place): Scope | undefined {
   // The version in `metadata` is that of its parent.
   if (
@@ -118,7 +146,10 @@ function scopeOf(sides: readonly Side[], { path, scope }: Place): Scope | undefi
     if (isMapping(value) && !found.has(value)) found.set(value, findVersion(value));
     versions[node] = value === undefined ? undefined : found.get(value);
   }
-  return versions.some((version) => version !== undefined) ? new Scope(path, versions, scope) : scope;
+  const origins = [...found.keys()].some(findOrigin) ? originsOf(sides) : undefined;
+  return origins || versions.some((version) => version !== undefined)
+    ? new Scope(path, versions, scope, origins)
+    : scope;
 }
 
 function* visitObjects(sides: readonly Side[], place: Place): Differences {
@@ -128,14 +159,20 @@ function* visitObjects(sides: readonly Side[], place: Place): Differences {
   const skipped = [...place.skipped, ...versionPaths(own)];
   const isTimed = sides.some(({ value }) => writeTimeOf(value) !== undefined);
   const entries = isTimed && path.length > 0 ? sides : place.entries;
-  const isEntry = path.length > 0 && (scope !== place.scope || isTimed || typeof path.at(-1) !== 'string');
+  const isUnrelated = sides.some(({ node }) => scope?.areUnrelated(sides[0]?.node ?? 0, node));
+  const isEntry =
+    path.length > 0 &&
+    ((isUnrelated && path.at(-1) === 'metadata') ||
+      scope !== place.scope ||
+      isTimed ||
+      typeof path.at(-1) !== 'string');
   const fields: string[] = [];
   for (const name of namesToCompare(sides.map(({ value }) => value).filter(isMapping))) {
     const members = membersOf(sides, name);
     if (agree(members)) continue;
     const below = skipped.filter(([first]) => first === name).map((rest) => rest.slice(1));
     if (below.some((rest) => rest.length === 0)) continue;
-    if (scope !== undefined && !isEntry && isProgress(name, members))
+    if (scope !== undefined && !isEntry && !isUnrelated && isProgress(name, members))
       yield progressDifference(members, [...path, name]);
     else if (
       isEntry &&
@@ -271,6 +308,17 @@ function* visitLists(sides: readonly Side[], place: Place): Differences {
     Array.isArray(list) ? list.slice(from, list.length - tail) : [];
   const isShort =
     lists.some(isCommandLine) || (longest <= MAX_WHOLE_LIST && lists.every((list) => list.every(isScalar)));
+  const members = isShort ? undefined : unsharedMembers(sides, lists);
+  if (members !== undefined) {
+    yield {
+      path: place.path,
+      sides: members,
+      entries: place.entries,
+      ...judge(sides, place.scope),
+      caveat: 'members',
+    };
+    return;
+  }
   let caveat: Caveat | undefined;
   if (shortest < longest) caveat = arePrefixes(lists) ? 'prefix' : undefined;
   else if (longest - tail - from <= MAX_REORDERED && haveSameItems(lists.map(rangeOf))) caveat = 'reordered';
@@ -295,6 +343,22 @@ function* visitLists(sides: readonly Side[], place: Place): Differences {
     ...judgment,
     ...(caveat && { caveat }),
   };
+}
+
+/** For sets that each node prints in an order of its own, the members that not all have; else undefined. */
+function unsharedMembers(sides: readonly Side[], lists: readonly Value[][]): Side[] | undefined {
+  // A secret is recognized by the item before it, so such a list stays together.
+  if (!lists.every((list) => list.every((item) => isScalar(item) && !isSecretName(String(item)))))
+    return undefined;
+  const sets = lists.map((list) => new Set(list));
+  if (sets.some((set, i) => set.size !== lists[i]?.length)) return undefined;
+  const isShared = (item: Value): boolean => sets.every((set) => set.has(item));
+  const shared = lists.map((list) => list.filter(isShared));
+  if (shared.every((list) => isEqual(list, shared[0]))) return undefined;
+  const members = project(sides, (list) =>
+    Array.isArray(list) ? list.filter((item) => !isShared(item)).sort() : [],
+  );
+  return agree(members) ? undefined : members;
 }
 
 function arePrefixes(lists: readonly Value[][]): boolean {

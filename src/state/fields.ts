@@ -17,9 +17,11 @@ const ROLES = {
   index: 'index|idx',
   term: '(?:raft|current|last|log|lastlog|lastincluded|primary)?term',
   epoch: '(?:leader|current|config)?epoch|generation|gen|incarnation',
+  /** What tells objects, or histories, apart whose versions were counted separately. */
+  origin: 'uid|cluster(?:id|uuid)|(?:master)?replid|(?:database)?systemidentifier|lineage',
   /** Names of the node that wrote a snapshot: certain, likely and possible. */
   node: '(?:my|self|local|this)?(?:node|replica)(?:id|name)?|(?:agent|server|member|instance|pod|broker|peer|site|actor)(?:id|name)|hostname|self|myid',
-  host: 'host|agent|server|member|instance|pod|broker|site|actor|worker(?:id|name)?',
+  host: '(?:my|self|local|this)?(?:host|agent|server|member|instance|pod|broker|site|actor|worker|peer|client|user|device|process|machine|container|participant|endpoint)(?:id|uuid|name)?|me|whoami|identity',
   name: 'id|name',
   /** Times: of the snapshot, of whatever holds the field, and of the last write. */
   taken:

@@ -1,5 +1,7 @@
 /** Which node a snapshot is from, and which of its fields say only that or when it was taken. */
+
 import { isCalendarTime, type KnownField, knownFields, roleOf } from './fields.ts';
+import type { Relaxation } from './normalize.ts';
 import { COMPRESSED } from './read/formats.ts';
 import { isFields, isMapping, isScalar, memberOf, type Scalar, type Value } from './value.ts';
 import { findVersion } from './version.ts';
@@ -10,6 +12,9 @@ export interface Snapshot {
   tree: Value;
   /** The columns that were removed because they describe the snapshot, with their values. */
   columns: ReadonlyMap<string, Scalar>;
+  /** If it is a list that was read as names and values, a hash of its items in their order. */
+  pairOrder: string | undefined;
+  relaxed: ReadonlyMap<Relaxation, string>;
 }
 
 export interface Identity {
@@ -24,7 +29,8 @@ const MAX_NAME_CHARS = 80;
 /** Only the top level and objects such as `meta` describe a snapshot. A `node` inside an entry is data. */
 export function identify(snapshots: readonly Snapshot[]): Identity {
   const fields = new Map<string, KnownField & { path: string[] }>();
-  for (const { tree } of snapshots) {
+  // A client adds nothing to the names and values that it prints.
+  for (const { tree } of snapshots.filter(({ pairOrder }) => pairOrder === undefined)) {
     for (const field of isMapping(tree) ? knownFields(tree) : []) {
       fields.set(field.name, { ...field, path: [field.name] });
       const isWrapper = field.role === 'wrapper' || field.role === 'node';
@@ -40,15 +46,8 @@ export function identify(snapshots: readonly Snapshot[]): Identity {
     const values = snapshots.map(({ tree }) => path.reduce<Value | undefined>(memberOf, tree));
     const present = values.filter((value) => value !== undefined);
     if (!present.every(isScalar)) continue;
-    const isDistinct = new Set(present).size === present.length && present.length > 1;
-    const isOwn = (): boolean =>
-      snapshots.every((one, i) => values[i] === undefined || isOwnName(one, String(values[i])));
-    const isCertain = role === 'node' || (role === 'name' && roleOf(path[0] ?? '') === 'node');
     const namesNode =
-      isCertain ||
-      (isDistinct &&
-        ((role === 'host' && present.every((value) => typeof value === 'string')) ||
-          ((role === 'host' || role === 'name') && isOwn())));
+      (role === 'node' || role === 'host' || role === 'name') && namesOwnNode(snapshots, path, values, names);
     if (namesNode) names.push(values);
     if (namesNode || role === 'taken' || (role === 'time' && present.every(isCalendarTime)))
       ignored.push(path);
@@ -58,10 +57,49 @@ export function identify(snapshots: readonly Snapshot[]): Identity {
   return { nodes: chooseNames(snapshots, names), ignored };
 }
 
-/** Whether a name is in the path of the snapshot's file, or has a component in its vector clock. */
-function isOwnName({ file, tree }: Snapshot, name: string): boolean {
-  const reading = isMapping(tree) ? findVersion(tree)?.reading : undefined;
-  return isInPath(name, file) || (reading?.kind === 'vector' && reading.counts.has(name));
+/**
+ * Whether a field names the node that wrote each snapshot, and not one that it uses or follows.
+ * @param known the values of the fields that were found to do so
+ */
+function namesOwnNode(
+  snapshots: readonly Snapshot[],
+  path: readonly string[],
+  values: readonly (Value | undefined)[],
+  known: readonly (readonly (Value | undefined)[])[],
+): boolean {
+  const [field = '', wrapper = ''] = path.toReversed();
+  const role = roleOf(field);
+  const named = snapshots.flatMap((snapshot, i) =>
+    values[i] === undefined ? [] : { ...snapshot, i, name: String(values[i]) },
+  );
+  const distinct = new Set(named.map(({ name }) => name)).size;
+  const isCertain = role === 'node' || roleOf(wrapper) === 'node';
+  if (distinct === 1) return isCertain;
+  const isNameOf = (name: string, i: number): boolean =>
+    [name, /^[a-z][\w-]*(?=[.:])/i.exec(name)?.[0] ?? name].some(
+      (form) => isInPath(form, snapshots[i]?.file ?? '') || known.some((names) => String(names[i]) === form),
+    );
+  const isDistinct = distinct === named.length;
+  if (named.every(({ name, i }) => isNameOf(name, i))) return isCertain || isDistinct;
+  // Ids may be numbered from 0 and files from 1, so only a name can point to another node.
+  const namesPeer = named.some(
+    ({ name, i }) =>
+      /\D/.test(name) && !isNameOf(name, i) && snapshots.some((_, other) => isNameOf(name, other)),
+  );
+  if (!isDistinct || namesPeer) return false;
+  // A host beside a port is an address to connect to.
+  if (isCertain)
+    return (
+      !/^(?:host|server).?name$/i.test(field) ||
+      !named.some(({ tree }) => memberOf(tree, 'port') ?? memberOf(tree, 'PORT'))
+    );
+  if (role === 'host' && /^(?:meta|metadata|header|snapshot)$/i.test(wrapper)) return true;
+  // A replica that has not written yet is in no clock.
+  const inClock = named.filter(({ tree, name }) => {
+    const reading = isMapping(tree) ? findVersion(tree)?.reading : undefined;
+    return reading?.kind === 'vector' && reading.counts.has(name);
+  });
+  return inClock.length >= (/.id$/i.test(field) ? 1 : named.length);
 }
 
 function isInPath(name: string, file: string): boolean {

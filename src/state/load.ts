@@ -1,9 +1,11 @@
 /** Reads the snapshots one after another. Only the first is kept whole; of the others, what differs. */
+import { createHash } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { getHeapStatistics } from 'node:v8';
 import { sumBy } from '../common/counting.ts';
 import type { RunContext } from '../common/run-context.ts';
 import { takeTurns } from '../common/take-turns.ts';
+import { AlternatingLists } from './alternating.ts';
 import { type Snapshot, SnapshotColumns } from './identity.ts';
 import { Normalizer, type Rules } from './normalize.ts';
 import type { IgnorePatterns } from './path.ts';
@@ -13,7 +15,7 @@ import { MalformedSnapshot } from './read/text.ts';
 import type { RowKeys } from './rows.ts';
 import { arrangeLike, omitFields } from './shape.ts';
 import { share } from './share.ts';
-import { isFields, type Value } from './value.ts';
+import { canonicalText, isFields, type Value } from './value.ts';
 
 type Limit = 'time budget' | 'memory limit';
 
@@ -47,10 +49,13 @@ export async function loadSnapshots(
   const ordered = files.toSorted((a, b) => Number(holdsRows(a)) - Number(holdsRows(b)));
   const columns = new SnapshotColumns();
   const typing = typingOf(files);
+  const lists = new AlternatingLists();
+  let loader: Loader;
   let loaded: Loaded;
-  do
-    loaded = await new Loader({ keys, ignore, ...typing }, columns, { ...context, deadlineMs }).load(ordered);
-  while (columns.tookData(loaded.snapshots));
+  do {
+    loader = new Loader({ keys, ignore, ...typing }, columns, lists, { ...context, deadlineMs });
+    loaded = await loader.load(ordered);
+  } while (loader.hasMisread());
   // A malformed file must not change how the others are compared.
   const usable = files.filter(({ name }) => loaded.snapshots.some(({ file }) => file === name));
   if (loaded.unread === undefined && usable.length > 1 && !isDeepStrictEqual(typingOf(usable), typing))
@@ -63,7 +68,13 @@ export async function loadSnapshots(
 function typingOf(files: readonly SnapshotFile[]): Omit<Rules, 'keys' | 'ignore'> {
   const formats = new Set(files.map(({ format }) => format));
   const mixes = (format: Format): boolean => formats.size > 1 && formats.has(format);
-  return { isUntyped: mixes('csv') || mixes('pairs'), dropsEmpty: mixes('csv'), nestsNames: mixes('pairs') };
+  const isUntyped = mixes('csv') || mixes('pairs') || mixes('reply');
+  return {
+    isUntyped,
+    unifiesNumbers: isUntyped || mixes('yaml'),
+    dropsEmpty: mixes('csv'),
+    nestsNames: mixes('pairs'),
+  };
 }
 
 function holdsRows({ format }: SnapshotFile): boolean {
@@ -75,19 +86,33 @@ class Loader {
   readonly #loaded: Loaded = { snapshots: [], malformed: [], warnings: [] };
   readonly #rules: Rules;
   readonly #columns: SnapshotColumns;
+  readonly #lists: AlternatingLists;
   readonly #context: RunContext;
   /** The first snapshot that is not a file of rows. */
   #model: Value | undefined;
+  /** Whether any table has several rows. The first column of a single row, such as a count, is a value. */
+  #hasRows = false;
 
-  constructor(rules: Rules, columns: SnapshotColumns, context: RunContext) {
+  constructor(rules: Rules, columns: SnapshotColumns, lists: AlternatingLists, context: RunContext) {
     this.#rules = rules;
     this.#columns = columns;
+    this.#lists = lists;
     this.#context = context;
+  }
+
+  /** Whether a later file disproved how an earlier one was read. */
+  hasMisread(): boolean {
+    const { snapshots } = this.#loaded;
+    return (
+      this.#columns.tookData(snapshots) ||
+      (this.#lists.isRefuted && snapshots.some(({ pairOrder }) => pairOrder !== undefined))
+    );
   }
 
   async load(files: readonly SnapshotFile[]): Promise<Loaded> {
     const { deadlineMs = Infinity, onProgress } = this.#context;
     const totalBytes = sumBy(files, ({ bytes }) => bytes);
+    this.#hasRows = files.some(({ hasRows }) => hasRows);
     let doneBytes = 0;
     let msPerByte = 0;
     for (const [i, file] of files.entries()) {
@@ -95,7 +120,7 @@ class Loader {
       // Parsing cannot be interrupted, so a file is not begun unless it is likely to end in time.
       const limit = startMs + file.bytes * msPerByte >= deadlineMs ? 'time budget' : await this.#read(file);
       if (limit !== undefined) return { ...this.#loaded, unread: { files: files.slice(i), limit } };
-      if (this.#columns.tookData(this.#loaded.snapshots)) break;
+      if (this.hasMisread()) break;
       if (file.bytes >= MIN_TIMED_BYTES) msPerByte = (performance.now() - startMs) / file.bytes;
       doneBytes += file.bytes;
       onProgress?.(doneBytes, totalBytes);
@@ -123,21 +148,24 @@ class Loader {
   async #parse(file: SnapshotFile): Promise<Value | undefined> {
     const text = await readSnapshot(file, this.#context);
     const { used_heap_size: used, heap_size_limit: limit } = getHeapStatistics();
-    return used + text.length * HEAP_PER_CHAR > limit ? undefined : parseSnapshot(text, file.format);
+    return used + text.length * HEAP_PER_CHAR > limit ? undefined : parseSnapshot(text, file);
   }
 
   #add(file: SnapshotFile, parsed: Value): void {
     const { snapshots, warnings } = this.#loaded;
     const columns = this.#columns.find(parsed, file.name);
-    let data = parsed;
+    const isReply = file.format === 'reply';
+    const pairs = isReply || file.format === 'json' ? this.#lists.read(parsed, isReply) : undefined;
+    const pairOrder = pairs && createHash('sha256').update(canonicalText(parsed)).digest('hex');
+    let data = pairs ?? parsed;
     if (columns.size > 0 && Array.isArray(parsed))
       data = parsed.filter(isFields).map((row) => omitFields(row, (name) => columns.has(name)));
     if (holdsRows(file) && this.#model !== undefined) data = arrangeLike(data, this.#model, this.#rules.keys);
-    const normalizer = new Normalizer(this.#rules, file.format === 'csv');
+    const normalizer = new Normalizer(this.#rules, file.format === 'csv' && this.#hasRows);
     const normalized = normalizer.normalize(data);
     const earlier = snapshots.map(({ tree }) => tree);
     const tree = earlier.length === 0 ? normalized : share(normalized, earlier);
-    snapshots.push({ file: file.name, tree, columns });
+    snapshots.push({ file: file.name, tree, columns, pairOrder, relaxed: normalizer.relaxed });
     if (!holdsRows(file)) this.#model ??= tree;
     const { repeated } = normalizer;
     if (repeated !== undefined) {

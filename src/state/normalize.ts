@@ -1,24 +1,19 @@
 /** Brings a parsed snapshot into the form in which it is compared. */
+
 import { Members } from './members.ts';
 import type { IgnorePatterns, IgnoreState } from './path.ts';
 import { nestDottedNames } from './read/pairs.ts';
 import { MalformedSnapshot } from './read/text.ts';
 import { indexRows, type RowKeys } from './rows.ts';
+import { numberByValue, typedScalar } from './scalars.ts';
 import { omitFields } from './shape.ts';
-import {
-  type Fields,
-  isFields,
-  MAX_DEPTH,
-  MAX_FIELDS,
-  setField,
-  Table,
-  typedScalar,
-  type Value,
-} from './value.ts';
+import { type Fields, isFields, MAX_DEPTH, MAX_FIELDS, setField, Table, type Value } from './value.ts';
 
 export interface Rules {
   keys: RowKeys;
   ignore: IgnorePatterns;
+  /** Set if formats are mixed that spell numbers differently: `1.50` is then `1.5`. */
+  unifiesNumbers: boolean;
   /** Set if CSV or key=value text, which have no types, are compared with another format: `"1"` is then `1`. */
   isUntyped: boolean;
   /** Set if CSV is compared with another format: an empty cell may stand for null, for "" or for no field. */
@@ -26,6 +21,8 @@ export interface Rules {
   /** Set if key=value text is compared with another format: `{"a.b": 1}` is then `{"a": {"b": 1}}`. */
   nestsNames: boolean;
 }
+
+export type Relaxation = 'numbers' | 'blanks' | 'empty';
 
 /** Whether an entry is a safe scalar or a small, flat object of those, which normalizing leaves as they are. */
 function isFinal(value: Value): boolean {
@@ -44,12 +41,15 @@ function isFinalScalar(value: Value | undefined): boolean {
 export class Normalizer {
   /** The first id that several rows of a list have. */
   repeated: { key: string; id: string } | undefined;
+  /** The rules for mixed formats that changed a value, each with the name of the first such field. */
+  readonly relaxed = new Map<Relaxation, string>();
   readonly #rules: Rules;
-  readonly #isCsv: boolean;
+  readonly #isTable: boolean;
 
-  constructor(rules: Rules, isCsv: boolean) {
+  /** @param isTable whether the first columns of the snapshot may identify its rows */
+  constructor(rules: Rules, isTable: boolean) {
     this.#rules = rules;
-    this.#isCsv = isCsv;
+    this.#isTable = isTable;
   }
 
   /**
@@ -61,7 +61,7 @@ export class Normalizer {
   }
 
   #visit(value: Value, name: string, state: IgnoreState, depth: number): Value {
-    if (typeof value === 'string') return this.#rules.isUntyped ? typedScalar(value) : value;
+    if (typeof value === 'string') return this.#rules.unifiesNumbers ? this.#visitText(value, name) : value;
     if (typeof value === 'number') {
       if (Math.abs(value) <= Number.MAX_SAFE_INTEGER) return value;
       return Number.isFinite(value) ? BigInt(value) : String(value);
@@ -78,6 +78,22 @@ export class Normalizer {
     return this.#visitMembers(members, undefined, state, depth);
   }
 
+  #visitText(written: string, name: string): Value {
+    const { isUntyped } = this.#rules;
+    const text = isUntyped ? written.trim() : written;
+    if (text !== written) this.#note('blanks', name);
+    if (isUntyped && (text === 'null' || text === 'NULL')) return null;
+    const typed = typedScalar(text);
+    if (typed !== text) return isUntyped ? typed : text;
+    const number = numberByValue(text);
+    if (number !== text) this.#note('numbers', name);
+    return number;
+  }
+
+  #note(rule: Relaxation, name: string): void {
+    if (!this.relaxed.has(rule)) this.relaxed.set(rule, name);
+  }
+
   /** Undefined if the member is left out. */
   #visitMember(
     value: Value,
@@ -89,7 +105,9 @@ export class Normalizer {
     const below = this.#rules.ignore.enter(state, name, key);
     if (below === undefined) return undefined;
     const result = this.#visit(value, name, below, depth + 1);
-    return this.#rules.dropsEmpty && (result === '' || result === null) ? undefined : result;
+    if (!this.#rules.dropsEmpty || (result !== '' && result !== '""' && result !== null)) return result;
+    this.#note('empty', name);
+    return undefined;
   }
 
   #visitFields(fields: Fields, names: readonly string[], state: IgnoreState, depth: number): Fields {
@@ -104,7 +122,7 @@ export class Normalizer {
   }
 
   #visitMembers(members: Members<Value>, key: string | undefined, state: IgnoreState, depth: number): Table {
-    const mayChange = state.length > 0 || this.#rules.isUntyped;
+    const mayChange = state.length > 0 || this.#rules.unifiesNumbers;
     members.forEach((value, name, position) => {
       if (!mayChange && isFinal(value)) return;
       const result = this.#visitMember(value, name, key, state, depth);
@@ -116,7 +134,7 @@ export class Normalizer {
 
   #visitList(list: Value[], name: string, state: IgnoreState, depth: number): Value {
     if (list.length > 0 && list.every(isFields)) {
-      const fields = this.#rules.keys.choose(list, name, this.#isCsv && depth === 0);
+      const fields = this.#rules.keys.choose(list, name, this.#isTable && depth === 0);
       if (fields !== undefined) {
         const key = fields.join(',');
         const rows = indexRows(list, fields, (id) => {

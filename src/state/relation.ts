@@ -23,17 +23,34 @@ export class Scope {
   isUsed = false;
   /** The versions of a snapshot judge many differences, so their orders are kept. */
   readonly #orders: (Order | undefined)[] = [];
+  readonly #origins: readonly (string | undefined)[];
 
-  constructor(path: readonly Step[], versions: readonly (Version | undefined)[], outer: Scope | undefined) {
+  /** @param origins the id of the object on each node, if these differ */
+  constructor(
+    path: readonly Step[],
+    versions: readonly (Version | undefined)[],
+    outer: Scope | undefined,
+    origins: readonly (string | undefined)[] = [],
+  ) {
+    this.#origins = origins;
     this.path = path;
     this.versions = versions;
     this.outer = outer;
   }
 
+  /** Whether two nodes hold different objects here or further out, so that their versions have no order. */
+  areUnrelated(a: number, b: number): boolean {
+    const [first, second] = [this.#origins[a], this.#origins[b]];
+    return (
+      (first !== undefined && second !== undefined && first !== second) ||
+      this.outer?.areUnrelated(a, b) === true
+    );
+  }
+
   order(a: number, b: number): Order | undefined {
     const first = this.versions[a];
     const second = this.versions[b];
-    if (first === undefined || second === undefined) return undefined;
+    if (first === undefined || second === undefined || this.areUnrelated(a, b)) return undefined;
     if (first === second) return 'equal';
     if (this.outer !== undefined) return compareVersions(first, second);
     const pair = a * this.versions.length + b;
@@ -43,7 +60,15 @@ export class Scope {
 }
 
 /** What qualifies a relation. `describe.ts` has the words. */
-export type Caveat = 'never-seen' | 'tombstone' | 'equal-snapshots' | 'version-only' | 'reordered' | 'prefix';
+export type Caveat =
+  | 'never-seen'
+  | 'tombstone'
+  | 'equal-snapshots'
+  | 'version-only'
+  | 'reordered'
+  | 'prefix'
+  | 'members'
+  | 'unrelated';
 
 export interface Judgment {
   relation: Relation;
@@ -101,6 +126,7 @@ export function judge(
 }
 
 function weigh(a: Side, b: Side, scope: Scope | undefined): Evidence {
+  if (scope?.areUnrelated(a.node, b.node)) return { order: undefined, caveat: 'unrelated' };
   if (a.value === undefined) return weighMissing(a, b, scope, 'before');
   if (b.value === undefined) return weighMissing(b, a, scope, 'after');
   const nearest = nearestOrder(a.node, b.node, scope);

@@ -1,4 +1,5 @@
 /** Finds what identifies the rows of a list, so that their order does not count. */
+import { isSecretName } from '../common/safety/mask-secrets.ts';
 import { Members } from './members.ts';
 import { canonicalText, type Fields, isScalar, memberOf, type Value } from './value.ts';
 
@@ -10,6 +11,15 @@ const ID_NAMES: readonly RegExp[] = [
   /[_ -](?:id|ID|Id|key|uuid)$|[a-z](?:Id|ID|Key)$/,
   /^(?:index|idx|seq|sequence|offset|lsn|slot)$/i,
 ];
+/** Names that identify a row together with others: a partition of a topic, a line of an order. */
+const ID_PART =
+  /^(?:(?:metadata\.)?namespace|kind|group|topic|partition|shard|tenant|database|schema|table|line|endpoint)(?:_?(?:name|no|number))?$/i;
+/** These identify the records of a log, but are the progress of a consumer or a replica. */
+const POSITION = /^(?:seq|sequence|offset|lsn)$/i;
+/** Columns that are unique only by chance. */
+const MEASURE =
+  /(?:^|[_ -])(?:count|sum|total|min|max|avg|value|amount|balance|price|qty|quantity|size|lag|offset|lsn|version|status|state)$/i;
+const MAX_KEY_FIELDS = 4;
 const CERTAIN_KINDS = 2;
 /** At least this share of the ids of a certain kind must be distinct. */
 const MIN_DISTINCT = 0.5;
@@ -30,31 +40,99 @@ export class RowKeys {
   /**
    * The fields that identify these rows, if any do.
    * @param list the name of the list
-   * @param isTable whether the rows are those of a CSV file, whose first column is usually the key
+   * @param isTable whether the rows are those of a CSV file, whose first columns are usually the key
    */
   choose(rows: readonly Fields[], list: string, isTable: boolean): string[] | undefined {
     const inAll = (name: string): boolean => rows.every((row) => idPart(row, name) !== undefined);
     const given = this.#given.filter((name) => rows.some((row) => idPart(row, name) !== undefined));
     for (const name of given) this.used.add(name);
     if (given.length > 0) return given;
-    const names = [...Object.keys(rows[0] ?? {}), 'metadata.name'];
-    const kinds = ID_NAMES.map((kind) => names.filter((name) => kind.test(name) && inAll(name)).sort());
-    const ids = kinds.flat();
+    const columns = Object.keys(rows[0] ?? {});
+    const names = [...columns, 'metadata.name', 'metadata.namespace'];
+    const ids = names.filter(
+      (name) => (ID_PART.test(name) || ID_NAMES.some((kind) => kind.test(name))) && inAll(name),
+    );
     if (ids.length === 0 && !isTable) return undefined;
-    const signature = `${list}\n${ids.join('\n')}`;
+    const signature = `${list}\n${ids
+      .filter((name) => !ID_PART.test(name))
+      .sort()
+      .join('\n')}`;
     if (!this.#chosen.has(signature)) {
-      const candidates = [...ids, ...(isTable ? names.slice(0, 1).filter(inAll) : [])];
-      const certain = kinds.slice(0, CERTAIN_KINDS).flat();
-      const best = candidates.find((name) => {
-        const distinct = new Members<true>();
-        for (const row of rows) distinct.set(idPart(row, name) ?? '', true);
-        return distinct.size >= rows.length * (certain.includes(name) ? MIN_DISTINCT : 1);
-      });
-      this.#chosen.set(signature, best === undefined ? undefined : [best]);
-      if (best !== undefined && !this.inferred.has(best)) this.inferred.set(best, list);
+      const best = candidateKeys(rows, ids, isTable ? columns : []).find(
+        (key) => key.every(inAll) && identifies(rows, key),
+      );
+      this.#chosen.set(signature, best);
+      if (best !== undefined && !this.inferred.has(best.join(','))) this.inferred.set(best.join(','), list);
     }
     return this.#chosen.get(signature);
   }
+}
+
+/**
+ * The keys to try, best first.
+ * @param ids the fields that are named like an id or a part of one, in the order of the columns
+ */
+function candidateKeys(
+  rows: readonly Fields[],
+  ids: readonly string[],
+  columns: readonly string[],
+): string[][] {
+  const byKind = ID_NAMES.map((kind) => ids.filter((name) => kind.test(name)).sort());
+  const certain = byKind.slice(0, CERTAIN_KINDS).flat();
+  const likely = byKind
+    .slice(CERTAIN_KINDS)
+    .flat()
+    .filter((name) => !POSITION.test(name) || numbersRows(rows, name));
+  const prefixes = (names: readonly string[]): string[][] =>
+    names
+      .slice(0, MAX_KEY_FIELDS)
+      .map((_, i) => names.slice(0, i + 1))
+      .filter((key) => key.length === 1 || !key.some(isSecretName));
+  const alone = (names: readonly string[]): string[][] => names.map((name) => [name]);
+  const compound = prefixes(ids);
+  // `topic,partition` comes before a `consumer_id` that happens to be unique, but `name,shard` not before `name`.
+  const qualified = compound.filter(
+    (key) =>
+      key.length > 1 &&
+      ID_PART.test(key.at(-1) ?? '') &&
+      !key.some((name) => likely.includes(name) && identifies(rows, [name])),
+  );
+  const leading = prefixes(columns.length > 1 ? columns.slice(0, -1) : columns).filter(
+    (key) =>
+      columns.length === 1 ||
+      !key.some((name, i) => MEASURE.test(name) && (i > 0 || !/^stat|^version/i.test(name))),
+  );
+  return [
+    ...alone(certain),
+    ...qualified,
+    ...alone(likely),
+    ...leading.slice(0, 1),
+    ...compound.filter(
+      ([first = '', second]) =>
+        !POSITION.test(first) && (second !== undefined || (rows.length > 1 && first !== 'kind')),
+    ),
+    ...leading.slice(1),
+  ];
+}
+
+/** Whether a position numbers the rows: it is their first field, or spans about as many values as there are rows. */
+function numbersRows(rows: readonly Fields[], name: string): boolean {
+  if (Object.keys(rows[0] ?? {})[0] === name) return true;
+  const span = Math.abs(Number(rows.at(-1)?.[name]) - Number(rows[0]?.[name]));
+  return rows.length > 2 && span >= rows.length - 1 && span < rows.length * 2;
+}
+
+function identifies(rows: readonly Fields[], key: readonly string[]): boolean {
+  const isCertain = ID_NAMES.slice(0, CERTAIN_KINDS).some((kind) => kind.test(key.join(',')));
+  const distinct = new Members<true>();
+  for (const row of rows) distinct.set(idOf(row, key), true);
+  return distinct.size >= rows.length * (isCertain ? MIN_DISTINCT : 1);
+}
+
+function idOf(row: Fields, key: readonly string[]): string {
+  return key.length === 1
+    ? (idPart(row, key[0] ?? '') ?? '')
+    : key.map((name) => (idPart(row, name) ?? '').replaceAll(',', '\\,')).join(',');
 }
 
 function idPart(row: Fields, name: string): string | undefined {
@@ -77,16 +155,11 @@ export function indexRows(
   onRepeat: (id: string) => void,
 ): Members<Value> {
   const byId = new Members<Value>();
-  const [only = ''] = key;
-  const idOf = (row: Fields): string =>
-    key.length === 1
-      ? (idPart(row, only) ?? '')
-      : key.map((name) => (idPart(row, name) ?? '').replaceAll(',', '\\,')).join(',');
-  for (const row of rows) byId.set(idOf(row), row);
+  for (const row of rows) byId.set(idOf(row, key), row);
   if (byId.size === rows.length) return byId;
   const repeated = new Map<string, Value[]>();
   for (const row of rows) {
-    const id = idOf(row);
+    const id = idOf(row, key);
     const last = byId.get(id) ?? row;
     if (last !== row && repeated.get(id)?.push(row) === undefined) repeated.set(id, [last, row]);
   }

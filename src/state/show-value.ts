@@ -1,12 +1,12 @@
 /** Values as an answer shows them: masked, short, and without losing null, empty values or long integers. */
 
 import { counted } from '../common/plural.ts';
-import { isSecretField, isSecretName, maskFields } from '../common/safety/mask-secrets.ts';
+import { maskFields } from '../common/safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS } from '../common/safety/quote-line.ts';
 import { sanitizeLine } from '../common/safety/safe-output.ts';
 import { REDACTED } from '../common/safety/secrets/redaction.ts';
 import { truncateText } from '../common/shorten.ts';
-import type { Step } from './path.ts';
+import { enter, isSecretIn, type Surroundings } from './secrecy.ts';
 import { isCommandLine, isMapping, memberOf, namesOf, rowKeyOf, sizeOf, type Value } from './value.ts';
 
 export interface ShownValue {
@@ -28,21 +28,17 @@ const MAX_PARTS = 40;
 /** Shows the distinct values at a path. Long strings are shown from where they begin to differ. */
 export function showValues(
   values: readonly (Value | undefined)[],
-  path: readonly Step[],
+  around: Surroundings,
   maxChars: number = MAX_QUOTE_CHARS,
 ): ShownValue[] {
-  const names = path.flatMap((step) =>
-    typeof step === 'object' && 'id' in step ? step.id : typeof step === 'string' ? step : [],
-  );
-  const secrets = names.reduce(withSecretName, []);
   const texts = values.map((value) =>
-    typeof value === 'string' && value !== '' ? maskString(value, secrets) : undefined,
+    typeof value === 'string' && value !== '' ? maskString(value, around) : undefined,
   );
   const same = firstDifference(texts.filter((text) => text !== undefined));
   return values.map((value, i) => {
     const text = texts[i];
     if (value === undefined) return { missing: true };
-    if (typeof value !== 'string' || !text) return showStructure(value, secrets, maxChars);
+    if (typeof value !== 'string' || !text) return showStructure(value, around, maxChars);
     if (text.length <= maxChars) return { value: text };
     const start = same < maxChars - CONTEXT_CHARS ? 0 : same - Math.min(CONTEXT_CHARS, maxChars >> 1);
     const part = start === 0 ? text : `…${text.slice(start).replace(/^[\udc00-\udfff]/, '')}`;
@@ -50,15 +46,9 @@ export function showValues(
   });
 }
 
-/** Adds a name if it says that everything below it is secret: `password`, `api_keys`. */
-function withSecretName(secrets: readonly string[], name: string): string[] {
-  const secret = [name, name.replace(/s$/i, '')].find(isSecretName);
-  return secret === undefined ? [...secrets] : [...secrets, secret];
-}
-
-function maskString(text: string, secrets: readonly string[]): string {
+function maskString(text: string, around: Surroundings): string {
   const head = text.slice(0, MAX_MASKED_CHARS);
-  return secrets.some((name) => isSecretField(name, head)) ? REDACTED : sanitizeLine(head);
+  return isSecretIn(around, head) ? REDACTED : sanitizeLine(head);
 }
 
 /** Where texts begin to differ. If masking made them equal, that is at a mask. */
@@ -70,35 +60,32 @@ function firstDifference([first = '', ...others]: readonly string[]): number {
   return length;
 }
 
-function showStructure(root: Value, rootSecrets: readonly string[], maxChars: number): ShownValue {
+function showStructure(root: Value, aroundRoot: Surroundings, maxChars: number): ShownValue {
   let parts = 0;
   let isCut = false;
   let isPlain = true;
-  const write = (value: Value, secrets: readonly string[]): string => {
+  const write = (value: Value, around: Surroundings): string => {
     if (value === null || value === '' || typeof value === 'bigint') isPlain = false;
     if (typeof value === 'string') {
-      const text = maskString(value.slice(0, maxChars * 4), secrets);
+      const text = maskString(value.slice(0, maxChars * 4), around);
       isCut ||= text.length > maxChars;
       return JSON.stringify(truncateText(text, maxChars));
     }
     if (typeof value === 'boolean' || value === null) return String(value);
     if (typeof value !== 'object')
-      return secrets.some((name) => isSecretField(name, String(value)))
-        ? JSON.stringify(REDACTED)
-        : String(value);
+      return isSecretIn(around, String(value)) ? JSON.stringify(REDACTED) : String(value);
     const isList = Array.isArray(value) || rowKeyOf(value) !== undefined;
     const items: string[] = [];
     for (const [name, member] of membersOf(value)) {
       isCut ||= ++parts > MAX_PARTS;
       if (parts > MAX_PARTS) break;
-      const label = /^value$/i.test(name) ? (memberOf(value, 'name') ?? memberOf(value, 'key')) : undefined;
-      const text = write(member, withSecretName(secrets, typeof label === 'string' ? label : name));
+      const text = write(member, enter(around, Array.isArray(value) ? items.length : name));
       items.push(isList ? text : `${JSON.stringify(sanitizeLine(name.slice(0, maxChars * 4)))}:${text}`);
     }
     if (items.length === 0) isPlain = false;
     return isList ? `[${items.join(',')}]` : `{${items.join(',')}}`;
   };
-  const json = write(root, rootSecrets);
+  const json = write(root, aroundRoot);
   if (isCut || json.length > maxChars) {
     const text = truncateText(sanitizeLine(isCut ? `${json.slice(0, -1)}…` : json), maxChars);
     return { value: text, as_json: true, shortened: describeSize(root) };

@@ -1,6 +1,7 @@
 import { increment } from '../common/counting.ts';
 import type { Difference } from './differences.ts';
 import { RELATIONS, type Relation } from './relation.ts';
+import type { Value } from './value.ts';
 
 /** Distinct field names that are counted. */
 const MAX_FIELDS_COUNTED = 1000;
@@ -15,16 +16,21 @@ export class Tally {
   total = 0;
   /** How many of the differences are in versions alone. */
   versionsOnly = 0;
+  /** How many are between different objects. */
+  unrelated = 0;
   /** How many are in lists of objects that were compared by position. */
   positional = 0;
   /** The group of each node, named after its first member. */
   #groups: number[];
   readonly #byRank: Difference[][] = [...RELATIONS, 'version-only'].map(() => []);
   readonly #kept: number;
+  /** Snapshots of a single row need no key. */
+  readonly #hasRows: boolean;
 
   /** @param kept how many differences to keep */
-  constructor(nodes: number, kept: number) {
-    this.#groups = new Array<number>(nodes).fill(0);
+  constructor(trees: readonly Value[], kept: number) {
+    this.#hasRows = trees.some((tree) => Array.isArray(tree) && tree.length > 1);
+    this.#groups = new Array<number>(trees.length).fill(0);
     this.#kept = kept;
   }
 
@@ -36,10 +42,13 @@ export class Tally {
     if (isVersion && scope?.isUsed) return;
     this.total++;
     if (isVersion) this.versionsOnly++;
+    if (caveat === 'unrelated') this.unrelated++;
     if (
       path.some(
         (step, i) =>
-          typeof step === 'number' && (i < path.length - 1 || typeof difference.sides[0]?.value === 'object'),
+          typeof step === 'number' &&
+          (i > 0 || this.#hasRows) &&
+          (i < path.length - 1 || typeof difference.sides[0]?.value === 'object'),
       )
     )
       this.positional++;
@@ -48,7 +57,9 @@ export class Tally {
     const name = path.at(-1);
     if (typeof name === 'string' && (this.fields.size < MAX_FIELDS_COUNTED || this.fields.has(name)))
       increment(this.fields, name);
-    const ranked = this.#byRank[isVersion ? RELATIONS.length : RELATIONS.indexOf(relation)];
+    // Different objects always differ in their metadata.
+    const isExpected = isVersion || (caveat === 'unrelated' && name === 'metadata');
+    const ranked = this.#byRank[isExpected ? RELATIONS.length : RELATIONS.indexOf(relation)];
     if (ranked !== undefined && ranked.length < this.#kept) ranked.push(difference);
   }
 

@@ -1,7 +1,7 @@
 /** The tree of a snapshot, whatever its format. */
 import { Members } from './members.ts';
 
-/** An integer beyond 2^53 is a bigint, and no other number is. */
+/** An integer beyond 2^53 is a bigint, and no other number is. A decimal that a float cannot hold is a string. */
 export type Scalar = null | boolean | number | bigint | string;
 export type Value = Scalar | Value[] | Fields | Table;
 
@@ -159,40 +159,6 @@ export function canonicalText(value: Value | undefined): string {
   if (!isMapping(value)) return typeof value === 'string' ? JSON.stringify(value) : String(value);
   const names = [...namesOf(value)].sort();
   return `{${names.map((name) => `${JSON.stringify(name)}:${canonicalText(memberOf(value, name))}`).join(',')}}`;
-}
-
-const NUMBER = /^-?(?:0|[1-9]\d{0,99})(?:\.\d{1,100})?(?:[eE][+-]\d{1,3})?$/;
-const INTEGER = /^(-?\d+)(?:\.0+)?$/;
-
-/** The number that up to 15 digits without a leading zero spell. Most numbers do, and this is faster than `Number`. */
-export function smallCount(text: string): number | undefined {
-  if (text.length === 0 || text.length > 15 || (text.length > 1 && text.charCodeAt(0) === 48))
-    return undefined;
-  let count = 0;
-  for (let i = 0; i < text.length; i++) {
-    const digit = text.charCodeAt(i) - 48;
-    if (digit < 0 || digit > 9) return undefined;
-    count = count * 10 + digit;
-  }
-  return count;
-}
-
-/** Reads untyped text as a number or a boolean where it is one. `007` and `12e3` may be ids, and stay text. */
-export function typedScalar(text: string): Scalar {
-  const first = text.charCodeAt(0);
-  if (first > 57) {
-    if (text === 'true' || text === 'TRUE' || text === 'True') return true;
-    if (text === 'false' || text === 'FALSE' || text === 'False') return false;
-    return text === 'null' || text === 'NULL' ? null : text;
-  }
-  const count = smallCount(text);
-  if (count !== undefined) return count;
-  if (!NUMBER.test(text)) return text;
-  const number = Number(text);
-  if (Math.abs(number) <= Number.MAX_SAFE_INTEGER) return number;
-  const digits = INTEGER.exec(text)?.[1];
-  if (digits !== undefined) return BigInt(digits);
-  return Number.isFinite(number) ? BigInt(number) : text;
 }
 
 /** V8 stores a substring of this length or more as a view, which keeps the text of the entire file alive. */

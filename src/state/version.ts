@@ -55,6 +55,23 @@ export function findVersion(mapping: Mapping): Version | undefined {
   return best;
 }
 
+/** The id of an object or of its history, such as `metadata.uid`. A `uid` that is a number is that of a user. */
+export function findOrigin(value: Value | undefined): string | undefined {
+  if (!isMapping(value)) return undefined;
+  for (const field of knownFields(value)) {
+    if (
+      field.role === 'origin' &&
+      isScalar(field.value) &&
+      field.value &&
+      (typeof field.value !== 'number' || !/^uid$/i.test(field.name))
+    )
+      return String(field.value);
+    const inner = field.role === 'wrapper' ? findOrigin(field.value) : undefined;
+    if (inner !== undefined) return inner;
+  }
+  return undefined;
+}
+
 function rankOf({ fields }: Version): number {
   return PRIORITY.indexOf(fields.at(-1)?.role ?? 'clock');
 }
@@ -170,7 +187,7 @@ function readText(text: string): Reading | undefined {
     .replace(/ ?(?:=>|[:=]) ?/g, ':')
     .split(/[,;| ]/)
     .filter((item) => item !== '');
-  if (items.length === 0 && !/^[{[]/.test(text)) return undefined;
+  if (items.length < 2 && !/^[{[(<]|\w"? ?[:=]/.test(text)) return undefined;
   return readVector(
     items.map((item, i): Component => {
       const colon = item.lastIndexOf(':');

@@ -1,5 +1,4 @@
 /** Finds snapshot files and reads their text. Unlike logs, files with equal content are separate nodes. */
-import { isUtf8 } from 'node:buffer';
 import { relative, sep } from 'node:path';
 import { GroupedWarnings } from '../../common/problems.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -8,14 +7,13 @@ import { collectPaths, commonFolder } from '../../input/files/collect-paths.ts';
 import type { Located } from '../../input/files/content.ts';
 import { InputOpener, streamName } from '../../input/files/open-inputs.ts';
 import { readText } from '../../input/files/read-bytes.ts';
-import { COMPRESSED, detectFormat, type Format } from './formats.ts';
-import { MalformedSnapshot } from './text.ts';
+import { COMPRESSED, type Dialect, detectDialects, FORMAT_NAMES, isClientError } from './formats.ts';
+import { decodeBytes, MalformedSnapshot } from './text.ts';
 
-export interface SnapshotFile extends Located {
+export interface SnapshotFile extends Located, Dialect {
   /** Relative to the root, with forward slashes. */
   name: string;
   bytes: number;
-  format: Format;
 }
 
 export interface SnapshotFiles {
@@ -33,6 +31,8 @@ const MAX_FILES = 500;
 /** A parsed snapshot takes several times the size of its text. */
 const MAX_SNAPSHOT_MIB = 256;
 const HEAD_BYTES = 16 * 1024;
+/** What redis-cli and mysql print first if their standard error was saved too. */
+const PASSWORD_WARNING = /^(?:Warning:|mysql: \[Warning\]) Using a password [^\n]{1,200}\n/;
 /** Files that lie beside snapshots in a folder. */
 const OTHER_FILE = /\.(?:log|md|rst|html?|sh|py|[cm]?js|ts)$|(?:^|\/)(?:\.(?!env)|README|LICENSE)[^/]*$/i;
 
@@ -64,7 +64,7 @@ export async function findSnapshots(paths: readonly string[], context: RunContex
   const candidates = [...collected.candidates.values()].map(({ path }) => path);
   const root = candidates.length > 0 ? commonFolder(candidates) : baseFolder;
   const nameOf = (path: string): string => streamName(path) ?? relative(root, path).replaceAll(sep, '/');
-  const files: SnapshotFile[] = [];
+  const texts: (Located & { name: string; bytes: number; head: string })[] = [];
   for (const { path, content, bytes, named } of opener.texts) {
     const name = nameOf(path);
     if (!named && OTHER_FILE.test(name.replace(COMPRESSED, ''))) {
@@ -72,12 +72,17 @@ export async function findSnapshots(paths: readonly string[], context: RunContex
       continue;
     }
     const head = (await readUpTo({ path, content }, HEAD_BYTES, context)).text.slice(0, HEAD_BYTES);
-    const format = detectFormat(name, head);
     if (bytes === 0) problems.add('not compared: it is empty', path);
-    else if (format === undefined)
-      problems.add('not compared: expected JSON, JSON lines, YAML, CSV or key=value text', path);
-    else files.push({ path, content, bytes, name, format });
+    else if (isClientError(head))
+      problems.add('not compared: it holds an error message; take the snapshot again', path);
+    else texts.push({ path, content, bytes, name, head });
   }
+  const dialects = detectDialects(texts);
+  const files = texts.flatMap(({ head: _, ...file }, i) => {
+    const dialect = dialects[i];
+    if (dialect === undefined) problems.add(`not compared: expected ${FORMAT_NAMES}`, file.path);
+    return dialect === undefined ? [] : { ...file, ...dialect };
+  });
   files.sort((a, b) => a.name.localeCompare(b.name, 'en', { numeric: true }));
   const warnings = [...collected.empty, ...problems.lines(nameOf)];
   return { root, files, warnings, unusable: problems.unread, isLate: opener.isLate };
@@ -91,7 +96,7 @@ export async function readSnapshot(file: SnapshotFile, context: RunContext): Pro
   const maxBytes = MAX_SNAPSHOT_MIB * 2 ** 20;
   const { text, problem } = await readUpTo(file, maxBytes, context, false);
   if (problem !== undefined) throw new MalformedSnapshot(`it ${problem.split(';')[0]}`);
-  if (text.trim() === '') throw new MalformedSnapshot('it is empty');
+  if (text.trim() === '' && file.format !== 'reply') throw new MalformedSnapshot('it is empty');
   return text;
 }
 
@@ -114,11 +119,11 @@ async function readUpTo(
       text: '',
       problem: `is larger than ${MAX_SNAPSHOT_MIB} MiB: export and compare one part of the state at a time`,
     };
-  return { text: decode(Buffer.concat(chunks), takesPart), problem };
+  return { text: decode(Buffer.concat(chunks), takesPart).replace(PASSWORD_WARNING, ''), problem };
 }
 
-/** UTF-8 without its byte order mark, else Latin-1, in which different bytes at least stay different. */
+/** The text without its byte order mark. A part may end inside a character. */
 function decode(bytes: Buffer, isPart: boolean): string {
   const start = bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf ? 3 : 0;
-  return bytes.toString(isPart || isUtf8(bytes) ? 'utf8' : 'latin1', start);
+  return isPart ? bytes.toString('utf8', start) : decodeBytes(bytes.subarray(start));
 }

@@ -1,19 +1,22 @@
-/** JSON and JSON lines, with exact integers and the position of a syntax error. */
+/** JSON and JSON lines, with exact numbers and the position of a syntax error. */
+
 import { randomUUID } from 'node:crypto';
 import { endOfValue, quoteNonFinite, replaceOutsideStrings } from '../../input/json/text.ts';
-import { isFields, MAX_DEPTH, MappingBuilder, setField, typedScalar, type Value } from '../value.ts';
+import { exactNumber, typedScalar } from '../scalars.ts';
+import { isFields, MAX_DEPTH, MappingBuilder, setField, type Value } from '../value.ts';
 import { splitDocuments } from './json-syntax.ts';
 import { forEachLine } from './text.ts';
 
-/** `JSON.parse` would round long integers, so they pass through it as strings that start with this. */
-const INTEGER_MARK = `${randomUUID().slice(0, 13)}:`;
+/** `JSON.parse` would round long numbers, so they pass through it as strings that start with this. */
+const NUMBER_MARK = `${randomUUID().slice(0, 13)}:`;
 /** Spelled out, because V8 skips ahead in the text only for patterns without a counted repetition. */
-const MANY_DIGITS = new RegExp('\\d'.repeat(16));
-const LONG_INTEGER = /(?<![\w."+-])-?[1-9]\d{15,99}(?:\.0{1,20})?(?![\w."])/g;
+const MANY_DIGITS = new RegExp('[\\d.]'.repeat(16));
+const LONG_NUMBER =
+  /(?<![\w."+-])-?(?=[\d.]{16})(?:0|[1-9]\d{0,999})(?:\.\d{1,1000})?(?:[eE][+-]?\d{1,3})?(?![\w."])/g;
 
 /** The value of a JSON text; undefined if it is malformed. */
 export function tryJson(text: string): Value | undefined {
-  const marked = markLongIntegers(text);
+  const marked = markLongNumbers(text);
   let value: Value;
   try {
     value = JSON.parse(marked);
@@ -21,25 +24,25 @@ export function tryJson(text: string): Value | undefined {
     const quoted = quoteNonFinite(text);
     return quoted === text ? undefined : tryJson(quoted);
   }
-  return marked === text ? value : restoreIntegers(value, 0);
+  return marked === text ? value : restoreNumbers(value, 0);
 }
 
-function markLongIntegers(text: string): string {
+function markLongNumbers(text: string): string {
   if (!MANY_DIGITS.test(text)) return text;
-  return replaceOutsideStrings(text, LONG_INTEGER, (digits) =>
-    Number.isSafeInteger(Number(digits)) ? digits : `"${INTEGER_MARK}${digits}"`,
+  return replaceOutsideStrings(text, LONG_NUMBER, (digits) =>
+    typeof exactNumber(digits) === 'number' ? digits : `"${NUMBER_MARK}${digits}"`,
   );
 }
 
-function restoreIntegers(value: Value, depth: number): Value {
+function restoreNumbers(value: Value, depth: number): Value {
   if (typeof value === 'string')
-    return value.startsWith(INTEGER_MARK) ? typedScalar(value.slice(INTEGER_MARK.length)) : value;
+    return value.startsWith(NUMBER_MARK) ? exactNumber(value.slice(NUMBER_MARK.length)) : value;
   if (depth > MAX_DEPTH) return value;
-  if (Array.isArray(value)) return value.map((item) => restoreIntegers(item, depth + 1));
+  if (Array.isArray(value)) return value.map((item) => restoreNumbers(item, depth + 1));
   if (!isFields(value)) return value;
   for (const name of Object.keys(value)) {
     const member = value[name] ?? null;
-    const restored = restoreIntegers(member, depth + 1);
+    const restored = restoreNumbers(member, depth + 1);
     if (restored !== member) setField(value, name, restored);
   }
   return value;

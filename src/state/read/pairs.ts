@@ -38,7 +38,10 @@ export function parsePairs(text: string): Value {
     if (at <= 0)
       throw new MalformedSnapshot(`invalid key=value text at line ${number}: expected a key, = and a value`);
     const key = line.slice(line.startsWith('export ') ? 7 : 0, at).trim();
-    root.add(section + key, parseValue(line.slice(at + 1).trim()));
+    const value = line.slice(at + 1).trim();
+    // Blanks after a value without quotes are part of it, in properties and in Docker's env files.
+    const blanks = raw === line || /^["']|^$/.test(value) ? '' : raw.slice(raw.trimEnd().length);
+    root.add(section + key, parseValue(value + blanks));
   });
   return root.build();
 }

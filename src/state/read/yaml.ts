@@ -1,9 +1,11 @@
-/** YAML 1.2 through js-yaml, with exact integers, tolerance of unknown tags and a limit on aliases. */
+/** YAML 1.2 through js-yaml, with exact numbers, tolerance of unknown tags and a limit on aliases. */
+
 import {
   CORE_SCHEMA,
   defineMappingTag,
   defineScalarTag,
   defineSequenceTag,
+  floatCoreTag,
   intCoreTag,
   loadAll,
   mapTag,
@@ -11,14 +13,18 @@ import {
   seqTag,
   YAMLException,
 } from 'js-yaml';
-import { MAX_DEPTH, MappingBuilder, smallCount, typedScalar, type Value } from '../value.ts';
+import { smallCount, typedScalar } from '../scalars.ts';
+import { MAX_DEPTH, MappingBuilder, type Value } from '../value.ts';
 import { MalformedSnapshot } from './text.ts';
 
-const exactInteger = defineScalarTag(intCoreTag.tagName, {
-  ...intCoreTag,
-  resolve: (source, isExplicit, tag) =>
-    /^-?[1-9]\d{15,99}$/.test(source) ? typedScalar(source) : intCoreTag.resolve(source, isExplicit, tag),
-});
+/** People leave out the quotes of `1.10` and `0755`, so a decimal number keeps its spelling. */
+const EXACT_NUMBERS = [intCoreTag, floatCoreTag].map((core) =>
+  defineScalarTag(core.tagName, {
+    ...core,
+    resolve: (source, isExplicit, tag) =>
+      /^-?\d[\d.e+-]*$/i.test(source) ? typedScalar(source) : core.resolve(source, isExplicit, tag),
+  }),
+);
 
 /** A tag such as `!ruby/object` or `!!binary` names a type in the writer's language; the data is compared without it. */
 const ANY_TAG = ['!', 'tag:'].flatMap((prefix) => [
@@ -27,7 +33,7 @@ const ANY_TAG = ['!', 'tag:'].flatMap((prefix) => [
   defineMappingTag(prefix, { ...mapTag, matchByTagPrefix: true }),
 ]);
 
-const SCHEMA = CORE_SCHEMA.withTags(exactInteger, mergeTag, ANY_TAG);
+const SCHEMA = CORE_SCHEMA.withTags(EXACT_NUMBERS, mergeTag, ANY_TAG);
 /** js-yaml takes about twenty times the size of a text in memory. */
 const MAX_CHARS = 64 * 2 ** 20;
 /** Aliases may expand a text to this many values, plus one for each of its characters. */
