@@ -58,7 +58,8 @@ function offsetsFromEnvelopes(files: readonly LogFile[], spans: readonly Span[])
     if (pieces.every((piece) => spans.some(({ file, zoneless }) => file === piece && !zoneless))) continue;
     for (const file of pieces.length > 1 ? pieces : []) {
       const context = utcContext(file);
-      for (const line of fileHead(file).split('\n', SAMPLE_LINES)) readLine(line, context);
+      for (const line of fileHead(file).split('\n', SAMPLE_LINES))
+        if (context.recordShift === undefined) readLine(line, context);
       if (context.recordShift && context.envelopesAhead?.size === 0)
         offsets.set(source, -context.recordShift);
     }

@@ -252,7 +252,10 @@ function recordCollector(
   const keep = (record: QueryRecord): (() => RecordRow) => {
     const { event, node } = record;
     // In a newest-first file each record is on the page for a moment, so only those that stay are parsed.
-    const location = event instanceof LazyEvent ? { ...event } : undefined;
+    const location =
+      event instanceof LazyEvent
+        ? { source: event.source, start: event.start, end: event.end, line: event.line, timeMs: event.timeMs }
+        : undefined;
     return () => {
       record.moveTo(location === undefined ? event : parseAt(location), node);
       return toRow(record);

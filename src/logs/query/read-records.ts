@@ -195,7 +195,8 @@ async function startsNewestFirst(file: LogFile): Promise<boolean> {
     previousMs = timeMs ?? previousMs;
     return Math.abs(lead) < DECIDING_STEPS && ++records < BATCH_RECORDS ? undefined : false;
   };
-  await readEvents(file, add, { maxBytes: PROBED_BYTES });
+  // The direction needs no year, so the file's tail is not sampled.
+  await readEvents({ ...file, bytes: 0 }, add, { maxBytes: PROBED_BYTES });
   return lead < 0;
 }
 
