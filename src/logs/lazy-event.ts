@@ -196,13 +196,13 @@ export class LazyLine {
   #start = 0;
   #end = 0;
 
-  hold(event: LogEvent): void {
+  hold(event: Partial<Pick<LogEvent, 'raw'>>): void {
     if (event instanceof LazyEvent) {
       this.#source = event.source;
       this.#start = event.start;
       this.#end = event.end;
     } else {
-      this.#text = event.raw;
+      this.#text = event.raw ?? '';
       this.#source = undefined;
     }
   }

@@ -1,25 +1,29 @@
 import { formatTime } from '../common/iso.ts';
 import { counted } from '../common/plural.ts';
 import { isProblem, type LogEvent, type StrayTime } from './event.ts';
-import { DAY_MS, MINUTE_MS } from './times/calendar.ts';
+import { LazyLine } from './lazy-event.ts';
+import { shapeOf } from './templates/shape.ts';
+import { DAY_MS, HOUR_MS, MINUTE_MS } from './times/calendar.ts';
 
 /** Threads and buffers put a record out of order by less than this. */
 const MIN_DISTANCE_MS = MINUTE_MS;
 /** A stray time is at least this many times farther from its neighbors than they are from each other. */
 export const STRAY_RATIO = 4;
 /** A wrong year. In a log that is in order, a shorter distance may be a real silence. */
-export const WRONG_YEAR_MS = 300 * DAY_MS;
+const WRONG_YEAR_MS = 300 * DAY_MS;
 /** A clock that was never set, or an overflow. No process is silent for so long. */
 const WRONG_DECADE_MS = 10 * WRONG_YEAR_MS;
 /** Fewer records do not show which times are the usual ones. */
 const MIN_RECORDS = 4;
 /** More than one stray time in this many records is the way that the file is written. */
 const RECORDS_PER_STRAY = 20;
+/** A line is routine if its shape occurs this often among the lines at its end of the file. */
+const ROUTINE = { repeats: 3, lines: 32 };
 const MAX_CANDIDATES = 64;
 const MAX_WRITERS = 2_000;
 
 export type TimedRecord = Pick<LogEvent, 'timeMs' | 'line' | 'origin'> &
-  Partial<Pick<LogEvent, 'node' | 'program' | 'format' | 'level'>>;
+  Partial<Pick<LogEvent, 'node' | 'program' | 'format' | 'level' | 'raw'>>;
 
 interface Candidate extends StrayTime {
   place: 'first' | 'middle' | 'last';
@@ -34,6 +38,10 @@ interface Candidate extends StrayTime {
 export class StrayTimes {
   readonly #latestMs: number;
   readonly #candidates: Candidate[] = [];
+  readonly #firstLines: string[] = [];
+  /** A ring buffer. */
+  readonly #lastLines = Array.from({ length: ROUTINE.lines }, () => new LazyLine());
+  #records = 0;
   /** The last record. It is judged when the next one arrives. */
   readonly #held: Omit<Candidate, 'place' | 'neighborMs'> = {
     line: 0,
@@ -58,7 +66,10 @@ export class StrayTimes {
     this.#latestMs = latestMs;
   }
 
-  add({ line, origin, node, level }: TimedRecord, timeMs: number): void {
+  add(record: TimedRecord, timeMs: number): void {
+    const { line, origin, node, level } = record;
+    if (this.#records < ROUTINE.lines) this.#firstLines.push(record.raw ?? '');
+    this.#lastLines[this.#records++ % ROUTINE.lines]?.hold(record);
     this.#judge(timeMs);
     const held = this.#held;
     held.line = line;
@@ -121,10 +132,23 @@ export class StrayTimes {
     const { fromMs, toMs } = this.#usual;
     const outsideMs = Math.max(fromMs - timeMs, timeMs - toMs);
     if (timeMs > this.#latestMs && toMs <= this.#latestMs && outsideMs > DAY_MS) return true;
+    if (!isLongLeap(outsideMs, toMs - fromMs)) return false;
+    if (place === 'middle') return outsideMs > WRONG_YEAR_MS;
     // A server may log its start and then nothing, until it fails or is stopped a year later.
-    const mayEndSilence = place !== 'middle' && timeMs > toMs && (isProblem || toMs - fromMs < MINUTE_MS);
-    const minMs = mayEndSilence ? WRONG_DECADE_MS : WRONG_YEAR_MS;
-    return outsideMs > Math.max(minMs, (toMs - fromMs) * STRAY_RATIO);
+    if (isProblem || toMs - fromMs < MINUTE_MS)
+      return outsideMs > (timeMs > toMs ? WRONG_DECADE_MS : WRONG_YEAR_MS);
+    return outsideMs > WRONG_YEAR_MS || this.#isRoutine(place);
+  }
+
+  /** Whether the line at one end is like those next to it. Steady work does not resume for one line after hours. */
+  #isRoutine(place: 'first' | 'last'): boolean {
+    const { count, rises, falls } = this.#usual;
+    if (count < ROUTINE.lines / 2 || rises || falls) return false;
+    const lines = place === 'first' ? this.#firstLines : this.#lastLines.map(({ text }) => text);
+    const own = lines[place === 'first' ? 0 : (this.#records - 1) % ROUTINE.lines];
+    if (!own) return false;
+    const shape = shapeOf(own);
+    return lines.filter((text) => shapeOf(text) === shape).length >= ROUTINE.repeats;
   }
 
   /** Whether a time is out of place in a file that is otherwise sorted. */
@@ -138,6 +162,11 @@ export class StrayTimes {
     // A record may be written long after the time that it gives, such as the start of a request.
     return isAhead || timeMs < fromMs - MIN_DISTANCE_MS;
   }
+}
+
+/** Whether a leap in time is so long, against the span of all other records, that it may lead to a stray time. */
+export function isLongLeap(leapMs: number, spanMs: number): boolean {
+  return leapMs > Math.max(HOUR_MS, spanMs * STRAY_RATIO);
 }
 
 /** The times of consecutive records, without the stray ones. */

@@ -20,7 +20,7 @@ const lines = (what, shiftOf = () => 0) =>
 const LAYOUTS = {
   plain: (db) => ({ 'db.log': db.join('') }),
   'newest-first': (db) => ({ 'db.log': db.toReversed().join('') }),
-  rotated: (db) => ({ 'db.log.1': db.slice(0, 60).join(''), 'db.log': db.slice(60).join('') }),
+  rotated: (db) => ({ 'db.log.1': db.slice(0, 80).join(''), 'db.log': db.slice(80).join('') }),
 };
 
 async function analyze(files, { since, ...context } = {}) {
@@ -36,7 +36,7 @@ describe.each([
   ['newest-first', { minIndexedBytes: 0 }],
   ['rotated', {}],
 ])('one stray timestamp in a %s log, %j', (layout, context) => {
-  const remote = [0, 1, 60, COUNT - 2, COUNT - 1].flatMap((at) =>
+  const remote = [0, 1, 80, COUNT - 2, COUNT - 1].flatMap((at) =>
     [-START_MS, -YEAR_MS, YEAR_MS, 60 * YEAR_MS].map((shiftMs) => [at, shiftMs]),
   );
   const near = [
@@ -45,6 +45,9 @@ describe.each([
     [30, HOUR_MS],
     [30, -HOUR_MS],
     [COUNT - 1, -HOUR_MS],
+    [COUNT - 1, 5.2 * HOUR_MS],
+    [COUNT - 1, 720 * HOUR_MS],
+    [0, -72 * HOUR_MS],
   ];
   const analyzeClean = once(() => analyze(LAYOUTS[layout](lines('entry')), context));
 
@@ -86,16 +89,17 @@ it('does not take the date of a time of day from a stray timestamp', async () =>
 
 describe('a time is not stray', () => {
   const steady = (fromMs, stepMs = 30_000) =>
-    Array.from({ length: 10 }, (_, i) => ({ ms: fromMs + i * stepMs }));
+    Array.from({ length: 10 }, (_, i) => ({ ms: fromMs + i * stepMs, raw: `order ${i} saved` }));
 
   it.each([
-    ['after a week of silence', [...steady(0), { ms: 168 * HOUR_MS }]],
-    ['a week before the rest', [{ ms: -168 * HOUR_MS }, ...steady(0)]],
+    ['after a week of silence', [...steady(0), ...steady(300_000), { ms: 168 * HOUR_MS, raw: 'stopping' }]],
+    ['a week before the rest', [{ ms: -168 * HOUR_MS, raw: 'started' }, ...steady(0), ...steady(300_000)]],
     ['a year after a start-up banner', [...steady(0, 10), { ms: YEAR_MS }]],
     ['if it dates an error after a year of silence', [...steady(0), { ms: YEAR_MS, level: 'error' }]],
     ['in a log with one line a year', steady(-10 * YEAR_MS, YEAR_MS)],
     ['if it is the start of a long request', [...steady(0), { ms: 1_000 }, ...steady(300_000)]],
     ['if it is the only one of its node', [...steady(0), { ms: HOUR_MS, node: 'b' }, ...steady(300_000)]],
+    ['in a log with little traffic', [...steady(0), { ms: 5 * HOUR_MS, raw: 'order 10 saved' }]],
     ['among three', [{ ms: 0 }, { ms: HOUR_MS }, { ms: 1 }]],
   ])('%s', (_, records) => {
     const strays = new StrayTimes(Infinity);

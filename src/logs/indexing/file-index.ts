@@ -3,7 +3,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { crc32 } from 'node:zlib';
 import type { Cache } from '../../common/cache/cache.ts';
 import { packageFile } from '../../common/package-files.ts';
-import { WRONG_YEAR_MS } from '../stray-times.ts';
+import { isLongLeap } from '../stray-times.ts';
 import type { KeptTokens } from '../templates/shape.ts';
 import { DAY_MS } from '../times/calendar.ts';
 import { BlockIndexer, type BlockSummary, followsInOrder, type IndexedBlock } from './block-indexer.ts';
@@ -133,13 +133,15 @@ export class FileIndex {
 
   /** Whether it has timestamps, none that may be stray or is in the future, and in an order that needs no closer look. */
   get isInOrder(): boolean {
+    const { fromMs = 0, toMs = 0 } = this.span ?? {};
     let latestMs: number | undefined;
     for (const { span, isInOrder } of this.blocks) {
       if (!isInOrder || (span && latestMs !== undefined && !followsInOrder(latestMs, span.fromMs)))
         return false;
       if (span === undefined) continue;
       const leapMs = span.toMs - (latestMs ?? span.fromMs);
-      if (leapMs > (span.toMs > this.settings.writtenMs + DAY_MS ? DAY_MS : WRONG_YEAR_MS)) return false;
+      const passesLastWrite = leapMs > DAY_MS && span.toMs > this.settings.writtenMs + DAY_MS;
+      if (passesLastWrite || isLongLeap(leapMs, toMs - fromMs - leapMs)) return false;
       latestMs = Math.max(latestMs ?? span.toMs, span.toMs);
     }
     return latestMs !== undefined && latestMs <= Date.now();
