@@ -1,4 +1,5 @@
 // Prepares logs for queries, with the node names that an analysis gives them.
+
 import type { RunContext } from '../common/run-context.ts';
 import { ignoreUserError, UserError } from '../common/user-error.ts';
 import { streamName as pipeName } from '../input/files/open-inputs.ts';
@@ -6,15 +7,19 @@ import { inferDateOrders } from '../logs/date-orders.ts';
 import type { LogFile } from '../logs/event.ts';
 import { type FoundFiles, findFiles, nameUnder, type OtherKind } from '../logs/find-files.ts';
 import { streamName } from '../logs/formats/envelopes/origin.ts';
+import type { Instance } from '../logs/formats/json/instance.ts';
 import type { QueryArguments } from '../logs/query/arguments.ts';
 import type { LogSource } from '../logs/query/log-source.ts';
 import type { KeptTokens } from '../logs/templates/shape.ts';
 import { inferTimeZones } from '../logs/time-zones.ts';
 import type { DateOrder } from '../logs/times/numeric-date.ts';
+import { inferYears } from '../logs/years.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { findLogs, otherFileWarnings } from './reading/other-telemetry.ts';
+import { sampleInstances } from './reading/sample-instances.ts';
 import { standardVocabulary } from './scan/shape-catalog.ts';
 import { displayNames } from './topology/display-names.ts';
+import { instanceNamer } from './topology/instances.ts';
 
 /**
  * The logs of an earlier analysis, or those under some paths. By default, times are read as in the analysis, or by
@@ -73,7 +78,7 @@ async function sourceFromPaths(
     timezone: undefined,
     warnings: [...otherFileWarnings(found.others), ...found.warnings],
     notices: unread > 0 || isLate ? ['Partial: some files were not read (see "warnings").'] : [],
-    nodeOf: nodeByFile(files),
+    nodeOf: nodeByFile(files, await sampleInstances(files, context)),
     isAnalyzed: false,
     kept,
   };
@@ -87,7 +92,10 @@ export async function openFiles(
   kinds?: readonly OtherKind[],
 ): Promise<FoundFiles> {
   const found = await findLogs(paths, context, kinds);
-  return { ...found, files: inferTimeZones(await inferDateOrders(found.files, dateOrder, context)) };
+  return {
+    ...found,
+    files: inferTimeZones(inferYears(await inferDateOrders(found.files, dateOrder, context))),
+  };
 }
 
 async function findOthers(
@@ -107,11 +115,15 @@ function findTexts(paths: readonly string[], context: RunContext): Promise<Found
 }
 
 /** A record that names no stream belongs to the node named after its file. */
-export function nodeByFile(files: readonly LogFile[]): LogSource['nodeOf'] {
+export function nodeByFile(
+  files: readonly LogFile[],
+  instances: readonly Instance[] = [],
+): LogSource['nodeOf'] {
   const names = displayNames(
     files.map((file) => ({ key: file.name, source: file.name, rawNode: undefined, records: 1 })),
   );
-  return (file, event) => streamName(event) ?? names.get(file.name);
+  const nameOf = instanceNamer(instances);
+  return (file, event) => nameOf(event) ?? streamName(event) ?? names.get(file.name);
 }
 
 function kept(): KeptTokens {

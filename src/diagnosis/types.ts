@@ -204,6 +204,8 @@ export interface ChangeRow {
 /** A change, with the attributes that decide whether the answer and the verdict show it. */
 export interface DigestEntry {
   row: ChangeRow;
+  /** Identifies the record that the row quotes. */
+  place: string;
   /** Its line, short enough for a verdict. */
   brief: string;
   /** Its place in time order. */

@@ -11,8 +11,10 @@ export interface LogEvent {
   /** Milliseconds since the Unix epoch, UTC, fractions kept; undefined where the record carries no time. */
   timeMs: number | undefined;
   level: Level | undefined;
-  /** The host, pod, container or instance that the record or its envelope names. Not yet resolved to a node. */
+  /** The instance that wrote it: a pod, `service@host`, or any other name that it gives. Not yet resolved to a node. */
   node: string | undefined;
+  /** What a structured record or its envelope says about that instance. */
+  resource?: Resource | undefined;
   /** The file or host that the record was collected from, as printed by `grep`, `tail` or `ansible`. */
   origin?: string | undefined;
   /** Logger, module, subsystem or source location. */
@@ -32,10 +34,20 @@ export interface LogEvent {
   isTurned?: boolean;
   /** Shared by all records of one pass over a file; filled in when all files are read. */
   fileTiming?: FileTiming | undefined;
-  /** Structured members: the JSON object of a JSON record, or key=value pairs where the format has them. */
+  /** Its attributes: the members of a JSON record, or key=value pairs where the format has them. */
   fields: Record<string, unknown> | undefined;
+  /** What a collector or an export put around the record. Queries can read it; it is neither analyzed nor quoted. */
+  envelope?: Record<string, unknown> | undefined;
   /** Name of the format that parsed the record, e.g. `zap-json`, `log4j`, `unknown`. */
   format: string;
+}
+
+/** The service that an instance belongs to, and the machine that it runs on. */
+export interface Resource {
+  service: string | undefined;
+  host: string | undefined;
+  /** Whether the names come from metadata, which always means the writer. A program's own `host` may mean a peer. */
+  isDeclared: boolean;
 }
 
 /** What the analysis found out about a file's timestamps. */
@@ -48,7 +60,7 @@ export interface FileTiming {
 
 /** A record's lines without what log collection added. They are used for matching; answers quote `raw`. */
 interface OwnLines extends Pick<LogEvent, 'raw' | 'rest'> {
-  /** Whether all of the record's `fields` come from its envelope. */
+  /** Whether the lines are plain text inside an envelope. */
   lacksFields: boolean;
 }
 
@@ -75,6 +87,8 @@ export interface LogFile {
   name: string;
   bytes: number;
   modifiedMs: number;
+  /** Stands in for `modifiedMs` if other logs show that its timestamps, which have no year, are of an earlier one. */
+  writtenMs?: number;
   /** `name` without rotation and compression: `app.log.2.gz`, `app.log.1` and `app.log` are one log, `app.log`. */
   source?: string;
   /** Whether the newest record comes first. */
@@ -127,6 +141,8 @@ export interface FileReport {
   endsMidLine: boolean;
   /** Set where an error or a broken archive ended the reading early. */
   isIncomplete?: true;
+  /** The kinds of OTLP exports in the file that are not logs, and were not read. */
+  skipped?: ReadonlySet<'spans' | 'metrics'>;
   /** The number of records without a recognized header. */
   unparsed: number;
   /** The number of spans, or batches of them, that were skipped. */

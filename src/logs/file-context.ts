@@ -46,7 +46,7 @@ export function createFileContext(
 
 /** When a file was last changed, but not later than the present; ms since the epoch. */
 export function lastWriteMs(file: LogFile, nowMs: number = Date.now()): number {
-  return Math.min(file.modifiedMs, nowMs);
+  return file.writtenMs ?? Math.min(file.modifiedMs, nowMs);
 }
 
 /** The latest time that a record of a file can have, in any zone. */

@@ -2,27 +2,28 @@ import { isObject } from '../common/json.ts';
 import type { FileTiming, Level, LogEvent } from './event.ts';
 
 /** What many records have in common besides their shape: who wrote them, how severe they are, and their structure. */
-export interface RecordLabel extends Pick<LogEvent, 'level' | 'node' | 'origin' | 'program' | 'format'> {
+export interface RecordLabel
+  extends Pick<LogEvent, 'level' | 'node' | 'resource' | 'origin' | 'program' | 'format'> {
   hasRest: boolean;
   hasOwn: boolean;
-  /** Whether the record has fields, but only those of its envelope. */
-  hasEnvelopeFields: boolean;
+  hasEnvelope: boolean;
   /** Whether the record is one JSON object whose members are its fields. */
   isPlainJson: boolean;
 }
 
 /** The label of a parsed record. */
 export function labelOf(event: LogEvent): RecordLabel {
-  const { level, node, origin, program, format, rest, own, fields, raw } = event;
+  const { level, node, resource, envelope, origin, program, format, rest, own, fields, raw } = event;
   return {
     level,
     node,
+    resource,
     origin,
     program,
     format,
     hasRest: rest !== undefined,
     hasOwn: own !== undefined,
-    hasEnvelopeFields: own?.lacksFields === true && fields !== undefined,
+    hasEnvelope: envelope !== undefined,
     isPlainJson: fields !== undefined && rest === undefined && own === undefined && raw.startsWith('{'),
   };
 }
@@ -51,7 +52,7 @@ export function parseAt({ source, start, end, line, timeMs }: RecordLocation): L
 
 /**
  * A record from an index. Its time, shape and label are known, and its text is read and parsed only on demand. One
- * instance is reused for all records of a file: to keep a record, use `retain` or a `LazyLine`, or copy its location.
+ * instance is reused for all records of a file: to keep a record, use `retain` or copy its location.
  */
 export class LazyEvent implements LogEvent, RecordLocation {
   readonly source: RecordSource;
@@ -66,8 +67,6 @@ export class LazyEvent implements LogEvent, RecordLocation {
   fileTiming: FileTiming | undefined = undefined;
   #raw: string | undefined;
   #parsed: LogEvent | undefined;
-  #hidesFields = false;
-  #withoutFields: LazyEvent | undefined;
 
   constructor(source: RecordSource, label: RecordLabel) {
     this.source = source;
@@ -90,6 +89,10 @@ export class LazyEvent implements LogEvent, RecordLocation {
 
   get node(): string | undefined {
     return this.label.node;
+  }
+
+  get resource(): LogEvent['resource'] {
+    return this.label.resource;
   }
 
   get origin(): string | undefined {
@@ -126,7 +129,11 @@ export class LazyEvent implements LogEvent, RecordLocation {
   }
 
   get fields(): LogEvent['fields'] {
-    return this.#hidesFields ? undefined : this.parse().fields;
+    return this.parse().fields;
+  }
+
+  get envelope(): LogEvent['envelope'] {
+    return this.label.hasEnvelope ? this.parse().envelope : undefined;
   }
 
   /** The fully parsed record, which may be kept. */
@@ -144,30 +151,11 @@ export class LazyEvent implements LogEvent, RecordLocation {
     }
     return child(child(this.fields?.[key], sub), last);
   }
-
-  /** The same record without fields. It is reused like this one. */
-  withoutFields(): LazyEvent {
-    this.#withoutFields ??= new LazyEvent(this.source, this.label);
-    const view = this.#withoutFields;
-    view.moveTo(this.start, this.end, this.line, this.label);
-    view.timeMs = this.timeMs;
-    view.pid = this.pid;
-    view.fileTiming = this.fileTiming;
-    view.#parsed = this.#parsed;
-    view.#hidesFields = true;
-    return view;
-  }
 }
 
 /** A record that stays valid after the call that delivered it, and that can be copied with a spread. */
 export function retain(event: LogEvent): LogEvent {
   return event instanceof LazyEvent ? event.parse() : event;
-}
-
-/** The record without the fields of its envelope. */
-export function withOwnFields(event: LogEvent): LogEvent {
-  if (event instanceof LazyEvent) return event.label.hasEnvelopeFields ? event.withoutFields() : event;
-  return event.own?.lacksFields ? { ...event, fields: undefined } : event;
 }
 
 /** Whether a record has continuation lines. Never parses it. */
@@ -189,27 +177,33 @@ function child(value: unknown, key: string | undefined): unknown {
   return isObject(value) ? value[key] : undefined;
 }
 
-/** Holds the line of a record that is often replaced and rarely read. That of a lazy event is decoded on demand. */
-export class LazyLine {
-  #text = '';
+/** Holds a record that is often replaced and rarely read. That of an index is decoded on demand. */
+export class HeldRecord {
+  #record: Partial<LogEvent> | undefined;
   #source: RecordSource | undefined;
   #start = 0;
   #end = 0;
 
-  hold(event: Partial<Pick<LogEvent, 'raw'>>): void {
+  hold(event: Partial<LogEvent>): void {
     if (event instanceof LazyEvent) {
+      this.#record = undefined;
       this.#source = event.source;
       this.#start = event.start;
       this.#end = event.end;
-    } else {
-      this.#text = event.raw ?? '';
-      this.#source = undefined;
-    }
+    } else this.#record = event;
   }
 
+  /** Its first line. */
   get text(): string {
-    if (this.#source !== undefined) this.#text = this.#source.firstLine(this.#start, this.#end);
-    this.#source = undefined;
-    return this.#text;
+    return this.#record?.raw ?? this.#source?.firstLine(this.#start, this.#end) ?? '';
+  }
+
+  /** The record without its further lines, at the place that the holder knows. */
+  at(
+    line: number,
+    timeMs: number | undefined,
+  ): Partial<LogEvent> & Pick<LogEvent, 'line' | 'timeMs' | 'raw'> {
+    this.#record ??= this.#source?.parse(this.#start, this.#end, line);
+    return { ...this.#record, line, timeMs, raw: this.text, rest: undefined };
   }
 }

@@ -55,6 +55,7 @@ export async function readEvents(
   const report = createReport(joiner, lines);
   const read: FileReport = {
     ...report,
+    ...(context.skipped && { skipped: context.skipped }),
     ...(lines.isIncomplete && { isIncomplete: true }),
     warnings: [
       ...lines.warnings,
@@ -158,7 +159,7 @@ export function timestampWarnings(
   context: FormatContext,
   options: Pick<ReadEventsOptions, 'timezone'>,
 ): string[] {
-  return [...dateWarnings(file, dates, context), ...timeWarnings(file.name, context, options, file.timezone)];
+  return [...dateWarnings(file, dates, context), ...timeWarnings(file.name, context, options, file)];
 }
 
 function dateWarnings(file: LogFile, dates: LogFile['dates'], { time }: FormatContext): string[] {
@@ -178,7 +179,7 @@ function timeWarnings(
   name: string,
   context: FormatContext,
   options: ReadEventsOptions,
-  inferredZone?: string,
+  { timezone: inferredZone, writtenMs }: Pick<LogFile, 'timezone' | 'writtenMs'> = {},
 ): string[] {
   const { sawZoneless, sawYearless, sawDateless } = context.time;
   const warnings: string[] = [];
@@ -190,7 +191,7 @@ function timeWarnings(
     );
   if (sawYearless)
     warnings.push(
-      `${name}: timestamps have no year; it was inferred from the file's modification time or its dated lines.`,
+      `${name}: timestamps have no year; it was inferred from ${writtenMs === undefined ? "the file's modification time or its dated lines" : 'the other logs'}.`,
     );
   if (sawDateless)
     warnings.push(

@@ -4,7 +4,7 @@ import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import { MAX_PROBED_BYTES } from './file-context.ts';
 import type { FormatContext } from './formats/format.ts';
-import { closesBlock, openingIndent, opensList } from './formats/records/json-block.ts';
+import { closesBlock, openingIndent } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
 import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
@@ -45,6 +45,7 @@ export class RecordLines {
     this.#context = context;
     this.#onText = onText;
     this.#name = name;
+    if (newestFirst) context.isReversed = true;
     this.#kept = newestFirst ? [] : undefined;
   }
 
@@ -149,7 +150,6 @@ function endOfBlock(lines: readonly Line[], start: number): number | undefined {
   const indent = openingIndent(lines[start]?.text ?? '');
   for (let at = start + 1; indent >= 0 && at < lines.length; at++) {
     const text = lines[at]?.text ?? '';
-    if (opensList(text, lines[start + 1]?.text)) return undefined;
     if (skipSpaces(text, 0) <= indent) return closesBlock(text, indent) ? at + 1 : undefined;
   }
   return undefined;

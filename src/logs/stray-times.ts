@@ -1,7 +1,7 @@
 import { formatTime } from '../common/iso.ts';
 import { counted } from '../common/plural.ts';
 import { isProblem, type LogEvent, type StrayTime } from './event.ts';
-import { LazyLine } from './lazy-event.ts';
+import { HeldRecord } from './lazy-event.ts';
 import { shapeOf } from './templates/shape.ts';
 import { DAY_MS, HOUR_MS, MINUTE_MS } from './times/calendar.ts';
 
@@ -40,7 +40,7 @@ export class StrayTimes {
   readonly #candidates: Candidate[] = [];
   readonly #firstLines: string[] = [];
   /** A ring buffer. */
-  readonly #lastLines = Array.from({ length: ROUTINE.lines }, () => new LazyLine());
+  readonly #lastLines = Array.from({ length: ROUTINE.lines }, () => new HeldRecord());
   #records = 0;
   /** The last record. It is judged when the next one arrives. */
   readonly #held: Omit<Candidate, 'place' | 'neighborMs'> = {

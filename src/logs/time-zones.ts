@@ -68,7 +68,7 @@ function offsetsFromEnvelopes(files: readonly LogFile[], spans: readonly Span[])
 }
 
 function utcContext(file: LogFile): FormatContext {
-  const latestMs = file.modifiedMs + DAY_MS;
+  const latestMs = (file.writtenMs ?? file.modifiedMs) + DAY_MS;
   return {
     time: new TimestampParser({ timezone: 'UTC', latestMs, dateOrders: file.dates }),
     writtenMs: file.modifiedMs,

@@ -15,6 +15,7 @@ import {
   shorten,
 } from '../changes/record-text.ts';
 import { formatQuantity } from '../changes/values.ts';
+import { placeOf } from '../evidence/evidence.ts';
 import { describeChangeNote } from '../explain/notes.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogInput } from '../reading/read-logs.ts';
@@ -65,6 +66,7 @@ function digestInput(
     return {
       name: node.name,
       cluster: node.cluster,
+      isInstance: node.partOf !== undefined,
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,
@@ -211,6 +213,7 @@ export function digestEntry(change: Change, order = 0): DigestEntry {
   const row = once(() => changeRow(change));
   const brief = once(() => quoteRecord(sample, MAX_BRIEF_CHARS));
   return {
+    place: placeOf(sample),
     get row() {
       return row();
     },

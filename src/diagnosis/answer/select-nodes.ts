@@ -1,10 +1,11 @@
 import { UserError } from '../../common/user-error.ts';
+import { workloadOf } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { FrozenDirectory } from '../topology/node-directory.ts';
 
 /**
- * Resolves the caller's names to node names. A node is found by its name in any case, host name, member id, address
- * or file. `unknown` holds the names that match none.
+ * Resolves the caller's names to node names. A node is found by its name in any case, service, host name,
+ * member id, address or file. `unknown` holds the names that match none.
  * @throws UserError that lists the nodes, if no name matches.
  */
 export function selectNodes(
@@ -29,13 +30,16 @@ export function nodesNamed(given: string, directory: FrozenDirectory): string[] 
   const exact = directory.nodes.filter(
     (node) =>
       [node, node.colocated?.machine].some((one) => one?.name.toLowerCase() === lower) ||
+      node.partOf?.some((name) => name.toLowerCase() === lower) ||
       logsTo(node, trimmed),
   );
   if (exact.length > 0) return exact.map((node) => node.name);
   const atSites = directory.nodes.filter((node) => node.name.toLowerCase().endsWith(`/${lower}`));
   if (atSites.length > 0) return atSites.map((node) => node.name);
   const resolved = directory.resolve(trimmed);
-  return resolved !== undefined ? [resolved.name] : [];
+  if (resolved !== undefined && resolved.streams.length > 0) return [resolved.name];
+  const pods = directory.nodes.filter(({ name }) => workloadOf(name.toLowerCase()) === lower);
+  return [...new Set([resolved ?? [], pods].flat())].map(({ name }) => name);
 }
 
 /** Whether a node has records in a file. A stream key starts with its file name. */

@@ -7,7 +7,7 @@ import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts'
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts';
 import type { Activity } from '../facts/activity.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
+import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
 import type { RecordSample } from '../scan/variants.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -143,7 +143,11 @@ export function logEndings(
     const stated = lastIncarnation.get(node.name)?.ending;
     const file = files.get(excerpt.file);
     if (stated === 'graceful') return 'graceful shutdown';
-    const isTruncated = file?.endsMidLine && file.lines === excerpt.line && !last().quote.text.endsWith('}');
+    const isTruncated =
+      file?.endsMidLine &&
+      file.lines === excerpt.line &&
+      !excerpt.content &&
+      !last().quote.text.endsWith('}');
     if (isTruncated && !allEndMidLine) return 'mid-line';
     if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
     if (logs.length === 1 || activity.isCut || activity.lastMs === undefined) return undefined;
@@ -176,7 +180,7 @@ function lastExcerpt(streams: readonly StreamScan[]): Excerpt | undefined {
     .sort((a, b) => (b.facts.activity.lastMs ?? 0) - (a.facts.activity.lastMs ?? 0));
   if (latest?.previousLine === undefined) return undefined;
   const { previousFile: file, previousLine: line, previousMs: timeMs, previousText } = latest;
-  return { file, line, timeMs, text: previousText.text };
+  return excerptOf(file, previousText.at(line, timeMs));
 }
 
 function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsMs: number): boolean {

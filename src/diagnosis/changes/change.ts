@@ -8,6 +8,8 @@ export interface NodeLog {
   name: string;
   /** Nodes of one cluster or service share it. */
   cluster: string;
+  /** Whether its records name its service. */
+  isInstance?: boolean;
   /** Keys of its log streams. */
   streams: readonly string[];
   /** The times of its first and last record. Undefined if it has no timestamps. */

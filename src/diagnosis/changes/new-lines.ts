@@ -56,7 +56,8 @@ function classify(group: Group, input: DigestInput, peers: Peers): Change {
     recursThroughout(
       episodes.filter(({ node }) => node === first.node),
       first,
-    )
+    ) ||
+    recursInService(episodes, first)
   )
     return { ...overall, routine: 'throughout' };
   const repeatsStartUp = starting.size > 0;
@@ -133,6 +134,18 @@ function recursThroughout(episodes: readonly NodeEpisode[], first: NodeEpisode):
   const beforeMs = startMs - (episodes[at - 1]?.endMs ?? node.startMs ?? startMs);
   return (
     beforeMs <= longestMs && (node.endMs ?? 0) - lastMs <= longestMs && beforeMs < (lastMs - startMs) / 2
+  );
+}
+
+/** The instances of a service share its requests, so each may log only a few of its steady errors. */
+function recursInService(episodes: readonly NodeEpisode[], first: NodeEpisode): boolean {
+  const { cluster, isInstance } = first.node;
+  return (
+    isInstance === true &&
+    recursThroughout(
+      episodes.filter(({ node }) => node.cluster === cluster),
+      first,
+    )
   );
 }
 

@@ -2,38 +2,68 @@ import { isSecretField, maskFields, maskSecrets } from '../../common/safety/mask
 import { MAX_QUOTE_CHARS, quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { truncateText } from '../../common/shorten.ts';
+import {
+  eventAttributes,
+  type Field,
+  flattenFields,
+  isErrorName,
+  withoutTraceIds,
+} from '../../logs/fields/attributes.ts';
 import { createEvent } from '../../logs/formats/format.ts';
-import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import { type RecordSample, sampleOf } from '../scan/variants.ts';
 import type { RecordSeverity } from './change.ts';
 
-const TRACE_KEY =
-  /(?:^|\.)(?:(?:trace|span|parent_?span|correlation)[_.-]?(?:id|flags)|traceparent|@version|v|stream)$/i;
-const TRACE_ID_IN_TEXT = /\b(?:trace|span)[_.-]?id[:=] ?[\da-f-]{8,40}\b,? ?/gi;
-/** Keys up to this rank are always header fields. Others, such as `status` or `peer_id`, may describe the event. */
-const HEADER_RANK = 13;
-const MAX_DEPTH = 3;
 const MAX_FIELDS = 40;
 const MAX_VALUE_CHARS = 1_000;
 
-/** A record on one line: message, fields and continuation lines, without header, trace IDs and stack frames. */
+/** A record on one line: message, attributes and continuation lines, without header, trace IDs and stack frames. */
 export function recordBody(sample: RecordSample): string {
+  return bodyParts(sample).join('');
+}
+
+/** The message with the error attributes, and all that follows them. */
+function bodyParts(sample: RecordSample): [main: string, rest: string] {
   const { message, trace, continuation } = sample;
   const first = trace === undefined ? message : (message.split('\n', 1)[0] ?? '');
   // In `DB_PASSWORD: x` the key is parsed as a logger name.
   const text = !first.includes(' ') && isSecretField(sample.component ?? '', first) ? REDACTED : first;
-  const pairs = dataFields({ ...sample, fields: maskFields(sample.fields ?? {}) }).flatMap(([key, value]) => {
-    const whole = String(value);
+  const attributes = eventAttributes(sample);
+  const masked = new Map(
+    flattenFields(maskFields(sample.fields ?? {})).map(({ name, value }) => [name, value]),
+  );
+  const format = ({ name }: Field): string => {
+    const value = masked.get(name) ?? REDACTED;
+    const whole = typeof value === 'object' ? JSON.stringify(value) : String(value);
     const shown = whole.length > MAX_VALUE_CHARS ? maskSecrets(whole).slice(0, MAX_VALUE_CHARS) : whole;
-    if ((trace !== undefined && shown.includes('\n')) || (shown.length > 12 && text.includes(shown.trim())))
-      return [];
-    const pair = formatField(key, shown);
-    return text.includes(pair) ? [] : [pair];
-  });
-  return [[text, ...pairs].join(' '), ...continuation].join(' | ').replace(TRACE_ID_IN_TEXT, '').trim();
+    const isInTrace =
+      trace !== undefined && (shown.includes('\n') || (isErrorName(name) && trace.cause.includes(shown)));
+    const pair = formatField(name, shown);
+    const isRepeated = text.includes(pair) || (shown.length > 12 && text.includes(shown.trim()));
+    return isInTrace || isRepeated || shown === '[]' ? '' : ` ${pair}`;
+  };
+  const pairs = (isError: boolean): string =>
+    attributes
+      .filter(({ name }) => isErrorName(name) === isError)
+      .slice(0, MAX_FIELDS)
+      .map(format)
+      .join('');
+  const rest = withoutTraceIds([pairs(false), ...continuation].join(' | '));
+  const errors = pairs(true);
+  const main = withoutTraceIds(text + errors);
+  return errors === '' ? [`${main} ${rest}`.trim(), ''] : [main, rest && ` ${rest}`];
+}
+
+/** Less room than this shows nothing of use. */
+const MIN_REST_CHARS = 24;
+
+/** Shortens the body of a record. Its message and error get their room first. */
+function shortenBody([main, rest]: readonly [string, string], maxChars: number): string {
+  const shown = shorten(main, maxChars);
+  const room = maxChars - shown.length;
+  return rest === '' || room < Math.min(rest.length, MIN_REST_CHARS) ? shown : shown + shorten(rest, room);
 }
 
 /** Formats `key=value`, quoting a value with spaces. Secrets are masked here, while their end is still known. */
@@ -42,54 +72,24 @@ export function formatField(key: string, value: string): string {
   return `${key}=${/\s/.test(value) ? `"${value.replaceAll('"', "'")}"` : value}`;
 }
 
-/** A record's structured fields without its header fields. Nested ones get dotted keys. */
-export function dataFields(
-  record: Pick<RecordSample, 'fields' | 'message'> & Partial<Writer>,
-): [string, string | number | boolean][] {
-  const { fields, message } = record;
-  const found: [string, string | number | boolean][] = [];
-  const visit = (object: object, prefix: string, depth: number): void => {
-    for (const [name, value] of Object.entries(object)) {
-      const key = prefix + name;
-      if (found.length >= MAX_FIELDS) return;
-      if (
-        value === null ||
-        value === undefined ||
-        value === '' ||
-        value === message ||
-        isHeader(key, value, record)
-      )
-        continue;
-      if (typeof value !== 'object') found.push([key, value]);
-      else if (depth < MAX_DEPTH) visit(value, `${key}.`, depth + 1);
-    }
-  };
-  visit(fields ?? {}, '', 1);
-  return found;
-}
-
-type Writer = Pick<RecordSample, 'node' | 'component'>;
-
-/** `host=db2` is a header field only if it names the writer. Otherwise it is the subject of the record. */
-function isHeader(key: string, value: unknown, { node, component }: Partial<Writer>): boolean {
-  const known = roleOfKey(key);
-  if (known === undefined) return TRACE_KEY.test(key);
-  if (known.role === 'node' || known.role === 'component') return value === node || value === component;
-  return known.role !== 'message' && known.rank <= HEADER_RANK;
-}
-
-/** Parses a line that the scan kept only as text. */
-export function parseSample({ file, line, timeMs, text }: Excerpt): RecordSample {
-  const event = eventsOfText(text).events[0] ?? createEvent('unknown', text, {});
-  return sampleOf(file, { ...event, line, timeMs, raw: text });
+/** The record of an excerpt. A line that the scan kept only as text is parsed again. */
+export function parseSample({ file, line, timeMs, text, content }: Excerpt): RecordSample {
+  const event = content ? undefined : eventsOfText(text).events[0];
+  return sampleOf(file, {
+    ...(event ?? createEvent('unknown', text, {})),
+    ...content,
+    line,
+    timeMs,
+    raw: text,
+  });
 }
 
 /** Like `parseSample`, for a record that the scan kept with its message and fields. */
 export function parseKeptSample({
   file,
-  event: { line, timeMs, raw, message, fields },
+  event: { raw, message, fields, ...place },
 }: KeptRecord): RecordSample {
-  return { ...parseSample({ file, line, timeMs, text: raw }), message, fields };
+  return { ...parseSample({ file, ...place, text: raw }), message, fields };
 }
 
 /** Most serious first. */
@@ -171,13 +171,14 @@ function tail(text: string, chars: number): string {
 
 /** Quotes a record for an answer: its body and the root cause of its stack trace. */
 export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
-  const body = recordBody(sample);
+  const parts = bodyParts(sample);
+  const body = parts.join('');
   const cause = sample.trace?.cause;
-  if (cause === undefined || body.includes(cause)) return shorten(body, maxChars);
+  if (cause === undefined || body.includes(cause)) return shortenBody(parts, maxChars);
   if (cause.includes(body) || body.startsWith('Traceback (')) return shorten(cause, maxChars);
   const room = maxChars - ' | '.length;
   const shortCause = shorten(cause, room - Math.min(body.length, Math.floor(room * MESSAGE_SHARE)));
-  return `${shorten(body, room - shortCause.length)} | ${shortCause}`;
+  return `${shortenBody(parts, room - shortCause.length)} | ${shortCause}`;
 }
 
 /** Like `quoteRecord`, prefixed with the logger or source file, which is often the only mention of the subsystem. */

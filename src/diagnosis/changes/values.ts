@@ -4,12 +4,12 @@ import type { Quantity } from '../../common/quantity.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { median, quantile } from '../../common/statistics/quantile.ts';
-import { scanFields } from '../../logs/fields/text-fields.ts';
+import { eventAttributes } from '../../logs/fields/attributes.ts';
+import { namedValues } from '../../logs/fields/record-values.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
-import { toValue } from '../facts/fields/values.ts';
 import type { Change, DigestInput, NodeLog } from './change.ts';
-import { dataFields, parseKeptSample, parseSample, recordBody } from './record-text.ts';
+import { parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
 type Value = Quantity | string;
 
@@ -105,15 +105,14 @@ function sampleEvenly<Item>(items: readonly Item[], limit: number): readonly Ite
 
 function toRow(record: KeptRecord): Row {
   const values = new Map<string, Value>();
-  scanFields(record.event.message, {
-    number: (name, value, unit) => values.set(name, { value, unit }),
-    word: (name, value) => values.set(name, value),
-  });
-  for (const [name, raw] of dataFields(record.event)) {
-    const value = toValue(typeof raw === 'boolean' ? String(raw) : raw);
-    if (value !== undefined)
-      values.set(name, typeof value === 'number' ? { value, unit: /ms$/i.test(name) ? 'ms' : '' } : value);
-  }
+  const all = namedValues(record.event, eventAttributes(record.event));
+  for (const { name, value, field } of all.sort(
+    (a, b) => Number(a.field !== undefined) - Number(b.field !== undefined),
+  ))
+    values.set(
+      name,
+      typeof field?.value === 'number' && /ms$/i.test(name) ? { value: field.value, unit: 'ms' } : value,
+    );
   return { record, values };
 }
 

@@ -140,6 +140,7 @@ export function cite(observation: Observation, weight: number, note?: Note): Evi
     file,
     line: quoted.line,
     text: quoted.text,
+    ...(observation.content && { content: observation.content }),
     timeMs: untimed ? undefined : (writtenMs ?? timeMs),
     node: observer,
     weight,

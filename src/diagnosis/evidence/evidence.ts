@@ -96,12 +96,21 @@ export function factsOf<K extends Fact['kind']>(
   return (byKind.get(kind) ?? []).filter((fact): fact is FactOf<K> => fact.kind === kind);
 }
 
-/** Identifies a line. One line can match several signals. */
-export function placeOf({ file, line }: Pick<Excerpt, 'file' | 'line'>): string {
-  return `${file}:${line}`;
+/** An excerpt, an observation or a row of an answer. */
+interface Placed extends Pick<Excerpt, 'file' | 'line'> {
+  timeMs?: number | undefined;
+  writtenMs?: number | undefined;
+  untimed?: boolean | undefined;
+  time?: string | undefined;
+}
+
+/** Identifies a line, which can match several signals. The time tells apart the records of a batch that share it. */
+export function placeOf({ file, line, timeMs, writtenMs, untimed, time }: Placed): string {
+  const ms = untimed ? Number.NaN : (writtenMs ?? timeMs ?? Date.parse(time ?? ''));
+  return `${file}:${line} ${Math.round(ms)}`;
 }
 
 /** The distinct places of some lines. */
-export function placesOf(lines: readonly Pick<Excerpt, 'file' | 'line'>[]): Set<string> {
+export function placesOf(lines: readonly Placed[]): Set<string> {
   return new Set(lines.map(placeOf));
 }

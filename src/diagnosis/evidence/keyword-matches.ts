@@ -4,6 +4,7 @@ import { longestDurationMs } from '../../catalog/signals/captures.ts';
 import { quotedDataStart } from '../../catalog/signals/exclusions.ts';
 import { hintMatcher } from '../../catalog/signals/keyword-matcher.ts';
 import { groupBy, memoize } from '../../common/collections.ts';
+import { asString, membersOf } from '../../common/json.ts';
 import { isProblem } from '../../logs/event.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../../logs/templates/shape.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
@@ -215,8 +216,9 @@ function wordsOf({ message, fields }: RecordData): string {
 /** The message of the error object in a structured record, or an empty string. */
 function thrownWords({ fields }: RecordData): string {
   const error = fields?.err ?? fields?.error ?? fields?.exception;
-  const hasMessage = typeof error === 'object' && error !== null && 'message' in error;
-  return hasMessage && typeof error.message === 'string' ? error.message : '';
+  return (
+    asString(membersOf(error).message ?? fields?.['exception.message'] ?? fields?.['error.message']) ?? ''
+  );
 }
 
 /** A signal that the keywords of a line suggest. */

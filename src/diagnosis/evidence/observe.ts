@@ -68,6 +68,7 @@ export function observe(
         note: excerpt.note,
         errorLine: excerpt.errorLine,
         quoted: excerpt.quoted,
+        content: excerpt.content,
         head: excerpt.head,
         attrs: excerpt.attrs,
         wordsEnd: excerpt.wordsEnd,

@@ -1,6 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { PatternEntry } from '../../catalog/patterns/pattern-schema.ts';
-import { placeOf, placesOf } from '../evidence/evidence.ts';
+import { placesOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS } from '../evidence/time.ts';
 import type { Ranked } from '../ranking/rank.ts';
 import type { Scored } from '../ranking/score.ts';
@@ -102,7 +102,7 @@ function lookAlikes(winner: Selected): Alternative[] {
     let why = `no line ${whose} favors it over ${winner.pattern.id}`;
     if (culprits.length === 0) why = 'the logs do not show which node is at fault';
     else if (lines[0])
-      why = `${count === 1 ? `one line ${whose} (` : `${count} lines ${whose} (first `}${placeOf(lines[0])}) would also fit it`;
+      why = `${count === 1 ? `one line ${whose} (` : `${count} lines ${whose} (first `}${lines[0].file}:${lines[0].line}) would also fit it`;
     else if (sought.length > 0) why = `no line ${whose} indicates it (looked for: ${sought.join(', ')})`;
     const alternative: Alternative = {
       pattern,

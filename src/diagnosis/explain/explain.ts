@@ -4,7 +4,7 @@ import { counted, plural } from '../../common/plural.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { parseSample, quoteRecord } from '../changes/record-text.ts';
 import { type Candidate, cite, type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
-import { placeOf, placesOf } from '../evidence/evidence.ts';
+import { placesOf } from '../evidence/evidence.ts';
 import { recordOf } from '../evidence/observation.ts';
 import { contains } from '../evidence/time.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
@@ -53,7 +53,7 @@ export function explain(
   const support = sumBy(group.members, ({ candidate }) => supportOf(candidate));
   const fix =
     exitError &&
-    `fix what ${exitError.node.name} logged before it exited: "${error}" (${placeOf(exitError)})`;
+    `fix what ${exitError.node.name} logged before it exited: "${error}" (${exitError.file}:${exitError.line})`;
   return {
     title: titleOf(ranked, reason, error),
     summary: summaryOf(ranked, support),

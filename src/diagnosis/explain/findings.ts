@@ -1,6 +1,7 @@
 import { groupBy } from '../../common/collections.ts';
 import { iso } from '../../common/iso.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence } from '../../common/safety/quote-line.ts';
+import { isTraceName } from '../../logs/fields/attributes.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import type { Interval } from '../evidence/time.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
@@ -135,7 +136,6 @@ export function hasConfidentCause(findings: readonly Finding[]): boolean {
 const MAX_SHORT_CHARS = 160;
 /** A JSON member with a short string or a number, followed by another member. */
 const MEMBER = /^\s?"([\w@.-]{1,40})":\s?(?:"[^"\\]{0,80}"|[\d.]{1,30}),\s?/;
-const TRACE_KEY = /^(?:trace|span|parent_?span)[_.-]?id$/i;
 /** Keys of a higher rank, such as `status` or `peer_id`, are ambiguous and may be part of the message. */
 const MAX_HEADER_RANK = 13;
 
@@ -153,7 +153,5 @@ export function stripJsonHeader(line: string): string {
 
 function isHeader(key: string): boolean {
   const known = roleOfKey(key);
-  return known === undefined
-    ? TRACE_KEY.test(key)
-    : known.role !== 'message' && known.rank <= MAX_HEADER_RANK;
+  return known === undefined ? isTraceName(key) : known.role !== 'message' && known.rank <= MAX_HEADER_RANK;
 }

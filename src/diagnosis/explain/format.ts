@@ -1,8 +1,10 @@
+import { maxBy } from '../../common/collections.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { truncateText } from '../../common/shorten.ts';
-import type { LogEvent } from '../../logs/event.ts';
+import { errorTexts } from '../../logs/fields/attributes.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import type { Onset } from '../detectors/detector.ts';
+import type { RecordContent } from '../facts/excerpt.ts';
 import { MAX_SIGNAL_TEXT } from '../scan/excerpt-log.ts';
 
 /** `8 ms`, `0.4 s`, `25 s`, `3 min`, `2.5 h`. */
@@ -51,11 +53,11 @@ const ANCHOR_CHARS = 10;
 const TRAILING_CHARS = 15;
 
 /** The message of a line in double quotes, shortened around the matched `words`. */
-export function quoteMessage(text: string, words = ''): string {
+export function quoteMessage(text: string, words = '', content?: RecordContent): string {
   // Mask before cutting: a cut can separate a secret from the key by which it is recognized.
   const line = quoteLine(text, MAX_SIGNAL_TEXT);
-  const [event] = eventsOfText(line).events;
-  const source = event?.message ? withError(event) : line;
+  const event = content ?? eventsOfText(line).events[0];
+  const source = event?.message ? quoteLine(withError(event), MAX_SIGNAL_TEXT) : line;
   const anchor = words.slice(-ANCHOR_CHARS).trim();
   const anchorAt = Math.max(0, source.indexOf(anchor));
   const excess = Math.min(source.length, anchorAt + anchor.length + TRAILING_CHARS) - QUOTE_CHARS;
@@ -67,8 +69,7 @@ export function quoteMessage(text: string, words = ''): string {
 }
 
 /** Structured logs keep the cause in a field of its own: `"msg":"transfer failed","err":"deadlock detected"`. */
-function withError({ message, fields }: LogEvent): string {
-  const error: unknown = fields?.err ?? fields?.error;
-  const cause = typeof error === 'object' && error !== null && 'message' in error ? error.message : error;
-  return typeof cause === 'string' && !message.includes(cause) ? `${message}: ${cause}` : message;
+function withError(event: RecordContent): string {
+  const cause = maxBy(errorTexts(event), ({ length }) => length);
+  return cause === undefined || event.message.includes(cause) ? event.message : `${event.message}: ${cause}`;
 }

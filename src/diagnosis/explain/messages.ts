@@ -76,7 +76,7 @@ function show(value: Exclude<MessageData[string], Phrase>, format: string): stri
       ? counted(Math.round(value), noun, nouns)
       : (NUMBER_FORMATS[name] ?? amount)(value);
   }
-  if ('text' in value) return quoteMessage(value.text, matchedWords(value));
+  if ('text' in value) return quoteMessage(value.text, matchedWords(value), value.content);
   return 'name' in value ? value.name : listNames(value);
 }
 

@@ -1,5 +1,5 @@
 import { iso } from '../../common/iso.ts';
-import { traceIdInText } from '../../traces/readers/trace-ids.ts';
+import { traceIdInText } from '../../logs/fields/trace-ids.ts';
 import type { Onset } from '../detectors/detector.ts';
 import type { DigestRows, Evidence, Finding, NextStep } from '../types.ts';
 

@@ -1,5 +1,6 @@
 import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
+import { messageOffset, ownText } from '../../logs/own-text.ts';
 import type { Note } from './note.ts';
 
 /** A quoted log line. `text` is a verbatim part of it, at most 800 characters. */
@@ -11,7 +12,14 @@ export interface Excerpt {
   note?: Note | undefined;
   /** The line of its stack trace that names the exception, if it was kept. */
   errorLine?: Excerpt | undefined;
+  /** What the record says, if `text` is too small a part of it to be parsed again. */
+  content?: RecordContent | undefined;
 }
+
+export type RecordContent = Pick<
+  LogEvent,
+  'level' | 'node' | 'resource' | 'component' | 'message' | 'fields'
+>;
 
 /** An excerpt and the stream that wrote it. */
 export type StreamExcerpt = Excerpt & { stream: string };
@@ -44,14 +52,41 @@ const LONG_TEXT = 2000;
 
 /** The parts of a record that are needed to quote it. */
 export type RecordRef = Pick<LogEvent, 'line' | 'timeMs' | 'raw'> &
-  Partial<Pick<LogEvent, 'format' | 'rest' | 'isTurned' | 'own'>>;
+  Partial<Pick<LogEvent, 'format' | 'rest' | 'isTurned' | 'own' | 'envelope'> & RecordContent> &
+  Pick<Excerpt, 'content'>;
 
 /** Quotes a record's first line, or its second if the first is only a header. Long lines are truncated. */
 export function excerptOf(file: string, event: RecordRef): Excerpt {
-  const message = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
-  return message === undefined
-    ? makeExcerpt(file, event.line, event.timeMs, event.raw)
-    : makeExcerpt(file, lineNumberAt(event, 1), event.timeMs, message);
+  const { line, raw, content } = quotablePart(event);
+  const excerpt = makeExcerpt(file, line, event.timeMs, raw);
+  if (content !== undefined) excerpt.content = content;
+  return excerpt;
+}
+
+/** The line of a record that has its message, without an envelope or leading metadata that would fill an excerpt. */
+export function quotablePart(event: RecordRef): Pick<RecordRef, 'line' | 'raw' | 'content'> {
+  const { line, raw, content } = event;
+  const second = hasMessageOnNextLine(event) ? event.rest?.[0] : undefined;
+  if (second !== undefined) return { line: lineNumberAt(event, 1), raw: second, content };
+  if (content !== undefined || (event.envelope === undefined && !isLongJson(raw)))
+    return { line, raw, content };
+  const { level, node, resource, component, message = raw, fields, own } = event;
+  const text = ownText({ raw, message, own });
+  return {
+    line,
+    raw: text.slice(excerptStart(text, message)),
+    content: { level, node, resource, component, message, fields },
+  };
+}
+
+function isLongJson(text: string): boolean {
+  return text.length > MAX_TEXT && text.startsWith('{');
+}
+
+/** Where the excerpt of a line starts: at the message if that is far into a long line of JSON, else at 0. */
+export function excerptStart(text: string, message: string): number {
+  const offset = isLongJson(text) ? messageOffset(text, message) : 0;
+  return offset > MAX_TEXT / 4 ? offset : 0;
 }
 
 /** Builds an excerpt from its parts. Long lines are truncated. */

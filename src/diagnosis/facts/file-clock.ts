@@ -1,9 +1,9 @@
 import type { FileTiming, LogEvent } from '../../logs/event.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
-import { LazyLine } from '../../logs/lazy-event.ts';
+import { HeldRecord } from '../../logs/lazy-event.ts';
 import { STRAY_RATIO } from '../../logs/stray-times.ts';
 import { isDstTransition } from '../../logs/times/zones.ts';
-import { type Excerpt, excerptOf, firstAndLast, makeExcerpt } from './excerpt.ts';
+import { type Excerpt, excerptOf, firstAndLast } from './excerpt.ts';
 import type { TimeBackwardsFact, TimeForwardsFact } from './fact.ts';
 import type { Omitted } from './omitted.ts';
 import { isPlausibleTime } from './time-bins.ts';
@@ -36,7 +36,7 @@ const CONFIRMING_RECORDS_AT_END = 3;
 interface LastRecord {
   timeMs: number;
   line: number;
-  readonly raw: LazyLine;
+  readonly raw: HeldRecord;
   /** Set if the record's first line is only a header. */
   message: Excerpt | undefined;
   format: string;
@@ -62,7 +62,7 @@ export class FileClock {
   maxMs = Number.NEGATIVE_INFINITY;
   /** The total time spent in gaps of 2^i to 2^(i+1) ms. Used to estimate the typical gap. */
   readonly timeInGaps = new Float64Array(40);
-  readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new LazyLine(), message: undefined, format: '' };
+  readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new HeldRecord(), message: undefined, format: '' };
   /** The time of the record before the last. */
   #previousMs = 0;
   #minGapMs = MIN_GAP_MS;
@@ -151,7 +151,7 @@ export class FileClock {
 
   #lastExcerpt(): Excerpt {
     const { line, timeMs, raw, message } = this.#last;
-    return makeExcerpt(this.file, message?.line ?? line, timeMs, message?.text ?? raw.text);
+    return message ?? excerptOf(this.file, raw.at(line, timeMs));
   }
 
   #setLast(timeMs: number, event: LogEvent): void {

@@ -3,7 +3,7 @@ import { median } from '../../common/statistics/quantile.ts';
 import { isProblem } from '../../logs/event.ts';
 import { isRequestName, isWorkName, roleOfField } from '../../logs/fields/names.ts';
 import type { FactCollector } from './fact-collector.ts';
-import { type KeptRecord, recordValues } from './fields/values.ts';
+import { identifiersOf, type KeptRecord } from './fields/values.ts';
 
 /** Which worker held which task when, and all records that mention each task. */
 export interface TaskLedger {
@@ -71,7 +71,7 @@ const ID = /^(?=\D*\d)[\w:./@-]{1,64}$/;
 /** Maps each id in a record to its field name. */
 function idsIn({ event }: KeptRecord): Map<string, string> {
   const ids = new Map<string, string>();
-  for (const [name, value] of recordValues(event)) {
+  for (const [name, value] of identifiersOf(event)) {
     const isId = typeof value === 'string' ? ID.test(value) : isWorkName(name);
     if (isId && roleOfField(name).kind !== 'ignored' && !isRequestName(name)) ids.set(String(value), name);
   }

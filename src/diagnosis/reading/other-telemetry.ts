@@ -64,9 +64,11 @@ export async function findLogs(
 
 /** The logs in which spans were skipped. */
 export function logsWithSpans({ files, reports }: Pass): OtherFile[] {
-  const names = new Set(reports.flatMap(({ name, spans }) => (spans > 0 ? name : [])));
+  const kinds = new Map(
+    reports.map(({ name, spans, skipped }) => [name, skipped ?? (spans > 0 ? (['spans'] as const) : [])]),
+  );
   return files.flatMap(({ name, path }) =>
-    names.has(name) ? { kind: 'spans', name: `part of ${name}`, path } : [],
+    [...(kinds.get(name) ?? [])].map((kind) => ({ kind, name: `part of ${name}`, path })),
   );
 }
 

@@ -11,6 +11,7 @@ import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../../logs/time-range.ts';
 import { readTimeSpans } from '../../logs/time-spans.ts';
 import { inferTimeZones } from '../../logs/time-zones.ts';
+import { inferYears } from '../../logs/years.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { type BuiltEvidence, buildEvidence } from '../evidence/build-evidence.ts';
 import type { Interval } from '../evidence/time.ts';
@@ -67,7 +68,7 @@ export async function readLogs(
   const found = await findLogs(given.paths, context);
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
-  const dated = await inferDateOrders(found.files, given.date_order, context);
+  const dated = inferYears(await inferDateOrders(found.files, given.date_order, context));
   const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
   const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
   const request: AnalyzeRequest = { ...given, ...range };

@@ -1,7 +1,8 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { SignalAttrs } from '../../catalog/signals/signal.ts';
 import { type Level, type LogEvent, lineNumberAt } from '../../logs/event.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
+import { ownText } from '../../logs/own-text.ts';
+import { type Excerpt, excerptStart } from '../facts/excerpt.ts';
 import { thinFairly } from './thinning.ts';
 
 /** The maximum number of characters kept of a line. */
@@ -173,24 +174,18 @@ export function truncateLine(text: string): string {
     : Buffer.from(text.slice(0, MAX_SIGNAL_TEXT), 'utf8').toString('utf8');
 }
 
-/** The number of leading characters used to locate a message inside its escaped line. */
-const LOCATOR_CHARS = 12;
-
 /**
- * A line of a record (offset 0 is the first) as the file holds it, with color codes or escapes. It starts at the
- * program's own text, because a log shipper's metadata would otherwise fill the quote.
+ * A line of a record (offset 0 is the first) as the file holds it, with color codes or escapes but without an envelope.
+ * @param words what the quote should include
  */
-export function quotedLine(event: LogEvent, offset: number): Pick<Excerpt, 'line' | 'text'> {
-  const inFile = lineOf(event, offset);
-  const written = lineOf(event.own ?? event, offset);
-  const line = lineNumberAt(event, offset);
-  if (inFile.includes(written)) return { line, text: truncateLine(written) };
-  const start = inFile.indexOf(JSON.stringify(written.slice(0, LOCATOR_CHARS)).slice(1, -1));
-  return { line, text: truncateLine(inFile.slice(Math.max(0, start))) };
-}
-
-function lineOf({ raw, rest }: Pick<LogEvent, 'raw' | 'rest'>, offset: number): string {
-  return rest?.[offset - 1] ?? raw;
+export function quotedLine(event: LogEvent, offset: number, words = ''): Pick<Excerpt, 'line' | 'text'> {
+  const text = ownText(event, offset, words);
+  const start = excerptStart(text, event.message);
+  const at = words === '' ? -1 : text.indexOf(words);
+  const isCut = at >= 0 && (at < start || at + words.length > start + MAX_SIGNAL_TEXT);
+  // A cut between members or lines separates no secret from its key.
+  const from = isCut ? Math.max(text.lastIndexOf(',"', at) + 1, text.lastIndexOf('\\n', at)) : start;
+  return { line: lineNumberAt(event, offset), text: truncateLine(text.slice(from)) };
 }
 
 /** Decides which matching records of one template become excerpts. Shared by the template's shapes. */

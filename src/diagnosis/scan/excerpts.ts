@@ -5,7 +5,7 @@ import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
 import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
 import { prettyField, TRACING_PRETTY } from '../../logs/formats/records/tracing-pretty.ts';
 import { POD_STATUS } from '../../logs/states/pod-records.ts';
-import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
+import { type Excerpt, excerptOf, excerptStart, quotablePart } from '../facts/excerpt.ts';
 import { quotedLine, type SignalExcerpt, samplingStride, shouldSample, truncateLine } from './excerpt-log.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { inferPreviousEnd } from './restarts.ts';
@@ -83,20 +83,28 @@ export function matchExcerpt(
   const own = event.own ?? event;
   const matchedLine = match.lineOffset === 0 ? undefined : own.rest?.[match.lineOffset - 1];
   const timeMs = timeOfLine(event, match.lineOffset);
+  const line = matchedLine ?? own.raw;
+  // Metadata before the message of a long JSON record is left out.
+  const start = excerptStart(line, event.message);
+  const text = start === 0 || match.start < start ? line : `{${line.slice(start)}`;
   return {
     signal: match.signal,
     stream: stream.key,
     file: stream.file,
     line: matchedLine === undefined ? event.line : lineNumberAt(event, match.lineOffset),
     timeMs,
-    text: truncateLine(matchedLine ?? own.raw),
-    quoted: event.own && quotedLine(event, match.lineOffset),
+    text: truncateLine(text),
+    quoted:
+      event.own || start > 0
+        ? quotedLine(event, match.lineOffset, line.slice(match.start, match.end))
+        : undefined,
     head:
       matchedLine === undefined || (match.lineOffset === 1 && hasMessageOnNextLine(event))
         ? undefined
         : truncateLine(own.raw),
     attrs: event.format === TRACING_PRETTY ? addFieldAttrs(match, event) : match.attrs,
-    wordsEnd: match.end,
+    content: matchedLine === undefined ? quotablePart(event).content : undefined,
+    wordsEnd: match.end - (line.length - text.length),
     level: event.level,
     templateId: info.known.template.id,
     placedMs: clockMs,

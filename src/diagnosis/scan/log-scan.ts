@@ -2,7 +2,7 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import { increment } from '../../common/counting.ts';
 import type { FileReport, LogEvent } from '../../logs/event.ts';
-import { hasRest, LazyEvent, retain, withOwnFields } from '../../logs/lazy-event.ts';
+import { hasRest, LazyEvent, retain } from '../../logs/lazy-event.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
 import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
@@ -20,6 +20,7 @@ import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
 import { CoordinationFollower } from './statements/followed-records.ts';
 import {
+  addResource,
   countSignals,
   factCollectors,
   mergeStreamScans,
@@ -115,6 +116,7 @@ export class LogScan {
     const stream = this.#streamOf(writer, roles, program);
     if (stream.records++ === 0)
       stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
+    if (event.resource !== undefined) addResource(stream, event.resource);
     this.#records++;
     const info = this.#infoFor(file, stream, event);
     const { template, signals, nameSearch } = info.known;
@@ -129,7 +131,7 @@ export class LogScan {
     if (program !== undefined && stream.programs.isColocated(roles, program)) {
       stream.colocatedFacts ??= new FactCollector(stream.key, file, this.#stride);
       stream.colocatedFacts.switchFile(file);
-      stream.colocatedFacts.add(withOwnFields(event), template.id);
+      stream.colocatedFacts.add(event, template.id);
       this.#addSignals(stream, event, info);
     } else this.#addServiceRecord(file, stream, event, info);
   }
@@ -231,7 +233,7 @@ export class LogScan {
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
   #addServiceRecord(file: string, stream: StreamScan, event: LogEvent, info: ShapeInfo): void {
     const { known } = info;
-    stream.facts.add(withOwnFields(event), known.template.id, this.#follower, this.#isSample);
+    stream.facts.add(event, known.template.id, this.#follower, this.#isSample);
     // A sample favors rare records, so its share of failed requests is too high.
     if (known.readRequest !== undefined && !this.#isSample)
       stream.facts.requests.offer(known.readRequest, event, file);

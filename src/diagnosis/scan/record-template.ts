@@ -4,7 +4,7 @@ import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import type { RequestReader } from '../../logs/requests/served-request.ts';
 import type { Template } from '../../logs/templates/template-miner.ts';
-import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
+import { type Excerpt, excerptOf, makeExcerpt } from '../facts/excerpt.ts';
 import { exceptionClass, exceptionLine } from '../facts/stack-traces.ts';
 import type { Sampling } from './excerpt-log.ts';
 import type { ShapeNames } from './name-search.ts';
@@ -65,5 +65,5 @@ export interface TemplateOrigin extends Excerpt {
 
 export function templateOrigin(file: string, event: LogEvent): TemplateOrigin {
   const raw = exceptionLine(event);
-  return { ...excerptOf(file, event), thrown: raw && excerptOf(file, { ...event, raw }).text };
+  return { ...excerptOf(file, event), thrown: raw && makeExcerpt(file, event.line, event.timeMs, raw).text };
 }

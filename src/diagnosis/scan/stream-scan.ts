@@ -1,15 +1,15 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { increment } from '../../common/counting.ts';
-import type { LogEvent } from '../../logs/event.ts';
+import type { LogEvent, Resource } from '../../logs/event.ts';
 import { isProblem } from '../../logs/event.ts';
-import { LazyLine } from '../../logs/lazy-event.ts';
+import { HeldRecord } from '../../logs/lazy-event.ts';
 import { isRequest } from '../../logs/requests/served-request.ts';
-import type { Excerpt } from '../facts/excerpt.ts';
+import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
-import { type ExcerptBudget, ExcerptLog, type SignalExcerpt, truncateLine } from './excerpt-log.ts';
+import { type ExcerptBudget, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
 import { newStreamNames, type StreamNames } from './name-search.ts';
 import { Programs } from './programs.ts';
 import type { ShapeInfo } from './record-template.ts';
@@ -25,6 +25,8 @@ export interface StreamScan {
   /** File name without rotation suffix. */
   source: string;
   rawNode: string | undefined;
+  /** The services and machines that its records name. A pod may move to another machine. */
+  resources: Resource[];
   records: number;
   /** Its records are status reports from Kubernetes or Docker about the node. */
   isStatusStream: boolean;
@@ -56,7 +58,7 @@ export interface StreamScan {
   previousFile: string;
   previousLine: number | undefined;
   previousMs: number | undefined;
-  previousText: LazyLine;
+  previousText: HeldRecord;
   previousPid: number | undefined;
   /** The latest record's template, if it matches no signal and is below warning level. */
   previousInfoTemplate: number | undefined;
@@ -86,6 +88,7 @@ function newStreamScan(
     key,
     source,
     rawNode: node,
+    resources: [],
     records: 0,
     isStatusStream: false,
     file,
@@ -106,7 +109,7 @@ function newStreamScan(
     previousFile: file,
     previousLine: undefined,
     previousMs: undefined,
-    previousText: new LazyLine(),
+    previousText: new HeldRecord(),
     previousPid: undefined,
     previousInfoTemplate: undefined,
     lastRare: undefined,
@@ -125,6 +128,7 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
     return theirs;
   }
   ours.records += theirs.records;
+  for (const resource of theirs.resources) addResource(ours, resource);
   for (const file of theirs.files) ours.files.add(file);
   for (const [format, n] of theirs.formats) increment(ours.formats, format, n);
   mergeIdentityHints(ours.hints, theirs.hints);
@@ -138,6 +142,14 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
     else ours.rates.set(signal, bins);
   }
   return ours;
+}
+
+const MAX_RESOURCES = 16;
+
+export function addResource({ resources }: StreamScan, resource: Resource): void {
+  for (const { service, host } of resources)
+    if (service === resource.service && host === resource.host) return;
+  if (resources.length < MAX_RESOURCES) resources.push(resource);
 }
 
 /** The fact collectors of a stream's service and of its co-located processes. */
@@ -171,12 +183,7 @@ export function previousRecord(of: StreamScan, last: StreamScan | undefined): Ex
   const isSameWriter = last?.source === of.source && (of.rawNode === undefined || last.rawNode === undefined);
   const stream = isSameWriter ? last : of;
   if (stream.previousLine === undefined) return undefined;
-  return {
-    file: stream.previousFile,
-    line: stream.previousLine,
-    timeMs: stream.previousMs,
-    text: truncateLine(stream.previousText.text),
-  };
+  return excerptOf(stream.previousFile, stream.previousText.at(stream.previousLine, stream.previousMs));
 }
 
 /** Adds a record to the rates of its signals, and returns whether it is the stream's first with one of them. */

@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { isProblem, type Level, type LogEvent } from '../../logs/event.ts';
+import { errorTexts } from '../../logs/fields/attributes.ts';
 import { LazyEvent, parseAt, type RecordLocation } from '../../logs/lazy-event.ts';
 import { isFrame, parseStackTrace, type StackTrace } from '../../logs/stack-trace.ts';
 import { formOf } from '../../logs/templates/message-form.ts';
@@ -11,7 +12,7 @@ import { quotedLine } from './excerpt-log.ts';
 
 /** A record, reduced to what answers show. */
 export interface RecordSample
-  extends Pick<LogEvent, 'line' | 'timeMs' | 'level' | 'node' | 'component' | 'fields'> {
+  extends Pick<LogEvent, 'line' | 'timeMs' | 'level' | 'node' | 'resource' | 'component' | 'fields'> {
   file: string;
   message: string;
   trace: StackTrace | undefined;
@@ -73,7 +74,6 @@ const DETAIL_LINES = 3;
 const DETAIL_TOKENS = 40;
 /** Formats whose line holds the entire record, with no envelope around it. */
 const PLAIN_JSON = new Set(['json', 'pino', 'zap-json']);
-const ERROR_FIELD = /^(?:err|error|exception|cause|reason)(?:[._]?(?:message|msg|type|code))?$/i;
 
 /** The variants of a scan with their episodes, in bounded memory. Tables merge in any order. */
 export class VariantTable {
@@ -255,18 +255,23 @@ function firstRecord(file: string, event: LogEvent): Episode['first'] {
 
 /** Reduces a record to a sample. */
 export function sampleOf(file: string, event: LogEvent): RecordSample {
-  const { line, timeMs, level, node, component } = event;
+  const { line, timeMs, level, node, resource, component } = event;
   const trace = parseStackTrace(event);
-  const quoted = quotedLine(event, trace?.causeOffset ?? 0);
+  const quoted = quotedLine(
+    event,
+    trace?.causeOffset ?? 0,
+    trace?.cause ?? errorTexts(event).findLast((text) => text.includes(' ')),
+  );
   return {
     file,
     line,
     timeMs,
     level,
     node,
+    resource,
     component,
     message: event.message.slice(0, MAX_MESSAGE_CHARS),
-    fields: event.own?.lacksFields ? undefined : event.fields,
+    fields: event.fields,
     trace,
     continuation: trace === undefined ? continuationLines(event) : [],
     quote: makeExcerpt(file, quoted.line, timeMs, quoted.text),
@@ -285,17 +290,9 @@ function errorDetail(event: LogEvent): string {
   const texts =
     trace && trace.cause !== event.message
       ? [trace.cause]
-      : [...errorFields(event), ...continuationLines(event)];
+      : [...errorTexts(event), ...continuationLines(event)];
   return texts
     .slice(0, DETAIL_LINES)
     .map((text) => formOf(text).tokens.slice(0, DETAIL_TOKENS).join(' '))
     .join(' ');
-}
-
-function errorFields({ fields = {}, message }: LogEvent): string[] {
-  return Object.entries(fields).flatMap(([key, value]) => {
-    if (!ERROR_FIELD.test(key) || value === message) return [];
-    const parts: unknown[] = typeof value === 'object' && value !== null ? Object.values(value) : [value];
-    return parts.filter((part): part is string => typeof part === 'string' && part !== '');
-  });
 }

@@ -37,7 +37,7 @@ export function addServiceNames(directory: NodeDirectory): void {
   const found = directory.nodes.flatMap((node) => {
     const name = node.name.toLowerCase();
     const service = INSTANCE.exec(name)?.[1] ?? workloadOf(name);
-    if (service === name || isAddress(service)) return [];
+    if (service === name || name.includes('@') || isAddress(service)) return [];
     increment(instances, service);
     return [{ node, service }];
   });

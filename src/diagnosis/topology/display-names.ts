@@ -2,7 +2,7 @@ import { groupBy, memoize } from '../../common/collections.ts';
 import { increment } from '../../common/counting.ts';
 import { baseName, isOpaqueId } from './names.ts';
 import { serverNamed } from './products.ts';
-import { type Stream, sharedNames } from './streams.ts';
+import { isDeclared, type Stream, sharedNames } from './streams.ts';
 
 /** `pods(2)`: the second of several logs in one file. The name identifies no node. */
 export const JOINED_LOG = /\(\d+\)$/;
@@ -53,7 +53,7 @@ export function displayNames(
         names.set(stream.key, raw);
       else if (group.length > 1 && raw !== undefined) names.set(stream.key, ownRaw ?? `${raw}@${pathName}`);
       else if (
-        (GENERIC.test(pathName) || JOINED_LOG.test(pathName)) &&
+        (GENERIC.test(pathName) || JOINED_LOG.test(pathName) || isExport(stream, pathName)) &&
         raw !== undefined &&
         (ownRaw !== undefined || perSource.size === 1)
       )
@@ -62,6 +62,15 @@ export function displayNames(
     }
   }
   return names;
+}
+
+/** Whether metadata names a stream's writer and its path does not, as with `query-results.csv`. */
+function isExport(stream: Stream, pathName: string): boolean {
+  return (
+    isDeclared(stream) &&
+    stream.rawNode?.includes(pathName) !== true &&
+    stream.resources?.[0]?.service !== pathName
+  );
 }
 
 /** The distinctive part of each path. Empty files can show that a folder is a machine, but not that it is none. */

@@ -6,6 +6,8 @@ export interface Node {
   name: string;
   /** The service that it is the only instance of, if others call it by that name. */
   service?: string;
+  /** The services and machines that its records name. Each selects it in `nodes`. */
+  partOf?: string[];
   /** Keys of its log streams; empty for a node that is only mentioned by others. */
   streams: string[];
   /** Those of its streams that hold status reports from Kubernetes or Docker, not its own output. */

@@ -6,6 +6,7 @@ import { addAddressesByElimination, addCompanionAddresses, addServedAddresses } 
 import { addCoreNames, addFolderIds, addServiceNames, nameJoinedLogs } from './aliases.ts';
 import { clusterByTemplates, type TemplatesOf } from './clusters.ts';
 import { displayNames, underMachines } from './display-names.ts';
+import { addResources, separateServices, withInstanceNames } from './instances.ts';
 import { groupByMachine, type StreamsByName, splitMachines } from './machines.ts';
 import { baseName, isPod, workloadOf } from './names.ts';
 import type { Node } from './node.ts';
@@ -23,11 +24,12 @@ const MIN_PAIR_SHARE = 0.7;
  * @param errorsOf the error records of a stream; they mention nodes whose logs are missing
  */
 export function resolveNodes(
-  streams: readonly HintedStream[],
+  scanned: readonly HintedStream[],
   templatesOf: TemplatesOf = () => [],
   errorsOf: (stream: string) => readonly string[] = () => [],
   emptyFiles: readonly string[] = [],
 ): NodeDirectory {
+  const streams = withInstanceNames(scanned);
   const sites = sitesOf(streams);
   const byName = sites.length === 0 ? byNames(streams, emptyFiles) : new Map(sites.flatMap(byNamesInSite));
   const among = (some: StreamsByName): Identified =>
@@ -56,6 +58,7 @@ function identify(
   addOwnNames(directory, members, new Map(prefixed));
   nameJoinedLogs(directory, members);
   addServiceNames(directory);
+  addResources(directory, members);
   addCoreNames(directory);
   addFolderIds(directory, members);
   addPairs(directory, pairs);
@@ -110,7 +113,7 @@ function byNames(
 ): Map<string, HintedStream[]> {
   const groups = groupStreams(streams.filter(({ parentKey }) => parentKey === undefined));
   const leads = groups.map((group) => group.lead);
-  const names = underMachines(leads, displayNames(leads, emptyFiles));
+  const names = separateServices(leads, underMachines(leads, displayNames(leads, emptyFiles)));
   const byName = new Map<string, HintedStream[]>();
   const byParent = groupBy(streams, ({ parentKey }) => parentKey);
   for (const group of groups) {

@@ -1,5 +1,6 @@
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import type { Resource } from '../../logs/event.ts';
 import { isAddress } from './address.ts';
 import { type IdentityHints, SESSIONS } from './identity-hints.ts';
 import { isPod } from './names.ts';
@@ -13,6 +14,8 @@ export interface Stream {
   source: string;
   /** The node label in its records, if any. */
   rawNode: string | undefined;
+  /** The services and machines that its records name. */
+  resources?: readonly Resource[];
   records: number;
   /**
    * It holds status reports from Kubernetes or Docker. Its label is reliable, however few the records and whatever the
@@ -36,6 +39,11 @@ export interface HintedStream extends Stream {
   rates?: ReadonlyMap<string, unknown>;
 }
 
+/** Whether a stream's label comes from metadata, so that it names the writer however rare it is. */
+export function isDeclared({ resources }: Stream): boolean {
+  return resources?.[0]?.isDeclared === true;
+}
+
 /** Groups the streams of each file into nodes. A file is one node unless several labels are frequent in it. */
 export function groupStreams(
   streams: readonly HintedStream[],
@@ -50,14 +58,17 @@ export function groupStreams(
   const paths = new Set([...bySource.keys()].flatMap(pathNames));
   const established = establishedNames([...bySource.values()]);
   for (const [source, all] of bySource) {
-    const list = labelsNamePeers(all, fileStem(source), stems)
-      ? all.map((stream) => ({ ...stream, rawNode: undefined }))
-      : dropCalleeLabels(all, source, paths);
+    const list = all.some(isDeclared)
+      ? all
+      : labelsNamePeers(all, fileStem(source), stems)
+        ? all.map((stream) => ({ ...stream, rawNode: undefined }))
+        : dropCalleeLabels(all, source, paths);
     const threshold = minNodeRecords(list);
     const isLabeled = isFullyLabeled(list);
     const named = list.filter(
-      ({ rawNode, records }) =>
-        rawNode !== undefined && (records >= threshold || (isLabeled && established.has(rawNode))),
+      (stream) =>
+        stream.rawNode !== undefined &&
+        (stream.records >= threshold || isDeclared(stream) || (isLabeled && established.has(stream.rawNode))),
     );
     const lead = named[0] ?? list[0];
     if (!lead) continue;
@@ -200,7 +211,7 @@ const PLACEHOLDER = /^(?:localhost(?:\.localdomain)?|127\.0\.0\.1|::1|\(none\)|u
  * The log streams that are one node with a stream of the same name in another file, grouped by that name.
  *
  * A file with several nodes has to tell them apart, so a name that occurs in several such files identifies a node. The name in
- * a single-node file may be a default (`vm`, `myid:1`) and does not, unless it is a pod's, which is unique: such a file joins
+ * a single-node file may be a default (`vm`, `myid:1`) and does not, unless it is a pod's or from metadata: such a file joins
  * the pod's streams in multi-node files, or else files of its series (`08_44.csv`, `08_45.csv`) that cover other times.
  * @param streams one for each node of a file
  */
@@ -212,7 +223,7 @@ export function sharedNames<T extends Stream>(streams: readonly T[]): Map<string
   for (const [name, all] of groupBy(written, ({ rawNode = '' }) => rawNode)) {
     if (name === '' || PLACEHOLDER.test(name)) continue;
     const inMultiNodeFiles = all.filter(isInMultiNodeFile);
-    const isOnePod = isPod(name) && (inMultiNodeFiles.length > 0 || isSeries(all));
+    const isOnePod = (isPod(name) || all.every(isDeclared)) && (inMultiNodeFiles.length > 0 || isSeries(all));
     const same = isOnePod ? all : inMultiNodeFiles;
     if (same.length > 1) shared.set(name, same);
   }

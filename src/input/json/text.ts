@@ -1,11 +1,12 @@
 // Scans and repairs JSON that is already in memory as text.
+import { elementsOf, membersOf } from '../../common/json.ts';
 
 /** The offset after the string that opens at `start`, or the end of the text. */
 export function endOfString(text: string, start: number): number {
-  for (let at = start + 1; at < text.length; at++) {
-    const code = text.charCodeAt(at);
-    if (code === 34) return at + 1;
-    if (code === 92) at++;
+  for (let at = text.indexOf('"', start + 1); at >= 0; at = text.indexOf('"', at + 1)) {
+    let before = at - 1;
+    while (before > start && text.charCodeAt(before) === 92) before--;
+    if ((at - before) % 2 === 1) return at + 1;
   }
   return text.length;
 }
@@ -20,6 +21,52 @@ export function endOfValue(text: string, start: number, limit: number): number |
     else if (code === 125 || code === 93 ? depth-- === 0 : code === 44 && depth === 0) return at;
   }
   return undefined;
+}
+
+const MAX_SEARCHED_DEPTH = 32;
+
+/**
+ * Finds the elements of some arrays in the valid JSON that they were parsed from.
+ * @returns for each array, the offset of its opening bracket and of the comma or bracket after each element
+ */
+export function locateElements(
+  text: string,
+  root: unknown,
+  arrays: ReadonlySet<unknown>,
+): Map<unknown, number[]> {
+  const borders = new Map<unknown, number[]>();
+  const skipSpace = (from: number): number => {
+    let at = from;
+    while (text.charCodeAt(at) <= 32) at++;
+    return at;
+  };
+  /** Returns the offset of the comma or bracket after the value. */
+  const visit = (from: number, value: unknown, depth: number): number => {
+    let at = skipSpace(from);
+    const isArray = text[at] === '[';
+    if (value === undefined || (!isArray && text[at] !== '{') || depth > MAX_SEARCHED_DEPTH)
+      return endOfValue(text, at, text.length) ?? text.length;
+    const own = [at];
+    if (arrays.has(value)) borders.set(value, own);
+    const elements = arrays.has(value) ? [] : elementsOf(value);
+    do {
+      at = skipSpace(at + 1);
+      if (isArray) at = visit(at, elements[own.length - 1], depth + 1);
+      else if (text[at] === '"') {
+        const end = endOfString(text, at);
+        const key = text.slice(at + 1, end - 1);
+        at = visit(
+          skipSpace(end) + 1,
+          membersOf(value)[key.includes('\\') ? JSON.parse(`"${key}"`) : key],
+          depth + 1,
+        );
+      }
+      own.push(at);
+    } while (text[at] === ',');
+    return skipSpace(at + 1);
+  };
+  visit(0, root, 0);
+  return borders;
 }
 
 /** @param pattern global, and without groups */

@@ -1,4 +1,4 @@
-import type { Level, LogEvent } from '../event.ts';
+import type { Level, LogEvent, Resource } from '../event.ts';
 import type { TimestampParser } from '../times/timestamp-parser.ts';
 import type { TableHeader } from './tables/columns.ts';
 
@@ -22,6 +22,12 @@ export interface FormatContext {
   columns?: TableHeader | undefined;
   /** The file is a single line of JSON. Record numbers are then used as line numbers. */
   isDocument?: boolean;
+  /** The lines arrive from the last to the first, except those of a pretty-printed object. */
+  isReversed?: boolean;
+  /** The further lines of the last row's message, without the quotes and cells around them. */
+  messageLines?: readonly string[] | undefined;
+  /** The kinds of OTLP exports among the lines that are not logs. */
+  skipped?: Set<'spans' | 'metrics'>;
   /** Some time was given as an age. */
   sawAges?: boolean;
   /** Ambiguous line prefixes (hosts, paths) that a timestamped record has confirmed. */
@@ -50,14 +56,8 @@ export interface FormatContext {
   heading?: string;
   /** Whether the file's first structured record names its node. Undefined until that record is read. */
   isLabelled?: boolean;
-  /** Whether that record names a service or a node. If not, a later `service` field is a component. */
+  /** Whether that record names a service. If not, a later `service` field is a component. */
   namesService?: boolean;
-}
-
-/** Sets `raw` of a record that shares its line with others to the JSON that it was parsed from. */
-export function setRawJson<Found extends LogEvent | LogEvent[]>(found: Found, source: unknown): Found {
-  if (!Array.isArray(found)) found.raw = JSON.stringify(source);
-  return found;
 }
 
 /** One record, several that share a line (an export), or undefined if the line is in another format. */
@@ -68,6 +68,7 @@ export interface EventParts {
   timeMs?: number | undefined;
   level?: Level | undefined;
   node?: string | undefined;
+  resource?: Resource | undefined;
   component?: string | undefined;
   pid?: number | undefined;
   fields?: Record<string, unknown> | undefined;
@@ -80,6 +81,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
     timeMs: parts.timeMs,
     level: parts.level,
     node: parts.node,
+    resource: parts.resource,
     component: parts.component,
     program: undefined,
     pid: parts.pid,
@@ -89,6 +91,7 @@ export function createEvent(format: string, message: string, parts: EventParts):
     own: undefined,
     fileTiming: undefined,
     fields: parts.fields,
+    envelope: undefined,
     format,
   };
 }

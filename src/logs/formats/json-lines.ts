@@ -1,7 +1,14 @@
 import { isObject } from '../../common/json.ts';
 import type { LogEvent } from '../event.ts';
-import { type FormatContext, type LogFormat, type ReadResult, setRawJson } from './format.ts';
+import type { FormatContext, LogFormat, ReadResult } from './format.ts';
+import {
+  type DocumentEntry,
+  decodeJournalMessage,
+  entriesOfArray,
+  entriesOfObject,
+} from './json/document.ts';
 import { recordOfObject } from './json/envelopes.ts';
+import { findMembers } from './json/members.ts';
 import { parseJsonLine, parseLooseJson, parseTruncatedJson } from './json/parse.ts';
 import { recordOfMembers } from './json/record.ts';
 
@@ -10,18 +17,33 @@ import { recordOfMembers } from './json/record.ts';
  * time.
  */
 export function readJson(text: string, context: FormatContext): ReadResult {
+  if (text[0] === '[' && !/^\[[[ ]{0,4}[{"]/.test(text)) return undefined;
   const value = parseJsonLine(text);
   if (Array.isArray(value)) {
-    if (value.length === 0 || !value.every(isObject)) return undefined;
-    return value.flatMap((item) => setRawJson(recordOfObject(item, text, context), item));
+    const entries = entriesOfArray(value, text, context);
+    return entries.length === 0 ? undefined : entries.map(readEntry);
   }
-  if (isObject(value)) return recordOfObject(value, text, context);
+  if (isObject(value)) {
+    if (decodeJournalMessage(value))
+      return [{ ...recordOfObject(value, text, context), raw: JSON.stringify(value) }];
+    const members = findMembers(value);
+    // What a program logs inside an envelope is one record, whatever lists it has.
+    const entries = context.depth > 0 ? undefined : entriesOfObject(value, members, text, context);
+    return entries?.map(readEntry) ?? recordOfObject(value, text, context, members);
+  }
   if (value !== undefined) return undefined;
   return (
     timedRecord(parseTruncatedJson(text), text, context) ??
     readConcatenated(text, context) ??
     timedRecord(parseLooseJson(text), text, context)
   );
+}
+
+/** A record that shares its line with others has only its own part of it as `raw`. */
+function readEntry({ text, read }: DocumentEntry): LogEvent {
+  const record = read();
+  record.raw = text;
+  return record;
 }
 
 function timedRecord(value: unknown, text: string, context: FormatContext): LogEvent | undefined {
@@ -51,7 +73,7 @@ function readConcatenated(text: string, context: FormatContext): LogEvent[] | un
 /** One JSON value per line. `json/keys.ts` lists the field names, and `json/envelopes.ts` the wrappers. */
 export const jsonLinesFormat: LogFormat = {
   name: 'json',
-  lead: /^\[?\{/,
+  lead: /^(?:\{|\[[{[ ])/,
   parse: readJson,
   samples: [
     {

@@ -1,6 +1,6 @@
 import { unwrap } from './envelopes/unwrap.ts';
 import type { FormatContext, LogFormat, ReadResult } from './format.ts';
-import { recordOfMembers } from './json/record.ts';
+import { partsOfEnvelope } from './json/record.ts';
 import { logfmtFields } from './text/pairs.ts';
 
 /** The labels that all streams share are left out, so there may be none. */
@@ -20,9 +20,8 @@ function readLogcli(text: string, pos: number, context: FormatContext): ReadResu
   if (last && Math.abs(timeMs - last.timeMs) <= SECOND_MS && text.startsWith(last.padded, pos))
     start = pos + last.padded.length;
   if (start < text.length) context.lastLabels = { padded: text.slice(pos, start), timeMs };
-  const labels = recordOfMembers(logfmtFields(text.slice(0, close), pos + 2) ?? {}, '', context);
-  const parts = { timeMs, node: labels.node, level: labels.level, component: labels.component };
-  return unwrap(text.slice(start), 'logcli', parts, context);
+  const labels = partsOfEnvelope(logfmtFields(text.slice(0, close), pos + 2) ?? {}, context);
+  return unwrap(text.slice(start), 'logcli', { ...labels, timeMs }, context);
 }
 
 /** The output of Loki's `logcli`. */

@@ -33,8 +33,8 @@ export class BlockParser {
 
   /** Whether it met something that makes a line's meaning depend on lines far above it. */
   get needsSequence(): boolean {
-    const { heading, columns, time } = this.context;
-    return heading !== undefined || columns !== undefined || time.sawDateless;
+    const { heading, columns, skipped, time } = this.context;
+    return heading !== undefined || columns !== undefined || skipped !== undefined || time.sawDateless;
   }
 
   /** Takes the line in `[start, stop)`. */

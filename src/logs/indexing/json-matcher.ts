@@ -96,7 +96,7 @@ export class JsonMatcher implements LineMatcher {
 
   #learnLabel(layout: Layout, context: FormatContext, { raw }: LogEvent, label: Interned): boolean {
     const values = this.#values;
-    const members = findHeadMembers(parseJsonLine(raw), context);
+    const members = findHeadMembers(parseJsonLine(raw));
     if (members === undefined) return false;
     const head = layout.head ?? new JsonHeader({ paths: layout.paths, values, members }, this.#kept, context);
     if (!head.covers(members, values)) return false;

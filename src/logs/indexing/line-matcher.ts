@@ -55,10 +55,11 @@ const labelHashes = new Map<string, number>();
 
 /** Equal for records with equal labels, in any process. */
 export function labelHash(event: LogEvent): number {
-  const { level, node, origin, program, format, hasRest, hasOwn, hasEnvelopeFields, isPlainJson } =
+  const { level, node, resource, origin, program, format, hasRest, hasOwn, hasEnvelope, isPlainJson } =
     labelOf(event);
-  const flags = +hasRest + 2 * +hasOwn + 4 * +hasEnvelopeFields + 8 * +isPlainJson;
-  const key = `${flags}${level}\0${format}\0${node ?? '\n'}\0${program ?? '\n'}\0${origin ?? '\n'}`;
+  const flags = +hasRest + 2 * +hasOwn + 4 * +hasEnvelope + 8 * +isPlainJson;
+  const writer = resource ? `${resource.service}\0${resource.host}\0${resource.isDeclared}` : '';
+  const key = `${writer}${flags}${level}\0${format}\0${node ?? '\n'}\0${program ?? '\n'}\0${origin ?? '\n'}`;
   const known = labelHashes.get(key);
   if (known !== undefined) return known;
   const bytes = Buffer.from(key);

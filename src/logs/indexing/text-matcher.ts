@@ -2,6 +2,7 @@ import { codeAt, isDigit, isLetterOrDigit } from '../../common/chars.ts';
 import { Literal, viewOf } from '../../common/text-search.ts';
 import type { LogEvent } from '../event.ts';
 import type { FormatContext } from '../formats/format.ts';
+import { hostInName } from '../formats/json/instance.ts';
 import { roleOfKey } from '../formats/json/keys.ts';
 import { hasShapeNumbers, ShapeTable } from '../templates/record-shape.ts';
 import { type KeptTokens, shapeOfBytes } from '../templates/shape.ts';
@@ -68,7 +69,8 @@ export class TextMatcher implements LineMatcher {
     return false;
   }
 
-  learn(line: Line, { time }: FormatContext, event: LogEvent, row: RowValues): void {
+  learn(line: Line, { time }: FormatContext, record: LogEvent, row: RowValues): void {
+    const event = withWrittenName(record);
     const hash = shapeOfBytes(line.bytes, line.start, line.end, this.#kept);
     const first = this.#entries.get(hash);
     if (first !== undefined && first.header === undefined) return;
@@ -137,6 +139,15 @@ export class TextMatcher implements LineMatcher {
   }
 }
 
+/** A line has the parts of `service@host` in two places. The host is read from each line, like any other node. */
+function withWrittenName(event: LogEvent): LogEvent {
+  const { resource } = event;
+  const node = hostInName(event) ?? event.node;
+  return resource === undefined || node !== resource.host
+    ? event
+    : { ...event, node, resource: { ...resource, host: undefined } };
+}
+
 function hasDigit(name: string | undefined): name is string {
   return name !== undefined && /\d/.test(name);
 }
@@ -147,14 +158,15 @@ const MNEMONIC = /%[A-Z][\w-]{0,40}-[0-7]-[A-Z]/;
 
 /** Whether no number that a line's shape masks can change the record's label or shape, other than in its names. */
 function isPredictable(
-  { fields = {}, origin, program, own, format, raw }: LogEvent,
+  { fields = {}, envelope, resource, origin, program, own, format, raw }: LogEvent,
   kept: KeptTokens,
 ): boolean {
   // The name of systemd depends on its process id.
   if (origin !== undefined || program?.startsWith('systemd') === true) return false;
+  if (hasDigit(resource?.service) || hasDigit(resource?.host)) return false;
   if (NUMERIC_LEVEL_FORMATS.has(format) || MNEMONIC.test(raw)) return false;
   const isJson = own?.raw.startsWith('{') === true;
-  return !Object.entries(fields).some(
+  return !Object.entries({ ...envelope, ...fields }).some(
     ([key, value]) =>
       (typeof value === 'object' && value !== null) ||
       (roleOfKey(key)?.role === 'level' && /^\d/.test(String(value))) ||

@@ -1,20 +1,14 @@
 import { formatTime } from '../../common/iso.ts';
-import { isObject, type JsonObject } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { maskRewritten } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { LogEvent } from '../event.ts';
+import { eventAttributes, withoutTraceIds } from '../fields/attributes.ts';
+import { exactNumber, type FieldValue, isJsonRecord, ownLine } from '../fields/record-values.ts';
 import { findMembers } from '../formats/json/members.ts';
 import { shapeOf } from '../templates/shape.ts';
 import type { TextSearch } from './filters.ts';
-import {
-  exactNumber,
-  type FieldValue,
-  isJsonRecord,
-  isMaskedByContext,
-  ownLine,
-  type QueryRecord,
-} from './record-fields.ts';
+import { isMaskedByContext, type QueryRecord } from './record-fields.ts';
 import { comparePositions, type Position, type RecordPage } from './record-page.ts';
 import { hiddenMatches, type RecordRow, recordRow, selectFields } from './record-row.ts';
 
@@ -30,15 +24,12 @@ interface Fold {
   lastMs: number;
 }
 
-const TRACE_KEY = /^(?:parent|trace|span|parent[_.-]?span)[_.-]?id$/i;
-const TRACE_IN_TEXT = /\b(?:trace|span|parent[_.-]?span)[_.-]?id[:=] ?[\da-f-]{16,36}\b,? ?/gi;
 /** The time in an access log line: in brackets after the empty identity columns, in ISO 8601, or as W3C columns. */
 const ACCESS_LOG_TIME =
   /(?: - -)? ?\[\d[^\]]{8,40}\]| ?\d{4}-\d\d-\d\dT[\d:.]{8,18}Z|^\d{4}-\d\d-\d\d\s[\d:.]{8,18}/;
 const ACCESS_LOG_FORMATS: ReadonlySet<string> = new Set(['access-log', 'aws-alb', 'aws-elb']);
 /** A member this long that the message contains is a copy of it; a shorter one may match by chance. */
 const MIN_COPY_CHARS = 20;
-const MAX_DEPTH = 4;
 /** Characters of the distinct records held for folding. Beyond that, a later repeat starts a new line. */
 const MAX_PENDING_CHARS = 8_000_000;
 const MIN_RECORD_CHARS = 200;
@@ -164,37 +155,20 @@ function recordBody(event: LogEvent): string {
   if (start < 0) return event.own?.lacksFields === true ? message : structuredBody(event);
   // A quoted message keeps its opening marks: `["became leader"] [term=12]`.
   while (start > 0 && '["'.includes(line.charAt(start - 1))) start--;
-  return line.slice(start).replace(TRACE_IN_TEXT, '').trim();
+  return withoutTraceIds(line.slice(start));
 }
 
 /** The message, then the members that are not part of the header as `key=value`. */
 function structuredBody(event: LogEvent): string {
-  const fields = event.fields ?? {};
-  const { time, level, message, node, service, component, pid } = findMembers(fields);
   // A record without a message member has its whole line as the message.
   const isWholeLine = event.message.startsWith('{') || event.message === ownLine(event);
-  const text = message === undefined && isWholeLine ? '' : event.message;
-  const header = [
-    event.timeMs === undefined ? undefined : time,
-    event.level === undefined ? undefined : level,
-    ...[node, service].filter((member) => String(member?.value) === event.node),
-    message,
-    component,
-    pid,
-  ];
-  const isRedundant = (key: string, value: unknown): boolean =>
-    TRACE_KEY.test(key) ||
-    header.some((member) => member?.key === key && member.value === value) ||
-    (typeof value === 'string' && value.length >= MIN_COPY_CHARS && text.includes(value));
-  const flatten = (object: JsonObject, prefix: string, depth: number): string[] =>
-    Object.entries(object).flatMap(([key, value]) => {
-      const name = prefix + key;
-      if (value === null || value === undefined || value === '' || isRedundant(key, value)) return [];
-      if (isObject(value) && depth < MAX_DEPTH) return flatten(value, `${name}.`, depth + 1);
-      if (typeof value === 'number') return formatPair([name, exactNumber(event, name, value)]);
-      return typeof value === 'string' ? formatPair([name, value]) : `${name}=${JSON.stringify(value)}`;
-    });
-  return [text, ...flatten(fields, '', 0)].join(' ').trim();
+  const text = isWholeLine && findMembers(event.fields ?? {}).message === undefined ? '' : event.message;
+  const pairs = eventAttributes(event).flatMap(({ name, value }) => {
+    if (typeof value === 'number') return formatPair([name, exactNumber(event, name, value)]);
+    if (typeof value !== 'string') return `${name}=${JSON.stringify(value)}`;
+    return value.length >= MIN_COPY_CHARS && text.includes(value) ? [] : formatPair([name, value]);
+  });
+  return [text, ...pairs].join(' ').trim();
 }
 
 /** Quotes a value that has separators in it, so that masking sees where it ends. */

@@ -6,8 +6,9 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { LogEvent } from '../event.ts';
+import type { FieldValue } from '../fields/record-values.ts';
 import { shapeOf } from '../templates/shape.ts';
-import type { FieldValue, QueryRecord } from './record-fields.ts';
+import type { QueryRecord } from './record-fields.ts';
 
 const MAX_NODES = 5_000;
 
@@ -20,6 +21,8 @@ export class DataProfile {
   /** For each filter in order, how many records passed it and all before it. */
   readonly #passed: number[];
   readonly #nodes: Counts = new Map();
+  /** The services and machines of the nodes. */
+  readonly resources = new Set<string>();
   readonly #levels: Counts = new Map();
   #startMs = Number.POSITIVE_INFINITY;
   #endMs = Number.NEGATIVE_INFINITY;
@@ -38,6 +41,9 @@ export class DataProfile {
     }
     countIn(this.#levels, event.level ?? 'none');
     if (node !== undefined) countIn(this.#nodes, node);
+    const { resource } = event;
+    if (resource !== undefined && this.resources.size < MAX_NODES)
+      this.resources.add(resource.service ?? '').add(resource.host ?? '');
   }
 
   /** Counts a record that passed the filter at a position. */

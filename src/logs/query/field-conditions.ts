@@ -1,6 +1,6 @@
 import { findUnit, parseQuantity, type Quantity } from '../../common/quantity.ts';
 import { UserError } from '../../common/user-error.ts';
-import type { FieldValue } from './record-fields.ts';
+import type { FieldValue } from '../fields/record-values.ts';
 
 const COMPARISONS = {
   '=': (a: number, b: number): boolean => a === b,

@@ -50,7 +50,11 @@ export async function recordTests(
   if (untilMs !== undefined) addTime('until', (timeMs) => timeMs <= untilMs);
   if (nodes !== undefined) {
     const is = matchName(nodes);
-    add('nodes', ({ event, node }) => is(node) || is(event.node));
+    add(
+      'nodes',
+      ({ event, node }) =>
+        is(node) || is(event.node) || is(event.resource?.service) || is(event.resource?.host),
+    );
   }
   if (trace_id !== undefined) {
     const matches = matchTraceId(trace_id);
@@ -184,6 +188,13 @@ function matchText({ test, required }: Pick<TextSearch, 'test' | 'required'>): R
   return (event) => {
     if (!filter.mayMatch(event)) return false;
     if (test(event.raw) || (event.message !== event.raw && test(event.message))) return true;
+    // An indented record has its attributes on other lines than its message.
+    if (
+      /^\s{1,64}"/.test(event.raw) &&
+      event.envelope &&
+      test(JSON.stringify([event.fields, event.envelope]))
+    )
+      return true;
     return event.rest?.some(test) ?? false;
   };
 }

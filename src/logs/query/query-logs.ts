@@ -385,7 +385,7 @@ function assumedUnits(tests: readonly NamedTest[]): string[] {
 
 function unknownNodes(nodes: readonly string[] | undefined, profile: DataProfile, total: number): string[] {
   if (nodes === undefined || total === 0) return [];
-  const known = new Set(profile.nodes().map((node) => node.toLowerCase()));
+  const known = new Set([...profile.nodes(), ...profile.resources].map((node) => node.toLowerCase()));
   const unknown = nodes.filter((node) => !known.has(node.toLowerCase()));
   if (unknown.length === 0) return [];
   return [

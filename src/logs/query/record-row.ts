@@ -4,8 +4,10 @@ import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { MAX_QUOTE_CHARS, quoteEvidence, quoteLine } from '../../common/safety/quote-line.ts';
 import { truncateText } from '../../common/shorten.ts';
 import { type LogEvent, lineNumberAt } from '../event.ts';
+import type { FieldValue } from '../fields/record-values.ts';
+import { messageOffset, ownText } from '../own-text.ts';
 import type { TextSearch } from './filters.ts';
-import type { FieldValue, QueryRecord } from './record-fields.ts';
+import type { QueryRecord } from './record-fields.ts';
 
 /** Where the `text` filter matched, if the quoted start of the record does not show it. */
 export interface Matches {
@@ -75,7 +77,7 @@ export function selectFields(record: QueryRecord, names: readonly string[]): [st
 export function hiddenMatches(event: LogEvent, shown: string, search: TextSearch | undefined): Matches {
   if (search === undefined || search.test(shown)) return {};
   const { raw, rest = [] } = event.own ?? event;
-  const lines = [shown.endsWith('…') ? raw : '', ...rest];
+  const lines = [shown.endsWith('…') || event.envelope !== undefined ? raw : '', ...rest];
   const offsets = [...lines.keys()].filter((offset) => {
     // The match may be in the envelope of a line.
     const written = offset === 0 ? undefined : event.rest?.[offset - 1];
@@ -96,9 +98,12 @@ function excerpt(line: string, search: TextSearch): string {
   return truncateText(start > 0 ? `…${safe.slice(start)}` : safe, MAX_QUOTE_CHARS);
 }
 
-/** Always a verbatim part of the line. A long line loses its header, which the row's time, node and level repeat. */
-function quoteRecordText({ raw, message }: LogEvent): string {
+/** Always a verbatim part of the line. A long line loses its envelope and its header, which the row's time, node and level repeat. */
+function quoteRecordText(event: LogEvent): string {
+  const { message, envelope } = event;
+  const own = envelope === undefined || event.raw.length <= MAX_QUOTE_CHARS ? event.raw : ownText(event);
+  const raw = own.length > 2 * MAX_QUOTE_CHARS ? own.slice(messageOffset(own, message)) : own;
   if (raw.length <= MAX_QUOTE_CHARS) return quoteLine(raw);
-  const start = raw.startsWith('{') || message === '' ? -1 : raw.indexOf(message);
+  const start = own.startsWith('{') || message === '' ? -1 : raw.indexOf(message);
   return start < 0 ? quoteEvidence(raw) : quoteLine(raw.slice(start));
 }

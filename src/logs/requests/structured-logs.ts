@@ -1,6 +1,7 @@
-import { isObject } from '../../common/json.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
 import type { LogEvent } from '../event.ts';
+import { flattenFields, pathOf } from '../fields/attributes.ts';
+import { plainKey } from '../formats/json/keys.ts';
 import { getField } from '../lazy-event.ts';
 import {
   failureFromFlags,
@@ -21,23 +22,10 @@ const MAX_DEPTH = 3;
  */
 function indexFields(fields: Record<string, unknown>): Map<string, FieldPath> {
   const paths = new Map<string, FieldPath>();
-  const walk = (members: Record<string, unknown>, above: FieldPath): void => {
-    for (const key in members) {
-      const [value, path] = [members[key], [...above, key]];
-      if (isObject(value)) {
-        if (path.length < MAX_DEPTH) walk(value, path);
-        continue;
-      }
-      for (const name of [normalizeName(key), normalizeName(path.join(''))])
-        if (path.length < (paths.get(name)?.length ?? Number.POSITIVE_INFINITY)) paths.set(name, path);
-    }
-  };
-  walk(fields, []);
+  for (const path of flattenFields(fields).map(pathOf))
+    for (const name of [plainKey(path.at(-1) ?? ''), plainKey(path.join(''))])
+      if (path.length < (paths.get(name)?.length ?? MAX_DEPTH + 1)) paths.set(name, path);
   return paths;
-}
-
-function normalizeName(name: string): string {
-  return name.toLowerCase().replace(/[_.@-]/g, '');
 }
 
 /** The string or number at a path, as a string. */

@@ -67,16 +67,22 @@ function parseApiRun(state: Entry | undefined): Run {
 
 /** A repeated event yields its first and last occurrence. */
 function parseApiEvents(object: Entry): LogEvent[] {
-  const [message, about] = [entryAt(object, 'message'), entryAt(object, 'involvedObject')];
+  // The second names are those of events.k8s.io.
+  const message = entryAt(object, 'message') ?? entryAt(object, 'note');
+  const about = entryAt(object, 'involvedObject') ?? entryAt(object, 'regarding');
   if (message === undefined || about === undefined) return [];
   const parts = {
     node: isNodeKind(entryAt(about, 'kind')?.value) ? entryAt(about, 'name')?.value : undefined,
     level: entryAt(object, 'type')?.value === 'Warning' ? 'warn' : 'info',
     component: entryAt(object, 'reason')?.value,
   } as const;
-  const times = ['firstTimestamp', 'lastTimestamp', 'eventTime'].flatMap(
-    (key) => parseTime(entryAt(object, key)) ?? [],
-  );
+  const times = [
+    'firstTimestamp',
+    'lastTimestamp',
+    'eventTime',
+    'deprecatedFirstTimestamp',
+    'deprecatedLastTimestamp',
+  ].flatMap((key) => parseTime(entryAt(object, key)) ?? []);
   return [...new Set(times)].map((timeMs) => eventAt(message, unfoldValue(message), { ...parts, timeMs }));
 }
 

@@ -36,7 +36,9 @@ export class Outline {
   #add(indent: number, text: string, raw: string, line: number): void {
     const [label = '', key = ''] = MEMBER.exec(text) ?? [];
     const value = text.slice(label.length).replace(/,$/, '').replace(QUOTED, '$2');
-    const entry = { key, value, line, raw, entries: [] };
+    // They also write every absent member.
+    if (key !== '' && value === 'null') return;
+    const entry = { key: camelCase(key), value, line, raw, entries: [] };
     while ((this.#open.at(-1)?.indent ?? -1) >= indent) this.#open.pop();
     (this.#open.at(-1)?.entry ?? this.root).entries.push(entry);
     this.#open.push({ indent, entry });
@@ -46,6 +48,11 @@ export class Outline {
 /** Whether a line can be a part of an outline. */
 export function fitsOutline(text: string): boolean {
   return /^(?:\s|$|[[\]{}]$|- |---$)/.test(text) || MEMBER.test(text);
+}
+
+/** Client libraries dump the objects of the API in snake case: `involved_object`, `pod_ip`. */
+function camelCase(key: string): string {
+  return key.includes('_') ? key.replace(/_(ip$|[a-z])/g, (_, start: string) => start.toUpperCase()) : key;
 }
 
 /** The entry at the end of a path of keys. */

@@ -10,8 +10,9 @@ import { type Entry, fitsOutline, Outline } from './outline.ts';
 import { POD_STATUS, recordAt } from './pod-records.ts';
 
 const DESCRIBED = /^Name: {1,40}\S{1,260}\r?\n(?:Namespace|Roles): /;
-const AS_YAML = /^apiVersion: v1\r?\n(?:items:|kind: Pod)\r?\n/;
-const AS_JSON = /^\{\r?\n(?: {1,8}"kind": "\w{1,60}",\r?\n)? {1,8}"apiVersion": "v1",/;
+const AS_YAML = /^api(?:V|_v)ersion: v1\r?\n(?:items:|kind: Pod)\r?\n/;
+const AS_JSON =
+  /^\{\r?\n(?: {1,8}"kind": "\w{1,60}",\r?\n)? {1,8}"api(?:V|_v)ersion": "(?:events\.k8s\.io\/)?v1",/;
 const INSPECTED = /^\[\r?\n {1,8}\{\r?\n {1,16}"Id": "[0-9a-f]{64}",\r?\n {1,16}"Created"/;
 /** A status report is held in memory. */
 const MAX_BYTES = 64 * 2 ** 20;
@@ -91,6 +92,10 @@ export class StatusReport {
     if (records.some(({ level, timeMs = sinceMs }) => level === 'fatal' && timeMs < sinceMs))
       this.warnings.push(
         `${name}: reports containers that terminated long before the logs begin; analyze this file alone to see them.`,
+      );
+    else if (recent.length === 0 && records.some(({ level }) => isProblem(level)))
+      this.warnings.push(
+        `${name}: all that it reports is from long before the logs begin and was left out; analyze this file alone to see it.`,
       );
   }
 }

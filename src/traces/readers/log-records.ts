@@ -2,12 +2,13 @@ import { asNumber, asString, isObject } from '../../common/json.ts';
 import { parseDurationMs } from '../../common/quantity.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import type { Level, LogEvent, LogFile } from '../../logs/event.ts';
+import { findTraceIds } from '../../logs/fields/trace-ids.ts';
 import { streamName } from '../../logs/formats/envelopes/origin.ts';
+import { hostInName } from '../../logs/formats/json/instance.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { normalizeId } from '../span.ts';
 import { Interner } from '../span-store.ts';
-import { findTraceIds } from './trace-ids.ts';
 
 /** Further records with trace ids are only counted. */
 const MAX_RECORDS = 500_000;
@@ -67,7 +68,7 @@ export class LogRecords {
       traceId: normalizeId(ids.traceId),
       writtenId: ids.traceId,
       service: this.#intern(resolveService(event, file)),
-      host: streamName(event),
+      host: hostInName(event) ?? streamName(event),
       timeMs: event.timeMs ?? Number.NaN,
       durationMs: readDuration(fields),
       operation: readOperation(fields),
@@ -106,7 +107,12 @@ const NESTING_FIELDS = ['resource', 'Resource', 'attributes', 'Properties', 'dd'
 /** The service that a record names, or else its log stream, or else its file name. */
 export function resolveService(event: LogEvent, file: Pick<LogFile, 'name' | 'source'>): string {
   const fields = event.fields ?? {};
-  return namedService(fields) ?? streamName(event) ?? serviceFromFileName(file);
+  return (
+    namedService(fields) ??
+    namedService(event.envelope ?? {}) ??
+    streamName(event) ??
+    serviceFromFileName(file)
+  );
 }
 
 function namedService(fields: Record<string, unknown>): string | undefined {

@@ -1,8 +1,9 @@
 /** Finds the objects that programs print on several lines among their other output. */
 
 import { parseJson } from '../../common/json.ts';
-import { MAX_BLOCK_LINES } from '../../logs/formats/records/json-block.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
+
+const MAX_BLOCK_LINES = 20_000;
 
 /** The container that Compose or kubectl names, and the timestamp of a container runtime. */
 const PREFIX =

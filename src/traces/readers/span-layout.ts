@@ -106,10 +106,10 @@ export function isSpanDocument(value: unknown): boolean {
   return isSpan && !isLogDocument(value);
 }
 
-/** Whether an entire log line is a span or an OTLP export of spans. */
+/** Whether an entire log line is a span. */
 export function isSpanLine({ fields, raw, own }: LogEvent): boolean {
   if (fields === undefined || own !== undefined || !raw.startsWith('{')) return false;
-  return hasList(fields, OTLP_SPANS) || isSpanDocument(fields);
+  return isSpanDocument(fields);
 }
 
 /** Whether an object has fields that occur only in OTLP, Jaeger, Zipkin or console spans. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
+import { findTraceIds } from '../../../src/logs/fields/trace-ids.ts';
 import { eventsOfText } from '../../../src/logs/read-events.ts';
 import { resolveService } from '../../../src/traces/readers/log-records.ts';
-import { findTraceIds } from '../../../src/traces/readers/trace-ids.ts';
 import { answerOf } from '../fixtures.ts';
 
 function idsIn(line: string): string | undefined {

@@ -2,6 +2,7 @@ import type { PatternId } from '../../../catalog/patterns/names.ts';
 import type { OmissionList } from '../../../common/omission.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
 import { truncateText } from '../../../common/shorten.ts';
+import { placeOf } from '../../evidence/evidence.ts';
 import { limitEvents } from '../../explain/event-list.ts';
 import { renderVerdict } from '../../explain/verdict.ts';
 import type {
@@ -104,11 +105,10 @@ function removeRepeats(findings: readonly Finding[], caps: SizeCaps): readonly F
   const first = findings.find(({ role }) => role === 'root-cause') ?? findings[0];
   const quoted = new Set<string>();
   return findings.map((finding) => {
-    const unquoted = finding.evidence.filter(({ file, line }) => !quoted.has(`${file}:${line}`));
+    const unquoted = finding.evidence.filter((line) => !quoted.has(placeOf(line)));
     // A finding without any line could not be checked.
     const evidence = unquoted.length > 0 ? unquoted : finding.evidence.slice(0, 1);
-    for (const { file, line } of evidence.slice(0, evidenceLimit(finding, caps)))
-      quoted.add(`${file}:${line}`);
+    for (const line of evidence.slice(0, evidenceLimit(finding, caps))) quoted.add(placeOf(line));
     const { recommendations, verify, ...bare } = finding;
     return { ...(finding === first ? finding : bare), evidence };
   });

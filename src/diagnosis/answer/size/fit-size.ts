@@ -179,7 +179,7 @@ function addDigest(
   const quotedBy = quotingFindings(answer.findings);
   const rows = leadingRows(wanted, roomBytes - jsonBytes({ changes: [] }), (entry) => {
     // A row with a count of 0 refers to the baseline, whose files may have the same names.
-    const finding = entry.row.count > 0 ? quotedBy.get(placeOf(entry.row)) : undefined;
+    const finding = entry.row.count > 0 ? quotedBy.get(entry.place) : undefined;
     const text = finding && !entry.isProblem ? shorten(entry.row.text, REMINDER_CHARS) : entry.row.text;
     return { ...entry.row, text, ...(finding && { finding }) };
   });
@@ -191,7 +191,7 @@ function addDigest(
   const count = digest.total - changes.length;
   const leftBytes = roomBytes - jsonBytes({ changes }) - Math.min(1, changes.length);
   const isComplete = count === 0 && jsonBytes({ other_lines }) <= leftBytes;
-  const quoted = new Set(changes.map(placeOf));
+  const quoted = new Set(wanted.slice(0, changes.length).map(({ place }) => place));
   const { verdict, analysis_id, root, templates, omissions: before = [], ...rest } = answer;
   const omissions = before.flatMap((one) =>
     one.what !== CHANGES ? one : count > 0 ? { ...one, count } : [],

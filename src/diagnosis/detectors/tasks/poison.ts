@@ -98,7 +98,7 @@ function inputErrors({ observations }: ClusterTimeline): Observation[] {
 function failingTasks(timeline: ClusterTimeline, pool: WorkerPool): Candidate[] {
   const external = placesOf(timeline.observations.find(EXTERNAL_ERRORS, { baseline: true }));
   const isOwnFailure = ({ outcome, last: { record } }: Attempt): boolean =>
-    outcome === 'failed' && !external.has(placeOf({ file: record.file, line: record.event.line }));
+    outcome === 'failed' && !external.has(placeOf({ file: record.file, ...record.event }));
   const failing = attemptsByTask(pool)
     .map((attempts) => attempts.filter(isOwnFailure))
     .filter(

@@ -4,7 +4,7 @@ import { isIdName } from '../../../logs/fields/names.ts';
 import type { MissingAnswerFact } from '../fact.ts';
 import type { FactCollector } from '../fact-collector.ts';
 import { excerptsOfIds, hashId, type IdEntry } from '../fields/id-set.ts';
-import { recordValues } from '../fields/values.ts';
+import { identifiersOf } from '../fields/values.ts';
 import type { TemplateStats } from '../template-stats.ts';
 import { groupEpisodes } from '../time-bins.ts';
 import { type IdSource, pairIds } from './id-sources.ts';
@@ -223,7 +223,7 @@ function idsInRareTemplates(stream: FactCollector): Set<number> {
 function rareTemplateIds(templates: readonly TemplateStats[]): number[] {
   return templates
     .flatMap(({ count, kept }) => (count <= RARE_RECORDS ? kept : []))
-    .flatMap(({ event }) => [...recordValues(event).values()])
+    .flatMap(({ event }) => [...identifiersOf(event).values()])
     .filter((value) => typeof value === 'string')
     .map(hashId);
 }

@@ -2,7 +2,7 @@ import { roleOfField } from '../../../logs/fields/names.ts';
 import { type Excerpt, excerptOf, toContrasts } from '../excerpt.ts';
 import type { SameBeforeFact } from '../fact.ts';
 import type { FactCollector } from '../fact-collector.ts';
-import { type KeptRecord, recordValues, type Value } from '../fields/values.ts';
+import { identifiersOf, type KeptRecord, type Value } from '../fields/values.ts';
 import type { TemplateStats } from '../template-stats.ts';
 
 /** A record that may be an update. */
@@ -15,7 +15,7 @@ interface Update {
 }
 
 function valuesOf(update: Update): ReadonlyMap<string, Value> {
-  update.values ??= recordValues(update.record.event);
+  update.values ??= identifiersOf(update.record.event);
   return update.values;
 }
 

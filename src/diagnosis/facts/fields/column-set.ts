@@ -1,6 +1,6 @@
-import { isObject } from '../../../common/json.ts';
 import type { Quantity } from '../../../common/quantity.ts';
-import { isClockName } from '../../../logs/fields/names.ts';
+import { pathOf } from '../../../logs/fields/attributes.ts';
+import { namedValues, toValue } from '../../../logs/fields/record-values.ts';
 import { type FieldSink, scanFields } from '../../../logs/fields/text-fields.ts';
 import { getField } from '../../../logs/lazy-event.ts';
 import {
@@ -22,14 +22,7 @@ import {
   RunningCount,
   ValueChain,
 } from './update-chains.ts';
-import {
-  copyRecord,
-  hasVaryingText,
-  type KeptRecord,
-  type RecordData,
-  toValue,
-  type Value,
-} from './values.ts';
+import { copyRecord, hasVaryingText, type KeptRecord, type RecordData, type Value } from './values.ts';
 
 /** The records of a log of this size are sampled. */
 const LONG_LOG_BYTES = 32 * 1024 * 1024;
@@ -204,24 +197,17 @@ export class ColumnSet implements FieldSink {
     return this.columns.length >= MAX_COLUMNS ? -1 : this.#append(createColumn(name, key, sub));
   }
 
-  /** Reads every field of a record except its message and vector clocks, one level deep. */
-  #discoverFields(fields: Record<string, unknown>, message: string): void {
-    for (const key in fields) {
-      const value = fields[key];
-      if (value === message) continue;
-      if (!isObject(value)) this.#discoverField(key, key, undefined, value);
-      else if (!isClockName(key))
-        for (const sub in value) this.#discoverField(`${key}.${sub}`, key, sub, value[sub]);
+  /** Reads the attributes of a record, one level deep. */
+  #discoverFields(record: RecordData): void {
+    for (const { name, value, field } of namedValues(record)) {
+      if (field === undefined || field.parent?.parent !== undefined || typeof field.value === 'boolean')
+        continue;
+      const [key, sub] = pathOf(field);
+      const index = this.#discoverColumn(name, key, sub);
+      if (index < 0) continue;
+      this.#values[index] = typeof value === 'object' ? value.value : value;
+      if (typeof value === 'object') this.#setUnit(index, value.unit);
     }
-  }
-
-  #discoverField(name: string, key: string, sub: string | undefined, raw: unknown): void {
-    const value = toValue(raw);
-    if (value === undefined) return;
-    const index = this.#discoverColumn(name, key, sub);
-    if (index < 0) return;
-    this.#values[index] = typeof value === 'object' ? value.value : value;
-    if (typeof value === 'object') this.#setUnit(index, value.unit);
   }
 
   /** Infers the columns from the buffered records' fields, or else from their text, and collects their values. */
@@ -256,7 +242,7 @@ export class ColumnSet implements FieldSink {
     this.#discovering = true;
     for (const { event } of pending) {
       this.#values = [];
-      if (event.fields !== undefined) this.#discoverFields(event.fields, event.message);
+      if (event.fields !== undefined) this.#discoverFields(event);
       if (readsText) scanFields(event.message, this);
       rows.push(this.#values);
     }

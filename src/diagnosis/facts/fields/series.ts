@@ -276,6 +276,6 @@ function downsample<T>(base: number, list: readonly T[], limit: number): T[] {
 }
 
 function toSample(value: number, record: RecordRef, file: string): Sample {
-  const { line, timeMs, text } = excerptOf(file, record);
-  return { file, line, timeMs, text, value };
+  const { line, timeMs, text, content } = excerptOf(file, record);
+  return { file, line, timeMs, text, content, value };
 }

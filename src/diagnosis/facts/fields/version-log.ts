@@ -4,7 +4,7 @@ import { getField } from '../../../logs/lazy-event.ts';
 import type { Excerpt } from '../excerpt.ts';
 import { excerptOf } from '../excerpt.ts';
 import { hashId } from './id-set.ts';
-import { RESOURCE, recordValues } from './values.ts';
+import { identifiersOf, RESOURCE } from './values.ts';
 
 /** A record that names an entity and its version: `{ "orderId": "o-7", "version": 3 }`. */
 export interface VersionRecord {
@@ -48,7 +48,7 @@ export class VersionLog {
   add(event: LogEvent, members: VersionFields, templateId: number, file: string): void {
     const { timeMs } = event;
     if (timeMs === undefined) return;
-    const values = members.inText ? recordValues(event) : undefined;
+    const values = members.inText ? identifiersOf(event) : undefined;
     const read = (name: string): unknown => (values ? values.get(name) : getField(event, name));
     const version = Number(read(members.version) ?? Number.NaN);
     if (!Number.isSafeInteger(version)) return;
@@ -89,7 +89,7 @@ export class VersionLog {
 /** Finds the version fields of a record, which then apply to its template. Undefined if it has none. */
 export function findVersionFields(event: LogEvent): VersionFields | undefined {
   if (!NUMBERED.test((event.own ?? event).raw)) return undefined;
-  const values = [...recordValues(event)];
+  const values = [...identifiersOf(event)];
   const [version] =
     values.find(
       ([name, value]) => VERSION.test(name) && !SOFTWARE_VERSION.test(name) && typeof value === 'number',

@@ -1,4 +1,5 @@
 import { isObject } from '../../../common/json.ts';
+import { attributesOf, type Field } from '../../../logs/fields/attributes.ts';
 import { isClockName } from '../../../logs/fields/names.ts';
 import type { RecordData } from '../../facts/fields/values.ts';
 import type { EventWord, Vocabulary } from './vocabulary.ts';
@@ -46,8 +47,8 @@ export function readStatement(record: RecordData, vocabulary: Vocabulary): State
   const { raw, message, fields } = record;
   const reader = new StatementReader(vocabulary);
   const isJson = raw.startsWith('{') && fields !== undefined;
-  const at = isJson ? -1 : raw.lastIndexOf(message);
-  if (at < 0) reader.readFields(fields ?? {}, message, '', 1);
+  const at = isJson || (record.content && raw === message) ? -1 : raw.lastIndexOf(message);
+  if (at < 0) reader.readAttributes(record);
   else {
     reader.readText(raw.slice(0, at), true);
     reader.readText(raw.slice(at + message.length).replace(/^"/, ''), true);
@@ -68,21 +69,22 @@ class StatementReader {
     this.#vocabulary = vocabulary;
   }
 
-  readFields(fields: Record<string, unknown>, message: string, prefix: string, depth: number): void {
-    for (const key in fields) {
-      const [name, value] = [prefix + key, fields[key]];
-      if (value === message || value === null || value === undefined) continue;
-      if (typeof value !== 'object') {
-        const text = String(value).slice(0, MAX_TEXT);
-        if (!isClockName(key) || !this.#addVector(name, text.replace(/^map|[{}[\]()<>]/g, '')))
-          this.#addField(name, text);
-        continue;
-      }
-      if (this.#addVector(name, countersOf(value)) && isClockName(key)) continue;
-      if (!isObject(value) || this.#vocabulary.means(name, 'value'))
-        this.#add(name, canonicalJson(value, depth));
-      if (isObject(value) && depth < MAX_DEPTH) this.readFields(value, message, `${name}.`, depth + 1);
+  readAttributes(record: RecordData): void {
+    for (const field of attributesOf(record, (object) => this.#addComposite(object))) {
+      const { name, key, value } = field;
+      if (Array.isArray(value)) this.#addComposite(field);
+      if (typeof value === 'object') continue;
+      const text = String(value).slice(0, MAX_TEXT);
+      if (!isClockName(key) || !this.#addVector(name, text.replace(/^map|[{}[\]()<>]/g, '')))
+        this.#addField(name, text);
     }
+  }
+
+  /** Adds an object or array as a whole. Returns false for a vector clock, whose members are no values of their own. */
+  #addComposite({ name, key, value }: Field): boolean {
+    if (this.#addVector(name, countersOf(Object(value))) && isClockName(key)) return false;
+    if (!isObject(value) || this.#vocabulary.means(name, 'value')) this.#add(name, canonicalJson(value, 1));
+    return true;
   }
 
   /** Reads prose and `key=value` pairs. The bare words of a header are values, since any of them may name the writer. */

@@ -55,6 +55,8 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
     context.isTimedByEnvelope = true;
     const event = createEvent(format, text, outer);
     event.program = program;
+    event.envelope = outer.fields;
+    event.fields = undefined;
     if (isCollected) event.own = { raw: text, rest: undefined, lacksFields: true };
     // Collectors forward all output at level info, whatever the text says.
     if (event.level === undefined || event.level === 'info')
@@ -76,7 +78,9 @@ export function unwrap(inner: string, format: string, outer: EventParts, context
   record.component ??= outer.component;
   record.program = program ?? record.program;
   record.pid ??= outer.pid;
-  record.fields ??= outer.fields;
+  record.resource = outer.resource ?? record.resource;
+  if (outer.fields !== undefined)
+    record.envelope = record.envelope ? { ...outer.fields, ...record.envelope } : outer.fields;
   return record;
 }
 

@@ -59,9 +59,12 @@ export function readUntimed(text: string, pos: number, context: FormatContext): 
 function recordOfScan(text: string): LogEvent {
   let message = trimEnd(scan.pos === 0 ? text : text.slice(scan.pos));
   let component = scan.component;
-  if (codeAt(message, 0) === QUOTE && scan.level === undefined && /^"[A-Z]{3,8} /.test(message))
+  let fields: LogEvent['fields'];
+  if (codeAt(message, 0) === QUOTE && scan.level === undefined && /^"[A-Z]{3,8} /.test(message)) {
+    const [, status, flags] = /" (\d{3}) ([A-Z,]{2,20}(?= ))?/.exec(message) ?? [];
+    if (status !== undefined) fields = { status: Number(status), flags };
     message = firstQuoted(message);
-  else if (codeAt(message, message.length - 1) === CLOSE_PAREN) {
+  } else if (codeAt(message, message.length - 1) === CLOSE_PAREN) {
     const logger = trailingLogger(message);
     if (logger > 0) {
       component = message.slice(logger + 2, -1);
@@ -79,6 +82,7 @@ function recordOfScan(text: string): LogEvent {
     node: node ?? stream?.[3],
     component: component ?? stream?.[1],
     pid: scan.pid,
+    fields,
   });
   if (component !== undefined && mayHavePairs(component)) addPairs(event, message);
   return event;

@@ -1,138 +1,193 @@
-import { isObject, type JsonObject } from '../../../common/json.ts';
-import type { LogEvent } from '../../event.ts';
+// Separates a record from what a collector or an export put around it.
+import { isObject, type JsonObject, membersOf } from '../../../common/json.ts';
+import { isProblem, type LogEvent } from '../../event.ts';
+import { isErrorName, withoutMetadata } from '../../fields/attributes.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
-import { type FormatContext, setRawJson } from '../format.ts';
-import { isAmbiguousNode } from './keys.ts';
-import { findMembers, type Member, type Members } from './members.ts';
-import { recordsOfOtlp } from './otlp.ts';
-import { isTargetHost, levelOfMembers, recordOfMembers, timeOfValue } from './record.ts';
+import { createEvent, type EventParts, type FormatContext } from '../format.ts';
+import { onHost } from './instance.ts';
+import { findMembers, HEADER, isLogLine, isVagueLevel, type Member, type Members } from './members.ts';
+import { levelOfMembers, partsOfEnvelope, recordOfMembers } from './record.ts';
 
-/** The record or records in a parsed object. `text` is the message if no member holds one. */
+/**
+ * The record in a parsed object.
+ * @param text the message, if no member holds one
+ * @param shared the members of the objects around a list of records
+ */
 export function recordOfObject(
   object: JsonObject,
   text: string,
   context: FormatContext,
-): LogEvent | LogEvent[] {
-  return readJsonEnvelope(object, context) ?? recordOfMembers(object, text, context);
+  members: Members = findMembers(object),
+  shared?: JsonObject,
+): LogEvent {
+  const inner = nestedRecord(object, members);
+  if (inner !== undefined) {
+    const own = JSON.stringify(inner);
+    const record = readRecord(inner, own, context, findMembers(inner), { ...shared, ...object });
+    record.own ??= { raw: own, rest: undefined, lacksFields: false };
+    return record;
+  }
+  return readRecord(object, text, context, members, shared);
 }
 
-/**
- * Reads an object that wraps other records: container logs, Loki, CloudWatch, OTLP, shippers. Undefined for a
- * plain record.
- */
-function readJsonEnvelope(object: JsonObject, context: FormatContext): LogEvent | LogEvent[] | undefined {
-  if (isObject(object.resourceLogs) || Array.isArray(object.resourceLogs))
-    return recordsOfOtlp(object, context);
-  if (typeof object.log === 'string' && object.message === undefined && object.msg === undefined)
-    return unwrapMember(
-      object,
-      object.log,
-      'time' in object && 'stream' in object ? 'docker-json' : 'container-json',
-      context,
-    );
-  if (typeof object.line === 'string' && isObject(object.labels))
-    return unwrapMember(object, object.line, 'loki-json', context);
-  if (typeof object.textPayload === 'string')
-    return unwrapMember(object, object.textPayload, 'gcp-json', context);
-  if (Array.isArray(object.streams)) return lokiStreams(object.streams, context);
-  if (isObject(object.data) && Array.isArray(object.data.result))
-    return lokiStreams(object.data.result, context);
-  const events = object.logEvents ?? object.events;
-  if (Array.isArray(events) && events.length > 0 && events.every(hasMessage))
-    return cloudWatch(object, events, context);
-  if (Array.isArray(object.Records) && object.Records.length > 0 && object.Records.every(isObject))
-    return object.Records.map((record) =>
-      setRawJson(recordOfMembers(record, JSON.stringify(record), context), record),
-    );
-  if (typeof object.MESSAGE === 'string' && '__REALTIME_TIMESTAMP' in object)
-    return unwrapMember(object, object.MESSAGE, 'journald-json', context);
-  if (hasMessage(object) && 'ingestionTime' in object) return cloudWatch({}, [object], context)[0];
-  if (typeof object.message === 'string')
-    return isShipped(object, object.message)
-      ? unwrapMember(object, object.message, 'beats-json', context)
-      : undefined;
-  return readExport(object, context);
-}
-
-/** Reads search results: Elasticsearch and OpenSearch hits, Splunk results and Datadog events. */
-function readExport(object: JsonObject, context: FormatContext): LogEvent | LogEvent[] | undefined {
-  const { _source: source, result, content, hits } = object;
-  if (isObject(source)) return recordOfObject(source, JSON.stringify(source), context);
-  if (isObject(result) && typeof result._raw === 'string')
-    return unwrapMember(result, result._raw, 'splunk-json', context);
-  if (isObject(content) && typeof content.message === 'string' && 'timestamp' in content)
-    return recordOfObject(content, content.message, context);
-  if (!isObject(hits) || !Array.isArray(hits.hits)) return undefined;
-  return hits.hits
-    .filter(isObject)
-    .flatMap((hit) => setRawJson(recordOfObject(hit, JSON.stringify(hit), context), hit));
-}
-
-/** A JSON record or a timestamp at the start of a message. */
-const HEADER = /^(?:\{"|\[?\d{4}-\d\d-\d\d[T ]\d)/;
-
-/**
- * Whether a shipper (Filebeat, Vector, Fluent Bit) wrapped a line: it added source fields, or the line has
- * its own header.
- */
-function isShipped(object: JsonObject, message: string): boolean {
-  if ('log.level' in object || 'level' in object || 'severity' in object || 'logger_name' in object)
-    return false;
-  return (
-    'agent' in object ||
-    'beat' in object ||
-    'input' in object ||
-    'source_type' in object ||
-    '_p' in object ||
-    'kubernetes' in object ||
-    HEADER.test(message)
-  );
-}
-
-const hasMessage = (value: unknown): value is JsonObject =>
-  isObject(value) && typeof value.message === 'string';
-
-/** The record inside an envelope. The envelope supplies the fields that it lacks. */
-function unwrapMember(object: JsonObject, inner: string, format: string, context: FormatContext): LogEvent {
-  const outer = recordOfMembers(object, inner, context);
-  const record = unwrap(inner, format, { ...outer, level: outer.level }, context);
-  if (record.fields !== undefined && record.fields !== object)
-    record.fields = mergeEnvelope(record.fields, object, inner);
+function readRecord(
+  object: JsonObject,
+  text: string,
+  context: FormatContext,
+  members: Members,
+  shared: JsonObject | undefined,
+): LogEvent {
+  const line = members.message?.value ?? (object.log === '' ? '' : undefined);
+  const format = envelopeFormat(object, members);
+  if (typeof line === 'string' && (format !== undefined || HEADER.test(line))) {
+    const outer =
+      shared === undefined
+        ? partsOfEnvelope(object, context, members)
+        : partsOfEnvelope({ ...shared, ...object }, context);
+    if (format !== undefined) return unwrapMember(line, format, outer, attributesIn(object, line), context);
+    if (!hasOwnLevel(members))
+      return unwrapMember(line, 'beats-json', outer, attributesIn(object, line), context);
+    if (
+      !line.startsWith('{') ||
+      (outer.resource?.host !== undefined && isLogLine(line) && !('pid' in object))
+    )
+      return recordOfBody(line, 'json', outer, attributesIn(object, line), context);
+  }
+  const record = recordOfMembers(object, text, context, members);
+  if (shared === undefined) return record;
+  const outer = partsOfEnvelope(shared, context);
+  record.envelope = shared;
+  record.timeMs ??= outer.timeMs;
+  if (record.node === undefined) [record.node, record.resource] = [outer.node, outer.resource];
   return record;
 }
 
-/**
- * The members of a record, followed by the other members of its envelope, such as a service or a trace ID.
- */
-function mergeEnvelope(members: JsonObject, envelope: JsonObject, inner: string): JsonObject {
-  const all = { ...members };
-  for (const key in envelope) if (!(key in all) && envelope[key] !== inner) all[key] = envelope[key];
-  return all;
+/** Whether a logger gave an object a level. Its message is then not a line that a collector picked up. */
+export function hasOwnLevel({ level }: Members): boolean {
+  return level !== undefined && !isVagueLevel(level);
 }
 
-function cloudWatch(object: JsonObject, events: JsonObject[], context: FormatContext): LogEvent[] {
-  return events.map((event) => {
-    const stream = event.logStreamName ?? object.logStream ?? object.logStreamName;
-    const message = typeof event.message === 'string' ? event.message : '';
-    const node = typeof stream === 'string' ? stream : undefined;
-    const parts = { timeMs: timeOfValue(event.timestamp, context), node, fields: event };
-    return setRawJson(unwrap(message, 'cloudwatch', parts, context), event);
-  });
-}
-
-function lokiStreams(streams: unknown[], context: FormatContext): LogEvent[] | undefined {
-  const events: LogEvent[] = [];
-  for (const stream of streams) {
-    if (!isObject(stream) || !isObject(stream.stream) || !Array.isArray(stream.values)) return undefined;
-    const outer = recordOfMembers(stream.stream, '', context);
-    for (const pair of stream.values) {
-      if (!Array.isArray(pair) || typeof pair[1] !== 'string') continue;
-      const timeMs = timeOfValue(pair[0], context);
-      const parts = { timeMs, node: outer.node, level: outer.level, fields: stream.stream };
-      events.push(setRawJson(unwrap(pair[1], 'loki-json', parts, context), pair));
-    }
+/** The member that is the whole record, as search results have it: `_source`, `result`, `attributes`. */
+export function nestedRecord(object: JsonObject, { time, level, message }: Members): JsonObject | undefined {
+  const isOwn = (member: Member | undefined): boolean =>
+    member !== undefined && object[member.key] === member.value;
+  if (
+    isOwn(message) ||
+    (level !== undefined && isOwn(level) && !isVagueLevel(level)) ||
+    (isOwn(time) && message !== undefined)
+  )
+    return undefined;
+  for (const key in object) {
+    const value = object[key];
+    if (!isObject(value)) continue;
+    const inner = findMembers(value);
+    if (inner.message !== undefined && (inner.time ?? (time && inner.level)) !== undefined) return value;
   }
-  return events.length > 0 ? events : undefined;
+  return isObject(object._source) ? object._source : undefined;
+}
+
+/** The format of the records in an envelope, by the key that holds their text. */
+const LINE_KEYS = new Map([
+  ['log', 'container-json'],
+  ['textpayload', 'gcp-json'],
+  ['_raw', 'splunk-json'],
+]);
+/** Members that a shipper adds to a line: Filebeat, Vector, Fluent Bit, stern. */
+const SHIPPER_KEYS = ['beat', 'source_type', '_p', 'kubernetes', 'containerName'];
+
+/** Undefined if the object is not known to be an envelope. */
+function envelopeFormat(object: JsonObject, members: Members): string | undefined {
+  const key = members.message?.name ?? 'log';
+  if (key === 'msg' && object.jsonPayload === undefined) return undefined;
+  if (key === 'log' && 'time' in object && 'stream' in object) return 'docker-json';
+  if (LINE_KEYS.has(key)) return LINE_KEYS.get(key);
+  if (members.time?.name === '__realtime_timestamp') return 'journald-json';
+  if ('jsonPayload' in object) return 'gcp-json';
+  if (key === 'line' && members.time !== undefined) return 'loki-json';
+  if (key === 'body' && Object.keys(object).some((name) => ATTRIBUTES.test(name))) return 'otlp-json';
+  if (hasOwnLevel(members) || 'logger_name' in object) return undefined;
+  if (key === '@message' || 'ingestionTime' in object) return 'cloudwatch';
+  const isShipped =
+    'ephemeral_id' in membersOf(object.agent) ||
+    'type' in membersOf(object.input ?? object.agent) ||
+    SHIPPER_KEYS.some((name) => name in object);
+  return isShipped ? 'beats-json' : undefined;
+}
+
+/** The objects in which an envelope keeps what the program logged besides its message. Tables flatten them. */
+const ATTRIBUTES = /^(?:(?:log_?)?attributes|json_?payload)(?:\.|$)/i;
+
+/** The members of an envelope that the program logged with a line: its attributes and its error. */
+export function attributesIn(envelope: JsonObject, line: string): JsonObject | undefined {
+  const found: [string, unknown][] = [];
+  for (const key in envelope) {
+    const value = envelope[key];
+    const prefix = ATTRIBUTES.exec(key)?.[0];
+    if (prefix === key) for (const member of Object.entries(membersOf(value))) found.push(member);
+    else if (prefix !== undefined || isErrorName(key)) found.push([key.slice(prefix?.length ?? 0), value]);
+  }
+  return found.length === 0 ? undefined : Object.fromEntries(found.filter(([, value]) => value !== line));
+}
+
+/** The record in a collected line. Its own time and level win, and the envelope supplies what it lacks. */
+export function unwrapMember(
+  line: string,
+  format: string,
+  outer: EventParts,
+  attributes: JsonObject | undefined,
+  context: FormatContext,
+): LogEvent {
+  const { node, resource } = outer;
+  // A shipper may know only the machine, and the record its service.
+  const lacksService = resource !== undefined && resource.service === undefined && node === resource.host;
+  const record = unwrap(line, format, outer, context);
+  const service = lacksService
+    ? (record.fields?.['service.name'] ?? membersOf(record.fields?.service).name)
+    : undefined;
+  if (resource !== undefined && typeof service === 'string')
+    [record.node, record.resource] = [onHost(service, node), { ...resource, service }];
+  if (attributes === undefined || context.continues) return record;
+  if (record.fields === undefined && context.isTimedByEnvelope === true)
+    return withAttributes(record, attributes);
+  // The attributes of a complete line repeat what a collector parsed out of it. Only an error adds to it.
+  const errors = Object.entries(attributes).filter(
+    ([key]) => isErrorName(key) && record.fields?.[key] === undefined,
+  );
+  if (errors.length === 0) return record;
+  return withAttributes(record, { ...record.fields, ...Object.fromEntries(errors) });
+}
+
+/** A record that has a time and a level of its own, and whose body may be a message or a whole line. */
+export function recordOfBody(
+  body: string,
+  format: string,
+  outer: EventParts,
+  attributes: JsonObject | undefined,
+  context: FormatContext,
+): LogEvent {
+  if (outer.level !== undefined && !HEADER.test(body)) {
+    const record = createEvent(format, body, outer);
+    record.envelope = outer.fields;
+    record.fields = undefined;
+    record.own = { raw: body, rest: undefined, lacksFields: true };
+    return withAttributes(record, attributes ?? {});
+  }
+  const record = unwrapMember(body, format, outer, attributes, context);
+  record.timeMs = outer.timeMs ?? record.timeMs;
+  // Collectors forward all output at level info.
+  if (outer.level !== 'info' || !isProblem(record.level)) record.level = outer.level ?? record.level;
+  return record;
+}
+
+/** Makes a message and its attributes the line that a JSON logger would have written, so that both are analyzed alike. */
+function withAttributes(record: LogEvent, attributes: JsonObject): LogEvent {
+  const fields = withoutMetadata(attributes);
+  if (fields === undefined) return record;
+  record.fields = fields;
+  const hasMessage = Object.values(fields).includes(record.message);
+  const line = hasMessage ? fields : { ['message' in fields ? 'msg' : 'message']: record.message, ...fields };
+  record.own = { raw: JSON.stringify(line), rest: undefined, lacksFields: false };
+  return record;
 }
 
 /** The members that a record was built from. `labels` determine its level, node and format. */
@@ -141,17 +196,16 @@ export interface HeadMembers extends Pick<Members, 'time' | 'message' | 'pid'> {
 }
 
 /**
- * For the index. Undefined for an envelope, a time in two members, or a level or node that comes from the
- * message.
+ * For the index, of a record without an envelope. Undefined for a time in two members, or a level or node that comes
+ * from the message.
  */
-export function findHeadMembers(object: unknown, context: FormatContext): HeadMembers | undefined {
+export function findHeadMembers(object: unknown): HeadMembers | undefined {
   if (!isObject(object) || ('date' in object && 'time' in object)) return undefined;
-  if (readJsonEnvelope(object, { ...context }) !== undefined) return undefined;
   const members = findMembers(object);
-  const { time, message, pid, level, node, service, component } = members;
-  if (typeof message?.value !== 'string' || levelOfMembers(members, object) === undefined) return undefined;
-  const namesNode = node !== undefined && !isAmbiguousNode(node.key) && !isTargetHost(node, object);
+  const { time, message, pid, level, node, pod, container, host, service, component } = members;
+  if (message === undefined || levelOfMembers(members, object) === undefined) return undefined;
+  const namesNode = pod !== undefined || (host !== undefined && host.key !== 'host');
   if (!namesNode && component?.value === 'raft') return undefined;
-  const labels = namesNode ? [level, node] : [level, node, service, component];
+  const labels = [level, node, pod, container, host, service, namesNode ? undefined : component];
   return { time, message, pid, labels: labels.filter((label) => label !== undefined) };
 }

@@ -1,35 +1,58 @@
 /** The meanings that a member of a structured record can have. */
-export const ROLES = ['time', 'level', 'message', 'node', 'service', 'component', 'pid'] as const;
+const ROLES = ['time', 'level', 'message', 'node', 'service', 'component', 'pid'] as const;
 
-export type Role = (typeof ROLES)[number];
+type Role = (typeof ROLES)[number];
+
+/** A record has at most one member in each slot. Keys that name a node have their own slot if they say of what kind. */
+export const SLOTS = [...ROLES, 'pod', 'container', 'host'] as const;
+
+export type Slot = (typeof SLOTS)[number];
 
 /** The role of a key. If several keys of a record have the same role, the lowest rank wins. */
 export interface KeyRole {
   role: Role;
-  /** The index in `ROLES`. */
+  /** The index in `SLOTS`. */
   slot: number;
   rank: number;
+  /** The key as `KEYS` spells it. */
+  name: string;
 }
 
 /** The keys of each role in lower case, most reliable first. */
 const KEYS: Record<Role, string> = {
-  time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time timereported asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal received_at _time syslog_timestamp time_stamp timegenerated timecreated systemtime unixtime epoch eventtimestamp created creationtime lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant',
+  time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time timereported asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal received_at _time syslog_timestamp time_stamp timegenerated timecreated systemtime unixtime epoch eventtimestamp created creationtime lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant observedtimeunixnano messagetime createdat loggedat',
   level:
     'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level sev l status type',
   message:
-    'message msg short_message @m @mt renderedmessage @message text textpayload body event.original log messagetemplate event log_message logmessage @message formatted_message statement summary errormessage m error err exception reason description eventname operationname',
-  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname node.name node_name nodename instance pod_name podname pod host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance compute.googleapis.com/resource_name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name container container_id container.id member server replica peer_id dyno broker',
+    'message msg short_message @m @mt renderedmessage @message text textpayload body event.original log messagetemplate event log_message logmessage @message formatted_message _raw log_line statement summary errormessage m error err exception reason description eventname operationname line content',
+  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname pod_name podname node.name node_name nodename instance pod host k8s.node.name kubernetes.node.name kubernetes.host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance compute.googleapis.com/resource_name instance.name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name kubernetes.container_name container container_id container.id member server replica peer_id dyno broker',
   service:
-    'service.name service service_name servicename app app_name appname application applicationname application_name app.name program process_name syslog_identifier kubernetes.labels.app',
+    'service.name service service_name servicename app app_name appname application applicationname application_name app.name program process_name syslog_identifier kubernetes.labels.app app.kubernetes.io/name k8s.deployment.name kubernetes.deployment.name k8s.statefulset.name k8s.daemonset.name',
   component:
     'logger log.logger logger_name loggername logger.name component source.component caller name module category c sourcecontext channel target subsystem class source logname unit facility @logger @module @caller scope src file',
   pid: 'pid process.pid process_id processid _pid procid process.id',
 };
 
+const NODE_KINDS: readonly [Slot, RegExp][] = [
+  ['pod', /pod/],
+  ['container', /container(?:.?name)?$/],
+  ['host', /host|computer|machine.?name|s\.node\.name|resource_name|instance\.name/],
+];
+
+/** A key without its case style: `podName`, `pod_name`, `Pod Name` and `@pod.name` are all `podname`. */
+export function plainKey(key: string): string {
+  return key.toLowerCase().replace(/[\s_.@-]/g, '');
+}
+
 const BY_KEY = new Map<string, KeyRole>();
-for (const [slot, role] of ROLES.entries())
-  for (const [rank, key] of KEYS[role].split(' ').entries())
-    if (!BY_KEY.has(key)) BY_KEY.set(key, { role, slot, rank });
+const BY_PLAIN_KEY = new Map<string, KeyRole>();
+for (const role of ROLES)
+  for (const [rank, name] of KEYS[role].split(' ').entries()) {
+    const kind = role === 'node' ? NODE_KINDS.find(([, pattern]) => pattern.test(name))?.[0] : undefined;
+    const found = { role, slot: SLOTS.indexOf(kind ?? role), rank, name };
+    if (!BY_KEY.has(name)) BY_KEY.set(name, found);
+    if (!BY_PLAIN_KEY.has(plainKey(name))) BY_PLAIN_KEY.set(plainKey(name), found);
+  }
 
 /**
  * Keys that name the subject of a record as often as its writer: `machine=press-2`. `node` and `instance`
@@ -42,18 +65,42 @@ export function isAmbiguousNode(key: string): boolean {
   return AMBIGUOUS.has(key.toLowerCase());
 }
 
-const NONE: KeyRole = { role: 'pid', slot: -1, rank: -1 };
+const NONE: KeyRole = { role: 'pid', slot: -1, rank: -1, name: '' };
 const CACHE_LIMIT = 20_000;
 const cache = new Map<string, KeyRole>();
 
-/** The role of a key, in any case. Lookups are cached. */
+/** The role of a key in any case style, or of the end of a dotted key. Lookups are cached. */
 export function roleOfKey(key: string): KeyRole | undefined {
   let found = cache.get(key);
   if (found === undefined) {
-    found = BY_KEY.get(key.toLowerCase()) ?? NONE;
+    found = findRole(key) ?? NONE;
     if (cache.size < CACHE_LIMIT) cache.set(key, found);
   }
   return found === NONE ? undefined : found;
+}
+
+/** Added to the rank of a key for each object around it. */
+export const NESTED_RANK = 3;
+/** A key that is recognized only by its last segment yields to every key that is known as a whole. */
+export const LAST_SEGMENT_RANK = 100;
+/** These keep their meaning behind any prefix. `db.host` and `http.status` do not. */
+const ANY_PREFIX = /^(?:time(?:stamp)?|(?:log)?level|severity(?:text)?|message|msg|textpayload)$/;
+/** Shorter keys are abbreviations, which count only as they are listed. */
+const MIN_PLAIN_CHARS = 3;
+const MAX_KEY_CHARS = 200;
+
+function findRole(key: string): KeyRole | undefined {
+  if (key.length > MAX_KEY_CHARS) return undefined;
+  const plain = plainKey(key);
+  const whole =
+    BY_KEY.get(key.toLowerCase()) ??
+    (plain.length < MIN_PLAIN_CHARS ? undefined : (BY_KEY.get(plain) ?? BY_PLAIN_KEY.get(plain)));
+  const dot = key.indexOf('.');
+  if (whole !== undefined || dot <= 0) return whole;
+  const isNested = prefixOfContainer(key.slice(0, dot)) === '';
+  const end = key.slice((isNested ? dot : key.lastIndexOf('.')) + 1);
+  const found = isNested || ANY_PREFIX.test(plainKey(end)) ? findRole(end) : undefined;
+  return found && { ...found, rank: found.rank + (isNested ? NESTED_RANK : LAST_SEGMENT_RANK) };
 }
 
 /** Members whose own members are read as if they were dotted keys (`host: { name }` as `host.name`). */
@@ -64,6 +111,9 @@ const CONTAINERS = new Map<string, string>(
     node: 'node.',
     kubernetes: 'kubernetes.',
     'kubernetes.pod': 'kubernetes.pod.',
+    'kubernetes.node': 'kubernetes.node.',
+    'kubernetes.deployment': 'kubernetes.deployment.',
+    'k8s.node': 'k8s.node.',
     k8s: 'k8s.',
     'k8s.pod': 'k8s.pod.',
     docker: 'docker.',
@@ -87,7 +137,9 @@ const CONTAINERS = new Map<string, string>(
     logger: 'logger.',
     beat: 'host.',
     stream: '',
-    instance: '',
+    instance: 'instance.',
+    _source: '',
+    resources: '',
     time: '',
     scope: 'logger.',
     system: '',
@@ -98,5 +150,5 @@ const CONTAINERS = new Map<string, string>(
 
 /** The key prefix for the members of a nested object. Undefined if the object is not searched. */
 export function prefixOfContainer(key: string): string | undefined {
-  return CONTAINERS.get(key) ?? CONTAINERS.get(key.toLowerCase());
+  return CONTAINERS.get(key) ?? CONTAINERS.get(plainKey(key));
 }

@@ -2,38 +2,83 @@ import { codeAt, isDigit } from '../../../common/chars.ts';
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import { epochToMs } from '../../times/epoch.ts';
 import { levelOfWord } from '../text/levels.ts';
-import { type KeyRole, prefixOfContainer, ROLES, type Role, roleOfKey } from './keys.ts';
+import {
+  type KeyRole,
+  LAST_SEGMENT_RANK,
+  NESTED_RANK,
+  prefixOfContainer,
+  roleOfKey,
+  SLOTS,
+  type Slot,
+} from './keys.ts';
 
 /** A member that has a role. The lowest rank wins. */
 export interface Member {
   key: string;
   value: unknown;
   rank: number;
+  /** The standard spelling of its key, with that of the objects around it: `k8s.pod.name`. */
+  name: string;
 }
 
-/** The most reliable member for each role. */
-export type Members = Record<Role, Member | undefined>;
+/** The most reliable member for each slot. */
+export type Members = Record<Slot, Member | undefined>;
 
-/** `Members` in the order of `ROLES`. Stores under a computed property name are slow. */
+/** `Members` in the order of `SLOTS`. Stores under a computed property name are slow. */
 type Slots = (Member | undefined)[];
 
-const TIME = ROLES.indexOf('time');
+const TIME = SLOTS.indexOf('time');
+const MESSAGE = SLOTS.indexOf('message');
 
 /**
  * Finds the time, level, message and source among the members of a structured record, including nested ones.
  */
 export function findMembers(object: JsonObject): Members {
-  const slots: Slots = [undefined, undefined, undefined, undefined, undefined, undefined, undefined];
+  const slots: Slots = new Array(SLOTS.length);
   collect(object, '', slots, 0);
+  const message = slots[MESSAGE];
+  if (message !== undefined && message.rank >= LAST_SEGMENT_RANK)
+    collect(siblingsOf(message.key, object), '', slots, 1);
   return {
     time: slots[0],
     level: slots[1],
-    message: slots[2],
+    message: slots[2] ?? lineUnderAnyKey(object),
     node: slots[3],
     service: slots[4],
     component: slots[5],
     pid: slots[6],
+    pod: slots[7],
+    container: slots[8],
+    host: slots[9],
   };
+}
+
+/** The start of a whole log line: JSON, logfmt, klog, an access log, or a timestamp with at most a level or a PID before it. */
+export const HEADER =
+  /^(?:\{\s?"|(?:time|ts|t|timestamp|level|lvl)=|[IWEF]\d{4} \d\d:|[\w.:]{3,45} - [\w-]{1,40} \[\d|(?:\[?[A-Z]{4,7}\]? {1,3}|\d{1,7}:[A-Z] |<\d{1,3}>(?:1 )?)?\[?(?:\d{4}[-/]\d\d[-/]\d\d[T ]|[A-Z][a-z]{2} [ \d]\d |\d\d [A-Z][a-z]{2} \d{4} )\d\d?:)/;
+
+/** Whether a text has a header and words after it, unlike a date or other JSON. */
+export function isLogLine(text: string): boolean {
+  return HEADER.test(text) && (text.startsWith('{') ? NESTED_MESSAGE : /\s[a-z]{3}|msg=/).test(text);
+}
+
+/** Tells a JSON record from other JSON that a program logs. */
+const NESTED_MESSAGE = /"(?:msg|message)":/;
+
+function lineUnderAnyKey(object: JsonObject): Member | undefined {
+  for (const key in object) {
+    const value = object[key];
+    if (typeof value === 'string' && isLogLine(value))
+      return { key, value, rank: LAST_SEGMENT_RANK, name: key };
+  }
+  return undefined;
+}
+
+/** The members of a record that was flattened under a prefix: `entry.host` next to `entry.message`. */
+function siblingsOf(key: string, object: JsonObject): JsonObject {
+  const prefix = key.slice(0, key.lastIndexOf('.') + 1);
+  const siblings = Object.keys(object).filter((other) => other !== key && other.startsWith(prefix));
+  return Object.fromEntries(siblings.map((other) => [other.slice(prefix.length), object[other]]));
 }
 
 const MAX_DEPTH = 3;
@@ -55,13 +100,14 @@ function collect(object: JsonObject, prefix: string, slots: Slots, depth: number
     const found = roleOfKey(prefix === '' ? key : prefix + key);
     if (found === undefined || value === '') continue;
     const known = slots[found.slot];
-    const rank = isFirst && isOwnTime(found, value) ? -1 : found.rank + depth * 3;
+    const rank = isFirst && isOwnTime(found, value) ? -1 : found.rank + depth * NESTED_RANK;
     if (known !== undefined && known.rank <= rank) continue;
     if (found.role === 'node' && !canBeNode(value)) continue;
-    if (found.role === 'level' && !canBeLevel(key, value)) continue;
+    if (found.role === 'level' && !canBeLevel(found, value)) continue;
+    if (found.role === 'message' && typeof value !== 'string') continue;
     if (found.role === 'time' && depth > 0 && typeof value === 'number' && epochToMs(value) === undefined)
       continue;
-    slots[found.slot] = { key, value, rank };
+    slots[found.slot] = { key, value, rank, name: found.name };
   }
 }
 
@@ -77,7 +123,7 @@ function isOwnTime({ role, rank }: KeyRole, value: unknown): boolean {
 function collectNested(key: string, value: object, prefix: string, slots: Slots, depth: number): void {
   if ('$date' in value || 'epochSecond' in value || isProtobufTime(key, value)) {
     const known = slots[TIME];
-    if (known === undefined || known.rank > 1) slots[TIME] = { key, value, rank: 1 };
+    if (known === undefined || known.rank > 1) slots[TIME] = { key, value, rank: 1, name: key };
     return;
   }
   const nested = (prefix === '' ? undefined : prefixOfContainer(prefix + key)) ?? prefixOfContainer(key);
@@ -92,11 +138,13 @@ function isProtobufTime(key: string, value: object): boolean {
   return 'seconds' in value && 'nanos' in value && roleOfKey(key)?.role === 'time';
 }
 
-const VAGUE_LEVEL_KEYS = new Set(['status', 'Status', 'STATUS', 'type', 'Type', 'TYPE']);
+/** Whether a key often holds something other than a level: `status`, `type`, `battery.level`. */
+export function isVagueLevel({ name, rank }: Pick<Member, 'name' | 'rank'>): boolean {
+  return name === 'status' || name === 'type' || rank >= LAST_SEGMENT_RANK;
+}
 
-/** `status` and `type` count as a level only if their value is a level name. */
-function canBeLevel(key: string, value: unknown): boolean {
-  if (!VAGUE_LEVEL_KEYS.has(key)) return true;
+function canBeLevel(key: KeyRole, value: unknown): boolean {
+  if (!isVagueLevel(key)) return true;
   return typeof value === 'string' && levelOfWord(value) !== undefined && !/^\d/.test(value);
 }
 
@@ -106,4 +154,11 @@ function canBeNode(value: unknown): boolean {
   if (typeof value !== 'string' || value.length > 200) return false;
   const mayBeVersion = isDigit(codeAt(value, 0)) || isDigit(codeAt(value, 1));
   return !mayBeVersion || !/^v?\d+\.\d+(?:\.\d+)?(?:[-+].*)?$/.test(value);
+}
+
+/** The value of a member as a name. Undefined if it is blank. */
+export function textOf(member: Member | undefined): string | undefined {
+  const value = member?.value;
+  if (typeof value === 'string') return value.trim() || undefined;
+  return typeof value === 'number' ? String(value) : undefined;
 }

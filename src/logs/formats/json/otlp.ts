@@ -1,53 +1,73 @@
-import { isObject, type JsonObject, membersOf, objectsIn } from '../../../common/json.ts';
+import {
+  asString,
+  elementsOf,
+  isObject,
+  type JsonObject,
+  membersOf,
+  objectsIn,
+} from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
-import { createEvent, type FormatContext, setRawJson } from '../format.ts';
-import { levelOfMessage, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
-import { timeOfValue } from './record.ts';
+import type { EventParts, FormatContext } from '../format.ts';
+import { levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
+import { recordOfBody, unwrapMember } from './envelopes.ts';
+import type { RecordList } from './lists.ts';
+import { partsOfEnvelope, timeOfValue } from './record.ts';
 
-/** Resource attributes that name the node, most reliable first (OpenTelemetry's semantic conventions). */
-const NODE_KEYS = [
-  'host.name',
-  'k8s.pod.name',
-  'service.instance.id',
-  'container.name',
-  'k8s.node.name',
-  'service.name',
-];
-
-/** Reads an export of OTLP logs as JSON: `resourceLogs` → `scopeLogs` → `logRecords`, one record each. */
-export function recordsOfOtlp(request: JsonObject, context: FormatContext): LogEvent[] {
-  const events: LogEvent[] = [];
-  for (const resourceLogs of objectsIn(request.resourceLogs)) {
-    const resource = plainAttributes(membersOf(resourceLogs.resource).attributes);
-    for (const scopeLogs of objectsIn(resourceLogs.scopeLogs ?? resourceLogs.instrumentationLibraryLogs)) {
-      const scope = membersOf(scopeLogs.scope);
-      for (const record of objectsIn(scopeLogs.logRecords ?? scopeLogs.logs))
-        events.push(setRawJson(recordOfOtlp(record, resource, scope, context), record));
-    }
-  }
-  return events;
+/**
+ * The lists of an OTLP export: `resourceLogs` → `scopeLogs` → `logRecords`. Protobuf's JSON allows the same names in
+ * snake case. Empty for spans and metrics, and undefined for any other object.
+ */
+export function listsOfOtlp(request: JsonObject, context: FormatContext): RecordList[] | undefined {
+  const resources = request.resourceLogs ?? request.resource_logs;
+  const hasSpans = Array.isArray(request.resourceSpans ?? request.resource_spans);
+  const hasMetrics = Array.isArray(request.resourceMetrics ?? request.resource_metrics);
+  if (hasSpans) context.skipped = (context.skipped ?? new Set()).add('spans');
+  if (hasMetrics) context.skipped = (context.skipped ?? new Set()).add('metrics');
+  if (!Array.isArray(resources) && !hasSpans && !hasMetrics) return undefined;
+  return objectsIn(resources).flatMap((logs) => {
+    const resource = partsOfEnvelope(plainAttributes(membersOf(logs.resource).attributes), context);
+    return objectsIn(logs.scopeLogs ?? logs.scope_logs ?? logs.instrumentationLibraryLogs).map((scope) => ({
+      elements: elementsOf(scope.logRecords ?? scope.log_records ?? scope.logs),
+      read: (record) =>
+        recordOfOtlp(membersOf(record), resource, asString(membersOf(scope.scope).name), context),
+    }));
+  });
 }
 
 function recordOfOtlp(
   record: JsonObject,
-  resource: JsonObject,
-  scope: JsonObject,
+  resource: EventParts,
+  scope: string | undefined,
   context: FormatContext,
 ): LogEvent {
   const attributes = plainAttributes(record.attributes);
-  const body = plainValue(record.body);
-  const message = typeof body === 'string' ? body : JSON.stringify(body ?? attributes);
-  const number = Number(record.severityNumber ?? 0);
-  const word = typeof record.severityText === 'string' ? levelOfWord(record.severityText) : undefined;
-  const node = NODE_KEYS.map((key) => resource[key]).find((value) => typeof value === 'string');
-  const time = timeOfValue(record.timeUnixNano, context) ?? timeOfValue(record.observedTimeUnixNano, context);
-  return createEvent('otlp-json', message, {
-    timeMs: time,
-    level: levelOfOtelNumber(number) ?? word ?? levelOfMessage(message),
-    node: typeof node === 'string' ? node : undefined,
-    component: typeof scope.name === 'string' ? scope.name : undefined,
-    fields: { ...resource, ...attributes, traceId: record.traceId, spanId: record.spanId },
-  });
+  const body =
+    plainValue(record.body) ||
+    (record.eventName ?? attributes['event.name'] ?? attributes['exception.message'] ?? attributes);
+  const text = typeof body === 'string' ? body : JSON.stringify(body);
+  const number = record.severityNumber ?? record.severity_number;
+  const word =
+    asString(record.severityText ?? record.severity_text) ??
+    /^SEVERITY_NUMBER_([A-Z]+)/.exec(String(number))?.[1];
+  const writer = resource.node === undefined ? partsOfEnvelope(attributes, context) : resource;
+  const timeMs = timeOfValue(record.timeUnixNano ?? record.time_unix_nano, context);
+  const outer = {
+    timeMs: timeMs ?? timeOfValue(record.observedTimeUnixNano ?? record.observed_time_unix_nano, context),
+    level: levelOfOtelNumber(Number(number) || 0) ?? (word === undefined ? undefined : levelOfWord(word)),
+    node: writer.node,
+    resource: writer.resource,
+    component: scope,
+    pid: resource.pid,
+    fields: {
+      attributes,
+      resource: resource.fields,
+      traceId: record.traceId ?? record.trace_id,
+      spanId: record.spanId ?? record.span_id,
+    },
+  };
+  // A collector that only observed a line knows neither its time nor its level.
+  const read = timeMs === undefined && outer.level === undefined ? unwrapMember : recordOfBody;
+  return read(text, 'otlp-json', outer, attributes, context);
 }
 
 /** OTLP attributes as a plain object. */
@@ -61,8 +81,10 @@ function plainAttributes(value: unknown): JsonObject {
 /** The value inside OTLP's `{ stringValue }`, `{ intValue }`, `{ arrayValue }`, `{ kvlistValue }`. */
 function plainValue(value: unknown): unknown {
   if (!isObject(value)) return value;
-  if (isObject(value.arrayValue)) return objectsIn(value.arrayValue.values).map(plainValue);
-  if (isObject(value.kvlistValue)) return plainAttributes(value.kvlistValue.values);
-  const plain = value.stringValue ?? value.intValue ?? value.doubleValue ?? value.boolValue;
-  return plain ?? undefined;
+  if (value.stringValue !== undefined) return value.stringValue;
+  const [kind = '', inner] = Object.entries(value)[0] ?? [];
+  if (kind.startsWith('array')) return objectsIn(membersOf(inner).values).map(plainValue);
+  if (kind.startsWith('kvlist')) return plainAttributes(membersOf(inner).values);
+  // JSON has 64-bit integers as strings.
+  return kind.startsWith('int') && Number.isSafeInteger(Number(inner)) ? Number(inner) : inner;
 }

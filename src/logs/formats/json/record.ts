@@ -2,44 +2,47 @@ import { codeAt, OPEN_BRACKET, SPACE } from '../../../common/chars.ts';
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { Level, LogEvent } from '../../event.ts';
 import { epochTextToMs, epochToMs } from '../../times/epoch.ts';
-import { createEvent, type FormatContext } from '../format.ts';
+import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { levelOfMessage, levelOfNumber, levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
-import { isAmbiguousNode } from './keys.ts';
-import { findMembers, type Member, type Members } from './members.ts';
+import { declaredInstance, ownInstance } from './instance.ts';
+import { findMembers, type Member, type Members, textOf } from './members.ts';
 
 /** Builds a record from the members of an object. `text` is the message if no member holds one. */
-export function recordOfMembers(object: JsonObject, text: string, context: FormatContext): LogEvent {
-  const members = findMembers(object);
-  // A log that names its node does so from the first record on. Otherwise such a key names the subject.
-  context.isLabelled ??= members.node !== undefined && !isPeerAddress(members);
-  context.namesService ??= members.service !== undefined || members.node !== undefined;
-  if (!context.isLabelled && members.node !== undefined && isAmbiguousNode(members.node.key))
-    members.node = undefined;
+export function recordOfMembers(
+  object: JsonObject,
+  text: string,
+  context: FormatContext,
+  members: Members = findMembers(object),
+): LogEvent {
   const message = findMessage(members, object, text);
-  const format = detectDialect(members, object);
-  return createEvent(format, message, {
+  const { node, resource } = ownInstance(members, object, context);
+  return createEvent(detectDialect(members, object), message, {
     timeMs: findTime(members.time, object, context),
     level: levelOfMembers(members, object) ?? levelOfMessage(message),
-    node: findNode(members, object, message) ?? findService(members, context),
-    component: asText(members.component?.value),
+    node: node ?? (members.component?.value === 'raft' ? raftMember(message) : undefined),
+    resource,
+    component: textOf(members.component),
     pid: parsePid(members.pid?.value),
     fields: object,
   });
 }
 
-/** Whether a service names itself and has an address under an ambiguous key: `app=shop broker=10.0.0.3`. */
-function isPeerAddress({ node, service }: Members): boolean {
-  return (
-    service !== undefined &&
-    node !== undefined &&
-    isAmbiguousNode(node.key) &&
-    /^\d{1,3}(?:\.\d{1,3}){3}/.test(String(node.value))
-  );
-}
-
-function asText(value: unknown): string | undefined {
-  if (typeof value === 'string') return value.trim() || undefined;
-  return typeof value === 'number' ? String(value) : undefined;
+/** What an envelope, a table's other columns or a stream's labels say about the record that they go with. */
+export function partsOfEnvelope(
+  object: JsonObject,
+  context: FormatContext,
+  members: Members = findMembers(object),
+): EventParts {
+  const { node, resource } = declaredInstance(members, object);
+  return {
+    timeMs: findTime(members.time, object, context),
+    level: levelOfMembers(members, object),
+    node,
+    resource,
+    component: textOf(members.component),
+    pid: parsePid(members.pid?.value),
+    fields: object,
+  };
 }
 
 export function parsePid(value: unknown): number | undefined {
@@ -107,7 +110,7 @@ export function levelOfMembers(members: Members, object: JsonObject): Level | un
   if (typeof value === 'string') return levelOfWord(value);
   if (typeof value !== 'number') return undefined;
   if (key === 'prio' && 'err_code' in object) return MYSQL_LEVELS[value];
-  if (/^severity_?number$/i.test(key)) return levelOfOtelNumber(value);
+  if (/^severity_?number$/.test(found.name)) return levelOfOtelNumber(value);
   return levelOfNumber(key === 'levelno' ? value + 10 : value);
 }
 
@@ -116,28 +119,6 @@ function levelOfFoundationDb(severity: number): Level {
   if (severity >= 40) return 'error';
   if (severity >= 20) return 'warn';
   return severity >= 10 ? 'info' : 'debug';
-}
-
-/** Whether `host` is the target of a request: it has a port, or comes with a method and a path. */
-export function isTargetHost(found: Member | undefined, object: JsonObject): boolean {
-  if (found?.key !== 'host') return false;
-  if (typeof found.value === 'string' && WITH_PORT.test(found.value)) return true;
-  return typeof object.method === 'string' && ('path' in object || 'uri' in object || 'url' in object);
-}
-
-const WITH_PORT = /^[\w.-]{1,253}:\d{2,5}$/;
-
-/** The node member, or the member ID that a message of etcd's raft library starts with. */
-function findNode(members: Members, object: JsonObject, message: string): string | undefined {
-  const node = isTargetHost(members.node, object) ? undefined : asText(members.node?.value);
-  if (node !== undefined) return node;
-  return members.component?.value === 'raft' ? raftMember(message) : undefined;
-}
-
-function findService({ service }: Members, { namesService }: FormatContext): string | undefined {
-  const name = namesService ? asText(service?.value) : undefined;
-  // `cart@file`: Traefik's name for the service that it calls.
-  return name?.includes('@') ? undefined : name;
 }
 
 /**

@@ -14,14 +14,7 @@ import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
-import {
-  closesBlock,
-  type JsonBlock,
-  MAX_BLOCK_LINES,
-  openingIndent,
-  opensList,
-  recordsOfBlock,
-} from './json-block.ts';
+import { extendBlock, firstElementLine, type JsonBlock, openingIndent, readBlock } from './json-block.ts';
 import {
   appendLine,
   continuesCrashReport,
@@ -114,9 +107,12 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     const text = trimEnd(plain);
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw);
+    // The brackets around a list of JSON records.
+    if ((text === '[' || text === ']') && (current === undefined || current.envelope !== undefined))
+      return !stopped;
     const indent = openingIndent(text);
     if (indent < 0) return pushText(text, raw, line);
-    block = { indent, firstLine: line, lines: [raw] };
+    block = { indent, firstLine: line, lines: [raw], chars: 0 };
     return true;
   }
 
@@ -140,11 +136,12 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     context.continues = context.isBare = false;
     const [first = raw, ...rest] = raw.split('\n');
     const found = (header.kind === 'w3c' ? recordOfW3cRow : recordOfRow)(text, header, context);
+    const own = found && context.messageLines?.length === rest.length ? context.messageLines : undefined;
     const isOpen =
       found === undefined
         ? pushText(trimEnd(stripEscapes(first)), first, line)
         : pushFound(found, first, line);
-    for (const [index, each] of rest.entries()) append(each, line + 1 + index);
+    for (const [index, each] of rest.entries()) append(each, line + 1 + index, own?.[index]);
     return isOpen;
   }
 
@@ -194,31 +191,23 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
 
   /** Collects a pretty-printed JSON object. If it is not a record, its lines are processed as text. */
   function pushToBlock(open: JsonBlock, text: string, raw: string): boolean {
-    open.lines.push(raw);
-    if (opensList(text, open.lines[1])) {
-      block = undefined;
-      return !stopped;
-    }
-    const closed = closesBlock(text, open.indent);
-    if (!closed && open.lines.length < MAX_BLOCK_LINES) return !stopped;
+    return extendBlock(open, text, raw) ? !stopped : closeBlock(open);
+  }
+
+  /** A truncated or oversized document may still have complete objects inside. */
+  function closeBlock(open: JsonBlock): boolean {
     block = undefined;
-    context.continues = context.isBare = false;
-    if (closed && hasPrintedSpan(stripEscapes(open.lines.join('\n')))) {
+    if (hasPrintedSpan(stripEscapes(open.lines.join('\n')))) {
       joiner.spans++;
       return !stopped;
     }
-    const found = closed ? recordsOfBlock(open, context) : undefined;
-    if (found === undefined) return replay(open);
-    if (found.length > 1) context.continues = context.isBare = false;
-    for (const event of found) pushFound(event, event.raw, event.line);
-    return !stopped;
-  }
-
-  function replay(open: JsonBlock): boolean {
+    const found = readBlock(open, context, (event) => pushFound(event, event.raw, event.line));
+    if (found === 'records') return !stopped;
+    const list = found === 'invalid' && current === undefined ? firstElementLine(open) : 0;
     for (const [index, raw] of open.lines.entries()) {
-      const text = trimEnd(raw);
-      if (text === '') pushBlank(raw, open.firstLine + index);
-      else pushText(text, raw, open.firstLine + index);
+      if (index < list) continue;
+      if (found === 'invalid' && index > 0) pushComplete(raw, open.firstLine + index);
+      else pushText(trimEnd(raw), raw, open.firstLine + index);
     }
     return !stopped;
   }
@@ -305,11 +294,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
 
   function end(): void {
     partials.flush();
-    if (block !== undefined) {
-      const open = block;
-      block = undefined;
-      replay(open);
-    }
+    while (block !== undefined) closeBlock(block);
     flush();
     countFormat('');
   }

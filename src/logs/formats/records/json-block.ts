@@ -1,11 +1,16 @@
-import { CLOSE_BRACE, codeAt } from '../../../common/chars.ts';
-import { isObject, parseJson } from '../../../common/json.ts';
+import { CLOSE_BRACE, codeAt, skipSpaces } from '../../../common/chars.ts';
+import { isObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
+import { unescapedWords } from '../../own-text.ts';
 import type { FormatContext } from '../format.ts';
+import { decodeJournalMessage, entriesOfObject } from '../json/document.ts';
 import { recordOfObject } from '../json/envelopes.ts';
+import { findMembers } from '../json/members.ts';
+import { parseJsonLine } from '../json/parse.ts';
 
-export const MAX_BLOCK_LINES = 20_000;
-const MAX_INDENT = 16;
+/** A longer document is not parsed as a whole. The objects in its lists are then read one by one. */
+const MAX_BLOCK_CHARS = 32 * 2 ** 20;
+const MAX_INDENT = 32;
 
 /** The lines read so far of a pretty-printed JSON object. */
 export interface JsonBlock {
@@ -13,21 +18,7 @@ export interface JsonBlock {
   indent: number;
   firstLine: number;
   lines: string[];
-}
-
-/**
- * CloudWatch and CloudTrail responses start with their list of records. Elasticsearch has it further down.
- */
-const FIRST_LIST = /^ {1,16}"(?:events|Records)" ?: \[$/;
-const SEARCH_ANSWER = /^ {1,16}"(?:took|_scroll_id|pit_id)" ?:/;
-const HITS = /^ {1,16}"hits" ?: \[$/;
-
-/**
- * Whether a line opens the record list of a wrapper object, judged by the object's first member. Each element
- * is then its own block.
- */
-export function opensList(text: string, firstMember = ''): boolean {
-  return FIRST_LIST.test(firstMember) || (HITS.test(text) && SEARCH_ANSWER.test(firstMember));
+  chars: number;
 }
 
 /** The column of the brace if a line is only `{`, else -1. */
@@ -40,33 +31,67 @@ export function closesBlock(text: string, indent: number): boolean {
   return codeAt(text, indent) === CLOSE_BRACE && text.length <= indent + 2;
 }
 
-/**
- * The records of a block, each placed at the line of its message, which is the line that gets quoted.
- * Undefined for invalid JSON, or if there is neither a time nor a level.
- */
-export function recordsOfBlock(block: JsonBlock, context: FormatContext): LogEvent[] | undefined {
-  const value = parseJson(block.lines.join('\n').trim().replace(/,$/, ''));
-  if (!isObject(value)) return undefined;
-  const compact = JSON.stringify(value);
-  const found = recordOfObject(value, compact, context);
-  const events = Array.isArray(found) ? found : [found];
-  if (!events.some((event) => event.timeMs !== undefined || event.level !== undefined)) return undefined;
-  let offset = 0;
-  for (const event of events) {
-    event.own ??= { raw: event.raw || compact, rest: undefined, lacksFields: false };
-    offset = lineOfMessage(block.lines, event.message, offset);
-    event.line = block.firstLine + offset;
-    event.raw = block.lines[offset] ?? '';
-  }
-  return events;
+/** Adds a line to a block. Returns whether the block is still open: the line is inside the braces, and there is room. */
+export function extendBlock(block: JsonBlock, text: string, raw: string): boolean {
+  block.lines.push(raw);
+  block.chars += raw.length;
+  const start = skipSpaces(text, 0);
+  const isInside = start > block.indent || text === '' || /^["\t\]]/.test(text.slice(start, start + 1));
+  return isInside && block.chars < MAX_BLOCK_CHARS;
 }
 
-/** Enough characters to distinguish a message from the other members. */
-const MESSAGE_PREFIX_CHARS = 40;
+/**
+ * Passes on the records of a block, each placed at the line of its message, which is the line that gets quoted.
+ * @returns `invalid` if the block is not JSON, and `data` if it has neither records nor a time or a level
+ */
+export function readBlock(
+  block: JsonBlock,
+  context: FormatContext,
+  onRecord: (record: LogEvent) => void,
+): 'records' | 'data' | 'invalid' {
+  const text = block.lines.join('\n');
+  const value = parseJsonLine(text);
+  if (!isObject(value)) return 'invalid';
+  decodeJournalMessage(value);
+  const members = findMembers(value);
+  const listed = entriesOfObject(value, members, text, context);
+  const readWhole = (): LogEvent => {
+    const raw = JSON.stringify(value);
+    const record = recordOfObject(value, raw, context, members);
+    record.own ??= { raw, rest: undefined, lacksFields: false };
+    return record;
+  };
+  let [offset, end] = [-1, 0];
+  const entries = (listed ?? [{ start: 0, text, read: readWhole }]).map((entry) => {
+    while (end <= entry.start) end += (block.lines[++offset]?.length ?? 0) + 1;
+    return { ...entry, offset };
+  });
+  for (const entry of context.isReversed ? entries.reverse() : entries) {
+    context.continues = context.isBare = false;
+    const record = entry.read();
+    if (listed === undefined && record.timeMs === undefined && record.level === undefined) return 'data';
+    const lines = entry.text.split('\n');
+    const at = lineOfMessage(lines, record.message);
+    record.envelope ??= {};
+    record.line = block.firstLine + entry.offset + at;
+    record.raw = lines[at] ?? '';
+    onRecord(record);
+  }
+  return 'records';
+}
 
-/** The first line past `after` that contains the first plain words of a message, or else the next line. */
-function lineOfMessage(lines: readonly string[], message: string, after: number): number {
-  const words = /[\w .:-]{2,}/.exec(message.slice(0, MESSAGE_PREFIX_CHARS))?.[0] ?? '';
-  for (let at = after + 1; at < lines.length; at++) if (lines[at]?.includes(words)) return at;
-  return Math.min(after + 1, lines.length - 1);
+/** The index of the line that opens the first object in a list, or 0. In an export, the lines before it are no record. */
+export function firstElementLine({ lines }: JsonBlock): number {
+  return Math.max(
+    0,
+    lines.findIndex((line, i) => openingIndent(line) > 0 && lines[i - 1]?.endsWith('[')),
+  );
+}
+
+/** The index of the line that has a message, or else of the first member. */
+function lineOfMessage(lines: readonly string[], message: string): number {
+  const [whole, words] = [JSON.stringify(message), unescapedWords(message)];
+  const exact = lines.findIndex((line) => line.includes(whole));
+  const at = exact >= 0 ? exact : lines.findIndex((line) => words !== '' && line.includes(words));
+  return at >= 0 ? at : Math.min(1, lines.length - 1);
 }

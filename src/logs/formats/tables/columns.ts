@@ -1,5 +1,6 @@
 import { isSecretName } from '../../../common/safety/secrets/secret-names.ts';
-import { roleOfKey } from '../json/keys.ts';
+import { isErrorName } from '../../fields/attributes.ts';
+import { plainKey, roleOfKey } from '../json/keys.ts';
 
 /** The columns of a table. */
 export interface TableHeader {
@@ -16,6 +17,8 @@ export interface TableHeader {
   keys: readonly string[];
   /** Index of the message column, or -1. */
   message: number;
+  /** It and the columns that stand in for it where it is empty. */
+  messages?: readonly number[];
   /** Indexes of the columns that may hold the time, most reliable first. */
   times: readonly number[];
   /** Indexes of the columns whose name marks a secret. */
@@ -24,24 +27,53 @@ export interface TableHeader {
 
 /** Names of the message column: first those that log stores use for the whole logged line. */
 const MESSAGE_KEYS = [
-  /^(?:_raw|line|content|@?message|log|body|textpayload)$/,
-  /^(?:msg|text|text_payload|(?:log|short|rendered|formatted)_?message|log_line|event\.original)$/,
+  /^(?:raw|line|content|message|log|body|textpayload)$/,
+  /^(?:msg|text|(?:log|short|rendered|formatted|syslog)message|logline|logentry|eventoriginal)$/,
   /^(?:description|event)$/,
 ];
+/** Behind a prefix, these words more often name something else: `sourceLocation.line`, `request.body`. */
+const NO_MESSAGE_SEGMENT = /^(?:line|content|body|raw|description|event)$/;
+
+/** The columns that may hold the message, most likely first. A whole name counts before a last segment. */
+function messageColumns(keys: readonly string[]): number[] {
+  const segments = keys.map((key) => plainKey(lastSegment(key)));
+  const matching = (names: readonly string[], patterns: readonly RegExp[]): number[] =>
+    patterns.flatMap((pattern) => [...names.keys()].filter((i) => pattern.test(names[i] ?? '')));
+  const nested = matching(segments, MESSAGE_KEYS)
+    .filter((i) => !NO_MESSAGE_SEGMENT.test(segments[i] ?? '') || roleOfKey(keys[i] ?? '') !== undefined)
+    .sort((a, b) => Number(isErrorName(keys[a] ?? '')) - Number(isErrorName(keys[b] ?? '')));
+  return [...new Set([...matching(keys.map(plainKey), MESSAGE_KEYS), ...nested])];
+}
+
+const lastSegment = (key: string): string => key.slice(key.lastIndexOf('.') + 1);
+
+/** Prefixes for the other end of a call. */
+const REMOTE = /peer|remote|client|server|upstream|target|dest|origin|req|http|url|db|net/;
+
+/** If no column names the node or the service as a whole, one may by its last segment: `meta.hostName`. */
+function withWriterKeys(keys: readonly string[]): string[] {
+  const known = new Set(keys.map((key) => roleOfKey(key)?.slot));
+  return keys.map((key) => {
+    const last = lastSegment(key);
+    const found = roleOfKey(last);
+    const isWriter = (found?.role === 'node' || found?.role === 'service') && !known.has(found.slot);
+    return isWriter && !REMOTE.test(key.slice(0, -last.length)) ? last : key;
+  });
+}
 
 /** Describes the columns with the given names. */
 export function createHeader(names: readonly string[], separator: string, line: number): TableHeader {
-  const keys = names.map(columnKey);
+  const keys = withWriterKeys(names.map(columnKey));
   const indexes = [...keys.keys()];
   const roles = keys.map(roleOfKey);
   const times = indexes
     .filter((i) => roles[i]?.role === 'time')
     .sort((a, b) => (roles[a]?.rank ?? 0) - (roles[b]?.rank ?? 0));
-  const message =
-    MESSAGE_KEYS.map((pattern) => keys.findIndex((key) => pattern.test(key))).find((i) => i >= 0) ?? -1;
+  const messages = messageColumns(keys);
+  const [message = -1] = messages;
   const secrets = indexes.filter((i) => isSecretName(names[i] ?? ''));
   const kind = message >= 0 && times.length > 0 ? 'export' : 'unknown';
-  return { kind, line, separator, names, keys, message, times, secrets };
+  return { kind, line, separator, names, keys, message, messages, times, secrets };
 }
 
 /** Drops a note such as `(UTC)`, and the `@` that CloudWatch and Datadog put before any name. */

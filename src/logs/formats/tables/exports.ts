@@ -1,9 +1,11 @@
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
-import { unwrap } from '../envelopes/unwrap.ts';
+import { isErrorName } from '../../fields/attributes.ts';
 import { createEvent, type FormatContext } from '../format.ts';
+import { attributesIn, unwrapMember } from '../json/envelopes.ts';
+import { prefixOfContainer } from '../json/keys.ts';
 import { parseJsonLine } from '../json/parse.ts';
-import { recordOfMembers, timeOfValue } from '../json/record.ts';
+import { partsOfEnvelope, timeOfValue } from '../json/record.ts';
 import type { Cell } from './cells.ts';
 import type { TableHeader } from './columns.ts';
 import { cellsOfRow } from './rows.ts';
@@ -18,29 +20,28 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   if (cells.length === 1) return undefined;
   const rowMs = timeOfRow(cells, header, context);
   if (rowMs === undefined && cells.length < header.names.length) return undefined;
-  const [first = '', ...rest] = rowMessage(cells, header.message).split('\n');
-  const outer = recordOfMembers(rowLabels(cells, header), first, context);
-  const { node, level, component, pid } = outer;
-  const event = unwrap(
-    first,
-    'export',
-    { timeMs: rowMs ?? outer.timeMs, node, level, component, pid },
-    context,
-  );
+  const message = header.messages?.find((column) => cells[column]?.value) ?? header.message;
+  const [first = '', ...rest] = rowMessage(cells, message).split('\n');
+  const labels = rowLabels(cells, header, message);
+  const outer = partsOfEnvelope(labels, context);
+  outer.timeMs = rowMs ?? outer.timeMs;
+  const event = unwrapMember(first, 'export', outer, attributesIn(labels, first), context);
+  context.messageLines = rest;
   return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
 }
 
 /**
  * The columns other than time and message. A JSON object in a cell (Grafana's `labels`) gives its members.
  */
-function rowLabels(cells: readonly Cell[], { keys, message, times }: TableHeader): JsonObject {
+function rowLabels(cells: readonly Cell[], { keys, times }: TableHeader, message: number): JsonObject {
   const members: JsonObject = {};
   for (const [i, key] of keys.entries()) {
     const value = cells[i]?.value.trim() ?? '';
-    if (value === '' || i === message || times.includes(i)) continue;
+    if (value === '' || value === '-' || i === message || times.includes(i)) continue;
     const labels = value.startsWith('{') ? parseJsonLine(value) : undefined;
-    if (isObject(labels)) Object.assign(members, labels);
-    else members[key] = value;
+    if (!isObject(labels)) members[key] = value;
+    else if (prefixOfContainer(key) !== undefined || isErrorName(key)) members[key] = labels;
+    else Object.assign(members, labels);
   }
   return members;
 }

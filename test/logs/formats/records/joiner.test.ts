@@ -234,10 +234,10 @@ describe('nodes', () => {
     expect(first(text)?.node).toBeUndefined();
   });
 
-  it('prefers the machine to the service', () => {
+  it('names a service on its machine', () => {
     expect(
       first('{"time":"2024-01-15T10:30:45Z","service":"orders","hostname":"web1","msg":"up"}')?.node,
-    ).toBe('web1');
+    ).toBe('orders@web1');
     expect(first('{"time":"2024-01-15T10:30:45Z","service":"orders","msg":"up"}')?.node).toBe('orders');
   });
 });

@@ -374,7 +374,7 @@ const SAMPLES: Sample[] = [
     text: '{"timestamp":"2024-01-15T10:30:45.123Z","status":"error","service":"web","host":"i-1","message":"boom"}',
     time: '2024-01-15T10:30:45.123Z',
     level: 'error',
-    node: 'i-1',
+    node: 'web@i-1',
     message: 'boom',
   },
   { name: 'aeron', text: 'key=value junk', message: 'key=value junk' },

@@ -255,7 +255,7 @@ expectSamples('tables that log stores export', [
     text: `Date,Host,Service,Message\n"${TIME}","db-1","shop","${LOGGED}"`,
     time: TIME,
     level: 'error',
-    node: 'db-1',
+    node: 'shop@db-1',
     message: 'boom, again',
   },
   {

@@ -1,5 +1,6 @@
-import { asString, isObject } from '../../common/json.ts';
-import type { LogEvent } from '../../logs/event.ts';
+import { asString } from '../../common/json.ts';
+import type { LogEvent } from '../event.ts';
+import { flattenFields } from './attributes.ts';
 
 /** The ids that tie a log record to a trace. */
 interface TraceIds {
@@ -46,7 +47,6 @@ const ROLES: Readonly<Record<string, Role>> = {
   xcorrelationid: 'request',
 };
 
-const MAX_DEPTH = 2;
 const MAX_ID_CHARS = 128;
 const HEX_ID = /^[0-9a-f][0-9a-f-]{6,40}$/i;
 
@@ -79,7 +79,8 @@ interface Found {
 /** The ids of a record, from its fields or else from its text. Undefined if it belongs to no trace. */
 export function findTraceIds(event: LogEvent): TraceIds | undefined {
   const found: Found = {};
-  if (event.fields !== undefined) collect(event.fields, '', found, 0);
+  collect(event.fields, found);
+  collect(event.envelope, found);
   if (found.trace === undefined) searchText(event.raw, found);
   const traceId = found.trace ?? found.request;
   if (traceId === undefined) return undefined;
@@ -93,14 +94,9 @@ export function traceIdInText(text: string): string | undefined {
   return found.trace !== undefined && /^(?:[0-9a-f]{16}){1,2}$/i.test(found.trace) ? found.trace : undefined;
 }
 
-function collect(fields: Record<string, unknown>, prefix: string, found: Found, depth: number): void {
-  for (const key in fields) {
-    const value = fields[key];
-    if (isObject(value)) {
-      if (depth < MAX_DEPTH) collect(value, key, found, depth + 1);
-      continue;
-    }
-    const role = keyRole(key) ?? (key === 'id' ? keyRole(prefix + key) : undefined);
+function collect(fields: LogEvent['fields'], found: Found): void {
+  for (const { key, value, parent } of flattenFields(fields)) {
+    const role = keyRole(key) ?? (key === 'id' ? keyRole((parent?.key ?? '') + key) : undefined);
     if (role === undefined) continue;
     const id = asString(value)?.trim();
     if (id === undefined || id.length > MAX_ID_CHARS) continue;

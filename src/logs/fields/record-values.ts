@@ -1,0 +1,219 @@
+// The named values of a record, for the analysis and for queries.
+
+import { isObject, type JsonObject, membersOf } from '../../common/json.ts';
+import { parseQuantity, type Quantity } from '../../common/quantity.ts';
+import type { LogEvent } from '../event.ts';
+import { parseJsonLine } from '../formats/json/parse.ts';
+import { getField, LazyEvent } from '../lazy-event.ts';
+import { findLayout } from '../requests/access-logs.ts';
+import { parseTarget } from '../requests/served-request.ts';
+import { parseStackTrace } from '../stack-trace.ts';
+import { attributesOf, errorTexts, type Field, flattenFields } from './attributes.ts';
+import { isClockName } from './names.ts';
+import { scanFields } from './text-fields.ts';
+import { textPairs } from './text-pairs.ts';
+import { findTraceIds } from './trace-ids.ts';
+
+/** A number with its unit, or a word. */
+export interface NamedValue {
+  /** The dotted name of an attribute, or the key or words before a value in the message. */
+  name: string;
+  value: Quantity | string;
+  /** Undefined for a value in the message. */
+  field: Field | undefined;
+}
+
+/**
+ * The numbers and words of a record: those of its attributes, then those in its message. The counters of a vector
+ * clock are not among them.
+ */
+export function namedValues(
+  record: Pick<LogEvent, 'fields' | 'message'>,
+  attributes: readonly Field[] = attributesOf(record, ({ key }) => !isClockName(key)),
+): NamedValue[] {
+  const values: NamedValue[] = [];
+  for (const field of attributes) {
+    const value = typeof field.value === 'boolean' ? String(field.value) : toValue(field.value);
+    if (value !== undefined)
+      values.push({
+        name: field.name,
+        value: typeof value === 'number' ? { value, unit: '' } : value,
+        field,
+      });
+  }
+  scanFields(record.message, {
+    number: (name, value, unit) => values.push({ name, value: { value, unit }, field: undefined }),
+    word: (name, value) => values.push({ name, value, field: undefined }),
+  });
+  return values;
+}
+
+/** Converts a raw field to a number, a word, or a quantity with a unit (`"312.3ms"`). */
+export function toValue(raw: unknown): number | string | Quantity | undefined {
+  if (typeof raw === 'number') return raw;
+  if (typeof raw !== 'string' || raw === '' || raw.length > 200) return undefined;
+  const first = raw.charCodeAt(0);
+  if ((first >= 48 && first <= 57) || first === 45) return parseQuantity(raw) ?? raw;
+  return raw;
+}
+
+/** The value of a field as it is written. An object or array is given as its JSON text. */
+export type FieldValue = string | number | boolean;
+
+/** Where a name is looked for, in order. The first source that has it wins. */
+const SOURCES: readonly ((record: RecordValues) => JsonObject | undefined)[] = [
+  ({ cells }) => cells,
+  // The log readers keep punctuation in the values of text lines (`a=1,`), so these pairs come first.
+  ({ event }) => (isJsonRecord(event) ? undefined : textPairs(ownLine(event))),
+  ({ event }) => event.fields,
+  ({ event: { envelope } }) =>
+    envelope && {
+      ...membersOf(envelope.resource),
+      ...membersOf(envelope.stream),
+      ...membersOf(envelope.attributes),
+    },
+  ({ event }) => event.envelope,
+  ({ event }) => embeddedJson(event.message),
+  ({ event }) => textPairs(event.message),
+  ({ event }) => (isJsonRecord(event) ? undefined : requestFields(event)),
+  ({ event: { level, component, pid, message, resource }, place: { node, file } }) => ({
+    node,
+    service: resource?.service,
+    host: resource?.host,
+    level,
+    component,
+    pid,
+    message,
+    file,
+  }),
+  ({ event }) => numbersInProse(event),
+];
+const MAX_DEPTH = 8;
+
+/** Looks up the values of a record by name, in its envelope and header too. Each source is read on first use. */
+export class RecordValues {
+  readonly event: LogEvent;
+  readonly place: { node: string | undefined; file: string };
+  /** Its row, if the file is a table. */
+  readonly cells: JsonObject | undefined;
+  readonly #sources: JsonObject[] = [];
+
+  constructor(event: LogEvent, place: RecordValues['place'], cells?: JsonObject) {
+    this.event = event;
+    this.place = place;
+    this.cells = cells;
+  }
+
+  /** A value by name, in any case, with dots for nesting (`http.status`). It is not masked. */
+  get(name: string): FieldValue | undefined {
+    for (let i = 0; i < SOURCES.length; i++) {
+      const value = lookUp(this.#source(i), name, 0);
+      if (typeof value === 'number') return exactNumber(this.event, name, value);
+      if (typeof value === 'string' || typeof value === 'boolean') return value;
+      if (value !== undefined && value !== null) return JSON.stringify(value);
+    }
+    if (name === 'exception') return parseStackTrace(this.event)?.cause ?? errorTexts(this.event).at(-1);
+    if (name === 'trace_id') return findTraceIds(this.event)?.traceId;
+    return name === 'span_id' ? findTraceIds(this.event)?.spanId : undefined;
+  }
+
+  /** All names, each in its shortest form. A bare number in prose is left out: any word may precede one. */
+  names(): Set<string> {
+    const names = new Set<string>();
+    for (const i of SOURCES.keys())
+      for (const { name, key, value } of flattenFields(this.#source(i))) {
+        const isListed = this.#source(i) === this.event.envelope && names.has(key);
+        if (!isListed && (i < SOURCES.length - 1 || typeof value === 'string')) names.add(name);
+      }
+    return names;
+  }
+
+  #source(index: number): JsonObject {
+    this.#sources[index] ??= SOURCES[index]?.(this) ?? {};
+    return this.#sources[index];
+  }
+}
+
+/** The string or number in a JSON record with exactly this name or path. An indexed record is not parsed for it. */
+export function jsonMember(event: LogEvent, name: string): FieldValue | undefined {
+  const isJson = (event instanceof LazyEvent && event.label.isPlainJson) || isJsonRecord(event);
+  if (!isJson) return undefined;
+  let value = getField(event, name);
+  if (value === undefined && name.includes('.')) {
+    const [key = '', sub, last, deeper] = name.split('.');
+    if (deeper === undefined) value = getField(event, key, sub, last);
+  }
+  if (typeof value === 'number') return exactNumber(event, name, value);
+  return typeof value === 'string' ? value : undefined;
+}
+
+/** The first line of a record as its program wrote it, without a collector's envelope. */
+export function ownLine(event: LogEvent): string {
+  return (event.own ?? event).raw;
+}
+
+/** Whether the program wrote the record as JSON. A JSON envelope around a line of text does not count. */
+export function isJsonRecord(event: LogEvent): boolean {
+  if (event.fields === undefined || event.own?.lacksFields === true) return false;
+  return /json$|^(?:pino|bunyan|gelf)$|^otlp/.test(event.format) || ownLine(event).startsWith('{');
+}
+
+const LONG_INTEGER = /"([^"]{1,100})": ?(-?\d{16,40})/g;
+
+/** Parsing JSON rounds a 64-bit id, so such a number is taken from the line as text. */
+export function exactNumber(event: LogEvent, name: string, value: number): number | string {
+  if (Number.isSafeInteger(value) || !Number.isInteger(value)) return value;
+  for (const [, key = '', digits = ''] of ownLine(event).matchAll(LONG_INTEGER))
+    if (Number(digits) === value && name.toLowerCase().endsWith(key.toLowerCase())) return digits;
+  return value;
+}
+
+function lookUp(container: unknown, path: string, depth: number): unknown {
+  const object = typeof container === 'string' ? embeddedJson(container) : container;
+  if (typeof object !== 'object' || object === null || depth > MAX_DEPTH) return undefined;
+  const members = object as JsonObject;
+  if (Object.hasOwn(members, path)) return members[path];
+  const wanted = path.toLowerCase();
+  for (const key in members) {
+    // A key may itself contain dots, as in `{"log.origin": {"line": 7}}`.
+    const isParent = path[key.length] === '.';
+    if ((!isParent && key.length !== path.length) || !wanted.startsWith(key.toLowerCase())) continue;
+    const value = isParent ? lookUp(members[key], path.slice(key.length + 1), depth + 1) : members[key];
+    if (value !== undefined) return value;
+  }
+  return undefined;
+}
+
+/** The JSON object that ends a text: `request done {"status":500}`. */
+function embeddedJson(text: string): JsonObject | undefined {
+  const start = text.indexOf('{"');
+  const value = start < 0 ? undefined : parseJsonLine(text.slice(start));
+  return isObject(value) ? value : undefined;
+}
+
+/** What the combined log format has after the request: status, bytes, referrer and user agent. */
+const COMBINED = /" \d{3} [\d-]{1,12} "([^"]{0,2000})" "([^"]{0,2000})"/;
+
+/** The fields of a line from an access log, a proxy or an HTTP client. */
+function requestFields(event: LogEvent): JsonObject | undefined {
+  const line = ownLine(event);
+  const [method, path] = parseTarget(line)?.split(' ') ?? [];
+  if (method === undefined) return undefined;
+  const { status, durationMs, upstream, service } = findLayout(line)?.(line) ?? {};
+  const fields = { method, path, status, duration_ms: durationMs, upstream, service };
+  if (event.format !== 'access-log') return fields;
+  const [, referrer, agent] = COMBINED.exec(line) ?? [];
+  const client = /^[\w.:-]{1,253}(?= \S{1,64} \S{1,64} \[)/.exec(line)?.[0];
+  return { ...fields, client, referrer, user_agent: agent };
+}
+
+/** Numbers named by the word before them: `took 12 ms`, `duration: 3.5s`, `at term 7`. */
+function numbersInProse(event: LogEvent): JsonObject {
+  const numbers: JsonObject = Object.create(null);
+  for (const { name: words, value } of namedValues(event, [])) {
+    const name = words.slice(words.lastIndexOf(' ') + 1);
+    if (typeof value !== 'string' && /^[a-z]/i.test(name))
+      numbers[name] ??= value.unit === '' ? value.value : `${value.value}${value.unit}`;
+  }
+  return numbers;
+}
