@@ -72,7 +72,7 @@ export async function rankLogs(
   const ranking = rank(timelines, detectCandidates(timelines, budget), {
     changes,
     requested: input.interval,
-    garbledFiles: new Set(pass.reports.flatMap(({ misread }) => (misread?.isGarbled ? misread.file : []))),
+    misreadFiles: new Set(pass.reports.flatMap(({ misread }) => misread?.file ?? [])),
     baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),
   });
   return { input, timelines, changeList, ranking };

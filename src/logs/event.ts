@@ -141,14 +141,12 @@ export interface FileReport {
   endsMidLine: boolean;
   /** Set where an error or a broken archive ended the reading early. */
   isIncomplete?: true;
-  /** The kinds of OTLP exports in the file that are not logs, and were not read. */
+  /** The other kinds of telemetry in the file, which were not read. */
   skipped?: ReadonlySet<'spans' | 'metrics'>;
   /** The number of records without a recognized header. */
   unparsed: number;
-  /** The number of spans, or batches of them, that were skipped. */
-  spans: number;
-  /** Set if the file was not understood. If it is garbled, even the text of a record is no message. */
-  misread?: { file: string; reason: string; isGarbled: boolean };
+  /** Set if the file was not understood. */
+  misread?: { file: string; reason: string };
   /** Lines read by each format. */
   formats: Map<string, number>;
   /** Truncated lines, an inferred year or zone, a corrupt archive and the like. Each warning names the file. */

@@ -93,27 +93,25 @@ function hasLevelValue(fields: Record<string, unknown>): boolean {
 
 /** Adds `misread` and its warning to a report if the doubts concern at least half of the file's records. */
 export function judgeReading(name: string, report: FileReport, doubts: Doubts): FileReport {
-  const misread = describeDoubts(report, doubts);
-  if (misread === undefined) return report;
-  const warning = `${name}: not understood (${misread.reason}), so counts, times and levels may be wrong. Read its lines with "around" in query_logs, or convert it to JSON lines with time, level and message.`;
-  return { ...report, misread: { file: name, ...misread }, warnings: [warning, ...report.warnings] };
+  const reason = describeDoubts(report, doubts);
+  if (reason === undefined) return report;
+  const warning = `${name}: not understood (${reason}), so counts, times and levels may be wrong. Read its lines with "around" in query_logs, or convert it to JSON lines with time, level and message.`;
+  return { ...report, misread: { file: name, reason }, warnings: [warning, ...report.warnings] };
 }
 
 function describeDoubts(
   { events, bytes, unparsed }: FileReport,
   { merged, missed, bulky, unleveled }: Doubts,
-): { reason: string; isGarbled: boolean } | undefined {
+): string | undefined {
   const records = counted(events, 'record');
-  const garbled = (reason: string) => ({ reason, isGarbled: true });
   const most = Math.max(MIN_DOUBTS, events / 2);
   if (merged >= Math.max(MIN_DOUBTS, events))
-    return garbled(`${merged} or more timestamps or levels were read as ${records}`);
+    return `${merged} or more timestamps or levels were read as ${records}`;
   if (bulky > 0 && bytes >= (events * BULKY_CHARS) / 2)
-    return garbled(`${Math.round(bytes / 1_000)} kB were read as ${records}`);
-  if (missed >= most) return garbled(`the time or level in ${missed} of ${records} was not recognized`);
-  if (unleveled >= most)
-    return { reason: `the level in ${unleveled} of ${records} was not recognized`, isGarbled: false };
+    return `${Math.round(bytes / 1_000)} kB were read as ${records}`;
+  if (missed >= most) return `the time or level in ${missed} of ${records} was not recognized`;
+  if (unleveled >= most) return `the level in ${unleveled} of ${records} was not recognized`;
   if (unparsed >= Math.max(MIN_PLAIN_RECORDS, most))
-    return { reason: `${unparsed} of ${records} are in no known format`, isGarbled: false };
+    return `${unparsed} of ${records} are in no known format`;
   return undefined;
 }

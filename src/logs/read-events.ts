@@ -148,8 +148,8 @@ function createReport(
   joiner: RecordJoiner,
   { lines, bytes, endsMidLine }: Pick<LinesReport, 'lines' | 'bytes' | 'endsMidLine'>,
 ): FileReport {
-  const { events, unparsed, spans, formats } = joiner;
-  return { lines, bytes, endsMidLine, events, unparsed, spans, formats, warnings: [] };
+  const { events, unparsed, formats } = joiner;
+  return { lines, bytes, endsMidLine, events, unparsed, formats, warnings: [] };
 }
 
 /** Warns of what had to be assumed to read a file's timestamps. */

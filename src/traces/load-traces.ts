@@ -187,7 +187,7 @@ async function readLog(
   used += loaded.clocks?.endFile(file) ?? 0;
   const isEmpty = used === 0 && events > 0;
   return {
-    hasSpans: hasSpans || report.spans > 0 || report.skipped?.has('spans') === true,
+    hasSpans: hasSpans || report.skipped?.has('spans') === true,
     whyEmpty: isEmpty ? [`${file.name}: no trace id in ${counted(events, 'record')}`] : [],
   };
 }

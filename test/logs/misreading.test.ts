@@ -32,8 +32,8 @@ describe('a file, with and without the index,', () => {
     ['a table without a header', logOf(40, (i) => `id${i},"x","${at(i)}",saved`), /in 40 of 40 records/],
     ['an unknown layout with levels', logOf(40, (i) => `~${i}~ERROR~not saved`), /in 40 of 40 records/],
     ['one encoded block', 'QUJD'.repeat(10_000), /40 kB were read as 1 record/],
-  ])('is garbled if it has %s', async (_, text, reason) => {
-    expect(await misreadOf(text)).toMatchObject({ isGarbled: true, reason: expect.stringMatching(reason) });
+  ])('is not understood if it has %s', async (_, text, reason) => {
+    expect(await misreadOf(text)).toMatchObject({ reason: expect.stringMatching(reason) });
   });
 
   it.each([
@@ -42,8 +42,8 @@ describe('a file, with and without the index,', () => {
       'levels under an unknown key',
       logOf(40, (i) => JSON.stringify({ time: at(i), stufe: 'ERROR', msg: 'x' })),
     ],
-  ])('is not understood, but not garbled, if it has %s', async (_, text) => {
-    expect(await misreadOf(text)).toMatchObject({ isGarbled: false });
+  ])('is not understood either if it has %s', async (_, text) => {
+    expect(await misreadOf(text)).toMatchObject({ reason: expect.stringContaining('40 of 40 records') });
   });
 
   it.each([

@@ -47,7 +47,8 @@ function rowsNearCause(profiles: readonly TemplateProfile[], findings: readonly 
   const isNear = nearCauses(findings);
   const quoted = keyLines(findings);
   const rare = profiles.filter(
-    ({ row, firstMs }) => row.count <= RARE_COUNT && isNear(firstMs) && !quoted.has(placeOf(row.first)),
+    ({ row, firstMs }) =>
+      row.count <= RARE_COUNT && isNear(firstMs) && !quoted.has(placeOf({ ...row.first, time: row.start })),
   );
   return {
     rare: topRows(byRelevance(rare).map(({ row }) => row)),
@@ -65,7 +66,7 @@ function rowsWithoutCause(profiles: readonly TemplateProfile[], findings: readon
     (profile) =>
       !isFrequent(profile) &&
       (profile.isNew || isNear(profile.firstMs)) &&
-      !(profile.row.count === 1 && quoted.has(placeOf(profile.row.first))),
+      !(profile.row.count === 1 && quoted.has(placeOf({ ...profile.row.first, time: profile.row.start }))),
   );
   const frequent = profiles.filter(
     (profile) =>

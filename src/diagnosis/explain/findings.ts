@@ -136,7 +136,7 @@ export function hasConfidentCause(findings: readonly Finding[]): boolean {
 const MAX_SHORT_CHARS = 160;
 /** A JSON member with a short string or a number, followed by another member. */
 const MEMBER = /^\s?"([\w@.-]{1,40})":\s?(?:"[^"\\]{0,80}"|[\d.]{1,30}),\s?/;
-/** Keys of a higher rank, such as `status` or `peer_id`, are ambiguous and may be part of the message. */
+/** Keys of a higher rank, such as `status` or `member`, are ambiguous and may be part of the message. */
 const MAX_HEADER_RANK = 13;
 
 /**

@@ -57,9 +57,7 @@ export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Sh
 }
 
 function describeMisread({ pass }: Coverage): string[] {
-  const [first, ...others] = pass.reports
-    .flatMap(({ misread }) => misread ?? [])
-    .sort((a, b) => Number(b.isGarbled) - Number(a.isGarbled));
+  const [first, ...others] = pass.reports.flatMap(({ misread }) => misread ?? []);
   if (first === undefined) return [];
   const more =
     others.length === 0

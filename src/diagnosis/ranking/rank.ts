@@ -53,7 +53,7 @@ export interface RankingContext {
   /** The candidates of a healthy run. */
   readonly baseline?: readonly Scored[] | undefined;
   /** The files whose records were misread. No finding rests on them. */
-  readonly garbledFiles?: ReadonlySet<string> | undefined;
+  readonly misreadFiles?: ReadonlySet<string> | undefined;
 }
 
 /** The share of its confidence that a root cause keeps if a new error before it, or after it, is unexplained. */
@@ -88,8 +88,8 @@ export function rank(
   proposed: readonly Scored[],
   context: RankingContext = {},
 ): Ranking {
-  const { changes, requested, baseline = [], garbledFiles = new Set() } = context;
-  const candidates = proposed.filter(({ candidate }) => !restsOn(candidate, garbledFiles));
+  const { changes, requested, baseline = [], misreadFiles = new Set() } = context;
+  const candidates = proposed.filter(({ candidate }) => !restsOn(candidate, misreadFiles));
   const isRequested = ({ candidate, isTimed }: Scored): boolean =>
     requested === undefined || !isTimed || overlap(candidate.interval, requested);
   const hasNewFault = candidates.some((one) => !one.isChronic && one.score >= LIKELY && isRequested(one));
@@ -116,7 +116,7 @@ export function rank(
       group.members.map((scored) => ({ scored, isWidespread: !!impact?.isWidespread })),
     );
   const unexplained = unexplainedErrors(changes ?? [], explanations).filter(
-    ({ sample }) => !garbledFiles.has(sample.file),
+    ({ sample }) => !misreadFiles.has(sample.file),
   );
   const all = inOrder(unexplained.length === 0 ? firstPass : judge(assessed, unexplained));
 

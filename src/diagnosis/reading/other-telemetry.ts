@@ -62,11 +62,9 @@ export async function findLogs(
   throw new UserError(`No logs to analyze: ${referrals.join('; ')}`);
 }
 
-/** The logs in which spans were skipped. */
-export function logsWithSpans({ files, reports }: Pass): OtherFile[] {
-  const kinds = new Map(
-    reports.map(({ name, spans, skipped }) => [name, skipped ?? (spans > 0 ? (['spans'] as const) : [])]),
-  );
+/** The logs in which spans or metrics were skipped. */
+export function mixedLogs({ files, reports }: Pass): OtherFile[] {
+  const kinds = new Map(reports.map(({ name, skipped }) => [name, skipped]));
   return files.flatMap(({ name, path }) =>
     [...(kinds.get(name) ?? [])].map((kind) => ({ kind, name: `part of ${name}`, path })),
   );

@@ -19,7 +19,7 @@ import { standardVocabulary } from '../scan/shape-catalog.ts';
 import { withTimeForNodes } from '../time-budget.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
-import { findLogs, logsWithSpans } from './other-telemetry.ts';
+import { findLogs, mixedLogs } from './other-telemetry.ts';
 import { rescanWindows } from './rescan.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
 
@@ -87,7 +87,7 @@ export async function readLogs(
     range,
     interval: { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs },
     baseline: await readBaseline(request, context, notes),
-    found: { ...found, others: [...found.others, ...logsWithSpans(pass)] },
+    found: { ...found, others: [...found.others, ...mixedLogs(pass)] },
   };
   if (pass.scan.streams.size === 0) throw new UserError(await explainNoRecords(input, context));
   return input;

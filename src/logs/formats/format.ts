@@ -26,7 +26,7 @@ export interface FormatContext {
   isReversed?: boolean;
   /** The further lines of the last row's message, without the quotes and cells around them. */
   messageLines?: readonly string[] | undefined;
-  /** The kinds of OTLP exports among the lines that are not logs. */
+  /** The other kinds of telemetry among the lines. */
   skipped?: Set<'spans' | 'metrics'>;
   /** Some time was given as an age. */
   sawAges?: boolean;
@@ -58,6 +58,12 @@ export interface FormatContext {
   isLabelled?: boolean;
   /** Whether that record names a service. If not, a later `service` field is a component. */
   namesService?: boolean;
+}
+
+/** Notes that a file has telemetry that is not read as a log. */
+export function skip(kind: 'spans' | 'metrics', context: FormatContext): void {
+  context.skipped ??= new Set();
+  context.skipped.add(kind);
 }
 
 /** One record, several that share a line (an export), or undefined if the line is in another format. */

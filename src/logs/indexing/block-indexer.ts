@@ -33,7 +33,6 @@ export interface BlockSummary {
   lines: number;
   events: number;
   unparsed: number;
-  spans: number;
   doubts: Doubts;
   /** Lines by format. */
   formats: Record<string, number>;
@@ -159,7 +158,6 @@ class BlockPass {
       lines,
       events: joiner.events + this.#matched,
       unparsed: joiner.unparsed,
-      spans: joiner.spans,
       doubts: joiner.doubts,
       formats: Object.fromEntries(this.#formats),
       ...timing(table.times, this.#irregularTimes),

@@ -193,8 +193,7 @@ function reportOf({ name }: LogFile, index: FileIndex, text: IndexedText): FileR
     time.sawZoneless ||= block.sawZoneless;
     time.sawYearless ||= block.sawYearless;
   }
-  const sum = (key: 'lines' | 'events' | 'unparsed' | 'spans'): number =>
-    sumBy(blocks, (block) => block[key]);
+  const sum = (key: 'lines' | 'events' | 'unparsed'): number => sumBy(blocks, (block) => block[key]);
   const ending = text.textBetween(Math.max(0, end - LAST_BYTES), end);
   const problem = text.problem ?? index.text.problem;
   const oversized = blocks.flatMap((block) => block.oversized.map((line) => block.firstLine + line - 1));
@@ -207,7 +206,6 @@ function reportOf({ name }: LogFile, index: FileIndex, text: IndexedText): FileR
       isUnterminated(ending.slice(ending.lastIndexOf('\n') + 1).replaceAll('\0', '')),
     ...((problem !== undefined || problems.truncatedJson.count > 0) && { isIncomplete: true }),
     unparsed: sum('unparsed'),
-    spans: sum('spans'),
     formats,
     warnings: [
       ...(problem === undefined ? [] : [`${name} ${problem}`]),

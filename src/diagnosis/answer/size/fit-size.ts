@@ -220,5 +220,5 @@ function quotingFindings(findings: readonly Finding[]): Map<string, string> {
 
 function removeQuote(row: TemplateRow, quoted: ReadonlySet<string>): TemplateRow {
   const { file, line } = row.first;
-  return quoted.has(placeOf(row.first)) ? { ...row, first: { file, line } } : row;
+  return quoted.has(placeOf({ ...row.first, time: row.start })) ? { ...row, first: { file, line } } : row;
 }

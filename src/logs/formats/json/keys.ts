@@ -25,7 +25,7 @@ const KEYS: Record<Role, string> = {
     'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level sev l status type',
   message:
     'message msg short_message @m @mt renderedmessage @message text textpayload body event.original log messagetemplate event log_message logmessage @message formatted_message _raw log_line statement summary errormessage m error err exception reason description eventname operationname line content',
-  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname pod_name podname node.name node_name nodename instance pod host k8s.node.name kubernetes.node.name kubernetes.host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance compute.googleapis.com/resource_name instance.name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name kubernetes.container_name container container_id container.id member server replica peer_id dyno broker',
+  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname pod_name podname node.name node_name nodename instance pod host k8s.node.name kubernetes.node.name kubernetes.host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance compute.googleapis.com/resource_name instance.name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name kubernetes.container_name container container_id container.id member server replica dyno broker',
   service:
     'service.name service service_name servicename app app_name appname application applicationname application_name app.name program process_name syslog_identifier kubernetes.labels.app app.kubernetes.io/name k8s.deployment.name kubernetes.deployment.name k8s.statefulset.name k8s.daemonset.name',
   component:
@@ -60,9 +60,9 @@ for (const role of ROLES)
  */
 const AMBIGUOUS = new Set('machine member server replica broker'.split(' '));
 
-/** Whether a node key may name another node than the writer. */
+/** Whether a node key may name another node than the writer. So may any key in a spelling that no logger is known to use. */
 export function isAmbiguousNode(key: string): boolean {
-  return AMBIGUOUS.has(key.toLowerCase());
+  return AMBIGUOUS.has(key.toLowerCase()) || !BY_KEY.has(key.toLowerCase());
 }
 
 const NONE: KeyRole = { role: 'pid', slot: -1, rank: -1, name: '' };

@@ -7,7 +7,7 @@ import {
   objectsIn,
 } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
-import type { EventParts, FormatContext } from '../format.ts';
+import { type EventParts, type FormatContext, skip } from '../format.ts';
 import { levelOfOtelNumber, levelOfWord } from '../text/levels.ts';
 import { recordOfBody, unwrapMember } from './envelopes.ts';
 import type { RecordList } from './lists.ts';
@@ -21,8 +21,8 @@ export function listsOfOtlp(request: JsonObject, context: FormatContext): Record
   const resources = request.resourceLogs ?? request.resource_logs;
   const hasSpans = Array.isArray(request.resourceSpans ?? request.resource_spans);
   const hasMetrics = Array.isArray(request.resourceMetrics ?? request.resource_metrics);
-  if (hasSpans) context.skipped = (context.skipped ?? new Set()).add('spans');
-  if (hasMetrics) context.skipped = (context.skipped ?? new Set()).add('metrics');
+  if (hasSpans) skip('spans', context);
+  if (hasMetrics) skip('metrics', context);
   if (!Array.isArray(resources) && !hasSpans && !hasMetrics) return undefined;
   return objectsIn(resources).flatMap((logs) => {
     const resource = partsOfEnvelope(plainAttributes(membersOf(logs.resource).attributes), context);

@@ -6,7 +6,7 @@ import { readTrace } from '../crash.ts';
 import { readHeading } from '../envelopes/origin.ts';
 import { PartialLines } from '../envelopes/partial-lines.ts';
 import { isContinuation } from '../envelopes/unwrap.ts';
-import { createEvent, type FormatContext } from '../format.ts';
+import { createEvent, type FormatContext, skip } from '../format.ts';
 import { readLine } from '../registry.ts';
 import type { TableHeader } from '../tables/columns.ts';
 import { recordOfRow } from '../tables/exports.ts';
@@ -51,8 +51,6 @@ export interface RecordJoiner {
   /** Number of records without a known header. */
   unparsed: number;
   events: number;
-  /** Number of spans, or batches of them, that were skipped. */
-  spans: number;
   doubts: Doubts;
   /** Whether the latest record added to `doubts`. */
   isDoubtful: boolean;
@@ -89,7 +87,6 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     end,
     unparsed: 0,
     events: 0,
-    spans: 0,
     doubts: sumDoubts([]),
     isDoubtful: false,
     formats: new Map(),
@@ -198,7 +195,7 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
   function closeBlock(open: JsonBlock): boolean {
     block = undefined;
     if (hasPrintedSpan(stripEscapes(open.lines.join('\n')))) {
-      joiner.spans++;
+      skip('spans', context);
       return !stopped;
     }
     const found = readBlock(open, context, (event) => pushFound(event, event.raw, event.line));

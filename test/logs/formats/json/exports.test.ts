@@ -71,6 +71,14 @@ describe('one record', () => {
     expect(events).toMatchObject([{ message: 'done', fields: object, level: object.level }]);
   });
 
+  it('is not written by a node that only a later record names in another spelling', () => {
+    const lines = jsonLines([
+      { time, msg: 'up' },
+      { time, msg: 'lost', 'node-id': 'b' },
+    ]);
+    expect(eventsOfText(lines).events.map(({ node }) => node)).toEqual([undefined, undefined]);
+  });
+
   it('is decoded from the bytes of a journal message', () => {
     const MESSAGE = [...Buffer.from('\x1b[31mERROR\x1b[0m café closed')];
     const entry = { __REALTIME_TIMESTAMP: `${RECORDS[0].ms}000`, _HOSTNAME: 'web1', PRIORITY: '6', MESSAGE };

@@ -22,7 +22,7 @@ const byPod = (toStream) =>
     ),
   );
 
-export const keyValues = (object) =>
+const keyValues = (object) =>
   Object.entries(object).map(([key, value]) => ({
     key,
     value: typeof value === 'number' ? { intValue: String(value) } : { stringValue: value },
