@@ -30,6 +30,7 @@ export function ownText(
   const line = event.rest?.[offset - 1] ?? event.raw;
   if (event.own === undefined) return line;
   const written = event.own.rest?.[offset - 1] ?? event.own.raw;
+  if (line.includes(written)) return written;
   const message = offset === 0 ? event.message : written;
   const wanted = unescapedWords(words);
   const whole = asWritten(written, line) ?? (message.includes(wanted) ? asWritten(message, line) : undefined);

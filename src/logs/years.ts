@@ -37,11 +37,11 @@ export function inferYears(files: readonly LogFile[]): LogFile[] {
 /** `startMs` is NaN if the start of the file has no date. */
 function startOf(file: LogFile): { file: LogFile; startMs: number; isYearless: boolean } {
   const head = fileHead(file);
+  const date = ISO_DATE.exec(head);
+  const dateMs = Date.parse(date?.[0] ?? '');
+  if (date?.index === 0) return { file, startMs: dateMs, isYearless: false };
   const context = createContext('', 'UTC', lastWriteMs(file), file.dates);
-  const [startMs = Date.parse(ISO_DATE.exec(head)?.[0] ?? '')] = recordTimes(
-    head.split('\n', SAMPLE_LINES),
-    context,
-  );
+  const [startMs = dateMs] = recordTimes(head.split('\n', SAMPLE_LINES), context);
   const { sawDateless, sawYearless } = context.time;
   return { file, startMs: sawDateless ? Number.NaN : startMs, isYearless: sawYearless };
 }

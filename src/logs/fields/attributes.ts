@@ -125,7 +125,13 @@ export function isErrorName(name: string): boolean {
 
 /** What the error members of a record say, outermost first and without stack traces. */
 export function errorTexts(record: Pick<LogEvent, 'fields' | 'message'>): string[] {
-  return attributesOf(record).flatMap(({ name, value }) =>
-    typeof value === 'string' && isErrorName(name) && !/stack/i.test(name) ? value : [],
+  return flattenFields(record.fields).flatMap(({ name, value }) =>
+    typeof value === 'string' &&
+    value !== '' &&
+    value !== record.message &&
+    isErrorName(name) &&
+    !/stack/i.test(name)
+      ? value
+      : [],
   );
 }

@@ -4,7 +4,7 @@ import { isProblem, type LogEvent } from '../../event.ts';
 import { isErrorName, withoutMetadata } from '../../fields/attributes.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
-import { onHost } from './instance.ts';
+import { namesWriter, onHost } from './instance.ts';
 import { findMembers, HEADER, isLogLine, isVagueLevel, type Member, type Members } from './members.ts';
 import { levelOfMembers, partsOfEnvelope, recordOfMembers } from './record.ts';
 
@@ -204,7 +204,7 @@ export function findHeadMembers(object: unknown): HeadMembers | undefined {
   const members = findMembers(object);
   const { time, message, pid, level, node, pod, container, host, service, component } = members;
   if (message === undefined || levelOfMembers(members, object) === undefined) return undefined;
-  const namesNode = pod !== undefined || (host !== undefined && host.key !== 'host');
+  const namesNode = namesWriter(members, object);
   if (!namesNode && component?.value === 'raft') return undefined;
   const labels = [level, node, pod, container, host, service, namesNode ? undefined : component];
   return { time, message, pid, labels: labels.filter((label) => label !== undefined) };

@@ -41,8 +41,8 @@ export function declaredInstance(members: Members, object: JsonObject): Instance
 
 /** The instance that a program names in its own record, where the same keys may mean a peer or a component. */
 export function ownInstance(members: Members, object: JsonObject, context: FormatContext): Instance {
-  let named = better(better(members.pod, members.host), better(members.node, members.container));
-  const isAmbiguous = named !== undefined && isAmbiguousNode(named.key);
+  let named = bestName(members);
+  const isAmbiguous = context.isLabelled !== true && named !== undefined && isAmbiguousNode(named.key);
   // A log that names its node does so from the first record on. In `app=shop broker=10.0.0.3` the address is a peer.
   context.isLabelled ??=
     named !== undefined && !(isAmbiguous && members.service && ADDRESS.test(String(named.value)));
@@ -73,6 +73,16 @@ export function onHost(service: string | undefined, host: string | undefined): s
 export function hostInName({ node, resource }: Instance): string | undefined {
   const host = resource?.host;
   return host !== undefined && node?.endsWith(`@${host}`) ? host : undefined;
+}
+
+/** Whether a record names its node, whatever the records before it did. */
+export function namesWriter(members: Members, object: JsonObject): boolean {
+  const named = bestName(members);
+  return named !== undefined && !isAmbiguousNode(named.key) && !isTargetHost(named, object);
+}
+
+function bestName({ pod, host, node, container }: Members): Member | undefined {
+  return better(better(pod, host), better(node, container));
 }
 
 function better(a: Member | undefined, b: Member | undefined): Member | undefined {

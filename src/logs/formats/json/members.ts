@@ -27,6 +27,7 @@ export type Members = Record<Slot, Member | undefined>;
 /** `Members` in the order of `SLOTS`. Stores under a computed property name are slow. */
 type Slots = (Member | undefined)[];
 
+const EMPTY: Slots = SLOTS.map(() => undefined);
 const TIME = SLOTS.indexOf('time');
 const MESSAGE = SLOTS.indexOf('message');
 
@@ -34,7 +35,7 @@ const MESSAGE = SLOTS.indexOf('message');
  * Finds the time, level, message and source among the members of a structured record, including nested ones.
  */
 export function findMembers(object: JsonObject): Members {
-  const slots: Slots = new Array(SLOTS.length);
+  const slots: Slots = EMPTY.slice();
   collect(object, '', slots, 0);
   const message = slots[MESSAGE];
   if (message !== undefined && message.rank >= LAST_SEGMENT_RANK)

@@ -1,7 +1,7 @@
 import { isObject, type JsonObject } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { isErrorName } from '../../fields/attributes.ts';
-import { createEvent, type FormatContext } from '../format.ts';
+import { createEvent, type EventParts, type FormatContext } from '../format.ts';
 import { attributesIn, unwrapMember } from '../json/envelopes.ts';
 import { prefixOfContainer } from '../json/keys.ts';
 import { parseJsonLine } from '../json/parse.ts';
@@ -22,12 +22,49 @@ export function recordOfRow(row: string, header: TableHeader, context: FormatCon
   if (rowMs === undefined && cells.length < header.names.length) return undefined;
   const message = header.messages?.find((column) => cells[column]?.value) ?? header.message;
   const [first = '', ...rest] = rowMessage(cells, message).split('\n');
-  const labels = rowLabels(cells, header, message);
-  const outer = partsOfEnvelope(labels, context);
-  outer.timeMs = rowMs ?? outer.timeMs;
-  const event = unwrapMember(first, 'export', outer, attributesIn(labels, first), context);
+  const { outer, attributes } = envelopeOfRow(cells, header, message, context);
+  const event = unwrapMember(
+    first,
+    'export',
+    { ...outer, timeMs: rowMs ?? outer.timeMs },
+    attributes,
+    context,
+  );
   context.messageLines = rest;
   return event.message === '' ? createEvent('export', rest.join('\n'), event) : event;
+}
+
+interface RowEnvelope {
+  outer: EventParts;
+  attributes: JsonObject | undefined;
+}
+
+/** Most tables repeat a few combinations of host, service and level. One with an id in each row fills this at once. */
+const knownEnvelopes = new WeakMap<TableHeader, Map<string, RowEnvelope>>();
+const MAX_KNOWN = 1_000;
+
+function envelopeOfRow(
+  cells: readonly Cell[],
+  header: TableHeader,
+  message: number,
+  context: FormatContext,
+): RowEnvelope {
+  const read = (): RowEnvelope => {
+    const labels = rowLabels(cells, header, message);
+    return { outer: partsOfEnvelope(labels, context), attributes: attributesIn(labels, '') };
+  };
+  const known = knownEnvelopes.get(header) ?? new Map<string, RowEnvelope>();
+  if (known.size >= MAX_KNOWN) return read();
+  if (known.size === 0) knownEnvelopes.set(header, known);
+  let key = '';
+  for (let i = 0; i < cells.length; i++)
+    key += i === message || header.times.includes(i) ? '\0' : `${cells[i]?.value}\0`;
+  let envelope = known.get(key);
+  if (envelope === undefined) {
+    envelope = read();
+    known.set(key, envelope);
+  }
+  return envelope;
 }
 
 /**
