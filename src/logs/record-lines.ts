@@ -4,7 +4,7 @@ import { readLines } from '../input/files/read-lines.ts';
 import type { LogFile } from './event.ts';
 import { MAX_PROBED_BYTES } from './file-context.ts';
 import type { FormatContext } from './formats/format.ts';
-import { closesBlock, openingIndent } from './formats/records/json-block.ts';
+import { closesBlock, openingIndent, opensDocument } from './formats/records/json-block.ts';
 import type { TableHeader } from './formats/tables/columns.ts';
 import { findHeader, isHeadComplete, unknownTableWarning } from './formats/tables/header.ts';
 import { maskSecretCells, TableRows } from './formats/tables/rows.ts';
@@ -136,6 +136,7 @@ export async function readTableHeader(file: LogFile): Promise<TableHeader | unde
 
 /** Reverses the lines, but keeps those of a pretty-printed JSON object in order. */
 function reverseRecords(lines: readonly Line[]): Line[] {
+  if (opensDocument(lines[0]?.text ?? '', lines[1]?.text)) return [...lines];
   const records: Line[][] = [];
   for (let at = 0; at < lines.length; ) {
     const end = endOfBlock(lines, at) ?? at + 1;

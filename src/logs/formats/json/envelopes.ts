@@ -4,7 +4,7 @@ import { isProblem, type LogEvent } from '../../event.ts';
 import { isErrorName, withoutMetadata } from '../../fields/attributes.ts';
 import { unwrap } from '../envelopes/unwrap.ts';
 import { createEvent, type EventParts, type FormatContext } from '../format.ts';
-import { namesWriter, onHost } from './instance.ts';
+import { declaredInstance, namesWriter, onHost } from './instance.ts';
 import { findMembers, HEADER, isLogLine, isVagueLevel, type Member, type Members } from './members.ts';
 import { levelOfMembers, partsOfEnvelope, recordOfMembers } from './record.ts';
 
@@ -58,7 +58,10 @@ function readRecord(
   const outer = partsOfEnvelope(shared, context);
   record.envelope = shared;
   record.timeMs ??= outer.timeMs;
-  if (record.node === undefined) [record.node, record.resource] = [outer.node, outer.resource];
+  // In the results of a log store, a host or a pod is always the writer.
+  const writer = (members.host ?? members.pod) ? declaredInstance(members, object) : record;
+  const { node, resource } = writer.node === undefined ? outer : writer;
+  [record.node, record.resource] = [node, resource];
   return record;
 }
 
@@ -110,6 +113,7 @@ function envelopeFormat(object: JsonObject, members: Members): string | undefine
   const isShipped =
     'ephemeral_id' in membersOf(object.agent) ||
     'type' in membersOf(object.input ?? object.agent) ||
+    members.pod?.key === 'tags' ||
     SHIPPER_KEYS.some((name) => name in object);
   return isShipped ? 'beats-json' : undefined;
 }

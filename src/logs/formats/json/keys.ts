@@ -22,12 +22,12 @@ export interface KeyRole {
 const KEYS: Record<Role, string> = {
   time: '__realtime_timestamp @t @timestamp $date timestamp time ts t datetime date_time date eventtime event_time logtime log_time timereported asctime timeunixnano observedtimestamp timestampms time_local time_iso8601 start_time starttime startutc startlocal received_at _time syslog_timestamp time_stamp timegenerated timecreated systemtime unixtime epoch eventtimestamp created creationtime lasttimestamp firsttimestamp creationtimestamp __timestamp__ log.time @time instant observedtimeunixnano messagetime createdat loggedat',
   level:
-    'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level sev l status type',
+    'log.level severity_text severitytext level severity @l loglevel log_level @level levelname level_name lvl lev priority prio levelvalue level_value levelno severitynumber severity_number s loglevelname syslog_severity error_severity type_level status_level severitylevel sev l status type',
   message:
     'message msg short_message @m @mt renderedmessage @message text textpayload body event.original log messagetemplate event log_message logmessage @message formatted_message _raw log_line statement summary errormessage m error err exception reason description eventname operationname line content',
-  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname pod_name podname node.name node_name nodename instance pod host k8s.node.name kubernetes.node.name kubernetes.host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance compute.googleapis.com/resource_name instance.name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name kubernetes.container_name container container_id container.id member server replica dyno broker',
+  node: 'k8s.pod.name kubernetes.pod.name kubernetes.pod_name kubernetes_pod_name pod.name host.name hostname host.hostname pod_name podname node.name node_name nodename instance pod host k8s.node.name kubernetes.node.name kubernetes.host machinename machine_name machine computername computer syslog_hostname _hostname source_host hostid host_name server.name server_name servername source.host roleinstance cloud_roleinstance approleinstance compute.googleapis.com/resource_name instance.name instance_id instanceid instance.id service.instance.id logstreamname log_stream logstream node nodeid node_id node.id container_name container.name containername docker.container_name k8s.container.name kubernetes.container_name container container_id container.id member server replica dyno broker',
   service:
-    'service.name service service_name servicename app app_name appname application applicationname application_name app.name program process_name syslog_identifier kubernetes.labels.app app.kubernetes.io/name k8s.deployment.name kubernetes.deployment.name k8s.statefulset.name k8s.daemonset.name',
+    'service.name service service_name servicename app app_name appname application applicationname application_name app.name cloud_rolename approlename program process_name syslog_identifier kubernetes.labels.app app.kubernetes.io/name k8s.deployment.name kubernetes.deployment.name k8s.statefulset.name k8s.daemonset.name',
   component:
     'logger log.logger logger_name loggername logger.name component source.component caller name module category c sourcecontext channel target subsystem class source logname unit facility @logger @module @caller scope src file',
   pid: 'pid process.pid process_id processid _pid procid process.id',
@@ -130,6 +130,7 @@ const CONTAINERS = new Map<string, string>(
     properties: '',
     record: '',
     metadata: '',
+    level: 'level.',
     fields: '',
     context: '',
     mdc: '',

@@ -96,7 +96,7 @@ function columnsOf({ columns, fields, schema, meta }: JsonObject): string[] {
 
 /** An element as an object. An array may hold names with values, the values of some columns, or a time and a line. */
 function toObject(element: unknown, columns: readonly string[]): JsonObject | undefined {
-  if (!Array.isArray(element)) return isObject(element) ? element : undefined;
+  if (!Array.isArray(element)) return isObject(element) ? withScalarFields(element) : undefined;
   if (element.every((cell) => isObject(cell) && 'value' in cell))
     return Object.fromEntries(
       element.map(({ field, key, name, value }) => [asString(field ?? key ?? name), value]),
@@ -106,6 +106,13 @@ function toObject(element: unknown, columns: readonly string[]): JsonObject | un
   const [timestamp, line, attributes] = element;
   const isLine = typeof line === 'string' && TIME.test(asString(timestamp) ?? '');
   return isLine ? { timestamp, line, ...(isObject(attributes) && { attributes }) } : undefined;
+}
+
+/** A search of Elasticsearch for `fields` gives each value as an array, in place of `_source`. */
+function withScalarFields(hit: JsonObject): JsonObject {
+  if (!isObject(hit.fields) || !('_id' in hit) || '_source' in hit) return hit;
+  const fields = Object.entries(hit.fields).filter(([name]) => !name.endsWith('.keyword'));
+  return Object.fromEntries(fields.map(([name, values]) => [name, elementsOf(values)[0] ?? values]));
 }
 
 const TIME = /^(?:\d{10}|\d{4}-\d\d-\d\d)/;

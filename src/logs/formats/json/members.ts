@@ -29,6 +29,7 @@ type Slots = (Member | undefined)[];
 
 const EMPTY: Slots = SLOTS.map(() => undefined);
 const TIME = SLOTS.indexOf('time');
+const POD = SLOTS.indexOf('pod');
 const MESSAGE = SLOTS.indexOf('message');
 
 /**
@@ -94,6 +95,7 @@ function collect(object: JsonObject, prefix: string, slots: Slots, depth: number
     const isFirst = opens;
     opens = false;
     if (typeof value === 'object') {
+      if (key === 'tags' && Array.isArray(value)) slots[POD] ??= podInTags(value);
       if (value === null || Array.isArray(value)) continue;
       if (depth < MAX_DEPTH) collectNested(key, value, prefix, slots, depth);
       continue;
@@ -110,6 +112,14 @@ function collect(object: JsonObject, prefix: string, slots: Slots, depth: number
       continue;
     slots[found.slot] = { key, value, rank, name: found.name };
   }
+}
+
+/** Datadog has the metadata of Kubernetes as tags: `pod_name:cart-0`. */
+function podInTags(tags: readonly unknown[]): Member | undefined {
+  const tag = tags.find((each) => typeof each === 'string' && each.startsWith('pod_name:'));
+  return typeof tag === 'string'
+    ? { key: 'tags', value: tag.slice(tag.indexOf(':') + 1), rank: 0, name: 'k8s.pod.name' }
+    : undefined;
 }
 
 /**

@@ -63,6 +63,11 @@ function findMessage(members: Members, object: JsonObject, text: string): string
   const target = path ?? uri ?? url ?? object.RequestPath;
   if (typeof request === 'string') return request;
   if (typeof method === 'string' && typeof target === 'string') return `${method} ${target}`;
+  for (const key in object) {
+    const nested = object[key];
+    const inner = isObject(nested) ? (nested.message ?? nested.msg) : undefined;
+    if (typeof inner === 'string') return inner;
+  }
   return text;
 }
 
@@ -101,6 +106,9 @@ function findTime(found: Member | undefined, object: JsonObject, context: Format
 /** MySQL's error log as JSON, by `prio`: System, Error, Warning, Note. */
 const MYSQL_LEVELS: readonly Level[] = ['info', 'error', 'warn', 'info'];
 
+/** `SeverityLevel` of Application Insights. */
+const AZURE_LEVELS: readonly Level[] = ['debug', 'info', 'warn', 'error', 'fatal'];
+
 export function levelOfMembers(members: Members, object: JsonObject): Level | undefined {
   const found = members.level;
   if (found === undefined) return '@t' in object ? 'info' : undefined;
@@ -111,6 +119,7 @@ export function levelOfMembers(members: Members, object: JsonObject): Level | un
   if (typeof value !== 'number') return undefined;
   if (key === 'prio' && 'err_code' in object) return MYSQL_LEVELS[value];
   if (/^severity_?number$/.test(found.name)) return levelOfOtelNumber(value);
+  if (found.name === 'severitylevel') return AZURE_LEVELS[value];
   return levelOfNumber(key === 'levelno' ? value + 10 : value);
 }
 

@@ -14,7 +14,14 @@ import { recordOfW3cRow } from '../tables/w3c.ts';
 import { stripEscapes } from '../text/escapes.ts';
 import { levelInside, levelOfMessage } from '../text/levels.ts';
 import { TraceJoiner } from '../traces/joiner.ts';
-import { extendBlock, firstElementLine, type JsonBlock, openingIndent, readBlock } from './json-block.ts';
+import {
+  extendBlock,
+  firstElementLine,
+  type JsonBlock,
+  openingIndent,
+  opensDocument,
+  readBlock,
+} from './json-block.ts';
 import {
   appendLine,
   continuesCrashReport,
@@ -104,17 +111,18 @@ export function createRecordJoiner(context: FormatContext, onEvent: EventReceive
     const text = trimEnd(plain);
     if (context.columns !== undefined) return pushRow(context.columns, text, raw, line);
     if (block !== undefined) return pushToBlock(block, text, raw);
-    // The brackets around a list of JSON records.
-    if ((text === '[' || text === ']') && (current === undefined || current.envelope !== undefined))
-      return !stopped;
     const indent = openingIndent(text);
-    if (indent < 0) return pushText(text, raw, line);
+    const isFirst = line === 1 && current === undefined && joiner.events === 0;
+    if (indent < 0 && !(isFirst && opensDocument(text))) return pushText(text, raw, line);
     block = { indent, firstLine: line, lines: [raw], chars: 0 };
     return true;
   }
 
   function pushText(text: string, raw: string, line: number): boolean {
     if (text === '') return pushBlank(raw, line);
+    // The brackets around a list of JSON records.
+    if ((text === '[' || text === ']') && (current === undefined || (current.fields ?? current.envelope)))
+      return !stopped;
     const last = codeAt(text, text.length - 1);
     if ((last === EQUALS || last === GREATER) && readHeading(text, context)) {
       flush();

@@ -1,9 +1,9 @@
 import { CLOSE_BRACE, codeAt, skipSpaces } from '../../../common/chars.ts';
-import { isObject } from '../../../common/json.ts';
+import { isObject, membersOf } from '../../../common/json.ts';
 import type { LogEvent } from '../../event.ts';
 import { unescapedWords } from '../../own-text.ts';
 import type { FormatContext } from '../format.ts';
-import { decodeJournalMessage, entriesOfObject } from '../json/document.ts';
+import { decodeJournalMessage, entriesOfArray, entriesOfObject } from '../json/document.ts';
 import { recordOfObject } from '../json/envelopes.ts';
 import { findMembers } from '../json/members.ts';
 import { parseJsonLine } from '../json/parse.ts';
@@ -14,7 +14,7 @@ const MAX_INDENT = 32;
 
 /** The lines read so far of a pretty-printed JSON object. */
 export interface JsonBlock {
-  /** The column of its braces. */
+  /** The column of its braces, or -1 for a document that lasts to the end of the file. */
   indent: number;
   firstLine: number;
   lines: string[];
@@ -26,6 +26,14 @@ export function openingIndent(text: string): number {
   return text.length < MAX_INDENT && text.endsWith('{') && text.trim() === '{' ? text.length - 1 : -1;
 }
 
+/**
+ * Whether the first lines of a file open a document that does not start with a lone brace: `[ {`, `{"logs": [`, or an
+ * array of arrays. An array of objects on lines of their own needs no block, and may have any size.
+ */
+export function opensDocument(first: string, second = '['): boolean {
+  return first === '[' ? second.trimStart().startsWith('[') : /^(?:\[ ?\{|\{ ?".{1,200}\[)$/.test(first);
+}
+
 /** Whether a line closes the object that was opened in column `indent`. */
 export function closesBlock(text: string, indent: number): boolean {
   return codeAt(text, indent) === CLOSE_BRACE && text.length <= indent + 2;
@@ -35,6 +43,11 @@ export function closesBlock(text: string, indent: number): boolean {
 export function extendBlock(block: JsonBlock, text: string, raw: string): boolean {
   block.lines.push(raw);
   block.chars += raw.length;
+  if (block.indent < 0)
+    return (
+      block.chars < MAX_BLOCK_CHARS &&
+      (block.lines.length > 2 || opensDocument(block.lines[0]?.trimEnd() ?? '', text))
+    );
   const start = skipSpaces(text, 0);
   const isInside = start > block.indent || text === '' || /^["\t\]]/.test(text.slice(start, start + 1));
   return isInside && block.chars < MAX_BLOCK_CHARS;
@@ -50,11 +63,14 @@ export function readBlock(
   onRecord: (record: LogEvent) => void,
 ): 'records' | 'data' | 'invalid' {
   const text = block.lines.join('\n');
-  const value = parseJsonLine(text);
-  if (!isObject(value)) return 'invalid';
+  const parsed = parseJsonLine(text);
+  const value = membersOf(parsed);
   decodeJournalMessage(value);
   const members = findMembers(value);
-  const listed = entriesOfObject(value, members, text, context);
+  const listed = Array.isArray(parsed)
+    ? entriesOfArray(parsed, text, context)
+    : entriesOfObject(value, members, text, context);
+  if (!isObject(parsed) && !listed?.length) return 'invalid';
   const readWhole = (): LogEvent => {
     const raw = JSON.stringify(value);
     const record = recordOfObject(value, raw, context, members);

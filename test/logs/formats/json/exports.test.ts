@@ -16,7 +16,12 @@ const nodesOf = ({ summary }) => summary.nodes.map(({ node }) => node).sort();
 /** As Python and Go write JSON: with spaces, and with more escapes. */
 const spaced = (value) => JSON.stringify(value, null, 1).replace(/\n */g, ' ').replaceAll('<', '\\u003c');
 
+const objects = (indent) =>
+  RECORDS.toReversed().map(({ time, pod, line }) => JSON.stringify({ time, pod, line }, null, indent));
+
 const EXPORTS = [
+  ['an array as Jackson indents it', 'saved.json', `[ ${objects(2).join(', ')} ]\n`],
+  ['an envelope with a record on each line', 'saved.json', `{"logs": [\n${objects(0).join(',\n')}\n]}\n`],
   ...Object.entries(DOCUMENTS).flatMap(([name, value]) => [
     [`${name}, compact`, 'saved.json', JSON.stringify(value)],
     [`${name}, with spaces`, 'saved.json', spaced(value)],

@@ -107,7 +107,13 @@ export const DOCUMENTS = {
     data: RECORDS.map(({ time, pod, level, message }) => ({
       id: 'ENVELOPE',
       type: 'log',
-      attributes: { timestamp: time, host: pod, status: level, message },
+      attributes: {
+        timestamp: time,
+        host: 'pool-7',
+        tags: ['env:ENVELOPE', `pod_name:${pod}`],
+        status: level,
+        message,
+      },
     })),
   },
   'Google Cloud': RECORDS.map(({ time, pod, level, message }) => ({
@@ -131,6 +137,23 @@ export const DOCUMENTS = {
       })),
     },
   },
+  'rows of names and values alone': RECORDS.toReversed().map(({ time, pod, line }) =>
+    Object.entries({ time, pod, line }).map(([name, value]) => ({ name, value })),
+  ),
+  "Elasticsearch's fields": {
+    hits: {
+      hits: RECORDS.map(({ time, pod, level, message }) => ({
+        _id: 'ENVELOPE',
+        fields: { '@timestamp': [time], 'host.name': [pod], 'log.level': [level], message: [message] },
+      })),
+    },
+  },
+  'Application Insights': RECORDS.map(({ time, pod, level, message }) => ({
+    TimeGenerated: time,
+    AppRoleInstance: pod,
+    SeverityLevel: level === 'info' ? 1 : 3,
+    Message: message,
+  })),
   'records inside wrappers': {
     found: RECORDS.map(({ time, pod, line }) => ({
       index: 'ENVELOPE',
@@ -177,6 +200,12 @@ export const OBJECTS = {
     Body: one.message,
     ResourceAttributes: inPod(one).resource,
     LogAttributes: { 'log.file.path': 'ENVELOPE' },
+  }),
+  'a nested message and level': ({ time, pod, level, message }) => ({
+    time,
+    pod,
+    level: { name: level },
+    payload: { message },
   }),
   'keys behind a prefix': ({ time, pod, level, message }) => ({
     'entry.timestamp': time,
