@@ -1,4 +1,5 @@
 import {
+  asNumber,
   asString,
   elementsOf,
   isObject,
@@ -45,10 +46,9 @@ function recordOfOtlp(
     plainValue(record.body) ||
     (record.eventName ?? attributes['event.name'] ?? attributes['exception.message'] ?? attributes);
   const text = typeof body === 'string' ? body : JSON.stringify(body);
-  const number = record.severityNumber ?? record.severity_number;
+  const number = asString(record.severityNumber ?? record.severity_number) ?? '';
   const word =
-    asString(record.severityText ?? record.severity_text) ??
-    /^SEVERITY_NUMBER_([A-Z]+)/.exec(String(number))?.[1];
+    asString(record.severityText ?? record.severity_text) ?? /^SEVERITY_NUMBER_([A-Z]+)/.exec(number)?.[1];
   const writer = resource.node === undefined ? partsOfEnvelope(attributes, context) : resource;
   const timeMs = timeOfValue(record.timeUnixNano ?? record.time_unix_nano, context);
   const outer = {
@@ -86,5 +86,5 @@ function plainValue(value: unknown): unknown {
   if (kind.startsWith('array')) return objectsIn(membersOf(inner).values).map(plainValue);
   if (kind.startsWith('kvlist')) return plainAttributes(membersOf(inner).values);
   // JSON has 64-bit integers as strings.
-  return kind.startsWith('int') && Number.isSafeInteger(Number(inner)) ? Number(inner) : inner;
+  return kind.startsWith('int') && Number.isSafeInteger(asNumber(inner)) ? Number(inner) : inner;
 }

@@ -84,6 +84,20 @@ describe('one record', () => {
     expect(eventsOfText(lines).events.map(({ node }) => node)).toEqual([undefined, undefined]);
   });
 
+  it('is read from OTLP whose numbers are objects', () => {
+    const odd = { toString: 1, valueOf: 1 };
+    const logRecords = [
+      {
+        severityNumber: odd,
+        body: { stringValue: 'done' },
+        attributes: [{ key: 'n', value: { intValue: odd } }],
+      },
+    ];
+    expect(
+      eventsOfText(JSON.stringify({ resourceLogs: [null, { scopeLogs: [{ logRecords }] }] })).events,
+    ).toMatchObject([{ message: 'done' }]);
+  });
+
   it('is decoded from the bytes of a journal message', () => {
     const MESSAGE = [...Buffer.from('\x1b[31mERROR\x1b[0m café closed')];
     const entry = { __REALTIME_TIMESTAMP: `${RECORDS[0].ms}000`, _HOSTNAME: 'web1', PRIORITY: '6', MESSAGE };
