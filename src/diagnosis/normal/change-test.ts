@@ -1,0 +1,240 @@
+/**
+ * The one test for a change. It finds the interval in which events are most or least frequent against the rest (a scan
+ * statistic; Kulldorff 1997), accepts it above a limit that grows with what was tried, removes it, and looks again.
+ */
+import { sumBy } from '../../common/counting.ts';
+import { median } from '../../common/statistics/quantile.ts';
+
+/** Some events between two positions on an axis. */
+export interface Cell {
+  readonly from: number;
+  readonly to: number;
+  readonly count: number;
+}
+
+/** Events on an axis from 0 to `length`. The axis counts their opportunities: time, or requests in their order. */
+export interface EventSeries {
+  /** In order, each with at least one event. The test takes time quadratic in their number; see `coarsen`. */
+  readonly cells: readonly Cell[];
+  readonly length: number;
+  /**
+   * On a time axis, the distance within which records are one burst. Without it the series is a share: each unit of
+   * the axis is one trial, which is an event or not, so a single event at trial `i` is a cell from `i` to `i + 1`.
+   */
+  readonly moment?: number;
+  /** Each cell is one burst, however long it lasts. */
+  readonly isClumped?: boolean;
+}
+
+/** An interval that passed the test. It holds the cells from `first` up to, not including, `end`. */
+export interface Shift extends Cell {
+  readonly first: number;
+  readonly end: number;
+  /** The count that the rate outside all shifts predicts. */
+  readonly expected: number;
+  /** The log-likelihood ratio, corrected for clumps. */
+  readonly score: number;
+}
+
+/** The chance that a family of series without any change gives one. An analysis tests several families. */
+const FALSE_ALARM_RATE = 0.01;
+/** With enough records any difference is significant, so a rate must also differ by this factor. */
+export const MIN_FACTOR = 3;
+/** What happens more often than this in one log is the way in which the series behaves. */
+const MAX_SHIFTS = 8;
+const DISPERSION_BINS = 60;
+/** A period is known after this many repeats, if four in five are within this share of it. */
+const PERIOD = { repeats: 3, tolerance: 0.2, share: 0.8 };
+/** A line on a timer varies far less than a random one, so a few missed turns are a change. */
+const TIMER_DISPERSION = 0.3;
+
+/** The log-likelihood ratio that the best of some intervals in one of some series must exceed. */
+export function limitFor(series: number, intervals = 1): number {
+  return Math.log((Math.max(1, series) * Math.max(1, intervals)) / FALSE_ALARM_RATE);
+}
+
+/** The log-likelihood ratio of `inside` against `outside` events, if the share `exposure` of them is expected inside. */
+export function likelihoodRatio(inside: number, outside: number, exposure: number): number {
+  const all = inside + outside;
+  return term(inside, all * exposure) + term(outside, all * (1 - exposure));
+}
+
+function term(count: number, expected: number): number {
+  return count > 0 && expected > 0 ? count * Math.log(count / expected) : 0;
+}
+
+/**
+ * The intervals in which a series rises or falls, in order. Shifts that repeat with a period are normal.
+ * @param tried the number of series that are tested in the same way
+ */
+export function findShifts(series: EventSeries, direction: 'rise' | 'fall', tried: number): Shift[] {
+  const { cells, length } = series;
+  if (cells.length === 0 || !(length > 0)) return [];
+  const limit = limitFor(tried, cells.length);
+  const isTimer = direction === 'fall' && isOnTimer(series);
+  const burst = burstSize(series);
+  const least = burst * (isTimer ? TIMER_DISPERSION : 1);
+  const found: Shift[] = [];
+  while (found.length < MAX_SHIFTS) {
+    const best = bestInterval(series, direction, found, burst);
+    if (best === undefined || best.score / least < limit) break;
+    found.push(best);
+  }
+  if (found.length === 0) return [];
+  found.sort((a, b) => a.from - b.from);
+  const rest = without(series, found);
+  const spread = Math.max(least, dispersion(rest));
+  const rate = countOf(rest.cells) / Math.max(rest.length, Number.MIN_VALUE);
+  const shifts = found
+    .map((shift) => ({ ...shift, expected: rate * (shift.to - shift.from), score: shift.score / spread }))
+    .filter(({ score }) => score >= limit);
+  if (!isCycle(found, length)) return shifts;
+  const usual = median(found.map(({ score }) => score / spread));
+  return shifts.filter(({ score }) => score > MIN_FACTOR * usual);
+}
+
+/** The best interval that touches none of those taken, against what they leave. */
+function bestInterval(
+  { cells, length, moment }: EventSeries,
+  direction: 'rise' | 'fall',
+  taken: readonly Shift[],
+  burst: number,
+): Shift | undefined {
+  const isRise = direction === 'rise';
+  const total = countOf(cells) - countOf(taken);
+  const room = length - sumBy(taken, ({ from, to }) => to - from);
+  // A rise reaches from one event to another, and a fall from the event before it to the one after it.
+  const starts = isRise ? cells.map(({ from }) => from) : [0, ...cells.map(({ to }) => to)];
+  const ends = isRise ? [0, ...cells.map(({ to }) => to)] : [...cells.map(({ from }) => from), length];
+  let best: Shift | undefined;
+  // Nothing can fall before it has begun.
+  for (let first = isRise ? 0 : 1; first < starts.length; first++) {
+    const from = starts[first] ?? 0;
+    const barriers = taken.flatMap((one) => (one.end + Number(!isRise) > first ? one.first : []));
+    const lastEnd = Math.min(cells.length, Math.min(...barriers) - Number(!isRise));
+    for (let end = first, count = 0; end <= lastEnd; count += cells[end++]?.count ?? 0) {
+      const to = ends[end] ?? 0;
+      const width = isRise ? to - from + (moment ?? 0) : to - from - (moment ?? 0);
+      const [inside, outside] = [count * (room - width), (total - count) * width];
+      if (width <= 0 || width >= room || (isRise && end === first)) continue;
+      if (isRise ? inside < MIN_FACTOR * outside : outside < MIN_FACTOR * inside) continue;
+      // In time, a rise was chosen to begin at an event, so that one proves nothing.
+      const chosen = isRise && moment !== undefined ? Math.min(count, burst) : 0;
+      const misses =
+        moment === undefined
+          ? likelihoodRatio(width - count, room - width - (total - count), width / room)
+          : 0;
+      const score = likelihoodRatio(count - chosen, total - count, width / room) + misses;
+      if (score > (best?.score ?? 0)) best = { first, end, from, to, count, expected: 0, score };
+    }
+  }
+  return best;
+}
+
+function countOf(cells: readonly Cell[]): number {
+  return sumBy(cells, ({ count }) => count);
+}
+
+/** The usual number of records in one burst. 1 for a series without pauses, whose variance shows its clumps. */
+function burstSize({ cells, length, moment, isClumped }: EventSeries): number {
+  if (isClumped) return median(cells.map(({ count }) => count));
+  if (moment === undefined || 2 * sumBy(cells, ({ from, to }) => to - from + moment) > length) return 1;
+  return Math.max(1, median(cells.map(({ from, to, count }) => count / Math.max(1, (to - from) / moment))));
+}
+
+/** A series with some intervals cut out of its axis. */
+function without({ cells, length }: EventSeries, shifts: readonly Shift[]): EventSeries {
+  const cutBefore = (i: number): number => sumBy(shifts, ({ end, from, to }) => (end <= i ? to - from : 0));
+  return {
+    length: length - cutBefore(cells.length),
+    cells: cells.flatMap(({ from, to, count }, i) =>
+      shifts.some(({ first, end }) => i >= first && i < end)
+        ? []
+        : { from: from - cutBefore(i), to: to - cutBefore(i), count },
+    ),
+  };
+}
+
+/** The variance of the counts in equal bins over their mean: 1 for random events, and the size of a clump otherwise. */
+function dispersion({ cells, length }: EventSeries): number {
+  const size = Math.min(DISPERSION_BINS, Math.ceil(cells.length / 2) + 2);
+  if (cells.length === 0 || !(length > 0)) return 0;
+  const bins = new Array<number>(size).fill(0);
+  for (const { from, to, count } of cells) {
+    const [low, high] = [(from / length) * size, (to / length) * size];
+    for (let i = Math.max(0, Math.min(size - 1, Math.floor(low))); i <= high && i < size; i++) {
+      const share = high > low ? (Math.min(high, i + 1) - Math.max(low, i)) / (high - low) : 1;
+      bins[i] = (bins[i] ?? 0) + count * share;
+    }
+  }
+  const mean = countOf(cells) / size;
+  return sumBy(bins, (count) => (count - mean) ** 2) / (size - 1) / mean;
+}
+
+function isNearlyConstant(values: readonly number[]): boolean {
+  const usual = median(values);
+  const near = values.filter((value) => Math.abs(value - usual) <= usual * PERIOD.tolerance);
+  return values.length >= PERIOD.repeats && near.length >= values.length * PERIOD.share;
+}
+
+function stepsOf(cells: readonly Cell[]): number[] {
+  return cells.slice(1).map(({ from }, i) => from - (cells[i]?.from ?? from));
+}
+
+function isOnTimer({ cells, moment }: EventSeries): boolean {
+  return (
+    moment !== undefined &&
+    isNearlyConstant(stepsOf(cells)) &&
+    isNearlyConstant(cells.map(({ count }) => count))
+  );
+}
+
+/** Whether intervals begin with a constant period, and none is missing at either end of the axis. */
+function isCycle(intervals: readonly Cell[], length: number): boolean {
+  const steps = stepsOf(intervals);
+  const edge = Math.max(intervals[0]?.from ?? 0, length - (intervals.at(-1)?.from ?? 0));
+  return isNearlyConstant(steps) && edge <= median(steps) * (1 + PERIOD.tolerance);
+}
+
+/** Clumps fill at most this share of the time. */
+const MAX_CLUMPED_SHARE = 1 / 3;
+
+/** Joins the records of each clump, if clumps are how the series behaves: they are many, or they have a period. */
+export function inClumps(series: EventSeries): EventSeries {
+  const { cells, length } = series;
+  const clumps: Cell[] = [];
+  for (const cell of cells) {
+    const last = clumps.at(-1);
+    const isNear = last !== undefined && cell.from - last.to < length / cells.length / 2;
+    if (isNear) clumps[clumps.length - 1] = join(last, cell);
+    else clumps.push(cell);
+  }
+  const duration = sumBy(clumps, ({ from, to }) => to - from);
+  const isHabit = clumps.length > MAX_SHIFTS && duration <= length * MAX_CLUMPED_SHARE;
+  if (!isHabit && !isCycle(clumps, length)) return series;
+  const moment = Math.max(series.moment ?? 0, median(clumps.map(({ from, to }) => to - from)));
+  return { cells: clumps, length, moment, isClumped: true };
+}
+
+function join(first: Cell, second: Cell): Cell {
+  return { from: first.from, to: Math.max(first.to, second.to), count: first.count + second.count };
+}
+
+const MAX_CELLS = 240;
+
+/** Sorts cells and joins those that begin less than `step` apart. The step doubles until they are few enough to test. */
+export function coarsen(cells: readonly Cell[], step: number): Cell[] {
+  let joined = cells.toSorted((a, b) => a.from - b.from);
+  let width = step;
+  do {
+    const wider: Cell[] = [];
+    for (const cell of joined) {
+      const last = wider.at(-1);
+      if (last !== undefined && cell.from - last.from < width) wider[wider.length - 1] = join(last, cell);
+      else wider.push(cell);
+    }
+    joined = wider;
+    width *= 2;
+  } while (joined.length > MAX_CELLS);
+  return joined;
+}
