@@ -73,6 +73,8 @@ interface Caveats {
   readonly nonspecific?: boolean;
   /** The symptoms stopped at `interval.endMs`, but nothing shows a recovery. */
   readonly endUnconfirmed?: boolean;
+  /** Nothing has failed yet: the lines warn of a fault to come. */
+  readonly isRisk?: boolean;
 }
 
 /** The bounds of an estimated start. */
