@@ -54,6 +54,7 @@ export function timelineWith(
   const activity = {
     firstMs,
     keptFromMs: firstMs,
+    startupEndMs: atSecond(5),
     lastMs,
     count: (fromMs: number, toMs: number) =>
       Math.max(0, Math.floor((Math.min(toMs, lastMs) - Math.max(fromMs, firstMs)) / 1_000)),

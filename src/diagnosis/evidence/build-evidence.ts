@@ -141,8 +141,13 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
     }),
   );
   const activity = new Map(
-    [...written].flatMap(([node, { activity: own }]) =>
-      activityOf(node, own, startMs, logCoverage(own, streamsOf.get(node) ?? [], startMs, tailed)),
+    [...written].flatMap(([node, own]) =>
+      activityOf(
+        node,
+        own,
+        { startMs, endMs },
+        logCoverage(own.activity, streamsOf.get(node) ?? [], startMs, tailed),
+      ),
     ),
   );
   const facts = nodeFacts(written, startMs, endMs);

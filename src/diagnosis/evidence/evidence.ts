@@ -41,6 +41,8 @@ export interface ClusterEvidence {
 export interface NodeActivity {
   readonly firstMs: number;
   readonly lastMs: number;
+  /** When the start-up at the beginning of its log ends. */
+  readonly startupEndMs: number;
   /** From when its log is complete: the start of all logs, or `firstMs` if it was rotated. */
   readonly keptFromMs: number;
   /** Its log was truncated to its last lines, so its first line is no sign of a start. */

@@ -4,6 +4,8 @@ import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { Activity } from '../facts/activity.ts';
+import type { FactCollector } from '../facts/fact-collector.ts';
+import type { Watch } from '../normal/usual-rate.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { foldersAbove } from '../topology/display-names.ts';
@@ -11,13 +13,14 @@ import type { Node } from '../topology/node.ts';
 import type { EmptyLog, NodeActivity } from './evidence.ts';
 import { STARTUP_MS } from './time.ts';
 
-/** The map entry with a node's activity, or none if it has no timestamps. `startMs` is the start of all logs. */
+/** The map entry with a node's activity, or none if it has no timestamps. The times are those of all logs. */
 export function activityOf(
   node: Node,
-  activity: Activity,
-  startMs: number,
+  facts: FactCollector,
+  { startMs, endMs }: Watch,
   kept: Coverage,
 ): [Node, NodeActivity][] {
+  const { activity } = facts;
   const { firstMs, lastMs } = activity;
   if (firstMs === undefined || lastMs === undefined || !activity.hasTimestamps) return [];
   const count = (fromMs: number, toMs: number): number => Math.round(activity.countBetween(fromMs, toMs));
@@ -37,7 +40,8 @@ export function activityOf(
     ).low;
   };
   const silentSince = (ms: number): number => lastBefore(ms) ?? Math.min(ms, startMs);
-  return [[node, { firstMs, lastMs, ...kept, count, lastBefore, silentSince, firstAfter }]];
+  const startupEndMs = facts.startupEndMs(endMs);
+  return [[node, { firstMs, lastMs, startupEndMs, ...kept, count, lastBefore, silentSince, firstAfter }]];
 }
 
 type Coverage = Pick<NodeActivity, 'keptFromMs' | 'isTailed'>;

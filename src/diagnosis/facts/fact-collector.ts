@@ -1,5 +1,6 @@
 import { sumBy } from '../../common/counting.ts';
 import type { Level, LogEvent } from '../../logs/event.ts';
+import { startupEndMs } from '../normal/startup.ts';
 import { Activity } from './activity.ts';
 import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
 import { ColumnSet, VERY_LONG_STRIDE } from './fields/column-set.ts';
@@ -37,10 +38,6 @@ const ERROR_STRIDE = 7;
 const REQUEST_DENSITY = 4;
 const MAX_BURSTS = 10;
 const MAX_DROPS = 10;
-/** Startup continues while this many new templates appear within two seconds. */
-const STARTUP_TEMPLATES = 3;
-const STARTUP_PAUSE_MS = 10_000;
-const MAX_STARTUP_MS = 60_000;
 
 /** The omitted records of one template. */
 export interface OmittedTemplate extends Omitted {
@@ -194,7 +191,7 @@ export class FactCollector {
     ];
     for (const template of this.templates.values()) template.columns?.finishWarmUp();
     const startMs = activity.firstMs ?? span.startMs;
-    const startedMs = this.#startedMs(startMs);
+    const startedMs = this.startupEndMs(span.endMs);
     const bursts: BurstFact[] = [];
     const drops: RateDropFact[] = [];
     // Templates share sequences, so each is reported only once.
@@ -203,7 +200,7 @@ export class FactCollector {
       bursts.push(...findBursts(stream, id, template, activity, startedMs));
       drops.push(...findRateDrops(stream, id, template, activity));
       if (template.columns === undefined || template.columns.columns.length === 0) continue;
-      for (const fact of this.#fieldFacts(id, template.columns, startMs, reported)) {
+      for (const fact of this.#fieldFacts(id, template.columns, startMs, startedMs, reported)) {
         if (fact.excerpts.length === 0) fact.excerpts = template.linesBetween(fact.startMs, fact.endMs, 4);
         if (fact.excerpts.length > 0) facts.push(fact);
       }
@@ -213,7 +210,7 @@ export class FactCollector {
     return facts;
   }
 
-  #fieldFacts(id: number, set: ColumnSet, startMs: number, reported: Set<string>): Fact[] {
+  #fieldFacts(id: number, set: ColumnSet, startMs: number, startedMs: number, reported: Set<string>): Fact[] {
     const { stream } = this;
     const facts: Fact[] = [
       ...findNoProgress(stream, id, set.columns),
@@ -222,7 +219,7 @@ export class FactCollector {
     let duplicates: DuplicateFact[] = [];
     const idCount = (found: readonly DuplicateFact[]): number => sumBy(found, ({ ids }) => ids);
     for (const column of set.columns) {
-      facts.push(...findFieldShifts(stream, id, column, startMs), ...findGrowth(stream, id, column));
+      facts.push(...findFieldShifts(stream, id, column, startedMs), ...findGrowth(stream, id, column));
       facts.push(...(column.shares?.findHotKeys(stream, id, column.label) ?? []));
       const found = findDuplicates(stream, id, column);
       if (idCount(found) > idCount(duplicates)) duplicates = found;
@@ -237,19 +234,10 @@ export class FactCollector {
     return [...facts, ...duplicates];
   }
 
-  /** The end of startup, estimated as the time when new templates stop appearing in batches. */
-  #startedMs(startMs: number): number {
-    const times: number[] = [];
-    for (const template of this.templates.values()) times.push(template.firstMs);
-    times.sort((a, b) => a - b);
-    let startedMs = startMs;
-    for (let i = 0; i + STARTUP_TEMPLATES - 1 < times.length; i++) {
-      const timeMs = times[i] ?? 0;
-      const together = (times[i + STARTUP_TEMPLATES - 1] ?? 0) - timeMs <= 2000;
-      if (timeMs - startedMs > STARTUP_PAUSE_MS || timeMs - startMs > MAX_STARTUP_MS) break;
-      if (together) startedMs = Math.max(startedMs, timeMs);
-    }
-    return startedMs;
+  /** When the stream's own start-up ends. `endMs` is the end of all logs. */
+  startupEndMs(endMs: number): number {
+    const firstSeenMs = [...this.templates.values()].map(({ firstMs }) => firstMs).filter(Number.isFinite);
+    return startupEndMs(firstSeenMs, this.activity.firstMs ?? endMs, endMs);
   }
 }
 

@@ -7,7 +7,7 @@ import type { TemplateStats } from './template-stats.ts';
 
 /** Anything shorter is a single batch of lines, not a burst. */
 const MIN_BURST_MS = 2500;
-const STARTUP_MS = 5000;
+
 const MIN_LOG_MS = 25_000;
 const MIN_BASELINE_MS = 10_000;
 const LONG_BASELINE_MS = 90_000;
@@ -59,7 +59,7 @@ export function findBursts(
   const isNew = isProblem(template.level) && counts.findIndex((n) => n > 0) * widthMs >= LONG_BASELINE_MS;
   const base = isNew ? 0 : lowMean(counts);
   const threshold = Math.max(1, TIMES_USUAL * base + Math.sqrt(base));
-  const startup = Math.ceil((startedMs - rate.startMs + STARTUP_MS) / widthMs);
+  const startup = Math.ceil((startedMs - rate.startMs) / widthMs);
   const atStart = Math.max(0, ...counts.slice(0, startup));
   const facts: BurstFact[] = [];
   for (const [from, to] of findRuns(counts, (n) => n >= threshold, Math.ceil(BRIDGE_MS / widthMs))) {

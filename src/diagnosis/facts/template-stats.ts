@@ -36,6 +36,8 @@ export interface RecordFollower {
 export class TemplateStats {
   count = 0;
   level: Level | undefined;
+  /** The time of its earliest record. */
+  firstMs = Number.POSITIVE_INFINITY;
   readonly rate = new TimeBins(1000, 512);
   /** Records that followed a pause of this template, in time order. */
   afterPauses: Excerpt[] = [];
@@ -70,11 +72,6 @@ export class TemplateStats {
     this.columns = columns;
   }
 
-  /** The time of the first record, rounded down to a bin of `rate`. */
-  get firstMs(): number {
-    return this.rate.startOf(0);
-  }
-
   /** Adds a record. If `sparse`, numbers are sampled; ids and sequences are still tracked. */
   add(event: LogEvent, sparse = false, mayKeep = true, follower?: RecordFollower): void {
     this.addWithoutValues(event);
@@ -92,6 +89,7 @@ export class TemplateStats {
       event.level ?? (this.count === 1 && exceptionLine(event) !== undefined ? 'error' : undefined);
     const timeMs = event.timeMs;
     if (timeMs !== undefined && isPlausibleTime(timeMs)) {
+      if (timeMs < this.firstMs) this.firstMs = timeMs;
       const inBin = this.rate.add(timeMs);
       if (inBin >= this.#nextPeak && this.peaks.length < MAX_PEAKS) {
         this.#nextPeak *= 2;
@@ -106,6 +104,7 @@ export class TemplateStats {
     this.isThinned = true;
     this.count += omitted.count;
     this.level ??= level;
+    this.firstMs = Math.min(this.firstMs, omitted.fromMs);
     this.rate.addOmitted(omitted);
     this.#lastMs = Math.max(this.#lastMs, omitted.toMs);
     this.missingFromMs = Math.min(this.missingFromMs, omitted.fromMs);
@@ -153,6 +152,7 @@ export class TemplateStats {
   merge(other: TemplateStats): void {
     this.count += other.count;
     this.level ??= other.level;
+    this.firstMs = Math.min(this.firstMs, other.firstMs);
     this.rate.merge(other.rate);
     this.afterPauses = [...this.afterPauses, ...other.afterPauses]
       .sort(compareExcerpts)
