@@ -18,9 +18,10 @@ import { formatQuantity } from '../changes/values.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { describeChangeNote } from '../explain/notes.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
+import type { Bucket } from '../normal/usual-rate.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { LogScan } from '../scan/log-scan.ts';
-import type { Episode, Variant } from '../scan/variants.ts';
+import { bucketsOf, type Variant } from '../summary/summary.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { BaselineComparison, ChangeRow, DigestEntry, DigestRows } from '../types.ts';
 
@@ -77,7 +78,7 @@ function digestInput(
   });
   return {
     nodes,
-    variants: [...scan.variants.byKey.values()],
+    scan,
     finalId,
     phaseOf,
     isFailureSignal: (signal) => built.input.catalog.signals.get(signal)?.tone === 'bad',
@@ -97,14 +98,15 @@ function baselineReference(run: Run, baseline: Run, scale: number): Reference {
   const { sharedId } = shareTemplates(run, baseline);
   const keyIn = (one: Run, { templateId, level, detail }: Variant): string =>
     `${sharedId(one, templateId)} ${level} ${detail}`;
-  const alike = groupBy([...baseline.scan.variants.byKey.values()], (variant) => keyIn(baseline, variant));
+  const alike = groupBy([...baseline.scan.summary.series.values()], ({ variant }) =>
+    keyIn(baseline, variant),
+  );
   return {
     source: 'baseline',
     scale,
     countOf: (variants) =>
       [...new Set(variants.map((variant) => keyIn(run, variant)))]
         .flatMap((key) => alike.get(key) ?? [])
-        .flatMap(allEpisodes)
         .reduce((sum, { count }) => sum + count, 0),
   };
 }
@@ -115,7 +117,8 @@ const MIN_EARLIER_MS = 5_000;
 /** The logs before the requested time as the reference. Undefined if they are too short. */
 function earlierReference(run: Run, wider: Run, sinceMs: number | undefined): Reference | undefined {
   if (sinceMs === undefined || sinceMs - wider.built.input.startMs < MIN_EARLIER_MS) return undefined;
-  const countBefore = ({ startMs = sinceMs, endMs = sinceMs, count }: Episode): number => {
+  const byKey = groupBy([...wider.scan.summary.series.values()], ({ variant }) => variant.key);
+  const countBefore = ({ startMs = sinceMs, endMs = sinceMs, count }: Bucket): number => {
     if (startMs >= sinceMs) return 0;
     return endMs < sinceMs ? count : Math.ceil((count * (sinceMs - startMs)) / (endMs - startMs));
   };
@@ -124,8 +127,8 @@ function earlierReference(run: Run, wider: Run, sinceMs: number | undefined): Re
     scale: (run.built.input.endMs - sinceMs) / (sinceMs - wider.built.input.startMs),
     countOf: (variants) =>
       variants
-        .flatMap(({ key }) => wider.scan.variants.byKey.get(key) ?? [])
-        .flatMap(allEpisodes)
+        .flatMap(({ key }) => byKey.get(key) ?? [])
+        .flatMap(bucketsOf)
         .reduce((sum, episode) => sum + countBefore(episode), 0),
   };
 }
@@ -181,10 +184,6 @@ function templateAt(
     templateId: undefined,
     count: 1,
   };
-}
-
-function allEpisodes({ streams }: Variant): Episode[] {
-  return [...streams.values()].flatMap(({ episodes }) => episodes);
 }
 
 /** No answer, not even a report, shows more. */

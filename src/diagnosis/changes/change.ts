@@ -1,7 +1,9 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
-import type { RecordSample, Variant } from '../scan/variants.ts';
+import type { LogScan } from '../scan/log-scan.ts';
+import type { RecordSample } from '../scan/record-sample.ts';
+import type { Variant } from '../summary/summary.ts';
 
 /** The digest's input for one node. */
 export interface NodeLog {
@@ -38,7 +40,7 @@ export type Phase = 'start-up' | 'maintenance' | 'shutdown' | 'running';
 /** Everything that the digest is computed from. It contains no diagnosis. */
 export interface DigestInput {
   nodes: readonly NodeLog[];
-  variants: readonly Variant[];
+  scan: LogScan;
   /** A template's ID after similar templates are merged. */
   finalId(templateId: number): number;
   phaseOf(node: string, timeMs: number): Phase;

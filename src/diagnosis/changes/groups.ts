@@ -1,8 +1,18 @@
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { type Episode, type RecordSample, sampleAt, type Variant } from '../scan/variants.ts';
+import type { RecordSample } from '../scan/record-sample.ts';
+import { bucketsOf, type Series, type Variant } from '../summary/summary.ts';
 import type { Change, DigestInput, NodeLog, RecordSeverity } from './change.ts';
-import { parseSample, recordSeverity } from './record-text.ts';
+import { recordSeverity } from './record-text.ts';
+
+/** Records of one series without a long gap between them. */
+interface Episode {
+  first: () => RecordSample;
+  ordinal: number;
+  startMs: number | undefined;
+  endMs: number | undefined;
+  count: number;
+}
 
 /** An episode with the node that wrote it. */
 export interface NodeEpisode extends Episode {
@@ -28,23 +38,21 @@ const MAX_DETAILS = 12;
 /** Groups variants by template, level and error, and by wording if a template has only a few variants. */
 export function groupVariants(input: DigestInput): Group[] {
   const nodeOf = new Map(input.nodes.flatMap((node) => node.streams.map((key) => [key, node] as const)));
+  const seriesOf = groupBy([...input.scan.summary.series.values()], ({ variant }) => variant);
   const templates = groupBy(
-    input.variants,
+    [...seriesOf.keys()],
     ({ templateId, level }) => `${input.finalId(templateId)} ${level}`,
   );
   return [...templates.values()].flatMap(split).flatMap((variants): Group[] => {
     const episodes: NodeEpisode[] = [];
-    for (const { streams } of variants)
-      for (const [key, own] of streams) {
-        const node = nodeOf.get(key);
-        if (node === undefined) continue;
-        for (const { first, startMs, endMs, count, ordinal } of own.episodes)
-          episodes.push({ first, startMs, endMs, count, ordinal, node });
-      }
+    for (const series of variants.flatMap((variant) => seriesOf.get(variant) ?? [])) {
+      const node = nodeOf.get(series.stream);
+      if (node) for (const episode of episodesOf(series, input)) episodes.push({ ...episode, node });
+    }
     const [first, ...later] = episodes.sort(byTime);
     if (first === undefined) return [];
     const signals = variants.flatMap((variant) => variant.signals);
-    const severity = recordSeverity(firstSample(first), signals.some(input.isFailureSignal));
+    const severity = recordSeverity(first.first(), signals.some(input.isFailureSignal));
     const templateId = input.finalId(variants[0]?.templateId ?? 0);
     return [{ templateId, variants, episodes: [first, ...later], severity }];
   });
@@ -59,11 +67,20 @@ function split(variants: Variant[]): Variant[][] {
   return byType.size <= MAX_DETAILS ? [...byType.values()] : [variants];
 }
 
-/** The first record of an episode, parsed once. */
-function firstSample(episode: Episode): RecordSample {
-  if ('text' in episode.first) episode.first = parseSample(episode.first);
-  else if ('source' in episode.first) episode.first = sampleAt(episode.first);
-  return episode.first;
+function episodesOf(series: Series, input: DigestInput, gapMs = 3_000): Episode[] {
+  const untimed = series.untimed ? [{ ...series.untimed, startMs: undefined, endMs: undefined }] : [];
+  const episodes: Episode[] = [];
+  for (const { startMs, endMs, count } of [...untimed, ...bucketsOf(series)]) {
+    const last = episodes.at(-1);
+    if (last && (startMs ?? 0) - (last.endMs ?? Infinity) <= gapMs) {
+      last.count += count;
+      last.endMs = endMs;
+      continue;
+    }
+    const { ordinal } = series.samples.records.find(({ atMs }) => atMs >= (startMs ?? atMs)) ?? series.last;
+    episodes.push({ first: () => input.scan.sampleFrom(series, startMs), ordinal, startMs, endMs, count });
+  }
+  return episodes.length > 12 ? episodesOf(series, input, gapMs * 2) : episodes;
 }
 
 function byTime(a: Episode, b: Episode): number {
@@ -79,7 +96,7 @@ export function toChange(
   const [first] = episodes;
   return {
     change,
-    sample: firstSample(first),
+    sample: first.first(),
     startMs: first.startMs,
     endMs: first.endMs && episodes.reduce((latest, { endMs = 0 }) => Math.max(latest, endMs), 0),
     nodes: [...new Set(episodes.map(({ node }) => node.name))],

@@ -13,7 +13,7 @@ import { createEvent } from '../../logs/formats/format.ts';
 import { eventsOfText } from '../../logs/read-events.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
-import { type RecordSample, sampleOf } from '../scan/variants.ts';
+import { type RecordSample, sampleOf } from '../scan/record-sample.ts';
 import type { RecordSeverity } from './change.ts';
 
 const MAX_FIELDS = 40;

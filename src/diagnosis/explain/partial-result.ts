@@ -90,7 +90,7 @@ function describeLimits({ pass: { scan, reports }, found }: Coverage, isOutOfTim
     reasons.push(`${counted(files, 'file was', 'files were')} not read in full (see warnings)`);
   if (scan.hasTooManyStreams)
     reasons.push(`a log has more than ${number(MAX_STREAMS)} nodes, and the others are treated as one`);
-  if (scan.variants.isFull)
+  if (scan.summary.isFull)
     reasons.push(`the logs have more than ${number(MAX_VARIANTS)} templates, too many to list all changes`);
   return reasons;
 }

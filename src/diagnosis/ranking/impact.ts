@@ -7,7 +7,7 @@ import { isAtLeast, parseSample, recordSeverity } from '../changes/record-text.t
 import { factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { overlap, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import type { RecordSample } from '../scan/variants.ts';
+import type { RecordSample } from '../scan/record-sample.ts';
 import { LIKELY, type Scored } from './score.ts';
 
 /** What a root cause rests on, and what the logs show around it. */

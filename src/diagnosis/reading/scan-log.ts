@@ -39,7 +39,8 @@ export async function scanLog(
     run: ScanContext,
     roles?: RolesByStream,
   ): Promise<LogPass> => {
-    const scan = new LogScan(plan.shapes, plan.bytes, roles);
+    const { sinceMs = -Infinity, untilMs = Infinity } = request;
+    const scan = new LogScan(plan.shapes, plan.bytes, roles, { sinceMs, untilMs });
     const reads = await scanPieces(
       files,
       request,

@@ -3,18 +3,28 @@ import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import { increment } from '../../common/counting.ts';
 import type { FileReport, LogEvent } from '../../logs/event.ts';
 import { hasRest, LazyEvent, retain } from '../../logs/lazy-event.ts';
-import { parseStackTrace } from '../../logs/stack-trace.ts';
 import { isOrchestratorFormat } from '../../logs/states/status-report.ts';
 import { ShapeTable, shapeOfRecord } from '../../logs/templates/record-shape.ts';
-import { shapeOf } from '../../logs/templates/shape.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { FactCollector, type OmittedTemplate } from '../facts/fact-collector.ts';
 import { strideFor } from '../facts/fields/column-set.ts';
 import { type Omitted, spread } from '../facts/omitted.ts';
+import {
+  countOmitted,
+  countRecord,
+  mergeSummaries,
+  openSeries,
+  type Series,
+  type StoredRecord,
+  type Summary,
+  UNTIMED,
+} from '../summary/summary.ts';
+import { ALL_TIME, type Bounds } from '../summary/time-counts.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
 import { newSampling, type Sampling, shouldSample, trackBursts } from './excerpt-log.ts';
 import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
+import type { RecordSample } from './record-sample.ts';
 import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
@@ -31,12 +41,10 @@ import {
   type StreamScan,
   StreamTable,
 } from './stream-scan.ts';
-import { countOmitted, countRecord, type Variant, VariantTable, variantKind } from './variants.ts';
 
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
-const MAX_VARIANTS_PER_SHAPE = 256;
 /** Omitted records with a signal get an excerpt this often, so that an episode of them stays one. */
 const OMITTED_EXCERPT_MS = 10_000;
 const MAX_OMITTED_EXCERPTS = 8;
@@ -57,7 +65,7 @@ export class LogScan {
   readonly miner: TemplateMiner;
   readonly #streams: StreamTable;
   readonly streams: ReadonlyMap<string, StreamScan>;
-  readonly variants = new VariantTable();
+  readonly summary: Summary = { series: new Map(), isFull: false };
   readonly origins: ReadonlyMap<number, TemplateOrigin>;
   /** Files that are sorted newest first. Their records arrive from the last line to the first. */
   readonly reversedFiles = new Set<string>();
@@ -79,14 +87,16 @@ export class LogScan {
   #isSample = false;
   readonly #samplings = new Map<number, Sampling>();
   readonly #restarts = new RestartTracker();
-
   readonly #roles: RolesByStream;
+  readonly #bounds: Bounds;
 
   /**
    * @param bytes the input size, if known. The numbers of a long log are sampled.
    * @param roles the program roles that an earlier pass found.
+   * @param bounds the requested time. Records outside it are its context.
    */
-  constructor(catalog: ShapeCatalog, bytes = 0, roles: RolesByStream = new Map()) {
+  constructor(catalog: ShapeCatalog, bytes = 0, roles: RolesByStream = new Map(), bounds = ALL_TIME) {
+    this.#bounds = bounds;
     this.#roles = roles;
     this.#catalog = catalog;
     this.vocabulary = catalog.vocabulary;
@@ -101,6 +111,17 @@ export class LogScan {
   /** Whether the limit on streams merged some nodes. */
   get hasTooManyStreams(): boolean {
     return this.#streams.isFull;
+  }
+
+  /** The first sample at or after a time, or else the last record. Without a time, the first record. */
+  sampleFrom({ samples, last }: Series, fromMs = UNTIMED): RecordSample {
+    return this.#catalog.records.sample(samples.records.find(({ atMs }) => atMs >= fromMs) ?? last);
+  }
+
+  /** The last sample at or before a time, or else the first record. */
+  sampleBefore(series: Series, toMs: number): RecordSample {
+    const record = [...series.samples.records, series.last].findLast(({ atMs }) => atMs <= toMs);
+    return record ? this.#catalog.records.sample(record) : this.sampleFrom(series);
   }
 
   /** Adds the next record of a file. `source` is the file name without its rotation suffix. */
@@ -122,8 +143,9 @@ export class LogScan {
     const { template, signals, nameSearch } = info.known;
     info.sampling.records++;
     this.miner.count(template);
-    const variant = this.#variantOf(event, info);
-    if (variant !== undefined) countRecord(variant, stream, event, this.#clockMs, this.#stride > 1);
+    const record = this.#catalog.records.store(file, event, stream.records, this.#clockMs);
+    const series = this.#seriesOf(stream, event, info, record);
+    if (series !== undefined) countRecord(series, record);
     const { names } = this.#catalog;
     if (names.wants(nameSearch, stream.nameSearch))
       names.read(nameSearch, stream.nameSearch, event, stream.hints);
@@ -169,8 +191,9 @@ export class LogScan {
     const { like, count } = omitted;
     info.sampling.records += count;
     this.miner.count(info.known.template, count);
-    const variant = this.#variantOf(like, info);
-    if (variant !== undefined) countOmitted(variant, stream, like, omitted);
+    const record = this.#catalog.records.store(stream.file, like, stream.records, like.timeMs);
+    const series = this.#seriesOf(stream, like, info, record);
+    if (series !== undefined) countOmitted(series, omitted);
     if (info.known.signals.length === 0) return;
     for (const signal of info.known.signals) rateOf(stream, signal).addOmitted(omitted);
     for (const match of this.#matchesOf(like, info)) {
@@ -216,18 +239,15 @@ export class LogScan {
     return roles;
   }
 
-  #variantOf(event: LogEvent, { known, variants }: ShapeInfo): Variant | undefined {
-    const key = known.hasTraceField
-      ? `${event.level} ${shapeOf(parseStackTrace(event)?.cause ?? '')}`
-      : event.level;
-    let variant = variants.get(key);
-    if (variant === undefined && !variants.has(key)) {
-      const kind = known.variants.get(key) ?? variantKind(event, known.template, known.signals);
-      if (known.variants.size < MAX_VARIANTS_PER_SHAPE) known.variants.set(key, kind);
-      variant = this.variants.of(kind);
-      if (variants.size < MAX_VARIANTS_PER_SHAPE) variants.set(key, variant);
+  #seriesOf(stream: StreamScan, event: LogEvent, info: ShapeInfo, record: StoredRecord): Series | undefined {
+    const variant = this.#catalog.variants.of(event, info.known);
+    let series = variant && stream.series.get(variant);
+    if (variant === undefined) this.summary.isFull = true;
+    else if (series === undefined) {
+      series = openSeries(this.summary, stream.key, variant, record, this.#bounds);
+      stream.series.set(variant, series);
     }
-    return variant;
+    return series;
   }
 
   /** Adds a record of the stream's own service, as opposed to a co-located process. */
@@ -262,7 +282,7 @@ export class LogScan {
    */
   merge(other: LogScan, isCut = false): void {
     this.#streams.isFull ||= other.#streams.isFull;
-    this.variants.merge(other.variants);
+    mergeSummaries(this.summary, other.summary);
     for (const theirs of other.streams.values()) {
       theirs.facts.activity.isCut = isCut;
       this.#streams.put(mergeStreamScans(this.streams.get(theirs.key), theirs));
@@ -290,7 +310,7 @@ export class LogScan {
       sampling = newSampling(this.#records, this.#stride > 1);
       this.#samplings.set(template.id, sampling);
     }
-    const info: ShapeInfo = { known, sampling, variants: new Map() };
+    const info: ShapeInfo = { known, sampling };
     if (this.#shapes.size >= MAX_SHAPES) this.#shapes = new ShapeTable();
     this.#shapes.add(shape, info);
     return info;

@@ -6,9 +6,9 @@ import type { RequestReader } from '../../logs/requests/served-request.ts';
 import type { Template } from '../../logs/templates/template-miner.ts';
 import { type Excerpt, excerptOf, makeExcerpt } from '../facts/excerpt.ts';
 import { exceptionClass, exceptionLine } from '../facts/stack-traces.ts';
+import type { Variant } from '../summary/summary.ts';
 import type { Sampling } from './excerpt-log.ts';
 import type { ShapeNames } from './name-search.ts';
-import type { Variant, VariantKind } from './variants.ts';
 
 /** What is computed once for all records of a shape, in any log. */
 export interface KnownShape {
@@ -26,15 +26,13 @@ export interface KnownShape {
   hasTraceField: boolean;
   readRequest: RequestReader | undefined;
   /** Keyed by what the shape of a JSON record omits: the level and, with `hasTraceField`, the stack trace's cause. */
-  variants: Map<string | undefined, VariantKind>;
+  variants: Map<string | undefined, Variant | undefined>;
 }
 
 /** A shape in one log. */
 export interface ShapeInfo {
   known: KnownShape;
   sampling: Sampling;
-  /** Keyed like those of `known`. A value is undefined if the variant table was full. */
-  variants: Map<string | undefined, Variant | undefined>;
 }
 
 const EXCEPTION_SEPARATOR = ' <- ';

@@ -11,7 +11,9 @@ import { type Template, TemplateMiner } from '../../logs/templates/template-mine
 import { ExcerptBudget } from './excerpt-log.ts';
 import { endsProcess, signalsExit } from './excerpts.ts';
 import { NameSearch, newShapeNames } from './name-search.ts';
+import { RecordStore } from './record-sample.ts';
 import { type KnownShape, type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
+import { Variants } from './variants.ts';
 
 const MAX_SHAPES = 100_000;
 
@@ -39,6 +41,8 @@ export class ShapeCatalog {
   readonly miner = new TemplateMiner();
   /** The earliest record of each template. */
   readonly origins = new Map<number, TemplateOrigin>();
+  readonly variants = new Variants();
+  readonly records = new RecordStore();
   /** The allowances that all logs share. */
   readonly names = new NameSearch();
   readonly excerpts = new ExcerptBudget();

@@ -7,6 +7,7 @@ import { isRequest } from '../../logs/requests/served-request.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
 import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
+import type { Series, Variant } from '../summary/summary.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
 import { type ExcerptBudget, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
@@ -28,6 +29,8 @@ export interface StreamScan {
   /** The services and machines that its records name. A pod may move to another machine. */
   resources: Resource[];
   records: number;
+  /** A cache of its series in the summary. */
+  series: Map<Variant, Series>;
   /** Its records are status reports from Kubernetes or Docker about the node. */
   isStatusStream: boolean;
   /** The file of its latest record. */
@@ -90,6 +93,7 @@ function newStreamScan(
     rawNode: node,
     resources: [],
     records: 0,
+    series: new Map(),
     isStatusStream: false,
     file,
     files: new Set(),
