@@ -58,9 +58,8 @@ export async function rankLogs(
   // 1-5: read, parse, scan, identify nodes, collect evidence.
   const reading = budget.contextOf('reading');
   const input = await readLogs(given, reading);
-  const { request, extended } = input;
-  const pass = input.extendedPass ?? input.pass;
-  const systems = await rescanWindows(extended, pass, request, budget.contextOf('rereading'));
+  const { request, pass, built } = input;
+  const systems = await rescanWindows(built, pass, request, budget.contextOf('rereading'));
 
   // 6-7: build the timeline, list changes.
   const timelines = buildTimelines(systems, budget);
@@ -87,9 +86,9 @@ export async function explainRanking(
   const { changes } = changeList.digest;
   const run = budget.contextOf('diagnosis');
   const exitErrors = await readExitErrors(ranking.findings, {
-    built: input.extended,
+    built: input.built,
     changes,
-    pass: input.extendedPass ?? input.pass,
+    pass: input.pass,
     request: input.request,
     run,
   });
@@ -116,7 +115,7 @@ export async function explainRanking(
 
 function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput): StoredAnalysis {
   const { timezone } = input.request;
-  const { directory } = input.extended;
+  const { directory } = input.built;
   return {
     id,
     root,

@@ -45,10 +45,10 @@ const ONLY_ERRORS_WARNING =
 
 /** Assembles the complete result, before the size limit is applied. */
 export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
-  const { pass, built, extended, request } = input;
+  const { pass, built, request } = input;
   const { timelines, changeList, ranking, exitErrors, shortfall } = diagnosis;
   const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
-  const selection = request.nodes && selectNodes(request.nodes, extended.directory);
+  const selection = request.nodes && selectNodes(request.nodes, built.directory);
   const { isOutOfTime } = shortfall;
   const { selected, shown, excludedCause } = conclude(ranking.findings, {
     check: request.check,
@@ -56,7 +56,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     maxFindings: request.max_findings,
     isOutOfTime,
   });
-  const context = { analysisId: id, paths: request.paths, writerOf: soleWriters(extended), exitErrors };
+  const context = { analysisId: id, paths: request.paths, writerOf: soleWriters(built), exitErrors };
   const findings = buildFindings(shown, context);
   const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
   const digest = digestRows(changeList.digest);
@@ -105,21 +105,21 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
 /** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
-  { extended, interval, files, found, pass, warnings }: LogInput,
+  { built, interval, files, found, pass, warnings }: LogInput,
   ranking: Ranking,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
 ): string[] {
   return [
-    ...(extended.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
+    ...(built.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
     ...otherFileWarnings(found.others),
-    ...truncatedLogWarnings(extended),
-    ...missingLogWarnings(findings, extended),
+    ...truncatedLogWarnings(built),
+    ...missingLogWarnings(findings, built),
     ...unfollowedWarnings(pass.scan),
     ...emptyLogWarnings(emptyLogs(files)),
-    ...colocatedProgramWarnings(extended),
+    ...colocatedProgramWarnings(built),
     ...outOfRangeWarnings(interval, ranking.outside, findings),
-    ...(unknownNames.length > 0 ? [unknownNodes(unknownNames, extended.directory)] : []),
+    ...(unknownNames.length > 0 ? [unknownNodes(unknownNames, built.directory)] : []),
     ...warnings,
   ];
 }

@@ -34,12 +34,11 @@ export interface ChangeList {
 
 /** Lists what differs from the baseline, from the time before the requested range, or from the logs' own normal. */
 export function listChanges(input: LogInput, timelines: readonly ClusterTimeline[]): ChangeList {
-  const { pass, built, extendedPass, extended, baseline, request } = input;
+  const { pass, built, baseline, request } = input;
   const run = { scan: pass.scan, built };
   const phaseOf = createPhaseLookup(timelines);
   if (baseline === undefined) {
-    const reference =
-      extendedPass && earlierReference(run, { scan: extendedPass.scan, built: extended }, request.sinceMs);
+    const reference = earlierReference(run, run, request.sinceMs);
     return { digest: buildDigest(digestInput(run, phaseOf, reference)), phaseOf, baseline: undefined };
   }
   const compared = compareRuns(run, baseline, baseline.root);

@@ -9,7 +9,8 @@ import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts
 import type { Activity } from '../facts/activity.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
-import { factCollectors, type StreamScan } from '../scan/stream-scan.ts';
+import { requestedCounts } from '../scan/requested-counts.ts';
+import type { StreamScan } from '../scan/stream-scan.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { Analysis, NodeSummary } from '../types.ts';
@@ -32,13 +33,15 @@ export function summarize(
       formats.set(format, { files: known.files + 1, lines: known.lines + lines });
     }
   }
-  const { startMs, endMs } = built.input;
+  const all = [...built.streamsOf.values()].map((streams) => ({ requested: requestedCounts(...streams) }));
+  const { records, firstMs = 0, lastMs = 0 } = requestedCounts(...all);
+  const [startMs, endMs] = [Math.max(built.input.startMs, firstMs), Math.min(built.input.endMs, lastMs)];
   const silences = groupBy(isConfident ? [] : factsOf(built.input, 'silence'), ({ node }) => node);
   return {
     files: reports.length,
     lines: total.lines,
     bytes: total.bytes,
-    events: countRecords(built),
+    events: records,
     unparsed_lines: total.unparsed,
     ...(endMs > 0 && { start: iso(startMs), end: iso(endMs) }),
     formats: [...formats]
@@ -51,32 +54,11 @@ export function summarize(
   };
 }
 
-/** The number of records in the requested time. */
-function countRecords({ streamsOf }: BuiltEvidence): number {
-  let records = 0;
-  for (const streams of streamsOf.values()) for (const stream of streams) records += stream.records;
-  return records;
-}
-
 function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
-  const files = new Set<string>();
-  let lines = 0;
-  let errors = 0;
-  let warnings = 0;
-  let firstMs = Number.POSITIVE_INFINITY;
-  let lastMs = Number.NEGATIVE_INFINITY;
-  for (const stream of streams) {
-    for (const file of stream.files) files.add(file);
-    lines += stream.records;
-  }
-  for (const { activity } of streams.flatMap(factCollectors)) {
-    errors += activity.errors;
-    warnings += activity.warnings;
-    if (activity.firstMs !== undefined) firstMs = Math.min(firstMs, activity.firstMs);
-    if (activity.lastMs !== undefined) lastMs = Math.max(lastMs, activity.lastMs);
-  }
-  const timed = Number.isFinite(firstMs) && { start: iso(firstMs), end: iso(lastMs) };
-  return { node: node.name, files: [...files], lines, errors, warnings, ...timed };
+  const files = new Set(streams.flatMap((stream) => [...stream.files]));
+  const { records, errors, warnings, firstMs, lastMs = 0 } = requestedCounts(...streams);
+  const timed = firstMs !== undefined && { start: iso(firstMs), end: iso(lastMs) };
+  return { node: node.name, files: [...files], lines: records, errors, warnings, ...timed };
 }
 
 const MIN_SILENCE_MS = 5_000;

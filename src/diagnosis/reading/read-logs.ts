@@ -6,7 +6,6 @@ import { UserError } from '../../common/user-error.ts';
 import { inferDateOrders } from '../../logs/date-orders.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { DEFAULT_MAX_FILES, type FoundFiles } from '../../logs/find-files.ts';
-import { overlap } from '../../logs/indexing/read-records.ts';
 import type { RequestedRange, TimeRange } from '../../logs/parse-time.ts';
 import { describeRange, describeSpans, resolveRange } from '../../logs/time-range.ts';
 import { readTimeSpans } from '../../logs/time-spans.ts';
@@ -23,15 +22,10 @@ import { findLogs, mixedLogs } from './other-telemetry.ts';
 import { rescanWindows } from './rescan.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
 
-/** The scan and the evidence of the requested time, alone and with its context. */
+/** The scan and the evidence of the requested time with its context. */
 interface Reading {
-  /** The requested time only. Counts and changes come from this. */
   pass: Pass;
   built: BuiltEvidence;
-  /** The pass that includes the context. Undefined if no context was read. */
-  extendedPass: Pass | undefined;
-  /** The evidence that is diagnosed: that of `extendedPass` if there is one. */
-  extended: BuiltEvidence;
 }
 
 /** Everything that was read for an analysis. */
@@ -89,7 +83,8 @@ export async function readLogs(
     baseline: await readBaseline(request, context, notes),
     found: { ...found, others: [...found.others, ...mixedLogs(pass)] },
   };
-  if (pass.scan.streams.size === 0) throw new UserError(await explainNoRecords(input, context));
+  if ([...pass.scan.streams.values()].every(({ requested }) => requested.records === 0))
+    throw new UserError(await explainNoRecords(input, context));
   return input;
 }
 
@@ -107,18 +102,21 @@ async function readOnOneClock(
     run: RunContext,
     indexes?: Pass['indexes'],
   ): Promise<Reading> => {
-    const pass = await scanFiles(logs, request, run, standardVocabulary(), indexes);
-    const built = buildEvidence(pass.scan, loadCatalog(), files);
-    const extendedPass = await readWithContext(pass, request, run);
-    const extended = extendedPass ? buildEvidence(extendedPass.scan, loadCatalog(), files) : built;
-    return { pass, built, extendedPass, extended };
+    const pass = await scanFiles(
+      logs,
+      { aroundMs: CONTEXT_MS, ...request },
+      run,
+      standardVocabulary(),
+      indexes,
+    );
+    return { pass, built: buildEvidence(pass.scan, loadCatalog(), files) };
   };
   const first = await read(files, context);
-  const wrong = findCorrectableClocks(first.extended);
+  const wrong = findCorrectableClocks(first.built);
   if (wrong.length === 0 || first.pass.omissions.length > 0) return first;
   const second = await read(
-    applyOffsets(first.pass.files, first.extended, wrong),
-    withoutProgress(context),
+    applyOffsets(first.pass.files, first.built, wrong),
+    { ...context, onProgress: () => undefined },
     first.pass.indexes,
   );
   if (second.pass.omissions.length > 0) {
@@ -126,37 +124,7 @@ async function readOnOneClock(
     return first;
   }
   second.pass.warnings.unshift(...wrong.map(clockWarning));
-  return { ...second, extended: recordCorrections(second.extended, wrong) };
-}
-
-/** Reads the requested time again with its context. Undefined if the logs have none, or the time budget ends. */
-async function readWithContext(
-  within: Pass,
-  request: AnalyzeRequest,
-  context: RunContext,
-): Promise<Pass | undefined> {
-  const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = CONTEXT_MS } = request;
-  const wider = { ...request, sinceMs: sinceMs - aroundMs, untilMs: untilMs + aroundMs };
-  const margins = [
-    { fromMs: wider.sinceMs, toMs: sinceMs - 1 },
-    { fromMs: untilMs + 1, toMs: wider.untilMs },
-  ];
-  const hasMore = [...within.spans.values()].some((span) => margins.some((margin) => overlap(margin, span)));
-  if (aroundMs === 0 || !hasMore || within.omissions.length > 0) return undefined;
-  const pass = await scanFiles(
-    within.files,
-    wider,
-    withoutProgress(context),
-    standardVocabulary(),
-    within.indexes,
-  );
-  if (pass.omissions.length === 0) return pass;
-  context.onSkipped?.('the context around the requested time');
-  return undefined;
-}
-
-function withoutProgress(context: RunContext): RunContext {
-  return { ...context, onProgress: () => undefined };
+  return { ...second, built: recordCorrections(second.built, wrong) };
 }
 
 /**

@@ -27,6 +27,7 @@ import { type LogPass, scanLog } from './scan-log.ts';
 const LARGE_LOG_BYTES = 2 * 2 ** 20;
 /** The share of the time for reading in which files are indexed. The rest is for scanning what was indexed. */
 const INDEXING_SHARE = 0.55;
+const MAX_CONTEXT_BYTES = 128 * 2 ** 20;
 
 /** The result of one pass over some files. */
 export interface Pass {
@@ -63,6 +64,13 @@ export async function scanFiles(
   const sizeOf = (some: readonly LogFile[]): number =>
     sumBy(some, ({ name, bytes }) => indexes.get(name)?.text.bytes ?? bytes);
   const totalBytes = sizeOf(files);
+  const { sinceMs = -Infinity, untilMs = Infinity, aroundMs = 0 } = request;
+  const bounds = { sinceMs, untilMs };
+  const wider = {
+    ...request,
+    sinceMs: contextStart(sinceMs, aroundMs, indexes),
+    untilMs: untilMs + aroundMs,
+  };
   const shapes = new ShapeCatalog(vocabulary);
   const scan = new LogScan(shapes);
   const readLog = (pieces: readonly LogFile[], pace: Pace): Promise<LogPass> => {
@@ -73,7 +81,11 @@ export async function scanFiles(
       progress.addScanned(file, share);
     };
     const run = { ...context, indexes, counts, onShare, pace: () => pace(doneBytes / Math.max(1, bytes)) };
-    return scanLog(pieces, request, run, { shapes, bytes: bytes >= LARGE_LOG_BYTES ? totalBytes : bytes });
+    return scanLog(pieces, wider, run, {
+      shapes,
+      bounds,
+      bytes: bytes >= LARGE_LOG_BYTES ? totalBytes : bytes,
+    });
   };
   const readAll = async (some: readonly LogFile[][]): Promise<FilePass[]> => {
     const passes = await inTurns(some, readLog);
@@ -86,6 +98,15 @@ export async function scanFiles(
   const reads = await readAll(written);
   reads.push(...(await readAll(reported.map((pieces) => limitStatusReports(pieces, scan)))));
   return assemble(scan, [...written, ...reported].flat(), reads, { indexes, request, progress });
+}
+
+/** Where the context before a time begins. That of very busy logs is shorter, so that it cannot use up the time budget. */
+function contextStart(sinceMs: number, aroundMs: number, indexes: Pass['indexes']): number {
+  const fromMs = sinceMs - aroundMs;
+  const bytes = sumBy([...indexes.values()], ({ blocks }) =>
+    sumBy(blocks, ({ span, bytes }) => (span && span.toMs > fromMs && span.toMs < sinceMs ? bytes : 0)),
+  );
+  return bytes > MAX_CONTEXT_BYTES ? contextStart(sinceMs, aroundMs / 2, indexes) : fromMs;
 }
 
 async function buildIndexes(

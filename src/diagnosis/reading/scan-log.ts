@@ -2,6 +2,7 @@ import type { LogFile } from '../../logs/event.ts';
 import { LogScan } from '../scan/log-scan.ts';
 import type { RolesByStream } from '../scan/programs.ts';
 import type { ShapeCatalog } from '../scan/shape-catalog.ts';
+import type { Bounds } from '../summary/time-counts.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import type { OmittedSink } from './omitted-records.ts';
 import { type FilePass, isPastDeadline, type RecordSink, type ScanContext, scanFile } from './scan-file.ts';
@@ -11,6 +12,8 @@ export interface ScanPlan {
   shapes: ShapeCatalog;
   /** The input size that sampling is based on. */
   bytes: number;
+  /** The requested time without its context. */
+  bounds: Bounds;
 }
 
 /** The scan of one log, and the files that were read into it. */
@@ -39,8 +42,7 @@ export async function scanLog(
     run: ScanContext,
     roles?: RolesByStream,
   ): Promise<LogPass> => {
-    const { sinceMs = -Infinity, untilMs = Infinity } = request;
-    const scan = new LogScan(plan.shapes, plan.bytes, roles, { sinceMs, untilMs });
+    const scan = new LogScan(plan.shapes, plan.bytes, roles, plan.bounds);
     const reads = await scanPieces(
       files,
       request,

@@ -26,6 +26,7 @@ import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
 import type { RecordSample } from './record-sample.ts';
 import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
+import { addRequested, addRequestedShare } from './requested-counts.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
 import { CoordinationFollower } from './statements/followed-records.ts';
@@ -139,6 +140,7 @@ export class LogScan {
       stream.isStatusStream = event.node !== undefined && isOrchestratorFormat(event.format);
     if (event.resource !== undefined) addResource(stream, event.resource);
     this.#records++;
+    addRequested(stream.requested, this.#bounds, event, this.#clockMs);
     const info = this.#infoFor(file, stream, event);
     const { template, signals, nameSearch } = info.known;
     info.sampling.records++;
@@ -179,6 +181,7 @@ export class LogScan {
       period.toMs = Math.max(period.toMs, toMs);
       period.count += count;
       stream.records += count;
+      addRequestedShare(stream.requested, this.#bounds, omitted, omitted.isMixed ? undefined : like.level);
       if (omitted.isMixed) continue;
       const info = this.#infoFor(file, stream, like);
       period.templates.push({ fromMs, toMs, count, templateId: info.known.template.id, level: like.level });

@@ -14,6 +14,7 @@ import { type ExcerptBudget, ExcerptLog, type SignalExcerpt } from './excerpt-lo
 import { newStreamNames, type StreamNames } from './name-search.ts';
 import { Programs } from './programs.ts';
 import type { ShapeInfo } from './record-template.ts';
+import { type RequestedCounts, requestedCounts } from './requested-counts.ts';
 
 const RATE_BIN_MS = 1_000;
 const RATE_BINS = 512;
@@ -28,7 +29,9 @@ export interface StreamScan {
   rawNode: string | undefined;
   /** The services and machines that its records name. A pod may move to another machine. */
   resources: Resource[];
+  /** Including the context of the requested time. */
   records: number;
+  requested: RequestedCounts;
   /** A cache of its series in the summary. */
   series: Map<Variant, Series>;
   /** Its records are status reports from Kubernetes or Docker about the node. */
@@ -93,6 +96,7 @@ function newStreamScan(
     rawNode: node,
     resources: [],
     records: 0,
+    requested: requestedCounts(),
     series: new Map(),
     isStatusStream: false,
     file,
@@ -132,6 +136,7 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
     return theirs;
   }
   ours.records += theirs.records;
+  ours.requested = requestedCounts(ours, theirs);
   for (const resource of theirs.resources) addResource(ours, resource);
   for (const file of theirs.files) ours.files.add(file);
   for (const [format, n] of theirs.formats) increment(ours.formats, format, n);
