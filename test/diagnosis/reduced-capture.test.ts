@@ -4,9 +4,12 @@ import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
 import { groupBy } from '../../src/common/collections.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
+import { readLogs } from '../../src/diagnosis/reading/read-logs.ts';
+import { bucketsOf } from '../../src/diagnosis/summary/summary.ts';
 import { CaptureWriter } from '../../src/input/captures/capture-writer.ts';
 import { countsEntry } from '../../src/input/captures/counts.ts';
 import { logEntry } from '../../src/input/captures/log-entry.ts';
+import { temporaryFolder } from '../input/files/temporary-folder.ts';
 
 const START_MS = Date.UTC(2026, 10, 2, 10);
 const BUCKET_MS = 10_000;
@@ -102,6 +105,24 @@ describe('a reduced capture', () => {
     const { summary, findings } = await analyze(await capture({ textAt }));
     expect(summary.nodes[0].errors).toBe(HOUR.length);
     expect(findings.filter(({ severity }) => severity === 'high' || severity === 'critical')).toEqual([]);
+  });
+
+  it('gives the summary of the full log, to one record per bucket', async () => {
+    const read = async (path: string) => {
+      const request = { paths: [path], max_findings: 5, sinceMs: START_MS + 205_000 };
+      const { scan } = (await readLogs(request, { baseFolder: path })).pass;
+      const [series] = scan.summary.series.values();
+      const [{ requested }] = scan.streams.values();
+      return { totals: [series.variant, series.count, requested.records], buckets: bucketsOf(series) };
+    };
+    const log = HOUR.map(
+      (ms) => `${new Date(START_MS + ms).toISOString()} INFO stored batch seq=${ms / STEP_MS}\n`,
+    );
+    const full = await read(temporaryFolder({ 'worker.log': log.join('') }));
+    const reduced = await read(await capture({}));
+    expect(reduced.totals).toEqual(full.totals);
+    for (const [i, { count }] of full.buckets.entries())
+      expect(Math.abs(reduced.buckets[i].count - count)).toBeLessThanOrEqual(1);
   });
 
   it('is refused without its counts', async () => {

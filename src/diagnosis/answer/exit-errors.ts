@@ -2,7 +2,6 @@ import type { PatternId } from '../../catalog/patterns/names.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { timeOfLine, unhandledErrorOffset } from '../../logs/formats/crash.ts';
-import { readRecords } from '../../logs/indexing/read-records.ts';
 import { retain } from '../../logs/lazy-event.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
@@ -27,8 +26,8 @@ import type { AnalyzeRequest } from '../types.ts';
 import { lastRecord } from './summary.ts';
 
 const CRASHES: ReadonlySet<PatternId> = new Set(['node-crash', 'crash-loop']);
-/** The number of findings for which a file is read again. */
-const MAX_REREAD = 3;
+/** The number of findings whose last moment is searched. */
+const MAX_SEARCHES = 3;
 /** The last moment of a process is within this many lines of its last line. */
 const NEAR_LINES = 2_048;
 /** A shorter error (`Aborting`, `BOOT FAILED`) says that the process ends, not why. */
@@ -62,10 +61,10 @@ export async function readExitErrors(
   context: ExitContext,
 ): Promise<Map<Ranked, ExitErrors>> {
   const found = new Map<Ranked, ExitErrors>();
-  let reread = 0;
+  let searches = 0;
   for (const finding of findings.filter(({ lead }) => CRASHES.has(lead.pattern.id))) {
     const moment = findLastMoment(finding.lead);
-    const isWanted = moment !== undefined && reread++ < MAX_REREAD;
+    const isWanted = moment !== undefined && searches++ < MAX_SEARCHES;
     const canRead = isWanted && !isPastDeadline(context.run);
     if (isWanted && !canRead) context.run.onSkipped?.('the search for the last errors before crashes');
     const errors = canRead ? firstErrors(moment, await readLastRecords(moment, context)) : [];
@@ -119,13 +118,18 @@ function singleRunMoment({ evidence }: Scored['candidate']): LastMoment | undefi
   return { node: last.node, last, fromMs: last.timeMs - REACTION_MS, toMs: last.timeMs + REACTION_MS };
 }
 
-/** What the node wrote in its last moment. A line without a timestamp has that of the record before it. */
+/** What the node wrote in its last moment, from the held records, the index, or else the samples. */
 async function readLastRecords(
   moment: LastMoment,
   { built, pass, request, run }: ExitContext,
 ): Promise<LogEvent[]> {
   const file = [...pass.spans.keys()].find(({ name }) => name === moment.last.file);
   if (file === undefined) return [];
+  // Reading such a file again would cost as much as the scan. Samples do not show which record was the last.
+  if (!pass.parsed.has(file) && (!pass.indexes.has(file.name) || file.newestFirst))
+    return pass.scan
+      .recordsBetween(moment.node.streams, moment.fromMs, moment.toMs, file.name)
+      .filter((event) => !isSystemProgram(event.program) && errorLine(event) !== undefined);
   const records: LogEvent[] = [];
   let clockMs = Number.NaN;
   const take = (event: LogEvent): undefined | false => {
@@ -146,7 +150,7 @@ async function readLastRecords(
     signal: run.signal,
     deadlineMs: run.deadlineMs,
   };
-  await readRecords(file, pass.indexes.get(file.name), take, options);
+  await pass.parsed.read(file, pass.indexes.get(file.name), take, options);
   return records;
 }
 

@@ -34,8 +34,7 @@ export function summarize(
     }
   }
   const all = [...built.streamsOf.values()].map((streams) => ({ requested: requestedCounts(...streams) }));
-  const { records, firstMs = 0, lastMs = 0 } = requestedCounts(...all);
-  const [startMs, endMs] = [Math.max(built.input.startMs, firstMs), Math.min(built.input.endMs, lastMs)];
+  const { records, firstMs: startMs = 0, lastMs: endMs = 0 } = requestedCounts(...all);
   const silences = groupBy(isConfident ? [] : factsOf(built.input, 'silence'), ({ node }) => node);
   return {
     files: reports.length,

@@ -89,7 +89,7 @@ export async function readLogs(
 }
 
 /**
- * Reads the logs, and reads them again with corrected times if a node's clock has a constant offset. Otherwise its
+ * Reads the logs, and scans their records again with corrected times if a node's clock has a constant offset. Otherwise its
  * records could appear to precede their causes. The first reading is kept if the time budget ends.
  */
 async function readOnOneClock(
@@ -97,17 +97,13 @@ async function readOnOneClock(
   request: AnalyzeRequest,
   context: RunContext,
 ): Promise<Reading> {
-  const read = async (
-    logs: readonly LogFile[],
-    run: RunContext,
-    indexes?: Pass['indexes'],
-  ): Promise<Reading> => {
+  const read = async (logs: readonly LogFile[], run: RunContext, earlier?: Pass): Promise<Reading> => {
     const pass = await scanFiles(
       logs,
       { aroundMs: CONTEXT_MS, ...request },
       run,
       standardVocabulary(),
-      indexes,
+      earlier,
     );
     return { pass, built: buildEvidence(pass.scan, loadCatalog(), files) };
   };
@@ -117,7 +113,7 @@ async function readOnOneClock(
   const second = await read(
     applyOffsets(first.pass.files, first.built, wrong),
     { ...context, onProgress: () => undefined },
-    first.pass.indexes,
+    first.pass,
   );
   if (second.pass.omissions.length > 0) {
     context.onSkipped?.('the correction of wrong clocks');

@@ -4,7 +4,7 @@ import type { RunContext } from '../../common/run-context.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import { isGaugeName } from '../../logs/fields/names.ts';
-import { overlap, readRecords, type Window } from '../../logs/indexing/read-records.ts';
+import { overlap, type Window } from '../../logs/indexing/read-records.ts';
 import { LazyEvent } from '../../logs/lazy-event.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
@@ -107,7 +107,7 @@ async function readInto(
     };
     const sorted = file.needsSorting ? sortedByTime(take) : undefined;
     const options = { windows, timezone, signal: context.signal, deadlineMs: context.deadlineMs };
-    await readRecords(file, pass.indexes.get(file.name), sorted?.add ?? take, options);
+    await pass.parsed.read(file, pass.indexes.get(file.name), sorted?.add ?? take, options);
     sorted?.end();
     for (const { window, own } of parts)
       for (const [node, collector] of own)

@@ -4,18 +4,20 @@ import { listFirst } from '../../common/shorten.ts';
 import type { StepCounts } from '../../input/captures/counts.ts';
 import type { FileReport, FileTiming, LogEvent, LogFile } from '../../logs/event.ts';
 import type { FileIndex } from '../../logs/indexing/file-index.ts';
-import { type ReadRecordsOptions, readRecords, type Window } from '../../logs/indexing/read-records.ts';
+import type { ReadRecordsOptions, Window } from '../../logs/indexing/read-records.ts';
 import { strayWarnings } from '../../logs/stray-times.ts';
 import { TimeOrder } from '../../logs/time-order.ts';
 import { sourceOf } from '../evidence/record-source.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { ConcatenationDetector, DuplicateDetector } from './file-layout.ts';
 import { OmittedReplay, type OmittedSink } from './omitted-records.ts';
+import type { ParsedFiles } from './parsed-files.ts';
 import { canSort, sortedByTime, withinTime } from './time-filters.ts';
 
 export interface ScanContext extends RunContext, Pick<ReadRecordsOptions, 'pace' | 'wantsBlock'> {
   /** By file name. */
   indexes: ReadonlyMap<string, FileIndex>;
+  parsed: ParsedFiles;
   /** What the logs of reduced captures omit, by file name. */
   counts?: ReadonlyMap<string, readonly StepCounts[]>;
   /** Called with the share of a file that was just read. */
@@ -72,7 +74,7 @@ export async function scanFile(
   const replay =
     steps && new OmittedReplay(file, steps, { fromMs: sinceMs, toMs: untilMs }, omittedSink, inRange.add);
   const sorter = isSorted ? sortedByTime(replay?.add ?? inRange.add) : undefined;
-  const report = await readRecords(
+  const report = await context.parsed.read(
     file,
     index,
     (event) => {

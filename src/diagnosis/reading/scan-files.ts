@@ -14,7 +14,9 @@ import { isStatusReport } from '../../logs/states/status-report.ts';
 import { LogScan } from '../scan/log-scan.ts';
 import { dropRoutineRecurrences } from '../scan/routine-openings.ts';
 import { type ScanVocabulary, ShapeCatalog } from '../scan/shape-catalog.ts';
+import { replaceVariants } from '../summary/summary.ts';
 import type { AnalyzeRequest } from '../types.ts';
+import { ParsedFiles } from './parsed-files.ts';
 import { readCounts } from './read-counts.ts';
 import { bridgeFileBorders, groupRotated } from './rotation.ts';
 import type { FilePass } from './scan-file.ts';
@@ -37,6 +39,7 @@ export interface Pass {
   reports: (FileReport & Pick<LogFile, 'name'>)[];
   /** By file name. Small files have none. */
   indexes: ReadonlyMap<string, FileIndex>;
+  parsed: ParsedFiles;
   /** The times in each file that was read and has any, regardless of the requested time. */
   spans: Map<LogFile, Window>;
   /** The share of the files' bytes that was read, from 0 to 1. */
@@ -48,19 +51,21 @@ export interface Pass {
 /**
  * Indexes the large files, reads each log into a scan of its own, and merges the scans. The logs advance together, so
  * that each is read in part if the time budget ends.
- * @param known the indexes from an earlier pass
+ * @param earlier a pass over the same files, whose indexes and records are reused
  */
 export async function scanFiles(
   files: readonly LogFile[],
   request: AnalyzeRequest,
   context: RunContext,
   vocabulary: ScanVocabulary,
-  known?: Pass['indexes'],
+  earlier?: Pass,
 ): Promise<Pass> {
   const logs = await groupRotated(files);
   const counts = await readCounts(files, context);
   const progress = new Progress(files, context);
-  const indexes = known ?? (await buildIndexes(logs.flat(), request, context, vocabulary, progress));
+  const parsed = earlier?.parsed ?? new ParsedFiles();
+  const indexes =
+    earlier?.indexes ?? (await buildIndexes(logs.flat(), request, context, vocabulary, progress));
   const sizeOf = (some: readonly LogFile[]): number =>
     sumBy(some, ({ name, bytes }) => indexes.get(name)?.text.bytes ?? bytes);
   const totalBytes = sizeOf(files);
@@ -80,7 +85,14 @@ export async function scanFiles(
       doneBytes += sizeOf([file]) * share;
       progress.addScanned(file, share);
     };
-    const run = { ...context, indexes, counts, onShare, pace: () => pace(doneBytes / Math.max(1, bytes)) };
+    const run = {
+      ...context,
+      indexes,
+      parsed,
+      counts,
+      onShare,
+      pace: () => pace(doneBytes / Math.max(1, bytes)),
+    };
     return scanLog(pieces, wider, run, {
       shapes,
       bounds,
@@ -97,7 +109,11 @@ export async function scanFiles(
   const [written, reported] = [byKind.get(false) ?? [], byKind.get(true) ?? []];
   const reads = await readAll(written);
   reads.push(...(await readAll(reported.map((pieces) => limitStatusReports(pieces, scan)))));
-  return assemble(scan, [...written, ...reported].flat(), reads, { indexes, request, progress });
+  replaceVariants(scan.summary, shapes.variants.replacements());
+  return {
+    parsed,
+    ...assemble(scan, [...written, ...reported].flat(), reads, { indexes, request, progress }),
+  };
 }
 
 /** Where the context before a time begins. That of very busy logs is shorter, so that it cannot use up the time budget. */
@@ -171,7 +187,7 @@ function assemble(
   files: readonly LogFile[],
   reads: readonly FilePass[],
   { indexes, request, progress }: { indexes: Pass['indexes']; request: AnalyzeRequest; progress: Progress },
-): Pass {
+): Omit<Pass, 'parsed'> {
   const byName = new Map(reads.map((read) => [read.file.name, read]));
   for (const { file, report } of reads) {
     scan.lengths.set(file.name, report);

@@ -29,7 +29,7 @@ const SURVEY_SHARE = 0.25;
  * Reads the rotated files of one log into one scan, so that a later file does not look like a process start.
  *
  * A scan must know beforehand whether a file is concatenated, duplicated, reversed or unordered, and which programs are
- * only co-located with the service. An index shows both without the text. A log that has none is read again if needed.
+ * only co-located with the service. An index or the held records show both. Any other log is read again if needed.
  */
 export async function scanLog(
   pieces: readonly LogFile[],
@@ -52,7 +52,7 @@ export async function scanLog(
     );
     return { scan, reads };
   };
-  if (pieces.some(({ name }) => context.indexes.has(name))) {
+  if (pieces.some(({ name }) => context.indexes.has(name)) || context.parsed.fits(pieces)) {
     const { files, roles } = await survey(pieces, request, context, plan.shapes);
     return read(files, context, roles);
   }
@@ -78,7 +78,7 @@ function betterOf(first: LogPass, second: LogPass): LogPass {
   return kept;
 }
 
-/** Finds the layouts of the files and the roles of the programs from the times and labels in the index. */
+/** Finds the layouts of the files and the roles of the programs from the times and labels of the records. */
 async function survey(
   pieces: readonly LogFile[],
   request: AnalyzeRequest,

@@ -125,6 +125,15 @@ export class LogScan {
     return record ? this.#catalog.records.sample(record) : this.sampleFrom(series);
   }
 
+  /** The records of some streams that the summary has from a period, in order. */
+  recordsBetween(streams: readonly string[], fromMs: number, toMs: number, file: string): LogEvent[] {
+    return [...this.summary.series.values()]
+      .flatMap(({ stream, samples, last }) => (streams.includes(stream) ? [...samples.records, last] : []))
+      .filter((record) => record.file === file && record.atMs >= fromMs && record.atMs <= toMs)
+      .sort((a, b) => a.atMs - b.atMs || a.ordinal - b.ordinal)
+      .map((record) => this.#catalog.records.parse(record));
+  }
+
   /** Adds the next record of a file. `source` is the file name without its rotation suffix. */
   add(file: string, source: string, event: LogEvent): void {
     if (source !== this.#source) {

@@ -26,7 +26,14 @@ export interface KnownShape {
   hasTraceField: boolean;
   readRequest: RequestReader | undefined;
   /** Keyed by what the shape of a JSON record omits: the level and, with `hasTraceField`, the stack trace's cause. */
-  variants: Map<string | undefined, Variant | undefined>;
+  variants: Map<string | undefined, ShapeVariant>;
+}
+
+export interface ShapeVariant {
+  /** Without a code. Undefined if there were too many variants. */
+  variant: Variant | undefined;
+  /** Where its records may have a code. An indexed `line` is searched without being parsed. */
+  codesIn: 'line' | 'record' | undefined;
 }
 
 /** A shape in one log. */

@@ -31,7 +31,7 @@ export interface Variant {
   key: string;
   templateId: number;
   level: Level | undefined;
-  /** The form of its root cause, error field or continuation lines. Empty if it has none. */
+  /** The form of its root cause, error field or continuation lines, then any status code (`code=503`). May be empty. */
   detail: string;
   signals: readonly Signal[];
 }
@@ -77,7 +77,7 @@ export function openSeries(
   record: StoredRecord,
   bounds: Bounds,
 ): Series {
-  const key = `${stream}\n${variant.key}`;
+  const key = keyOf(stream, variant);
   const series = summary.series.get(key) ?? {
     stream,
     variant,
@@ -127,12 +127,29 @@ export function bucketsOf({ times }: Series): Bucket[] {
  */
 export function mergeSummaries(into: Summary, other: Summary): Summary {
   into.isFull ||= other.isFull;
-  for (const [key, theirs] of other.series) {
-    const ours = into.series.get(key);
-    if (ours === undefined) into.series.set(key, theirs);
-    else mergeSeries(ours, theirs);
-  }
+  for (const series of other.series.values()) addSeries(into, series);
   return into;
+}
+
+/** Counts the records of some variants as those of others. */
+export function replaceVariants(summary: Summary, replacements: ReadonlyMap<Variant, Variant>): void {
+  for (const [key, series] of [...summary.series]) {
+    const variant = replacements.get(series.variant);
+    if (variant === undefined) continue;
+    summary.series.delete(key);
+    addSeries(summary, { ...series, variant });
+  }
+}
+
+function keyOf(stream: string, variant: Variant): string {
+  return `${stream}\n${variant.key}`;
+}
+
+function addSeries({ series }: Summary, added: Series): void {
+  const key = keyOf(added.stream, added.variant);
+  const ours = series.get(key);
+  if (ours === undefined) series.set(key, added);
+  else mergeSeries(ours, added);
 }
 
 function mergeSeries(ours: Series, { count, untimed, times, samples, last }: Series): void {
