@@ -3,7 +3,7 @@
  * statistic; Kulldorff 1997), accepts it above a limit that grows with what was tried, removes it, and looks again.
  */
 import { sumBy } from '../../common/counting.ts';
-import { median } from '../../common/statistics/quantile.ts';
+import { median, quantile } from '../../common/statistics/quantile.ts';
 
 /** Some events between two positions on an axis. */
 export interface Cell {
@@ -42,7 +42,12 @@ const FALSE_ALARM_RATE = 0.01;
 export const MIN_FACTOR = 3;
 /** What happens more often than this in one log is the way in which the series behaves. */
 const MAX_SHIFTS = 8;
-const DISPERSION_BINS = 60;
+const MAX_BINS = 60;
+/**
+ * A swell fills more than `share` of the axis and stays within `factor` of the usual rate. Over the part `edge` of its
+ * width, on both sides of its ends, the rate moves by less than the part `step` of the whole difference.
+ */
+const SWELL = { share: 0.05, factor: 10, edge: 1 / 10, step: 2 / 3 };
 /** A period is known after this many repeats, if four in five are within this share of it. */
 const PERIOD = { repeats: 3, tolerance: 0.2, share: 0.8 };
 /** A line on a timer varies far less than a random one, so a few missed turns are a change. */
@@ -82,15 +87,63 @@ export function findShifts(series: EventSeries, direction: 'rise' | 'fall', trie
   }
   if (found.length === 0) return [];
   found.sort((a, b) => a.from - b.from);
-  const rest = without(series, found);
+  const floor = rateOf(without(series, found));
+  const sudden = found.filter((shift) => series.moment === undefined || !isSwell(series, shift, floor));
+  const rest = without(series, sudden);
   const spread = Math.max(least, dispersion(rest));
-  const rate = countOf(rest.cells) / Math.max(rest.length, Number.MIN_VALUE);
-  const shifts = found
+  const rate = rateOf(rest);
+  const largest = Math.max(0, ...rest.cells.map(({ from, to, count }) => count - rate * (to - from)));
+  const isHabit = found.length === MAX_SHIFTS || isCycle(found, length);
+  const habitual = isHabit ? MIN_FACTOR * median(found.map(({ score }) => score / spread)) : 0;
+  return sudden
     .map((shift) => ({ ...shift, expected: rate * (shift.to - shift.from), score: shift.score / spread }))
-    .filter(({ score }) => score >= limit);
-  if (!isCycle(found, length)) return shifts;
-  const usual = median(found.map(({ score }) => score / spread));
-  return shifts.filter(({ score }) => score > MIN_FACTOR * usual);
+    .filter((shift) => {
+      const { count, expected, score } = shift;
+      if (score < Math.max(limit, habitual)) return false;
+      if (series.moment === undefined) return true;
+      // The sizes of bursts have a long tail, which their variance does not show.
+      if (direction === 'rise') return count - expected > MIN_FACTOR * largest;
+      // A surge raises the mean rate, but the return from it is no fall.
+      const usualShare = medianRateBefore(cells, shift) / rate;
+      return count * 2 < expected * usualShare && score * usualShare * 2 >= limit;
+    });
+}
+
+function rateOf({ cells, length }: EventSeries): number {
+  return countOf(cells) / Math.max(length, Number.MIN_VALUE);
+}
+
+/** The number of events between two positions. Cells at the edges count in proportion. */
+function countBetween(cells: readonly Cell[], low: number, high: number): number {
+  return sumBy(cells, ({ from, to, count }) => {
+    if (to < low || from >= high) return 0;
+    return to > from ? (count * (Math.min(to, high) - Math.max(from, low))) / (to - from) : count;
+  });
+}
+
+/** The counts in equal bins from 0 to `length`. Each has about two cells or more. */
+function binned(cells: readonly Cell[], length: number): number[] {
+  const size = Math.min(MAX_BINS, Math.ceil(cells.length / 2) + 2);
+  const edge = (i: number): number => (i < size ? (i * length) / size : Infinity);
+  return Array.from({ length: size }, (_, i) => countBetween(cells, edge(i), edge(i + 1)));
+}
+
+function medianRateBefore(cells: readonly Cell[], { first, from }: Shift): number {
+  const bins = binned(cells.slice(0, first), from);
+  return (median(bins) * bins.length) / from;
+}
+
+/** Whether a shift is long and moderate and has no steps at its ends, as traffic has in the course of a day. */
+function isSwell({ cells, length }: EventSeries, { from, to, count }: Shift, rate: number): boolean {
+  const expected = rate * (to - from);
+  if (to - from < length * SWELL.share || Math.max(count / expected, expected / count) > SWELL.factor)
+    return false;
+  const reach = Math.min(to - from, length / 3) * SWELL.edge;
+  const difference = (Math.abs(count - expected) * reach) / (to - from);
+  const steps = [from, to]
+    .filter((at) => at >= reach && at <= length - reach)
+    .map((at) => countBetween(cells, at, at + reach) - countBetween(cells, at - reach, at));
+  return sumBy(steps, Math.abs) <= steps.length * difference * SWELL.step;
 }
 
 /** The best interval that touches none of those taken, against what they leave. */
@@ -113,13 +166,15 @@ function bestInterval(
     const barriers = taken.flatMap((one) => (one.end + Number(!isRise) > first ? one.first : []));
     const lastEnd = Math.min(cells.length, Math.min(...barriers) - Number(!isRise));
     for (let end = first, count = 0; end <= lastEnd; count += cells[end++]?.count ?? 0) {
+      // The rate of most events is the usual one, however dense the others are.
+      if (!isRise && count > total / 2) break;
       const to = ends[end] ?? 0;
       const width = isRise ? to - from + (moment ?? 0) : to - from - (moment ?? 0);
       const [inside, outside] = [count * (room - width), (total - count) * width];
       if (width <= 0 || width >= room || (isRise && end === first)) continue;
       if (isRise ? inside < MIN_FACTOR * outside : outside < MIN_FACTOR * inside) continue;
-      // In time, a rise was chosen to begin at an event, so that one proves nothing.
-      const chosen = isRise && moment !== undefined ? Math.min(count, burst) : 0;
+      // A rise was chosen to begin at an event, so that one proves nothing.
+      const chosen = isRise ? Math.min(count, burst) : 0;
       const misses =
         moment === undefined
           ? likelihoodRatio(width - count, room - width - (total - count), width / room)
@@ -137,7 +192,11 @@ function countOf(cells: readonly Cell[]): number {
 
 /** The usual number of records in one burst. 1 for a series without pauses, whose variance shows its clumps. */
 function burstSize({ cells, length, moment, isClumped }: EventSeries): number {
-  if (isClumped) return median(cells.map(({ count }) => count));
+  if (isClumped)
+    return quantile(
+      cells.map(({ count }) => count),
+      3 / 4,
+    );
   if (moment === undefined || 2 * sumBy(cells, ({ from, to }) => to - from + moment) > length) return 1;
   return Math.max(1, median(cells.map(({ from, to, count }) => count / Math.max(1, (to - from) / moment))));
 }
@@ -157,18 +216,10 @@ function without({ cells, length }: EventSeries, shifts: readonly Shift[]): Even
 
 /** The variance of the counts in equal bins over their mean: 1 for random events, and the size of a clump otherwise. */
 function dispersion({ cells, length }: EventSeries): number {
-  const size = Math.min(DISPERSION_BINS, Math.ceil(cells.length / 2) + 2);
   if (cells.length === 0 || !(length > 0)) return 0;
-  const bins = new Array<number>(size).fill(0);
-  for (const { from, to, count } of cells) {
-    const [low, high] = [(from / length) * size, (to / length) * size];
-    for (let i = Math.max(0, Math.min(size - 1, Math.floor(low))); i <= high && i < size; i++) {
-      const share = high > low ? (Math.min(high, i + 1) - Math.max(low, i)) / (high - low) : 1;
-      bins[i] = (bins[i] ?? 0) + count * share;
-    }
-  }
-  const mean = countOf(cells) / size;
-  return sumBy(bins, (count) => (count - mean) ** 2) / (size - 1) / mean;
+  const bins = binned(cells, length);
+  const mean = countOf(cells) / bins.length;
+  return sumBy(bins, (count) => (count - mean) ** 2) / (bins.length - 1) / mean;
 }
 
 function isNearlyConstant(values: readonly number[]): boolean {
@@ -205,7 +256,7 @@ export function inClumps(series: EventSeries): EventSeries {
   const clumps: Cell[] = [];
   for (const cell of cells) {
     const last = clumps.at(-1);
-    const isNear = last !== undefined && cell.from - last.to < length / cells.length / 2;
+    const isNear = last !== undefined && cell.from - last.to < length / cells.length / 3;
     if (isNear) clumps[clumps.length - 1] = join(last, cell);
     else clumps.push(cell);
   }

@@ -1,5 +1,6 @@
 /** What is normal for one kind of record over time: its usual rate, and where it departs from it. */
 import { sumBy } from '../../common/counting.ts';
+import { quantile } from '../../common/statistics/quantile.ts';
 import {
   type Cell,
   coarsen,
@@ -42,6 +43,8 @@ export interface Behavior {
 const MOMENT_MS = 1_000;
 /** To occur all the time, events must be this many and spread over this share of the time. */
 const STEADY = { events: 3, share: 1 / 3 };
+/** The quantile of the pauses that is long but usual. */
+const LONG_PAUSE = 0.9;
 
 /**
  * Tells steady noise from what is new.
@@ -50,11 +53,16 @@ const STEADY = { events: 3, share: 1 / 3 };
  */
 export function behaviorOf(buckets: readonly Bucket[], watch: Watch, tried: number): Behavior {
   const series = seriesOf(buckets, watch);
-  const { cells, length } = series;
-  const rises = findShifts(series, 'rise', tried);
+  const { cells } = series;
+  if (beginsLate(cells, series.length, tried)) return { kind: 'new', surges: [] };
+  // What was logged for most of the time does not become new by stopping.
+  const lastTo = cells.at(-1)?.to ?? 0;
+  const length =
+    lastTo - (cells[0]?.from ?? 0) >= series.length * (1 - STEADY.share) ? lastTo : series.length;
+  const rises = findShifts({ ...series, length }, 'rise', tried);
   const rest = cells.filter((_, i) => !rises.some(({ first, end }) => i >= first && i < end));
   const restLength = length - sumBy(rises, ({ from, to }) => to - from);
-  if (beginsLate(cells, length, tried)) return { kind: 'new', surges: [] };
+
   const reach = (rest.at(-1)?.to ?? 0) - (rest[0]?.from ?? 0);
   if (rest.length >= STEADY.events && reach >= restLength * STEADY.share)
     return { kind: 'steady', surges: rises.map((rise) => departureOf(rise, watch)) };
@@ -72,6 +80,7 @@ export function findLulls(buckets: readonly Bucket[], watch: Watch, tried: numbe
 function beginsLate(cells: readonly Cell[], length: number, tried: number): boolean {
   const wait = cells[0]?.from ?? 0;
   const pauses = cells.slice(1).map(({ from }, i) => from - (cells[i]?.to ?? from));
+  if (wait <= 2 * quantile(pauses, LONG_PAUSE)) return false;
   // Events that are much closer than the mean pause are one clump.
   const events = 1 + pauses.filter((pause) => pause * cells.length * STEADY.events >= length - wait).length;
   return events >= STEADY.events && -events * Math.log(1 - wait / length) >= limitFor(tried);
