@@ -17,6 +17,8 @@ export interface NodeLog {
   /** The times of its first and last record. Undefined if it has no timestamps. */
   startMs: number | undefined;
   endMs: number | undefined;
+  /** When its start-up ended. */
+  startupEndMs?: number | undefined;
   /** How many records it wrote. */
   count: number;
   /** The first records of each template, by final template id. */

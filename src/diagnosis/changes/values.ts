@@ -3,11 +3,14 @@ import { sumBy } from '../../common/counting.ts';
 import type { Quantity } from '../../common/quantity.ts';
 import { maskSecrets } from '../../common/safety/mask-secrets.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
-import { median, quantile } from '../../common/statistics/quantile.ts';
+import { median } from '../../common/statistics/quantile.ts';
 import { eventAttributes } from '../../logs/fields/attributes.ts';
+import { isBareDuration, roleOfField } from '../../logs/fields/names.ts';
 import { namedValues } from '../../logs/fields/record-values.ts';
 import type { Fact } from '../facts/fact.ts';
+import { isPicked } from '../facts/fields/series.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
+import { MIN_USUAL, numberShifts, type Point, stateShifts, type ValueShift } from '../normal/value-shifts.ts';
 import type { Change, DigestInput, NodeLog } from './change.ts';
 import { parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
@@ -19,100 +22,148 @@ interface Row {
   values: Map<string, Value>;
 }
 
-/** Rows `from` up to `to` of a series differ from those before them. */
-interface Shift {
-  from: number;
-  to: number;
-}
+type Input = Pick<DigestInput, 'finalId'> & { nodes: readonly Node[] };
+type Node = Pick<NodeLog, 'name' | 'records' | 'facts' | 'startupEndMs'>;
 
-const MIN_ROWS = 6;
-const MAX_ROWS = 400;
+/** `weight`: the factor by which a number changed. */
+type Candidate = Change & { weight: number };
+
+const ROWS = { min: 24, max: 400 };
 /** Bounds the work for all templates and nodes together. */
 const MAX_TOTAL_ROWS = 60_000;
-const MIN_BEFORE = 3;
-const MIN_DURING = 2;
-/** A number has changed if it is this many times above or below its usual range. */
-const FACTOR = 4;
-const MIN_RISE_MS = 50;
-/** A field with more runs of equal values is a variable, not a state. */
-const MAX_STATE_RUNS = 5;
+/** A record has about this many fields that vary. */
+const FIELDS_PER_TEMPLATE = 4;
 const MAX_STATE_CHARS = 40;
 const MAX_SUBJECTS = 8;
-const MAX_FIELDS_PER_TEMPLATE = 2;
+/** A new state tells as much as a number that changed by this factor. */
+const STATE_WEIGHT = 10;
+/** A user notices when an operation takes this much longer. */
+const NOTICEABLE_MS = 500;
+/** A longer duration is a setting or an age. Nobody waited for it. */
+const MAX_WAIT_MS = 3_600_000;
+/** A duration without a unit that is usually above this is not in milliseconds. */
+const MAX_BARE_MS = 10_000;
 const IDENTIFIER = /(?:\b|_)(?:id|pid|port|seq|offset|index|key|lsn|timestamp)$|[a-z]Id$|^#?\d*$/;
+const CALENDAR_NAME = /(?:\b|_)(?:date|year|month|week|weekday|day|hour|minute)$/i;
+const CALENDAR_VALUE = /\d{4}[-/.]\d\d[-/.]\d\d|\d\/\w{1,3}\/\d\d|^\d\d?:\d\d\b|^1\d{9}/;
 
 /** Numbers and states that changed, with their values before, during and after. */
-export function valueChanges(input: DigestInput): Change[] {
-  const series = sumBy(input.nodes, ({ records }) => records.size);
-  const maxRows = Math.min(MAX_ROWS, Math.max(4 * MIN_ROWS, MAX_TOTAL_ROWS / series));
+export function valueChanges(input: Input): Change[] {
+  const isTested = (records: readonly KeptRecord[]): boolean => records.length > MIN_USUAL;
+  const templates = sumBy(input.nodes, ({ records }) => [...records.values()].filter(isTested).length);
+  const maxRows = Math.min(ROWS.max, Math.max(ROWS.min, MAX_TOTAL_ROWS / templates));
   return input.nodes.flatMap((node) => {
-    const measured = node.facts.flatMap((fact) => factToChange(fact, node, input));
-    const sampled: Change[] = [];
-    for (const [templateId, records] of node.records) {
-      if (records.length < MIN_ROWS) continue;
-      const subjects = bySubject(sampleEvenly(records, maxRows).map(toRow));
-      sampled.push(
-        ...subjects.flatMap((rows) => changesIn(rows, templateId, node)).slice(0, MAX_FIELDS_PER_TEMPLATE),
+    const { startupEndMs = -Infinity } = node;
+    const sampled = [...node.records].flatMap(([templateId, all]) => {
+      const records = all.filter(({ event }) => (event.timeMs ?? Infinity) >= startupEndMs);
+      if (!isTested(records)) return [];
+      return bySubject(sample(records, maxRows).map(toRow)).flatMap((rows) =>
+        changesIn(rows, templateId, node, templates * FIELDS_PER_TEMPLATE),
       );
-    }
-    return [...sampled, ...measured].map(maskSecretValue);
+    });
+    const measured = node.facts
+      .filter(({ kind, startMs, endMs }) => (kind === 'growth' ? endMs : startMs) >= startupEndMs)
+      .flatMap((fact) => factToChange(fact, node, input));
+    return mostTelling([...sampled, ...measured].map(maskSecretValue));
   });
 }
 
+/** One change for each template and interval. */
+function mostTelling(candidates: readonly Candidate[]): Change[] {
+  const isFelt = ({ severity }: Change): number => Number(severity === 'warning');
+  const kept: Change[] = [];
+  for (const { weight, ...change } of candidates.toSorted(
+    (a, b) => isFelt(b) - isFelt(a) || b.weight - a.weight,
+  )) {
+    const isAlike = ({ templateId, startMs = 0, endMs = 0 }: Change): boolean =>
+      templateId === change.templateId && startMs <= (change.endMs ?? 0) && endMs >= (change.startMs ?? 0);
+    if (!kept.some(isAlike)) kept.push(change);
+  }
+  return kept;
+}
+
+function describe(
+  field: string,
+  unit: Quantity['unit'],
+  before: number | string,
+  during: number | string,
+  after?: number | string,
+): Pick<Candidate, 'change' | 'detail' | 'severity' | 'value' | 'weight'> {
+  const format = (value: number | string): string =>
+    typeof value === 'string' ? value : formatQuantity({ value, unit });
+  const [from, to] = [Math.abs(Number(before)), Math.abs(Number(during))];
+  const isWait = unit === 'ms' && to < MAX_WAIT_MS && !(isBareDuration(field) && from > MAX_BARE_MS);
+  return {
+    change: 'value',
+    detail: '',
+    severity: isWait && to - from >= NOTICEABLE_MS ? 'warning' : 'plain',
+    value: {
+      field,
+      before: format(before),
+      during: format(during),
+      after: after === undefined ? undefined : format(after),
+    },
+    weight: typeof during === 'string' ? STATE_WEIGHT : (Math.max(from, to) + 1) / (Math.min(from, to) + 1),
+  };
+}
+
 /** Outside its record a secret looks like any other value. Masks a value if masking the record removes it. */
-function maskSecretValue(change: Change): Change {
+function maskSecretValue(change: Candidate): Candidate {
   const { value, sample } = change;
   if (value === undefined) return change;
   const masked = maskSecrets(recordBody(sample));
   const isShown = !masked.includes(REDACTED) || masked.includes(value.during);
   if (isShown || !`${sample.message} ${sample.quote.text}`.includes(value.during)) return change;
   const after = value.after === undefined ? undefined : REDACTED;
-  return { ...change, value: { field: value.field, before: REDACTED, during: REDACTED, after } };
+  return { ...change, weight: 0, value: { field: value.field, before: REDACTED, during: REDACTED, after } };
 }
 
 /** The scan tracks numbers through logs of any length, but keeps only the first records in full. */
-function factToChange(fact: Fact, node: NodeLog, { finalId }: DigestInput): Change[] {
+function factToChange(fact: Fact, node: Node, { finalId }: Input): Candidate[] {
   if (fact.kind !== 'latency-shift' && fact.kind !== 'value-shift' && fact.kind !== 'growth') return [];
   const line = fact.contrasts?.[0]?.[1] ?? fact.excerpts.at(fact.kind === 'growth' ? -1 : 0);
   if (line === undefined) return [];
   const [before, during] =
     fact.kind === 'latency-shift' ? [fact.usualMs, fact.shiftedMs] : [fact.from, fact.to];
   const unit = fact.kind === 'latency-shift' ? 'ms' : fact.kind === 'growth' && fact.inBytes ? 'B' : '';
+  const templateId = finalId(fact.templateId);
+  const described = describe(fact.field, unit, before, during);
+  // What the kept records cover, they describe better: by subject, and with the value afterward.
+  const isCovered = fact.endMs <= (node.records.get(templateId)?.at(-1)?.event.timeMs ?? 0);
   return [
     {
-      change: 'value',
+      ...described,
+      weight: isCovered ? 1 - 1 / described.weight : 2 * described.weight,
       sample: parseSample(line),
       startMs: fact.startMs,
       endMs: fact.endMs,
       nodes: [node.name],
       count: fact.kind === 'latency-shift' ? fact.count : fact.excerpts.length,
-      severity: 'plain',
-      templateId: finalId(fact.templateId),
-      detail: '',
-      value: {
-        field: fact.field,
-        before: formatQuantity({ value: before, unit }),
-        during: formatQuantity({ value: during, unit }),
-      },
+      templateId,
     },
   ];
 }
 
-function sampleEvenly<Item>(items: readonly Item[], limit: number): readonly Item[] {
-  const step = Math.min(1, limit / items.length);
-  return items.filter((_, i) => Math.floor(i * step) > Math.floor((i - 1) * step));
+/** About `limit` records, and those that end a run of equal messages. */
+function sample(records: readonly KeptRecord[], limit: number): KeptRecord[] {
+  let run = 0;
+  return records.filter(({ event }, i) => {
+    const wasConstant = run >= MIN_USUAL;
+    run = event.message === records[i - 1]?.event.message ? run + 1 : 0;
+    return (wasConstant && run === 0) || isPicked(i, records.length / limit);
+  });
 }
 
 function toRow(record: KeptRecord): Row {
   const values = new Map<string, Value>();
   const all = namedValues(record.event, eventAttributes(record.event));
-  for (const { name, value, field } of all.sort(
+  for (const { name, value } of all.sort(
     (a, b) => Number(a.field !== undefined) - Number(b.field !== undefined),
-  ))
-    values.set(
-      name,
-      typeof field?.value === 'number' && /ms$/i.test(name) ? { value: field.value, unit: 'ms' } : value,
-    );
+  )) {
+    const role = roleOfField(name);
+    const isNamedDuration = typeof value === 'object' && value.unit === '' && role.kind === 'duration';
+    values.set(name, isNamedDuration ? { value: value.value * role.factorMs, unit: 'ms' } : value);
+  }
   return { record, values };
 }
 
@@ -128,89 +179,48 @@ function bySubject(rows: readonly Row[]): (readonly Row[])[] {
   return [rows];
 }
 
-function changesIn(all: readonly Row[], templateId: number, node: NodeLog): Change[] {
-  return [...(all[0]?.values.keys() ?? [])].flatMap((field): Change[] => {
-    if (IDENTIFIER.test(field)) return [];
+function changesIn(all: readonly Row[], templateId: number, node: Node, tried: number): Candidate[] {
+  return [...(all[0]?.values ?? [])].flatMap(([field, initial]) => {
+    if (IDENTIFIER.test(field) || CALENDAR_NAME.test(field)) return [];
+    const unit = typeof initial === 'string' ? '' : initial.unit;
     const rows = all.filter(({ values }) => values.has(field));
-    const values = rows.map((row) => row.values.get(field) ?? '');
-    const shift = rows.length < MIN_ROWS ? undefined : (stateShift(values) ?? numberShift(values));
-    const first = shift && rows[shift.from]?.record;
-    if (shift === undefined || first === undefined) return [];
-    const { from, to } = shift;
-    const value = {
-      field,
-      before: typical(values.slice(0, from)),
-      during: typical(values.slice(from, to)),
-      after: to < values.length ? typical(values.slice(to)) : undefined,
-    };
-    return [
-      {
-        change: 'value',
-        sample: parseKeptSample(first),
-        startMs: first.event.timeMs,
-        endMs: rows[to - 1]?.record.event.timeMs,
+    const points = rows.map(({ record, values }) => {
+      const value = values.get(field) ?? '';
+      return { timeMs: record.event.timeMs, value: typeof value === 'string' ? value : value.value };
+    });
+    if (points.every(({ value }) => value === points[0]?.value)) return [];
+    const numbers = points.filter((point): point is Point<number> => typeof point.value === 'number');
+    const isAmount = numbers.length === points.length && (unit !== '' || roleOfField(field).kind === 'plain');
+    const amounts = isAmount ? numberShifts(numbers, unit === 'ms' ? 'duration' : 'number', tried) : [];
+    const shifts = amounts.length > 0 || unit !== '' ? amounts : statesIn(points, tried);
+    return shifts.flatMap(({ from, to, unusual, before, during }): Candidate | [] => {
+      const isTypical = ({ value }: Point<number | string>): boolean =>
+        typeof during === 'string'
+          ? String(value) === during
+          : Math.abs(Number(value) - during) < Math.abs(Number(value) - Number(before));
+      const quoted = rows[from + points.slice(from).findIndex(isTypical)];
+      if (quoted === undefined) return [];
+      const after =
+        shifts === amounts ? median(numbers.slice(to).map(({ value }) => value)) : points[to]?.value;
+      return {
+        ...describe(field, unit, before, during, to < points.length ? after : undefined),
+        sample: parseKeptSample(quoted.record),
+        startMs: unusual[0]?.timeMs,
+        endMs: unusual.at(-1)?.timeMs,
         nodes: [node.name],
-        count: to - from,
-        severity: 'plain',
+        count: unusual.length,
         templateId,
-        detail: '',
-        value,
-        points: rows.flatMap(({ record: { event } }, i): [number, number][] => {
-          const number = values[i];
-          return typeof number === 'object' && event.timeMs !== undefined
-            ? [[event.timeMs, number.value]]
-            : [];
-        }),
-      },
-    ];
+        points: numbers.flatMap(({ timeMs, value }) => (timeMs === undefined ? [] : [[timeMs, value]])),
+      };
+    });
   });
 }
 
-/** Finds a value that was constant and then changed for a while. */
-function stateShift(values: readonly Value[]): Shift | undefined {
-  const stateOf = (value: Value | undefined): string | number | undefined =>
-    typeof value === 'object' ? value.value : value;
-  const starts = [0];
-  for (let i = 1; i < values.length && starts.length <= MAX_STATE_RUNS; i++)
-    if (stateOf(values[i]) !== stateOf(values[i - 1])) starts.push(i);
-  const [, from, to = values.length] = starts;
-  if (from === undefined || starts.length > MAX_STATE_RUNS) return undefined;
-  if (
-    values.some((value) => (typeof value === 'string' ? value.length > MAX_STATE_CHARS : value.unit !== ''))
-  )
-    return undefined;
-  const isEstablished = from >= Math.max(MIN_BEFORE, values.length / 10);
-  return isEstablished && to - from >= MIN_DURING ? { from, to } : undefined;
-}
-
-/** The longest run of numbers far outside the range of the first quarter. Counters have none. */
-function numberShift(values: readonly Value[]): Shift | undefined {
-  if (!values.every((value) => typeof value !== 'string')) return undefined;
-  const numbers = values.map(({ value }) => Math.abs(value));
-  const usual = numbers.slice(0, Math.max(MIN_BEFORE, Math.floor(numbers.length / 4)));
-  const rises = usual.filter((value, i) => value > (usual[i - 1] ?? value)).length;
-  if (rises >= 0.8 * (usual.length - 1)) return undefined;
-  const [low, high] = [quantile(usual, 0.1), quantile(usual, 0.9)];
-  const minRise = values.some(({ unit }) => unit === 'ms') ? MIN_RISE_MS : 2;
-  const isOutside = (value: number): boolean =>
-    value > Math.max(high * FACTOR, high + minRise) || (low > minRise && value < low / FACTOR);
-  let best: Shift = { from: 0, to: 0 };
-  let from = MIN_BEFORE;
-  for (let i = MIN_BEFORE; i <= numbers.length; i++) {
-    const value = numbers[i];
-    if (value !== undefined && isOutside(value)) continue;
-    if (i - from > best.to - best.from) best = { from, to: i };
-    from = i + 1;
-  }
-  return best.to - best.from >= Math.max(MIN_DURING + 1, numbers.length / 40) ? best : undefined;
-}
-
-/** The median of numbers, or the last value of a state. */
-function typical(values: readonly Value[]): string {
-  const last = values.at(-1) ?? '';
-  if (typeof last === 'string') return last;
-  const numbers = values.flatMap((value) => (typeof value === 'string' ? [] : value.value));
-  return formatQuantity({ value: median(numbers), unit: last.unit });
+function statesIn(points: readonly Point<number | string>[], tried: number): ValueShift<number | string>[] {
+  const isState = (text: string): boolean => text.length <= MAX_STATE_CHARS && !CALENDAR_VALUE.test(text);
+  return stateShifts(points, tried)
+    .map(({ before, during, ...shift }) => ({ ...shift, before: String(before), during: String(during) }))
+    .filter(({ before, during }) => isState(before) && isState(during));
 }
 
 /** Formats a number with its unit. Non-integers get four significant digits. */

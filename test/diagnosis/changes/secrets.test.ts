@@ -37,7 +37,8 @@ describe('secrets in changes', () => {
   it('are masked in a changed value, unlike the other values of the line', async () => {
     const shown = await changesOf(
       seconds.map(
-        (i) => `${time(i)} INFO check zone=z${i < 60 ? 1 : 2} Cookie: sid=sword${i < 60 ? 1 : 2}fish`,
+        (i) =>
+          `${time(i)} INFO check zone=z${i < 60 ? 1 : 2} Cookie: sid=sword${i >= 30 && i < 50 ? 2 : 1}fish`,
       ),
     );
     expect(shown).toContain('"field":"sid"');

@@ -87,10 +87,19 @@ type Sample = Excerpt & { value: number };
 const MAX_POINTS = 1024;
 const MAX_BINS = 256;
 const MIN_BIN_MS = 1000;
-/** Two sets of lines are kept: an even spread over time, and outliers. */
-const MAX_SPREAD = 16;
-const MAX_OUTLIERS = 48;
-const OUTLIER_FACTOR = 2;
+const MAX_BLOCKS = 48;
+/** A line replaces the highest or lowest of its block if it is beyond it by this factor, which bounds the copying. */
+const OUTLIER_FACTOR = 1.5;
+
+/** The lines that are kept of some consecutive points. */
+type Block = Record<'first' | 'high' | 'low', Sample>;
+
+const GOLDEN_RATIO = (1 + Math.sqrt(5)) / 2;
+
+/** Picks one index in `stride`, evenly but without a period: every fourth request may go to the same backend. */
+export function isPicked(index: number, stride: number): boolean {
+  return ((index * GOLDEN_RATIO) % 1) * stride < 1;
+}
 
 /** A numeric field over time: at most 1,024 evenly sampled points, and some of their lines. */
 export class Series {
@@ -103,27 +112,19 @@ export class Series {
   /** One value in this many is stored. */
   #stride = 1;
   #count = 0;
-  #usual = Number.NaN;
-  #spread: Sample[] = [];
-  #spreadStride = 1;
-  #outliers: Sample[] = [];
-  #outlierPauseMs = 500;
-  #lastOutlierMs = 0;
+  #blocks: Block[] = [];
+  /** The number of values in a block, and the count at which the next one begins. */
+  #blockSize = 1;
+  #nextBlock = 0;
   #bins: SeriesBin[] | undefined;
 
   add(value: number, record: RecordRef, file: string): void {
     const timeMs = record.timeMs;
     if (timeMs === undefined || !isPlausibleTime(timeMs)) return;
     this.excursions.add(value, timeMs);
-    if (this.#count++ % this.#stride !== 0) return;
+    if (!isPicked(this.#count++, this.#stride)) return;
     this.#bins = undefined;
-    if (this.#count % (this.#spreadStride * this.#stride) === 0) this.#keepSpread(value, record, file);
-    // The baseline is a moving average. A new value has weight 1/16 and is capped at about twice the average.
-    const usual = Number.isNaN(this.#usual) ? value : this.#usual;
-    const far = value > OUTLIER_FACTOR * usual || value * OUTLIER_FACTOR < usual;
-    this.#usual = usual + (Math.min(value, OUTLIER_FACTOR * usual + 1) - usual) / 16;
-    if (far && timeMs - this.#lastOutlierMs >= this.#outlierPauseMs)
-      this.#keepOutlier(timeMs, value, record, file);
+    this.#keepLine(value, record, file);
     this.#push(timeMs, value);
     if (this.size >= MAX_POINTS) this.#halve();
   }
@@ -132,21 +133,20 @@ export class Series {
     this.#bins = undefined;
     this.#count += other.#count;
     this.excursions.merge(other.excursions);
-    const points: [number, number][] = [];
-    for (const series of [this, other]) {
-      for (let i = 0; i < series.size; i++) points.push([series.#times[i] ?? 0, series.#values[i] ?? 0]);
-    }
-    points.sort((a, b) => a[0] - b[0] || a[1] - b[1]);
+    const points = [...this.points(), ...other.points()];
+    points.sort((a, b) => a.timeMs - b.timeMs || a.value - b.value);
     this.#stride = Math.max(this.#stride, other.#stride);
     this.size = 0;
     const step = Math.ceil(points.length / (MAX_POINTS - 1));
-    for (let i = 0; i < points.length; i += step) this.#push(...(points[i] ?? [0, 0]));
-    this.#spread = downsample(2, [...this.#spread, ...other.#spread].sort(compareExcerpts), MAX_SPREAD);
-    this.#outliers = downsample(
-      2,
-      [...this.#outliers, ...other.#outliers].sort(compareExcerpts),
-      MAX_OUTLIERS,
-    );
+    for (const [i, { timeMs, value }] of points.entries()) if (isPicked(i, step)) this.#push(timeMs, value);
+    this.#blocks = [...this.#blocks, ...other.#blocks].sort((a, b) => compareExcerpts(a.first, b.first));
+    if (this.#blocks.length > MAX_BLOCKS) this.#joinBlocks();
+  }
+
+  /** The stored points in time order. */
+  points(): { timeMs: number; value: number }[] {
+    const points = Array.from(this.values(), (value, i) => ({ timeMs: this.#times[i] ?? 0, value }));
+    return points.sort((a, b) => a.timeMs - b.timeMs);
   }
 
   /** The stored values in arrival order. */
@@ -160,23 +160,20 @@ export class Series {
     return this.#bins;
   }
 
-  /** Up to `limit` lines between two times, in time order. Outliers are preferred. */
-  linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
-    const lines: Excerpt[] = [];
-    for (const excerpts of [this.#outliers, this.#spread]) {
-      const within = excerpts.filter(({ timeMs = 0 }) => timeMs >= fromMs && timeMs <= toMs);
-      for (const excerpt of downsample(2, within, limit)) {
-        if (lines.length < limit && !lines.some((line) => line.line === excerpt.line)) lines.push(excerpt);
-      }
-    }
-    return lines.sort(compareExcerpts);
+  /** Up to `limit` lines between two times whose values are wanted, in time order. */
+  linesBetween(fromMs: number, toMs: number, limit: number, isWanted?: (value: number) => boolean): Sample[] {
+    const lines = [...new Set(this.#blocks.flatMap(({ first, high, low }) => [first, high, low]))]
+      .filter(({ timeMs = 0, value }) => timeMs >= fromMs && timeMs <= toMs && isWanted?.(value) !== false)
+      .sort(compareExcerpts);
+    const share = Math.min(1, limit / lines.length);
+    return lines.filter((_, i) => Math.floor(i * share) > Math.floor((i - 1) * share));
   }
 
   /** The line between two times whose value is closest to `value`. Undefined if none is within a factor of two. */
   lineLike(value: number, fromMs: number, toMs: number): Excerpt | undefined {
     const off = (sample: Sample): number => Math.abs(Math.log2((sample.value + 1) / (value + 1)));
-    return [...this.#outliers, ...this.#spread]
-      .filter((sample) => (sample.timeMs ?? 0) >= fromMs && (sample.timeMs ?? 0) <= toMs && off(sample) <= 1)
+    return this.linesBetween(fromMs, toMs, Infinity)
+      .filter((sample) => off(sample) <= 1)
       .sort((a, b) => off(a) - off(b))[0];
   }
 
@@ -196,7 +193,8 @@ export class Series {
 
   #halve(): void {
     let kept = 0;
-    for (let i = 0; i < this.size; i += 2) {
+    for (let i = 0; i < this.size; i++) {
+      if (!isPicked(i, 2)) continue;
       this.#times[kept] = this.#times[i] ?? 0;
       this.#values[kept] = this.#values[i] ?? 0;
       kept++;
@@ -205,41 +203,40 @@ export class Series {
     this.#stride *= 2;
   }
 
-  #keepSpread(value: number, record: RecordRef, file: string): void {
-    this.#spread.push(toSample(value, record, file));
-    if (this.#spread.length < 2 * MAX_SPREAD) return;
-    this.#spread = this.#spread.filter((_, i) => i % 2 === 1);
-    this.#spreadStride *= 2;
+  #keepLine(value: number, record: RecordRef, file: string): void {
+    const block = this.#blocks.at(-1);
+    if (block === undefined || this.#count >= this.#nextBlock) {
+      if (this.#blocks.length >= MAX_BLOCKS) this.#joinBlocks();
+      const first = toSample(value, record, file);
+      this.#blocks.push({ first, high: first, low: first });
+      this.#nextBlock = this.#count + this.#blockSize;
+    } else if (Math.abs(value) > sizeOf(block.high) * OUTLIER_FACTOR)
+      block.high = toSample(value, record, file);
+    else if (Math.abs(value) * OUTLIER_FACTOR < sizeOf(block.low)) block.low = toSample(value, record, file);
   }
 
-  #keepOutlier(timeMs: number, value: number, record: RecordRef, file: string): void {
-    this.#lastOutlierMs = timeMs;
-    this.#outliers.push(toSample(value, record, file));
-    if (this.#outliers.length < MAX_OUTLIERS) return;
-    this.#outliers = this.#outliers.filter((_, i) => i % 2 === 0);
-    this.#outlierPauseMs *= 2;
-  }
-
-  /** Points are usually in time order already, and sorting would dominate the cost. */
-  #isInOrder(): boolean {
-    for (let i = 1; i < this.size; i++) if ((this.#times[i] ?? 0) < (this.#times[i - 1] ?? 0)) return false;
-    return true;
+  #joinBlocks(): void {
+    this.#blocks = this.#blocks.flatMap((block, i, all) => {
+      if (i % 2 === 1) return [];
+      const { high, low } = all[i + 1] ?? block;
+      return {
+        first: block.first,
+        high: sizeOf(high) > sizeOf(block.high) ? high : block.high,
+        low: sizeOf(low) < sizeOf(block.low) ? low : block.low,
+      };
+    });
+    this.#blockSize = Math.ceil(this.#count / this.#blocks.length);
   }
 
   #makeBins(): SeriesBin[] {
-    const order: number[] = [];
-    for (let i = 0; i < this.size; i++) order.push(i);
-    const at = (i: number) => this.#times[i] ?? 0;
-    if (!this.#isInOrder()) order.sort((a, b) => at(a) - at(b));
-    const range = at(order.at(-1) ?? 0) - at(order[0] ?? 0);
+    const points = this.points();
+    const range = (points.at(-1)?.timeMs ?? 0) - (points[0]?.timeMs ?? 0);
     let widthMs = MIN_BIN_MS;
     while (range / widthMs >= MAX_BINS) widthMs *= 2;
     const bins: SeriesBin[] = [];
     let sample: number[] = [];
     let bin: SeriesBin | undefined;
-    for (const i of order) {
-      const timeMs = at(i);
-      const value = this.#values[i] ?? 0;
+    for (const { timeMs, value } of points) {
       if (bin === undefined || timeMs >= bin.startMs + widthMs) {
         if (bin !== undefined) bin.middle = median(sample);
         sample = [];
@@ -268,11 +265,8 @@ export class Series {
   }
 }
 
-/** Keeps every nth item so that at most `limit` remain. n is a power of `base`. */
-function downsample<T>(base: number, list: readonly T[], limit: number): T[] {
-  let step = 1;
-  while (list.length / step > limit) step *= base;
-  return list.filter((_, i) => i % step === 0);
+function sizeOf({ value }: Sample): number {
+  return Math.abs(value);
 }
 
 function toSample(value: number, record: RecordRef, file: string): Sample {
