@@ -1,24 +1,31 @@
+import { distinct } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { median, quantile } from '../../common/statistics/quantile.ts';
 import { rankSum } from '../../common/statistics/significance.ts';
-import type { Level } from '../../logs/event.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
-import type { Series } from '../facts/fields/series.ts';
+import type { Interval } from '../evidence/time.ts';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '../normal/change-test.ts';
 import type { LogScan } from '../scan/log-scan.ts';
+import { bucketsOf, type Series } from '../summary/summary.ts';
 import type { BaselineComparison, LatencyChange, TemplateChange } from '../types.ts';
-import { type FinalOrigin, finalOrigins } from './template-stats.ts';
 
 const MAX_ROWS = 12;
 
-/** Compares the templates and durations of a run with a healthy one. `root`: the folder of the baseline's files. */
+/**
+ * Compares the templates and durations of a run with a healthy one.
+ * @param root the folder of the baseline's files
+ * @param interval the part of the run that is compared
+ */
 export function compareRuns(
   run: Run,
   baseline: Run,
   root: string,
+  interval?: Interval,
 ): { comparison: BaselineComparison; added: TemplateChange[] } {
   const templates = shareTemplates(run, baseline);
-  const { scale, added, gone, surging, fading } = compareCounts(run, baseline, templates);
-  const latencies = compareLatencies(run, baseline, templates);
+  const { scale, added, gone, surging, fading } = compareCounts(run, baseline, templates, interval);
+  const latencies = compareLatencies(run, baseline, templates, interval);
   const slower = latencies.filter(({ z }) => z > 0).length;
   const totals: [string, number][] = [
     ['new templates', added.length],
@@ -85,158 +92,132 @@ interface CountChanges {
 /** The scale is estimated from at least this many common templates, each with at least this count. */
 const MIN_COMMON = 5;
 const MIN_COUNT = 10;
-/** A template's frequency must differ by this factor. */
-const MIN_RATIO = 3;
-/** Chi-square quantiles with one degree of freedom, for p = 0.001 and p = 0.0001. */
-const G2_MISSING = 10.83;
-const G2_CHANGED = 15.14;
-const LEVEL_RANK: Readonly<Partial<Record<Level, number>>> = { warn: 1, error: 2, fatal: 3 };
+const LEVEL_RANK: Readonly<Record<string, number>> = { warn: 1, error: 2, fatal: 3 };
 
 interface Count {
   current: number;
   reference: number;
-  level: Level | undefined;
-  /** The run that has the template, preferably the current one, and its id there. */
+  /** The run that has the template, preferably the current one, and its series there. */
   run: Run;
-  templateId: number;
+  series: Series[];
 }
 
 /**
  * Compares template counts. The baseline may be longer or busier, so its counts are scaled by the median ratio of
- * the common templates (Anders and Huber 2010). The statistic is the log-likelihood ratio of two Poisson counts
- * (Dunning, "Accurate methods for the statistics of surprise and coincidence", 1993). Lines come in bursts, so a
- * count must also differ by a factor of three.
+ * the common templates (Anders and Huber 2010).
  */
-function compareCounts(run: Run, baseline: Run, templates: SharedTemplates): CountChanges {
-  const counts = countTemplates(run, baseline, templates);
+function compareCounts(
+  run: Run,
+  baseline: Run,
+  templates: SharedTemplates,
+  interval?: Interval,
+): CountChanges {
+  const counts = countTemplates(run, baseline, templates, interval);
   const scale = estimateScale([...counts.values()]);
   const changes: CountChanges = { scale, added: [], gone: [], surging: [], fading: [] };
-  const origins = new Map([run, baseline].map((one) => [one, finalOrigins(one.scan)] as const));
-  const graded: { list: TemplateChange[]; row: TemplateChange; levelRank: number }[] = [];
+  const { added, gone, surging, fading } = changes;
   for (const [id, count] of counts) {
-    const list = chooseList(count, scale, changes);
-    if (list === undefined) continue;
-    const levelRank = LEVEL_RANK[count.level ?? 'info'] ?? 0;
-    graded.push({
-      list,
-      row: toRow(count, origins.get(count.run)?.get(count.templateId), templates.text(id), scale),
-      levelRank,
+    const { current, reference } = count;
+    const expected = scale * reference;
+    const score = likelihoodRatio(current, reference, scale / (1 + scale));
+    const differs = Math.max(current, expected) >= MIN_FACTOR * Math.min(current, expected);
+    if (reference > 0 && !(differs && score >= limitFor(counts.size))) continue;
+    const list = reference === 0 ? added : current === 0 ? gone : current > expected ? surging : fading;
+    list.push({
+      template: templates.text(id),
+      count: current,
+      expected: Math.round(10 * expected) / 10,
+      g2: Math.round(10 * 2 * score) / 10,
+      ...originOf(count, count.run === run ? interval : undefined),
     });
   }
-  graded.sort((a, b) => b.levelRank - a.levelRank || b.row.g2 - a.row.g2 || b.row.count - a.row.count);
-  for (const { list, row } of graded) list.push(row);
+  for (const list of [added, gone, surging, fading])
+    list.sort((a, b) => rankOf(b.level) - rankOf(a.level) || b.g2 - a.g2 || b.count - a.count);
   return changes;
 }
 
-function chooseList(
-  { current, reference }: Count,
-  scale: number,
-  changes: CountChanges,
-): TemplateChange[] | undefined {
-  if (reference === 0) return changes.added;
-  const g2 = logLikelihoodRatio(current, reference, scale);
-  if (current === 0) return g2 >= G2_MISSING ? changes.gone : undefined;
-  if (g2 < G2_CHANGED) return undefined;
-  if (current >= MIN_RATIO * scale * reference) return changes.surging;
-  return current * MIN_RATIO <= scale * reference ? changes.fading : undefined;
+function rankOf(level: string | undefined): number {
+  return LEVEL_RANK[level ?? 'info'] ?? 0;
 }
 
-function countTemplates(run: Run, baseline: Run, templates: SharedTemplates): Map<number, Count> {
+function isInside(timeMs: number, interval: Interval | undefined): boolean {
+  return timeMs >= (interval?.startMs ?? -Infinity) && timeMs <= (interval?.endMs ?? Infinity);
+}
+
+function countTemplates(
+  run: Run,
+  baseline: Run,
+  templates: SharedTemplates,
+  interval?: Interval,
+): Map<number, Count> {
   const counts = new Map<number, Count>();
-  for (const one of [run, baseline]) {
-    const levels = templateLevels(one);
-    for (const { id, count } of one.scan.miner.templates()) {
-      const shared = templates.sharedId(one, id);
-      if (shared === undefined) continue;
-      const known = counts.get(shared) ?? {
-        current: 0,
-        reference: 0,
-        level: levels.get(id),
-        run: one,
-        templateId: id,
-      };
-      known[one === run ? 'current' : 'reference'] += count;
-      counts.set(shared, known);
+  for (const one of [run, baseline])
+    for (const series of one.scan.summary.series.values()) {
+      const id = templates.sharedId(one, one.scan.miner.resolve(series.variant.templateId));
+      const outside = bucketsOf(series).filter(({ startMs }) => one === run && !isInside(startMs, interval));
+      const inside = series.count - sumBy(outside, ({ count }) => count);
+      if (id === undefined || inside <= 0) continue;
+      const known = counts.get(id) ?? { current: 0, reference: 0, run: one, series: [] };
+      known[one === run ? 'current' : 'reference'] += inside;
+      if (known.run === one) known.series.push(series);
+      counts.set(id, known);
     }
-  }
   return counts;
-}
-
-function templateLevels({ scan }: Run): Map<number, Level> {
-  const levels = new Map<number, Level>();
-  for (const { facts } of scan.streams.values()) {
-    for (const [id, { level }] of facts.templates)
-      if (level !== undefined) levels.set(scan.miner.resolve(id), level);
-  }
-  return levels;
 }
 
 function estimateScale(counts: readonly Count[]): number {
   const common = counts.filter(({ current, reference }) => current >= MIN_COUNT && reference >= MIN_COUNT);
   if (common.length >= MIN_COMMON) return median(common.map(({ current, reference }) => current / reference));
-  let current = 0;
-  let reference = 0;
-  for (const count of counts) {
-    current += count.current;
-    reference += count.reference;
-  }
-  return reference === 0 ? 1 : current / reference;
+  const references = sumBy(counts, ({ reference }) => reference);
+  return references === 0 ? 1 : sumBy(counts, ({ current }) => current) / references;
 }
 
-/** The log-likelihood ratio of two Poisson counts whose means are expected in the ratio `scale` to 1. */
-export function logLikelihoodRatio(current: number, reference: number, scale: number): number {
-  const all = current + reference;
-  const part = (count: number, expected: number): number =>
-    count === 0 ? 0 : count * Math.log(count / expected);
-  return 2 * (part(current, (all * scale) / (1 + scale)) + part(reference, all / (1 + scale)));
-}
-
-function toRow(
-  count: Count,
-  origin: FinalOrigin | undefined,
-  template: string,
-  scale: number,
-): TemplateChange {
-  const { run, current, reference } = count;
-  const { directory } = run.built;
-  const nodes = [...(origin?.streams ?? [])].flatMap((key) => directory.ofStream(key)?.name ?? []);
+/** A template's highest level, its first record and its nodes. */
+function originOf(
+  { run, series }: Count,
+  interval?: Interval,
+): Pick<TemplateChange, 'level' | 'first' | 'nodes'> {
+  const [level] = series.flatMap(({ variant }) => variant.level ?? []).sort((a, b) => rankOf(b) - rankOf(a));
+  const [first] = series
+    .flatMap(({ samples, last }) => samples.records.find(({ atMs }) => isInside(atMs, interval)) ?? last)
+    .sort((a, b) => a.atMs - b.atMs || a.ordinal - b.ordinal);
   return {
-    template,
-    count: current,
-    expected: Math.round(10 * scale * reference) / 10,
-    g2: Math.round(10 * logLikelihoodRatio(current, reference, scale)) / 10,
-    ...(count.level !== undefined && { level: count.level }),
-    first: { file: origin?.file ?? '', line: origin?.line ?? 0 },
-    nodes: [...new Set(nodes)],
+    ...(level !== undefined && { level }),
+    first: { file: first?.file ?? '', line: first?.line ?? 0 },
+    nodes: distinct(series.flatMap(({ stream }) => run.built.directory.ofStream(stream)?.name ?? [])),
   };
 }
 
 const MIN_VALUES = 20;
-/** A z-score this high is significant however many fields are compared. */
-const MIN_Z = 5;
 /** The median or the 95th percentile must differ by this factor, and by this many milliseconds. */
-const MIN_FACTOR = 1.3;
+const MIN_DURATION_FACTOR = 1.3;
 const MIN_DIFFERENCE_MS = 1;
 
 interface Durations {
+  id: number;
+  field: string;
   values: number[];
   nodes: Set<string>;
-  file: string;
-  line: number;
+  first: LatencyChange['first'];
 }
 
 /**
  * The logged durations that differ from the baseline's, the largest change first. Nodes that both runs have are
  * compared one by one, and the others are pooled.
  */
-function compareLatencies(run: Run, baseline: Run, templates: SharedTemplates): LatencyChange[] {
+function compareLatencies(
+  run: Run,
+  baseline: Run,
+  templates: SharedTemplates,
+  interval?: Interval,
+): LatencyChange[] {
   const [ours, theirs] = [run, baseline].map(nodeNames);
   const inBoth = (name: string): boolean => ours?.has(name) === true && theirs?.has(name) === true;
-  const current = collectDurations(run, templates, inBoth);
+  const current = collectDurations(run, templates, inBoth, interval);
   const reference = collectDurations(baseline, templates, inBoth);
   const changes: (LatencyChange & { factor: number })[] = [];
-  for (const [key, { id, field, durations }] of current) {
-    const usual = reference.get(key)?.durations;
+  for (const [key, durations] of current) {
+    const usual = reference.get(key);
     if (usual === undefined || usual.values.length < MIN_VALUES || durations.values.length < MIN_VALUES)
       continue;
     const [p50, p95, usual50, usual95] = [
@@ -247,17 +228,18 @@ function compareLatencies(run: Run, baseline: Run, templates: SharedTemplates): 
     ];
     const { z, larger } = rankSum(usual.values, durations.values);
     const factor = Math.max(changeFactor(p50, usual50), changeFactor(p95, usual95));
-    if (Math.abs(z) < MIN_Z || factor < MIN_FACTOR) continue;
+    // Half the square of a z-score is a log-likelihood ratio.
+    if (z ** 2 / 2 < limitFor(current.size) || factor < MIN_DURATION_FACTOR) continue;
     changes.push({
-      template: templates.text(id),
-      field,
+      template: templates.text(durations.id),
+      field: durations.field,
       p50_ms: rounded(p50),
       p95_ms: rounded(p95),
       baseline_p50_ms: rounded(usual50),
       baseline_p95_ms: rounded(usual95),
       longer_share: Math.round(100 * larger) / 100,
       z: Math.round(10 * z) / 10,
-      first: { file: durations.file, line: durations.line },
+      first: durations.first,
       nodes: [...durations.nodes],
       factor,
     });
@@ -283,8 +265,9 @@ function collectDurations(
   run: Run,
   templates: SharedTemplates,
   inBoth: (node: string) => boolean,
-): Map<string, { id: number; field: string; durations: Durations }> {
-  const all = new Map<string, { id: number; field: string; durations: Durations }>();
+  interval?: Interval,
+): Map<string, Durations> {
+  const all = new Map<string, Durations>();
   for (const [node, collector] of run.built.collectors) {
     for (const [templateId, stats] of collector.templates) {
       const id = templates.sharedId(run, run.scan.miner.resolve(templateId));
@@ -292,24 +275,22 @@ function collectDurations(
       for (const column of stats.columns?.columns ?? []) {
         if (column.role !== 'duration' || column.series === undefined) continue;
         const key = `${id}\0${column.label}\0${inBoth(node.name) ? node.name : ''}`;
-        const known = all.get(key) ?? {
+        const [line] = column.series.linesBetween(interval?.startMs ?? 0, Infinity, 1);
+        if (line === undefined) continue;
+        const first = { file: line.file, line: line.line };
+        const known: Durations = all.get(key) ?? {
           id,
           field: column.label,
-          durations: { values: [], nodes: new Set<string>(), file: '', line: 0 },
+          values: [],
+          nodes: new Set(),
+          first,
         };
         all.set(key, known);
-        addSeries(known.durations, column.series, node.name);
+        known.nodes.add(node.name);
+        for (const { timeMs, value } of column.series.points())
+          if (isInside(timeMs, interval)) known.values.push(value);
       }
     }
   }
   return all;
-}
-
-function addSeries(durations: Durations, series: Series, node: string): void {
-  for (const value of series.values()) durations.values.push(value);
-  durations.nodes.add(node);
-  const [line] = series.linesBetween(Number.NEGATIVE_INFINITY, Number.POSITIVE_INFINITY, 1);
-  if (durations.line > 0 || line === undefined) return;
-  durations.file = line.file;
-  durations.line = line.line;
 }

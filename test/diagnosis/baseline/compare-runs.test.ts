@@ -1,7 +1,8 @@
 import { describe, expect, it } from 'vitest';
 import { UserError } from '../../../src/common/user-error.ts';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
-import { logLikelihoodRatio } from '../../../src/diagnosis/baseline/compare-runs.ts';
+import { compareRuns } from '../../../src/diagnosis/baseline/compare-runs.ts';
+import { readLogs } from '../../../src/diagnosis/reading/read-logs.ts';
 import type { Analysis } from '../../../src/diagnosis/types.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { REQUEST } from '../../synthetic/diagnose-logs.ts';
@@ -46,6 +47,24 @@ describe('against a baseline', () => {
     const { baseline, templates } = await compare(working(60), working(60));
     expect(baseline).toMatchObject({ summary: 'no statistically significant difference', scale: 1 });
     expect(templates.new_since_baseline).toBeUndefined();
+  });
+
+  it('counts only the requested interval', async () => {
+    const read = async (logs: Logs) => {
+      const { pass, built } = await readLogs(
+        { ...REQUEST, paths: ['.'] },
+        { baseFolder: temporaryFolder(logs) },
+      );
+      return { scan: pass.scan, built };
+    };
+    const run = await read(working(120, every(1, 10, 20, 'warn "disk is busy"')));
+    const healthy = await read(working(60));
+    const later = { startMs: run.built.input.startMs + 60_000, endMs: undefined };
+    expect(compareRuns(run, healthy, '').added).toMatchObject([{ level: 'warn', nodes: ['api'] }]);
+    expect(compareRuns(run, healthy, '', later)).toMatchObject({
+      added: [],
+      comparison: { scale: expect.closeTo(1, 1) },
+    });
   });
 
   it('finds no difference to a run three times as long', async () => {
@@ -147,17 +166,5 @@ describe('against a baseline', () => {
     const blank = compare(working(60), { 'api.log': '\n\n' });
     await expect(blank).rejects.toThrow(UserError);
     await expect(blank).rejects.toThrow(/baseline_paths/);
-  });
-});
-
-describe('logLikelihoodRatio', () => {
-  it('is zero for the expected counts at any scale', () => {
-    expect(logLikelihoodRatio(40, 40, 1)).toBeCloseTo(0);
-    expect(logLikelihoodRatio(20, 40, 0.5)).toBeCloseTo(0);
-  });
-
-  it('grows with the difference and with the counts', () => {
-    expect(logLikelihoodRatio(10, 5, 1)).toBeCloseTo(2 * (10 * Math.log(10 / 7.5) + 5 * Math.log(5 / 7.5)));
-    expect(logLikelihoodRatio(100, 50, 1)).toBeGreaterThan(logLikelihoodRatio(10, 5, 1));
   });
 });

@@ -8,15 +8,15 @@ const FIELDS_TRIED = 100;
 const MAX_FACTS = 4;
 const EXCERPTS = 6;
 
-/** Finds intervals in which a field is far outside its usual range. Values before `fromMs` are left out. */
+/** Finds intervals in which a field is far outside its usual range, after the stream's start-up. */
 export function findFieldShifts(
   stream: string,
   templateId: number,
   { series, role, label }: Column,
-  fromMs: number,
+  startupEndMs: number,
 ): (LatencyShiftFact | ValueShiftFact)[] {
   if (series === undefined || (role !== 'duration' && role !== 'number')) return [];
-  const points = series.points().filter(({ timeMs }) => timeMs >= fromMs + 5000);
+  const points = series.points().filter(({ timeMs }) => timeMs >= startupEndMs);
   const shifts = numberShifts(points, role, FIELDS_TRIED).slice(0, MAX_FACTS);
   return shifts
     .sort((a, b) => a.from - b.from)
