@@ -31,12 +31,17 @@ advice:
 findings:
   unexplained:
     score: { base: 0.4, fatal: 0.15 }
-    title: 'new error on <node>: <error>'
+    title: 'new on <writer>: <error>'
     summary:
-      - <writers> logged this error <count:count:time>, first at <time>, and no known pattern explains it.
+      - <writers> logged it <count:count:time>, and no known pattern explains it.
+      - <silent> stopped logging just before others complained.
       - It was thrown at <frame>.
-      - The node that logs an error may not be its cause.
-      - <others:count:other new error is:other new errors are> listed in changes.
+  steady:
+    score: { base: 0.3, fatal: 0.15 }
+    title: 'throughout on <writer>: <error>'
+    summary:
+      - <writers> logged it <count:count:time> at a steady rate, so it may be older than the logs.
+      - It was thrown at <frame>.
 verify:
   - the same operation succeeds and the exception is no longer logged
   - work that the exception left incomplete, and threads that it terminated

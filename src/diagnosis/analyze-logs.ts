@@ -3,10 +3,16 @@ import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
-import { type ChangeList, listChanges } from './answer/digest.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { nodesNamed } from './answer/select-nodes.ts';
+import type { ChangeList } from './changes/find-changes.ts';
+import { findChanges } from './changes/find-changes.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
+import { byImportance } from './episodes/choose-lines.ts';
+import type { Episode } from './episodes/episode.ts';
+import { findEpisodes } from './episodes/find-episodes.ts';
+import type { Symptom } from './episodes/symptom.ts';
+import { readSymptom } from './episodes/symptom.ts';
 import { writerOf } from './evidence/record-source.ts';
 import { findShortfall } from './explain/partial-result.ts';
 import { type Ranking, rank } from './ranking/rank.ts';
@@ -35,6 +41,8 @@ interface RankedLogs {
   input: LogInput;
   timelines: readonly ClusterTimeline[];
   changeList: ChangeList;
+  episodes: readonly Episode[];
+  symptom: Symptom;
   ranking: Ranking;
 }
 
@@ -61,29 +69,39 @@ export async function rankLogs(
   const { request, pass, built } = input;
   const systems = await rescanWindows(built, pass, request, budget.contextOf('rereading'));
 
-  // 6-7: build the timeline, list changes.
+  // 6-7: build the timeline, find changes and episodes.
   const timelines = buildTimelines(systems, budget);
   reading.signal?.throwIfAborted();
-  const changeList = listChanges(input, timelines);
-  const { changes } = changeList.digest;
+  const changeList = findChanges(
+    { scan: pass.scan, built: input.built },
+    timelines,
+    input.interval,
+    input.baseline,
+  );
+  const { changes, steady } = changeList;
+  const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
+  const episodes = findEpisodes(changeList, symptom);
 
   // 8-9: detect, rank.
   const ranking = rank(timelines, detectCandidates(timelines, budget), {
     changes,
+    steady,
+    episodes,
     requested: input.interval,
     misreadFiles: new Set(pass.reports.flatMap(({ misread }) => misread?.file ?? [])),
     baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),
   });
-  return { input, timelines, changeList, ranking };
+  return { input, timelines, changeList, episodes, symptom, ranking };
 }
 
 /** The steps that put a ranking into words. They only read it. */
 export async function explainRanking(
-  { input, timelines, changeList, ranking }: RankedLogs,
+  { input, ...diagnosis }: RankedLogs,
   budget: TimeBudget,
 ): Promise<AnalysisRun> {
   // 10-11: explain, answer.
-  const { changes } = changeList.digest;
+  const { timelines, changeList, episodes, symptom, ranking } = diagnosis;
+  const changes = byImportance(changeList, episodes[0], symptom);
   const run = budget.contextOf('diagnosis');
   const exitErrors = await readExitErrors(ranking.findings, {
     built: input.built,
@@ -94,7 +112,7 @@ export async function explainRanking(
   });
   run.signal?.throwIfAborted();
   const shortfall = findShortfall(input, budget.skipped);
-  const analysis = buildAnalysis(input, { timelines, changeList, ranking, exitErrors, shortfall });
+  const analysis = buildAnalysis(input, { ...diagnosis, changes, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;
   const charts = buildChartData(
     { scan: input.pass.scan, built: input.built },

@@ -13,6 +13,12 @@ import {
 export const analyzeLogsInput = z.strictObject({
   paths: logPathsParam,
   text: z.string().describe('Pasted log lines, instead of paths').optional(),
+  symptom: z
+    .string()
+    .max(2_000)
+    .describe('What the person reported, in their words; orders the episodes')
+    .optional()
+    .register(flag, { value: 'TEXT' }),
   check: z
     .array(z.enum([...CATEGORIES, 'all']))
     .describe('Categories to list; default all')
@@ -43,7 +49,10 @@ export const analyzeLogsInput = z.strictObject({
     .describe('Also write a report: .md or .html')
     .optional()
     .register(flag, { value: 'FILE' }),
-  max_bytes: maxBytesParam,
+  max_bytes: maxBytesParam
+    .unwrap()
+    .describe('Answer size, up to 40000; default 8000, or 16000 with full')
+    .optional(),
 });
 
 export type AnalyzeArguments = z.output<typeof analyzeLogsInput>;

@@ -3,7 +3,6 @@ import type { Omission } from '../common/omission.ts';
 import type { Level } from '../logs/event.ts';
 import type { TimeRange } from '../logs/parse-time.ts';
 import type { AnalyzeArguments } from './arguments.ts';
-import type { Routine } from './changes/change.ts';
 
 /** Severities, highest first. */
 export { SEVERITIES };
@@ -42,7 +41,9 @@ export interface Finding {
   readonly confidence: number;
   readonly title: string;
   readonly summary: string;
-  readonly role: 'root-cause' | 'consequence' | 'background';
+  readonly role: 'root-cause' | 'consequence' | 'background' | 'risk';
+  /** It passed the bar for a root cause. Any other finding of that role is only a lead. */
+  readonly confirmed?: true;
   readonly caused_by?: readonly string[];
   /** Where the fault is. */
   readonly culprits: readonly string[];
@@ -195,37 +196,45 @@ export interface ChangeRow {
   before?: string;
   during?: string;
   after?: string;
-  /** What it was compared with, or why it may be routine. */
+  /** What it was compared with, or what happened to its node. */
   note?: string;
   /** The finding that quotes this line. */
   finding?: string;
+  /** The id of its episode. */
+  episode?: string;
 }
 
-/** A change, with the attributes that decide whether the answer and the verdict show it. */
-export interface DigestEntry {
+/** A change, with what decides whether and how an answer shows it. */
+export interface ChangeEntry {
   row: ChangeRow;
-  /** Identifies the record that the row quotes. */
-  place: string;
-  /** Its line, short enough for a verdict. */
+  /** Its text for a concise answer. */
   brief: string;
+  /** Identify the lines of its record that a finding may quote. */
+  places: string[];
   /** Its place in time order. */
   order: number;
-  /** An error or an exception. */
-  isError: boolean;
-  /** An error, an exception or a warning. */
-  isProblem: boolean;
-  /** Why it is routine, if it is listed only because of its severity. */
-  routine: Routine | undefined;
+  /** A more important change says the same. */
+  isRedundant: boolean;
+  isMinor: boolean;
 }
 
-/** The digest before the size limit is applied. */
-export interface DigestRows {
-  /** Most important first. */
-  changes: DigestEntry[];
-  /** How many changes there are. */
-  total: number;
-  /** One line of every other template. Undefined if there are too many. */
-  otherLines: string[] | undefined;
+/** Changes that belong together. */
+export interface EpisodeRow {
+  id: string;
+  /** Absent without timestamps. `end` is null while it lasts. */
+  start?: string;
+  end?: string | null;
+  nodes: string[];
+  summary: string;
+  /** The id of the finding that names it. */
+  finding?: string;
+}
+
+export interface EpisodeEntry {
+  row: EpisodeRow;
+  /** Its summary, if other parts of the answer quote its lines. */
+  brief: string;
+  isSerious: boolean;
 }
 
 /** One node's reports of one connection problem with one peer. */
@@ -240,6 +249,7 @@ export interface PeerReport {
 
 /** The result of `analyze_logs` before the size limit is applied. */
 export interface Analysis {
+  verdict: string;
   analysis_id: string;
   /** The folder that all `file`s are relative to. */
   root: string;
@@ -255,19 +265,18 @@ export interface Analysis {
     nodes: NodeSummary[];
   };
   readonly findings: readonly Finding[];
-  digest?: DigestRows;
-  /** New errors that no known pattern explains, the most important first; the verdict names them. */
-  unexplained?: DigestEntry[];
-  /** The first root cause, if `check` or `nodes` exclude it from `findings`. */
-  outside?: Finding;
+  /** These three have the most important first. */
+  episodes: EpisodeEntry[];
+  changes: ChangeEntry[];
+  steady: string[];
+  /** How many changes and steady errors there are. The lists may have fewer. */
+  totals: { changes: number; steady: number };
+  /** One line of every other template. Undefined if there are too many. */
+  otherLines: string[] | undefined;
+  /** The nodes that fell silent, paused, exited or restarted, those of the first episode first. */
+  interrupted: string[];
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
-  /** The sentence about the spans and metrics among the input. */
-  notAnalyzed?: string;
-  /** How a source reduced the input. The verdict ends with it. */
-  reduction?: string;
-  /** All files look like state snapshots, so the verdict gives no all-clear. */
-  onlySnapshots?: true;
   peers?: PeerReport[];
   /** If no finding is serious: the call to make if users still saw a failure. */
   next_steps?: NextStep[];
@@ -301,16 +310,12 @@ export interface AnalyzeRequest
 export interface AnalysisAnswer
   extends Omit<
     Analysis,
-    | 'findings'
-    | 'digest'
-    | 'unexplained'
-    | 'outside'
-    | 'unread'
-    | 'notAnalyzed'
-    | 'reduction'
-    | 'onlySnapshots'
+    'findings' | 'episodes' | 'changes' | 'steady' | 'totals' | 'otherLines' | 'interrupted' | 'unread'
   > {
-  verdict: string;
+  /** The most relevant first. */
+  episodes?: EpisodeRow[];
+  /** The most frequent errors that occur all the time: `count level nodes (file:line): text`. */
+  steady?: string[];
   findings: ShownFinding[];
   /** What differs from normal, in time order, whatever the findings say. */
   changes?: ChangeRow[];

@@ -154,11 +154,11 @@ const analyses: ResourceProvider = {
   async names(context) {
     const kept = context.analyses.list();
     if (kept.length === 0) return [];
-    const { renderVerdict } = await import('../../diagnosis/explain/verdict.ts');
+
     return kept.map(({ id, root, analysis }) => ({
       name: id,
       title: `Analysis of ${root}`,
-      description: renderVerdict(analysis).slice(0, 200),
+      description: analysis.verdict.slice(0, 200),
     }));
   },
   async read(id, context) {

@@ -20,7 +20,7 @@ export interface Evidence {
 export interface FindingEvidence {
   id: string;
   pattern: string;
-  role: 'root-cause' | 'consequence' | 'background';
+  role: 'root-cause' | 'consequence' | 'background' | 'risk';
   /** 0..1 */
   confidence: number;
   title: string;
@@ -33,6 +33,7 @@ const FINDING_WEIGHTS: Readonly<Record<FindingEvidence['role'], number>> = {
   'root-cause': 10,
   consequence: 5,
   background: 2,
+  risk: 2,
 };
 
 /** Converts the findings of an analysis to evidence. */

@@ -220,6 +220,7 @@ export interface WeightedFeatures {
     | 'otherFaults' | 'readTimeouts' | 'recovered' | 'refused' | 'reportsLoss' | 'suspected' | 'sustained'
     | 'timedOut' | 'witnesses' | 'wokeUp';
   'process-pause/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
+  'program-error/steady': 'fatal';
   'program-error/unexplained': 'fatal';
   'progress-regression/went-down': 'isProgress' | 'many' | 'unkeyed';
   'quorum-loss/members-down': 'duringStartup' | 'leaderElected' | 'leaderless' | 'majority' | 'planned'

@@ -1,6 +1,12 @@
 import { randomBytes } from 'node:crypto';
+import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
-import { profileTemplates } from '../baseline/template-stats.ts';
+import type { Change } from '../changes/change.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
+import type { Episode } from '../episodes/episode.ts';
+import { standsOut } from '../episodes/episode.ts';
+import type { Symptom } from '../episodes/symptom.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
@@ -8,13 +14,14 @@ import { listEvents } from '../explain/event-list.ts';
 import { buildFindings, type FindingContext, hasConfidentCause } from '../explain/findings.ts';
 import { stepsWithoutFinding } from '../explain/next-steps.ts';
 import type { Shortfall } from '../explain/partial-result.ts';
+import { writeVerdict } from '../explain/verdict.ts';
 import { conclude, isSerious } from '../ranking/conclusions.ts';
 import type { Ranking } from '../ranking/rank.ts';
 import { describeOtherFiles, otherFileSteps, otherFileWarnings } from '../reading/other-telemetry.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Analysis } from '../types.ts';
-import { type ChangeList, digestEntry, digestRows } from './digest.ts';
+import { changeEntries, episodeEntry, otherLines, steadyRow } from './change-rows.ts';
 import { peerReports } from './peers.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
 import { findSnapshots } from './snapshot-files.ts';
@@ -33,6 +40,10 @@ import {
 export interface Diagnosis {
   timelines: readonly ClusterTimeline[];
   changeList: ChangeList;
+  /** These two have the most important first. */
+  changes: readonly Change[];
+  episodes: readonly Episode[];
+  symptom: Symptom;
   ranking: Ranking;
   exitErrors: NonNullable<FindingContext['exitErrors']>;
   shortfall: Shortfall;
@@ -40,13 +51,16 @@ export interface Diagnosis {
 
 /** The upper limit of `max_findings`. */
 const MAX_FINDINGS = 200;
+const MAX_STEADY = 40;
+const SNAPSHOTS =
+  'These files look like state snapshots, not logs. Use compare_state to see whether they differ.';
 const ONLY_ERRORS_WARNING =
   'These logs contain only warnings and errors, so a planned restart or leader change looks like a failure. Provide unfiltered logs to tell them apart.';
 
 /** Assembles the complete result, before the size limit is applied. */
 export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const { pass, built, request } = input;
-  const { timelines, changeList, ranking, exitErrors, shortfall } = diagnosis;
+  const { timelines, changeList, changes, symptom, ranking, exitErrors, shortfall } = diagnosis;
   const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
   const selection = request.nodes && selectNodes(request.nodes, built.directory);
   const { isOutOfTime } = shortfall;
@@ -59,14 +73,18 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const context = { analysisId: id, paths: request.paths, writerOf: soleWriters(built), exitErrors };
   const findings = buildFindings(shown, context);
   const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
-  const digest = digestRows(changeList.digest);
+  const episodes = diagnosis.episodes.filter(
+    (episode, i) => standsOut(episode) || ranking.names.has(episode) || (i === 0 && Boolean(request.symptom)),
+  );
+  const prelude = episodes[0] ? preludeOf(episodes[0], changeList, symptom) : [];
+  const steady = steadyByImportance(changeList.steady, symptom);
   const snapshots = findSnapshots(pass, request.paths);
   const steps = [
-    ...(selected.some(isSerious) ? [] : stepsWithoutFinding(digest, id)),
+    ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], id)),
     ...otherFileSteps(input.found.others, request.paths),
     ...(snapshots ? [snapshots.step] : []),
   ];
-  const peers = peerReports(built.input, changeList.phaseOf);
+  const peers = peerReports(built.input, input.interval);
   const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
   const endings = logEndings(built, timelines, pass.scan.lengths);
@@ -76,27 +94,35 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...shortfall.omissions,
     ...omittedFindings(ranking.findings.length, selected.length, findings.length),
   ];
+  const summary = summarize(built, pass.reports, endings, hasConfidentCause(findings));
+  const { others } = input.found;
+  const referral = snapshots?.isAllInput
+    ? SNAPSHOTS
+    : others.length > 0
+      ? describeOtherFiles(others)
+      : undefined;
+  const lead = { finding: outside ?? findings[0], isExcluded: outside !== undefined };
+  const idOf = (episode: Episode): string | undefined =>
+    shown.find(({ ranked }) => ranked === ranking.names.get(episode))?.id;
   return {
+    verdict: writeVerdict({ episodes, prelude, changes, steady, ...lead, summary, shortfall, referral }),
     analysis_id: id,
     root: input.root,
-    summary: summarize(built, pass.reports, endings, hasConfidentCause(findings)),
+    summary,
+
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
-    digest,
-    unexplained: ranking.unexplained.map((error) => digestEntry(error)),
-    ...(outside && { outside }),
+    episodes: episodes.slice(0, MAX_FINDINGS).map((episode, i) => episodeEntry(episode, i, idOf(episode))),
+    changes: changeEntries(changes, episodes, prelude),
+    steady: unlike(steady, MAX_STEADY).map(steadyRow),
+    totals: { changes: changes.length, steady: steady.length },
+    otherLines: otherLines(changeList),
+    interrupted: distinct(changes.flatMap(({ event, nodes }) => (event ? nodes : []))),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
-    ...(shortfall.reduction !== undefined && { reduction: shortfall.reduction }),
-    ...(input.found.others.length > 0 && { notAnalyzed: describeOtherFiles(input.found.others) }),
-    ...(snapshots?.isAllInput && { onlySnapshots: true }),
     ...(peers.length > 0 && { peers }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
     ...(events.length > 0 && { timeline: events }),
-    templates: templateReport(
-      profileTemplates(pass.scan, built, timelines),
-      changeList.baseline?.added ?? [],
-      findings,
-    ),
+    templates: templateReport(changeList, changes, pass.scan.miner, !hasConfidentCause(findings)),
     ...(changeList.baseline && { baseline: changeList.baseline.comparison }),
     ...(warnings.length > 0 && { warnings }),
     ...(omissions.length > 0 && { omissions }),

@@ -12,7 +12,7 @@ import type { LogScan } from '../scan/log-scan.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { ChangeRow, Finding } from '../types.ts';
-import { digestEntry } from './digest.ts';
+import { changeRow } from './change-rows.ts';
 
 const RATE_BINS = 120;
 const MIN_BIN_MS = 500;
@@ -64,9 +64,9 @@ export function buildChartData(
     }),
   );
   const trends = changes
-    .filter(({ value, routine, count }) => value !== undefined && routine === undefined && count > 0)
+    .filter(({ value, untested, count }) => value !== undefined && untested === undefined && count > 0)
     .slice(0, MAX_TRENDS)
-    .map((change) => ({ row: digestEntry(change).row, sparkline: sparklineOf(change, run, views) }));
+    .map((change) => ({ row: changeRow(change), sparkline: sparklineOf(change, run, views) }));
   return { views, lanes, trends };
 }
 

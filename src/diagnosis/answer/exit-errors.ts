@@ -6,7 +6,8 @@ import { retain } from '../../logs/lazy-event.ts';
 import { errorLine } from '../../logs/stack-trace.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import type { Change } from '../changes/change.ts';
-import { isAtLeast, quoteRecord, recordSeverity } from '../changes/record-text.ts';
+import { isAtLeast } from '../changes/change.ts';
+import { quoteRecord, recordSeverity } from '../changes/record-text.ts';
 import { type EvidenceLine, WEIGHT } from '../detectors/detector.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { placeOf } from '../evidence/evidence.ts';
@@ -15,7 +16,7 @@ import { writerOf } from '../evidence/record-source.ts';
 import { overlap, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import { EXIT_ERROR_CHARS, type ExitErrors } from '../explain/explain.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
-import type { Ranked } from '../ranking/rank.ts';
+import type { Ranked } from '../ranking/ranked.ts';
 import type { Scored } from '../ranking/score.ts';
 import { isPastDeadline } from '../reading/scan-file.ts';
 import type { Pass } from '../reading/scan-files.ts';
@@ -191,9 +192,9 @@ function listedError({ candidate }: Scored, { built, changes }: ExitContext): Ev
   if (node === undefined) return undefined;
   const crashMs = candidate.interval.startMs;
   const error = changes.find(
-    ({ change, routine, severity, nodes, startMs = 0 }) =>
+    ({ change, untested, severity, nodes, startMs = 0 }) =>
       change === 'new' &&
-      !routine &&
+      untested !== 'startup' &&
       isAtLeast(severity, 'error') &&
       nodes[0] === node.name &&
       startMs <= crashMs &&

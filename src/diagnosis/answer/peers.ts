@@ -2,9 +2,10 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
-import type { DigestInput } from '../changes/change.ts';
 import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
 import { type Observation, recordOf } from '../evidence/observation.ts';
+import type { Interval } from '../evidence/time.ts';
+import { contains } from '../evidence/time.ts';
 import { addressesIn } from '../topology/address.ts';
 import type { PeerReport } from '../types.ts';
 
@@ -26,11 +27,12 @@ const CONNECTING = /\b(?:connect|connecting|dial|dialing)\b|connect(?:ion )?(?:E
 
 /**
  * The connection problems per observer and peer, the most frequent first. Records that name no peer are skipped.
- * Problems reported only during startup or maintenance come last.
+ * Problems reported only during startup come last.
  */
-export function peerReports(input: ClusterEvidence, phaseOf: DigestInput['phaseOf']): PeerReport[] {
+export function peerReports(input: ClusterEvidence, requested: Interval): PeerReport[] {
   const observations = input.observations.filter(
-    ({ signal, match }) => match === 'phrase' && SIGNALS.has(signal),
+    ({ signal, match, timeMs, untimed }) =>
+      (untimed || contains(requested, timeMs)) && match === 'phrase' && SIGNALS.has(signal),
   );
   const records = groupBy(observations, (observation) =>
     observation.head === undefined ? placeOf(observation) : recordOf(observation),
@@ -65,7 +67,9 @@ export function peerReports(input: ClusterEvidence, phaseOf: DigestInput['phaseO
       return [
         {
           row,
-          isExpected: all.every(({ observer, timeMs }) => phaseOf(observer.name, timeMs) !== 'running'),
+          isExpected: all.every(
+            ({ observer, timeMs }) => timeMs < (input.activity.get(observer)?.startupEndMs ?? 0),
+          ),
         },
       ];
     })

@@ -9,7 +9,7 @@ import { findNeighbors } from '../evidence/colocated.ts';
 import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
 import { contains, type Interval } from '../evidence/time.ts';
 import { candidateTitle } from '../explain/explain.ts';
-import type { Ranked } from '../ranking/rank.ts';
+import type { Ranked } from '../ranking/ranked.ts';
 import { CONTEXT_MS } from '../reading/read-logs.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { unfollowedFromMs } from '../scan/statements/followed-records.ts';

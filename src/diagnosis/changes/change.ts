@@ -1,24 +1,21 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
+import type { Watch } from '../normal/usual-rate.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
-import type { Variant } from '../summary/summary.ts';
 
-/** The digest's input for one node. */
+/** What the search for changes knows about one node. */
 export interface NodeLog {
   name: string;
   /** Nodes of one cluster or service share it. */
   cluster: string;
-  /** Whether its records name its service. */
-  isInstance?: boolean;
   /** Keys of its log streams. */
   streams: readonly string[];
   /** The times of its first and last record. Undefined if it has no timestamps. */
   startMs: number | undefined;
   endMs: number | undefined;
-  /** When its start-up ended. */
-  startupEndMs?: number | undefined;
+  startupEndMs: number | undefined;
   /** How many records it wrote. */
   count: number;
   /** The first records of each template, by final template id. */
@@ -27,40 +24,36 @@ export interface NodeLog {
   facts: readonly Fact[];
 }
 
-/** Logs known to be normal: a healthy run, or the minutes before the requested time range. */
-export interface Reference {
-  source: 'baseline' | 'earlier';
-  /** The number of its records that correspond to these variants. */
-  countOf(variants: readonly Variant[]): number;
-  /** The number of analyzed records per reference record. */
-  scale: number;
-}
-
-/** What a node's cluster was doing at a time. `shutdown`: a node has just been stopped permanently. */
-export type Phase = 'start-up' | 'maintenance' | 'shutdown' | 'running';
-
-/** Everything that the digest is computed from. It contains no diagnosis. */
-export interface DigestInput {
+/** The logs in which changes are sought. It contains no diagnosis. */
+export interface ChangeInput {
   nodes: readonly NodeLog[];
-  scan: LogScan;
+  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore'>;
+  /** The time of all logs. */
+  span: Watch;
+  /** The quiet time that separates two incidents. */
+  gapMs: number;
   /** A template's ID after similar templates are merged. */
   finalId(templateId: number): number;
-  phaseOf(node: string, timeMs: number): Phase;
   /** Whether the catalog marks a signal as a sign of failure. */
   isFailureSignal(signal: Signal): boolean;
-  reference?: Reference | undefined;
 }
 
 /** The severity of a record in isolation. `suspect`: below warning level, but its text mentions a failure. */
 export type RecordSeverity = 'fatal' | 'error' | 'exception' | 'warning' | 'suspect' | 'plain';
 
-/** Why a listed error or warning is expected. */
-export type Routine = 'start-up' | 'throughout' | 'planned' | 'siblings' | 'baseline' | 'earlier';
+/**
+ * Why lines are listed although they passed no test. `rare`: too few to test. `stray`: rare, in logs where such lines
+ * keep appearing. `startup`: only in their own node's start-up. `steady`: they occur all the time, and are no change.
+ */
+export type Untested = 'rare' | 'stray' | 'startup' | 'steady';
+
+/** What happened to a whole node. `paused`: its log has a gap. `silent`: its log ends early. */
+export type NodeEvent = 'silent' | 'paused' | 'exited' | 'restarted' | 'shutdown';
 
 /** One difference from normal. */
 export interface Change {
   change: 'new' | 'surge' | 'stopped' | 'value';
-  /** One of its records. */
+  /** One of its records: the first, or the last before it stopped. */
   sample: RecordSample;
   startMs: number | undefined;
   endMs: number | undefined;
@@ -68,23 +61,64 @@ export interface Change {
   nodes: string[];
   count: number;
   severity: RecordSeverity;
-  /** Final id of its template; undefined for requests, which span templates. */
+  /** Final id of its template; undefined for requests and whole nodes, which span templates. */
   templateId: number | undefined;
   /** Equal for records that report the same error with different messages. Empty if there is no error. */
   detail: string;
   /** The signals that it matches. */
   signals?: readonly Signal[];
-  routine?: Routine | undefined;
+  untested?: Untested | undefined;
+  event?: NodeEvent;
+  /** It lasts to the end of the logs. */
+  isOngoing?: boolean;
   /** Only one node logged it at startup, although its peers otherwise log the same. */
   isOutlier?: boolean;
-  /** One of the rare errors that keep appearing in these logs, while another error bursts. */
-  isStray?: boolean;
-  /** The same lines were also logged at startup. */
-  repeatsStartUp?: boolean;
+  /** The same lines were logged before, at startup or in an earlier period. */
+  isRepeat?: boolean;
+  /** The share of its node's requests or records that it makes up. Set for failed requests and steady lines. */
+  share?: number;
   /** The value that changed, with units. */
   value?: { field: string; before: string; during: string; after?: string | undefined };
   /** The times and numbers in which that change was found, if it was found in the kept records. */
   points?: [timeMs: number, value: number][];
-  /** How it relates to the baseline: only here, only there, or a duration with another median. */
-  versusBaseline?: 'new' | 'gone' | 'median';
+  /** How it relates to the baseline: only here, only there, in both, or a duration with another median. */
+  versusBaseline?: 'new' | 'gone' | 'same' | 'median';
+}
+
+/** Compares changes by time. Untimed ones come first, in file order. */
+export function inTimeOrder(a: Change, b: Change): number {
+  return (
+    (a.startMs ?? 0) - (b.startMs ?? 0) ||
+    a.sample.file.localeCompare(b.sample.file) ||
+    a.sample.line - b.sample.line
+  );
+}
+
+/** Most serious first. */
+const SEVERITY_ORDER: readonly RecordSeverity[] = [
+  'fatal',
+  'error',
+  'exception',
+  'warning',
+  'suspect',
+  'plain',
+];
+
+export function isAtLeast(severity: RecordSeverity, minimum: RecordSeverity): boolean {
+  return SEVERITY_ORDER.indexOf(severity) <= SEVERITY_ORDER.indexOf(minimum);
+}
+
+/** Whether a change consists of errors or exceptions. */
+export function isError({ change, severity }: Change): boolean {
+  return change !== 'stopped' && isAtLeast(severity, 'exception');
+}
+
+/** Whether it consists of errors or warnings. Without a level, only its words can show that. */
+export function isComplaint({ change, severity, sample }: Change): boolean {
+  return change !== 'stopped' && isAtLeast(severity, sample.level === undefined ? 'suspect' : 'warning');
+}
+
+/** Whether it consists of errors that passed the test. */
+export function isErrorBurst(change: Change): boolean {
+  return isError(change) && change.untested === undefined;
 }

@@ -67,7 +67,7 @@ function shortenBody([main, rest]: readonly [string, string], maxChars: number):
 }
 
 /** Formats `key=value`, quoting a value with spaces. Secrets are masked here, while their end is still known. */
-export function formatField(key: string, value: string): string {
+function formatField(key: string, value: string): string {
   if (isSecretField(key, value)) return `${key}=${REDACTED}`;
   return `${key}=${/\s/.test(value) ? `"${value.replaceAll('"', "'")}"` : value}`;
 }
@@ -92,22 +92,12 @@ export function parseKeptSample({
   return { ...parseSample({ file, ...place, text: raw }), message, fields };
 }
 
-/** Most serious first. */
-const SEVERITY_ORDER: readonly RecordSeverity[] = [
-  'fatal',
-  'error',
-  'exception',
-  'warning',
-  'suspect',
-  'plain',
-];
-
 /** `java.io.IOException: ...` or `KeyError: ...` inside a message. */
 const INLINE_EXCEPTION = /\b[A-Z]\w{1,60}(?:Exception|Error)(?:: |\(\S)/;
 
 /** Generic English failure words. They rate the severity of a record and match no failure pattern. */
 export const FAILURE_WORDS =
-  /\b(?:fail(?:s|ed|ing|ure)?|error|exception|fatal|panic|abort\w{0,3}|crash\w{0,3}|kill\w{0,3}|died|dead|lost|broken|corrupt\w{0,3}|invalid|illegal|bad|refus\w{2,3}|reject\w{0,3}|denied|forbidden|timed out|expired|exceed\w{0,3}|exhausted|missing|retrying|dropp\w{2,3}|cannot|can't|could not|couldn't|unable|not (?:found|enough|allowed|responding)|no such|too (?:many|long|large|slow)|out of|un(?:reach|avail|us|recover|schedul)able|un(?:healthy|expected|defined|authorized))\b(?![=_]|: ?(?:0|false|null)\b)/i;
+  /\b(?:fail(?:s|ed|ing|ure)?|error|exception|fatal|panic|abort\w{0,3}|crash\w{0,3}|kill\w{0,3}|died|dead|lost|broken|corrupt\w{0,3}|invalid|illegal|bad|refus\w{2,3}|reject\w{0,3}|denied|forbidden|timed out|expired|exceed\w{0,3}|exhausted|missing|retrying|dropp\w{2,3}|cannot|can't|could not|couldn't|unable|not (?:found|enough|allowed|responding|connected)|no such|too (?:many|long|large|slow)|out of|un(?:reach|avail|us|recover|schedul)able|un(?:healthy|expected|defined|authorized))\b(?![=_]|: ?(?:0|false|null)\b)/i;
 
 /** Rates a record by its level, then its stack trace, then its words. */
 export function recordSeverity(sample: RecordSample, hasFailureSignal = false): RecordSeverity {
@@ -120,16 +110,13 @@ export function recordSeverity(sample: RecordSample, hasFailureSignal = false): 
   return !isVerbose && (hasFailureSignal || FAILURE_WORDS.test(body)) ? 'suspect' : 'plain';
 }
 
-export function isAtLeast(severity: RecordSeverity, minimum: RecordSeverity): boolean {
-  return SEVERITY_ORDER.indexOf(severity) <= SEVERITY_ORDER.indexOf(minimum);
-}
-
 /** Text past this length is ignored. */
 const MAX_READ_CHARS = 4_000;
 const PACKAGE = /\b(?:[a-z][a-z\d_]{0,30}\.){2,12}(?=[A-Z])/g;
 const UUID = /\b([\da-f]{8})(?:-[\da-f]{4}){3}-[\da-f]{12}\b/gi;
 const LONG_WORD = /[^\s,;=()[\]{}"]{61,}/g;
 const MAX_LOGGER_CHARS = 40;
+const MIN_CHAIN_CHARS = 100;
 const HEAD_SHARE = 0.55;
 /** The minimum share of a quote that the message keeps next to a long cause. */
 const MESSAGE_SHARE = 0.4;
@@ -186,4 +173,26 @@ export function quoteWithLogger(sample: RecordSample): string {
   const logger = shorten((sample.component ?? '').replace(PACKAGE, ''), MAX_LOGGER_CHARS);
   const prefix = logger.length < 2 || sample.message.includes(logger) ? '' : `${logger}: `;
   return prefix + quoteRecord(sample, MAX_QUOTE_CHARS - prefix.length);
+}
+
+/** A value is masked with its key: by itself it would not look like a secret. */
+export function maskedValue(field: string, value: string): string {
+  const pair = shorten(formatField(field, value));
+  return pair.slice(pair.indexOf('=') + 1);
+}
+
+/** Quotes a record in a sentence: its innermost cause if the message does not fit too, and cut only once. */
+export function quoteBriefly(sample: RecordSample, maxChars: number): string {
+  const compact = (text: string): string =>
+    shorten(text, MAX_READ_CHARS).replace(PACKAGE, '').replace(UUID, '$1…');
+  const whole = compact(quoteRecord(sample, MAX_READ_CHARS));
+  if (whole.length <= maxChars) return whole;
+  const cause = sample.trace?.cause;
+  const text = cause?.includes(' ') ? compact(cause) : whole;
+  // A chain of wrapped errors ends in its reason.
+  const isChain =
+    maxChars >= MIN_CHAIN_CHARS &&
+    cause === undefined &&
+    /: |Caused by/.test(bodyParts(sample)[0].slice(maxChars * HEAD_SHARE));
+  return isChain ? shorten(bodyParts(sample)[0], maxChars) : head(text, maxChars);
 }

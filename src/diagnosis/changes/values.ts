@@ -11,7 +11,7 @@ import type { Fact } from '../facts/fact.ts';
 import { isPicked } from '../facts/fields/series.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import { MIN_USUAL, numberShifts, type Point, stateShifts, type ValueShift } from '../normal/value-shifts.ts';
-import type { Change, DigestInput, NodeLog } from './change.ts';
+import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { parseKeptSample, parseSample, recordBody } from './record-text.ts';
 
 type Value = Quantity | string;
@@ -22,7 +22,7 @@ interface Row {
   values: Map<string, Value>;
 }
 
-type Input = Pick<DigestInput, 'finalId'> & { nodes: readonly Node[] };
+type Input = Pick<ChangeInput, 'finalId'> & { nodes: readonly Node[] };
 type Node = Pick<NodeLog, 'name' | 'records' | 'facts' | 'startupEndMs'>;
 
 /** `weight`: the factor by which a number changed. */

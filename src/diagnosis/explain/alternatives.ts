@@ -2,7 +2,7 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import type { PatternEntry } from '../../catalog/patterns/pattern-schema.ts';
 import { placesOf } from '../evidence/evidence.ts';
 import { MIN_OUTAGE_MS } from '../evidence/time.ts';
-import type { Ranked } from '../ranking/rank.ts';
+import type { Ranked } from '../ranking/ranked.ts';
 import type { Scored } from '../ranking/score.ts';
 import type { Selected } from '../ranking/select.ts';
 import { givenNames, listNames } from '../topology/node.ts';
@@ -35,8 +35,8 @@ export function alternativesOf(findings: readonly Ranked[], isOutOfTime = false)
   const isNew = ({ pattern }: Alternative): boolean => !listed.has(pattern) && Boolean(listed.add(pattern));
   return findings
     .filter(
-      ({ cause, background, confidence }, i) =>
-        !cause && !background && (i === 0 || confidence >= MIN_CONFIDENCE),
+      ({ cause, background, confidence, impact }, i) =>
+        impact !== undefined && !cause && !background && (i === 0 || confidence >= MIN_CONFIDENCE),
     )
     .slice(0, MAX_CAUSES)
     .flatMap(({ lead }, i) => {

@@ -8,7 +8,7 @@ import { placesOf } from '../evidence/evidence.ts';
 import { recordOf } from '../evidence/observation.ts';
 import { contains } from '../evidence/time.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
-import type { Ranked } from '../ranking/rank.ts';
+import type { Ranked } from '../ranking/ranked.ts';
 import type { Scored } from '../ranking/score.ts';
 import { lineCount } from '../timeline/episodes.ts';
 import { listNames, type Node } from '../topology/node.ts';
@@ -42,10 +42,12 @@ const PERIOD_TOLERANCE = 0.2;
 
 /** Puts a finding into words, from the messages in its pattern's YAML. */
 export function explain(
-  { ranked, reported }: Conclusion,
+  { ranked, reported, role }: Conclusion,
   exitErrors: ExitErrors = { lines: [] },
 ): Explanation {
   const { lead, group } = ranked;
+  const isGuess =
+    role === 'root-cause' && ranked.isConfirmed === false && lead.pattern.id !== 'program-error';
   const candidates = reported.map(({ candidate }) => candidate);
   const { reason, line } = reasonOf(lead) ?? {};
   const [exitError] = exitErrors.lines;
@@ -55,7 +57,7 @@ export function explain(
     exitError &&
     `fix what ${exitError.node.name} logged before it exited: "${error}" (${exitError.file}:${exitError.line})`;
   return {
-    title: titleOf(ranked, reason, error),
+    title: (isGuess ? 'unconfirmed: ' : '') + titleOf(ranked, reason, error),
     summary: summaryOf(ranked, support),
     advice: adviceOf(lead, reason, fix),
     verify: reason?.verify ?? lead.pattern.verify,
@@ -142,7 +144,7 @@ function summaryOf(ranked: Ranked, support: number): string[] {
       'It spans the whole period analyzed, so it is not the cause of a problem that began later.',
     );
   else if (!cause && impact?.isObserved === false) sentences.push('The logs show no impact.');
-  if (lead.isKeywordOnly) sentences.push('This rests on keywords, not on known messages.');
+
   return sentences;
 }
 

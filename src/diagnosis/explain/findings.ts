@@ -5,7 +5,7 @@ import { isTraceName } from '../../logs/fields/attributes.ts';
 import { roleOfKey } from '../../logs/formats/json/keys.ts';
 import type { Interval } from '../evidence/time.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
-import type { Ranked } from '../ranking/rank.ts';
+import type { Ranked } from '../ranking/ranked.ts';
 import { addressesIn } from '../topology/address.ts';
 import { OPAQUE_IDS } from '../topology/names.ts';
 import { givenNames, listNames, type Node } from '../topology/node.ts';
@@ -45,7 +45,8 @@ function toFinding(conclusion: Conclusion, context: FindingContext, suggested: S
     ...describeInferences(text.quotes),
   ];
   // A consequence ends with its cause, and needs advice of its own only if it is severe.
-  const needsAdvice = role === 'root-cause' || severity === 'critical' || severity === 'high';
+  const needsAdvice =
+    role === 'root-cause' || role === 'risk' || severity === 'critical' || severity === 'high';
   const began = isTimed ? { startMs: interval.startMs, onset: candidate.onset } : undefined;
   const steps = unsuggested(nextSteps(began, lines, context), role, suggested);
   return {
@@ -57,6 +58,7 @@ function toFinding(conclusion: Conclusion, context: FindingContext, suggested: S
     title: text.title,
     summary: sentences.join(' '),
     role,
+    ...(role === 'root-cause' && ranked.isConfirmed && !ranked.cause && { confirmed: true }),
     ...(causeId && { caused_by: [causeId] }),
     culprits: givenNames(culprits),
     nodes: nodes.map(({ name }) => name),
@@ -125,11 +127,11 @@ function describeAliases(culprits: readonly Node[], evidence: readonly Evidence[
   return phrases.length === 0 ? [] : [`In the evidence, ${phrases.join(', ')}.`];
 }
 
-const CONFIDENT = 0.8;
+export const CONFIDENT = 0.8;
 
 /** Whether a root cause has a confidence of 0.8 or more. If none has, the answer shows more of the logs. */
 export function hasConfidentCause(findings: readonly Finding[]): boolean {
-  return findings.some(({ role, confidence }) => role === 'root-cause' && confidence >= CONFIDENT);
+  return findings.some(({ confirmed, confidence }) => confirmed && confidence >= CONFIDENT);
 }
 
 /** Records up to this length are quoted unchanged. */

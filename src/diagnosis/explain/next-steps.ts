@@ -1,7 +1,9 @@
 import { iso } from '../../common/iso.ts';
 import { traceIdInText } from '../../logs/fields/trace-ids.ts';
+import type { Change } from '../changes/change.ts';
+import { isError } from '../changes/change.ts';
 import type { Onset } from '../detectors/detector.ts';
-import type { DigestRows, Evidence, Finding, NextStep } from '../types.ts';
+import type { Evidence, Finding, NextStep } from '../types.ts';
 
 /** The time that a suggested query covers before and after the start of a fault. */
 const LOOK_AROUND_MS = 10_000;
@@ -66,10 +68,8 @@ function aroundFirst(a: NextStep, b: NextStep): number {
 }
 
 /** The step for an analysis without a serious finding: the context of the most important change. */
-export function stepsWithoutFinding(digest: DigestRows, analysisId: string): NextStep[] {
-  const first = digest.changes.find(
-    ({ row, routine, isError }) => row.count > 0 && (isError || routine !== 'start-up'),
-  )?.row;
+export function stepsWithoutFinding(changes: readonly Change[], analysisId: string): NextStep[] {
+  const first = changes.find((one) => one.count > 0 && (isError(one) || one.untested !== 'startup'))?.sample;
   const why = 'context of the most important change: start here if users saw a failure';
   return first ? [linesAround(first, analysisId, why)] : [];
 }

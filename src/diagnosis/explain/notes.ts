@@ -1,4 +1,4 @@
-import type { Change, Routine } from '../changes/change.ts';
+import type { Change, NodeEvent } from '../changes/change.ts';
 import type { Pair } from '../detectors/detector.ts';
 import type { LineRole, Note, PairKind } from '../facts/note.ts';
 
@@ -46,25 +46,33 @@ const PAIRS: Readonly<Record<PairKind, readonly [earlier: string, later: string]
   'late-processing': ['sent', 'processed late, sent in'],
 };
 
-const ROUTINES: Readonly<Record<Routine, string>> = {
-  'start-up': 'only at the start of the log',
-  throughout: 'occurs throughout the log',
-  planned: 'during startup or planned maintenance',
-  siblings: 'most peers log it too',
-  baseline: 'also in the baseline',
-  earlier: 'also before the requested time',
+const EVENTS: Readonly<Record<NodeEvent, string>> = {
+  silent: 'last line; the node logged nothing more',
+  paused: 'the node logged nothing in this time',
+  exited: 'the node exited',
+  restarted: 'last line before a restart',
+  shutdown: 'the node shut down',
 };
 
 const VERSUS_BASELINE: Readonly<Record<NonNullable<Change['versusBaseline']>, string>> = {
   new: 'not in the baseline',
   gone: 'only in the baseline; file and line refer to it',
+  same: 'also in the baseline',
   median: 'medians; before is the baseline',
 };
 
-/** What a change was compared with, or why it may be routine. */
-export function describeChangeNote({ isOutlier, routine, versusBaseline }: Change): string | undefined {
-  if (isOutlier) return 'at startup, but not on its peers';
-  return routine ? ROUTINES[routine] : versusBaseline && VERSUS_BASELINE[versusBaseline];
+/** What a change was compared with, or what happened to its node. */
+export function describeChangeNote({
+  isOutlier,
+  untested,
+  event,
+  versusBaseline,
+}: Change): string | undefined {
+  if (event) return EVENTS[event];
+  if (isOutlier) return 'at the start of its log, but not on its peers';
+  return untested === 'startup'
+    ? 'at the start of its log'
+    : versusBaseline && VERSUS_BASELINE[versusBaseline];
 }
 
 /** The words for the note on a single line. */

@@ -2,7 +2,7 @@ import type { Category } from '../../catalog/patterns/categories.ts';
 import { distinct } from '../../common/collections.ts';
 import type { Interval } from '../evidence/time.ts';
 import type { Node } from '../topology/node.ts';
-import type { Ranked } from './rank.ts';
+import type { Ranked } from './ranked.ts';
 import type { Selected } from './select.ts';
 
 /** The highest confidence once the time budget has ended: the real cause may be in what was left out. Chosen, not fitted. */
@@ -23,7 +23,7 @@ export interface Conclusion {
   /** F1, F2, ... */
   readonly id: string;
   /** A consequence whose cause is out of scope is a root cause. */
-  readonly role: 'root-cause' | 'consequence' | 'background';
+  readonly role: 'root-cause' | 'consequence' | 'background' | 'risk';
   readonly causeId: string | undefined;
   readonly confidence: number;
   /** The candidates whose culprits, time and evidence it reports. For a recurring fault that is only the first. */
@@ -47,8 +47,8 @@ export interface Conclusions {
 }
 
 /**
- * The last step of ranking. It is apart from `rank` because the logs are read again for the ranked crashes in between,
- * and the time budget can end there.
+ * The last step of ranking. 
+ 
  */
 export function conclude(findings: readonly Ranked[], scope: Scope = {}): Conclusions {
   const selected = findings.filter((one) => isInScope(one, scope));
@@ -76,13 +76,14 @@ function conclusionOf(ranked: Ranked, listed: readonly Ranked[], { isOutOfTime }
   const idOf = (one: Ranked): string => `F${listed.indexOf(one) + 1}`;
   const causeId = cause && listed.includes(cause) ? idOf(cause) : undefined;
   const isBackground = background !== undefined || (!isSerious(ranked) && !cause);
+  const isRisk = !cause && background !== 'baseline' && lead.candidate.caveats?.isRisk === true;
   const reported = group.kind === 'parallel' ? group.members : [lead];
   const endMs = Math.max(...reported.map(({ candidate }) => candidate.interval.endMs ?? Infinity));
   const isOpen = endMs === Infinity || background === 'chronic';
   return {
     ranked,
     id: idOf(ranked),
-    role: isBackground ? 'background' : causeId ? 'consequence' : 'root-cause',
+    role: isRisk ? 'risk' : isBackground ? 'background' : causeId ? 'consequence' : 'root-cause',
     causeId,
     confidence: Math.round(Math.min(ranked.confidence, isOutOfTime ? PARTIAL_CONFIDENCE : 1) * 100) / 100,
     reported,

@@ -88,12 +88,12 @@ export function confidenceOf(features: ConfidenceFeatures, { timeline }: Scored)
 
 /** The most that may be claimed for a root cause and its consequences. */
 export function limitOf(
-  { candidate, isKeywordOnly, isChronic }: Scored,
+  { candidate, isChronic }: Scored,
   impact: Impact,
   { preceded }: ConfidenceFeatures,
 ): Limit {
   if (!impact.isObserved) return impact.isRoutine ? LIMITS.routine : LIMITS.noImpact;
-  if (isKeywordOnly || isChronic || candidate.caveats?.mayBePlanned) return LIMITS.unconfirmed;
+  if (isChronic || candidate.caveats?.isRisk || candidate.caveats?.mayBePlanned) return LIMITS.unconfirmed;
   const isClear = impact.isCorroborated && !candidate.caveats?.ambiguous && preceded < PLAUSIBLE;
   return isClear ? LIMITS.none : LIMITS.uncorroborated;
 }

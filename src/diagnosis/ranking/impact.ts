@@ -2,8 +2,8 @@ import type { Category } from '../../catalog/patterns/categories.ts';
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { formOf } from '../../logs/templates/message-form.ts';
 import type { Change } from '../changes/change.ts';
-import { isNewError } from '../changes/new-errors.ts';
-import { isAtLeast, parseSample, recordSeverity } from '../changes/record-text.ts';
+import { isAtLeast, isError, isErrorBurst } from '../changes/change.ts';
+import { parseSample, recordSeverity } from '../changes/record-text.ts';
 import { factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import { isStatusReport, type Observation } from '../evidence/observation.ts';
 import { overlap, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
@@ -14,6 +14,8 @@ import { LIKELY, type Scored } from './score.ts';
 export interface Impact {
   /** A node was down, work failed or data was wrong. */
   readonly isObserved: boolean;
+  /** Its own evidence measures the harm, as that of wrong data or slow requests does. */
+  readonly isMeasured: boolean;
   /** One node wrote all evidence, below warning level and without a failure keyword. */
   readonly isRoutine: boolean;
   /** Several templates or nodes support it, or a node was down and there are consequences. */
@@ -55,8 +57,8 @@ export function impactOf(
     places.has(placeOf(sample)) ||
     observations.some(({ signal }) => signals.includes(signal));
   const showsEffect = (change: Change): boolean => {
-    const { startMs = candidate.interval.startMs, endMs = startMs, routine = 'planned' } = change;
-    if (routine !== 'planned') return false;
+    const { startMs = candidate.interval.startMs, endMs = startMs, untested } = change;
+    if (untested === 'startup' || untested === 'stray' || change.event === 'shutdown') return false;
     // A busy log has warnings near anything, so info lines of one node need an error at their onset.
     if (isInformational)
       return isError(change) && Math.abs(startMs - candidate.interval.startMs) <= TIMEOUT_MS;
@@ -71,6 +73,7 @@ export function impactOf(
       failedRequests > 0 ||
       [root, ...consequences].some(isHarmful) ||
       (changes?.some(showsEffect) ?? true),
+    isMeasured: [root, ...consequences].some(isHarmful),
     isRoutine:
       isInformational &&
       !isClearLeak(root, changes) &&
@@ -131,7 +134,7 @@ function failedRequestsDuring({ candidate, timeline }: Scored): number {
 
 /** A leak shows only in routine measurements until the memory runs out. A new error is still the better lead. */
 function isClearLeak({ pattern, score }: Scored, changes: readonly Change[] = []): boolean {
-  return pattern.id === 'memory-leak' && score >= LIKELY && !changes.some(isNewError);
+  return pattern.id === 'memory-leak' && score >= LIKELY && !changes.some(isErrorBurst);
 }
 
 function isHarmful({ pattern, candidate }: Scored): boolean {
@@ -142,10 +145,6 @@ function isHarmful({ pattern, candidate }: Scored): boolean {
 
 function isFailure({ change, severity }: Change): boolean {
   return change === 'stopped' || isAtLeast(severity, 'suspect');
-}
-
-function isError({ change, severity }: Change): boolean {
-  return change !== 'stopped' && isAtLeast(severity, 'error');
 }
 
 function isRepeatedError({ severity, count, sample }: Change): boolean {

@@ -27,8 +27,8 @@ export interface Scored {
 
 /** From this score on, a candidate is more likely right than wrong. */
 export const LIKELY = 0.5;
-/** The share of its score that a candidate keeps if it rests on keywords or on baseline noise. */
-const DISCOUNT = { keywords: 0.75, chronic: 0.8 };
+/** The share of its score that a candidate keeps if it rests on baseline noise. */
+const CHRONIC_DISCOUNT = 0.8;
 
 /** Scores a candidate: the weighted sum of its features, with the weights from its pattern's YAML. */
 export function scoreCandidate(
@@ -42,12 +42,9 @@ export function scoreCandidate(
   for (const [feature, value] of Object.entries(features)) sum += (spec.score[feature] ?? 0) * Number(value);
   const shareOf = (test: (observation: Observation) => boolean): number =>
     evidence.filter(({ observation }) => observation && test(observation)).length / evidence.length;
-  const isKeywordOnly = shareOf(({ match }) => match === 'keyword') === 1;
+  const isKeywordOnly = pairs.length === 0 && shareOf(({ match }) => match === 'keyword') === 1;
   const isChronic = shareOf(({ isBaseline }) => isBaseline) > 0.5;
-  const score =
-    Math.min(1, Math.max(0, sum)) *
-    (isKeywordOnly ? DISCOUNT.keywords : 1) *
-    (isChronic ? DISCOUNT.chronic : 1);
+  const score = Math.min(1, Math.max(0, sum)) * (isChronic ? CHRONIC_DISCOUNT : 1);
   const isTimed = [...evidence, ...pairs.flatMap(({ lines }) => lines)].some(
     ({ timeMs }) => timeMs !== undefined,
   );

@@ -40,6 +40,7 @@ export async function analyzeOnce(
     saveCall(kept.id, {
       request: saved,
       hadNodes: request.nodes !== undefined,
+      ...(request.symptom !== undefined && { hadSymptom: true }),
       version: logs.stable,
       ...(baseline && { baselineVersion: baseline.stable }),
     });
@@ -73,7 +74,7 @@ async function savedRequest(
   { sinceMs, untilMs }: TimeRange,
   baseFolder: string,
 ): Promise<SavedCall['request']> {
-  const { nodes, since, until, sinceTimeOfDay, untilTimeOfDay, isRelative, ...saved } = request;
+  const { nodes, symptom, since, until, sinceTimeOfDay, untilTimeOfDay, isRelative, ...saved } = request;
   const { paths, baseline_paths } = request;
   const absolute = (given: readonly string[]): Promise<string[]> =>
     Promise.all(given.map((path) => absolutePattern(path, baseFolder)));

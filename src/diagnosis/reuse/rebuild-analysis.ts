@@ -12,6 +12,8 @@ const CHANGED =
   'The files have changed since this analysis ran. It was rebuilt from their current content, so its findings, node names and line numbers may differ.';
 const NO_BASELINE = 'This analysis was rebuilt without its baseline, which can no longer be read.';
 const ALL_NODES = 'This analysis was rebuilt for all nodes, because the cache stores no node names.';
+const NO_SYMPTOM =
+  'This analysis was rebuilt without its symptom, which the cache does not store, so its findings may be in another order.';
 const UNNAMED = 'The analysis could not be rebuilt in time, so node names may differ.';
 const PARTIAL =
   'The time budget ended while this analysis was rebuilt, so its findings are incomplete and nodes are named after their files or streams. Repeat the call to try again.';
@@ -50,6 +52,7 @@ async function runAgain(id: string, saved: SavedCall, context: RunContext): Prom
     ...(run.isOutOfTime ? [PARTIAL] : []),
     ...(isChanged ? [CHANGED] : []),
     ...(baseline_paths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),
+    ...(saved.hadSymptom ? [NO_SYMPTOM] : []),
     ...(saved.hadNodes ? [ALL_NODES] : []),
   ];
   const kept = {

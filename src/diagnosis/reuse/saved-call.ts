@@ -8,6 +8,8 @@ export interface SavedCall {
   request: Omit<AnalyzeRequest, 'nodes' | 'since' | 'until'>;
   /** Whether the request named nodes. The names come from the logs, so they are not saved. */
   hadNodes: boolean;
+  /** A symptom may quote the logs, so it is not saved either. */
+  hadSymptom?: boolean;
   /** `FileVersions.stable` of the logs. */
   version: string;
   /** The same for the baseline, if there is one and it can be read again. */

@@ -11,6 +11,7 @@ import type {
   AnalysisAnswer,
   BaselineComparison,
   ChangeRow,
+  EpisodeRow,
   Evidence,
   Finding,
   LatencyChange,
@@ -24,14 +25,20 @@ import type {
 } from '../../types.ts';
 
 /**
- * An analysis as compact Markdown: the verdict, the findings with evidence, advice and next calls, the changes and
- * events, then what was read. If all records are from one day, the date is given once.
+ * An analysis as compact Markdown: the verdict, the episodes and changes, the findings, the events,
+ * then what was read. If all records are from one day, the date is given once.
  */
 export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PLAIN_STYLE): string {
   const day = commonDay(answer);
   const parts = [`**${answer.verdict}**`, heading(answer, day)];
   for (const step of answer.next_steps ?? []) parts.push(renderStep(step, style));
-  for (const finding of answer.findings) parts.push(renderFinding(finding, day, style));
+  if (answer.episodes)
+    parts.push(
+      listSection(
+        'Episodes',
+        answer.episodes.map((row) => renderEpisode(row, day, style)),
+      ),
+    );
   if (answer.changes)
     parts.push(
       listSection(
@@ -39,6 +46,8 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
         answer.changes.map((row) => renderChange(row, day, style)),
       ),
     );
+  for (const finding of answer.findings) parts.push(renderFinding(finding, day, style));
+  if (answer.steady) parts.push(listSection('Steady errors', answer.steady.map(style.quote)));
   if (answer.other_lines)
     parts.push(listSection('All other lines, one of each template', answer.other_lines.map(style.quote)));
   if (answer.peers)
@@ -102,9 +111,25 @@ function formatTimes({ time, last }: Pick<ChangeRow, 'time' | 'last'>, day: stri
     : [`${formatClock(time, day)}${last ? ` to ${formatClock(last, day)}` : ''}`];
 }
 
+function renderEpisode(
+  { id, start, end, nodes, summary, finding }: EpisodeRow,
+  day: string | undefined,
+  style: MarkdownStyle,
+): string {
+  const until = end === start ? '' : end ? ` to ${formatClock(end, day)}` : ', ongoing';
+  const when = start === undefined ? '' : ` ${formatClock(start, day)}${until}`;
+  return `${id}${when} (${nodes.join(', ')}): ${style.quote(summary)}${finding ? ` [${finding}]` : ''}`;
+}
+
 function renderChange(row: ChangeRow, day: string | undefined, style: MarkdownStyle): string {
   const { change, level, count, file, line } = row;
-  const what = [...formatTimes(row, day), change, ...(level ? [level] : []), `${count}×`].join(' ');
+  const what = [
+    ...(row.episode ? [row.episode] : []),
+    ...formatTimes(row, day),
+    change,
+    ...(level ? [level] : []),
+    `${count}×`,
+  ].join(' ');
   const text = describeChange({ ...row, text: style.quote(row.text) });
   return `${what} ${describeNodes(row)} ${style.code(`${file}:${line}`)}: ${text}`;
 }
@@ -124,12 +149,14 @@ function renderFinding(finding: Finding, day: string | undefined, style: Markdow
   const { id, severity, pattern, role, confidence, title } = finding;
   const cause =
     finding.caused_by && finding.caused_by.length > 0 ? ` of ${finding.caused_by.join(', ')}` : '';
+  const isConfirmed = finding.confirmed === true;
   const area = finding.category === pattern ? '' : ` (${finding.category})`;
   const lines = [
     `## ${id} ${title}`,
-    `${severity} ${pattern}${area}, ${role}${cause}, confidence ${confidence.toFixed(2)}${cause && ' as the root cause'}${describeTimeSpan(finding)}`,
+    `${severity} ${pattern}${area}, ${role === 'root-cause' && !isConfirmed ? 'lead' : role}${cause}, confidence ${confidence.toFixed(2)}${describeTimeSpan(finding)}`,
   ];
-  if (finding.culprits.length > 0) lines.push(`Fault on: ${finding.culprits.join(', ')}`);
+  if (finding.culprits.length > 0)
+    lines.push(`${isConfirmed ? 'Fault on' : 'Look at'}: ${finding.culprits.join(', ')}`);
   if (finding.nodes.length > 0) lines.push(`Affected: ${finding.nodes.join(', ')}`);
   lines.push(escapeLineStart(finding.summary));
   const times = finding.occurrences?.map(

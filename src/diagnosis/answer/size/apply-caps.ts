@@ -1,14 +1,17 @@
 import type { PatternId } from '../../../catalog/patterns/names.ts';
+import { distinct } from '../../../common/collections.ts';
 import type { OmissionList } from '../../../common/omission.ts';
 import { quoteEvidence, quoteLine } from '../../../common/safety/quote-line.ts';
-import { truncateText } from '../../../common/shorten.ts';
+import { isProblem } from '../../../logs/event.ts';
+import { shorten } from '../../changes/record-text.ts';
 import { placeOf } from '../../evidence/evidence.ts';
 import { limitEvents } from '../../explain/event-list.ts';
-import { renderVerdict } from '../../explain/verdict.ts';
 import type {
   Analysis,
   AnalysisAnswer,
   BaselineComparison,
+  ChangeRow,
+  EpisodeEntry,
   Evidence,
   Finding,
   NodeSummary,
@@ -20,17 +23,39 @@ import type { SizeCaps } from './size-caps.ts';
 
 /** Applies the caps to an analysis and sanitizes quoted text. Reports what is left out to `omitted`. */
 export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionList): AnalysisAnswer {
-  const findings = keepFindings(analysis.findings, caps, omitted);
-  const kept = new Set(findings.map((finding) => finding.id));
+  const episodes = keepEpisodes(analysis, caps);
+  omitted.count('episodes', analysis.episodes.length - episodes.length);
+  const chosen = keepFindings(analysis, episodes, caps);
+  omitted.count('findings', analysis.findings.length - chosen.length);
+  const kept = new Set([...chosen.map(({ id }) => id), ...episodes.map(({ row }) => row.id)]);
+  const findings = removeRepeats(chosen, caps).map((finding, i) =>
+    capFinding(finding, i === 0, kept, caps, omitted),
+  );
+  const changes = keepChanges(analysis, findings, kept, caps);
+  omitted.count('changes', analysis.totals.changes - changes.length);
+  const steady = analysis.steady.slice(0, caps.steady);
+  omitted.count('steady errors', analysis.totals.steady - steady.length);
+  const isComplete =
+    caps.otherLines && changes.length + steady.length === analysis.totals.changes + analysis.totals.steady;
   const { summary, templates } = analysis;
-  const nodes = keepNodes(summary.nodes, analysis.findings, caps.nodes);
+  const nodes = keepNodes(analysis, caps);
   omitted.count('nodes', summary.nodes.length - nodes.length);
   const answer: AnalysisAnswer = {
-    verdict: verdict(analysis, Math.max(200, caps.prose)),
+    verdict: quoteLine(analysis.verdict, caps.verdict),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
-    findings: removeRepeats(findings, caps).map((finding) => capFinding(finding, kept, caps, omitted)),
-    ...(analysis.next_steps && { next_steps: analysis.next_steps.slice(0, caps.nextSteps) }),
+    episodes: episodes.map(({ row, brief }, i) => ({
+      ...row,
+      nodes: omitted.head('node names', row.nodes, caps.names),
+      summary: caps.details || (i > 0 && row.finding === undefined) ? row.summary : brief,
+    })),
+    changes,
+    findings,
+    steady,
+    ...(isComplete && analysis.otherLines && { other_lines: analysis.otherLines }),
+    ...(analysis.next_steps && {
+      next_steps: analysis.next_steps.slice(0, Math.max(caps.nextSteps, caps.warnings)),
+    }),
     templates: { total: templates.total },
     summary: {
       ...summary,
@@ -41,28 +66,26 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
       })),
     },
   };
-  const timeline = limitEvents(relevantEvents(analysis, kept), caps.timeline);
+  const timeline = limitEvents(relevantEvents(analysis, kept, caps), caps.timeline);
   omitted.count('timeline entries', (analysis.timeline?.length ?? 0) - timeline.length);
   if (timeline.length > 0) {
     answer.timeline = timeline.map(({ finding, ...entry }) => ({
       ...entry,
-      event: quoteLine(entry.event, caps.quote),
+      event: quoteLine(entry.event, caps.details ? caps.quote : caps.brief),
       ...(finding !== undefined && kept.has(finding) && { finding }),
     }));
   }
   if (analysis.peers) answer.peers = omitted.head('peers', analysis.peers, caps.peers).sort(byTime);
   if (analysis.ruled_out)
-    answer.ruled_out = omitted
-      .head('explanations ruled out', analysis.ruled_out, caps.ruledOut)
-      .map((row) => ({
-        ...row,
-        ...(row.culprits && { culprits: capCulprits(row.culprits, caps, omitted) }),
-      }));
+    answer.ruled_out = omitted.head('alternatives', analysis.ruled_out, caps.ruledOut).map((row) => ({
+      ...row,
+      ...(row.culprits && { culprits: capCulprits(row.culprits, caps, omitted) }),
+    }));
   for (const list of ['rare', 'surging', 'new_since_baseline'] as const) {
     const rows = templates[list];
     if (rows)
       answer.templates[list] = omitted
-        .head('templates', rows, caps.templates)
+        .head('templates', caps.details ? rows : unquotedFirst(rows, changes), caps.templates)
         .map((row) => capTemplate(row, caps));
   }
   if (analysis.baseline) answer.baseline = capBaseline(analysis.baseline, caps, omitted);
@@ -74,53 +97,111 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
   return dropEmpty(answer);
 }
 
-/** The event list without the consequences that were left out. Root causes stay in it. */
-function relevantEvents({ timeline = [], findings }: Analysis, kept: ReadonlySet<string>): TimelineEntry[] {
-  const dropped = new Set(
-    findings.flatMap(({ id, role }) => (role === 'consequence' && !kept.has(id) ? id : [])),
+/** The event list without the findings that were left out. In a short one, only the first finding repeats its start. */
+function relevantEvents(
+  { timeline = [], findings: [first] }: Analysis,
+  kept: ReadonlySet<string>,
+  { details }: SizeCaps,
+): TimelineEntry[] {
+  const onset = timeline.find(({ finding }) => finding === first?.id);
+  return timeline.filter(
+    (entry) => entry.finding === undefined || (details ? kept.has(entry.finding) : entry === onset),
   );
-  return timeline.filter(({ finding }) => finding === undefined || !dropped.has(finding));
 }
 
-function verdict(analysis: Analysis, maxChars: number): string {
-  return truncateText(quoteLine(renderVerdict(analysis, maxChars), 800), maxChars);
+function keepEpisodes({ episodes, findings }: Analysis, caps: SizeCaps): EpisodeEntry[] {
+  const named = new Set<unknown>(findings.flatMap(({ id, confirmed }) => (confirmed ? id : [])));
+  let [minor, unexplained] = [0, 0];
+  return episodes
+    .filter(({ row, isSerious }, i) => {
+      if (i === 0 || named.has(row.finding)) return true;
+      return isSerious ? unexplained++ < caps.unexplainedEpisodes : minor++ < caps.minorEpisodes;
+    })
+    .slice(0, caps.episodes);
 }
 
-function keepFindings(findings: readonly Finding[], caps: SizeCaps, omitted: OmissionList): Finding[] {
-  const minor = (finding: Finding) => finding.severity === 'low' || finding.severity === 'info';
-  const credible = findings.filter(
-    ({ confidence }) => caps.everything || confidence >= MIN_CONCISE_CONFIDENCE,
+/** The first finding, those of the episodes that are shown, other root causes, and some of the rest. */
+function keepFindings({ findings }: Analysis, episodes: readonly EpisodeEntry[], caps: SizeCaps): Finding[] {
+  const named = new Set(episodes.map(({ row }) => row.finding));
+  let [causes, others] = [episodes.length, 0];
+  return findings.filter(({ id, confirmed, confidence }, i) => {
+    if (named.has(id)) return true;
+    if (!caps.everything && confidence < MIN_CONCISE_CONFIDENCE) return false;
+    if (i === 0) return true;
+    return confirmed ? causes++ < caps.episodes : others++ < caps.otherFindings;
+  });
+}
+
+/** Enough to recognize a line that a finding quotes in full. */
+const REMINDER_CHARS = 80;
+
+/** The most important changes, in time order. @param kept the ids of the findings and episodes that are shown */
+function keepChanges(
+  { changes }: Analysis,
+  findings: readonly Finding[],
+  kept: ReadonlySet<string>,
+  caps: SizeCaps,
+): ChangeRow[] {
+  const quotedBy = new Map(
+    findings.toReversed().flatMap(({ id, evidence }) => evidence.map((line) => [placeOf(line), id] as const)),
   );
-  const shown = caps.minorFindings ? credible : credible.filter((finding, i) => i === 0 || !minor(finding));
-  omitted.count('findings', findings.length - Math.min(shown.length, caps.findings));
-  return shown.slice(0, caps.findings);
+  let minor = 0;
+  return changes
+    .filter(
+      ({ isRedundant, isMinor }) =>
+        (caps.details || !isRedundant) && (!isMinor || minor++ < caps.minorChanges),
+    )
+    .slice(0, caps.changes)
+    .sort((a, b) => a.order - b.order)
+    .map(({ row: { episode, ...row }, brief, places }) => {
+      // A row with a count of 0 refers to the baseline, whose files may have the same names.
+      const [finding] = row.count > 0 ? places.flatMap((place) => quotedBy.get(place) ?? []) : [];
+      const text = caps.details
+        ? row.text
+        : finding && !row.frame && !isProblem(row.level)
+          ? shorten(brief, REMINDER_CHARS)
+          : brief;
+      return { ...row, text, ...(finding && { finding }), ...(episode && kept.has(episode) && { episode }) };
+    });
+}
+
+/** A template that no change shows is worth more. */
+function unquotedFirst(rows: readonly TemplateRow[], changes: readonly ChangeRow[]): TemplateRow[] {
+  const isQuoted = ({ first }: TemplateRow): number =>
+    Number(changes.some(({ file, line }) => file === first.file && line === first.line));
+  return rows.toSorted((a, b) => isQuoted(a) - isQuoted(b));
 }
 
 /** A concise answer leaves out findings under this confidence. */
 const MIN_CONCISE_CONFIDENCE = 0.2;
 
-/** In a concise answer a line is quoted by one finding, and only the first root cause carries the catalog's advice. */
+/** In a concise answer a line is quoted by one finding, and only the first carries advice. */
 function removeRepeats(findings: readonly Finding[], caps: SizeCaps): readonly Finding[] {
   if (caps.everything) return findings;
-  const first = findings.find(({ role }) => role === 'root-cause') ?? findings[0];
+  const [first] = findings;
   const quoted = new Set<string>();
   return findings.map((finding) => {
     const unquoted = finding.evidence.filter((line) => !quoted.has(placeOf(line)));
     // A finding without any line could not be checked.
     const evidence = unquoted.length > 0 ? unquoted : finding.evidence.slice(0, 1);
-    for (const line of evidence.slice(0, evidenceLimit(finding, caps))) quoted.add(placeOf(line));
-    const { recommendations, verify, ...bare } = finding;
+    for (const line of evidence.slice(0, finding === first ? caps.evidence : caps.minorEvidence))
+      quoted.add(placeOf(line));
+    const { recommendations, verify, next_steps, ...bare } = finding;
     return { ...(finding === first ? finding : bare), evidence };
   });
 }
 
 function capFinding(
   finding: Finding,
+  isFirst: boolean,
   kept: ReadonlySet<string>,
   caps: SizeCaps,
   omitted: OmissionList,
 ): ShownFinding {
-  const limit = evidenceLimit(finding, caps);
+  // The lines of an unexplained error are among the changes.
+  const isRepeated = finding.pattern === 'program-error' && !caps.details;
+  const limit = isFirst ? Math.min(caps.evidence, isRepeated ? 2 : Infinity) : caps.minorEvidence;
+  const room = (chars: number): number => (isFirst || caps.details ? chars : caps.brief);
   // Keep the best lines, which come first. Show them in time order unless the clocks are wrong.
   const evidence = finding.evidence
     .slice(0, limit)
@@ -134,38 +215,37 @@ function capFinding(
     finding;
   const capped: ShownFinding = {
     ...required,
-    title: quoteLine(finding.title, 200),
-    summary: quoteLine(finding.summary, caps.prose),
+    title: quoteLine(finding.title, room(200)),
+    summary: quoteLine(finding.summary, room(caps.prose)),
     culprits: capCulprits(finding.culprits, caps, omitted),
-    nodes: omitted.head('names of affected nodes', finding.nodes, Math.max(6, caps.nodes)),
-    evidence: evidence.map(({ words, ...line }) => ({
+    nodes: omitted.head('node names', finding.nodes, caps.names),
+    evidence: evidence.map(({ words, record, ...line }) => ({
       ...line,
-      text: quoteEvidence(line.text, caps.quote, words),
+      ...(record !== undefined && { record: quoteEvidence(record, caps.details ? caps.quote : caps.brief) }),
+      text: quoteEvidence(line.text, Math.min(caps.quote, 2 * room(caps.quote)), words),
     })),
   };
   if (finding.occurrences) {
     // The last occurrence shows whether the fault is ongoing.
-    const earlier = omitted.head('occurrences', finding.occurrences.slice(0, -1), caps.evidence * 2);
+    const earlier = omitted.head(
+      'occurrences',
+      finding.occurrences.slice(0, -1),
+      caps.details ? caps.evidence * 2 : 1,
+    );
     capped.occurrences = [...earlier, ...finding.occurrences.slice(-1)];
   }
   if (finding.caused_by) capped.caused_by = finding.caused_by.filter((id) => kept.has(id));
   if (finding.recommendations) {
-    capped.recommendations = omitted.head('recommendations', finding.recommendations, caps.recommendations);
+    capped.recommendations = omitted.head('advice', finding.recommendations, caps.recommendations);
   }
   if (finding.verify)
-    capped.verify = omitted.head('checks of the fix', finding.verify, Math.min(2, caps.recommendations));
-  if (finding.next_steps) capped.next_steps = omitted.head('next steps', finding.next_steps, caps.nextSteps);
+    capped.verify = omitted.head('advice', finding.verify, Math.min(2, caps.recommendations));
+  if (finding.next_steps) capped.next_steps = omitted.head('advice', finding.next_steps, caps.nextSteps);
   return capped;
 }
 
 function capCulprits(culprits: readonly string[], caps: SizeCaps, omitted: OmissionList): string[] {
-  return omitted.head('names of culprits', culprits, Math.max(4, caps.nodes));
-}
-
-function evidenceLimit({ role, severity }: Finding, caps: SizeCaps): number {
-  if (role === 'root-cause') return caps.evidence;
-  const isLow = severity === 'low' || severity === 'info';
-  return isLow ? Math.min(caps.lowEvidence, caps.minorEvidence) : caps.minorEvidence;
+  return omitted.head('node names', culprits, Math.max(4, caps.names));
 }
 
 function byTime(a: { time?: string }, b: { time?: string }): number {
@@ -180,8 +260,11 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function capTemplate(row: TemplateRow, { quote }: SizeCaps): TemplateRow {
+function capTemplate(row: TemplateRow, { quote, details, names }: SizeCaps): TemplateRow {
   const { text, error, ...place } = row.first;
+  const { spells, ...bare } = row;
+  const nodes = row.nodes.slice(0, Math.min(MAX_NODES, names));
+  if (!details) return { ...bare, template: quoteLine(row.template, quote), first: place, nodes };
   const first = {
     ...place,
     ...(text !== undefined && { text: quoteEvidence(text, quote) }),
@@ -189,32 +272,35 @@ function capTemplate(row: TemplateRow, { quote }: SizeCaps): TemplateRow {
   };
   // If the line is quoted, the start of its template is enough.
   const template = quoteLine(row.template, text === undefined ? quote : Math.floor(quote / 2));
-  return { ...row, template, first, nodes: row.nodes.slice(0, 6) };
+  return { ...row, template, first, nodes };
 }
 
-/**
- * Prefers culprits, then nodes whose log ends unusually, nodes in findings, and nodes with the most errors. The
- * original order is kept.
- */
-function keepNodes(
-  nodes: readonly NodeSummary[],
-  findings: readonly Finding[],
-  limit: number,
-): NodeSummary[] {
-  if (nodes.length <= limit) return [...nodes];
-  const culprits = new Set(findings[0]?.culprits);
-  const named = new Set(findings.flatMap((finding) => [...finding.culprits, ...finding.nodes]));
-  const weight = ({ node, last_line, errors, warnings }: NodeSummary): number =>
-    (Number(culprits.has(node)) * 4 + Number(last_line !== undefined) * 2 + Number(named.has(node))) * 1e9 +
-    errors * 10 +
-    warnings;
-  const chosen = new Set([...nodes].sort((a, b) => weight(b) - weight(a)).slice(0, limit));
+/** Culprits and the nodes that fell silent, paused or restarted, before those with the most errors. The original order is kept. */
+function keepNodes({ summary: { nodes }, findings, interrupted }: Analysis, caps: SizeCaps): NodeSummary[] {
+  const byName = new Map(nodes.map((node) => [node.node, node]));
+  const odd = distinct(
+    distinct(findings[0]?.culprits ?? [], interrupted).flatMap((name) => byName.get(name) ?? []),
+    nodes.filter(({ last_line }) => last_line !== undefined),
+  );
+  const loudest = nodes.toSorted((a, b) => b.errors - a.errors || b.warnings - a.warnings);
+  const chosen = new Set(
+    distinct(odd, loudest).slice(0, Math.min(caps.nodes, odd.length + caps.healthyNodes)),
+  );
   return nodes.filter((node) => chosen.has(node));
 }
 
 /** Removes empty lists. */
 function dropEmpty(answer: AnalysisAnswer): AnalysisAnswer {
-  for (const key of ['ruled_out', 'warnings', 'next_steps', 'peers'] as const)
+  for (const key of [
+    'episodes',
+    'changes',
+    'steady',
+    'other_lines',
+    'ruled_out',
+    'warnings',
+    'next_steps',
+    'peers',
+  ] as const)
     if (answer[key]?.length === 0) delete answer[key];
   for (const key of ['rare', 'surging', 'new_since_baseline'] as const) {
     if (answer.templates[key]?.length === 0) delete answer.templates[key];

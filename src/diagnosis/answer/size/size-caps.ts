@@ -1,118 +1,182 @@
+import { DEFAULT_MAX_BYTES } from '../../../common/arguments.ts';
+import type { SizePolicy } from '../../../common/size/fit-to-size.ts';
+
 /** How much of each part of an answer is shown. Numbers are item counts unless noted. */
 export interface SizeCaps {
-  findings: number;
-  /** Whether findings of severity low or info are shown. */
-  minorFindings: boolean;
-  /** Whether to show doubtful findings, lines already quoted, and advice beyond the first root cause. */
+  changes: number;
+  /** Changes outside the first episode, other than the errors of later ones. */
+  minorChanges: number;
+  /** Serious episodes, and others after the first. */
+  episodes: number;
+  minorEpisodes: number;
+  /** Of the serious episodes after the first, those without a root cause. */
+  unexplainedEpisodes: number;
+  /** Findings besides the first and those of episodes. */
+  otherFindings: number;
+  steady: number;
+  otherLines: boolean;
+  /** Whether to show doubtful findings, rows that say the same, and advice beyond the first finding. */
   everything: boolean;
-  /** Evidence lines for a root cause, for any other finding, and for one of severity low or info. */
+  /** Whether later findings have more than a short title and quote, and changes more than their message and cause. */
+  details: boolean;
+  /** Evidence lines for the first finding, and for any other. */
   evidence: number;
   minorEvidence: number;
-  lowEvidence: number;
-  /** Characters of a quoted line. */
+  /** Characters of a quoted line, of a summary, of the texts of a short finding, and of the verdict. */
   quote: number;
-  /** Characters of a summary. */
   prose: number;
+  brief: number;
+  verdict: number;
   recommendations: number;
   nextSteps: number;
   ruledOut: number;
   timeline: number;
   /** Rows of each list of templates. */
   templates: number;
+  /** All nodes, and those among them that are neither blamed nor interrupted. */
   nodes: number;
+  healthyNodes: number;
+  /** Node names in one list. */
+  names: number;
   /** Files listed per node. */
   nodeFiles: number;
   formats: number;
   warnings: number;
   peers: number;
-  /** The share of the answer that the other parts must leave to `changes`, if it needs so much. */
-  changesPercent: number;
 }
 
-/** The initial caps for each level of detail. */
-export const START_CAPS: Readonly<Record<'concise' | 'full', Readonly<SizeCaps>>> = {
-  concise: {
-    findings: 50,
-    minorFindings: true,
-    everything: false,
-    evidence: 5,
-    minorEvidence: 3,
-    lowEvidence: 1,
-    quote: 300,
-    prose: 600,
-    recommendations: 4,
-    nextSteps: 3,
-    ruledOut: 3,
-    timeline: 30,
-    templates: 2,
-    nodes: 30,
-    nodeFiles: 3,
-    formats: 8,
-    warnings: 8,
-    peers: 12,
-    changesPercent: 65,
-  },
-  full: {
-    findings: 200,
-    minorFindings: true,
-    everything: true,
-    evidence: 40,
-    minorEvidence: 40,
-    lowEvidence: 40,
-    quote: 300,
-    prose: 2000,
-    recommendations: 20,
-    nextSteps: 10,
-    ruledOut: 20,
-    timeline: 300,
-    templates: 40,
-    nodes: 300,
-    nodeFiles: 20,
-    formats: 40,
-    warnings: 40,
-    peers: 100,
-    changesPercent: 65,
-  },
+/** The default `max_bytes` for each level of detail. */
+export const DEFAULT_BYTES = { concise: 8_000, full: DEFAULT_MAX_BYTES } as const;
+
+/** What is shown if there is room. */
+export const FULL_CAPS: Readonly<SizeCaps> = {
+  changes: 400,
+  minorChanges: 400,
+  episodes: 200,
+  minorEpisodes: 40,
+  unexplainedEpisodes: 200,
+  otherFindings: 200,
+  steady: 40,
+  otherLines: true,
+  everything: true,
+  details: true,
+  evidence: 40,
+  minorEvidence: 40,
+  quote: 300,
+  prose: 2_000,
+  brief: 110,
+  verdict: 1_000,
+  recommendations: 20,
+  nextSteps: 10,
+  ruledOut: 20,
+  timeline: 300,
+  templates: 40,
+  nodes: 300,
+  healthyNodes: 300,
+  names: 300,
+  nodeFiles: 20,
+  formats: 40,
+  warnings: 40,
+  peers: 100,
 };
 
-/** Caps that are applied in turn until an answer fits. The least valuable content goes first. */
-export const CAP_STEPS: readonly Partial<SizeCaps>[] = [
-  { templates: 20, nodeFiles: 6 },
-  { timeline: 120 },
-  { minorEvidence: 15, nodes: 100 },
-  { evidence: 20 },
-  { templates: 10, timeline: 60 },
-  { minorEvidence: 6, lowEvidence: 3, ruledOut: 6 },
-  { evidence: 10, warnings: 10 },
-  { nodes: 40, nextSteps: 3, recommendations: 5 },
-  { templates: 3, peers: 20 },
-  { templates: 1, timeline: 20, minorEvidence: 3 },
-  { nodes: 20, nodeFiles: 2 },
-  { nodes: 12, timeline: 12, peers: 8 },
-  { minorEvidence: 2, lowEvidence: 1, nodes: 8 },
-  { evidence: 4, ruledOut: 2, nodeFiles: 1, recommendations: 3 },
-  { timeline: 8, nodes: 6, peers: 6, warnings: 4 },
-  { minorFindings: false, nextSteps: 1, recommendations: 2 },
-  { changesPercent: 50 },
-  { evidence: 3, minorEvidence: 1, quote: 240, nodes: 4 },
-  { changesPercent: 40 },
-  { prose: 400, quote: 180 },
-  { timeline: 4, templates: 0, peers: 3 },
-  { changesPercent: 25 },
-  { findings: 10, warnings: 4 },
-  { evidence: 2, ruledOut: 1 },
-  // Shorten findings before dropping any.
-  { recommendations: 1, formats: 3, timeline: 0 },
-  { changesPercent: 15, peers: 0 },
-  { findings: 8 },
-  { findings: 6 },
-  { findings: 5 },
-  { evidence: 1, minorEvidence: 0, quote: 140 },
-  { findings: 4, warnings: 2, prose: 250 },
-  { findings: 3, recommendations: 0 },
-  { nodes: 3, nodeFiles: 0, ruledOut: 0 },
-  { findings: 2, warnings: 1, formats: 1 },
-  { findings: 1, nextSteps: 0, nodes: 2, prose: 160 },
-  { nodes: 0, warnings: 0, quote: 100 },
-  { changesPercent: 0 },
+/** The default answer does not fill its room with what nobody asked for. */
+export const CONCISE_CAPS: Readonly<SizeCaps> = {
+  ...FULL_CAPS,
+  changes: 24,
+  minorChanges: 6,
+  minorEpisodes: 2,
+  otherFindings: 2,
+  steady: 4,
+  everything: false,
+  details: false,
+  evidence: 4,
+  minorEvidence: 1,
+  quote: 220,
+  prose: 400,
+  recommendations: 2,
+  nextSteps: 2,
+  ruledOut: 1,
+  timeline: 6,
+  templates: 1,
+  nodes: 8,
+  healthyNodes: 5,
+  names: 6,
+  nodeFiles: 2,
+  formats: 3,
+  warnings: 4,
+  peers: 4,
+};
+
+/**
+ * Applied in turn until an answer fits, so the least valuable content goes first. Every list keeps a row until the key
+ * lines of the first episode would have to go.
+ */
+export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
+  { otherLines: false },
+  { templates: 10, nodeFiles: 6, timeline: 120, minorEvidence: 15, healthyNodes: 100, names: 40, steady: 20 },
+  { shrink: 'changes', to: 100 },
+  {
+    templates: 3,
+    timeline: 40,
+    evidence: 12,
+    minorEvidence: 5,
+    ruledOut: 6,
+    warnings: 10,
+    nodes: 40,
+    peers: 20,
+    minorEpisodes: 10,
+  },
+  { shrink: 'changes', to: 40 },
+  {
+    templates: 1,
+    timeline: 20,
+    evidence: 8,
+    minorEvidence: 3,
+    ruledOut: 3,
+    nodes: 12,
+    peers: 8,
+    steady: 8,
+    names: 12,
+  },
+  { shrink: 'changes', to: 24 },
+  {
+    everything: false,
+    timeline: 12,
+    evidence: 5,
+    minorEvidence: 2,
+    recommendations: 4,
+    nodeFiles: 2,
+    minorEpisodes: 4,
+    otherFindings: 6,
+  },
+  { shrink: 'changes', to: 16 },
+  CONCISE_CAPS,
+  { timeline: 3, peers: 2, nextSteps: 1, healthyNodes: 3, nodeFiles: 1, steady: 3, otherFindings: 1 },
+  {
+    timeline: 2,
+    recommendations: 1,
+    healthyNodes: 1,
+    nodes: 4,
+    warnings: 2,
+    formats: 2,
+    steady: 2,
+    evidence: 3,
+    names: 4,
+    minorEpisodes: 1,
+  },
+  { shrink: 'changes', to: 10 },
+  { otherFindings: 0, unexplainedEpisodes: 5, peers: 1, nodes: 3, prose: 300, quote: 180, brief: 80 },
+  { shrink: 'changes', to: 6 },
+  { steady: 1, minorEpisodes: 0, nodes: 2, formats: 1, evidence: 2, names: 3, brief: 60 },
+  { shrink: 'changes', to: 5 },
+  { shrink: 'unexplainedEpisodes', to: 0 },
+  { nodes: 1, timeline: 1, warnings: 1, prose: 200, quote: 140, brief: 48 },
+  { shrink: 'changes', to: 2 },
+  { shrink: 'episodes', to: 1 },
+  { templates: 0, timeline: 0, peers: 0, ruledOut: 0 },
+  { recommendations: 0, evidence: 1, steady: 0, nodeFiles: 0 },
+  { nextSteps: 0, nodes: 0, prose: 120, quote: 100, changes: 1 },
+  { episodes: 0, warnings: 0 },
+  { changes: 0, verdict: 300 },
 ];

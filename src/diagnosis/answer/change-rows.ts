@@ -1,0 +1,134 @@
+/** Changes, episodes and steady errors as sanitized rows, before the size limit is applied. */
+
+import { iso } from '../../common/iso.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import type { Change } from '../changes/change.ts';
+import { inTimeOrder, isError } from '../changes/change.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import { wholeKind } from '../changes/line-kinds.ts';
+import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
+import { isDuring, unlike } from '../episodes/choose-lines.ts';
+import type { Episode } from '../episodes/episode.ts';
+import { placeOf } from '../evidence/evidence.ts';
+import { contains } from '../evidence/time.ts';
+import { clock } from '../explain/format.ts';
+import { describeChangeNote } from '../explain/notes.ts';
+import { summarizeEpisode } from '../explain/verdict.ts';
+import type { ChangeEntry, ChangeRow, EpisodeEntry } from '../types.ts';
+
+/** No answer, not even a report, shows more. */
+const MAX_ROWS = 400;
+const MAX_UNCHANGED = 100;
+const MAX_NODES = 3;
+const MAX_DETAIL_CHARS = 160;
+const LINE_CHARS = 200;
+const BRIEF_CHARS = 50;
+/** This many leading rows are checked for saying the same. */
+const MAX_COMPARED = 60;
+
+/**
+ * @param changes the most important first
+ * @param episodes those that the answer lists
+ * @param prelude what preceded the first of them
+ */
+export function changeEntries(
+  changes: readonly Change[],
+  episodes: readonly Episode[],
+  prelude: readonly Change[],
+): ChangeEntry[] {
+  const shown = changes.slice(0, MAX_ROWS);
+  const order = new Map(shown.toSorted(inTimeOrder).map((change, i) => [change, i]));
+  const members = new Map(episodes.flatMap((episode, i) => episode.changes.map((change) => [change, i])));
+  const different = new Set(unlike(shown, MAX_COMPARED));
+  return shown.map((change) => {
+    const at =
+      members.get(change) ??
+      (prelude.includes(change) ? 0 : episodes.findIndex((one) => isDuring(change, one)));
+    return {
+      row: { ...changeRow(change), ...(at >= 0 && { episode: episodeId(at) }) },
+      brief: quoteRecord(change.sample, LINE_CHARS),
+      places: [placeOf(change.sample), placeOf(change.sample.quote)],
+      order: order.get(change) ?? 0,
+      isRedundant: !different.has(change),
+      isMinor: at < 0 || (at > 0 && !isError(change)),
+    };
+  });
+}
+
+function episodeId(index: number): string {
+  return `E${index + 1}`;
+}
+
+export function episodeEntry(episode: Episode, index: number, finding: string | undefined): EpisodeEntry {
+  const { startMs, endMs, isOngoing, nodes, first, harm } = episode;
+  return {
+    row: {
+      id: episodeId(index),
+      ...(startMs !== undefined && { start: iso(startMs), end: isOngoing ? null : iso(endMs ?? startMs) }),
+      nodes: [...nodes],
+      summary: `${summarizeEpisode(episode)} at ${first.sample.file}:${first.sample.line}`,
+      ...(finding !== undefined && { finding }),
+    },
+    brief: summarizeEpisode(episode, BRIEF_CHARS),
+    isSerious: harm !== 'low',
+  };
+}
+
+export function changeRow(change: Change): ChangeRow {
+  const { sample, startMs, endMs, nodes, value } = change;
+  const { trace, level, timeMs } = sample;
+  const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);
+  const isTimed = timeMs !== undefined && startMs !== undefined;
+  const note = describeChangeNote(change);
+  return {
+    change: change.change,
+    ...(isTimed && { time: iso(startMs) }),
+    ...(isTimed && endMs !== undefined && endMs > startMs && { last: iso(endMs) }),
+    nodes: nodes.slice(0, MAX_NODES),
+    ...(nodes.length > MAX_NODES && { node_count: nodes.length }),
+    count: change.count,
+    ...(level !== undefined && { level }),
+    file: sample.file,
+    line: sample.line,
+    text: quoteWithLogger(sample),
+    ...(isWrapped &&
+      !sample.message.includes(trace.exception) && { exception: shorten(trace.exception, MAX_DETAIL_CHARS) }),
+    ...(trace?.frame !== undefined && { frame: shorten(trace.frame, MAX_DETAIL_CHARS / 2) }),
+    ...(value && {
+      field: shorten(value.field, MAX_DETAIL_CHARS / 2),
+      before: maskedValue(value.field, value.before),
+      during: maskedValue(value.field, value.during),
+      ...(value.after !== undefined && { after: maskedValue(value.field, value.after) }),
+    }),
+    ...(note !== undefined && { note }),
+  };
+}
+
+/** `412x error api api.log:7 text`. */
+export function steadyRow({ count, nodes, sample, versusBaseline }: Change): string {
+  const head = [
+    `${count}x`,
+    sample.level,
+    listAndCount(nodes, 1),
+    `(${sample.file}:${sample.line}${versusBaseline ? ', also in the baseline' : ''})`,
+  ];
+  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}`;
+}
+
+/** One line of every kind that is neither a change nor a steady error. Undefined if there are too many. */
+export function otherLines({ kinds, changes, steady, span }: ChangeList): string[] | undefined {
+  const listed = new Set([...changes, ...steady].map(({ sample }) => sample));
+  const others = kinds.filter(({ sample }) => !listed.has(sample));
+  if (
+    others.length > MAX_UNCHANGED ||
+    kinds.some(({ sample }) => !contains(span, sample.timeMs ?? span.startMs))
+  )
+    return undefined;
+  return others
+    .map(wholeKind)
+    .sort(inTimeOrder)
+    .map(({ sample, count }) => {
+      const time = sample.timeMs === undefined ? '' : ` ${clock(sample.timeMs)}`;
+      return `${sample.file}:${sample.line}${time}${count > 1 ? ` (${count}x)` : ''} ${quoteRecord(sample, LINE_CHARS)}`;
+    });
+}

@@ -1,0 +1,214 @@
+import type { Signal } from '../../catalog/patterns/names.ts';
+import { distinct, groupBy, tally } from '../../common/collections.ts';
+import { quantile } from '../../common/statistics/quantile.ts';
+import type { Run } from '../baseline/compare-runs.ts';
+import { compareRuns } from '../baseline/compare-runs.ts';
+import type { Interval } from '../evidence/time.ts';
+import {
+  contains,
+  LONG_TIMEOUT_MS,
+  MAX_BACKOFF_MS,
+  overlap,
+  QUIET_GAP_MS,
+  TIMEOUT_MS,
+} from '../evidence/time.ts';
+import type { KeptRecord } from '../facts/fields/values.ts';
+import type { Watch } from '../normal/usual-rate.ts';
+import { behaviorOf } from '../normal/usual-rate.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { JudgedRun } from './against-baseline.ts';
+import { againstBaseline } from './against-baseline.ts';
+import type { Change, ChangeInput, NodeLog } from './change.ts';
+import { inTimeOrder, isComplaint } from './change.ts';
+import { lineChanges } from './line-changes.ts';
+import type { LineKind } from './line-kinds.ts';
+import { lineKinds, wholeKind } from './line-kinds.ts';
+import { nodeEvents, requestChanges } from './node-changes.ts';
+import { valueChanges } from './values.ts';
+
+/** What differs from normal in the logs, and what does not. It is independent of the detectors. */
+export interface ChangeList {
+  /** In time order. */
+  readonly changes: readonly Change[];
+  /** The errors and warnings that occur all the time. */
+  readonly steady: readonly Change[];
+  readonly kinds: readonly LineKind[];
+  /** The part of the logs that was requested. */
+  readonly span: Watch;
+  /** The quiet time that separates two incidents. */
+  readonly gapMs: number;
+  readonly baseline: ReturnType<typeof compareRuns> | undefined;
+}
+
+const GAPS_PER_LOG = 40;
+const ALL_TIME: Interval = { startMs: -Infinity, endMs: undefined };
+
+/** Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal. */
+export function findChanges(
+  run: Run,
+  timelines: readonly ClusterTimeline[],
+  requested: Interval,
+  healthy: (Run & { root: string }) | undefined,
+): ChangeList {
+  const input = inputOf(run);
+  const ours = judgeRun(run, input, requested);
+  const kinds = [...ours.lines.keys()];
+  const baseline = healthy && compareRuns(run, healthy, healthy.root);
+  const lines =
+    healthy && baseline
+      ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy), ALL_TIME), baseline.comparison)
+      : [...ours.lines.values()].flat();
+  const others = [
+    ...timelines.flatMap(nodeEvents),
+    ...input.nodes.flatMap(requestChanges),
+    ...valueChanges(input),
+  ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
+  const span = {
+    startMs: Math.max(input.span.startMs, requested.startMs),
+    endMs: Math.min(input.span.endMs, requested.endMs ?? Infinity),
+  };
+  const listed = markOutliers(lines, kinds, input.nodes).filter(
+    ({ untested, severity, isOutlier }) =>
+      untested !== 'steady' && (untested !== 'startup' || severity !== 'plain' || isOutlier),
+  );
+  return {
+    changes: markStrays(fold([...listed, ...others].sort(inTimeOrder), input.gapMs), span),
+    steady: lines.filter(({ untested, severity }) => untested === 'steady' && severity !== 'plain'),
+    kinds,
+    span,
+    gapMs: input.gapMs,
+    baseline,
+  };
+}
+
+function judgeRun(run: Run, input: ChangeInput, requested: Interval): JudgedRun {
+  return { run, lines: lineChanges(lineKinds(input), input, requested) };
+}
+
+function inputOf({ scan, built }: Run): ChangeInput {
+  const { facts, startMs, endMs, catalog } = built.input;
+  const finalId = (templateId: number): number => scan.miner.resolve(templateId);
+  const factsByNode = groupBy(facts, ({ node }) => node);
+  const nodes = [...built.collectors].map(([node, { activity, templates }]): NodeLog => {
+    const records = [...groupBy(templates, ([id]) => finalId(id))].map(
+      ([id, own]): [number, KeptRecord[]] => [
+        id,
+        own.flatMap(([, { kept }]) => kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
+      ],
+    );
+    // A log of complaints alone is empty while all is well, so its first record is no start.
+    const onlyComplains = activity.errors + activity.warnings === activity.total;
+    return {
+      name: node.name,
+      cluster: node.cluster,
+      streams: node.streams,
+      startMs: activity.firstMs,
+      endMs: activity.lastMs,
+      startupEndMs: onlyComplains
+        ? startMs
+        : (built.input.activity.get(node)?.startupEndMs ?? activity.firstMs),
+      count: activity.total,
+      records: new Map(records),
+      facts: factsByNode.get(node) ?? [],
+    };
+  });
+  const isFailureSignal = (signal: Signal): boolean => catalog.signals.get(signal)?.tone === 'bad';
+  // Slow systems are watched for longer, so the gap grows with the length of a typical log.
+  const typicalMs = quantile(
+    nodes.map(({ startMs = endMs }) => endMs - startMs),
+    0.75,
+  );
+  const gapMs = Math.min(MAX_BACKOFF_MS, Math.max(LONG_TIMEOUT_MS, typicalMs / GAPS_PER_LOG));
+  return { nodes, scan, span: { startMs, endMs }, gapMs, finalId, isFailureSignal };
+}
+
+const MIN_PEERS = 3;
+/** The share of a node's kinds of lines that its peers must also log. */
+const MIN_SHARED_KINDS = 0.8;
+
+/** Marks the start-up lines that only one node has, although its peers otherwise log the same. */
+function markOutliers(
+  changes: readonly Change[],
+  kinds: readonly LineKind[],
+  nodes: readonly NodeLog[],
+): Change[] {
+  const writers = kinds.map((kind) => wholeKind(kind).nodes);
+  const [all, shared] = [tally(writers.flat()), tally(writers.filter(({ length }) => length > 1).flat())];
+  const sizes = tally(nodes.map(({ cluster }) => cluster));
+  const typical = new Set(
+    nodes
+      .filter(({ cluster }) => (sizes.get(cluster) ?? 0) >= MIN_PEERS)
+      .flatMap(({ name }) =>
+        (shared.get(name) ?? 0) >= (all.get(name) ?? 0) * MIN_SHARED_KINDS ? name : [],
+      ),
+  );
+  const ofOneNode = new Set(kinds.flatMap(({ sample }, i) => (writers[i]?.length === 1 ? sample : [])));
+  return changes.map((change) =>
+    change.untested === 'startup' && ofOneNode.has(change.sample) && typical.has(change.nodes[0] ?? '')
+      ? { ...change, isOutlier: true }
+      : change,
+  );
+}
+
+/**
+ * Folds changes, given in time order, that say the same at about the same time: one change on several nodes, and the
+ * ordinary lines of a node that stop or surge together, as the steps of one operation do.
+ */
+function fold(changes: readonly Change[], gapMs: number): Change[] {
+  const gaps = groupBy(
+    changes.filter(({ event }) => event),
+    ({ nodes }) => nodes[0],
+  );
+  const isInGap = ({ nodes, startMs = 0 }: Change): boolean =>
+    gaps.get(nodes[0])?.some((gap) => Math.abs((gap.startMs ?? 0) - startMs) <= TIMEOUT_MS) ?? false;
+  const folded: Change[] = [];
+  const latest = new Map<string, Change>();
+  for (const one of changes) {
+    const { change, event, templateId, detail, value, nodes, startMs, severity } = one;
+    const isTraffic =
+      severity === 'plain' && change !== 'value' && value !== undefined && startMs !== undefined;
+    if (isTraffic && change === 'stopped' && isInGap(one)) continue;
+    const open = (key: string): Change | undefined => {
+      const first = latest.get(key);
+      return first && startMs !== undefined && startMs - (first.startMs ?? 0) <= gapMs ? first : undefined;
+    };
+    const [sameLine, sameNode] = [
+      `${change} ${event && event + nodes} ${templateId} ${detail} ${value?.field}`,
+      `${change} ${nodes[0]}`,
+    ];
+    const first = change === 'new' ? undefined : open(sameLine);
+    if (first !== undefined) {
+      first.nodes = distinct(first.nodes, nodes);
+      first.count += one.count;
+      first.endMs = first.endMs && one.endMs && Math.max(first.endMs, one.endMs);
+      first.isOngoing ||= one.isOngoing === true;
+    } else if (!isTraffic || open(sameNode) === undefined) {
+      const copy = { ...one };
+      folded.push(copy);
+      latest.set(sameLine, copy);
+      if (isTraffic) latest.set(sameNode, copy);
+    }
+  }
+  return folded;
+}
+
+/** Fewer separate arrivals show no habit. */
+const MIN_STRAYS = 12;
+
+/** A busy system logs some rare error for the first time all day long. Such arrivals are a series like any other. */
+function markStrays(changes: readonly Change[], span: Watch): Change[] {
+  const isRare = (one: Change): boolean =>
+    one.untested === 'rare' && !one.versusBaseline && isComplaint(one) && one.severity !== 'fatal';
+  const arrivals = changes.flatMap((one) =>
+    isRare(one) && one.startMs !== undefined ? { startMs: one.startMs, endMs: one.startMs, count: 1 } : [],
+  );
+  const { kind, surges } = behaviorOf(arrivals, span, 1);
+  const partMs = Math.max(QUIET_GAP_MS, (span.endMs - span.startMs) / (2 * MIN_STRAYS));
+  const parts = new Set(arrivals.map(({ startMs }) => Math.floor(startMs / partMs)));
+  if (kind !== 'steady' || parts.size < MIN_STRAYS) return [...changes];
+  return changes.map((one) =>
+    isRare(one) && !surges.some((surge) => contains(surge, one.startMs ?? 0))
+      ? { ...one, untested: 'stray' }
+      : one,
+  );
+}

@@ -1,0 +1,291 @@
+/** Judges each kind of line against its own normal: new, surging, stopped, steady, or part of start-up. */
+
+import { distinct, groupBy, tally } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import type { Interval } from '../evidence/time.ts';
+import {
+  AFTERMATH_MS,
+  contains,
+  MAX_BACKOFF_MS,
+  MIN_OUTAGE_MS,
+  overlap,
+  QUIET_GAP_MS,
+  REACTION_MS,
+  SAME_MOMENT_MS,
+  SETTLE_MS,
+  unionOf,
+} from '../evidence/time.ts';
+import type { Behavior, Bucket, Watch } from '../normal/usual-rate.ts';
+import { behaviorOf, findLulls } from '../normal/usual-rate.ts';
+import type { Change, ChangeInput, NodeLog, Untested } from './change.ts';
+import type { LineKind, NodeBucket } from './line-kinds.ts';
+import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from './line-kinds.ts';
+
+/** What is known about a kind in one cluster. Instances share their requests, so each logs only a part of its errors. */
+interface Judged extends Behavior {
+  readonly line: LineKind;
+  readonly buckets: readonly NodeBucket[];
+  readonly watch: Watch;
+}
+
+interface Context extends ChangeInput {
+  readonly requested: Interval;
+}
+
+const PER_MINUTE = 'lines/min';
+/** In a log without timestamps, nothing is new among this many first records. */
+const OPENING_RECORDS = 5;
+/** A line is overdue after this many of its longest pauses. */
+const OVERDUE_PAUSES = 2;
+
+/** The changes and the steady lines of each kind. Only records in the requested time are counted and quoted. */
+export function lineChanges(
+  kinds: readonly LineKind[],
+  input: ChangeInput,
+  requested: Interval,
+): Map<LineKind, Change[]> {
+  const context = { ...input, requested };
+  const watches = new Map(
+    [...groupBy(input.nodes, ({ cluster }) => cluster)].map(([id, own]) => [id, watchOf(own)]),
+  );
+  // Complaints are a family of their own, so that many ordinary templates do not raise their limit.
+  const families = tally(kinds.map(isOrdinary));
+  const judged = kinds.flatMap((line) =>
+    [...groupBy(line.writers, ({ node }) => node.cluster)].map(([cluster, writers]): Judged => {
+      const buckets = nodeBuckets(writers);
+      const watch = watches.get(cluster) ?? input.span;
+      const running = buckets.filter((bucket) => !isAtStartup(bucket));
+      return { line, buckets, watch, ...judge(running, watch, families.get(isOrdinary(line)) ?? 1) };
+    }),
+  );
+  const isPartOfTrouble = troubleTest(judged, input.span);
+  const byKind = groupBy(judged, ({ line }) => line);
+  const tried = sumBy(kinds, ({ writers }) => writers.length);
+  return new Map(
+    kinds.map((line) => {
+      const own = byKind.get(line) ?? [];
+      const steady = own.filter((one) => one.kind === 'steady' && !isPartOfTrouble(one));
+      const changes = [
+        ...newRuns(
+          line,
+          own.filter((one) => !steady.includes(one)),
+          context,
+        ),
+        ...steady.flatMap((one) => surgesOf(one, context)),
+        ...steadyLines(line, steady, context),
+        ...untimedLines(line),
+        ...(isOrdinary(line) ? own.flatMap((one) => stopsOf(one, context, tried)) : []),
+      ];
+      return [line, changes];
+    }),
+  );
+}
+
+/** A line that was there from the beginning is not new because it ends early, as all noise does when work stops. */
+function judge(buckets: readonly Bucket[], watch: Watch, tried: number): Behavior {
+  const behavior = behaviorOf(buckets, watch, tried);
+  const endMs = lastTimeOf(buckets);
+  if (
+    behavior.kind !== 'new' ||
+    endMs - watch.startMs < Math.max(MAX_BACKOFF_MS, (watch.endMs - watch.startMs) / 3)
+  )
+    return behavior;
+  const earlier = behaviorOf(buckets, { startMs: watch.startMs, endMs }, 1);
+  return earlier.kind === 'steady' ? earlier : behavior;
+}
+
+function isOrdinary({ severity }: LineKind): boolean {
+  return severity === 'plain';
+}
+
+function watchOf(nodes: readonly NodeLog[]): Watch {
+  return {
+    startMs: nodes.reduce((first, { startupEndMs = first }) => Math.min(first, startupEndMs), Infinity),
+    endMs: nodes.reduce((last, { endMs = last }) => Math.max(last, endMs), -Infinity),
+  };
+}
+
+function isAtStartup({ node, endMs }: NodeBucket): boolean {
+  return endMs < (node.startupEndMs ?? -Infinity);
+}
+
+/**
+ * A few scattered lines pass for steady by themselves. They are not if all of them fall into the periods in which other
+ * complaints are new, and those leave much of the time free.
+ */
+function troubleTest(judged: readonly Judged[], span: Watch): (one: Judged) => boolean {
+  const periods = judged
+    .filter(({ line, kind }) => kind === 'new' && !isOrdinary(line))
+    .flatMap(({ buckets }) =>
+      splitAtGaps(
+        buckets.filter((bucket) => !isAtStartup(bucket)),
+        QUIET_GAP_MS,
+      ),
+    )
+    .map((run) => ({ startMs: (run[0]?.startMs ?? 0) - MIN_OUTAGE_MS, endMs: lastTimeOf(run) + SETTLE_MS }));
+  const isTroubled = unionOf(periods);
+  const probes = Array.from(
+    { length: 100 },
+    (_, i) => span.startMs + ((span.endMs - span.startMs) * i) / 100,
+  );
+  const hasCalm = probes.filter(isTroubled).length <= 80;
+  return ({ buckets }) =>
+    hasCalm && buckets.every((bucket) => isAtStartup(bucket) || isTroubled(bucket.startMs));
+}
+
+/** The requested part of some buckets as a change. */
+function changeOf(line: LineKind, all: readonly NodeBucket[], { scan, requested, span }: Context): Change[] {
+  const buckets = all.filter(({ startMs }) => contains(requested, startMs));
+  const [first] = buckets;
+  if (first === undefined) return [];
+  const { startMs, series } = first;
+  const endMs = lastTimeOf(buckets);
+  const nodes = distinct(buckets.map(({ node }) => node));
+  const pauseMs = buckets.reduce(
+    (most, one, i) => Math.max(most, one.startMs - (buckets[i - 1] ?? one).endMs),
+    0,
+  );
+  const next = scan.sampleFrom(series, startMs);
+  return [
+    {
+      ...wholeKind(line),
+      sample: (next.timeMs ?? endMs) <= endMs ? next : scan.sampleBefore(series, endMs),
+      startMs,
+      endMs,
+      nodes: nodes.map(({ name }) => name),
+      count: countRecords(buckets),
+      isOngoing:
+        Math.min(span.endMs, requested.endMs ?? Infinity) - endMs <=
+        Math.max(
+          REACTION_MS,
+          OVERDUE_PAUSES * pauseMs,
+          watchOf(nodes).endMs - endMs <= REACTION_MS ? collectionMs(span) : 0,
+        ),
+    },
+  ];
+}
+
+/** Logs are collected one after the other, so one that ends this much before the rest may have gone on. */
+function collectionMs({ startMs, endMs }: Watch): number {
+  return Math.min(AFTERMATH_MS, (endMs - startMs) / 10);
+}
+
+/** One change for each period in which a line that is not steady occurs. */
+function newRuns(line: LineKind, judged: readonly Judged[], context: Context): Change[] {
+  const tested = new Set(judged.flatMap(({ kind, buckets }) => (kind === 'new' ? buckets : [])));
+  const all = judged.flatMap(({ buckets }) => buckets).sort((a, b) => a.startMs - b.startMs);
+  // Lines that run on from start-up without a pause are one run, which is part of it only if it soon ends.
+  const atStartup = new Set(
+    [...groupBy(all, ({ node }) => node).values()].flatMap((own) => {
+      const [run = []] = splitAtGaps(own, MIN_OUTAGE_MS);
+      const { startupEndMs = -Infinity, endMs = Infinity } = run[0]?.node ?? {};
+      if (!run.some(isAtStartup)) return [];
+      const isShort = lastTimeOf(run) < Math.min(startupEndMs + MIN_OUTAGE_MS, endMs - REACTION_MS);
+      if (isShort || isOrdinary(line)) return run.concat(own.filter(isAtStartup));
+      return run.every(isAtStartup) ? own.filter(isAtStartup) : [];
+    }),
+  );
+  const { gapMs } = context;
+  const runsOf = (isStartup: boolean): Change[] =>
+    splitAtGaps(
+      all.filter((bucket) => atStartup.has(bucket) === isStartup),
+      gapMs,
+    ).flatMap((run) =>
+      changeOf(line, run, context).map((change): Change => {
+        const isTested = change.count > 2 && run.some((bucket) => tested.has(bucket));
+        const isRepeat = (change.startMs ?? 0) > (line.sample.timeMs ?? Infinity);
+        return { ...change, isRepeat, untested: isStartup ? 'startup' : isTested ? undefined : 'rare' };
+      }),
+    );
+  return [...runsOf(false), ...runsOf(true)];
+}
+
+function surgesOf({ line, buckets, surges }: Judged, context: Context): Change[] {
+  return surges.flatMap((surge) => {
+    const { startMs, endMs, count, expected } = surge;
+    const [before, during] = [perMinute(expected, endMs - startMs), perMinute(count, endMs - startMs)];
+    return changeOf(
+      line,
+      buckets.filter((bucket) => contains(surge, bucket.startMs)),
+      context,
+    ).map((change): Change => ({ ...change, change: 'surge', value: { field: PER_MINUTE, before, during } }));
+  });
+}
+
+function steadyLines(line: LineKind, judged: readonly Judged[], context: Context): Change[] {
+  if (isOrdinary(line)) return [];
+  const usual = judged
+    .flatMap(({ buckets, surges }) =>
+      buckets.filter(({ startMs }) => !surges.some((one) => contains(one, startMs))),
+    )
+    .sort((a, b) => a.startMs - b.startMs);
+  const shares = [...groupBy(usual, ({ node }) => node)].map(([node, own]) => countRecords(own) / node.count);
+  return changeOf(line, usual, context).map((change) => ({
+    ...change,
+    untested: 'steady',
+    share: Math.max(...shares),
+  }));
+}
+
+/** Without timestamps the order of the records is the only clock. */
+function untimedLines(line: LineKind): Change[] {
+  const parts = line.writers.flatMap(({ series, node }) =>
+    series.untimed ? { ...series.untimed, node } : [],
+  );
+  const [first] = parts;
+  if (first === undefined) return [];
+  const { firstOrdinal, lastOrdinal, count, node } = first;
+  const marginRecords = Math.max(OPENING_RECORDS, (OVERDUE_PAUSES * (lastOrdinal - firstOrdinal)) / count);
+  const isOngoing = node.count - lastOrdinal <= marginRecords;
+  let untested: Untested = 'rare';
+  if (count > 2 && firstOrdinal <= marginRecords && isOngoing) untested = 'steady';
+  else if (
+    isOrdinary(line)
+      ? firstOrdinal <= OPENING_RECORDS || node.startMs
+      : lastOrdinal <= OPENING_RECORDS && !isOngoing
+  )
+    untested = 'startup';
+  const nodes = distinct(parts.map((part) => part.node.name));
+  return [
+    { ...wholeKind(line), nodes, count: countRecords(parts), untested, isOngoing, share: count / node.count },
+  ];
+}
+
+/** The periods in which a node stopped logging a regular line. */
+function stopsOf({ line, buckets }: Judged, { scan, requested }: Context, tried: number): Change[] {
+  return [...groupBy(buckets, ({ node }) => node)].flatMap(([node, own]) => {
+    const watch = watchOf([node]);
+    return findLulls(own, watch, tried).flatMap((lull): Change[] => {
+      const { startMs, endMs, count, expected } = lull;
+      const earlier = own.filter((bucket) => bucket.endMs <= startMs);
+      const last = earlier.at(-1);
+      if (last === undefined || endMs - startMs < MIN_OUTAGE_MS || !overlap(requested, lull)) return [];
+      if (behaviorOf(earlier, { startMs: watch.startMs, endMs: startMs }, tried).kind !== 'steady') return [];
+      const isOngoing = endMs >= watch.endMs;
+      const later = countRecords(own.filter((bucket) => bucket.startMs >= endMs));
+      const value = {
+        field: PER_MINUTE,
+        before: perMinute(expected, endMs - startMs),
+        during: perMinute(count, endMs - startMs),
+        after: isOngoing ? undefined : perMinute(later, watch.endMs - endMs),
+      };
+      const sample = scan.sampleBefore(last.series, startMs);
+      const period = { startMs, endMs: isOngoing ? undefined : endMs, isOngoing };
+      return [
+        {
+          ...wholeKind(line),
+          change: 'stopped',
+          sample,
+          ...period,
+          nodes: [node.name],
+          count: countRecords(earlier),
+          value,
+        },
+      ];
+    });
+  });
+}
+
+function perMinute(count: number, ms: number): string {
+  return String(Number(((count * 60_000) / Math.max(SAME_MOMENT_MS, ms)).toPrecision(2)));
+}

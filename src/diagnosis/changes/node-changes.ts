@@ -1,0 +1,86 @@
+/** Changes of a whole node: it stopped logging, or its requests began to fail. */
+
+import type { Interval } from '../evidence/time.ts';
+import { REACTION_MS } from '../evidence/time.ts';
+import type { Excerpt } from '../facts/excerpt.ts';
+import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
+import type { Change, NodeEvent, NodeLog } from './change.ts';
+import { parseSample } from './record-text.ts';
+
+/** The gaps, exits and restarts of all nodes, each with the last line before it. A dead node logs no error. */
+export function nodeEvents({ downtime, incarnations }: ClusterTimeline): Change[] {
+  const gaps = downtime.flatMap((down) =>
+    down.kind === 'silence'
+      ? eventOf(down.after ? 'paused' : 'silent', down.node, down.before ?? down.after, down)
+      : [],
+  );
+  const exits = [...incarnations.values()]
+    .flat()
+    .flatMap(({ node, ending, endLine, lastLine, endMs, next }) => {
+      if (ending === 'running') return [];
+      const abrupt = next ? 'restarted' : 'silent';
+      const event = ending === 'graceful' ? 'shutdown' : ending === 'abrupt' ? abrupt : 'exited';
+      const startMs = Math.min(endMs, endLine?.timeMs ?? endMs);
+      return eventOf(event, node, endLine ?? lastLine, { startMs, endMs: next?.startMs });
+    });
+  return [...gaps, ...exits];
+}
+
+function eventOf(
+  event: NodeEvent,
+  { name }: Node,
+  line: Excerpt | undefined,
+  { startMs, endMs }: Interval,
+): Change[] {
+  if (line === undefined) return [];
+  const period = { startMs, endMs, isOngoing: endMs === undefined };
+  const sample = parseSample(line);
+  return [
+    {
+      change: 'stopped',
+      event,
+      sample,
+      ...period,
+      nodes: [name],
+      count: 1,
+      severity: 'plain',
+      templateId: undefined,
+      detail: '',
+    },
+  ];
+}
+
+/** The periods in which a node's requests failed or were slow. */
+export function requestChanges({ name, facts, endMs: lastMs = Infinity }: NodeLog): Change[] {
+  return facts.flatMap((fact): Change[] => {
+    const [line] = fact.excerpts;
+    if (line === undefined || fact.kind !== 'bad-requests') return [];
+    const { startMs, endMs, count, among, problem, usualShare } = fact;
+    const value = {
+      field: problem === 'slow' ? 'slow requests' : 'failed requests',
+      before: usualShare === undefined ? 'unknown' : percent(usualShare),
+      during: percent(count / among),
+    };
+    return [
+      {
+        change: 'surge',
+        sample: parseSample(line),
+        startMs,
+        endMs,
+        isOngoing: lastMs - endMs <= REACTION_MS,
+        nodes: [name],
+        count,
+        share: count / among,
+        severity: problem === 'slow' || problem === 'rejected' ? 'warning' : 'error',
+        templateId: undefined,
+        detail: '',
+        value,
+      },
+    ];
+  });
+}
+
+function percent(share: number): string {
+  return `${Math.round(share * 100)}%`;
+}

@@ -1,0 +1,202 @@
+/** Decides which changes a reader sees first. */
+
+import { distinct, maxBy, memoize } from '../../common/collections.ts';
+import type { Change } from '../changes/change.ts';
+import { inTimeOrder, isError, isErrorBurst } from '../changes/change.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import { contains, SAME_MOMENT_MS } from '../evidence/time.ts';
+import type { Episode } from './episode.ts';
+import { weightOf } from './episode.ts';
+import type { Symptom } from './symptom.ts';
+import { tellingWords, textOf } from './symptom.ts';
+
+const EARLIEST_ERRORS = 3;
+const PRELUDE = { first: 3, all: 5 };
+/** The rest stays in the order of its scores. */
+const MAX_COMPARED = 300;
+const MAX_PICKED = 60;
+/** On the scale of `SEVERITY_POINTS`. Chosen, not fitted. */
+const POINTS = {
+  firstEpisode: 1.5,
+  nearOnset: 1.5,
+  words: 1.5,
+  measured: 1,
+  knownEvent: 0.5,
+  outlier: 1,
+  ongoing: 0.7,
+  prelude: 1,
+  repeat: -0.5,
+  verbose: -1,
+  background: -1,
+  /** For a line that says the same as one that was chosen. */
+  sameWords: -4,
+  /** For each chosen line of the same node and second, since one event writes many lines. */
+  sameMoment: -0.4,
+};
+/** Lines that share this much of their words say the same. */
+const SAME_SHARE = 0.7;
+
+const knownWords = new WeakMap<Change, Set<string>>();
+
+function wordsOf(change: Change): Set<string> {
+  const words = knownWords.get(change) ?? tellingWords(textOf(change));
+  knownWords.set(change, words);
+  return words;
+}
+
+/** From 0 to 1. Errors with the same innermost cause say the same, whatever wraps them. */
+function likeness(a: Change, b: Change): number {
+  if (a.sample.trace && b.sample.trace && a.detail !== '' && a.detail === b.detail) return 1;
+  if (a.value?.field !== b.value?.field) return 0;
+  const [ours, theirs] = [wordsOf(a), wordsOf(b)];
+  const shared = [...ours].filter((word) => theirs.has(word)).length;
+  return shared / Math.max(1, ours.size + theirs.size - shared);
+}
+
+export function saysTheSame(a: Change, b: Change): boolean {
+  return a === b || likeness(a, b) >= SAME_SHARE;
+}
+
+/** The first of some changes that each say something else. */
+export function unlike(changes: readonly Change[], limit: number): Change[] {
+  const kept: Change[] = [];
+  for (const change of changes)
+    if (kept.length < limit && !kept.some((other) => saysTheSame(other, change))) kept.push(change);
+  return kept;
+}
+
+/** Picks the best changes one by one, each against those picked before (maximal marginal relevance). */
+function pickBest(
+  changes: readonly Change[],
+  scoreOf: (change: Change) => number,
+  picked: readonly Change[] = [],
+): Change[] {
+  const entries = changes
+    .filter((change) => !picked.includes(change))
+    .map((change) => ({ change, score: scoreOf(change), alike: 0 }))
+    .sort((a, b) => b.score - a.score);
+  const left = new Set(entries.slice(0, MAX_COMPARED));
+  const chosen: Change[] = [];
+  const take = (change: Change): void => {
+    chosen.push(change);
+    for (const entry of left) {
+      const { nodes, startMs = Number.NaN } = entry.change;
+      entry.alike = Math.max(entry.alike, likeness(change, entry.change) ** 2);
+      if (nodes[0] === change.nodes[0] && Math.abs(startMs - (change.startMs ?? 0)) < SAME_MOMENT_MS)
+        entry.score += POINTS.sameMoment;
+    }
+  };
+  picked.forEach(take);
+  while (chosen.length < MAX_PICKED) {
+    const best = maxBy(left, ({ score, alike }) => score + POINTS.sameWords * alike);
+    if (best === undefined) break;
+    left.delete(best);
+    take(best.change);
+  }
+  return [...chosen, ...[...left, ...entries.slice(MAX_COMPARED)].map(({ change }) => change)];
+}
+
+/** What a change is worth wherever it stands. */
+function worthOf(change: Change, symptom: Symptom): number {
+  const { untested, severity, sample, signals = [] } = change;
+  return (
+    weightOf(change) +
+    POINTS.words * symptom.fit(change) +
+    POINTS.measured * Number(severity === 'plain' && change.change === 'value') +
+    POINTS.knownEvent * Number(signals.length > 0) +
+    POINTS.ongoing * Number(change.isOngoing === true && change.change !== 'stopped') +
+    POINTS.outlier * Number(change.isOutlier === true) +
+    POINTS.repeat * Number(change.isRepeat === true) +
+    POINTS.verbose * Number(sample.level === 'debug' || sample.level === 'trace') +
+    POINTS.background * Number(untested === 'startup' || untested === 'stray')
+  );
+}
+
+/** 1 at the start of an episode and at its first error, and half of that at the distance `halfMs`. */
+function nearness({ startMs = Infinity }: Change, episode: Episode, halfMs: number): number {
+  const apartMs = Math.min(...[episode, episode.first].map((one) => Math.abs(startMs - (one.startMs ?? 0))));
+  return 1 / (1 + apartMs / halfMs);
+}
+
+/** The first-time lines of any level before an episode's first error, the best first: a deploy, a reload, an eviction. */
+export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symptom: Symptom): Change[] {
+  const { first, startMs, background } = episode;
+  if (background === 'steady' || background === 'stray') return [];
+  // What lies between a single error and the burst that follows it may link the two.
+  const onset =
+    episode.changes.find(
+      (one) => isErrorBurst(one) && Math.abs((one.startMs ?? 0) - (first.startMs ?? 0)) <= gapMs,
+    ) ?? first;
+  const earlier = changes.filter(
+    (one) => inTimeOrder(one, onset) < 0 && !isError(one) && (one.change === 'new' || one.change === 'value'),
+  );
+  if (startMs === undefined)
+    return earlier
+      .filter(({ sample }) => sample.file === first.sample.file)
+      .slice(-PRELUDE.all)
+      .reverse();
+  const fresh = earlier.filter(
+    ({ untested, startMs }) => startMs !== undefined && (untested ?? 'rare') === 'rare',
+  );
+  // In a quiet system the last thing that happened may be long ago.
+  const near = fresh.filter(
+    (one, i) => startMs - (one.startMs ?? 0) <= 2 * gapMs || i >= fresh.length - PRELUDE.all,
+  );
+  // The steps of a shutdown or a start say no more than the event itself.
+  const events = episode.changes.filter(({ event }) => event);
+  const isStep = ({ nodes, startMs = 0 }: Change): boolean =>
+    events.some(
+      (one) =>
+        one.event === 'shutdown' &&
+        one.nodes[0] === nodes[0] &&
+        startMs >= (one.startMs ?? 0) &&
+        startMs < (one.endMs ?? Infinity),
+    );
+  const scoreOf = (one: Change): number =>
+    worthOf(one, symptom) / 2 + POINTS.nearOnset * nearness(one, episode, gapMs / 4) - Number(isStep(one));
+  return unlike(pickBest(near, scoreOf), PRELUDE.all);
+}
+
+/** The earliest errors of an episode, and the change that shows its harm. */
+export function keyLinesOf({ changes, first, main }: Episode): Change[] {
+  const errors = changes.filter((one) => isError(one) && one.untested !== 'startup');
+  // An error with a stack trace at the end of the logs is the state in which the system was left.
+  const latest = errors.filter(({ isOngoing, sample }) => isOngoing && sample.trace).slice(0, 1);
+  return unlike([first, main, ...latest, ...errors], EARLIEST_ERRORS);
+}
+
+/** All changes, the most important first: the key lines of the first episode, what preceded them, and then the rest. */
+export function byImportance(list: ChangeList, episode: Episode | undefined, symptom: Symptom): Change[] {
+  const prelude = episode ? preludeOf(episode, list, symptom) : [];
+  const members = new Set([...(episode?.changes ?? []), ...prelude]);
+  const leading = episode
+    ? [...keyLinesOf(episode), episode.suspect ?? [], ...prelude.slice(0, PRELUDE.first)].flat()
+    : [];
+  const halfMs = list.gapMs / 4;
+  return pickBest(
+    list.changes,
+    (one) =>
+      worthOf(one, symptom) +
+      POINTS.prelude * Number(prelude.includes(one)) +
+      POINTS.firstEpisode * Number(members.has(one) || (episode !== undefined && isDuring(one, episode))) +
+      (episode ? POINTS.nearOnset * nearness(one, episode, halfMs) : 0),
+    distinct(leading).filter(({ untested }) => untested !== 'steady'),
+  );
+}
+
+/** Whether an ordinary line first appears during an episode. */
+export function isDuring(
+  { startMs: timeMs, severity, untested }: Change,
+  { startMs, endMs, background }: Episode,
+): boolean {
+  if (timeMs === undefined || startMs === undefined || background !== undefined) return false;
+  return (
+    severity === 'plain' && untested !== 'startup' && contains({ startMs, endMs }, timeMs, SAME_MOMENT_MS)
+  );
+}
+
+/** Steady lines by their fit to the symptom, their level and their count. */
+export function steadyByImportance(steady: readonly Change[], symptom: Symptom): Change[] {
+  const scoreOf = memoize((one: Change) => weightOf(one) + POINTS.words * symptom.fit(one));
+  return steady.toSorted((a, b) => scoreOf(b) - scoreOf(a) || b.count - a.count);
+}

@@ -1,0 +1,174 @@
+import { distinct, maxBy } from '../../common/collections.ts';
+import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/change.ts';
+import { isAtLeast, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
+import { countRecords } from '../changes/line-kinds.ts';
+import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import type { Symptom } from './symptom.ts';
+
+/** Changes that belong together: one incident. */
+export interface Episode {
+  /** Its complaints, stops and node events, in time order. */
+  readonly changes: readonly Change[];
+  /** Undefined without timestamps. */
+  readonly startMs: number | undefined;
+  readonly endMs: number | undefined;
+  readonly isOngoing: boolean;
+  readonly nodes: readonly string[];
+  /** Its earliest error, or else its earliest complaint or change. */
+  readonly first: Change;
+  /** The change that shows its harm best. */
+  readonly main: Change;
+  /** A node that stopped logging just before others complained. */
+  readonly suspect: Change | undefined;
+  /** `high`: work kept failing, or a process died. `medium`: errors passed the test, or a node was missed. */
+  readonly harm: 'high' | 'medium' | 'low';
+  /** Set if none of its changes happened while the system was running normally. */
+  readonly background: Exclude<Untested, 'rare'> | undefined;
+}
+
+/** What one record says about harm. */
+export const SEVERITY_POINTS: Readonly<Record<RecordSeverity, number>> = {
+  fatal: 4,
+  error: 3,
+  exception: 2.8,
+  warning: 2,
+  suspect: 1.5,
+  plain: 0.5,
+};
+const EVENT_POINTS: Readonly<Record<NodeEvent, number>> = {
+  exited: 3,
+  restarted: 2.5,
+  paused: 2,
+  silent: 2,
+  shutdown: 1,
+};
+/** This many errors over this time are an outage. Fewer are what retries absorb. */
+const OUTAGE = { errors: 20, ms: TIMEOUT_MS };
+/** From this share of a node's records or requests on, an error hits most of its work. */
+export const MOST = 0.5;
+
+/** How much a change says by itself: its severity, and up to one point for how often it occurs. */
+export function weightOf(change: Change): number {
+  if (change.event) return EVENT_POINTS[change.event];
+  const volume =
+    isComplaint(change) || (change.change === 'new' && !change.untested)
+      ? Math.min(1, Math.log10(Math.max(1, change.count)) / 2)
+      : 0;
+  return SEVERITY_POINTS[change.severity] + volume;
+}
+
+/** @param changes in time order */
+export function episodeOf(
+  changes: readonly [Change, ...Change[]],
+  background: Episode['background'],
+
+  symptom: Symptom,
+): Episode {
+  const [earliest] = changes;
+  const complaints = changes.filter(isComplaint);
+  const main =
+    maxBy(
+      changes,
+      (one) =>
+        weightOf(one) +
+        2 * symptom.fit(one) +
+        Number(one.isOngoing === true && isComplaint(one)) -
+        Number(one.untested === 'startup'),
+    ) ?? earliest;
+  const first =
+    background === 'steady' || background === 'stray'
+      ? main
+      : (changes.find((one) => isError(one) && one.untested !== 'startup') ??
+        changes.find(isError) ??
+        complaints[0] ??
+        main);
+  const suspect = changes.find((one) => isMissed(one, complaints));
+  const isOngoing =
+    (complaints.length > 0 ? complaints : changes).some((one) => one.isOngoing) ||
+    changes.some(
+      (one) => one.isOngoing && (one.event === 'exited' || (one === suspect && one.event === 'silent')),
+    );
+  return {
+    changes,
+    startMs: earliest.startMs,
+    endMs:
+      earliest.startMs &&
+      changes.reduce((last, { startMs = 0, endMs = startMs }) => Math.max(last, endMs), 0),
+    isOngoing,
+    nodes: distinct(
+      suspect?.nodes ?? [],
+      first.nodes,
+      changes.flatMap(({ nodes }) => nodes),
+    ),
+    first,
+    main,
+    suspect,
+    harm: harmOf(changes, { suspect, isOngoing, background }),
+    background,
+  };
+}
+
+/** Whether other nodes began to complain while a node was away, and most of the complaints came after it left. */
+function isMissed(
+  { event, nodes: [node], startMs = 0, endMs = Infinity }: Change,
+  complaints: readonly Change[],
+): boolean {
+  if (event === undefined) return false;
+  const later = complaints.filter((one) => (one.startMs ?? 0) >= startMs - SAME_MOMENT_MS);
+  const toMs = Math.min(startMs + AFTERMATH_MS, endMs + REACTION_MS);
+  const goesOn = complaints.some(
+    (one) =>
+      isErrorBurst(one) &&
+      (one.startMs ?? 0) < startMs - REACTION_MS &&
+      (one.endMs ?? 0) > startMs - REACTION_MS,
+  );
+  return (
+    !goesOn &&
+    2 * later.length > complaints.length &&
+    later.some((one) => (one.startMs ?? 0) <= toMs && one.nodes.some((other) => other !== node))
+  );
+}
+
+function harmOf(
+  changes: readonly Change[],
+  { suspect, isOngoing, background }: Pick<Episode, 'suspect' | 'isOngoing' | 'background'>,
+): Episode['harm'] {
+  if (background === 'steady') {
+    const failing = changes.filter((one) => isError(one) && (one.share ?? 0) >= MOST);
+    // A log of nothing but errors does not show how much succeeds.
+    if (failing.some(({ count, share }) => count >= OUTAGE.errors && share !== 1)) return 'high';
+    return changes.some(isError) ? 'medium' : 'low';
+  }
+  if (background !== undefined) return 'low';
+  const bursts = changes.filter(isErrorBurst);
+  const lasting = bursts.filter(
+    ({ severity, startMs = 0, endMs = 0 }) =>
+      isAtLeast(severity, 'error') && (isOngoing || endMs - startMs >= OUTAGE.ms),
+  );
+  const hasDied = changes.some(({ event }) => event === 'exited');
+  // Peers complain during any orderly restart. That is an outage only if they do not recover.
+  const restarts = changes.filter(({ event }) => event === 'shutdown');
+  const isRestart =
+    suspect?.event === 'shutdown' &&
+    lasting.every(
+      (one) =>
+        !one.isOngoing &&
+        restarts.some(({ startMs = 0, endMs = startMs }) => (one.endMs ?? 0) <= endMs + AFTERMATH_MS),
+    );
+  if (
+    !isRestart &&
+    (countRecords(lasting) >= OUTAGE.errors || (hasDied && isOngoing && changes.some(isError)))
+  )
+    return 'high';
+  const isFatal = changes.some(({ severity }) => severity === 'fatal');
+  return bursts.length > 0 || hasDied || isFatal || (suspect !== undefined && !isRestart) ? 'medium' : 'low';
+}
+
+/** Whether an episode is worth listing if nobody reported a failure and no pattern fits it. */
+export function standsOut({ harm, background, changes, suspect }: Episode): boolean {
+  const isNotable = (one: Change): boolean =>
+    isError(one) || (isComplaint(one) && one.untested === undefined);
+  return (
+    harm !== 'low' || (background === undefined && suspect?.event !== 'shutdown' && changes.some(isNotable))
+  );
+}

@@ -1,0 +1,130 @@
+/** Groups changes into episodes and ranks them. It uses no pattern. */
+
+import { memoize } from '../../common/collections.ts';
+import type { Change } from '../changes/change.ts';
+import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import { MAX_BACKOFF_MS, REACTION_MS } from '../evidence/time.ts';
+import type { Watch } from '../normal/usual-rate.ts';
+import type { Episode } from './episode.ts';
+import { episodeOf, MOST, weightOf } from './episode.ts';
+import type { Symptom } from './symptom.ts';
+
+type Group = [Change, ...Change[]];
+
+/** A steady line needs this fit, about one word that few other lines have, to be what the caller reports. */
+const MIN_STEADY_FIT = 0.3;
+/** On the scale of `SEVERITY_POINTS`. Chosen, not fitted. */
+const POINTS = {
+  harm: { high: 2, medium: 1, low: 0 },
+  background: { steady: -3.5, stray: -3, startup: -4 },
+  words: 4,
+  time: 3,
+  ongoing: 1.5,
+  victims: 1,
+  /** For each factor of ten in the number of its changes. */
+  breadth: 1,
+  /** For each factor of ten in the time since its end, beyond ten minutes. */
+  age: -1.5,
+  /** For ending at the start of the logs. People collect logs soon after what they want explained. */
+  early: -2,
+};
+
+/** The episodes of some logs, the most relevant first. */
+export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, symptom: Symptom): Episode[] {
+  const signs = changes.filter(
+    ({ severity, change, versusBaseline }) =>
+      severity !== 'plain' || (change === 'stopped' && versusBaseline !== 'gone'),
+  );
+  const running = groupInTime(
+    signs.filter(({ untested }) => untested === undefined || untested === 'rare'),
+    gapMs,
+  );
+  // A node that starts during an incident shows it in its start-up.
+  const atStartup = signs.filter((one) => {
+    if (one.untested !== 'startup') return false;
+    const during = isError(one) && !one.isRepeat ? running.find((group) => covers(group, one)) : undefined;
+    during?.push(one);
+    return during === undefined && (isError(one) || symptom.fit(one) >= MIN_STEADY_FIT);
+  });
+  // A fault may fill the whole log.
+  const leading = steady.filter(
+    (one) =>
+      isComplaint(one) &&
+      one.versusBaseline !== 'same' &&
+      (symptom.fit(one) >= MIN_STEADY_FIT || (isError(one) && (one.share ?? 0) >= MOST)),
+  );
+  const build = (groups: readonly (readonly Change[])[], background?: Episode['background']): Episode[] =>
+    groups.flatMap((group) => {
+      const [first, ...later] = group.toSorted(inTimeOrder);
+      return first ? episodeOf([first, ...later], background, symptom) : [];
+    });
+  const relevance = memoize((episode: Episode) => relevanceOf(episode, span, symptom));
+  return [
+    ...build(running),
+    ...build([leading], 'steady'),
+    ...build([signs.filter(({ untested }) => untested === 'stray')], 'stray'),
+    ...build(groupInTime(atStartup, gapMs), 'startup'),
+  ].sort((a, b) => relevance(b) - relevance(a));
+}
+
+function isFaint(change: Change): boolean {
+  return change.severity === 'suspect' && !isComplaint(change) && !change.signals?.length;
+}
+
+function covers(group: Group, { startMs: timeMs = Number.NaN }: Change): boolean {
+  return (
+    timeMs >= (group[0].startMs ?? 0) && group.some(({ startMs = 0, endMs = startMs }) => endMs >= timeMs)
+  );
+}
+
+/**
+ * A change joins a group if it begins soon after one of its members began or ended, or while a recent burst goes on.
+ * What has gone on for long does not take in everything that happens later.
+ */
+function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
+  const groups: Group[] = [];
+  let open: Group[] = [];
+  for (const change of changes) {
+    const { startMs: timeMs = 0 } = change;
+    const leadsTo = (member: Change): boolean => {
+      const { startMs = 0, endMs = startMs } = member;
+      // Lines that only mention a failure are too common to hold an incident together.
+      if (isFaint(member) && !isFaint(change)) return timeMs - startMs <= REACTION_MS;
+      if (timeMs - startMs <= gapMs) return true;
+      if (isFaint(member)) return false;
+      if (member.untested !== undefined || (member.severity === 'plain' && !member.event)) return false;
+      if (timeMs < endMs - REACTION_MS) return timeMs - startMs <= MAX_BACKOFF_MS;
+      return timeMs - endMs <= gapMs;
+    };
+    open = open.filter((own) => own.findLast(({ startMs = 0, endMs = startMs }) => endMs + gapMs >= timeMs));
+    const group = open.findLast((own) => own.findLast(leadsTo));
+    if (group) group.push(change);
+    else {
+      const begun: Group = [change];
+      groups.push(begun);
+      open.push(begun);
+    }
+  }
+  return groups;
+}
+
+function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
+  const { changes, main, first, harm, background, isOngoing, startMs, endMs = span.endMs } = episode;
+  const complaints = changes.filter(isComplaint);
+  const isNamed =
+    background === undefined &&
+    [startMs, first.startMs].some((ms) => ms !== undefined && symptom.mentions(ms));
+  const ageMs = isNamed ? 0 : span.endMs - endMs;
+  return (
+    weightOf(main) +
+    POINTS.harm[harm] +
+    (background ? POINTS.background[background] : POINTS.breadth * Math.log10(changes.length)) +
+    POINTS.words * changes.reduce((best, one) => Math.max(best, symptom.fit(one)), 0) +
+    POINTS.time * Number(isNamed) +
+    POINTS.ongoing * Number(isOngoing && complaints.length > 0) +
+    POINTS.victims * Number(!background && new Set(complaints.flatMap(({ nodes }) => nodes)).size > 1) +
+    POINTS.early * (ageMs / Math.max(MAX_BACKOFF_MS, span.endMs - span.startMs)) +
+    POINTS.age * Math.log10(Math.max(1, ageMs / MAX_BACKOFF_MS))
+  );
+}
