@@ -275,6 +275,8 @@ export interface Analysis {
   otherLines: string[] | undefined;
   /** The nodes that fell silent, paused, exited or restarted, those of the first episode first. */
   interrupted: string[];
+  /** The ids of the findings that a short answer keeps even at the cost of changes. */
+  incidents: string[];
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
   peers?: PeerReport[];
@@ -310,7 +312,15 @@ export interface AnalyzeRequest
 export interface AnalysisAnswer
   extends Omit<
     Analysis,
-    'findings' | 'episodes' | 'changes' | 'steady' | 'totals' | 'otherLines' | 'interrupted' | 'unread'
+    | 'findings'
+    | 'episodes'
+    | 'changes'
+    | 'steady'
+    | 'totals'
+    | 'otherLines'
+    | 'interrupted'
+    | 'incidents'
+    | 'unread'
   > {
   /** The most relevant first. */
   episodes?: EpisodeRow[];

@@ -9,14 +9,17 @@ import { standsOut } from '../episodes/episode.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
+import { LONG_TIMEOUT_MS } from '../evidence/time.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { listEvents } from '../explain/event-list.ts';
 import { buildFindings, type FindingContext, hasConfidentCause } from '../explain/findings.ts';
 import { stepsWithoutFinding } from '../explain/next-steps.ts';
 import type { Shortfall } from '../explain/partial-result.ts';
 import { writeVerdict } from '../explain/verdict.ts';
+import type { Conclusion } from '../ranking/conclusions.ts';
 import { conclude, isSerious } from '../ranking/conclusions.ts';
 import type { Ranking } from '../ranking/rank.ts';
+import { LIKELY } from '../ranking/score.ts';
 import { describeOtherFiles, otherFileSteps, otherFileWarnings } from '../reading/other-telemetry.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -87,7 +90,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const peers = peerReports(built.input, input.interval);
   const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
-  const endings = logEndings(built, timelines, pass.scan.lengths);
+  const endings = logEndings(built, changes, pass.scan.lengths);
   const warnings = collectWarnings(input, ranking, findings, selection?.unknown ?? []);
   const omissions = [
     ...input.omissions,
@@ -116,6 +119,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     changes: changeEntries(changes, episodes, prelude),
     steady: unlike(steady, MAX_STEADY).map(steadyRow),
     totals: { changes: changes.length, steady: steady.length },
+    incidents: request.symptom ? [] : separateIncidents(shown),
     otherLines: otherLines(changeList),
     interrupted: distinct(changes.flatMap(({ event, nodes }) => (event ? nodes : []))),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
@@ -182,4 +186,18 @@ function soleWriters({ streamsOf }: BuiltEvidence): (file: string) => string | u
     const names = writers.get(file);
     return names?.size === 1 ? [...names][0] : undefined;
   };
+}
+
+/** The causes that begin at different times. A caller who reports no symptom asks for all of them. */
+function separateIncidents(conclusions: readonly Conclusion[]): string[] {
+  const kept: Conclusion[] = [];
+  for (const one of conclusions) {
+    const isApart = kept.every(
+      ({ interval }) => Math.abs(interval.startMs - one.interval.startMs) > LONG_TIMEOUT_MS,
+    );
+    const isGrave =
+      one.ranked.severity !== 'medium' || (one.ranked.impact !== undefined && one.confidence >= LIKELY);
+    if (one.role === 'root-cause' && (one.ranked.isConfirmed || (isApart && isGrave))) kept.push(one);
+  }
+  return kept.map(({ id }) => id);
 }

@@ -1,6 +1,7 @@
 /** Changes, episodes and steady errors as sanitized rows, before the size limit is applied. */
 
 import { iso } from '../../common/iso.ts';
+import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isError } from '../changes/change.ts';
@@ -22,6 +23,8 @@ const MAX_UNCHANGED = 100;
 const MAX_NODES = 3;
 const MAX_DETAIL_CHARS = 160;
 const LINE_CHARS = 200;
+/** Errors among this many leading rows are not shortened further. */
+const KEY_ROWS = 3;
 const BRIEF_CHARS = 50;
 /** This many leading rows are checked for saying the same. */
 const MAX_COMPARED = 60;
@@ -40,13 +43,13 @@ export function changeEntries(
   const order = new Map(shown.toSorted(inTimeOrder).map((change, i) => [change, i]));
   const members = new Map(episodes.flatMap((episode, i) => episode.changes.map((change) => [change, i])));
   const different = new Set(unlike(shown, MAX_COMPARED));
-  return shown.map((change) => {
+  return shown.map((change, i) => {
     const at =
       members.get(change) ??
       (prelude.includes(change) ? 0 : episodes.findIndex((one) => isDuring(change, one)));
     return {
       row: { ...changeRow(change), ...(at >= 0 && { episode: episodeId(at) }) },
-      brief: quoteRecord(change.sample, LINE_CHARS),
+      brief: quoteRecord(change.sample, i < KEY_ROWS && isError(change) ? MAX_QUOTE_CHARS : LINE_CHARS),
       places: [placeOf(change.sample), placeOf(change.sample.quote)],
       order: order.get(change) ?? 0,
       isRedundant: !different.has(change),
@@ -60,16 +63,17 @@ function episodeId(index: number): string {
 }
 
 export function episodeEntry(episode: Episode, index: number, finding: string | undefined): EpisodeEntry {
-  const { startMs, endMs, isOngoing, nodes, first, harm } = episode;
+  const { startMs, endMs, isOngoing, nodes, harm } = episode;
+  const first = isError(episode.first) ? episode.first : episode.main;
   return {
     row: {
       id: episodeId(index),
       ...(startMs !== undefined && { start: iso(startMs), end: isOngoing ? null : iso(endMs ?? startMs) }),
       nodes: [...nodes],
-      summary: `${summarizeEpisode(episode)} at ${first.sample.file}:${first.sample.line}`,
+      summary: `${summarizeEpisode(episode, first)} at ${first.sample.file}:${first.sample.line}`,
       ...(finding !== undefined && { finding }),
     },
-    brief: summarizeEpisode(episode, BRIEF_CHARS),
+    brief: summarizeEpisode(episode, first, BRIEF_CHARS),
     isSerious: harm !== 'low',
   };
 }

@@ -3,6 +3,7 @@ import { iso } from '../../common/iso.ts';
 import { once } from '../../common/once.ts';
 import type { FileReport } from '../../logs/event.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
+import type { Change } from '../changes/change.ts';
 import { parseSample, quoteRecord, recordBody } from '../changes/record-text.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts';
@@ -11,7 +12,6 @@ import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
 import { requestedCounts } from '../scan/requested-counts.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
-import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { Analysis, NodeSummary } from '../types.ts';
 
@@ -90,20 +90,18 @@ export type Ending = Pick<NodeSummary, 'ending' | 'last_line'>;
 
 /** A log ends with the others if it ends within this time, or this many of its mean gaps, of the last one. */
 const END_TOLERANCE = { ms: 5_000, gaps: 10 };
-/** A log is busy if it lasts this long and has records in this many of ten equal windows. */
-const BUSY = { stretches: 6, ms: 10_000 };
 const MIN_SAME_ENDINGS = 3;
-const MAX_LAST_LINE_CHARS = 200;
+const MAX_LAST_LINE_CHARS = 140;
 
 /** Classifies how each node's log ends. `files`: the read reports by file name. */
 export function logEndings(
   { streamsOf, collectors, input }: BuiltEvidence,
-  timelines: readonly ClusterTimeline[],
+  changes: readonly Change[],
   files: ReadonlyMap<string, Pick<FileReport, 'endsMidLine' | 'lines'>>,
 ): Map<Node, Ending> {
-  const lastIncarnation = new Map(
-    timelines.flatMap(({ incarnations }) =>
-      [...incarnations].map(([{ name }, own]) => [name, own.at(-1)] as const),
+  const finalEvents = new Map(
+    changes.flatMap(({ event, nodes, isOngoing }) =>
+      event && isOngoing ? [[nodes[0], event] as const] : [],
     ),
   );
   const logs = [...streamsOf].flatMap(([node, streams]) => {
@@ -121,20 +119,20 @@ export function logEndings(
   const allEndMidLine = files.size > 1 && [...files.values()].every(({ endsMidLine }) => endsMidLine);
   const classify = (log: (typeof logs)[number]): Ending['ending'] => {
     const { node, excerpt, last, activity } = log;
-    const stated = lastIncarnation.get(node.name)?.ending;
+    const stated = finalEvents.get(node.name);
     const file = files.get(excerpt.file);
-    if (stated === 'graceful') return 'graceful shutdown';
+    if (stated === 'shutdown') return 'graceful shutdown';
     const isTruncated =
       file?.endsMidLine &&
       file.lines === excerpt.line &&
       !excerpt.content &&
       !last().quote.text.endsWith('}');
     if (isTruncated && !allEndMidLine) return 'mid-line';
-    if (stated === 'fatal' || stated === 'failed-start') return 'abruptly';
+    if (stated === 'exited') return 'abruptly';
     if (logs.length === 1 || activity.isCut || activity.lastMs === undefined) return undefined;
     if (endsWithOthers(activity, input.endMs)) return 'with the others';
     if (endingLikeSiblings().has(log)) return 'like its siblings';
-    return wasBusy(activity) ? 'abruptly' : 'idle';
+    return stated === 'silent' ? 'abruptly' : 'idle';
   };
   return new Map(
     logs.map((log): [Node, Ending] => {
@@ -168,10 +166,4 @@ function endsWithOthers({ firstMs = 0, lastMs = 0, timed }: Activity, endOfLogsM
   return (
     endOfLogsMs - lastMs <= Math.max(END_TOLERANCE.ms, (END_TOLERANCE.gaps * (lastMs - firstMs)) / timed)
   );
-}
-
-function wasBusy(activity: Activity): boolean {
-  const { firstMs = 0, lastMs = 0 } = activity;
-  const spanMs = lastMs - firstMs;
-  return spanMs >= BUSY.ms && activity.activeWindows(firstMs, lastMs, spanMs / 10).busy >= BUSY.stretches;
 }

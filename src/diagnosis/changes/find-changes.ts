@@ -53,7 +53,7 @@ export function findChanges(
   const input = inputOf(run);
   const ours = judgeRun(run, input, requested);
   const kinds = [...ours.lines.keys()];
-  const baseline = healthy && compareRuns(run, healthy, healthy.root);
+  const baseline = healthy && compareRuns(run, healthy, healthy.root, requested);
   const lines =
     healthy && baseline
       ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy), ALL_TIME), baseline.comparison)
@@ -89,7 +89,8 @@ function inputOf({ scan, built }: Run): ChangeInput {
   const { facts, startMs, endMs, catalog } = built.input;
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
   const factsByNode = groupBy(facts, ({ node }) => node);
-  const nodes = [...built.collectors].map(([node, { activity, templates }]): NodeLog => {
+  const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
+    const { activity, templates } = collector;
     const records = [...groupBy(templates, ([id]) => finalId(id))].map(
       ([id, own]): [number, KeptRecord[]] => [
         id,
@@ -106,7 +107,7 @@ function inputOf({ scan, built }: Run): ChangeInput {
       endMs: activity.lastMs,
       startupEndMs: onlyComplains
         ? startMs
-        : (built.input.activity.get(node)?.startupEndMs ?? activity.firstMs),
+        : (built.input.activity.get(node)?.startupEndMs ?? collector.startupEndMs(endMs)),
       count: activity.total,
       records: new Map(records),
       facts: factsByNode.get(node) ?? [],

@@ -6,7 +6,6 @@ import type { Interval } from '../evidence/time.ts';
 import {
   AFTERMATH_MS,
   contains,
-  MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
   overlap,
   QUIET_GAP_MS,
@@ -15,6 +14,7 @@ import {
   SETTLE_MS,
   unionOf,
 } from '../evidence/time.ts';
+import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Behavior, Bucket, Watch } from '../normal/usual-rate.ts';
 import { behaviorOf, findLulls } from '../normal/usual-rate.ts';
 import type { Change, ChangeInput, NodeLog, Untested } from './change.ts';
@@ -37,6 +37,7 @@ const PER_MINUTE = 'lines/min';
 const OPENING_RECORDS = 5;
 /** A line is overdue after this many of its longest pauses. */
 const OVERDUE_PAUSES = 2;
+const MAX_TROUBLED = 0.8;
 
 /** The changes and the steady lines of each kind. Only records in the requested time are counted and quoted. */
 export function lineChanges(
@@ -55,7 +56,7 @@ export function lineChanges(
       const buckets = nodeBuckets(writers);
       const watch = watches.get(cluster) ?? input.span;
       const running = buckets.filter((bucket) => !isAtStartup(bucket));
-      return { line, buckets, watch, ...judge(running, watch, families.get(isOrdinary(line)) ?? 1) };
+      return { line, buckets, watch, ...behaviorOf(running, watch, families.get(isOrdinary(line)) ?? 1) };
     }),
   );
   const isPartOfTrouble = troubleTest(judged, input.span);
@@ -81,19 +82,6 @@ export function lineChanges(
   );
 }
 
-/** A line that was there from the beginning is not new because it ends early, as all noise does when work stops. */
-function judge(buckets: readonly Bucket[], watch: Watch, tried: number): Behavior {
-  const behavior = behaviorOf(buckets, watch, tried);
-  const endMs = lastTimeOf(buckets);
-  if (
-    behavior.kind !== 'new' ||
-    endMs - watch.startMs < Math.max(MAX_BACKOFF_MS, (watch.endMs - watch.startMs) / 3)
-  )
-    return behavior;
-  const earlier = behaviorOf(buckets, { startMs: watch.startMs, endMs }, 1);
-  return earlier.kind === 'steady' ? earlier : behavior;
-}
-
 function isOrdinary({ severity }: LineKind): boolean {
   return severity === 'plain';
 }
@@ -110,17 +98,19 @@ function isAtStartup({ node, endMs }: NodeBucket): boolean {
 }
 
 /**
- * A few scattered lines pass for steady by themselves. They are not if all of them fall into the periods in which other
+ * A few scattered lines pass for steady by themselves. They are not if nearly all fall into the periods in which other
  * complaints are new, and those leave much of the time free.
  */
 function troubleTest(judged: readonly Judged[], span: Watch): (one: Judged) => boolean {
   const periods = judged
-    .filter(({ line, kind }) => kind === 'new' && !isOrdinary(line))
-    .flatMap(({ buckets }) =>
-      splitAtGaps(
-        buckets.filter((bucket) => !isAtStartup(bucket)),
-        QUIET_GAP_MS,
-      ),
+    .filter(({ line }) => !isOrdinary(line))
+    .flatMap(({ kind, buckets, surges }): Bucket[][] =>
+      kind !== 'new'
+        ? surges.map((surge) => [surge])
+        : splitAtGaps(
+            buckets.filter((bucket) => !isAtStartup(bucket)),
+            QUIET_GAP_MS,
+          ),
     )
     .map((run) => ({ startMs: (run[0]?.startMs ?? 0) - MIN_OUTAGE_MS, endMs: lastTimeOf(run) + SETTLE_MS }));
   const isTroubled = unionOf(periods);
@@ -128,9 +118,17 @@ function troubleTest(judged: readonly Judged[], span: Watch): (one: Judged) => b
     { length: 100 },
     (_, i) => span.startMs + ((span.endMs - span.startMs) * i) / 100,
   );
-  const hasCalm = probes.filter(isTroubled).length <= 80;
-  return ({ buckets }) =>
-    hasCalm && buckets.every((bucket) => isAtStartup(bucket) || isTroubled(bucket.startMs));
+  const troubled = probes.filter(isTroubled).length / probes.length;
+  return ({ buckets, surges }) => {
+    const usual = buckets.filter(
+      (one) => !isAtStartup(one) && !surges.some((surge) => contains(surge, one.startMs)),
+    );
+    return (
+      troubled <= MAX_TROUBLED &&
+      usual.filter(({ startMs }) => !isTroubled(startMs)).length <=
+        (usual.length * (1 - troubled)) / MIN_FACTOR
+    );
+  };
 }
 
 /** The requested part of some buckets as a change. */
@@ -172,7 +170,9 @@ function collectionMs({ startMs, endMs }: Watch): number {
 
 /** One change for each period in which a line that is not steady occurs. */
 function newRuns(line: LineKind, judged: readonly Judged[], context: Context): Change[] {
-  const tested = new Set(judged.flatMap(({ kind, buckets }) => (kind === 'new' ? buckets : [])));
+  const tested = new Set(
+    judged.flatMap(({ kind, buckets, surges }) => (kind === 'new' || surges.length > 0 ? buckets : [])),
+  );
   const all = judged.flatMap(({ buckets }) => buckets).sort((a, b) => a.startMs - b.startMs);
   // Lines that run on from start-up without a pause are one run, which is part of it only if it soon ends.
   const atStartup = new Set(
@@ -242,7 +242,7 @@ function untimedLines(line: LineKind): Change[] {
   else if (
     isOrdinary(line)
       ? firstOrdinal <= OPENING_RECORDS || node.startMs
-      : lastOrdinal <= OPENING_RECORDS && !isOngoing
+      : lastOrdinal <= OPENING_RECORDS && !isOngoing && line.severity !== 'fatal'
   )
     untested = 'startup';
   const nodes = distinct(parts.map((part) => part.node.name));

@@ -1,6 +1,6 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
-import { median } from '../../common/statistics/quantile.ts';
+import { quantile } from '../../common/statistics/quantile.ts';
 import type { Bucket } from '../normal/usual-rate.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
 import type { Series, Variant } from '../summary/summary.ts';
@@ -104,7 +104,7 @@ const RUN_PERIODS = 3;
 /** Splits buckets, given in time order, at quiet gaps. */
 export function splitAtGaps<T extends Bucket>(buckets: readonly T[], gapMs: number): T[][] {
   const steps = buckets.slice(1).map(({ startMs }, i) => startMs - (buckets[i]?.startMs ?? startMs));
-  const limitMs = Math.max(gapMs, steps.length >= RUN_PERIODS ? RUN_PERIODS * median(steps) : 0);
+  const limitMs = Math.max(gapMs, steps.length > RUN_PERIODS ? RUN_PERIODS * quantile(steps, 0.4) : 0);
   const runs: T[][] = [];
   let lastMs = -Infinity;
   for (const bucket of buckets) {

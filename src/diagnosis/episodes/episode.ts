@@ -85,9 +85,7 @@ export function episodeOf(
   const suspect = changes.find((one) => isMissed(one, complaints));
   const isOngoing =
     (complaints.length > 0 ? complaints : changes).some((one) => one.isOngoing) ||
-    changes.some(
-      (one) => one.isOngoing && (one.event === 'exited' || (one === suspect && one.event === 'silent')),
-    );
+    changes.some((one) => one.isOngoing && one.event === 'exited');
   return {
     changes,
     startMs: earliest.startMs,
@@ -160,7 +158,10 @@ function harmOf(
     (countRecords(lasting) >= OUTAGE.errors || (hasDied && isOngoing && changes.some(isError)))
   )
     return 'high';
-  const isFatal = changes.some(({ severity }) => severity === 'fatal');
+  const isFatal = changes.some(
+    ({ severity, isOngoing, sample }) =>
+      severity === 'fatal' || (severity === 'error' && isOngoing && sample.trace),
+  );
   return bursts.length > 0 || hasDied || isFatal || (suspect !== undefined && !isRestart) ? 'medium' : 'low';
 }
 

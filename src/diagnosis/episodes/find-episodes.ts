@@ -20,7 +20,7 @@ const POINTS = {
   background: { steady: -3.5, stray: -3, startup: -4 },
   words: 4,
   time: 3,
-  ongoing: 1.5,
+  ongoing: 2.5,
   victims: 1,
   /** For each factor of ten in the number of its changes. */
   breadth: 1,
@@ -74,7 +74,7 @@ function isFaint(change: Change): boolean {
 
 function covers(group: Group, { startMs: timeMs = Number.NaN }: Change): boolean {
   return (
-    timeMs >= (group[0].startMs ?? 0) && group.some(({ startMs = 0, endMs = startMs }) => endMs >= timeMs)
+    timeMs >= (group[0].startMs ?? 0) && group.some((one) => isComplaint(one) && (one.endMs ?? 0) >= timeMs)
   );
 }
 

@@ -68,12 +68,16 @@ function sentences(...parts: (string | false | undefined)[]): string {
   return parts.filter(Boolean).join(' ');
 }
 
-function describeCause(cause: Finding, { isExcluded, episodes }: VerdictInput, chars: number): string {
-  const [advice] = cause.recommendations ?? [];
+function describeCause(
+  cause: Finding,
+  { isExcluded, episodes, summary }: VerdictInput,
+  chars: number,
+): string {
+  const first = episodes[0]?.first;
   const scope = isExcluded ? ', outside the requested areas or nodes' : '';
   return sentences(
     `${cause.confidence >= CONFIDENT ? 'Root' : 'Probable root'} cause${scope}: ${cause.title} (${patternAndCulprits(cause)}${describeTimeSpan(cause)}, confidence ${cause.confidence.toFixed(2)}).`,
-    advice !== undefined && advice.length <= chars && `Do first: ${advice}.`,
+    first && `${describeObserved(first, chars, summary.end)}.`,
     describeOthers(episodes),
   );
 }
@@ -175,9 +179,10 @@ function describeAction(
   return `${who} logged ${quote} (${shorten(value.field, NAME_CHARS)} ${before} -> ${during})`;
 }
 
-/** One line on an episode, with the place of its quote. */
+/** One line on an episode that quotes one of its changes. */
 export function summarizeEpisode(
-  { first, suspect, background }: Episode,
+  { suspect, background }: Episode,
+  first: Change,
   chars = SUMMARY_QUOTE_CHARS,
 ): string {
   const opening =

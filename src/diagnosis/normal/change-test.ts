@@ -41,7 +41,7 @@ const FALSE_ALARM_RATE = 0.01;
 /** With enough records any difference is significant, so a rate must also differ by this factor. */
 export const MIN_FACTOR = 3;
 /** What happens more often than this in one log is the way in which the series behaves. */
-const MAX_SHIFTS = 8;
+export const MAX_SHIFTS = 8;
 const MAX_BINS = 60;
 /**
  * A swell fills more than `share` of the axis and stays within `factor` of the usual rate. Over the part `edge` of its
@@ -232,16 +232,17 @@ function stepsOf(cells: readonly Cell[]): number[] {
   return cells.slice(1).map(({ from }, i) => from - (cells[i]?.from ?? from));
 }
 
+/** Whether cells begin with a constant period. */
+export function hasPeriod(cells: readonly Cell[]): boolean {
+  return isNearlyConstant(stepsOf(cells));
+}
+
 function isOnTimer({ cells, moment }: EventSeries): boolean {
-  return (
-    moment !== undefined &&
-    isNearlyConstant(stepsOf(cells)) &&
-    isNearlyConstant(cells.map(({ count }) => count))
-  );
+  return moment !== undefined && hasPeriod(cells) && isNearlyConstant(cells.map(({ count }) => count));
 }
 
 /** Whether intervals begin with a constant period, and none is missing at either end of the axis. */
-function isCycle(intervals: readonly Cell[], length: number): boolean {
+export function isCycle(intervals: readonly Cell[], length: number): boolean {
   const steps = stepsOf(intervals);
   const edge = Math.max(intervals[0]?.from ?? 0, length - (intervals.at(-1)?.from ?? 0));
   return isNearlyConstant(steps) && edge <= median(steps) * (1 + PERIOD.tolerance);
@@ -253,18 +254,23 @@ const MAX_CLUMPED_SHARE = 1 / 3;
 /** Joins the records of each clump, if clumps are how the series behaves: they are many, or they have a period. */
 export function inClumps(series: EventSeries): EventSeries {
   const { cells, length } = series;
-  const clumps: Cell[] = [];
-  for (const cell of cells) {
-    const last = clumps.at(-1);
-    const isNear = last !== undefined && cell.from - last.to < length / cells.length / 3;
-    if (isNear) clumps[clumps.length - 1] = join(last, cell);
-    else clumps.push(cell);
-  }
+  const clumps = joinNear(cells, length / cells.length / 3);
   const duration = sumBy(clumps, ({ from, to }) => to - from);
   const isHabit = clumps.length > MAX_SHIFTS && duration <= length * MAX_CLUMPED_SHARE;
   if (!isHabit && !isCycle(clumps, length)) return series;
   const moment = Math.max(series.moment ?? 0, median(clumps.map(({ from, to }) => to - from)));
   return { cells: clumps, length, moment, isClumped: true };
+}
+
+/** Joins the cells that follow each other within a distance. */
+export function joinNear(cells: readonly Cell[], distance: number): Cell[] {
+  const joined: Cell[] = [];
+  for (const cell of cells) {
+    const last = joined.at(-1);
+    if (last !== undefined && cell.from - last.to < distance) joined[joined.length - 1] = join(last, cell);
+    else joined.push(cell);
+  }
+  return joined;
 }
 
 function join(first: Cell, second: Cell): Cell {

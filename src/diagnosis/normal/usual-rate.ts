@@ -1,4 +1,5 @@
 /** What is normal for one kind of record over time: its usual rate, and where it departs from it. */
+
 import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import {
@@ -6,8 +7,12 @@ import {
   coarsen,
   type EventSeries,
   findShifts,
+  hasPeriod,
   inClumps,
+  isCycle,
+  joinNear,
   limitFor,
+  MAX_SHIFTS,
   type Shift,
 } from './change-test.ts';
 
@@ -45,6 +50,11 @@ const MOMENT_MS = 1_000;
 const STEADY = { events: 3, share: 1 / 3 };
 /** The quantile of the pauses that is long but usual. */
 const LONG_PAUSE = 0.9;
+/** A part of a log of this length is enough to show a habit. */
+const LONG_LOG_MS = 30 * 60_000;
+const LATE = { events: 8, pauses: 4 };
+/** A spell lasts this long, ends at a pause of this many usual ones, and the spells hold this share of the records. */
+const SPELL = { ms: 15_000, records: 5, pauses: 10, share: 0.8 };
 
 /**
  * Tells steady noise from what is new.
@@ -55,11 +65,17 @@ export function behaviorOf(buckets: readonly Bucket[], watch: Watch, tried: numb
   const series = seriesOf(buckets, watch);
   const { cells } = series;
   if (beginsLate(cells, series.length, tried)) return { kind: 'new', surges: [] };
-  // What was logged for most of the time does not become new by stopping.
+  // What was logged for long does not become new by stopping.
   const lastTo = cells.at(-1)?.to ?? 0;
   const length =
-    lastTo - (cells[0]?.from ?? 0) >= series.length * (1 - STEADY.share) ? lastTo : series.length;
+    lastTo - (cells[0]?.from ?? 0) >=
+      series.length * (series.length > LONG_LOG_MS ? STEADY.share : 1 - STEADY.share) &&
+    (cells[0]?.from ?? 0) < lastTo * STEADY.share
+      ? lastTo
+      : series.length;
   const rises = findShifts({ ...series, length }, 'rise', tried);
+  if (rises.length === 0 && comesInSpells(cellsOf(buckets, watch), series.length))
+    return { kind: 'new', surges: [] };
   const rest = cells.filter((_, i) => !rises.some(({ first, end }) => i >= first && i < end));
   const restLength = length - sumBy(rises, ({ from, to }) => to - from);
 
@@ -81,12 +97,35 @@ function beginsLate(cells: readonly Cell[], length: number, tried: number): bool
   const wait = cells[0]?.from ?? 0;
   const pauses = cells.slice(1).map(({ from }, i) => from - (cells[i]?.to ?? from));
   if (wait <= 2 * quantile(pauses, LONG_PAUSE)) return false;
+  if (hasPeriod(cells) && cells.length > STEADY.events + 1) return true;
+  // Of random pauses, the first is hardly ever several times as long as all the others.
+  if (cells.length >= LATE.events && wait > LATE.pauses * Math.max(MOMENT_MS, ...pauses)) return true;
   // Events that are much closer than the mean pause are one clump.
   const events = 1 + pauses.filter((pause) => pause * cells.length * STEADY.events >= length - wait).length;
   return events >= STEADY.events && -events * Math.log(1 - wait / length) >= limitFor(tried);
 }
 
+/** Several incidents hide each other from the test. They show as a few dense spells without a period, and calm between. */
+function comesInSpells(cells: readonly Cell[], length: number): boolean {
+  const pauses = cells.slice(1).map(({ from }, i) => from - (cells[i]?.to ?? from));
+  const spells = joinNear(cells, SPELL.pauses * Math.max(MOMENT_MS, quantile(pauses, 0.5))).filter(
+    ({ from, to, count }) => to - from >= SPELL.ms && count >= SPELL.records,
+  );
+  const countOf = (some: readonly Cell[]): number => sumBy(some, ({ count }) => count);
+  return (
+    cells.length >= 2 * SPELL.records &&
+    spells.length <= MAX_SHIFTS &&
+    countOf(spells) >= countOf(cells) * SPELL.share &&
+    sumBy(spells, ({ from, to }) => to - from) <= length * STEADY.share &&
+    !isCycle(spells, length)
+  );
+}
+
 function seriesOf(buckets: readonly Bucket[], watch: Watch): EventSeries {
+  return inClumps({ cells: cellsOf(buckets, watch), length: watch.endMs - watch.startMs, moment: MOMENT_MS });
+}
+
+function cellsOf(buckets: readonly Bucket[], watch: Watch): Cell[] {
   const cells = buckets.flatMap(({ startMs, endMs, count }) => {
     const [from, to] = [Math.max(startMs, watch.startMs), Math.min(endMs, watch.endMs)];
     const share = endMs > startMs ? (to - from) / (endMs - startMs) : 1;
@@ -97,11 +136,7 @@ function seriesOf(buckets: readonly Bucket[], watch: Watch): EventSeries {
       count: Math.max(1, Math.round(count * share)),
     };
   });
-  return inClumps({
-    cells: coarsen(cells, MOMENT_MS),
-    length: watch.endMs - watch.startMs,
-    moment: MOMENT_MS,
-  });
+  return coarsen(cells, MOMENT_MS);
 }
 
 function departureOf({ from, to, count, expected }: Shift, { startMs }: Watch): Departure {

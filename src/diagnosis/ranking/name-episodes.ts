@@ -11,14 +11,7 @@ import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
 import { WEIGHT } from '../detectors/detector.ts';
 import { keyLinesOf } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
-import {
-  AFTERMATH_MS,
-  CLOCK_TOLERANCE_MS,
-  contains,
-  LONG_TIMEOUT_MS,
-  MAX_BACKOFF_MS,
-  TIMEOUT_MS,
-} from '../evidence/time.ts';
+import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { Ranked } from './ranked.ts';
@@ -70,7 +63,9 @@ export function nameEpisodes(
           changes.some((one) => explains(root, one))));
     const needsFinding = i < MAX_PROGRAM_ERRORS && (harm !== 'low' || (i === 0 && background !== 'startup'));
     const name =
-      roots.find(fits) ?? (needsFinding ? programError(episode, timelines, misreadFiles) : undefined);
+      roots.find((root) => beginsIn(root, episode) && fits(root)) ??
+      roots.find(fits) ??
+      (needsFinding ? programError(episode, timelines, misreadFiles) : undefined);
     if (name !== undefined) names.set(episode, name);
   }
   const homes = groupBy(names, ([, name]) => name);
@@ -112,11 +107,18 @@ function passesBar(
   const { isRisk, nonspecific, mayBePlanned } = lead.candidate.caveats ?? {};
   if (confidence < LIKELY || one.background || lead.isChronic || isRisk || nonspecific || mayBePlanned)
     return false;
-  if (!impact?.isObserved || !impact.isCorroborated) return false;
+  // An episode is a second witness to what a finding measures.
+  if (!impact?.isObserved || !(impact.isCorroborated || (impact.isMeasured && episode))) return false;
   if (episode === undefined) return one.impact?.isMeasured === true;
   const { first, suspect, background } = episode;
   // Slowness is an effect, and info lines of one node do not explain an error.
-  if (isError(first) && (lead.pattern.id === 'latency-spike' || impact.isRoutine)) return false;
+  if (isError(first) && (lead.pattern.id === 'latency-spike' || (impact.isRoutine && !impact.isWidespread)))
+    return false;
+  const isOver = one.group.members.every(
+    ({ candidate }) => (candidate.interval.endMs ?? Infinity) + TIMEOUT_MS < (first.startMs ?? 0),
+  );
+  // What was over before errors began that still go on is not their cause.
+  if (isOver && episode.isOngoing) return false;
   const blamesSuspect = one.group.members.some(({ candidate }) =>
     candidate.culprits.some(({ name }) => suspect?.nodes.includes(name)),
   );
@@ -160,7 +162,7 @@ function accountsFor(
   if (startMs < fromMs || startMs > endMs + LONG_TIMEOUT_MS) return false;
   if (isAbout || (untested ?? 'rare') !== 'rare') return isAbout;
   if (Math.abs(startMs - interval.startMs) <= CLOCK_TOLERANCE_MS) return true;
-  return isWidespread && (startMs <= interval.startMs + MAX_BACKOFF_MS || startMs >= endMs - AFTERMATH_MS);
+  return isWidespread && (startMs <= interval.startMs + 2 * AFTERMATH_MS || startMs >= endMs - AFTERMATH_MS);
 }
 
 /** The finding of an episode with errors that no pattern explains. It says where to look, so its score is its confidence. */

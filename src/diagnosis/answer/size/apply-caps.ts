@@ -23,13 +23,13 @@ import type { SizeCaps } from './size-caps.ts';
 
 /** Applies the caps to an analysis and sanitizes quoted text. Reports what is left out to `omitted`. */
 export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionList): AnalysisAnswer {
-  const episodes = keepEpisodes(analysis, caps);
+  const chosen = keepFindings(analysis, caps);
+  const episodes = keepEpisodes(analysis, chosen, caps);
   omitted.count('episodes', analysis.episodes.length - episodes.length);
-  const chosen = keepFindings(analysis, episodes, caps);
   omitted.count('findings', analysis.findings.length - chosen.length);
   const kept = new Set([...chosen.map(({ id }) => id), ...episodes.map(({ row }) => row.id)]);
   const findings = removeRepeats(chosen, caps).map((finding, i) =>
-    capFinding(finding, i === 0, kept, caps, omitted),
+    capFinding(finding, i === 0 && finding.role !== 'background', kept, caps, omitted),
   );
   const changes = keepChanges(analysis, findings, kept, caps);
   omitted.count('changes', analysis.totals.changes - changes.length);
@@ -44,10 +44,11 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     verdict: quoteLine(analysis.verdict, caps.verdict),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
-    episodes: episodes.map(({ row, brief }, i) => ({
+    episodes: episodes.map(({ row: { finding = '', ...row }, brief }, i) => ({
       ...row,
       nodes: omitted.head('node names', row.nodes, caps.names),
-      summary: caps.details || (i > 0 && row.finding === undefined) ? row.summary : brief,
+      summary: caps.details || (i > 0 && !kept.has(finding)) ? row.summary : brief,
+      ...(kept.has(finding) && { finding }),
     })),
     changes,
     findings,
@@ -109,26 +110,25 @@ function relevantEvents(
   );
 }
 
-function keepEpisodes({ episodes, findings }: Analysis, caps: SizeCaps): EpisodeEntry[] {
-  const named = new Set<unknown>(findings.flatMap(({ id, confirmed }) => (confirmed ? id : [])));
-  let [minor, unexplained] = [0, 0];
+/** The first episode, one for each finding that is shown, and some of the rest. */
+function keepEpisodes({ episodes }: Analysis, findings: readonly Finding[], caps: SizeCaps): EpisodeEntry[] {
+  const unlisted = new Set<string | undefined>(findings.map(({ id }) => id));
+  let others = 0;
   return episodes
-    .filter(({ row, isSerious }, i) => {
-      if (i === 0 || named.has(row.finding)) return true;
-      return isSerious ? unexplained++ < caps.unexplainedEpisodes : minor++ < caps.minorEpisodes;
-    })
+    .filter(({ row }, i) => unlisted.delete(row.finding) || i === 0 || others++ < caps.otherEpisodes)
     .slice(0, caps.episodes);
 }
 
-/** The first finding, those of the episodes that are shown, other root causes, and some of the rest. */
-function keepFindings({ findings }: Analysis, episodes: readonly EpisodeEntry[], caps: SizeCaps): Finding[] {
-  const named = new Set(episodes.map(({ row }) => row.finding));
-  let [causes, others] = [episodes.length, 0];
-  return findings.filter(({ id, confirmed, confidence }, i) => {
-    if (named.has(id)) return true;
+/** The first finding, those of separate incidents and of serious episodes, and some of the rest. */
+function keepFindings({ findings, episodes, incidents }: Analysis, caps: SizeCaps): Finding[] {
+  const serious = new Set(episodes.flatMap(({ row, isSerious }) => (isSerious ? row.finding : [])));
+  let [causes, leads, others] = [1, 0, 0];
+  return findings.filter(({ id, confidence, role }, i) => {
     if (!caps.everything && confidence < MIN_CONCISE_CONFIDENCE) return false;
     if (i === 0) return true;
-    return confirmed ? causes++ < caps.episodes : others++ < caps.otherFindings;
+    if (incidents.includes(id)) return causes++ < caps.episodes;
+    if (serious.has(id)) return leads++ < caps.leads;
+    return (caps.details || role !== 'background') && others++ < caps.otherFindings;
   });
 }
 
@@ -200,7 +200,7 @@ function capFinding(
 ): ShownFinding {
   // The lines of an unexplained error are among the changes.
   const isRepeated = finding.pattern === 'program-error' && !caps.details;
-  const limit = isFirst ? Math.min(caps.evidence, isRepeated ? 2 : Infinity) : caps.minorEvidence;
+  const limit = isFirst ? Math.min(caps.evidence, isRepeated ? 3 : Infinity) : caps.minorEvidence;
   const room = (chars: number): number => (isFirst || caps.details ? chars : caps.brief);
   // Keep the best lines, which come first. Show them in time order unless the clocks are wrong.
   const evidence = finding.evidence
@@ -260,11 +260,19 @@ function compareText(a: string, b: string): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-function capTemplate(row: TemplateRow, { quote, details, names }: SizeCaps): TemplateRow {
+const SHORT_TEMPLATE_CHARS = 120;
+
+function capTemplate(row: TemplateRow, { quote, details }: SizeCaps): TemplateRow {
   const { text, error, ...place } = row.first;
   const { spells, ...bare } = row;
-  const nodes = row.nodes.slice(0, Math.min(MAX_NODES, names));
-  if (!details) return { ...bare, template: quoteLine(row.template, quote), first: place, nodes };
+  const nodes = row.nodes.slice(0, details ? MAX_NODES : 2);
+  if (!details)
+    return {
+      ...bare,
+      template: quoteLine(row.template, Math.min(quote, SHORT_TEMPLATE_CHARS)),
+      first: place,
+      nodes,
+    };
   const first = {
     ...place,
     ...(text !== undefined && { text: quoteEvidence(text, quote) }),

@@ -6,11 +6,11 @@ export interface SizeCaps {
   changes: number;
   /** Changes outside the first episode, other than the errors of later ones. */
   minorChanges: number;
-  /** Serious episodes, and others after the first. */
+  /** All episodes, and those after the first whose finding is not shown. */
   episodes: number;
-  minorEpisodes: number;
-  /** Of the serious episodes after the first, those without a root cause. */
-  unexplainedEpisodes: number;
+  otherEpisodes: number;
+  /** Findings of later serious episodes, besides those in `Analysis.incidents`. */
+  leads: number;
   /** Findings besides the first and those of episodes. */
   otherFindings: number;
   steady: number;
@@ -53,8 +53,8 @@ export const FULL_CAPS: Readonly<SizeCaps> = {
   changes: 400,
   minorChanges: 400,
   episodes: 200,
-  minorEpisodes: 40,
-  unexplainedEpisodes: 200,
+  otherEpisodes: 40,
+  leads: 200,
   otherFindings: 200,
   steady: 40,
   otherLines: true,
@@ -85,7 +85,7 @@ export const CONCISE_CAPS: Readonly<SizeCaps> = {
   ...FULL_CAPS,
   changes: 24,
   minorChanges: 6,
-  minorEpisodes: 2,
+  otherEpisodes: 2,
   otherFindings: 2,
   steady: 4,
   everything: false,
@@ -125,7 +125,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
     warnings: 10,
     nodes: 40,
     peers: 20,
-    minorEpisodes: 10,
+    otherEpisodes: 10,
   },
   { shrink: 'changes', to: 40 },
   {
@@ -147,7 +147,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
     minorEvidence: 2,
     recommendations: 4,
     nodeFiles: 2,
-    minorEpisodes: 4,
+    otherEpisodes: 4,
     otherFindings: 6,
   },
   { shrink: 'changes', to: 16 },
@@ -163,20 +163,20 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
     steady: 2,
     evidence: 3,
     names: 4,
-    minorEpisodes: 1,
   },
   { shrink: 'changes', to: 10 },
-  { otherFindings: 0, unexplainedEpisodes: 5, peers: 1, nodes: 3, prose: 300, quote: 180, brief: 80 },
-  { shrink: 'changes', to: 6 },
-  { steady: 1, minorEpisodes: 0, nodes: 2, formats: 1, evidence: 2, names: 3, brief: 60 },
-  { shrink: 'changes', to: 5 },
-  { shrink: 'unexplainedEpisodes', to: 0 },
-  { nodes: 1, timeline: 1, warnings: 1, prose: 200, quote: 140, brief: 48 },
-  { shrink: 'changes', to: 2 },
+  { otherFindings: 0, leads: 3, peers: 1, nodes: 2, prose: 300, quote: 180, brief: 70, names: 3, formats: 1 },
+  { shrink: 'changes', to: 7 },
+  { shrink: 'leads', to: 0 },
+  { steady: 1, otherEpisodes: 1, evidence: 2, warnings: 1 },
+  { shrink: 'changes', to: 4 },
+  { otherEpisodes: 0, nodes: 1, timeline: 1, prose: 200, quote: 140, brief: 48, names: 2 },
+  { shrink: 'changes', to: 1 },
+  { evidence: 1, prose: 120, quote: 100, brief: 36 },
   { shrink: 'episodes', to: 1 },
   { templates: 0, timeline: 0, peers: 0, ruledOut: 0 },
-  { recommendations: 0, evidence: 1, steady: 0, nodeFiles: 0 },
-  { nextSteps: 0, nodes: 0, prose: 120, quote: 100, changes: 1 },
+  { recommendations: 0, steady: 0, nodeFiles: 0 },
+  { nextSteps: 0, nodes: 0 },
   { episodes: 0, warnings: 0 },
   { changes: 0, verdict: 300 },
 ];
