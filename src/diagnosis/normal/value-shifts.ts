@@ -148,17 +148,20 @@ const WALK_REACH = 4;
 const LEAP_STEPS = 6;
 /** This many values show whether a series is a walk. */
 const WALK_VALUES = 30;
+/** Independent values are about 1.4 times as far from each other as from their median. Those of a walk are nearer. */
+const INDEPENDENT_STEP = 1.15;
 
 /** Whether a series may have come from its usual values to the value near index `at` by a random walk. */
 function hasWandered(usual: readonly number[], value: number, all: readonly number[], at: number): boolean {
   const middle = median(usual);
   const distance = Math.abs(value - middle);
   const usualStep = sumBy(stepsOf(usual), Math.abs) / usual.length;
-  // Independent values are further from each other than from their median. Those of a walk are not.
   const spread = sumBy(usual, (one) => Math.abs(one - middle)) / usual.length;
-  if (usual.length >= WALK_VALUES && usualStep >= spread) return false;
+  if (usual.length >= WALK_VALUES && usualStep >= INDEPENDENT_STEP * spread) return false;
   const steps = stepsOf(all).map(Math.abs);
-  const step = Math.max(usualStep, median(steps.slice(0, WALK_VALUES)));
+  // Sampling thins out later values, which lengthens their steps.
+  const recent = steps.slice(Math.max(0, at - WALK_VALUES)).slice(0, WALK_VALUES);
+  const step = Math.max(usualStep, median(recent));
   const hasLeap =
     Math.max(...steps.slice(at - 1, at + MIN_USUAL)) > Math.max(distance / 2, LEAP_STEPS * step);
   return !hasLeap && distance <= WALK_REACH * step * Math.sqrt(all.length);
