@@ -26,9 +26,9 @@ function readStamped(text: string, end: number, context: FormatContext): ReadRes
   return rejectEnvelope(context);
 }
 
-/** Whether JSON or logfmt with a level starts at `pos`. */
+/** Whether a JSON record, or logfmt with a level, starts at `pos`. */
 function isStructured(text: string, pos: number): boolean {
-  if (codeAt(text, pos) === OPEN_BRACE) return text.endsWith('}') && /"(?:level|severity)":/.test(text);
+  if (codeAt(text, pos) === OPEN_BRACE) return text.endsWith('}') && /"(?:level|severity|msg|message)":/.test(text);
   return isLower(codeAt(text, pos)) && /^(?:t\w{0,8}=\S{1,40} )?level=/.test(text.slice(pos));
 }
 
@@ -53,6 +53,12 @@ export const dockerTimestampsFormat: LogFormat = {
   lead: /^(?: |$)/,
   parse: readStamped,
   samples: [
+    {
+      text: '2024-01-15T10:30:45.250Z {"t":{"$date":"2024-01-15T10:30:45.123+00:00"},"s":"W","c":"CONTROL","id":1,"ctx":"main","msg":"boom"}',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'warn',
+      message: 'boom',
+    },
     {
       text: '2024-01-15T10:30:45.250155298Z 2024-01-15 10:30:45,123 ERROR boom',
       time: '2024-01-15T10:30:45.123Z',
