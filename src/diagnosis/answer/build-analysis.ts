@@ -19,7 +19,6 @@ import { writeVerdict } from '../explain/verdict.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
 import { conclude, isSerious } from '../ranking/conclusions.ts';
 import type { Ranking } from '../ranking/rank.ts';
-import { LIKELY } from '../ranking/score.ts';
 import { describeOtherFiles, otherFileSteps, otherFileWarnings } from '../reading/other-telemetry.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -188,15 +187,14 @@ function soleWriters({ streamsOf }: BuiltEvidence): (file: string) => string | u
   };
 }
 
-/** The causes that begin at different times. A caller who reports no symptom asks for all of them. */
+/** The causes that begin at different times, the likeliest first. A caller who reports no symptom asks for all of them. */
 function separateIncidents(conclusions: readonly Conclusion[]): string[] {
   const kept: Conclusion[] = [];
-  for (const one of conclusions) {
+  for (const one of conclusions.toSorted((a, b) => b.confidence - a.confidence)) {
     const isApart = kept.every(
       ({ interval }) => Math.abs(interval.startMs - one.interval.startMs) > LONG_TIMEOUT_MS,
     );
-    const isGrave =
-      one.ranked.severity !== 'medium' || (one.ranked.impact !== undefined && one.confidence >= LIKELY);
+    const isGrave = one.ranked.severity !== 'medium' || one.ranked.impact !== undefined;
     if (one.role === 'root-cause' && (one.ranked.isConfirmed || (isApart && isGrave))) kept.push(one);
   }
   return kept.map(({ id }) => id);

@@ -53,7 +53,7 @@ export function changeEntries(
       places: [placeOf(change.sample), placeOf(change.sample.quote)],
       order: order.get(change) ?? 0,
       isRedundant: !different.has(change),
-      isMinor: at < 0 || (at > 0 && !isError(change)),
+      isMinor: !isError(change) && (at !== 0 || episodes[0]?.harm === 'low'),
     };
   });
 }

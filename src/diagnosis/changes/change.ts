@@ -75,7 +75,7 @@ export interface Change {
   isOutlier?: boolean;
   /** The same lines were logged before, at startup or in an earlier period. */
   isRepeat?: boolean;
-  /** The share of its node's requests or records that it makes up. Set for failed requests and steady lines. */
+  /** For steady lines: their count over that of the most frequent ordinary line, which stands for the work done. */
   share?: number;
   /** The value that changed, with units. */
   value?: { field: string; before: string; during: string; after?: string | undefined };

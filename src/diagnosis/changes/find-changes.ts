@@ -67,13 +67,19 @@ export function findChanges(
     startMs: Math.max(input.span.startMs, requested.startMs),
     endMs: Math.min(input.span.endMs, requested.endMs ?? Infinity),
   };
+  const work = kinds.reduce(
+    (most, kind) => Math.max(most, kind.severity === 'plain' ? wholeKind(kind).count : 0),
+    0,
+  );
   const listed = markOutliers(lines, kinds, input.nodes).filter(
     ({ untested, severity, isOutlier }) =>
       untested !== 'steady' && (untested !== 'startup' || severity !== 'plain' || isOutlier),
   );
   return {
     changes: markStrays(fold([...listed, ...others].sort(inTimeOrder), input.gapMs), span),
-    steady: lines.filter(({ untested, severity }) => untested === 'steady' && severity !== 'plain'),
+    steady: lines
+      .filter(({ untested, severity }) => untested === 'steady' && severity !== 'plain')
+      .map((one) => ({ ...one, share: one.count / work })),
     kinds,
     span,
     gapMs: input.gapMs,

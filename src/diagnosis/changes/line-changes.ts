@@ -37,6 +37,8 @@ const PER_MINUTE = 'lines/min';
 const OPENING_RECORDS = 5;
 /** A line is overdue after this many of its longest pauses. */
 const OVERDUE_PAUSES = 2;
+/** The runs of one line are split sooner than incidents are, since episodes can only join them. */
+const RUN_GAP_SHARE = 0.7;
 const MAX_TROUBLED = 0.8;
 
 /** The changes and the steady lines of each kind. Only records in the requested time are counted and quoted. */
@@ -185,7 +187,7 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
       return run.every(isAtStartup) ? own.filter(isAtStartup) : [];
     }),
   );
-  const { gapMs } = context;
+  const gapMs = context.gapMs * RUN_GAP_SHARE;
   const runsOf = (isStartup: boolean): Change[] =>
     splitAtGaps(
       all.filter((bucket) => atStartup.has(bucket) === isStartup),
@@ -219,11 +221,9 @@ function steadyLines(line: LineKind, judged: readonly Judged[], context: Context
       buckets.filter(({ startMs }) => !surges.some((one) => contains(one, startMs))),
     )
     .sort((a, b) => a.startMs - b.startMs);
-  const shares = [...groupBy(usual, ({ node }) => node)].map(([node, own]) => countRecords(own) / node.count);
   return changeOf(line, usual, context).map((change) => ({
     ...change,
     untested: 'steady',
-    share: Math.max(...shares),
   }));
 }
 
@@ -246,9 +246,7 @@ function untimedLines(line: LineKind): Change[] {
   )
     untested = 'startup';
   const nodes = distinct(parts.map((part) => part.node.name));
-  return [
-    { ...wholeKind(line), nodes, count: countRecords(parts), untested, isOngoing, share: count / node.count },
-  ];
+  return [{ ...wholeKind(line), nodes, count: countRecords(parts), untested, isOngoing }];
 }
 
 /** The periods in which a node stopped logging a regular line. */

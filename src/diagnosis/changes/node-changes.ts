@@ -1,15 +1,18 @@
 /** Changes of a whole node: it stopped logging, or its requests began to fail. */
 
+import { groupBy } from '../../common/collections.ts';
 import type { Interval } from '../evidence/time.ts';
-import { REACTION_MS } from '../evidence/time.ts';
+import { REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { Change, NodeEvent, NodeLog } from './change.ts';
 import { parseSample } from './record-text.ts';
 
+const MIN_TASKS = 4;
+
 /** The gaps, exits and restarts of all nodes, each with the last line before it. A dead node logs no error. */
-export function nodeEvents({ downtime, incarnations }: ClusterTimeline): Change[] {
+export function nodeEvents({ downtime, incarnations, nodes }: ClusterTimeline): Change[] {
   const gaps = downtime.flatMap((down) =>
     down.kind === 'silence'
       ? eventOf(down.after ? 'paused' : 'silent', down.node, down.before ?? down.after, down)
@@ -24,7 +27,21 @@ export function nodeEvents({ downtime, incarnations }: ClusterTimeline): Change[
       const startMs = Math.min(endMs, endLine?.timeMs ?? endMs);
       return eventOf(event, node, endLine ?? lastLine, { startMs, endMs: next?.startMs });
     });
-  return [...gaps, ...exits];
+  const events = [...gaps, ...exits];
+  const clusters = groupBy(nodes, ({ cluster }) => cluster);
+  const clusterOf = new Map(nodes.map(({ name, cluster }) => [name, cluster]));
+  const ends = groupBy(
+    events.filter(({ isOngoing, event }) => isOngoing && event !== 'exited'),
+    ({ nodes: [name = ''] }) => clusterOf.get(name) ?? '',
+  );
+  // Where most logs end, each at its own time, the nodes are tasks and their end is normal.
+  const usual = new Set(
+    [...ends].flatMap(([cluster, own]) => {
+      const times = new Set(own.map(({ startMs = 0 }) => Math.floor(startMs / TIMEOUT_MS)));
+      return times.size >= MIN_TASKS && 2 * own.length > (clusters.get(cluster)?.length ?? 0) ? own : [];
+    }),
+  );
+  return events.filter((one) => !usual.has(one));
 }
 
 function eventOf(
@@ -71,7 +88,7 @@ export function requestChanges({ name, facts, endMs: lastMs = Infinity }: NodeLo
         isOngoing: lastMs - endMs <= REACTION_MS,
         nodes: [name],
         count,
-        share: count / among,
+
         severity: problem === 'slow' || problem === 'rejected' ? 'warning' : 'error',
         templateId: undefined,
         detail: '',

@@ -138,9 +138,17 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
   const fresh = earlier.filter(
     ({ untested, startMs }) => startMs !== undefined && (untested ?? 'rare') === 'rare',
   );
-  // In a quiet system the last thing that happened may be long ago.
+  // In a quiet system the last thing that happened may be long ago, unless it belongs to earlier errors.
   const near = fresh.filter(
-    (one, i) => startMs - (one.startMs ?? 0) <= 2 * gapMs || i >= fresh.length - PRELUDE.all,
+    (one, i) =>
+      startMs - (one.startMs ?? 0) <= 2 * gapMs ||
+      (i >= fresh.length - PRELUDE.all &&
+        !changes.some(
+          (other) =>
+            isErrorBurst(other) &&
+            inTimeOrder(other, first) < 0 &&
+            (other.endMs ?? 0) + gapMs >= (one.startMs ?? 0),
+        )),
   );
   // The steps of a shutdown or a start say no more than the event itself.
   const events = episode.changes.filter(({ event }) => event);

@@ -3,6 +3,7 @@ import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/cha
 import { isAtLeast, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Symptom } from './symptom.ts';
 
 /** Changes that belong together: one incident. */
@@ -44,7 +45,7 @@ const EVENT_POINTS: Readonly<Record<NodeEvent, number>> = {
 };
 /** This many errors over this time are an outage. Fewer are what retries absorb. */
 const OUTAGE = { errors: 20, ms: TIMEOUT_MS };
-/** From this share of a node's records or requests on, an error hits most of its work. */
+/** From this share of the work on, a steady error hits most of it. */
 export const MOST = 0.5;
 
 /** How much a change says by itself: its severity, and up to one point for how often it occurs. */
@@ -133,8 +134,14 @@ function harmOf(
 ): Episode['harm'] {
   if (background === 'steady') {
     const failing = changes.filter((one) => isError(one) && (one.share ?? 0) >= MOST);
-    // A log of nothing but errors does not show how much succeeds.
-    if (failing.some(({ count, share }) => count >= OUTAGE.errors && share !== 1)) return 'high';
+    // A log of little but errors does not show how much succeeds.
+    if (
+      failing.some(
+        ({ count, share = 0, startMs = 0, endMs = 0 }) =>
+          share <= MIN_FACTOR && count >= Math.max(OUTAGE.errors, (endMs - startMs) / OUTAGE.ms),
+      )
+    )
+      return 'high';
     return changes.some(isError) ? 'medium' : 'low';
   }
   if (background !== undefined) return 'low';
@@ -168,7 +175,7 @@ function harmOf(
 /** Whether an episode is worth listing if nobody reported a failure and no pattern fits it. */
 export function standsOut({ harm, background, changes, suspect }: Episode): boolean {
   const isNotable = (one: Change): boolean =>
-    isError(one) || (isComplaint(one) && one.untested === undefined);
+    (isError(one) && one.sample.level !== 'info') || (isComplaint(one) && one.untested === undefined);
   return (
     harm !== 'low' || (background === undefined && suspect?.event !== 'shutdown' && changes.some(isNotable))
   );

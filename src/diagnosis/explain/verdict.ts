@@ -108,13 +108,18 @@ function describeLogs(input: VerdictInput, chars: number): string {
   const told = unlike([first, main, ...(before ? [before] : []), ...keyLinesOf(episode)], 3).sort(
     inTimeOrder,
   );
+  const isRepeating = episode.changes.some((one) => one.isOngoing && isComplaint(one) && one.count > 2);
   const isLikely =
     finding?.role === 'root-cause' && finding.pattern !== 'program-error' && finding.confidence >= LIKELY;
   return sentences(
     ...told.map((change) => `${describeObserved(change, chars, summary.end)}.`),
     endMs !== undefined &&
       background !== 'steady' &&
-      (isOngoing ? 'Still going on.' : `Last seen at ${timeOf(endMs, summary.end)}.`),
+      (isOngoing
+        ? isRepeating
+          ? 'Still going on.'
+          : 'The logs end without a recovery.'
+        : `Last seen at ${timeOf(endMs, summary.end)}.`),
     isLikely && `It resembles ${patternAndCulprits(finding)} (unconfirmed).`,
     describeOthers(episodes),
   );

@@ -11,6 +11,7 @@ import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
 import { WEIGHT } from '../detectors/detector.ts';
 import { keyLinesOf } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
+import { standsOut } from '../episodes/episode.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
@@ -61,7 +62,9 @@ export function nameEpisodes(
           !background &&
           beginsIn(root, episode) &&
           changes.some((one) => explains(root, one))));
-    const needsFinding = i < MAX_PROGRAM_ERRORS && (harm !== 'low' || (i === 0 && background !== 'startup'));
+    const needsFinding =
+      i < MAX_PROGRAM_ERRORS &&
+      (harm !== 'low' || (i === 0 && (standsOut(episode) || background === 'stray')));
     const name =
       roots.find((root) => beginsIn(root, episode) && fits(root)) ??
       roots.find(fits) ??

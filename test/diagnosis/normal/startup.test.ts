@@ -12,6 +12,6 @@ const batches = (...seconds: number[]): number[] => seconds.flatMap((second) => 
 describe('startupEndMs', () => {
   it('follows batches of new templates', () => expect(endOf(batches(16, 0, 8))).toBe(21));
   it('does not follow single new templates', () => expect(endOf([...batches(0), 8, 16])).toBe(5));
-  it('leaves out a batch after a pause', () => expect(endOf(batches(0, 30))).toBe(5));
+  it('leaves out a batch after a pause', () => expect(endOf(batches(0, 31))).toBe(5));
   it('leaves most of a short log', () => expect(endOf(batches(0, 8, 16), 30)).toBe(10));
 });

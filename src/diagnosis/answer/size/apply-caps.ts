@@ -122,11 +122,11 @@ function keepEpisodes({ episodes }: Analysis, findings: readonly Finding[], caps
 /** The first finding, those of separate incidents and of serious episodes, and some of the rest. */
 function keepFindings({ findings, episodes, incidents }: Analysis, caps: SizeCaps): Finding[] {
   const serious = new Set(episodes.flatMap(({ row, isSerious }) => (isSerious ? row.finding : [])));
-  let [causes, leads, others] = [1, 0, 0];
+  let [leads, others] = [0, 0];
   return findings.filter(({ id, confidence, role }, i) => {
     if (!caps.everything && confidence < MIN_CONCISE_CONFIDENCE) return false;
     if (i === 0) return true;
-    if (incidents.includes(id)) return causes++ < caps.episodes;
+    if (incidents.includes(id)) return incidents.indexOf(id) < caps.incidents;
     if (serious.has(id)) return leads++ < caps.leads;
     return (caps.details || role !== 'background') && others++ < caps.otherFindings;
   });

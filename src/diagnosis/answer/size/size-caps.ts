@@ -4,13 +4,14 @@ import type { SizePolicy } from '../../../common/size/fit-to-size.ts';
 /** How much of each part of an answer is shown. Numbers are item counts unless noted. */
 export interface SizeCaps {
   changes: number;
-  /** Changes outside the first episode, other than the errors of later ones. */
+  /** Changes that are no errors, unless they belong to a first episode that did harm. */
   minorChanges: number;
   /** All episodes, and those after the first whose finding is not shown. */
   episodes: number;
   otherEpisodes: number;
   /** Findings of later serious episodes, besides those in `Analysis.incidents`. */
   leads: number;
+  incidents: number;
   /** Findings besides the first and those of episodes. */
   otherFindings: number;
   steady: number;
@@ -55,6 +56,7 @@ export const FULL_CAPS: Readonly<SizeCaps> = {
   episodes: 200,
   otherEpisodes: 40,
   leads: 200,
+  incidents: 200,
   otherFindings: 200,
   steady: 40,
   otherLines: true,
@@ -174,6 +176,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
   { shrink: 'changes', to: 1 },
   { evidence: 1, prose: 120, quote: 100, brief: 36 },
   { shrink: 'episodes', to: 1 },
+  { shrink: 'incidents', to: 0 },
   { templates: 0, timeline: 0, peers: 0, ruledOut: 0 },
   { recommendations: 0, steady: 0, nodeFiles: 0 },
   { nextSteps: 0, nodes: 0 },
