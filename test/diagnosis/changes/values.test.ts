@@ -90,6 +90,11 @@ describe('planted changes', () => {
     ]);
   });
 
+  it.each([0, 1, 2, 3])('include every fourth request of a sampled log, from %i on', (turn) => {
+    const ms = (i: number) => (i >= 4000 && i < 4400 && i % 4 === turn ? 60_000 : 20);
+    expect(changesOf(5000, (i) => `request took ${ms(i)}ms`)).toMatchObject([{ severity: 'warning' }]);
+  });
+
   it.each([30, 1500])('include a constant that departs once in %i records', (count) => {
     const line = (other: number) => (i: number) => `generated ${i === count - 7 ? other : 8} items`;
     expect(changesOf(count, line(0))).toMatchObject([{ count: 1, value: { before: '8', during: '0' } }]);

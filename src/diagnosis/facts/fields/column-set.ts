@@ -14,6 +14,7 @@ import {
 } from './column.ts';
 import { hashId, type IdSet } from './id-set.ts';
 import type { Sequence } from './sequence.ts';
+import { isPicked } from './series.ts';
 import {
   addUpdate,
   type ChainColumns,
@@ -48,8 +49,8 @@ export function strideFor(bytes: number): number {
 
 /** Whether numbers are read from the `count`th record of a template. */
 function isSampled(count: number, sparse: boolean, stride: number): boolean {
-  if (sparse) return count % Math.max(MAX_STRIDE, stride) === 0;
-  return count < SAMPLING_STEP || count % Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)) === 0;
+  if (sparse) return isPicked(count, Math.max(MAX_STRIDE, stride));
+  return isPicked(count, Math.min(MAX_STRIDE, 1 + Math.floor(count / SAMPLING_STEP)));
 }
 
 /**
