@@ -15,7 +15,7 @@ import { colocatedServers } from './colocated.ts';
 import { coordinationOf } from './coordination/coordination.ts';
 import type { ClusterEvidence } from './evidence.ts';
 import { keywordSearch } from './keyword-matches.ts';
-import { activityOf, emptyLogs, logCoverage, type TailedLogs, tailedLogs } from './log-coverage.ts';
+import { activityOf, emptyLogs, type TailedLogs, tailedLogs, watchedFromMs } from './log-coverage.ts';
 import { callGraph, hasOnlyErrors, nodeFacts } from './node-facts.ts';
 import {
   identifyNodes,
@@ -142,12 +142,7 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
   );
   const activity = new Map(
     [...written].flatMap(([node, own]) =>
-      activityOf(
-        node,
-        own,
-        { startMs, endMs },
-        logCoverage(own.activity, streamsOf.get(node) ?? [], startMs, tailed),
-      ),
+      activityOf(node, own, { startMs, endMs }, streamsOf.get(node) ?? [], tailed),
     ),
   );
   const facts = nodeFacts(written, startMs, endMs);
@@ -197,8 +192,8 @@ function serviceRecords(
     );
     // Logs are collected at different times, so noise only has to last as long as the node's own log.
     const own = activity.get(observer);
-    const span = { startMs: own?.keptFromMs ?? startMs, endMs: own?.lastMs ?? endMs };
-    const parts = splitBaseline(excerpts, streams, logs.catalog, span);
+    const watch = { startMs: own ? watchedFromMs(own) : startMs, endMs: own?.lastMs ?? endMs };
+    const parts = splitBaseline(excerpts, streams, logs.catalog, watch);
     const starts = streams.map(({ facts }) =>
       facts.activity.hasTimestamps ? facts.activity.firstMs : undefined,
     );

@@ -11,14 +11,14 @@ import type { StreamScan } from '../scan/stream-scan.ts';
 import { foldersAbove } from '../topology/display-names.ts';
 import type { Node } from '../topology/node.ts';
 import type { EmptyLog, NodeActivity } from './evidence.ts';
-import { STARTUP_MS } from './time.ts';
 
 /** The map entry with a node's activity, or none if it has no timestamps. The times are those of all logs. */
 export function activityOf(
   node: Node,
   facts: FactCollector,
   { startMs, endMs }: Watch,
-  kept: Coverage,
+  streams: readonly StreamScan[],
+  tailed: TailedLogs | undefined,
 ): [Node, NodeActivity][] {
   const { activity } = facts;
   const { firstMs, lastMs } = activity;
@@ -41,47 +41,35 @@ export function activityOf(
   };
   const silentSince = (ms: number): number => lastBefore(ms) ?? Math.min(ms, startMs);
   const startupEndMs = facts.startupEndMs(endMs);
+  // Of several truncated logs the shortest counts.
+  const tails = streams.flatMap((stream) => tailed?.fromMs.get(stream) ?? []);
+  const kept =
+    tails.length > 0
+      ? { keptFromMs: Math.max(...tails), isTailed: true }
+      : { keptFromMs: isRotated(activity, streams, startupEndMs) ? firstMs : startMs };
   return [[node, { firstMs, lastMs, startupEndMs, ...kept, count, lastBefore, silentSince, firstAfter }]];
 }
 
-type Coverage = Pick<NodeActivity, 'keptFromMs' | 'isTailed'>;
+/** From when the absence of a record shows what is normal for a node. A log with only errors may begin with the incident. */
+export function watchedFromMs({ firstMs, startupEndMs, keptFromMs }: NodeActivity): number {
+  return keptFromMs + (startupEndMs - firstMs);
+}
 
 const MIN_ROUTINE_RECORDS = 20;
 const MIN_ROUTINE_SHARE = 0.1;
 
-/**
- * From when a node's logs are complete, and whether they were truncated. Of several truncated logs the shortest counts.
- */
-export function logCoverage(
-  activity: Activity,
+/** Whether older records were rotated away: the log has routine records, and does not begin with a process start. */
+function isRotated(
+  { total, warnings, errors }: Activity,
   streams: readonly StreamScan[],
-  startMs: number,
-  tailed: TailedLogs | undefined,
-): Coverage {
-  const starts = streams.flatMap((stream) => tailed?.fromMs.get(stream) ?? []);
-  return starts.length > 0
-    ? { keptFromMs: Math.max(...starts), isTailed: true }
-    : { keptFromMs: rotatedAtMs(activity, streams, startMs) };
-}
-
-/**
- * The time of a log's first record if older records were rotated away, otherwise `startMs`, the start of all logs. A
- * rotated log has routine records and no startup. A log with only errors may really begin with the incident.
- */
-function rotatedAtMs(activity: Activity, streams: readonly StreamScan[], startMs: number): number {
-  const { firstMs, total, warnings, errors } = activity;
-  const routine = total - warnings - errors;
-  if (firstMs === undefined || routine < Math.max(MIN_ROUTINE_RECORDS, total * MIN_ROUTINE_SHARE))
-    return startMs;
-  const hasStartup = streams.some(({ excerpts }) =>
+  startupEndMs: number,
+): boolean {
+  if (total - warnings - errors < Math.max(MIN_ROUTINE_RECORDS, total * MIN_ROUTINE_SHARE)) return false;
+  return !streams.some(({ excerpts }) =>
     excerpts
       .all()
-      .some(
-        ({ signal, placedMs = firstMs }) =>
-          START_SIGNALS.includes(signal) && placedMs <= firstMs + STARTUP_MS,
-      ),
+      .some(({ signal, placedMs = 0 }) => START_SIGNALS.includes(signal) && placedMs <= startupEndMs),
   );
-  return hasStartup ? startMs : firstMs;
 }
 
 /** Logs of which only the last lines were collected. */

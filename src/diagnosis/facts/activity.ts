@@ -1,5 +1,5 @@
 import { countBelow } from '../../common/binary-search.ts';
-import { quantile } from '../../common/statistics/quantile.ts';
+
 import type { Level } from '../../logs/event.ts';
 import { type Omitted, spread } from './omitted.ts';
 import { isPlausibleTime } from './time-bins.ts';
@@ -67,6 +67,13 @@ export class SparseBins {
       current = window;
     }
     return counts;
+  }
+
+  /** The start of each non-empty bin that begins between two times. */
+  timesBetween(fromMs: number, toMs: number): number[] {
+    const { widthMs } = this;
+    const [first, end] = [fromMs, toMs].map((ms) => countBelow(this.#numbers, ms / widthMs));
+    return this.#numbers.slice(first, end).map((number) => number * widthMs);
   }
 
   #append(number: number, n: number): void {
@@ -209,18 +216,9 @@ export class Activity {
     return { busy: this.#bins.nonEmptyWindows(fromMs, step, all).length, all };
   }
 
-  /** The baseline rate: the median over windows that are long enough for most of them to hold a record. */
-  usualPerSecond(): number {
-    const { firstMs, lastMs } = this;
-    if (firstMs === undefined || lastMs === undefined) return 0;
-    const length = this.#binsBetween(firstMs, lastMs) + 1;
-    for (let step = 1; step <= length; step *= 2) {
-      const all = Math.ceil(length / step);
-      const filled = this.#bins.nonEmptyWindows(firstMs, step, all);
-      const middle = Math.floor(all / 2) - (all - filled.length);
-      if (middle >= 0) return (quantile(filled, (middle + 0.5) / filled.length) * 1000) / (step * this.binMs);
-    }
-    return 0;
+  /** The times of the bins with records between two times. */
+  timesBetween(fromMs: number, toMs: number): number[] {
+    return this.#bins.timesBetween(fromMs, toMs);
   }
 
   #binsBetween(fromMs: number, toMs: number): number {

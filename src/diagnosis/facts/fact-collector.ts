@@ -176,22 +176,20 @@ export class FactCollector {
   /** The facts of this stream. `span` is the time range of all logs. */
   facts(span: { startMs: number; endMs: number }): Fact[] {
     const { stream, activity } = this;
+    const startedMs = this.startupEndMs(span.endMs);
     const clock = findClockSteps(stream, this.#clocks);
     const facts: Fact[] = [
       ...clock.facts,
       ...this.#errors.facts(stream),
       ...this.requests.facts(stream),
-      ...findSilences(
-        stream,
-        this.#clocks,
-        clock.forward,
-        activity,
-        activity.isCut ? (activity.lastMs ?? 0) : span.endMs,
-      ),
+      ...findSilences(stream, this.#clocks, clock.forward, activity, {
+        startMs: startedMs,
+        endMs: activity.isCut ? (activity.lastMs ?? 0) : span.endMs,
+      }),
     ];
     for (const template of this.templates.values()) template.columns?.finishWarmUp();
     const startMs = activity.firstMs ?? span.startMs;
-    const startedMs = this.startupEndMs(span.endMs);
+
     const bursts: BurstFact[] = [];
     const drops: RateDropFact[] = [];
     // Templates share sequences, so each is reported only once.

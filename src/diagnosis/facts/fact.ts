@@ -13,18 +13,15 @@ interface FactBase {
   contrasts?: Contrast[];
 }
 
-/** A gap between two records that is much longer than usual for the stream. */
+/** A gap between two records that is much longer than usual for the stream, and passed the test for a change. */
 export interface SilenceFact extends FactBase {
   kind: 'silence';
   gapMs: number;
-  /** The length of the gap that a typical moment falls into. */
+  /** The mean time between its records before the gap. */
   typicalGapMs: number;
   /** The number of records that the baseline rate predicts for the gap. */
   expected: number;
-  /**
-   * Starts at 0 and grows by about 4 for each factor of ten between this gap and the longest normal one. 2 is
-   * notable.
-   */
+  /** 4 for each factor of ten between this gap and the longest usual one. */
   surprise: number;
   before: Excerpt;
   /** Undefined if the stream never logged again while others did. */

@@ -60,8 +60,6 @@ export class FileClock {
   records = 0;
   #minMs = Number.POSITIVE_INFINITY;
   maxMs = Number.NEGATIVE_INFINITY;
-  /** The total time spent in gaps of 2^i to 2^(i+1) ms. Used to estimate the typical gap. */
-  readonly timeInGaps = new Float64Array(40);
   readonly #last: LastRecord = { timeMs: 0, line: 0, raw: new HeldRecord(), message: undefined, format: '' };
   /** The time of the record before the last. */
   #previousMs = 0;
@@ -101,21 +99,12 @@ export class FileClock {
       if (step <= -MIN_JUMP_MS) this.#stepBack(timeMs, event);
       return;
     }
-    if (step > 0 && !isInterrupted) {
-      this.#addTimeInGaps(step, step);
-      if (step >= this.#minGapMs && this.#pending === undefined) this.#addGap(timeMs, event);
-    }
+    if (step >= this.#minGapMs && !isInterrupted && this.#pending === undefined) this.#addGap(timeMs, event);
     this.#setLast(timeMs, event);
   }
 
-  addOmitted({ fromMs, toMs, count }: Omitted): void {
+  addOmitted({ count }: Omitted): void {
     this.records += count;
-    this.#addTimeInGaps(Math.max(1, (toMs - fromMs) / count), toMs - fromMs);
-  }
-
-  #addTimeInGaps(gapMs: number, totalMs: number): void {
-    const power = 31 - Math.clz32(Math.min(gapMs, 0x7fffffff));
-    if (power >= 0) this.timeInGaps[power] = (this.timeInGaps[power] ?? 0) + totalMs;
   }
 
   /** The last line with a timestamp. */

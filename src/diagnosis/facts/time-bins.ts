@@ -1,3 +1,4 @@
+import type { Bucket } from '../normal/usual-rate.ts';
 import { type Omitted, spread } from './omitted.ts';
 
 /** Times outside 1990 to 2100 come from clocks that were never set. They would make the bins uselessly wide. */
@@ -46,6 +47,15 @@ export class TimeBins {
 
   count(index: number): number {
     return index < 0 || index >= this.#length ? 0 : (this.#counts[index] ?? 0);
+  }
+
+  /** The bins that have records. */
+  buckets(): Bucket[] {
+    const buckets: Bucket[] = [];
+    for (let i = 0; i < this.#length; i++)
+      if (this.count(i) > 0)
+        buckets.push({ startMs: this.startOf(i), endMs: this.startOf(i + 1) - 1, count: this.count(i) });
+    return buckets;
   }
 
   /** Counts `n` records at a time; returns the new count of its bin. */

@@ -45,7 +45,7 @@ export interface Behavior {
 }
 
 /** Records this close together are one event. */
-const MOMENT_MS = 1_000;
+export const MOMENT_MS = 1_000;
 /** To occur all the time, events must be this many and spread over this share of the time. */
 const STEADY = { events: 3, share: 1 / 3 };
 /** The quantile of the pauses that is long but usual. */

@@ -1,13 +1,16 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
+import { surgesOfNoise } from '../evidence/baseline-noise.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
+import { watchedFromMs } from '../evidence/log-coverage.ts';
 import { byTime, type Observation } from '../evidence/observation.ts';
 import { GENERIC_FAILURE, UNREACHABLE } from '../evidence/signal-groups.ts';
-import { MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, STARTUP_MS } from '../evidence/time.ts';
+import { MIN_OUTAGE_MS, QUIET_GAP_MS } from '../evidence/time.ts';
 import { addressesIn } from '../topology/address.ts';
 import type { Node } from '../topology/node.ts';
 import { lineCount } from './episodes.ts';
 import type { Incarnations } from './incarnations.ts';
+import { settledMs } from './maintenance.ts';
 import type { Observed } from './observed.ts';
 
 const REJECTED: readonly Signal[] = [
@@ -63,14 +66,19 @@ function chronicErrors(observed: Observed): Observation[] {
     .filter(
       (error) => !error.untimed && error.subjects.every(isOutsider) && !aboutMembers.has(placeOf(error)),
     );
-  const inUseMs = inUseFrom(observed);
   const isSteady = (own: readonly Observation[]): boolean => {
     if (own.length < MIN_OCCURRENCES) return false;
-    const keptFromMs = own.reduce(
-      (first, { observer }) => Math.min(first, activity.get(observer)?.keptFromMs ?? inUseMs),
-      Infinity,
+    const logs = distinct(own.flatMap(({ observer }) => activity.get(observer) ?? []));
+    const startMs = Math.min(...logs.map(watchedFromMs));
+    const buckets = own.map((error) => ({
+      startMs: error.timeMs,
+      endMs: error.timeMs,
+      count: lineCount([error]),
+    }));
+    return (
+      endMs - startMs >= QUIET_GAP_MS &&
+      surgesOfNoise(buckets, { startMs, endMs }, MIN_OCCURRENCES)?.length === 0
     );
-    return hasSteadyRate(own, Math.max(inUseMs, keptFromMs), endMs);
   };
   const byTemplate = ({ signal, templateId, observer }: Observation): string =>
     `${signal} ${templateId} ${observer.cluster}`;
@@ -91,34 +99,8 @@ function chronicErrors(observed: Observed): Observation[] {
   return [...series, ...groupBy(aboutPassersBy, byTemplate).values()].filter(isSteady).flat();
 }
 
-/** When the system is in use: at the start of the logs, or shortly after the process starts that they begin with. */
-function inUseFrom({ observations, startMs }: Observed): number {
-  const starts = observations.find(['process-started', 'process-ready'], { toMs: startMs + STARTUP_MS });
-  const firsts = groupBy(starts, ({ observer, signal }) => `${signal} ${observer.name}`).values();
-  return Math.max(startMs, ...[...firsts].map(([first]) => (first?.timeMs ?? 0) + MIN_OUTAGE_MS));
-}
-
-/** This many distinct seconds with an error show a rate. */
+/** This many errors show a rate. */
 const MIN_OCCURRENCES = 6;
-/** The wait before the first and after the last error is at most this many usual gaps, and this share of the period. */
-const MAX_EDGE = { gaps: 3, share: 0.25 };
-/** If the period is split into this many equal parts, none has more than this share of the errors. */
-const SURGE = { parts: 6, share: 0.45 };
-
-function hasSteadyRate(errors: readonly Observation[], fromMs: number, toMs: number): boolean {
-  const occurrences = new Set(errors.map(({ timeMs }) => Math.round(timeMs / SAME_MOMENT_MS))).size;
-  const periodMs = toMs - fromMs;
-  if (occurrences < MIN_OCCURRENCES || periodMs < QUIET_GAP_MS) return false;
-  const edgeMs = periodMs * Math.min(MAX_EDGE.gaps / occurrences, MAX_EDGE.share);
-  const [firstMs = toMs, lastMs = fromMs] = [errors[0]?.timeMs, errors.at(-1)?.timeMs];
-  if (firstMs > fromMs + edgeMs || lastMs < toMs - edgeMs) return false;
-  const inPeriod = errors.filter(({ timeMs }) => timeMs >= fromMs);
-  const parts = groupBy(inPeriod, ({ timeMs }) =>
-    Math.floor((SURGE.parts * (timeMs - fromMs)) / (periodMs + 1)),
-  );
-  const limit = lineCount(inPeriod) * SURGE.share;
-  return [...parts.values()].every((part) => lineCount(part) <= limit);
-}
 
 const DISCONNECTED: readonly Signal[] = [
   'peer-unreachable',
@@ -171,7 +153,8 @@ const SHORTAGES: readonly Signal[] = [
  * Lines that belong to a normal start: limits and tuning advice that read like a shortage, and one failed attempt to reach
  * an optional service. Their template appears once in a start and at no other time, and the process keeps running.
  */
-function startupNotices({ observations }: Observed, incarnations: Incarnations): Observation[] {
+function startupNotices(observed: Observed, incarnations: Incarnations): Observation[] {
+  const { observations } = observed;
   const aboutOutsiders = observations
     .find([...UNREACHABLE, 'dns-failure'], { keywords: true })
     .filter(
@@ -181,14 +164,18 @@ function startupNotices({ observations }: Observed, incarnations: Incarnations):
     );
   const lines = [...observations.find(SHORTAGES, { keywords: true }), ...aboutOutsiders];
   const templates = groupBy(lines, ({ signal, templateId }) => `${signal} ${templateId}`);
-  return [...templates.values()].filter((own) => isStartupNotice(own, incarnations)).flat();
+  return [...templates.values()].filter((own) => isStartupNotice(observed, own, incarnations)).flat();
 }
 
-function isStartupNotice(lines: readonly Observation[], incarnations: Incarnations): boolean {
+function isStartupNotice(
+  observed: Observed,
+  lines: readonly Observation[],
+  incarnations: Incarnations,
+): boolean {
   const starts = distinct(
     lines.flatMap(({ observer, timeMs }) => {
       const run = incarnations.get(observer)?.findLast(({ startMs }) => startMs <= timeMs);
-      return run?.startLine && timeMs <= Math.max(run.readyMs ?? 0, run.startMs + STARTUP_MS) ? run : [];
+      return run?.startLine && timeMs <= settledMs(observed, run) ? run : [];
     }),
   );
   if (starts.length < lines.length) return false;

@@ -45,8 +45,6 @@ export const LOST_TIME: readonly Signal[] = [
 ];
 /** The times of a node's activity are exact to this much. */
 export const BIN_MS = 250;
-/** A gap must be about three times the longest usual one. */
-const MIN_SURPRISE = 2;
 
 /** Finds the downtime of all nodes, in time order. */
 export function downtimeOf(
@@ -75,7 +73,7 @@ function exitsOf(incarnations: Incarnations): ExitDowntime[] {
 function silencesOf(observed: Observed, node: Node, facts: readonly FactOf<'silence'>[]): SilentDowntime[] {
   const reports = observed.observations.find(LOST_TIME, { observer: node }).filter(showsLostTime);
   const unusual = facts
-    .filter(({ surprise, gapMs }) => surprise >= MIN_SURPRISE && gapMs >= MIN_OUTAGE_MS)
+    .filter(({ gapMs }) => gapMs >= MIN_OUTAGE_MS)
     .map(({ startMs, endMs, before, after, surprise, typicalGapMs: usualGapMs }): SilentDowntime => {
       const onResume = reports.filter(({ timeMs }) => Math.abs(timeMs - endMs) <= SAME_MOMENT_MS);
       const interval = { startMs, endMs: after === undefined ? undefined : endMs };

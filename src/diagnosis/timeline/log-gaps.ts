@@ -25,8 +25,6 @@ interface LogGap {
 /** The gaps in the log of each node. */
 export type LogGaps = ReadonlyMap<Node, readonly LogGap[]>;
 
-/** A silence must be about twice the longest usual gap. */
-const MIN_SURPRISE = 1.5;
 /** The share of some failures that a node's gaps must contain to explain them. */
 const MIN_COVERAGE = 0.8;
 /** The nodes that waited for a paused one log at least this long after it resumes. */
@@ -44,7 +42,7 @@ export function logGapsOf(observed: Observed, incarnations: Incarnations): LogGa
       return { node, startMs, endMs: next ? (next.readyMs ?? next.startMs) : observed.endMs, kind: 'exit' };
     });
   const silences = factsOf(observed, 'silence')
-    .filter(({ surprise, gapMs }) => surprise >= MIN_SURPRISE && gapMs >= MIN_OUTAGE_MS)
+    .filter(({ gapMs }) => gapMs >= MIN_OUTAGE_MS)
     .map(
       ({ node, startMs, endMs, after }): LogGap => ({
         node,

@@ -63,7 +63,7 @@ export function maintenanceOf(
   const windows = [
     ...[...incarnations.values()].flatMap((own) => [
       ...startupWindow(observed, own[0]),
-      ...own.filter((one) => !isForcedToStop(observed, one)).flatMap(shutdownWindow),
+      ...own.filter((one) => !isForcedToStop(observed, one)).flatMap((one) => shutdownWindow(observed, one)),
     ]),
     ...handovers.flatMap(handoverWindows),
   ];
@@ -73,14 +73,20 @@ export function maintenanceOf(
   );
 }
 
-function settledMs({ startMs, readyMs = startMs }: Incarnation): number {
-  return readyMs + SETTLE_MS;
+/** When a process has started and its cluster has settled. Only the first start of a log shows in its templates. */
+export function settledMs({ activity }: Observed, { node, startMs, readyMs = startMs }: Incarnation): number {
+  return Math.max(readyMs + SETTLE_MS, activity.get(node)?.startupEndMs ?? 0);
 }
 
-function startupWindow({ startMs }: Observed, first: Incarnation | undefined): MaintenanceWindow[] {
+function startupWindow(observed: Observed, first: Incarnation | undefined): MaintenanceWindow[] {
   if (first?.startLine === undefined) return [];
   return [
-    { kind: 'startup', node: first.node, startMs: startMs - CLOCK_TOLERANCE_MS, endMs: settledMs(first) },
+    {
+      kind: 'startup',
+      node: first.node,
+      startMs: observed.startMs - CLOCK_TOLERANCE_MS,
+      endMs: settledMs(observed, first),
+    },
   ];
 }
 
@@ -100,10 +106,13 @@ function isForcedToStop({ observations }: Observed, { node, ending, endLine }: I
   );
 }
 
-function shutdownWindow({ node, ending, endLine, endMs, next }: Incarnation): MaintenanceWindow[] {
+function shutdownWindow(
+  observed: Observed,
+  { node, ending, endLine, endMs, next }: Incarnation,
+): MaintenanceWindow[] {
   if (ending !== 'graceful') return [];
   const startMs = (endLine?.timeMs ?? endMs) - CLOCK_TOLERANCE_MS;
-  return [{ kind: next ? 'restart' : 'shutdown', node, startMs, endMs: next && settledMs(next) }];
+  return [{ kind: next ? 'restart' : 'shutdown', node, startMs, endMs: next && settledMs(observed, next) }];
 }
 
 function handoverWindows({ from, to, timeMs }: Handover): MaintenanceWindow[] {

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../src/logs/event.ts';
+import { shareOfRuns } from '../normal/arrivals.ts';
 import { collect, every, factsOf, ofKind, record, START_MS } from './record.ts';
 
 const beat = (seconds: number, i: number): LogEvent => record(seconds, `beat ${i}`);
@@ -25,6 +26,20 @@ describe('silence', () => {
     const [fact] = factsOf('silence', every(0.2, 0, 60, beat), 90);
     expect(fact?.after).toBeUndefined();
     expect(fact?.gapMs).toBeGreaterThan(29_000);
+  });
+
+  it('reports a busy stream that stops early in a long log', () => {
+    expect(factsOf('silence', every(0.5, 0, 30, beat), 36_000)).toMatchObject([{ after: undefined }]);
+  });
+
+  it('reports a short pause in a long log', () => {
+    expect(factsOf('silence', [...every(1, 0, 9000, beat), ...every(1, 9010, 10_000, beat)])).toHaveLength(1);
+  });
+
+  it.each([8, 20, 200])('ignores the gaps between %d random records', (count) => {
+    expect(
+      shareOfRuns((a) => factsOf('silence', a.random(count).map(beat)).length === 0),
+    ).toBeGreaterThanOrEqual(0.95);
   });
 
   it('ignores a steady stream', () => {

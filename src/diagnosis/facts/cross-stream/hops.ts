@@ -133,13 +133,13 @@ export function findHops(all: readonly Step[]): Hop[] {
   );
 }
 
-/** A service logs all its regular steps within this time of its first. */
-const STARTUP_MS = 15_000;
+/** The first messages pass all regular steps of a service within this time. */
+const MAX_HANDLING_MS = 15_000;
 
-/** Whether a step is present from the start and is not an error. A step that appears with a fault also ends with it. */
+/** Whether a step is present from the first messages and is not an error. A step that appears with a fault also ends with it. */
 function isRegularStep(step: Step, all: readonly Step[]): boolean {
   const firstMs = Math.min(...all.filter(({ service }) => service === step.service).map(firstVisitMs));
-  return !step.isProblem && firstVisitMs(step) <= firstMs + STARTUP_MS;
+  return !step.isProblem && firstVisitMs(step) <= firstMs + MAX_HANDLING_MS;
 }
 
 /** A service and all services downstream of it. */
