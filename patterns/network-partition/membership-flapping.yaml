@@ -43,9 +43,7 @@ advice:
 findings:
   flapping:
     score:
-      base: 0.52
-      rejoins: 0.22
-      bursts: 0.12
+      base: 0.76
       noRoute: 0.14
       lostTime: -0.14
       silent: -0.22
@@ -53,18 +51,14 @@ findings:
       exited: -0.3
       keywords: -0.4
       minor: -0.44
-    title:
-      - <rejoins?><node> dropped out and rejoined <times:count:time>
-      - <node> became unreachable <times:count:time>
+    title: <node> dropped out and rejoined <times:count:time>
     summary:
       - <during>, <node> lost contact with <partners> <times:count:time>.
-      - <rejoins?>Contact was restored in between.
-      - <!rejoins?>No recovery is logged, but the errors stopped in between.
+      - Contact was restored in between.
       - A flapping link and a repeatedly paused process both look like this.
     against:
       exited: the log of <node> shows that its process ended
       silent: <node> logged nothing while it was unreachable
-      no-rejoins: no line shows that <node> rejoined in between
   interface:
     score: { base: 0.75 }
     title: a network interface on <node> went down <times:count:time>

@@ -55,7 +55,7 @@ findings:
       - <fatal?><node> crashed <onset>.
       - '<!fatal?><!precedesLog?><node> stopped <onset> without logging a shutdown.'
       - <precedesLog?><node> went down <onset>. Its log begins only after that, so how it exited is unknown.
-      - <followsFailedCalls?>Its own calls timed out just before, so the fault may be in what it calls.
+      - <followsFailedCalls?>Its own calls failed just before, so the fault may be in what it calls.
       - <restarted?>It was back at <end>.
       - <rebooted?>Its host booted before that, so the whole machine went down.
       - <replacement> replaced it at <end>; the pod's events show whether it was evicted or deleted, or its host was lost.
@@ -78,6 +78,15 @@ findings:
     advice:
       lasting: fix the error that <node> logged, or roll back the last change, and start it again
       over: confirm that the error that <node> logged is fixed permanently, also on the other members before they restart
+  shut-down:
+    score: { base: 0.9 }
+    title: <node> was shut down while others needed it
+    summary:
+      - <node> shut down gracefully at <time>, and <witnesses> could not reach it from then on.
+      - It was started again at <end>.
+    advice:
+      lasting: find out who or what stopped <node>, and start it again
+      over: find out who or what stopped <node>
   untimed:
     score: { base: 0.7 }
     reasons_of: crash-loop

@@ -126,6 +126,13 @@ findings:
       fromOutside: the rejected clients are unknown addresses, as in a scan or password guessing
       afterOutage: the rejections are one short burst at the end of an outage
       duringMaintenance: the rejections occurred while a node was starting or stopping
+  expiring:
+    score: { base: 0.4, repeats: 0, sustained: 0, severalObservers: 0, errorLevel: 0.05, infoOnly: 0, duringMaintenance: 0 }
+    title: <node> warns that a certificate will expire
+    summary: <node> logged <quote>.
+    advice:
+      lasting: renew the certificate before it expires
+      over: confirm that the certificate was renewed
   forbidden:
     score:
       base: 0.35

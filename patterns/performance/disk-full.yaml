@@ -111,22 +111,6 @@ findings:
       - <lines>.
     advice:
       lasting: fix the archive command on <node>; never delete its log segments by hand
-  write-failed:
-    score:
-      base: 0.42
-      repeats: 0.06
-      sustained: 0.04
-      severalObservers: 0
-      errorLevel: 0.08
-      infoOnly: 0
-      duringMaintenance: -0.15
-    title: the disk on <node> is full or failing
-    summary:
-      - <lines>.
-      - The lines do not say why the write failed.
-    advice:
-      lasting: check whether the file system on <node> is full or read-only, and check its kernel log for device errors
-      over: check whether the file system on <node> was full or read-only, and check its kernel log for device errors
 verify:
   - free space is stable or growing at the usual write rate; writes succeed on every node
   - a stopped node that has not caught up or has corrupt data; deleted files that are still needed

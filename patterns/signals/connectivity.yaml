@@ -725,6 +725,8 @@
     ruby:
       - 'Could not establish TCP connection to <peer>'
   unless:
+    # A unit of work or of data, not a node.
+    - '{partition|task|job|stage|shard} <any> {marked|is marked|was marked} as failed'
     # The peer answered: it is still starting.
     - 'tables_not_present'
     # This is how HAProxy finds the master: a replica answers with something other than the expected string.

@@ -1059,6 +1059,8 @@
     puma:
       - 'Detected parent died, dying'
   unless:
+    # The process outlives its task.
+    - '{task|job} {threw|is being killed}'
     # It ends a request; the process serves the next.
     - 'PHP Fatal error'
     - 'An unhandled exception {was thrown by the application|has occurred while executing the request}'
@@ -1387,8 +1389,6 @@
     - 'OOM killer {disabled|enabled}'
     - '] OOM killer enabled'
     - 'kernel: OOM killer enabled'
-    # A list of possible causes.
-    - '{possible|likely|potential} {reasons|causes}'
     - '{setting|set} oom_score_adj'
     - 'oom-killer disabled'
   cases:
@@ -1447,8 +1447,6 @@
     - 'pid=<n> msg=process killed'
     - 'killed at line <n>: {MCP request|Found stopfile|Stop sync request}'
     - 'OnOutOfMemoryError=kill'
-    # A list of possible causes.
-    - '{possible|likely|potential} {reasons|causes}'
     - 'thread was killed'
   cases:
     says:

@@ -278,9 +278,6 @@
       - '{invalid|incorrect} {username|user} or password'
       - 'invalid credentials'
       - 'using password: YES'
-  unless:
-    # Kafka clients list every possible reason for a closed connection.
-    - 'may happen due to'
   cases:
     says:
       - 'FATAL: password authentication failed for user "copy"'

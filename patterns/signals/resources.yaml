@@ -203,8 +203,8 @@
     - 'watermark ... no longer exceeded'
     # Bus addresses, logged at boot by many virtual machines.
     - 'BAR <n>: no space for'
-    # Describes what would happen in that case.
-    - '{if|when|whenever} {disk|the disk} is full'
+    # Space in memory.
+    - 'space ... in {memory|the heap|heap|the buffer|buffer|the queue|queue}'
     # Kernel limits that use the error of a full disk: control groups, semaphores, keys.
     - 'mkdir /sys/fs/cgroup'
     - 'could not create semaphores'
@@ -248,6 +248,7 @@
       - '''rootfs'' space usage 80.6% matches resource limit [space usage > 80.0%]'
       - 'low disk watermark [85%] no longer exceeded on [node1]'
       - 'kernel: pci 0000:00:15.3: BAR 13: no space for [io  size 0x1000]'
+      - 'WARN Not enough space to keep block 7 in memory'
       - 'Writes are rejected when the disk is full'
       - 'mkdir /sys/fs/cgroup/memory/kubepods/pod1: no space left on device'
       - 'FATAL:  could not create semaphores: No space left on device'
@@ -277,7 +278,7 @@
     kubernetes:
       - 'NodeHasNoDiskPressure'
   unless:
-    - '{sure|ensure|whether|if|until|before} ... {disk space is|can write again}'
+    - '{ensure|until|before} ... {disk space is|can write again}'
   cases:
     says:
       - '[info] <0.379.0> Free disk space is sufficient. Free bytes: 167522304. Limit: 60000000'
@@ -816,8 +817,6 @@
       - 'Out Of Memory Quota!'
     mongodb:
       - 'WT_CACHE_FULL'
-    spark:
-      - 'Not enough space to cache'
     kafka:
       - 'BufferExhaustedException'
       - 'Failed to allocate memory within the configured max blocking time'
@@ -1974,3 +1973,29 @@
       - 'Duplicate entry ''88213'' for key ''PRIMARY'''
       - '214 IP addresses available in range set'
       - 'cluster.max_shards_per_node is 1000'
+
+- signal: near-limit
+  summary: A resource is running low. The record does not say that anything has failed.
+  tone: neutral
+  about: either
+  phrases:
+    any:
+      - '{almost|nearly} {full|out of|exhausted}'
+      - 'running {low|out of}'
+      - '{approaching|nearing|near|close to} ... {limit|capacity|quota}'
+      - '{low|high} disk watermark'
+      - 'low on {disk|free|available|storage|memory|heap}'
+      - 'low {disk|free space|memory}'
+      - '{space|disk|storage|memory} {low|is low}'
+      - '{usage|utilization} {high|is high|above|is above|is over}'
+      - 'high memory usage'
+      - '{nearfull|OSD_NEARFULL}'
+  unless:
+    - '{blocked|blocking|rejected|rejecting|refusing|failed|cannot|killed|killing|pausing|read-only|safe mode}'
+  cases:
+    says:
+      - 'WARN disk is nearly full'
+      - 'high disk watermark [90%] exceeded on [node1]'
+    silent:
+      - 'write /srv/data: no space left on device'
+      - 'disk is nearly full, rejecting writes'

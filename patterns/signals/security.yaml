@@ -543,3 +543,18 @@
     silent:
       - 'granted access to vhost ''/'''
       - 'file permission checked: 0700'
+
+- signal: certificate-expiring
+  summary: A certificate is still valid, but not for long.
+  tone: neutral
+  about: self
+  phrases:
+    any:
+      - '{certificate|cert} ... {will expire|about to expire|expires in|expires soon|expiring soon}'
+  cases:
+    says:
+      - 'WARN certificate node1.pem will expire in 2 days'
+      - 'WARN the server certificate is about to expire'
+    silent:
+      - 'x509: certificate has expired'
+      - 'the token expires in 20 minutes'

@@ -697,8 +697,6 @@
     - 'deadlock detector'
     - 'deadlock check'
     - 'checking for deadlock'
-    - '{might|may|could|can} be {deadlock|a deadlock|deadlocked}'
-    - '{might|may|could|can} {lead to|cause|result in|end in|run into} {a deadlock|deadlock|deadlocks}'
     - '{better than|to avoid|to prevent|avoids|avoiding|preventing|prevents|instead of} {deadlock|deadlocks|deadlocking}'
     - '{to avoid|to prevent|avoids|prevents} a deadlock'
     - '{found|detected} 0 deadlocks'

@@ -4,14 +4,14 @@
 export type CatalogSignal = 'accept-queue-full' | 'account-used-up' | 'accusation-heard' | 'address-not-own'
   | 'addresses-exhausted' | 'application-framework' | 'archive-failed' | 'auth-failure'
   | 'backend-quota-reached' | 'backlog-dropped' | 'barrier-timeout' | 'blocked-by-command'
-  | 'causal-violation' | 'certificate-expired' | 'certificate-rejected' | 'circuit-open' | 'claim-lost'
-  | 'clock-difference' | 'clock-set-back' | 'cluster-mismatch' | 'cluster-secret-differs'
-  | 'clusters-merging' | 'config-reloaded' | 'conflict' | 'connect-unanswered' | 'connection-attempt'
-  | 'connection-established' | 'connection-probe' | 'connection-refused' | 'connection-reset'
-  | 'connection-timeout' | 'connections-exhausted' | 'conntrack-full' | 'copy-begun' | 'cpu-starvation'
-  | 'crash-loop-noted' | 'data-corruption' | 'data-limit-reached' | 'data-locked' | 'data-of-other-version'
-  | 'deadlock' | 'declared-otherwise' | 'descriptors-exhausted' | 'device-failed' | 'disk-error'
-  | 'dns-failure' | 'double-vote' | 'duplicate' | 'election-started' | 'failover-started'
+  | 'causal-violation' | 'certificate-expired' | 'certificate-expiring' | 'certificate-rejected'
+  | 'circuit-open' | 'claim-lost' | 'clock-difference' | 'clock-set-back' | 'cluster-mismatch'
+  | 'cluster-secret-differs' | 'clusters-merging' | 'config-reloaded' | 'conflict' | 'connect-unanswered'
+  | 'connection-attempt' | 'connection-established' | 'connection-probe' | 'connection-refused'
+  | 'connection-reset' | 'connection-timeout' | 'connections-exhausted' | 'conntrack-full' | 'copy-begun'
+  | 'cpu-starvation' | 'crash-loop-noted' | 'data-corruption' | 'data-limit-reached' | 'data-locked'
+  | 'data-of-other-version' | 'deadlock' | 'declared-otherwise' | 'descriptors-exhausted' | 'device-failed'
+  | 'disk-error' | 'dns-failure' | 'double-vote' | 'duplicate' | 'election-started' | 'failover-started'
   | 'file-not-permitted' | 'follower-seen' | 'fork-refused' | 'full-resync' | 'gc-pause'
   | 'handled-too-slowly' | 'heap-exhausted' | 'heartbeat-late' | 'higher-term-seen' | 'host-blocked'
   | 'hot-shard' | 'id-in-use' | 'inodes-exhausted' | 'key-taken' | 'key-unreadable' | 'killed-by-probe'
@@ -20,22 +20,23 @@ export type CatalogSignal = 'accept-queue-full' | 'account-used-up' | 'accusatio
   | 'link-up' | 'lock-table-full' | 'lock-wait' | 'log-removed' | 'machine-booted' | 'mappings-exhausted'
   | 'member-joined' | 'member-left' | 'member-removed' | 'member-suspected' | 'members-listed'
   | 'membership-lost' | 'memory-pressure' | 'memory-relieved' | 'message-delayed' | 'message-dropped'
-  | 'message-reordered' | 'messages-gone' | 'name-not-certified' | 'name-unknown' | 'no-access-rule'
-  | 'no-progress' | 'no-route' | 'no-socket' | 'no-space' | 'node-cordoned' | 'node-not-ready'
-  | 'not-last-to-leave' | 'not-ready-yet' | 'oom-killed' | 'out-of-memory' | 'overload' | 'overload-relieved'
-  | 'own-certificate-refused' | 'panic' | 'partition-detected' | 'password-rejected' | 'pause-noted'
-  | 'peer-reachable' | 'peer-unreachable' | 'permission-denied' | 'planned-maintenance' | 'pod-unplaced'
-  | 'pool-exhausted' | 'port-taken' | 'ports-exhausted' | 'process-exited' | 'process-killed'
-  | 'process-ready' | 'process-started' | 'process-stopping' | 'program-error' | 'quorum-lost'
-  | 'quorum-regained' | 'quota-exceeded' | 'rate-limited' | 'read-only-rejected' | 'read-unanswered'
-  | 'recovery-conflict' | 'redelivery' | 'replay-stopped' | 'replication-broken' | 'replication-diverged'
-  | 'replication-lag' | 'replication-resumed' | 'request-failed' | 'request-over-memory' | 'request-timeout'
-  | 'retries-exhausted' | 'retry' | 'revision-compacted' | 'right-lacking' | 'rival-leaders' | 'role-primary'
-  | 'role-replica' | 'schema-mismatch' | 'sequence-exhausted' | 'server-answer' | 'server-quoted'
-  | 'session-limit-reached' | 'session-replaced' | 'setting-refused' | 'shared-memory-full' | 'slow-disk'
-  | 'slow-operation' | 'space-relieved' | 'stale-handle' | 'stale-leader' | 'stale-read' | 'startup-failed'
-  | 'stops-unannounced' | 'task-lease-expired' | 'temporary-file' | 'threads-exhausted' | 'time-jump'
-  | 'tls-failure' | 'tls-to-plain' | 'token-expired' | 'too-large' | 'transaction-ids-exhausted'
+  | 'message-reordered' | 'messages-gone' | 'name-not-certified' | 'name-unknown' | 'near-limit'
+  | 'no-access-rule' | 'no-progress' | 'no-route' | 'no-socket' | 'no-space' | 'node-cordoned'
+  | 'node-not-ready' | 'not-last-to-leave' | 'not-ready-yet' | 'oom-killed' | 'out-of-memory' | 'overload'
+  | 'overload-relieved' | 'own-certificate-refused' | 'panic' | 'partition-detected' | 'password-rejected'
+  | 'pause-noted' | 'peer-reachable' | 'peer-unreachable' | 'permission-denied' | 'planned-maintenance'
+  | 'pod-unplaced' | 'pool-exhausted' | 'port-taken' | 'ports-exhausted' | 'process-exited'
+  | 'process-killed' | 'process-ready' | 'process-started' | 'process-stopping' | 'program-error'
+  | 'quorum-lost' | 'quorum-regained' | 'quota-exceeded' | 'rate-limited' | 'read-only-rejected'
+  | 'read-unanswered' | 'recovery-conflict' | 'redelivery' | 'replay-stopped' | 'replication-broken'
+  | 'replication-diverged' | 'replication-lag' | 'replication-resumed' | 'request-failed'
+  | 'request-over-memory' | 'request-timeout' | 'retries-exhausted' | 'retry' | 'revision-compacted'
+  | 'right-lacking' | 'rival-leaders' | 'role-primary' | 'role-replica' | 'schema-mismatch'
+  | 'sequence-exhausted' | 'server-answer' | 'server-quoted' | 'session-limit-reached' | 'session-replaced'
+  | 'setting-refused' | 'shared-memory-full' | 'slow-disk' | 'slow-operation' | 'space-relieved'
+  | 'stale-handle' | 'stale-leader' | 'stale-read' | 'startup-failed' | 'stops-unannounced'
+  | 'task-lease-expired' | 'temporary-file' | 'threads-exhausted' | 'time-jump' | 'tls-failure'
+  | 'tls-to-plain' | 'token-expired' | 'too-large' | 'transaction-ids-exhausted'
   | 'unclean-shutdown-recovery' | 'unit-hung' | 'unit-started' | 'unreadable-data' | 'upstream-failed'
   | 'version-mismatch' | 'vote-granted' | 'vote-refused' | 'watches-exhausted' | 'watermark-reached'
   | 'worker-held' | 'workers-exhausted' | 'write-failed' | 'writes-discarded' | 'writes-locked';
@@ -96,8 +97,6 @@ export interface WeightedFeatures {
     | 'severalObservers' | 'sustained';
   'disk-full/no-space': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
     | 'sustained';
-  'disk-full/write-failed': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
-    | 'sustained';
   'distributed-deadlock/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'distributed-deadlock/wait-cycle': 'repeats' | 'singleLock';
@@ -139,8 +138,8 @@ export interface WeightedFeatures {
   'lost-update/racing-updates': 'acrossRestart' | 'many' | 'redelivered' | 'rolledBack';
   'lost-update/writes-discarded': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
-  'membership-flapping/flapping': 'bursts' | 'closed' | 'exited' | 'keywords' | 'lostTime' | 'minor'
-    | 'noRoute' | 'rejoins' | 'silent';
+  'membership-flapping/flapping': 'closed' | 'exited' | 'keywords' | 'lostTime' | 'minor' | 'noRoute'
+    | 'silent';
   'membership-flapping/interface': never;
   'memory-exhaustion/back-off': never;
   'memory-exhaustion/out-of-memory': 'allocationFailed' | 'duringMaintenance' | 'errorLevel' | 'exited'
@@ -190,6 +189,7 @@ export interface WeightedFeatures {
   'node-crash/refusing': 'logging' | 'minor' | 'noLog' | 'refused' | 'repeated' | 'reportsLoss' | 'suspected'
     | 'witnesses' | 'wokeUp';
   'node-crash/reported-exit': never;
+  'node-crash/shut-down': never;
   'node-crash/untimed': never;
   'node-crash/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
   'orphaned-task/abandoned': 'many' | 'othersCompleted';
@@ -262,6 +262,8 @@ export interface WeightedFeatures {
   'throughput-collapse/overload': 'rejections' | 'sustained';
   'throughput-collapse/stalled-consumer': 'absorbedBurst' | 'duringMaintenance' | 'logEndsEarly' | 'longWait'
     | 'slowerHandler';
+  'tls-auth-failure/expiring': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
+    | 'severalObservers' | 'sustained';
   'tls-auth-failure/forbidden': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'tls-auth-failure/rejected': 'afterOutage' | 'attempts' | 'badCertificate' | 'betweenNodes'

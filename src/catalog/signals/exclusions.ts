@@ -9,8 +9,7 @@ const ZERO_AFTER = new RegExp(`(?<=${COUNTED})${IS}0${VALUE_ENDS}`, 'iy');
 /** Excludes `None`, which Python prints for an error without a message. */
 const NO_AFTER = new RegExp(`${IS}(?:[fF]alse|FALSE|none|NONE|no)${VALUE_ENDS}`, 'y');
 const ZERO_BEFORE = new RegExp(`(?<=[,:] 0 )[a-z]{0,30}${COUNTED}(?![a-z])`, 'iy');
-/** Also covers a failure that is only hypothetical or checked for. */
-const NO_BEFORE = /(?<=(?<![\w-])(?:no|not|not an?|if|in case of|(?:monitor|check|checking) for) )/iy;
+const NO_BEFORE = /(?<=(?<![\w-])(?:no|not|not an?) )/iy;
 
 /**
  * Whether a line negates the phrase in `[start, end)`: `events dropped: 0`, `"disk full":false`, `12 active, 0

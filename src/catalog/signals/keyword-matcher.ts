@@ -7,13 +7,13 @@ const MAX_CHARS = 400;
 const IGNORED: readonly { sign: RegExp; pattern: RegExp }[] = [
   // `/wiki/Deadlock`, `//host/docs/timeouts`: the name of a page or a file.
   { sign: /\//, pattern: /(?<![\w/.%~+&?#-])\/[\w/.%~+=&?#-]{1,256}/g },
-  // `failed=0`, `0 errors`, `"lost":false`: a word that a zero or false value negates.
+  // `timeout=5s`, `error_code = 0`, `offline=[]`: the name of a field.
+  { sign: /=/, pattern: /(?<!\w)\w{1,40} ?= ?(?=\d|\[\])/g },
+  // `failed: 0`, `0 errors`, `"lost":false`: a word that a zero or false value negates.
   {
     sign: /[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![\w.:=-])0 /i,
     pattern: /(?<![a-z])[a-z]{1,30}"?[=:] ?(?:0|false|null|none)(?![\w.:])|(?<![\w.:=-])0 [a-z]{1,30}/gi,
   },
-  // `timeout=5s`: the name of a setting.
-  { sign: /=\d/, pattern: /(?<!\w)\w{1,40}=(?=\d)/g },
   // `Down -> Init`: the state that has ended.
   { sign: /->/, pattern: /(?<!\w)\w{1,30} ?-{1,2}>/g },
 ];

@@ -8,17 +8,8 @@ import { CanonicalLine } from './canonical-line.ts';
 import { isInPath, isNegated, isQuotedData, quotedDataStart } from './exclusions.ts';
 import { PhraseFinder } from './phrase-finder.ts';
 import { PhraseIndex, type PhraseUse, type Rule } from './phrase-index.ts';
+import { reportsEvent } from './reported-event.ts';
 import type { SignalAttrs, SignalMatch } from './signal.ts';
-
-/** A row of a settings table logged at startup: `query.max-memory   20GB   1GB   What is killed above it`. */
-const SETTING_ROW = /(?:^|\t)[a-z]\w{0,60}(?:[.-]\w{1,60}){1,12} {3,200}\S/;
-
-/** A line of a settings list: `deadlock_sleep => 0.5`. */
-const SETTING_NAME = /^\s{0,16}[a-z]\w{0,60}[_.][\w.]{1,80} {1,60}=>? /;
-
-/** Settings nested in a record: `"sanitized config":"{\"detect_deadlocks\": ...`. */
-const SETTINGS_MEMBER = /(?:config|configuration|settings)"?[:=] ?"?\{/i;
-const MESSAGE_MEMBER = /"@?(?:msg|message)" ?:/;
 
 /** The parts of a record that matching reads. */
 export type MatchedRecord = Pick<LogEvent, 'raw' | 'rest' | 'message'> &
@@ -39,6 +30,7 @@ export class SignalMatcher {
   readonly #line = new CanonicalLine();
   readonly #finder = new PhraseFinder(this.#line);
   readonly #onFound = (rule: Rule) => this.#addMatch(rule);
+  #record: MatchedRecord = { raw: '', message: '', rest: undefined };
   #text = '';
   #lineOffset = 0;
   #matches: SignalMatch[] = [];
@@ -80,14 +72,13 @@ export class SignalMatcher {
   /** Whether a text contains one of the signal's `unless` phrases. */
   rulesOut(signal: Signal, text: string): boolean {
     this.#found = undefined;
-    // A match within logged settings cancels its signal too, and takes all phrases to find.
-    const index = SETTINGS_MEMBER.test(text) ? this.#index : this.#exceptions;
-    this.#matchRecord({ raw: text, message: text, rest: undefined }, index);
+    this.#matchRecord({ raw: text, message: text, rest: undefined }, this.#exceptions);
     return this.#canceled.has(signal);
   }
 
   #matchRecord(record: MatchedRecord, rules: Rules): SignalMatch[] {
     const event = record.own === undefined ? record : { ...record, ...record.own };
+    this.#record = event;
     this.#matches = [];
     if (this.#canceled.size > 0) this.#canceled.clear();
     this.#matchLine(event.raw, 0, rules);
@@ -95,8 +86,6 @@ export class SignalMatcher {
     if (expanded !== undefined) this.#matchLine(expanded, 0, rules);
     if (event.rest !== undefined) this.#matchRest(event.raw, event.rest, rules);
     const matches = this.#matches;
-    if (matches.length > 0 && isSetting(event)) return [];
-    if (matches.length > 0 && !isProblem(event.level)) this.#cancelSettings(event.raw);
     if (matches.length > 1) matches.sort(byPosition);
     return this.#canceled.size === 0 ? matches : matches.filter(({ signal }) => !this.#canceled.has(signal));
   }
@@ -107,19 +96,8 @@ export class SignalMatcher {
       const line = rest[k] ?? '';
       if (!line.startsWith('\t')) isQuoted = quotedDataStart(line) >= 0;
       else if (isQuoted) continue;
-      if (SETTING_NAME.test(line) || isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
+      if (isSourceLine(line, rest[k - 1]) || isReplayed(line)) continue;
       this.#matchLine(line, k + 1, rules);
-    }
-  }
-
-  /** Cancels failure signals that only match the names of settings in an informational record. */
-  #cancelSettings(raw: string): void {
-    const at = this.#matches.some(({ signal }) => this.#bad.has(signal)) ? raw.search(SETTINGS_MEMBER) : -1;
-    if (at < 0) return;
-    const messageAt = raw.search(MESSAGE_MEMBER);
-    for (const { signal, lineOffset, start } of this.#matches) {
-      const isQuoted = lineOffset === 0 && start > at && (messageAt < at || start < messageAt);
-      if (isQuoted && this.#bad.has(signal)) this.#canceled.add(signal);
     }
   }
 
@@ -147,8 +125,10 @@ export class SignalMatcher {
     const start = this.#line.indexOf(this.#finder.start);
     const end = this.#line.indexOf(this.#finder.end);
     const text = this.#text;
-    if (this.#bad.has(rule.signal) && (isNegated(text, start, end) || isQuotedData(text, start))) return;
+    const isFailure = this.#bad.has(rule.signal);
+    if (isFailure && (isNegated(text, start, end) || isQuotedData(text, start))) return;
     if (isInPath(text, start, end)) return;
+    if (!reportsEvent(this.#record, { lineOffset: this.#lineOffset, start, isFailure })) return;
     const known = this.#known(rule.signal);
     if (known === undefined) {
       const match = { signal: rule.signal, lineOffset: this.#lineOffset, start, end, attrs: {} };
@@ -195,11 +175,6 @@ export class SignalMatcher {
   #fillPeer(attrs: SignalAttrs, name: string): void {
     if (attrs.peer === undefined && !isFunctionWord(name)) attrs.peer = name;
   }
-}
-
-/** A log collector may turn each line of a settings list into a record of its own. */
-function isSetting({ message, level, rest }: MatchedRecord): boolean {
-  return SETTING_ROW.test(message) || (rest === undefined && !isProblem(level) && SETTING_NAME.test(message));
 }
 
 function byPosition(a: SignalMatch, b: SignalMatch): number {

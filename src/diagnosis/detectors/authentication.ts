@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy, soleItem } from '../../common/collections.ts';
+import { isProblem } from '../../logs/event.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
@@ -52,6 +53,14 @@ const FORBIDDEN: StatedFault = {
   accepts: ({ signal, subjects }) => signal === 'right-lacking' || subjects.some(hasOwnLog),
 };
 
+const EXPIRING: StatedFault = {
+  pattern: 'tls-auth-failure',
+  message: 'expiring',
+  signals: ['certificate-expiring'],
+  culprit: 'observer',
+  accepts: ({ level }) => isProblem(level),
+};
+
 const CERTIFICATE_FAULTS: readonly Signal[] = [
   'certificate-rejected',
   'own-certificate-refused',
@@ -87,6 +96,7 @@ export const authentication: Detector = {
   detect: (timeline) => [
     ...statedEpisodes(timeline, REJECTED).map(({ episode }) => rejectionOf(episode, timeline)),
     ...statedFaults(timeline, FORBIDDEN),
+    ...statedFaults(timeline, EXPIRING),
   ],
 };
 
@@ -127,7 +137,7 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
       refuses: logs('certificate-rejected'),
       peersAccepted: accepted.has(node.cluster),
       replica: own.some((line) => line.signal === 'auth-failure' && brokenReplication.has(placeOf(line))),
-      logsErrors: own.some((line) => line.match === 'phrase' && isError(line)),
+      logsErrors: own.some(isError),
       named: (linesAbout.get(node)?.length ?? 0) / episode.length,
     };
     const names = Object.keys(BLAME) as (keyof typeof BLAME)[];

@@ -108,6 +108,11 @@ function steppedClock(timeline: ClusterTimeline, node: Node, steps: readonly Ste
   const reports = timeline.observations.find(['clock-difference', 'time-jump', 'clock-set-back'], {
     observer: node,
   });
+  // Logs that were joined into one file each begin at about the same time.
+  const firstMs = timeline.activity.get(node)?.firstMs ?? back.endMs;
+  const startsOver =
+    back.endMs - firstMs > SAME_MOMENT_MS && isSameAmount(-back.jumpMs, back.startMs - firstMs);
+  if (startsOver && !forward && reports.length === 0) return [];
   const offsetMs = forward ? (forward.jumpMs - back.jumpMs) / 2 : -back.jumpMs;
   return [
     {

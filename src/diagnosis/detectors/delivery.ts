@@ -55,8 +55,10 @@ const DISCARDED: readonly StatedFault[] = [
 function reports({ observations }: ClusterTimeline): StatedFault[] {
   // A message that is redelivered after its handler failed was not processed twice.
   const failures = new Set(observations.find(HANDLER_FAILED, { baseline: true }).map(templateOf));
+  // A unique key also rejects a name that is taken, and it keeps a repeated message from having an effect.
+  const rejections = new Set(observations.find(['key-taken'], { baseline: true }).map(templateOf));
   const isRepeat = (line: Observation): boolean =>
-    line.signal === 'duplicate' || !failures.has(templateOf(line));
+    !(line.signal === 'duplicate' ? rejections : failures).has(templateOf(line));
   const reported = { message: 'reported', culprit: 'observer' } as const;
   return [
     { ...reported, pattern: 'message-duplication', signals: REDELIVERED, minLines: 5, accepts: isRepeat },

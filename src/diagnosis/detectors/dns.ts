@@ -145,7 +145,7 @@ function hasAlwaysFailed(episode: Episode, timeline: ClusterTimeline): boolean {
   // A log that begins with errors and without a start may begin in the middle of an incident.
   if (firstRun.startLine === undefined && (episode.some(isError) || isExcerpt(timeline))) return false;
   return observations
-    .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, keywords: true, baseline: true })
+    .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, baseline: true })
     .some((line) => line.templateId === templateId);
 }
 

@@ -87,6 +87,7 @@ function leakOf(growth: Growth, timeline: ClusterTimeline): Candidate {
   const exited = (timeline.incarnations.get(node) ?? []).some(
     (run) => run.ending !== 'running' && Math.abs(run.endMs - endMs) <= QUIET_GAP_MS,
   );
+  const ranOut = timeline.observations.has(EXHAUSTED.signals, { observer: node, fromMs: startMs });
   const hasLeveledOff = timeline.endMs - endMs > 2 * AFTERMATH_MS;
   return {
     pattern: 'memory-leak',
@@ -102,6 +103,6 @@ function leakOf(growth: Growth, timeline: ClusterTimeline): Candidate {
       betweenCollections: HEAP_FIELD.test(field) && endMs - startMs < COLLECTION_INTERVAL_MS,
       freed: fellBack && !exited,
     },
-    caveats: { endUnconfirmed: hasLeveledOff && !fellBack },
+    caveats: { endUnconfirmed: hasLeveledOff && !fellBack, isRisk: !exited && !ranOut },
   };
 }

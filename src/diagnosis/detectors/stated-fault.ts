@@ -10,7 +10,15 @@ import {
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { durationOf, type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import {
+  durationOf,
+  type Episode,
+  endOf,
+  episodesOf,
+  lastOf,
+  lineCount,
+  rangeOf,
+} from '../timeline/episodes.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
 import { endsOf, isError, isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -97,13 +105,14 @@ export type CommonFeatures = {
   readonly duringMaintenance: number;
 };
 
+const WARNINGS: readonly Signal[] = ['near-limit', 'certificate-expiring'];
 const MANY_LINES_FACTOR = 10;
 /** Logs this small were picked by someone. Repeats cannot be expected, so a single line gets this value for them. */
 const EXCERPT = { nodes: 2, records: 30, lines: 300, repeats: 0.5 };
 /** An error that repeats this often for `SUSTAINED_MS` would have been logged again if the fault had lasted. */
 const STEADY_LINES = 5;
 
-/** One candidate for each episode and culprit. Keyword matches and baseline noise are included. */
+/** One candidate for each episode and culprit. Baseline noise is included. */
 export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
   return statedEpisodes(timeline, fault).map((stated) => statedCandidate(timeline, fault, stated));
 }
@@ -111,10 +120,9 @@ export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Can
 /** The first half of `statedFaults`, for a detector that filters or regroups the episodes. */
 export function statedEpisodes(timeline: ClusterTimeline, fault: FaultLines): StatedEpisode[] {
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
-  const matches = timeline.observations.find(signals, { keywords: true, baseline: true });
-  const lines = withoutStartupNoise(matches, timeline).filter(
-    (line) => fault.accepts?.(line, timeline) ?? true,
-  );
+  const lines = timeline.observations
+    .find(signals, { baseline: true })
+    .filter((line) => fault.accepts?.(line, timeline) ?? true);
   if (lines.length === 0) return [];
   const neededLines = isExcerpt(timeline) ? 1 : minLines;
   return [...groupBy(lines, blameOf(fault, lines, timeline))].flatMap(([culprit, blaming]) =>
@@ -155,7 +163,7 @@ export function statedCandidate(
     ),
     interval: { startMs: (episode.find(({ untimed }) => !untimed) ?? episode[0]).timeMs, endMs },
     evidence: [...citeEpisode(stated), ...(line ? [cite(line, WEIGHT.supporting, 'recovery')] : [])],
-    caveats: { endUnconfirmed: endMs !== undefined && !isConfirmed },
+    caveats: { endUnconfirmed: endMs !== undefined && !isConfirmed, isRisk: isRisk(stated, timeline) },
   };
 }
 
@@ -211,14 +219,13 @@ export function isExcerpt({ nodes, activity, observations }: ClusterTimeline): b
   return records <= EXCERPT.records && observations.all.every(({ line }) => line <= EXCERPT.lines);
 }
 
-/** Drops the keyword matches of templates that a process logs as it starts: settings and probes contain fault keywords too. */
-function withoutStartupNoise(lines: readonly Observation[], { maintenance }: ClusterTimeline): Observation[] {
-  const isWeak = (line: Observation): boolean => line.match === 'keyword' && !isError(line);
-  const atStart = lines.filter(
-    (line) => isWeak(line) && isInMaintenance(maintenance, line.observer, line.timeMs, ['startup']),
+/** Whether every line only warns of a fault to come, and the culprit kept running. */
+function isRisk(stated: StatedEpisode, timeline: ClusterTimeline): boolean {
+  const warnings = timeline.observations.find(WARNINGS, { ...rangeOf(stated.episode), baseline: true });
+  const templates = new Set(warnings.map(({ templateId }) => templateId));
+  return (
+    stated.episode.every(({ templateId }) => templates.has(templateId)) && !exitsDuring(stated, timeline)
   );
-  const noisyTemplates = new Set(atStart.map(({ templateId }) => templateId));
-  return lines.filter((line) => !(isWeak(line) && noisyTemplates.has(line.templateId)));
 }
 
 function blameOf(
@@ -233,13 +240,12 @@ function blameOf(
   return (line) => origins.get(line);
 }
 
-/** Quotes the first line of each template and observer. The culprit's own lines and known phrases come first. */
+/** Quotes the first line of each template and observer. The culprit's own lines come first. */
 function citeEpisode({ episode, culprit }: StatedEpisode): EvidenceLine[] {
   const firsts = groupBy(episode, ({ observer, templateId }) => `${observer.name} ${templateId}`);
   return [...firsts.values()].flatMap((lines) =>
     lines.map((line, i) => {
       if (i > 0) return cite(line, WEIGHT.context);
-      if (line.match === 'keyword') return cite(line, WEIGHT.supporting);
       return cite(line, line.observer === culprit ? WEIGHT.cause : WEIGHT.key);
     }),
   );

@@ -1,7 +1,4 @@
-import type { Signal } from '../../catalog/patterns/names.ts';
-import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, MAX_BACKOFF_MS, REACTION_MS } from '../evidence/time.ts';
-import { isInfo } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Detector } from './detector.ts';
 import { exitsDuring, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
@@ -28,24 +25,16 @@ const ARCHIVE_BACKLOG: StatedFault = {
   gapMs: 2 * RETRY_GAP_MS,
 };
 
-/** A write failed and the line does not say why. Disks fill up more often than they break. */
-const WRITE_FAILED: StatedFault = {
-  pattern: 'disk-full',
-  message: 'write-failed',
-  signals: ['disk-error'],
-  culprit: 'origin',
-  accepts: (line, timeline) =>
-    !isInfo(line) && isLocal(line) && !alsoLogs(line, ['no-space', 'device-failed'], timeline),
-};
-
 const DEVICE_FAILED: StatedFault = {
   pattern: 'disk-failure',
   message: 'io-error',
   signals: ['device-failed'],
   culprit: 'origin',
   gapMs: RETRY_GAP_MS,
-  // Some libraries report a full disk as an I/O error.
-  accepts: (line, timeline) => isLocal(line) && !alsoLogs(line, ['no-space'], timeline),
+  // An error that names another node is that of a socket. Some libraries report a full disk as an I/O error.
+  accepts: ({ subjects, observer, timeMs }, { observations }) =>
+    subjects.length === 0 &&
+    !observations.has(['no-space'], { observer, fromMs: timeMs - RETRY_GAP_MS, toMs: timeMs + RETRY_GAP_MS }),
   features: (stated, timeline) => ({ exited: exitsDuring(stated, timeline) }),
 };
 
@@ -69,7 +58,7 @@ const CORRUPT_DATA: StatedFault = {
   features: (stated, timeline) => ({ exited: exitsDuring(stated, timeline) }),
 };
 
-const FAULTS = [NO_SPACE, ARCHIVE_BACKLOG, WRITE_FAILED, DEVICE_FAILED, SLOW_DISK, CORRUPT_DATA];
+const FAULTS = [NO_SPACE, ARCHIVE_BACKLOG, DEVICE_FAILED, SLOW_DISK, CORRUPT_DATA];
 
 /** Disks that are full, broken or slow, and stored data that is damaged. */
 export const storage: Detector = {
@@ -77,20 +66,6 @@ export const storage: Detector = {
   patterns: ['disk-full', 'disk-failure', 'slow-disk', 'data-corruption'],
   detect: (timeline) => FAULTS.flatMap((fault) => statedFaults(timeline, fault)),
 };
-
-/** An I/O error that names another node is that of a socket or a remote drive. */
-function isLocal({ subjects }: Observation): boolean {
-  return subjects.length === 0;
-}
-
-/** Whether the node that wrote a line logs one of some signals at about the same time. */
-function alsoLogs(
-  { observer, timeMs }: Observation,
-  signals: readonly Signal[],
-  { observations }: ClusterTimeline,
-): boolean {
-  return observations.has(signals, { observer, fromMs: timeMs - RETRY_GAP_MS, toMs: timeMs + RETRY_GAP_MS });
-}
 
 /** A process that resumes from a pause reports the write that was in progress as slow, and no later one. */
 function followsPause({ episode, culprit }: StatedEpisode, { downtime }: ClusterTimeline): boolean {

@@ -1,16 +1,13 @@
 import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import type { Signal } from '../../catalog/patterns/names.ts';
-import { longestDurationMs } from '../../catalog/signals/captures.ts';
 import { quotedDataStart } from '../../catalog/signals/exclusions.ts';
 import { hintMatcher } from '../../catalog/signals/keyword-matcher.ts';
-import { groupBy, memoize } from '../../common/collections.ts';
-import { asString, membersOf } from '../../common/json.ts';
+import { memoize } from '../../common/collections.ts';
 import { isProblem } from '../../logs/event.ts';
 import { type KeptTokens, keepTokens, shapeOf } from '../../logs/templates/shape.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
 import type { RecordData } from '../facts/fields/values.ts';
-import type { ContinuationLine } from '../facts/stack-traces.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -20,18 +17,9 @@ import type { Node } from '../topology/node.ts';
 import { placeOf, placesOf } from './evidence.ts';
 import type { Observation } from './observation.ts';
 import type { NodeExcerpts } from './observe.ts';
-import { GENERIC_FAILURE, UNREACHABLE } from './signal-groups.ts';
+import { GENERIC_FAILURE } from './signal-groups.ts';
 
 const HARMLESS: readonly Signal[] = ['connection-probe', 'not-ready-yet'];
-/** These signals report a failure but not its cause, which keywords can add. */
-const CAUSE_UNSTATED: readonly Signal[] = [
-  ...UNREACHABLE,
-  'write-failed',
-  'startup-failed',
-  'panic',
-  'upstream-failed',
-  'permission-denied',
-];
 const MAX_RECORDS = 2_000;
 
 /** The keyword matches of some nodes that add to their phrase matches. */
@@ -53,28 +41,28 @@ export function keywordSearch(
   const matchesOf = keywordMatcher(catalog, vocabulary);
   const wordsOfTemplate = memoize((id: number) => stripExceptionClass(templateText(id)));
   return (collectors, phrases) => {
-    const isNew = noveltyTest(phrases, catalog.signals);
+    const isNew = noveltyTest(phrases);
     return [...collectors].map(([observer, { templates, activity }]) => {
       const excerpts: SignalExcerpt[] = [];
       const stream = observer.streams[0] ?? '';
       for (const [templateId, kind] of rarestTemplates(templates)) {
-        for (const { excerpt, words } of sampleLines(kind, () => wordsOfTemplate(templateId))) {
+        for (const { excerpt, words } of sampleRecords(kind, () => wordsOfTemplate(templateId))) {
           const { timeMs, text } = excerpt;
           if (timeMs === undefined) continue;
           for (const match of matchesOf(words, text, kind)) {
-            if (!isNew(excerpt, miner.resolve(templateId), match) || quotedDataStart(text) >= 0) continue;
+            if (!isNew(excerpt, miner.resolve(templateId)) || quotedDataStart(text) >= 0) continue;
             excerpts.push({
               stream,
               file: excerpt.file,
               line: excerpt.line,
               timeMs,
               placedMs: timeMs,
-              text: trimStack(text, match),
+              text: text.split(FRAME, 1)[0] ?? text,
               note: excerpt.note,
               errorLine: excerpt.errorLine,
-              head: 'head' in excerpt ? excerpt.head : undefined,
+              head: undefined,
               signal: match.signal,
-              attrs: match.attrs,
+              attrs: {},
               step: match.step,
               level: kind.level,
               templateId,
@@ -92,54 +80,28 @@ export function keywordSearch(
 }
 
 /**
- * Tests whether a keyword match adds to the phrase matches of its line. On a line that already reports a failure, and
- * on a continuation line, only a cause does.
+ * Returns a test for lines that no phrase explains. Where matches were thinned, their whole template is explained.
+ * Otherwise the dropped ones would return as keyword matches.
  */
-function noveltyTest(
-  phrases: readonly Observation[],
-  signals: Catalog['signals'],
-): (excerpt: SampledLine['excerpt'], templateId: number, match: KeywordMatch) => boolean {
+function noveltyTest(phrases: readonly Observation[]): (excerpt: Excerpt, templateId: number) => boolean {
   const specific = phrases.filter(
     ({ tone, signal }) =>
       (tone !== 'neutral' || HARMLESS.includes(signal)) && !GENERIC_FAILURE.includes(signal),
   );
-  const known = coverageOf(specific);
-  const explained = coverageOf(specific.filter(({ signal }) => !CAUSE_UNSTATED.includes(signal)));
-  const ends = coverageOf(specific.filter(({ signal }) => signal === 'startup-failed' || signal === 'panic'));
+  const places = placesOf(specific);
+  const templates = new Set(
+    specific.filter(({ isThinned }) => isThinned).map(({ templateId }) => templateId),
+  );
   // A harmless reason on a continuation line applies to the entire record.
   const harmless = new Set(
     phrases.filter(({ head, signal }) => head !== undefined && HARMLESS.includes(signal)).map(momentOf),
   );
-  return (excerpt, templateId, { signal }) => {
-    const place = placeOf(excerpt);
-    if (explained(place, templateId) || harmless.has(momentOf(excerpt))) return false;
-    if (signal === 'startup-failed') return !ends(place, templateId);
-    const isCause = signals.get(signal)?.tone === 'bad' && !UNREACHABLE.includes(signal);
-    return isCause || !(known(place, templateId) || 'head' in excerpt);
-  };
+  return (excerpt, templateId) =>
+    !templates.has(templateId) && !places.has(placeOf(excerpt)) && !harmless.has(momentOf(excerpt));
 }
 
-/**
- * Tests whether a line is one of some phrase matches. Where matches were thinned, their whole template counts.
- * Otherwise the dropped ones would return as keyword matches.
- */
-function coverageOf(phrases: readonly Observation[]): (place: string, templateId: number) => boolean {
-  const places = placesOf(phrases);
-  const templates = new Set(phrases.filter(({ isThinned }) => isThinned).map(({ templateId }) => templateId));
-  return (place, templateId) => templates.has(templateId) || places.has(place);
-}
-
-/** A stack frame inside a JSON string. */
+/** A stack frame inside a JSON string. A client library in the stack does not implicate its server. */
 const FRAME = /\\n(?: {2,8}|\\t)(?:at |File )/;
-
-/**
- * Drops the stack trace from a vague match. A client library in the stack does not implicate its server: it also
- * decodes replies.
- */
-function trimStack(text: string, { signal }: KeywordMatch): string {
-  const end = signal === 'peer-unreachable' || signal === 'problem' ? text.search(FRAME) : -1;
-  return end < 0 ? text : text.slice(0, end);
-}
 
 function rarestTemplates(kinds: ReadonlyMap<number, TemplateStats>): [number, TemplateStats][] {
   let records = 0;
@@ -158,22 +120,12 @@ function momentOf({ file, timeMs }: { file: string; timeMs?: number | undefined 
 
 /** A line and the text in which to look for keywords. */
 interface SampledLine {
-  excerpt: Excerpt | ContinuationLine;
+  excerpt: Excerpt;
   words: string;
 }
 
 /** At most this many records of a template are read. */
 const MAX_PER_TEMPLATE = 100;
-/** Exception class names give false keyword matches. */
-const EXCEPTION_CLASS = /^\s{0,8}[\w.:]{1,140}: /;
-
-/** A sample of a template's first lines and continuation lines. `template` returns its text. */
-function sampleLines(kind: TemplateStats, template: () => string): SampledLine[] {
-  const lines = sampleRecords(kind, template);
-  for (const excerpt of kind.continuations)
-    lines.push({ excerpt, words: excerpt.text.replace(EXCEPTION_CLASS, '') });
-  return lines;
-}
 
 /**
  * Evenly spaced records with their own text, if all were kept. Otherwise the first record after each gap, with the
@@ -183,23 +135,8 @@ function sampleRecords({ kept, count, afterPauses }: TemplateStats, template: ()
   if (kept.length < count) return afterPauses.map((excerpt) => ({ excerpt, words: template() }));
   const stride = Math.ceil(count / MAX_PER_TEMPLATE);
   const taken = stride === 1 ? kept : kept.filter((_, i) => i % stride === 0);
-  if (taken.length < MIN_REPEATS)
-    return taken.map(({ file, event }) => ({ excerpt: excerptOf(file, event), words: wordsOf(event) }));
-  const thrown = taken.map(({ event }) => thrownWords(event));
-  const alike = groupBy(thrown, withoutDigits);
-  return taken.map(({ file, event }, i) => {
-    const error = thrown[i] ?? '';
-    const isRepeated = error !== '' && (alike.get(withoutDigits(error))?.length ?? 0) >= MIN_REPEATS;
-    return {
-      excerpt: excerptOf(file, event),
-      words: isRepeated ? `${wordsOf(event)} ${error}` : wordsOf(event),
-    };
-  });
+  return taken.map(({ file, event }) => ({ excerpt: excerptOf(file, event), words: wordsOf(event) }));
 }
-
-/** Applications also throw on user errors, in arbitrary words, so an exception counts only if it repeats. */
-const MIN_REPEATS = 3;
-const withoutDigits = (words: string): string => words.replace(/\d+/g, '');
 
 const REASONS = ['err', 'error', 'reason', 'cause'];
 
@@ -213,22 +150,12 @@ function wordsOf({ message, fields }: RecordData): string {
   return words;
 }
 
-/** The message of the error object in a structured record, or an empty string. */
-function thrownWords({ fields }: RecordData): string {
-  const error = fields?.err ?? fields?.error ?? fields?.exception;
-  return (
-    asString(membersOf(error).message ?? fields?.['exception.message'] ?? fields?.['error.message']) ?? ''
-  );
-}
-
 /** A signal that the keywords of a line suggest. */
-type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'attrs' | 'step'>;
+type KeywordMatch = Pick<SignalExcerpt, 'signal' | 'step'>;
 
 /** Its keywords count only in a rare template, and only after a gap in the log. */
 const START_SIGNAL = 'process-started';
 const MAX_START_RECORDS = 40;
-/** Its match carries the duration, because a longer wait is stronger evidence. */
-const LOCK_SIGNAL = 'lock-wait';
 
 /**
  * Returns a function that matches keywords in the words of a record. An `unless` phrase anywhere in the line cancels a
@@ -240,9 +167,8 @@ function keywordMatcher(
 ): (words: string, line: string, kind: TemplateStats) => KeywordMatch[] {
   const hintIn = hintMatcher(hints.filter(({ signal }) => signal !== START_SIGNAL));
   const startIn = hintMatcher(hints.filter(({ signal }) => signal === START_SIGNAL));
-  // A zero negates the word beside it, and a few keywords have digits.
-  const numbered = hints.flatMap(({ words }) => words.flat()).filter((word) => /\d/.test(word));
-  const hintsIn = byShape(keepTokens(['0', ...numbered]), (words) => ({
+  // A zero negates the word beside it.
+  const hintsIn = byShape(keepTokens(['0']), (words) => ({
     hinted: hintIn(words)?.signal,
     start: startIn(words),
   }));
@@ -254,17 +180,15 @@ function keywordMatcher(
   return (words, line, { level, count }) => {
     const { hinted, start } = hintsIn(words);
     if (hinted === undefined && start === undefined && !isProblem(level)) return [];
-    const isValid = hinted !== undefined && ![words, line].some(rulesOut(hinted));
+    const isValid =
+      hinted !== undefined && level !== 'debug' && level !== 'trace' && ![words, line].some(rulesOut(hinted));
     const signal = isValid ? hinted : isProblem(level) ? 'problem' : undefined;
     // Some programs log their startup as a warning, so that it appears at any log level.
     const mayBeStart = !isProblem(level) || (level === 'warn' && !isValid);
     const hint = count <= MAX_START_RECORDS && mayBeStart ? start : undefined;
-    const attrs = signal === LOCK_SIGNAL ? { ms: longestDurationMs(words) ?? 0 } : {};
     return [
-      ...(signal === undefined ? [] : [{ signal, attrs }]),
-      ...(hint === undefined
-        ? []
-        : [{ signal: 'start-keyword' as const, attrs: {}, step: hints.indexOf(hint) }]),
+      ...(signal === undefined ? [] : [{ signal }]),
+      ...(hint === undefined ? [] : [{ signal: 'start-keyword' as const, step: hints.indexOf(hint) }]),
     ];
   };
 }

@@ -1,5 +1,4 @@
 import { type LogEvent, lineNumberAt } from '../../logs/event.ts';
-import { hasMessageOnNextLine } from '../../logs/formats/records/open-record.ts';
 import { type Excerpt, excerptOf, makeExcerpt } from './excerpt.ts';
 
 /** An exception line: `ValueError: sheet 17 has no color`, or in Rails `[id] Shop::SoldOut (no tea):`. */
@@ -25,34 +24,4 @@ export function excerptWithException(file: string, event: LogEvent): Excerpt {
   if (text !== undefined)
     excerpt.errorLine = makeExcerpt(file, lineNumberAt(event, at + 1), event.timeMs, text);
   return excerpt;
-}
-
-/** A continuation line of a record. `head` is the record's first line. */
-export type ContinuationLine = Excerpt & { head: string };
-
-const MAX_CONTINUATIONS = 8;
-const AT_MARGIN = /^\S/;
-
-/**
- * The continuation lines that may matter on their own: the exception line, or else the first few unindented lines.
- * Output that a process prints before its logging is set up appears this way, attached to the last record of the
- * previous process.
- */
-export function continuationLines(file: string, event: LogEvent): ContinuationLine[] {
-  const { rest = [], timeMs } = event;
-  const exception = exceptionLine(event);
-  const lines: ContinuationLine[] = [];
-  for (
-    let i = hasMessageOnNextLine(event) ? 1 : 0;
-    i < rest.length && lines.length < MAX_CONTINUATIONS;
-    i++
-  ) {
-    const text = rest[i] ?? '';
-    if (exception === undefined ? AT_MARGIN.test(text) : text === exception)
-      lines.push({
-        head: excerptOf(file, event).text,
-        ...makeExcerpt(file, lineNumberAt(event, i + 1), timeMs, text),
-      });
-  }
-  return lines;
 }

@@ -5,12 +5,7 @@ import { type ColumnSet, WARM_UP } from './fields/column-set.ts';
 import { copyRecord, type KeptRecord, type RecordData } from './fields/values.ts';
 import type { VersionFields } from './fields/version-log.ts';
 import type { Omitted } from './omitted.ts';
-import {
-  type ContinuationLine,
-  continuationLines,
-  exceptionLine,
-  excerptWithException,
-} from './stack-traces.ts';
+import { exceptionLine, excerptWithException } from './stack-traces.ts';
 import { isPlausibleTime, TimeBins } from './time-bins.ts';
 
 /** A record that follows a pause this long is kept as an excerpt. */
@@ -23,7 +18,6 @@ const FIRST_PEAK = 8;
 const MAX_KEPT = 2000;
 /** The number of records that are kept beyond those, in one scan and in one merged template. */
 export const MAX_FOLLOWED = 40_000;
-const MAX_CONTINUATIONS = 64;
 
 /** Chooses the templates of which more than the first records are kept. */
 export interface RecordFollower {
@@ -53,8 +47,6 @@ export class TemplateStats {
   followed: KeptRecord[] = [];
   /** The time of the first record that is in neither list. */
   missingFromMs = Number.POSITIVE_INFINITY;
-  /** The continuation lines of the first kept records. */
-  continuations: ContinuationLine[] = [];
   /** Whether a reduced log omits some of its records. */
   isThinned = false;
   /** The file that is being read. */
@@ -123,8 +115,6 @@ export class TemplateStats {
 
   #keep(event: LogEvent): void {
     this.kept.push(copyRecord(event, this.file));
-    if (event.rest !== undefined && this.continuations.length < MAX_CONTINUATIONS)
-      this.continuations.push(...continuationLines(this.file, event));
   }
 
   #follow(event: LogEvent, follower: RecordFollower | undefined): void {
@@ -165,7 +155,6 @@ export class TemplateStats {
       if (this.followed.length < MAX_FOLLOWED) this.followed.push(record);
       else this.missingFromMs = Math.min(this.missingFromMs, record.event.timeMs ?? 0);
     }
-    addMissing(this.continuations, other.continuations, MAX_CONTINUATIONS);
     if (other.columns === undefined) return;
     if (this.columns === undefined) this.columns = other.columns;
     else this.columns.merge(other.columns);

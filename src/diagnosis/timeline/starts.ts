@@ -2,6 +2,7 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { isAfter, type Observation } from '../evidence/observation.ts';
+import { CONNECTION_CLOSED } from '../evidence/signal-groups.ts';
 import {
   MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
@@ -204,11 +205,16 @@ function signsAround(log: NodeLog, burst: Burst, lastStart: Burst | undefined): 
     Math.max(previousMs + 1, timeMs - MIN_GAP_MS),
     first.timeMs + SAME_MOMENT_MS,
   );
+  // Components log the same words as they start, so keywords need a sign that concerns the whole process.
+  const isOfProcess =
+    exit?.signal === 'process-stopping' ||
+    (gap &&
+      (reports.some(({ signal }) => CONNECTION_CLOSED.includes(signal)) ||
+        burst.some(({ signal }) => signal !== 'start-keyword' && signal !== 'process-ready')));
   return {
     gap,
     longGap: gapMs >= MIN_OUTAGE_MS,
-    keywordStep:
-      (gap || exit?.signal === 'process-stopping') && Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
+    keywordStep: isOfProcess && Math.min(MAX_KEYWORD_STEPS, keywordSteps(burst)),
     interruptsRoutine:
       gapMs >= TIMEOUT_MS &&
       withSignal(burst, 'first-lines-again').some(({ previousEnd }) => previousEnd === 'routine'),

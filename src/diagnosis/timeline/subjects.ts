@@ -173,10 +173,23 @@ function silentNode(observed: Observed, gaps: LogGaps): Inference {
   const isPlausible = plausibilityTest(observed);
   const subjects = new Map<Observation, Node | undefined>();
   for (const episode of episodes) {
-    const node = unavailableDuring(gaps, episode, (each) => isPlausible(episode, each));
+    const node = unavailableDuring(
+      gaps,
+      episode,
+      (each) => isPlausible(episode, each) && !followsPeer(gaps, each, episode),
+    );
     for (const failure of episode) subjects.set(failure, node);
   }
   return (observation) => subjects.get(observation);
+}
+
+/** Whether the log of a peer ended well before some failures and stayed so. That peer is then the first suspect. */
+function followsPeer(gaps: LogGaps, node: Node, [{ timeMs }]: Episode): boolean {
+  return [...gaps].some(
+    ([peer, own]) =>
+      arePeers(peer, node) &&
+      own.some((gap) => gap.kind === 'exit' && gap.startMs < timeMs - LONG_TIMEOUT_MS && gap.endMs > timeMs),
+  );
 }
 
 /**

@@ -47,6 +47,17 @@ export function addServiceNames(directory: NodeDirectory): void {
     node.service = service;
     node.cluster = baseName(service);
   }
+  addComposeServices(directory);
+}
+
+/** Compose names a container PROJECT-SERVICE-NUMBER, and a log collector may add the host. */
+const CONTAINER = /^([a-z\d]{1,60})[-_]([a-z][\w-]{1,60})[-_]\d{1,3}(?:@|$)/;
+
+function addComposeServices(directory: NodeDirectory): void {
+  const partsOf = ({ name }: Node): readonly string[] => CONTAINER.exec(name) ?? [];
+  if (new Set(directory.nodes.map((node) => partsOf(node)[1])).size > 1) return;
+  for (const [service, [only, other]] of groupBy(directory.nodes, (node) => partsOf(node)[2]))
+    if (service && only && !other) directory.addAlias(only, service);
 }
 
 /** Splitting at this keeps the separators. */

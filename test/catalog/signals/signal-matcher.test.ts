@@ -212,11 +212,10 @@ describe('expandErrorCode', () => {
   });
 });
 
-it('rules a signal out by its `unless` phrases, and within logged settings', () => {
+it('rules a signal out by its `unless` phrases', () => {
   const catalog = loadCatalog();
   const matcher = new SignalMatcher(catalog);
   const plain = catalog.signals.get('no-space')?.unless.find((source) => /^[\w ]+$/.test(source));
   expect(matcher.rulesOut('no-space', `disk full: ${plain}`)).toBe(true);
   expect(matcher.rulesOut('no-space', 'no space left on device')).toBe(false);
-  expect(matcher.rulesOut('no-space', 'loaded config={"text": "no space left on device"}')).toBe(true);
 });

@@ -69,13 +69,6 @@ describeDetector(storage, {
       logs: { 'postgres.log': database(every(2, 40, 110, 'LOG:  archive command failed with exit code 1')) },
     },
     {
-      name: 'writes that fail without a reason',
-      pattern: 'disk-full',
-      culprits: ['store'],
-      startS: 50,
-      logs: { 'store.log': app('store', every(5, 50, 90, 'error "failed to write to disk"')) },
-    },
-    {
       name: 'a file system that turns read-only and ends the process',
       pattern: 'disk-failure',
       culprits: ['etcd2'],
@@ -111,6 +104,10 @@ describeDetector(storage, {
     },
   ],
   quiet: [
+    {
+      name: 'writes that fail without a reason',
+      logs: { 'store.log': app('store', every(5, 50, 90, 'error "failed to write to disk"')) },
+    },
     {
       name: 'user text about storage',
       healthy: true,

@@ -9,7 +9,7 @@ const server = (...blocks: string[]): string =>
   log4j(start(0), every(1, 3, 120, 'INFO handled request #'), ...blocks);
 
 const COLLECTOR_DOWN = 'WARN export to collector:4317 failed: Connection refused';
-const SHORTAGE = 'WARN a background save may fail when out of memory';
+const SHORTAGE = 'WARN huge pages: cannot allocate memory';
 const reset = (port: number): string => `WARN 10.0.0.99:${port}: Connection reset by peer`;
 
 interface Case {

@@ -2,6 +2,7 @@ import type { Detector } from '../detector.ts';
 import { crashCandidates } from './crash.ts';
 import { partitionCandidates } from './partition.ts';
 import { pauseCandidates } from './pause.ts';
+import { shutdownCandidates } from './shutdown.ts';
 
 /** Why a node was unavailable. Its peers see much the same in each case, so the explanations are proposed side by side. */
 export const availability: Detector = {
@@ -18,6 +19,7 @@ export const availability: Detector = {
   detect(timeline) {
     const candidates = [
       ...crashCandidates(timeline),
+      ...shutdownCandidates(timeline),
       ...pauseCandidates(timeline),
       ...partitionCandidates(timeline),
     ];

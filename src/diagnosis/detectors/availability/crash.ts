@@ -135,7 +135,7 @@ function isAmidPlannedWork(
 
 /** Whether it logged often enough for the gap in its log to show how long it was down. */
 function wasActive({ activity }: ClusterTimeline, { downtime: { node, startMs } }: Exit): boolean {
-  return (activity.get(node)?.count(startMs - SETTLE_MS, startMs - SAME_MOMENT_MS) ?? 0) > 0;
+  return (activity.get(node)?.count(startMs - SETTLE_MS, startMs - SAME_MOMENT_MS) ?? 0) > 1;
 }
 
 /** A host closes the connections of a process that exits. Timeouts mean that it hung first, or that the host was down. */

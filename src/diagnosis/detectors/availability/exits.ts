@@ -17,6 +17,7 @@ import type { ExitDowntime } from '../../timeline/downtime.ts';
 import { episodesOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { arePeers, type Node } from '../../topology/node.ts';
 import { cite, citeAll, citeLine, type EvidenceLine, type Onset, WEIGHT } from '../detector.ts';
 
 /** An unplanned exit with what the other nodes logged about it. */
@@ -76,12 +77,19 @@ function sinceLastClosed(reports: readonly Observation[]): readonly Observation[
 }
 
 function exitsOnFailedCalls(
-  { observations }: ClusterTimeline,
+  { observations, maintenance }: ClusterTimeline,
   { node, incarnation: { endLine } }: ExitDowntime,
 ): boolean {
   if (endLine === undefined) return false;
   const before = { observer: node, fromMs: endLine.timeMs - REACTION_MS, toMs: endLine.timeMs };
-  return observations.has([...TIMED_OUT, 'no-route', 'connect-unanswered'], before);
+  const isStopped = (callee: Node): boolean =>
+    !arePeers(callee, node) && isInMaintenance(maintenance, callee, endLine.timeMs, ['restart', 'shutdown']);
+  return (
+    observations.has([...TIMED_OUT, 'no-route', 'connect-unanswered'], before) ||
+    observations
+      .find(UNREACHABLE, { ...before, fromMs: endLine.timeMs - SETTLE_MS })
+      .some(({ subjects }) => subjects.some(isStopped))
+  );
 }
 
 function sideEffectsOf(
@@ -144,9 +152,12 @@ function wasBusy({ activity }: ClusterTimeline, { node, startMs, incarnation }: 
 /** The lines around an exit: its last words, the restart, and what the others logged. */
 export function citeExit({ downtime: { node, incarnation }, reports, sideEffects }: Exit): EvidenceLine[] {
   const { endLine, lastLine, next } = incarnation;
+  const restart = next?.startLine && cite(next.startLine, WEIGHT.supporting, 'restart');
+  // A gap that other nodes confirm is more than a keyword.
+  const isStructural = next?.startLine?.match === 'keyword' && reports.length > 0;
   return [
     ...(endLine ? [cite(endLine, WEIGHT.cause)] : citeLine(lastLine, node, WEIGHT.key, 'before-down')),
-    ...(next?.startLine ? [cite(next.startLine, WEIGHT.supporting, 'restart')] : []),
+    ...(restart ? [isStructural ? { ...restart, observation: undefined } : restart] : []),
     ...citeAll(reports, WEIGHT.supporting),
     ...citeAll(sideEffects, reports.length > 0 ? WEIGHT.context : WEIGHT.supporting),
   ];

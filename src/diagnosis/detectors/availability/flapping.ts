@@ -1,27 +1,20 @@
 import { groupBy } from '../../../common/collections.ts';
 import { byTime, type Observation } from '../../evidence/observation.ts';
-import { CLOCK_TOLERANCE_MS, SAME_MOMENT_MS, SUSTAINED_MS } from '../../evidence/time.ts';
+import { CLOCK_TOLERANCE_MS, SAME_MOMENT_MS } from '../../evidence/time.ts';
 import { type ContactLoss, linkOf } from '../../timeline/reachability.ts';
 import type { Suspect } from './suspects.ts';
 
-/** How often a suspect came and went. */
-export interface Flaps {
-  /** How often contact was lost and then reported as restored, on the link that shows it most often. */
-  readonly rejoins: number;
-  /** How many separate bursts of losses were logged. */
-  readonly bursts: number;
-}
-
 /** Fewer outages than this are no pattern. */
 export const MIN_FLAPS = 3;
-/** Bursts are separated by gaps this many times as long as those within them. */
-const GAP_FACTOR = 2;
+/** Any program on a node's host can open a connection, and a one-way fault lets it through. */
+const INBOUND = /accept|incoming|connection from/i;
 
-/** Counts the outages that a suspect's losses consist of. */
-export function flapsOf({ losses, recoveries, isCertain }: Suspect): Flaps {
+/** How often contact with a suspect was lost and then shown to be back, on the link that shows it most often. */
+export function rejoinsOf({ losses, recoveries, isCertain }: Suspect): number {
+  const contacts = recoveries.filter((line) => (!isCertain || line.match === 'phrase') && showsContact(line));
   const certain = losses.filter(({ line }) => !isCertain || line.match === 'phrase');
   const byLink = groupBy(certain, ({ observer, subject }) => linkOf(observer, subject));
-  const recovered = groupBy(recoveries, ({ observer, subjects: [subject = observer] }) =>
+  const recovered = groupBy(contacts, ({ observer, subjects: [subject = observer] }) =>
     linkOf(observer, subject),
   );
   const rejoins = [...byLink].map(([link, own]) => {
@@ -31,7 +24,11 @@ export function flapsOf({ losses, recoveries, isCertain }: Suspect): Flaps {
       .flatMap(({ observer, subject }) => [linkOf(observer, observer), linkOf(subject, subject)]);
     return countRejoins(own, [link, ...unnamed].flatMap((key) => recovered.get(key) ?? []).sort(byTime));
   });
-  return { rejoins: rejoins.reduce((a, b) => Math.max(a, b), 0), bursts: countBursts(certain) };
+  return rejoins.reduce((a, b) => Math.max(a, b), 0);
+}
+
+function showsContact({ signal, text, inferredSubject }: Observation): boolean {
+  return inferredSubject === undefined && (signal !== 'connection-established' || !INBOUND.test(text));
 }
 
 /** Counts the recoveries that follow a loss. What is logged right after a recovery is about the outage before it. */
@@ -43,17 +40,4 @@ function countRejoins(losses: readonly ContactLoss[], recoveries: readonly Obser
     while ((losses[next]?.timeMs ?? Infinity) <= timeMs + CLOCK_TOLERANCE_MS) next++;
   }
   return count;
-}
-
-/**
- * Counts the bursts of losses between which nobody logged one. A node that stays away is reported at a steady or slowing
- * pace, which is one burst. Losses of one moment are one round of retries, not a burst.
- */
-function countBursts(losses: readonly ContactLoss[]): number {
-  const gaps = losses
-    .map(({ timeMs }, i) => timeMs - (losses[i - 1]?.timeMs ?? timeMs))
-    .filter((gapMs) => gapMs >= SAME_MOMENT_MS / 2);
-  const isPause = (gapMs: number, i: number): boolean =>
-    gapMs >= SUSTAINED_MS && gapMs >= GAP_FACTOR * Math.max(gaps[i - 1] ?? 0, gaps[i + 1] ?? 0);
-  return 1 + gaps.filter(isPause).length;
 }

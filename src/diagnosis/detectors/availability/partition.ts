@@ -1,5 +1,6 @@
 import { pick } from '../../../common/collections.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
+import { hasOwnLog } from '../../topology/node.ts';
 import {
   type Candidate,
   cite,
@@ -9,7 +10,7 @@ import {
   type Occurrence,
   WEIGHT,
 } from '../detector.ts';
-import { flapsOf, MIN_FLAPS } from './flapping.ts';
+import { MIN_FLAPS, rejoinsOf } from './flapping.ts';
 import { isolationCandidates } from './isolation.ts';
 import { type Contacts, contactsOf, type Signs, signsOf } from './signs.ts';
 import { joinConsecutive, type Suspect, suspectsOf } from './suspects.ts';
@@ -96,7 +97,7 @@ const FEATURES = {
     'noRoute',
     'logging',
   ],
-  flapping: ['rejoins', 'bursts', 'noRoute', 'lostTime', 'silent', 'closed', 'exited', 'keywords', 'minor'],
+  flapping: ['noRoute', 'lostTime', 'silent', 'closed', 'exited', 'keywords', 'minor'],
 } as const satisfies Record<string, readonly (keyof Signs)[]>;
 
 /** From this share of its losses on, a suspect's downtime is known, and other modules propose the crash or the pause. */
@@ -104,7 +105,11 @@ const MOSTLY = 0.5;
 
 /** Proposes, for each node that others lost contact with, every explanation that its peers' logs allow. */
 export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
-  const suspects = suspectsOf(timeline);
+  // Keywords only say which node a failure is about. A phrase must report the failure.
+  const suspects = suspectsOf(timeline).filter(
+    ({ isCertain, symptoms, earlySigns }) =>
+      isCertain || [...symptoms, ...earlySigns].some(({ match }) => match === 'phrase'),
+  );
   const examine = (suspect: Suspect): Profile => {
     const contacts = contactsOf(timeline, suspect);
     return { suspect, contacts, signs: signsOf(timeline, suspect, contacts) };
@@ -112,7 +117,7 @@ export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
   return [
     ...suspects.map(examine).flatMap(explanationsOf),
     ...joinConsecutive(suspects, () => true)
-      .filter((series) => timesLost(series) >= MIN_FLAPS)
+      .filter((series) => rejoinsOf(series) >= MIN_FLAPS)
       .map(examine)
       .map(flapping),
     ...isolationCandidates(timeline, suspects),
@@ -120,9 +125,11 @@ export function partitionCandidates(timeline: ClusterTimeline): Candidate[] {
 }
 
 function explanationsOf(profile: Profile): Candidate[] {
-  const { signs, contacts } = profile;
+  const { suspect, signs, contacts } = profile;
   const candidates = [partition(profile)];
-  if (signs.exited < MOSTLY) candidates.push(partialPartition(profile));
+  // Without the log of the other end, nothing tells a broken link from a slow server.
+  const mayBeSlow = signs.onlyReadTimeouts && (signs.noLog || !suspect.partners.some(hasOwnLog));
+  if (signs.exited < MOSTLY && !mayBeSlow) candidates.push(partialPartition(profile));
   if (signs.exited + signs.silent >= MOSTLY || contacts.witnesses.length === 0) return candidates;
   if (signs.refused > 0 || signs.closed > 0) candidates.push(crash(profile));
   return [...candidates, pause(profile)];
@@ -177,14 +184,9 @@ function flapping(profile: Profile): Candidate {
   return {
     ...base,
     pattern: 'membership-flapping',
-    message: { id: 'flapping', data: { partners: suspect.partners, times: timesLost(suspect) } },
+    message: { id: 'flapping', data: { partners: suspect.partners, times: rejoinsOf(suspect) } },
     evidence: [...base.evidence, ...citeAll(suspect.recoveries, WEIGHT.supporting)],
   };
-}
-
-function timesLost(suspect: Suspect): number {
-  const { rejoins, bursts } = flapsOf(suspect);
-  return rejoins >= MIN_FLAPS ? rejoins : bursts;
 }
 
 /** A candidate without its pattern. */

@@ -58,7 +58,8 @@ function explanationsOf(timeline: ClusterTimeline, silence: Silence): Candidate[
     message: { id: 'log-stopped' },
     features: {
       refused,
-      closedFirst: reports[0]?.kind === 'closed',
+      // A job that has finished also closes its connection.
+      closedFirst: reports.length > 1 && reports[0]?.kind === 'closed',
       timeouts,
       resumed: endMs !== undefined,
     },

@@ -17,7 +17,7 @@ import type { ContactLoss, LossKind } from '../../timeline/reachability.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, hasOwnLog, type Node } from '../../topology/node.ts';
 import { ramp } from '../detector.ts';
-import { flapsOf, MIN_FLAPS } from './flapping.ts';
+import { MIN_FLAPS, rejoinsOf } from './flapping.ts';
 import type { Suspect } from './suspects.ts';
 
 /** The observations that tell the explanations of a suspect apart. Each explanation uses some of them as features. */
@@ -192,13 +192,11 @@ function activitySigns(timeline: ClusterTimeline, suspect: Suspect, { lost, only
 /** How the losses developed over time. */
 function courseSigns(suspect: Suspect) {
   const { losses, firstMs, recovery } = suspect;
-  const { rejoins, bursts } = flapsOf(suspect);
   return {
     repeated: ramp(lineCount(losses.map(({ line }) => line)), 1, 10),
     sustained: ramp(backMs(suspect) - firstMs, REACTION_MS, SETTLE_MS),
     recovered: recovery !== undefined,
-    rejoins: rejoins >= MIN_FLAPS,
-    bursts: bursts >= MIN_FLAPS,
+    rejoins: rejoinsOf(suspect) >= MIN_FLAPS,
   };
 }
 

@@ -35,7 +35,6 @@ const BLOCKED: StatedFault = {
 const STALLING: FaultLines = {
   signals: ['pause-noted', 'gc-pause', 'heartbeat-late', 'cpu-starvation'],
   culprit: 'observer',
-  accepts: ({ match }) => match === 'phrase',
 };
 /** Fewer nodes can fall silent together by chance. */
 const MIN_CLIENTS = 2;

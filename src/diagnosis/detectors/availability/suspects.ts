@@ -143,7 +143,7 @@ function coverOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
   while (suspects.length < MAX_SUSPECTS) {
     const links = linksOf(rest);
     const blame = blameIn(timeline, rest, links);
-    const center = maxBy(links.keys(), blame);
+    const center = firstToStop(rest) ?? maxBy(links.keys(), blame);
     if (center === undefined) break;
     const nodes = wideSideOf(center, links, blame) ?? sideOf(center, links);
     const side = new Set(nodes);
@@ -158,6 +158,20 @@ function coverOf(timeline: ClusterTimeline, outage: Outage): Suspect[] {
     if (!isSideEffect) suspects.push(suspect);
   }
   return suspects;
+}
+
+/** The node whose log stopped for good just before the first loss, if several others then lost it. */
+function firstToStop(losses: readonly ContactLoss[]): Node | undefined {
+  const firstMs = losses[0]?.timeMs ?? 0;
+  const reports = losses.filter(
+    ({ during, subject }) =>
+      during?.node === subject &&
+      during.endMs === undefined &&
+      contains({ startMs: firstMs - AFTERMATH_MS, endMs: firstMs }, during.startMs),
+  );
+  return reports.find(
+    ({ subject, observer }) => subject === reports[0]?.subject && observer !== reports[0].observer,
+  )?.subject;
 }
 
 /** For each node, its losses by the node at the other end. */

@@ -1,5 +1,5 @@
 import { distinct } from '../../../common/collections.ts';
-import { gaugeKind, isFailureName } from '../../../logs/fields/names.ts';
+import { isFailureName } from '../../../logs/fields/names.ts';
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import { MAX_BACKOFF_MS, overlap } from '../../evidence/time.ts';
 import { lineCount } from '../../timeline/episodes.ts';
@@ -37,6 +37,7 @@ const PROCESSING_TIMEOUT: StatedFault = {
   gapMs: MAX_BACKOFF_MS,
 };
 
+const ATTEMPTS = /attempt|try|trie[sd]|round|iter|loop|cycle|turn|step|pass|spin|conflict|abort/i;
 const MIN_ATTEMPTS = 5;
 /** The number of handoffs that may be ordinary routing, and the number that leaves no doubt. */
 const HANDOFFS = { few: 10, many: 100 };
@@ -47,8 +48,8 @@ const RETRY_SHARE = 0.1;
 function stalledCounter(fact: FactOf<'no-progress'>): Candidate[] {
   const { growing, stuck, grownBy } = fact;
   if (grownBy < MIN_ATTEMPTS) return [];
-  // Failures and waiting work add up in any lasting fault.
-  const countsAttempts = !isFailureName(growing) && gaugeKind(growing) !== 'backlog';
+  // Failures, waiting work and allocations add up without a loop.
+  const countsAttempts = ATTEMPTS.test(growing) && !isFailureName(growing);
   return [
     {
       ...fromFact(fact, 'no-progress'),

@@ -125,7 +125,7 @@ function regressionIn(readings: readonly Reading[], records: Records): Regressio
     return undefined;
   const isExplained = explanations(records, objects);
   const falls = unplanned
-    .filter((fall) => !isExplained(fall))
+    .filter((fall) => !isExplained(fall) && (objects.length > 0 || idsIn(fall.before) === idsIn(fall.after)))
     .sort((a, b) => compareEntries(a.after.entry, b.after.entry))
     .map(
       ({ before, after }): Fall => ({
@@ -153,6 +153,13 @@ function behavesAsMeasure(
   if (rises.length < Math.max(MIN_UNSTATED_RISES, updates.length * MIN_RISING_SHARE)) return false;
   if (measure === 'version') return objects.length > 0;
   return entry.events.has('advance') || rises.filter(({ after }) => after.value === 100).length >= MIN_RISES;
+}
+
+/** Ids without a field name, such as `DOC-17`. Lines that differ in them may be about different objects. */
+function idsIn({ entry }: Reading): string | undefined {
+  return quote(entry)
+    .text.match(/[a-z][-_#]\d{1,20}/gi)
+    ?.join();
 }
 
 function isFall({ before, after }: Update): boolean {
