@@ -17,8 +17,8 @@ describe.each(NAMES)('%s', (name) => {
     );
 
   it('shows the decisive line regardless of the findings, and does not report a healthy system', async () => {
-    const { changes, other_lines, verdict } = await answerIn(`${FOLDER}${name}/logs`);
-    expect(isDecisive([changes, other_lines])).toBe(true);
+    const { changes, steady, other_lines, verdict } = await answerIn(`${FOLDER}${name}/logs`);
+    expect(isDecisive([changes, steady, other_lines])).toBe(true);
     expect(verdict).not.toMatch(/^No failure/);
   });
 
@@ -26,7 +26,7 @@ describe.each(NAMES)('%s', (name) => {
     WITHOUT_FINDING.includes(name) ? 'is not confident of another cause' : 'leads to the cause',
     async () => {
       const [first] = (await answerIn(`${FOLDER}${name}/logs`)).findings;
-      if (WITHOUT_FINDING.includes(name)) expect(first?.confidence).toBeLessThan(0.8);
+      if (WITHOUT_FINDING.includes(name)) expect(first?.confidence ?? 0).toBeLessThan(0.8);
       else
         expect(truth.patterns.includes(first?.pattern) || isDecisive([first?.title, first?.evidence])).toBe(
           true,

@@ -21,7 +21,7 @@ function rareErrors(): string {
 }
 
 describe('steady noise', () => {
-  it('is the root cause if nothing else is wrong', () => {
+  it('still fits its pattern', () => {
     const [first] = diagnoseLogs({
       'api-1.log': log4j(WORK, REJECTIONS),
       'api-2.log': log4j(WORK, REJECTIONS),
@@ -48,7 +48,9 @@ describe('steady noise', () => {
       'api-1.log': log4j(work, fault),
       'api-2.log': log4j(work, fault, burst),
     });
-    expect(analysis.unexplained?.map(({ row }) => row.nodes) ?? []).toEqual(unexplained);
+    expect(
+      analysis.findings.filter(({ pattern }) => pattern === 'program-error').map(({ culprits }) => culprits),
+    ).toEqual(unexplained);
   });
 
   it('of rare errors does not bury a burst', async () => {
@@ -56,13 +58,13 @@ describe('steady noise', () => {
       'api-1.log': log4j(WORK, rareErrors()),
       'api-2.log': log4j(WORK, BURST),
     });
-    expect(analysis.digest?.changes[0]?.row.text).toContain('no currency');
-    expect(analysis.unexplained?.map(({ row }) => row.nodes)).toEqual([['api-2']]);
+    expect(analysis.changes[0]?.row.text).toContain('no currency');
+    expect(analysis.episodes.map(({ row }) => row.nodes)).toEqual([['api-2']]);
   });
 
-  it('of rare errors stays unexplained without a burst', async () => {
+  it('of rare errors is still listed without a burst', async () => {
     const analysis = await analyzeFiles({ 'api-1.log': log4j(WORK, rareErrors()) });
-    expect(analysis.unexplained?.length).toBeGreaterThanOrEqual(20);
+    expect(analysis.changes.length).toBeGreaterThanOrEqual(20);
   });
 
   it('includes rejections of ever-changing addresses', () => {

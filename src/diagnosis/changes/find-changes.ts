@@ -3,6 +3,7 @@ import { distinct, groupBy, tally } from '../../common/collections.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { compareRuns } from '../baseline/compare-runs.ts';
+import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Interval } from '../evidence/time.ts';
 import {
   contains,
@@ -58,10 +59,11 @@ export function findChanges(
     healthy && baseline
       ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy), ALL_TIME), baseline.comparison)
       : [...ours.lines.values()].flat();
+  const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
   const others = [
     ...timelines.flatMap(nodeEvents),
     ...input.nodes.flatMap(requestChanges),
-    ...valueChanges(input),
+    ...valueChanges(input).filter(({ sample }) => !quoted.has(placeOf(sample))),
   ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
   const span = {
     startMs: Math.max(input.span.startMs, requested.startMs),

@@ -154,22 +154,23 @@ function harmOf(
   // Peers complain during any orderly restart. That is an outage only if they do not recover.
   const restarts = changes.filter(({ event }) => event === 'shutdown');
   const isRestart =
-    suspect?.event === 'shutdown' &&
-    lasting.every(
+    (suspect ?? changes.find(({ event }) => event))?.event === 'shutdown' &&
+    changes
+      .filter(isError)
+      .every(({ startMs = 0 }) => startMs >= (restarts[0]?.startMs ?? 0) - SAME_MOMENT_MS) &&
+    bursts.every(
       (one) =>
         !one.isOngoing &&
         restarts.some(({ startMs = 0, endMs = startMs }) => (one.endMs ?? 0) <= endMs + AFTERMATH_MS),
     );
-  if (
-    !isRestart &&
-    (countRecords(lasting) >= OUTAGE.errors || (hasDied && isOngoing && changes.some(isError)))
-  )
+  if (isRestart && !hasDied) return 'low';
+  if (countRecords(lasting) >= OUTAGE.errors || (hasDied && isOngoing && changes.some(isError)))
     return 'high';
   const isFatal = changes.some(
     ({ severity, isOngoing, sample }) =>
       severity === 'fatal' || (severity === 'error' && isOngoing && sample.trace),
   );
-  return bursts.length > 0 || hasDied || isFatal || (suspect !== undefined && !isRestart) ? 'medium' : 'low';
+  return bursts.length > 0 || hasDied || isFatal || suspect !== undefined ? 'medium' : 'low';
 }
 
 /** Whether an episode is worth listing if nobody reported a failure and no pattern fits it. */
@@ -177,6 +178,7 @@ export function standsOut({ harm, background, changes, suspect }: Episode): bool
   const isNotable = (one: Change): boolean =>
     (isError(one) && one.sample.level !== 'info') || (isComplaint(one) && one.untested === undefined);
   return (
-    harm !== 'low' || (background === undefined && suspect?.event !== 'shutdown' && changes.some(isNotable))
+    harm !== 'low' ||
+    (background === undefined && changes.some(suspect?.event === 'shutdown' ? isErrorBurst : isNotable))
   );
 }

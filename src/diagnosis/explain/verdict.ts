@@ -125,7 +125,7 @@ function describeLogs(input: VerdictInput, chars: number): string {
   );
 }
 
-/** The verdict without an episode. An all-clear requires that all input was read and that no complaint is new. */
+/** The verdict without an episode. An all-clear requires that all input was read and that nothing changed or keeps failing. */
 function describeCalm(input: VerdictInput, chars: number): string {
   const { changes, steady, summary, finding, shortfall, referral } = input;
   const notable = changes.filter((one) =>
@@ -135,11 +135,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
   const hasLead = finding !== undefined && finding.role !== 'background';
   const moved = changes.filter(({ untested }) => untested !== 'startup');
   const isClear =
-    notable.length + usual.length === 0 &&
-    !moved.some(({ value, severity }) => value || severity !== 'plain') &&
-    !hasLead &&
-    !shortfall.reason &&
-    !referral;
+    notable.length + usual.length + moved.length === 0 && !hasLead && !shortfall.reason && !referral;
   const read = `${counted(summary.events, 'record')} from ${counted(summary.nodes.length, 'node')}`;
   const lead =
     hasLead && `${finding.id}, ${finding.role === 'risk' ? 'a risk: ' : ''}${shorten(finding.title, chars)}.`;
@@ -147,7 +143,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
     hasLead && finding.role !== 'risk'
       ? lead
       : sentences(`${isClear ? 'No failure found' : 'No incident stands out'} in ${read}.`, lead),
-    ...unlike([...notable, ...usual, ...moved], hasLead || isClear ? 1 : 2).map(
+    ...unlike([...notable, ...usual, ...moved], hasLead ? 1 : 2).map(
       (change) => `${describeObserved(change, chars, summary.end)}.`,
     ),
   );

@@ -4,7 +4,7 @@ import type { Severity } from '../../catalog/patterns/categories.ts';
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { distinct, groupBy, memoize } from '../../common/collections.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isError } from '../changes/change.ts';
+import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { quoteBriefly, shorten } from '../changes/record-text.ts';
 import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
@@ -52,19 +52,17 @@ export function nameEpisodes(
     );
   const names = new Map<Episode, Ranked>();
   for (const [i, episode] of episodes.entries()) {
-    const { first, main, suspect, background, changes, harm } = episode;
+    const { first, main, suspect, background, harm } = episode;
     const fits = (root: Ranked): boolean =>
       root.confidence >= CREDIBLE &&
       (root.background === undefined ||
         (root.background === 'chronic' && background === 'steady' && i === 0)) &&
       ([first, main, suspect ?? first].some((one) => explains(root, one)) ||
-        (root.confidence >= LIKELY &&
-          !background &&
-          beginsIn(root, episode) &&
-          changes.some((one) => explains(root, one))));
+        (root.confidence >= LIKELY && !background && beginsIn(root, episode)));
     const needsFinding =
       i < MAX_PROGRAM_ERRORS &&
-      (harm !== 'low' || (i === 0 && (standsOut(episode) || background === 'stray')));
+      (harm !== 'low' ||
+        (i === 0 && suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray')));
     const name =
       roots.find((root) => beginsIn(root, episode) && fits(root)) ??
       roots.find(fits) ??
@@ -83,7 +81,7 @@ export function nameEpisodes(
       ? withHarm(one.severity, own)
       : cause || home || one.impact?.isMeasured
         ? one.severity
-        : atMostLow(one);
+        : withoutEpisode(one);
     return { ...one, cause, confidence, severity, isConfirmed, background: own ? undefined : one.background };
   });
   // Wrong data shows in no count, so it may have no episode. It comes after those that did harm.
@@ -142,9 +140,10 @@ function withHarm(severity: Severity, episodes: readonly Episode[]): Severity {
   return SEVERITIES.find((one) => one === severity || episodes.some(({ harm }) => harm === one)) ?? severity;
 }
 
-/** Without an episode, nothing shows that anything suffered. */
-function atMostLow({ severity, lead }: Ranked): Severity {
-  return severity === 'info' || lead.candidate.caveats?.isRisk ? severity : 'low';
+/** What shows in no episode did little harm. */
+function withoutEpisode({ severity, lead, impact }: Ranked): Severity {
+  if (severity === 'info' || severity === 'low') return severity;
+  return impact?.isObserved || lead.candidate.caveats?.isRisk ? 'medium' : 'low';
 }
 
 /** A widespread fault accounts for whatever begins with it or at its end. Any other only for what it is about. */
@@ -179,7 +178,12 @@ function programError(
   const nodesOf = (names: readonly string[]): Node[] => names.flatMap((name) => nodes.get(name) ?? []);
   const [writer] = nodesOf(first.nodes);
   const timeline = timelines.find((one) => writer && one.nodes.includes(writer));
-  if (!writer || !timeline || (!isError(first) && harm === 'low') || misreadFiles.has(first.sample.file))
+  if (
+    !writer ||
+    !timeline ||
+    !(isComplaint(first) || first.event === 'exited') ||
+    misreadFiles.has(first.sample.file)
+  )
     return undefined;
   const evidence = distinct(keyLinesOf(episode), suspect ? [suspect] : []).map(
     ({ sample: { quote, line, message }, nodes: names, event }, i, all): EvidenceLine => ({
@@ -216,7 +220,7 @@ function programError(
     lead,
     group: { kind: 'single', members: [lead] },
     confidence: lead.score,
-    severity: 'medium',
+    severity: isError(first) ? 'medium' : harm,
     ...unknown,
   };
 }

@@ -41,6 +41,7 @@ describe('new lines', () => {
         file: 'api.log',
         line: 124,
         text: 'the moon is wrong phase=3',
+        episode: 'E1',
       },
     ]);
   });
@@ -59,11 +60,12 @@ describe('new lines', () => {
     expect(answer.changes).toBeUndefined();
   });
 
-  it('include a frequent warning, marked as routine', async () => {
+  it('exclude a frequent warning, which is steady', async () => {
     const answer = await answerFor({
       'api.log': api(work(), every(2, 0.5, 200, 'warn "tariff has no zone"')),
     });
-    expect(rowOf(answer, 'tariff')).toMatchObject({ count: 100, note: 'occurs throughout the log' });
+    expect(answer.changes).toBeUndefined();
+    expect(answer.steady).toEqual(['100x warn api (api.log:2): tariff has no zone']);
   });
 
   it('include lines without a time or level', async () => {
@@ -102,7 +104,7 @@ describe('new lines', () => {
       { paths: ['now'], baseline_paths: ['good'] },
     );
     expect(rowOf(answer, 'compatibility')?.note).toBe('not in the baseline');
-    expect(rowOf(answer, 'vanished')?.note).toBe('also in the baseline');
+    expect(answer.steady).toEqual([expect.stringMatching(/also in the baseline.*vanished/)]);
     expect(answer.findings).toEqual([]);
   });
 
@@ -166,7 +168,7 @@ describe('exceptions', () => {
     });
     expect(rowOf(answer, 'TypeError')).toMatchObject({ count: 1, frame: 'run (/app/job.js:3:1)' });
     expect(rowOf(answer, 'TypeError')?.note).toBeUndefined();
-    expect(rowOf(answer, 'RangeError')?.note).toBe('occurs throughout the log');
+    expect(answer.steady).toEqual([expect.stringContaining('RangeError')]);
   });
 
   it('come first in the budget, and the rest is counted', async () => {
@@ -182,7 +184,7 @@ describe('exceptions', () => {
     );
     expect(rowOf(answer, 'the moon is wrong')).toBeDefined();
     expect(JSON.stringify(answer).length).toBeLessThanOrEqual(6_000);
-    expect(answer.omissions?.find(({ what }) => what === 'changes')?.count).toBeGreaterThan(0);
+    expect(answer.omissions?.find(({ what }) => what.includes('changes'))?.count).toBeGreaterThan(0);
     expect(answer.other_lines).toBeUndefined();
   });
 });
@@ -196,14 +198,17 @@ describe('rates', () => {
       change: 'stopped',
       time: iso(99),
       last: iso(150),
-      text: 'order 100 stored',
+      text: expect.stringMatching(/^order \d+ stored$/),
       during: '0',
     });
   });
 
   it('show a line that surged', async () => {
     const answer = await answerFor({
-      'api.log': api(work(), every(0.05, 120, 140, 'info "order # stored"')),
+      'api.log': api(
+        work(),
+        every(0.05, 120, 140, (n) => `info "order ${120 + Math.floor(n / 20)} stored"`),
+      ),
     });
     expect(rowOf(answer, 'stored')).toMatchObject({ change: 'surge', before: '60' });
   });

@@ -82,10 +82,8 @@ describe('the other programs of a machine', () => {
 
   it('are listed with their machine among the changes', async () => {
     const rare = '60 sshd[7]: error: no more sessions';
-    const { digest } = await analyze({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
-    expect(digest?.changes.find(({ row }) => row.text.includes('no more sessions'))?.row.nodes).toEqual([
-      'store1',
-    ]);
+    const { changes } = await analyze({ 'store1.log': journal(as('store[90]:', ...RUNNING), rare) });
+    expect(changes.find(({ row }) => row.text.includes('no more sessions'))?.row.nodes).toEqual(['store1']);
   });
 
   it.each([

@@ -172,7 +172,9 @@ describe('a server that its supervisor starts with a delay', () => {
   });
 
   it('has not crashed before its first banner', async () =>
-    expect((await analyze(supervised(as('warden[90]:', serves(25, 140))))).findings).toEqual([]));
+    expect(
+      (await analyze(supervised(as('warden[90]:', serves(25, 140))))).findings.map(({ pattern }) => pattern),
+    ).not.toContain('node-crash'));
   it('has crashed before its second banner', async () =>
     expect(await rootCauses(supervised(as('warden[95]:', starts(35), serves(36, 140))))).toEqual([
       expect.stringMatching(/^node-crash store1 2[45]$/),

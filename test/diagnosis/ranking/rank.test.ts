@@ -156,13 +156,20 @@ describe('confidence and severity', () => {
   });
 
   it.each([
-    ['keywords alone', { evidence: evidenceWith({ match: 'keyword' }) }, {}],
     ['something that may be planned', { caveats: { mayBePlanned: true } }, {}],
     ['a fault without an observed effect', {}, { changes: [] }],
   ])('raise no alarm for %s', (_, more, options) => {
     expect(first(more, options)?.severity).toBe('medium');
     expect(first(more, options)?.confidence).toBeLessThanOrEqual(0.75);
   });
+
+  it('give no finding for keywords alone', () =>
+    expect(first({ evidence: evidenceWith({ match: 'keyword' }) })).toBeUndefined());
+
+  it('call what has not failed yet a risk', () =>
+    expect(
+      findingsFor([candidate('disk-full', db1, [10], 0.9, { caveats: { isRisk: true } })]),
+    ).toMatchObject([{ role: 'risk', severity: 'medium' }]));
 
   it('make chronic errors background once something new begins', () => {
     const chronic = candidate('disk-full', db1, [0], 0.9, { evidence: evidenceWith({ isBaseline: true }) });
@@ -186,36 +193,5 @@ describe('a requested time', () => {
     );
     expect(findings.map(({ lead }) => lead.pattern.id)).toEqual(['disk-full', 'node-crash']);
     expect(outside.map(({ lead }) => lead.pattern.id)).toEqual(['clock-skew']);
-  });
-});
-
-describe('a burst of a new error', () => {
-  const error = (count: number, isStray = false): Change => ({
-    change: 'new',
-    sample: parseSample({
-      file: 'db1.log',
-      line: 900,
-      timeMs: atSecond(50),
-      text: 'ERROR entry has no currency',
-    }),
-    startMs: atSecond(50),
-    endMs: atSecond(60),
-    nodes: ['db1'],
-    count,
-    severity: 'error',
-    templateId: 1,
-    detail: '',
-    isStray,
-  });
-  const fault = (score: number): Candidate[] => [candidate('disk-full', db1, [50, 70], score)];
-
-  it('is explained by a weak finding in a quiet log', () => {
-    expect(outline(fault(0.48), { changes: [error(50)] })).toEqual(['disk-full']);
-  });
-
-  it('needs a likely finding among stray errors', () => {
-    const changes = [error(50), error(1, true)];
-    expect(outline(fault(0.48), { changes })).toEqual(['program-error', 'disk-full']);
-    expect(outline(fault(0.9), { changes })).toEqual(['disk-full']);
   });
 });

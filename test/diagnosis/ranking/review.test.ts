@@ -43,11 +43,26 @@ describe('confidence', () => {
     expect((await alone(FULL)).findings[0]?.confidence).toBeLessThan(0.8);
   });
 
-  it('falls where new errors remain unexplained, and the verdict names them', async () => {
-    const [plain, doubted] = [await alone(FULL), await alone(FULL, '100.5 ERROR the moon is wrong')];
-    expect(doubted.findings[0]?.confidence).toBeLessThan(plain.findings[0]?.confidence ?? 0);
-    expect(doubted.verdict).toMatch(/does not explain this new error: "the moon is wrong"/);
-    expect(plain.verdict).not.toContain('does not explain');
+  it('stays under 0.8, and names no cause, if an earlier error of its episode is unexplained', async () => {
+    const both = (...more: string[]) =>
+      answerFor({
+        'store1.log': log4j(
+          work(),
+          FULL,
+          '202 ERROR cannot rotate journal: No space left on device',
+          ...more,
+        ),
+        'store2.log': log4j(work(299), FULL, '201 ERROR cannot rotate journal: No space left on device'),
+      });
+    const [plain, doubted] = [await both(), await both(every(1, 180.5, 199, 'ERROR the moon is wrong'))];
+    expect(plain.verdict).toMatch(/root cause/i);
+    expect(doubted.verdict).toMatch(/the moon is wrong/);
+    expect(doubted.verdict).not.toMatch(/root cause/i);
+    expect(doubted.findings[0]).toMatchObject({
+      pattern: 'disk-full',
+      title: expect.stringMatching(/^unconfirmed/),
+    });
+    expect(doubted.findings[0]?.confidence).toBeLessThan(0.8);
   });
 });
 
@@ -58,11 +73,13 @@ describe('a new error that no pattern explains', () => {
       {
         pattern: 'program-error',
         severity: 'medium',
-        title: 'new error on store: the moon is wrong',
+        title: 'new on store: the moon is wrong',
         evidence: [{ line: 102 }],
       },
     ]);
-    expect(verdict).toMatch(/^No known failure pattern.*the moon is wrong.*store\.log:102, 3x/);
+    expect(verdict).toMatch(
+      /^From 10:01:40 store logged "the moon is wrong" \(3 times\)\. Last seen at 10:01:48/,
+    );
   });
 
   it.each([
@@ -72,7 +89,7 @@ describe('a new error that no pattern explains', () => {
   ])('is no finding, and no all-clear either, where it %s', async (_, lines) => {
     const { findings, verdict } = await alone(lines);
     expect(findings).toEqual([]);
-    expect(verdict).toMatch(/^No known failure pattern;.*the moon is wrong/);
+    expect(verdict).toMatch(/^No incident stands out.*the moon is wrong/);
   });
 });
 
@@ -95,7 +112,7 @@ describe('"No failure found"', () => {
 
   it('is not the verdict if any line is new', async () => {
     expect((await alone('100.5 INFO ledger is read-only now')).verdict).toMatch(
-      /^No known failure pattern;.*read-only/,
+      /^No incident stands out.*read-only/,
     );
   });
 

@@ -49,8 +49,10 @@ describe('since and until', () => {
     expect(summary).toMatchObject({ start: iso(atSecond(910)), end: iso(atSecond(930)), events: 102 });
   });
 
-  it('do not report a graceful shutdown that began before them', async () => {
-    expect((await between(910, 935, SHUTDOWN)).findings).toEqual([]);
+  it('do not take a graceful shutdown that began before them for a crash', async () => {
+    expect((await between(910, 935, SHUTDOWN)).findings.map(({ pattern }) => pattern)).toEqual([
+      'program-error',
+    ]);
   });
 
   it('read no context if `aroundMs` is 0', async () => {

@@ -181,7 +181,7 @@ describe('a systemd record in a log that servers share', () => {
     expect(await rootCauses(restarted('Stopping etcd.service - Key-value store...'))).toEqual([]));
   it('does not explain the stop of another', async () =>
     expect(await titlesOf(restarted('Stopping nats.service - Messages...'))).toContainEqual(
-      expect.stringMatching(/^etcd@box1 /),
+      expect.stringMatching(/^unconfirmed: etcd@box1 /),
     ));
 });
 

@@ -1,0 +1,157 @@
+import { describe, expect, it } from 'vitest';
+import { atSecond, every, log4j } from '../../synthetic/write-log.ts';
+import { answerFor } from '../changes/answer-for.ts';
+
+const work = (toS = 1_801, fromS = 0) => every(1, fromS, toS, 'INFO stored parcel #');
+const ask = (logs: Record<string, string>, more = {}) => answerFor(logs, { maxBytes: 8_000, ...more });
+const alone = (blocks: string[], more = {}) => ask({ 'store.log': log4j(work(), ...blocks) }, more);
+const INVOICES = every(1, 400.5, 440, 'ERROR invoice has no currency');
+const AVATARS = every(1, 1_200.5, 1_240, 'ERROR avatar is drawn upside down');
+
+describe('episodes', () => {
+  it('are one for each incident, each with a finding', async () => {
+    const { episodes = [], findings } = await alone([INVOICES, AVATARS]);
+    expect(episodes.map(({ start }) => Date.parse(start ?? ''))).toEqual([
+      atSecond(1_200.5),
+      atSecond(400.5),
+    ]);
+    expect(episodes.map(({ finding }) => findings.find(({ id }) => id === finding))).toMatchObject([
+      {
+        pattern: 'program-error',
+        culprits: ['store'],
+        evidence: [{ text: expect.stringContaining('avatar') }],
+      },
+      {
+        pattern: 'program-error',
+        culprits: ['store'],
+        evidence: [{ text: expect.stringContaining('invoice') }],
+      },
+    ]);
+  });
+
+  it('are several if the same error comes in several spells', async () => {
+    const spells = [200, 450, 1_000, 1_150, 1_600].map((at) =>
+      every(1, at + 0.5, at + 30, 'ERROR invoice has no currency'),
+    );
+    const { episodes, steady } = await alone(spells);
+    expect(episodes).toHaveLength(5);
+    expect(steady).toBeUndefined();
+  });
+
+  it('are none if those spells have a period', async () => {
+    const spells = [100, 400, 700, 1_000, 1_300, 1_600].map((at) =>
+      every(1, at + 0.5, at + 30, 'ERROR invoice has no currency'),
+    );
+    const { episodes, steady } = await alone(spells);
+    expect(episodes).toBeUndefined();
+    expect(steady).toHaveLength(1);
+  });
+
+  it('join errors that follow each other', async () => {
+    const { episodes } = await alone([INVOICES, every(1, 420.5, 460, 'ERROR avatar is drawn upside down')]);
+    expect(episodes).toHaveLength(1);
+  });
+
+  it.each(['Customers get invoices without a currency', 'something broke around 10:02'])(
+    'begin with the one that fits "%s", and hide no other',
+    async (symptom) => {
+      const { episodes = [] } = await alone([INVOICES, AVATARS], { symptom });
+      expect(episodes.map(({ summary }) => /invoice|avatar/.exec(summary)?.[0])).toEqual([
+        'invoice',
+        'avatar',
+      ]);
+    },
+  );
+
+  it('begin with what still goes on, not with what was louder', async () => {
+    const { episodes, verdict } = await alone([
+      every(0.1, 400.55, 440, 'ERROR invoice has no currency'),
+      every(10, 1_700.5, 1_801, 'ERROR avatar is drawn upside down'),
+    ]);
+    expect(episodes?.[0]).toMatchObject({ end: null, summary: expect.stringContaining('avatar') });
+    expect(verdict).toContain('Still going on');
+  });
+
+  it('show the first-time line before the first error, but not an old one', async () => {
+    const { verdict, changes } = await alone([
+      AVATARS,
+      '300.5 INFO rotated the keys',
+      '1195.5 INFO switched to painter two',
+    ]);
+    expect(verdict).toMatch(/switched to painter two.*upside down/);
+    expect(verdict).not.toContain('rotated');
+    expect(changes?.find(({ text }) => text.includes('painter'))?.episode).toBe('E1');
+  });
+});
+
+describe('a node whose log ends', () => {
+  const withPeer = (toS: number) =>
+    ask({
+      'store.log': log4j(work(), AVATARS),
+      'painter.log': log4j(every(1, 0.2, toS, 'INFO drew tile #')),
+    });
+
+  it('is the suspect if others complain just after', async () => {
+    const { findings, verdict } = await withPeer(1_195);
+    expect(findings[0]?.culprits).toEqual(['painter']);
+    expect(verdict).toContain('painter');
+  });
+
+  it.each([600, 1_230])('is not if it ends at second %i', async (toS) =>
+    expect((await withPeer(toS)).findings[0]?.culprits).toEqual(['store']),
+  );
+});
+
+describe('a steady error', () => {
+  const OFTEN = every(20, 0.5, 1_801, 'ERROR invoice has no currency');
+
+  it('is no change and no episode', async () => {
+    const answer = await alone([OFTEN], { symptom: 'avatars look wrong' });
+    expect([answer.changes, answer.episodes, answer.findings]).toEqual([undefined, undefined, []]);
+    expect(answer.steady).toEqual([expect.stringMatching(/^91x error store .*no currency$/)]);
+  });
+
+  it('leads if it fits the symptom', async () => {
+    const { verdict, episodes, changes } = await alone([OFTEN], { symptom: 'invoices are missing' });
+    expect(verdict).toMatch(/^Throughout, store logged "invoice has no currency"/);
+    expect([episodes?.length, changes]).toEqual([1, undefined]);
+  });
+
+  it('is an outage if it hits most of the work', async () => {
+    const { findings } = await alone([every(1, 0.5, 1_801, 'ERROR invoice has no currency')]);
+    expect(findings).toMatchObject([{ pattern: 'program-error', severity: 'high' }]);
+  });
+
+  it('does not become new by ending early', async () =>
+    expect((await alone([every(20, 0.5, 1_300, 'ERROR invoice has no currency')])).changes).toBeUndefined());
+
+  it('does not hide a new code', async () => {
+    const { changes } = await alone([
+      every(5, 0.5, 1_801, 'ERROR charge declined code=4012'),
+      every(20, 1_500.7, 1_600, 'ERROR charge declined code=5077'),
+    ]);
+    expect(changes).toMatchObject([{ change: 'new', count: 5, text: expect.stringContaining('5077') }]);
+  });
+});
+
+describe('start-up', () => {
+  it('of another node hides nothing', async () => {
+    const { changes } = await ask({
+      'store.log': log4j(work(), '901.5 ERROR invoice has no currency'),
+      'painter.log': log4j('900 INFO starting server', every(1, 901, 1_801, 'INFO drew tile #')),
+    });
+    expect(changes).toMatchObject([{ text: 'invoice has no currency', episode: 'E1' }]);
+    expect(changes?.[0]?.note).toBeUndefined();
+  });
+
+  it('does not begin at `since`', async () => {
+    const { changes } = await alone(['900.5 INFO switched to painter two'], { sinceMs: atSecond(900) });
+    expect(changes).toMatchObject([{ text: 'switched to painter two' }]);
+  });
+});
+
+it('a verdict has the words "root cause" only if it names one', async () => {
+  const { verdict } = await alone(['900.5 ERROR job ended, Root Cause unknown']);
+  expect(verdict).toContain('job ended');
+  expect(verdict).not.toMatch(/root cause/i);
+});
