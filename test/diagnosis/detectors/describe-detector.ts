@@ -18,6 +18,8 @@ interface Firing {
   withinS?: number;
   /** With `false`, the pattern may be any finding. */
   first?: boolean;
+  /** Default: `root-cause`. */
+  role?: Finding['role'];
 }
 
 /** A near miss: none of the detector's patterns is likely. */
@@ -40,13 +42,13 @@ export function describeDetector(
   describe(detector.id, () => {
     it.each(fires)(
       'reports $pattern: $name',
-      ({ logs, pattern, culprits, startS, withinS = 10, first = true }) => {
+      ({ logs, pattern, culprits, startS, withinS = 10, first = true, role = 'root-cause' }) => {
         const findings = checkedFindings(logs);
         const context = `found:\n${findings.map(summarize).join('\n')}`;
         const found = first ? findings[0] : findings.find((finding) => finding.pattern === pattern);
         expect(detector.patterns).toContain(pattern);
         expect(found?.pattern, context).toBe(pattern);
-        if (first) expect(found?.role, context).toBe('root-cause');
+        if (first) expect(found?.role, context).toBe(role);
         if (culprits) expect(found?.culprits?.toSorted(), context).toEqual(culprits.toSorted());
         const offMs = Math.abs(Date.parse(found?.start ?? '') - atSecond(startS ?? 0));
         if (startS === undefined) expect(found?.start).toBeUndefined();

@@ -88,6 +88,7 @@ describeDetector(memory, {
     },
     {
       name: 'a heap that only grows',
+      role: 'risk',
       pattern: 'memory-leak',
       culprits: ['inventory'],
       startS: 0,
