@@ -4,7 +4,7 @@ import { iso } from '../../common/iso.ts';
 import { MAX_QUOTE_CHARS } from '../../common/safety/quote-line.ts';
 import { listAndCount } from '../../common/shorten.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isError } from '../changes/change.ts';
+import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { wholeKind } from '../changes/line-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
@@ -49,11 +49,11 @@ export function changeEntries(
       (prelude.includes(change) ? 0 : episodes.findIndex((one) => isDuring(change, one)));
     return {
       row: { ...changeRow(change), ...(at >= 0 && { episode: episodeId(at) }) },
-      brief: quoteRecord(change.sample, i < KEY_ROWS && isError(change) ? MAX_QUOTE_CHARS : LINE_CHARS),
+      brief: quoteWithLogger(change.sample, i < KEY_ROWS && isError(change) ? MAX_QUOTE_CHARS : LINE_CHARS),
       places: [placeOf(change.sample), placeOf(change.sample.quote)],
       order: order.get(change) ?? 0,
       isRedundant: !different.has(change),
-      isMinor: !isError(change) && (at !== 0 || episodes[0]?.harm === 'low'),
+      isMinor: !isError(change) && (at !== 0 || (episodes[0]?.harm === 'low' && !isComplaint(change))),
     };
   });
 }

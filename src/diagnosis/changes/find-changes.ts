@@ -5,14 +5,7 @@ import type { Run } from '../baseline/compare-runs.ts';
 import { compareRuns } from '../baseline/compare-runs.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Interval } from '../evidence/time.ts';
-import {
-  contains,
-  LONG_TIMEOUT_MS,
-  MAX_BACKOFF_MS,
-  overlap,
-  QUIET_GAP_MS,
-  TIMEOUT_MS,
-} from '../evidence/time.ts';
+import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { Watch } from '../normal/usual-rate.ts';
 import { behaviorOf } from '../normal/usual-rate.ts';
@@ -42,6 +35,7 @@ export interface ChangeList {
 }
 
 const GAPS_PER_LOG = 40;
+const MAX_GAP_MS = 300_000;
 const ALL_TIME: Interval = { startMs: -Infinity, endMs: undefined };
 
 /** Finds the changes in the requested time. The rest of the logs, and a baseline, only show what is normal. */
@@ -127,7 +121,7 @@ function inputOf({ scan, built }: Run): ChangeInput {
     nodes.map(({ startMs = endMs }) => endMs - startMs),
     0.75,
   );
-  const gapMs = Math.min(MAX_BACKOFF_MS, Math.max(LONG_TIMEOUT_MS, typicalMs / GAPS_PER_LOG));
+  const gapMs = Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, typicalMs / GAPS_PER_LOG));
   return { nodes, scan, span: { startMs, endMs }, gapMs, finalId, isFailureSignal };
 }
 

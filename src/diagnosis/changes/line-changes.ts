@@ -18,6 +18,7 @@ import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Behavior, Bucket, Watch } from '../normal/usual-rate.ts';
 import { behaviorOf, findLulls } from '../normal/usual-rate.ts';
 import type { Change, ChangeInput, NodeLog, Untested } from './change.ts';
+import { isAtLeast } from './change.ts';
 import type { LineKind, NodeBucket } from './line-kinds.ts';
 import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from './line-kinds.ts';
 
@@ -182,6 +183,9 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
       const [run = []] = splitAtGaps(own, MIN_OUTAGE_MS);
       const { startupEndMs = -Infinity, endMs = Infinity } = run[0]?.node ?? {};
       if (!run.some(isAtStartup)) return [];
+      // A start that ends in a stack trace has failed.
+      if (line.sample.trace && isAtLeast(line.severity, 'error') && lastTimeOf(own) >= endMs - REACTION_MS)
+        return [];
       const isShort = lastTimeOf(run) < Math.min(startupEndMs + MIN_OUTAGE_MS, endMs - REACTION_MS);
       if (isShort || isOrdinary(line)) return run.concat(own.filter(isAtStartup));
       return run.every(isAtStartup) ? own.filter(isAtStartup) : [];

@@ -2,7 +2,7 @@
 
 import { groupBy } from '../../common/collections.ts';
 import type { Interval } from '../evidence/time.ts';
-import { REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { REACTION_MS, SUSTAINED_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
@@ -14,7 +14,8 @@ const MIN_TASKS = 4;
 /** The gaps, exits and restarts of all nodes, each with the last line before it. A dead node logs no error. */
 export function nodeEvents({ downtime, incarnations, nodes }: ClusterTimeline): Change[] {
   const gaps = downtime.flatMap((down) =>
-    down.kind === 'silence'
+    down.kind === 'silence' &&
+    ((down.endMs ?? Infinity) - down.startMs >= SUSTAINED_MS || down.onResume.length > 0)
       ? eventOf(down.after ? 'paused' : 'silent', down.node, down.before ?? down.after, down)
       : [],
   );

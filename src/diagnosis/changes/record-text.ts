@@ -169,10 +169,10 @@ export function quoteRecord(sample: RecordSample, maxChars: number = MAX_QUOTE_C
 }
 
 /** Like `quoteRecord`, prefixed with the logger or source file, which is often the only mention of the subsystem. */
-export function quoteWithLogger(sample: RecordSample): string {
+export function quoteWithLogger(sample: RecordSample, maxChars: number = MAX_QUOTE_CHARS): string {
   const logger = shorten((sample.component ?? '').replace(PACKAGE, ''), MAX_LOGGER_CHARS);
   const prefix = logger.length < 2 || sample.message.includes(logger) ? '' : `${logger}: `;
-  return prefix + quoteRecord(sample, MAX_QUOTE_CHARS - prefix.length);
+  return prefix + quoteRecord(sample, Math.min(maxChars, MAX_QUOTE_CHARS - prefix.length));
 }
 
 /** A value is masked with its key: by itself it would not look like a secret. */

@@ -1,10 +1,11 @@
 /** Decides which changes a reader sees first. */
 
-import { distinct, maxBy, memoize } from '../../common/collections.ts';
+import { distinct, groupBy, maxBy, memoize } from '../../common/collections.ts';
+import { isProblem } from '../../logs/event.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { contains, SAME_MOMENT_MS } from '../evidence/time.ts';
+import { contains, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Episode } from './episode.ts';
 import { weightOf } from './episode.ts';
 import type { Symptom } from './symptom.ts';
@@ -21,17 +22,21 @@ const POINTS = {
   nearOnset: 1.5,
   words: 1.5,
   measured: 1,
-  knownEvent: 0.5,
+  knownEvent: 1,
   outlier: 1,
   ongoing: 0.7,
+  /** For an error that goes on outside the first episode. */
+  unresolved: 1.5,
   prelude: 1,
+  /** For the first of several lines in a row: a decision is logged before its steps. */
+  opening: 0.7,
   repeat: -0.5,
   verbose: -1,
   background: -1,
   /** For a line that says the same as one that was chosen. */
   sameWords: -4,
   /** For each chosen line of the same node and second, since one event writes many lines. */
-  sameMoment: -0.4,
+  sameMoment: -0.3,
 };
 /** Lines that share this much of their words say the same. */
 const SAME_SHARE = 0.7;
@@ -47,13 +52,23 @@ function wordsOf(change: Change): Set<string> {
 /** From 0 to 1. Errors with the same innermost cause say the same, whatever wraps them. */
 function likeness(a: Change, b: Change): number {
   if (a.sample.trace && b.sample.trace && a.detail !== '' && a.detail === b.detail) return 1;
-  if (a.value?.field !== b.value?.field) return 0;
+  if (
+    a.sample.file === b.sample.file &&
+    a.sample.line === b.sample.line &&
+    a.sample.timeMs === b.sample.timeMs
+  )
+    return 1;
+  if (a.change !== b.change && (a.sample.level !== b.sample.level || !isProblem(a.sample.level))) return 0;
   const [ours, theirs] = [wordsOf(a), wordsOf(b)];
   const shared = [...ours].filter((word) => theirs.has(word)).length;
   return shared / Math.max(1, ours.size + theirs.size - shared);
 }
 
-export function saysTheSame(a: Change, b: Change): boolean {
+function areSimultaneous(a: Change, b: Change): boolean {
+  return a.nodes[0] === b.nodes[0] && Math.abs((a.startMs ?? Number.NaN) - (b.startMs ?? 0)) < SAME_MOMENT_MS;
+}
+
+function saysTheSame(a: Change, b: Change): boolean {
   return a === b || likeness(a, b) >= SAME_SHARE;
 }
 
@@ -80,10 +95,8 @@ function pickBest(
   const take = (change: Change): void => {
     chosen.push(change);
     for (const entry of left) {
-      const { nodes, startMs = Number.NaN } = entry.change;
       entry.alike = Math.max(entry.alike, likeness(change, entry.change) ** 2);
-      if (nodes[0] === change.nodes[0] && Math.abs(startMs - (change.startMs ?? 0)) < SAME_MOMENT_MS)
-        entry.score += POINTS.sameMoment;
+      if (areSimultaneous(entry.change, change)) entry.score += POINTS.sameMoment;
     }
   };
   picked.forEach(take);
@@ -160,9 +173,21 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
         startMs >= (one.startMs ?? 0) &&
         startMs < (one.endMs ?? Infinity),
     );
+  const openings = new Set(
+    [...groupBy(near, ({ nodes }) => nodes[0]).values()].flatMap((own) =>
+      own.filter(({ startMs = 0 }, i) => startMs - (own[i - 1]?.startMs ?? -Infinity) > REACTION_MS),
+    ),
+  );
   const scoreOf = (one: Change): number =>
-    worthOf(one, symptom) / 2 + POINTS.nearOnset * nearness(one, episode, gapMs / 4) - Number(isStep(one));
-  return unlike(pickBest(near, scoreOf), PRELUDE.all);
+    worthOf(one, symptom) / 2 +
+    POINTS.nearOnset * nearness(one, episode, gapMs / 4) -
+    Number(isStep(one)) +
+    POINTS.opening * Number(openings.has(one));
+  const best = unlike(pickBest(near, scoreOf), MAX_PICKED);
+  // Two lines are enough to recognize one event.
+  return best
+    .filter((one, i) => best.slice(0, i).filter((other) => areSimultaneous(one, other)).length < 2)
+    .slice(0, PRELUDE.all);
 }
 
 /** The earliest errors of an episode, and the change that shows its harm. */
@@ -185,6 +210,7 @@ export function byImportance(list: ChangeList, episode: Episode | undefined, sym
     list.changes,
     (one) =>
       worthOf(one, symptom) +
+      POINTS.unresolved * Number(isError(one) && one.isOngoing === true && !members.has(one)) +
       POINTS.prelude * Number(prelude.includes(one)) +
       POINTS.firstEpisode * Number(members.has(one) || (episode !== undefined && isDuring(one, episode))) +
       (episode ? POINTS.nearOnset * nearness(one, episode, halfMs) : 0),

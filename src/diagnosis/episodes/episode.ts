@@ -77,12 +77,7 @@ export function episodeOf(
         Number(one.untested === 'startup'),
     ) ?? earliest;
   const first =
-    background === 'steady' || background === 'stray'
-      ? main
-      : (changes.find((one) => isError(one) && one.untested !== 'startup') ??
-        changes.find(isError) ??
-        complaints[0] ??
-        main);
+    background === 'steady' || background === 'stray' ? main : (firstError(changes) ?? complaints[0] ?? main);
   const suspect = changes.find((one) => isMissed(one, complaints));
   const isOngoing =
     (complaints.length > 0 ? complaints : changes).some((one) => one.isOngoing) ||
@@ -105,6 +100,18 @@ export function episodeOf(
     harm: harmOf(changes, { suspect, isOngoing, background }),
     background,
   };
+}
+
+/** A failed request says less than the error that is logged with it, and an error at start-up less than a later one. */
+function firstError(changes: readonly Change[]): Change | undefined {
+  const errors = changes.filter((one) => isError(one) && one.untested !== 'startup');
+  const [first = changes.find(isError)] = errors;
+  return (
+    errors.find(
+      ({ templateId, startMs = 0 }) =>
+        templateId !== undefined && startMs - (first?.startMs ?? 0) <= REACTION_MS,
+    ) ?? first
+  );
 }
 
 /** Whether other nodes began to complain while a node was away, and most of the complaints came after it left. */
@@ -157,7 +164,10 @@ function harmOf(
     (suspect ?? changes.find(({ event }) => event))?.event === 'shutdown' &&
     changes
       .filter(isError)
-      .every(({ startMs = 0 }) => startMs >= (restarts[0]?.startMs ?? 0) - SAME_MOMENT_MS) &&
+      .every(
+        ({ startMs = 0 }) =>
+          startMs + (startMs % SAME_MOMENT_MS === 0 ? SAME_MOMENT_MS : 0) >= (restarts[0]?.startMs ?? 0),
+      ) &&
     bursts.every(
       (one) =>
         !one.isOngoing &&

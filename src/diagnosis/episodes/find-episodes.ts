@@ -95,7 +95,9 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
       if (timeMs - startMs <= gapMs) return true;
       if (isFaint(member)) return false;
       if (member.untested !== undefined || (member.severity === 'plain' && !member.event)) return false;
-      const isDense = member.event !== undefined || member.count * gapMs >= MIN_FACTOR * (endMs - startMs);
+      const isDense =
+        member.event !== undefined ||
+        member.count * gapMs >= (isError(member) ? 1 : MIN_FACTOR) * (endMs - startMs);
       if (timeMs < endMs - REACTION_MS) return isDense && timeMs - startMs <= MAX_BACKOFF_MS;
       return timeMs - endMs <= gapMs / 2;
     };
@@ -117,6 +119,8 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
   const isNamed =
     background === undefined &&
     [startMs, first.startMs].some((ms) => ms !== undefined && symptom.mentions(ms));
+  // A line or two at the very end, or without a time, does not show that anything goes on.
+  const isBlip = startMs === undefined || (harm === 'low' && complaints.every(({ count }) => count <= 2));
   const ageMs = isNamed ? 0 : span.endMs - endMs;
   return (
     weightOf(main) +
@@ -124,7 +128,7 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
     (background ? POINTS.background[background] : POINTS.breadth * Math.log10(changes.length)) +
     POINTS.words * changes.reduce((best, one) => Math.max(best, symptom.fit(one)), 0) +
     POINTS.time * Number(isNamed) +
-    POINTS.ongoing * Number(isOngoing && complaints.length > 0) +
+    (isOngoing && complaints.length > 0 ? POINTS.ongoing / (isBlip ? 3 : 1) : 0) +
     POINTS.victims * Number(!background && new Set(complaints.flatMap(({ nodes }) => nodes)).size > 1) +
     POINTS.early * (ageMs / Math.max(MAX_BACKOFF_MS, span.endMs - span.startMs)) +
     POINTS.age * Math.log10(Math.max(1, ageMs / MAX_BACKOFF_MS))

@@ -52,6 +52,7 @@ const STEADY = { events: 3, share: 1 / 3 };
 const LONG_PAUSE = 0.9;
 /** A part of a log of this length is enough to show a habit. */
 const LONG_LOG_MS = 30 * 60_000;
+const SHORT_LOG_MS = 5 * 60_000;
 const LATE = { events: 8, pauses: 4 };
 /** A spell lasts this long, ends at a pause of this many usual ones, and the spells hold this share of the records. */
 const SPELL = { ms: 15_000, records: 5, pauses: 10, share: 0.8 };
@@ -80,7 +81,9 @@ export function behaviorOf(buckets: readonly Bucket[], watch: Watch, tried: numb
   const restLength = length - sumBy(rises, ({ from, to }) => to - from);
 
   const reach = (rest.at(-1)?.to ?? 0) - (rest[0]?.from ?? 0);
-  if (rest.length >= STEADY.events && reach >= restLength * STEADY.share)
+  // A short log is too little to call anything usual that its first part lacks.
+  const isLate = length < SHORT_LOG_MS && (cells[0]?.from ?? 0) > length * STEADY.share;
+  if (!isLate && rest.length >= STEADY.events && reach >= restLength * STEADY.share)
     return { kind: 'steady', surges: rises.map((rise) => departureOf(rise, watch)) };
   return { kind: rises.length > 0 ? 'new' : 'rare', surges: [] };
 }

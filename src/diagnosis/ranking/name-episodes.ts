@@ -116,10 +116,10 @@ function passesBar(
   if (isError(first) && (lead.pattern.id === 'latency-spike' || (impact.isRoutine && !impact.isWidespread)))
     return false;
   const isOver = one.group.members.every(
-    ({ candidate }) => (candidate.interval.endMs ?? Infinity) + TIMEOUT_MS < (first.startMs ?? 0),
+    ({ candidate }) => (candidate.interval.endMs ?? Infinity) + TIMEOUT_MS < (episode.main.startMs ?? 0),
   );
   // What was over before errors began that still go on is not their cause.
-  if (isOver && episode.isOngoing) return false;
+  if (isOver && episode.main.isOngoing && episode.main.untested === undefined) return false;
   const blamesSuspect = one.group.members.some(({ candidate }) =>
     candidate.culprits.some(({ name }) => suspect?.nodes.includes(name)),
   );

@@ -10,6 +10,7 @@ import type {
   Analysis,
   AnalysisAnswer,
   BaselineComparison,
+  ChangeEntry,
   ChangeRow,
   EpisodeEntry,
   Evidence,
@@ -145,8 +146,14 @@ function keepChanges(
   const quotedBy = new Map(
     findings.toReversed().flatMap(({ id, evidence }) => evidence.map((line) => [placeOf(line), id] as const)),
   );
-  let minor = 0;
+  let [minor, repeats] = [0, 0];
+  // The evidence of a pattern is not shown twice, unless its row adds a frame.
+  const isRepeat = ({ places, row }: ChangeEntry): boolean =>
+    findings[0]?.pattern !== 'program-error' &&
+    row.frame === undefined &&
+    places.some((place) => quotedBy.has(place));
   return changes
+    .filter((entry) => caps.details || !isRepeat(entry) || repeats++ === 0)
     .filter(
       ({ isRedundant, isMinor }) =>
         (caps.details || !isRedundant) && (!isMinor || minor++ < caps.minorChanges),
