@@ -47,12 +47,6 @@ findings:
       - '<!wasAhead?>Its timestamps jump back by <offsetMs:duration> after <time>.'
       - <corrected?>A second jump corrects them at <end>.
       - '<!corrected?>The log does not show whether the clock was wrong before the jump or after it.'
-  offset:
-    score: { base: 0.7, large: 0.15, waiting: -0.55 }
-    title: the clock on <node> was off by about <offsetMs:duration>
-    summary: <during>, its timestamps differ by <offsetMs:duration> from those of <other> for the same IDs (<pairs:count:pair> of lines).
-    against:
-      waiting: requests were waiting or slow at that time, which delays lines by a constant amount too
   constant:
     score: { base: 0.8 }
     title:

@@ -54,12 +54,6 @@ findings:
       - Another backend answered <retried> of these requests.
     against:
       keptLogging: <upstream> kept logging
-  silent-callee:
-    score: { base: 0.68 }
-    title: <node> completed no requests, and calls from <caller> timed out
-    summary:
-      - <during>, <node> logged nothing, while <caller> logged <count:count:timeout>. Request logs show that its calls go there.
-      - A paused process, one that is blocked on a dependency, and a partition look the same here.
   unresponsive:
     score:
       base: 0.12

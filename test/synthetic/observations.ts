@@ -58,6 +58,7 @@ export function timelineWith(
     lastMs,
     count: (fromMs: number, toMs: number) =>
       Math.max(0, Math.floor((Math.min(toMs, lastMs) - Math.max(fromMs, firstMs)) / 1_000)),
+    problems: () => 0,
     silentSince: (ms: number) => Math.min(ms, lastMs),
     lastBefore: (ms: number) => (ms < firstMs ? undefined : Math.min(ms, lastMs)),
     firstAfter: (ms: number) => (ms > lastMs ? undefined : Math.max(ms, firstMs)),

@@ -67,7 +67,6 @@ export interface WeightedFeatures {
   'causal-order-violation/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'clock-skew/constant': never;
-  'clock-skew/offset': 'large' | 'waiting';
   'clock-skew/reported': 'delayed' | 'otherStepped' | 'repeated' | 'specific' | 'widespread';
   'clock-skew/stepped': 'corrected' | 'large' | 'reported';
   'cluster-id-mismatch/other-cluster': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'justStarted'
@@ -212,7 +211,6 @@ export interface WeightedFeatures {
   'process-pause/silent-and-unreachable': 'backlog' | 'connectTimeouts' | 'foundClosed' | 'long'
     | 'lostOthersFirst' | 'lostTime' | 'noRoute' | 'noticedLate' | 'otherFault' | 'peersSilentToo'
     | 'refused' | 'replaced' | 'severalPeers' | 'starting' | 'stillUnreachable' | 'timeouts' | 'unusualGap';
-  'process-pause/silent-callee': never;
   'process-pause/stalling': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'long' | 'onlyHeartbeats'
     | 'repeats' | 'severalObservers' | 'sustained' | 'unreachable';
   'process-pause/unit-hung': 'callersTimedOut';

@@ -61,7 +61,6 @@ function nodeSummary(node: Node, streams: readonly StreamScan[]): NodeSummary {
 }
 
 const MIN_SILENCE_MS = 5_000;
-const MIN_SURPRISE = 1;
 const RESUME_MS = 1_000;
 /** A histogram may place a record a little before its time. */
 const SLACK_MS = 50;
@@ -72,7 +71,7 @@ function longestSilence(
   activity: NodeActivity | undefined,
 ): NodeSummary['silence'] {
   const [longest, ...others] = silences
-    .filter(({ gapMs, surprise, after }) => gapMs >= MIN_SILENCE_MS && surprise >= MIN_SURPRISE && after)
+    .filter(({ gapMs, after }) => gapMs >= MIN_SILENCE_MS && after)
     .sort((a, b) => b.gapMs - a.gapMs);
   if (longest === undefined) return undefined;
   const { startMs, endMs, expected } = longest;

@@ -12,7 +12,7 @@ import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import {
   type Candidate,
-  citeFact,
+  citeAll,
   citeLine,
   type Detector,
   type EvidenceLine,
@@ -22,7 +22,7 @@ import {
   ramp,
   WEIGHT,
 } from './detector.ts';
-import { nodesNamed, pairsOf } from './fact-candidate.ts';
+import { errorsDuring, nodesNamed, pairsOf } from './fact-candidate.ts';
 
 /** A queue that grew between two services, measured by the message IDs in their logs, and what held it up. */
 export const backlog: Detector = {
@@ -40,6 +40,7 @@ type Queue = FactOf<'queue'>;
 const SLOW_SHARE = 0.8;
 /** A consumer that retries one message logs clearly fewer errors than there are messages waiting. */
 const ERRORS_PER_MESSAGE = 0.7;
+const MIN_RETRIES = 10;
 
 /** Whether the messages only seem to be unprocessed. */
 function isArtifact({ outcome, field, reachedDownstream }: Queue): boolean {
@@ -142,16 +143,16 @@ function retriesAtHead(
   isStopped: boolean,
 ): EvidenceLine[] {
   if (stuckAt) return citeStreamLine(timeline, stuckAt.first, WEIGHT.cause, 'first-attempt');
-  const errors = factsOf(timeline, 'burst').filter(
-    (burst) =>
-      burst.level === 'error' &&
-      consumers.includes(burst.node) &&
-      Math.abs(burst.startMs - startMs) <= REACTION_MS &&
-      burst.endMs >= endMs - MIN_OUTAGE_MS,
-  );
-  const count = sumBy(errors, (burst) => burst.count);
-  return isStopped && count < depth * ERRORS_PER_MESSAGE
-    ? errors.flatMap((burst) => citeFact(burst, WEIGHT.cause))
+  const errors = consumers.flatMap((node) => {
+    const own = errorsDuring(timeline, node, { startMs: startMs - REACTION_MS, endMs });
+    const lasts =
+      (own[0]?.timeMs ?? endMs) <= startMs + REACTION_MS &&
+      (own.at(-1)?.timeMs ?? 0) >= endMs - MIN_OUTAGE_MS;
+    return lasts ? own : [];
+  });
+  const count = sumBy(consumers, (node) => timeline.activity.get(node)?.problems(startMs, endMs) ?? 0);
+  return isStopped && count >= MIN_RETRIES && count < depth * ERRORS_PER_MESSAGE
+    ? citeAll(errors, WEIGHT.cause)
     : [];
 }
 

@@ -2,7 +2,6 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../common/collections.ts';
 import { type FactOf, factsOf, type WrongClock } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
-import { TIMED_OUT } from '../evidence/signal-groups.ts';
 import {
   AFTERMATH_MS,
   CLOCK_TOLERANCE_MS,
@@ -19,7 +18,6 @@ import { endsOf } from '../timeline/observed.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, cite, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
-import { fromFact } from './fact-candidate.ts';
 
 /** A wrong clock: timestamps that jump, offsets between nodes, or software that reports a difference. */
 export const clockSkew: Detector = {
@@ -29,7 +27,6 @@ export const clockSkew: Detector = {
     const steps = stepsOf(timeline);
     return [
       ...[...steps].flatMap(([node, own]) => steppedClock(timeline, node, own)),
-      ...factsOf(timeline, 'clock-offset').flatMap((fact) => temporaryOffset(timeline, fact)),
       ...timeline.wrongClocks.map((clock) => constantOffset(timeline, clock)),
       ...reportedDifferences(timeline, new Set(steps.keys())),
     ];
@@ -45,8 +42,6 @@ const MAX_STEPS_BACK = 3;
 const MAX_LATE_LINES = 5;
 /** What a process logs when it notices that its clock has changed. */
 const STEP_NOTICED: readonly Signal[] = ['time-jump', 'clock-set-back', 'pause-noted'];
-/** Waits up to a fixed limit, which delay records by as constant an amount as a wrong clock does. */
-const WAITS: readonly Signal[] = [...TIMED_OUT, 'pool-exhausted', 'lock-wait', 'retry', 'retries-exhausted'];
 /** Two durations are the same if they differ by at most this share. */
 const SAME_AMOUNT = 0.25;
 
@@ -140,32 +135,6 @@ function citeStep({ node, jumpMs, excerpts }: Step): Candidate['evidence'] {
   return [
     ...citeLine(before, node, WEIGHT.key, 'before-jump'),
     ...citeLine(after, node, WEIGHT.cause, jumpMs < 0 ? 'jumped-back' : 'jumped-forward'),
-  ];
-}
-
-/** For a while, a node's records are a constant time apart from those of another node about the same ids. */
-function temporaryOffset(timeline: ClusterTimeline, fact: FactOf<'clock-offset'>): Candidate[] {
-  const { node, startMs, endMs } = fact;
-  const offsetMs = Math.abs(fact.offsetMs);
-  if (offsetMs <= SAME_MOMENT_MS) return [];
-  const isOfPair = (one: Node): boolean => one === node || one.name === fact.other;
-  const waits = timeline.observations
-    .find(WAITS, { fromMs: startMs - CLOCK_TOLERANCE_MS, toMs: endMs + CLOCK_TOLERANCE_MS })
-    .filter(({ observer }) => isOfPair(observer));
-  const isSlower = factsOf(timeline, 'latency-shift').some(
-    (shift) =>
-      isOfPair(shift.node) && overlap(shift, fact) && isSameAmount(shift.shiftedMs - shift.usualMs, offsetMs),
-  );
-  return [
-    {
-      pattern: 'clock-skew',
-      message: { id: 'offset', data: { offsetMs, other: fact.other, pairs: fact.pairs } },
-      ...fromFact(fact, 'clock-offset'),
-      features: {
-        large: ramp(offsetMs, CLOCK_TOLERANCE_MS, AFTERMATH_MS),
-        waiting: isSlower ? 1 : ramp(waits.length, 1, 5),
-      },
-    },
   ];
 }
 

@@ -1,4 +1,5 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
+import { sumBy } from '../../common/counting.ts';
 import { isIdName, isRequestName, isWaitName } from '../../logs/fields/names.ts';
 import { type FactOf, factsOf, type NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
@@ -8,7 +9,7 @@ import { lineCount } from '../timeline/episodes.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers } from '../topology/node.ts';
 import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
-import { fromFact, nodesNamed } from './fact-candidate.ts';
+import { errorsDuring, fromFact, nodesNamed } from './fact-candidate.ts';
 import { type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** Messages that were lost, duplicated, reordered or late: from IDs and sequence numbers, and from lines that say so. */
@@ -238,12 +239,10 @@ function linesDuring(
 /** The number of failed requests, and of errors on the fact's node, at the time of a fact. */
 function failuresDuring(timeline: ClusterTimeline, fact: NodeFact): number {
   const requests = [...factsOf(timeline, 'bad-requests'), ...factsOf(timeline, 'bad-route')];
-  const bursts = factsOf(timeline, 'burst').filter(
-    ({ node, level }) => node === fact.node && level === 'error',
-  );
-  return [...requests.filter(({ problem }) => problem === 'error'), ...bursts]
-    .filter((failed) => overlap(failed, fact))
-    .reduce((sum, { count }) => sum + count, 0);
+  const failed = requests.filter((one) => one.problem === 'error' && overlap(one, fact));
+  const { node, startMs, endMs } = fact;
+  const log = errorsDuring(timeline, node, fact).length > 0 ? timeline.activity.get(node) : undefined;
+  return sumBy(failed, ({ count }) => count) + (log?.problems(startMs, endMs) ?? 0);
 }
 
 /** Whether a queue was backed up at the time. Its messages are late or missing at every later stage. */

@@ -1,4 +1,5 @@
 import type { NodeFact } from '../evidence/evidence.ts';
+import type { Observation } from '../evidence/observation.ts';
 import type { PairKind } from '../facts/note.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
@@ -27,4 +28,15 @@ export function pairsOf({ contrasts = [] }: Pick<NodeFact, 'contrasts'>, kind: P
 export function nodesNamed({ nodes }: ClusterTimeline, names: readonly (string | undefined)[]): Node[] {
   const wanted = new Set(names);
   return nodes.filter(({ name }) => wanted.has(name));
+}
+
+/** A sample of the errors that a node logged at the time of a fact, in time order. */
+export function errorsDuring(
+  { observations }: ClusterTimeline,
+  observer: Node,
+  { startMs, endMs }: Pick<NodeFact, 'startMs' | 'endMs'>,
+): Observation[] {
+  return observations
+    .find('any', { observer, fromMs: startMs, toMs: endMs, keywords: true })
+    .filter(({ level }) => level === 'error');
 }

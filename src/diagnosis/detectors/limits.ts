@@ -1,10 +1,9 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { factsOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
-import { AFTERMATH_MS, contains, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
-import { isInMaintenance } from '../timeline/maintenance.ts';
+import { AFTERMATH_MS, contains, QUIET_GAP_MS, SETTLE_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import { type Candidate, citeFact, type Detector, WEIGHT } from './detector.ts';
+import type { Detector } from './detector.ts';
 import { exitsDuring, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
 
 /** A server or a machine has no connections, descriptors or workers left. */
@@ -57,7 +56,7 @@ export const limits: Detector = {
   id: 'limits',
   patterns: ['connection-exhaustion', 'limit-reached'],
   detect: (timeline) => [
-    ...statedFaults(timeline, CONNECTIONS).map((candidate) => sinceFlood(candidate, timeline)),
+    ...statedFaults(timeline, CONNECTIONS),
     ...statedFaults(timeline, POOL),
     ...statedFaults(timeline, FIXED_LIMIT),
     ...statedFaults(timeline, RATE_LIMIT),
@@ -73,27 +72,6 @@ function cannotConnect({ episode: [first] }: StatedEpisode, { observations }: Cl
   return observations
     .find(CONNECT_FAILED, { fromMs: first.timeMs - QUIET_GAP_MS, toMs: first.timeMs + SETTLE_MS })
     .some(isSameServer);
-}
-
-/** Connections run out because they are opened faster than closed: the fault began with the burst of lines that led up to it. */
-function sinceFlood(candidate: Candidate, timeline: ClusterTimeline): Candidate {
-  const { culprits, interval, evidence } = candidate;
-  const [flood] = factsOf(timeline, 'burst')
-    .filter(
-      ({ node, startMs, endMs }) =>
-        culprits.includes(node) &&
-        startMs < interval.startMs &&
-        startMs >= interval.startMs - AFTERMATH_MS &&
-        endMs >= interval.startMs - REACTION_MS &&
-        !isInMaintenance(timeline.maintenance, node, startMs),
-    )
-    .sort((a, b) => a.startMs - b.startMs);
-  if (flood === undefined) return candidate;
-  return {
-    ...candidate,
-    interval: { ...interval, startMs: flood.startMs },
-    evidence: [...evidence, ...citeFact(flood, WEIGHT.supporting).slice(0, 1)],
-  };
 }
 
 /** Whether work queues up at a caller while it is throttled. */

@@ -24,7 +24,7 @@ export interface ClusterEvidence {
   readonly facts: readonly NodeFact[];
   /** The nodes that log the requests which they serve. */
   readonly serving: ReadonlySet<Node>;
-  /** The direct callees of each node according to request logs, in call order. */
+  /** The direct callees of each node according to request logs. */
   readonly callGraph: ReadonlyMap<Node, readonly Node[]>;
   /** Which worker held which task when. Its streams are node names. */
   readonly tasks: TaskLedger;
@@ -49,6 +49,8 @@ export interface NodeActivity {
   readonly isTailed?: boolean;
   /** The number of records between two times. */
   count(fromMs: number, toMs: number): number;
+  /** The same for warnings and errors. */
+  problems(fromMs: number, toMs: number): number;
   /** The time of the last record at or before a time. */
   lastBefore(ms: number): number | undefined;
   /** The same, or the start of all logs if there is none. */

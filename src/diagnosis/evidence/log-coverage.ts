@@ -24,6 +24,7 @@ export function activityOf(
   const { firstMs, lastMs } = activity;
   if (firstMs === undefined || lastMs === undefined || !activity.hasTimestamps) return [];
   const count = (fromMs: number, toMs: number): number => Math.round(activity.countBetween(fromMs, toMs));
+  const problems = (fromMs: number, toMs: number): number => activity.problemsBetween(fromMs, toMs);
   const hasRecords = (fromMs: number, toMs: number): boolean => activity.countBetween(fromMs, toMs) > 0;
   const lastBefore = (ms: number): number | undefined => {
     if (ms < firstMs) return undefined;
@@ -47,7 +48,9 @@ export function activityOf(
     tails.length > 0
       ? { keptFromMs: Math.max(...tails), isTailed: true }
       : { keptFromMs: isRotated(activity, streams, startupEndMs) ? firstMs : startMs };
-  return [[node, { firstMs, lastMs, startupEndMs, ...kept, count, lastBefore, silentSince, firstAfter }]];
+  return [
+    [node, { firstMs, lastMs, startupEndMs, ...kept, count, problems, lastBefore, silentSince, firstAfter }],
+  ];
 }
 
 /** From when the absence of a record shows what is normal for a node. A log with only errors may begin with the incident. */

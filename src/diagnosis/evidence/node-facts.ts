@@ -1,4 +1,4 @@
-import { append, groupBy, memoize } from '../../common/collections.ts';
+import { groupBy, memoize } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { isProblem } from '../../logs/event.ts';
 import { crossStreamFacts } from '../facts/cross-stream/compare-streams.ts';
@@ -6,8 +6,6 @@ import { dropPerClientIds, isSharedCounter } from '../facts/cross-stream/counter
 import type { Fact } from '../facts/fact.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
 import type { RequestLog } from '../facts/requests/request-log.ts';
-import type { Span } from '../facts/requests/spans.ts';
-import { nestedCalls } from '../facts/requests/spans.ts';
 import { baseName, instancesCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeFact } from './evidence.ts';
@@ -53,37 +51,22 @@ function compareStreams(all: readonly FactCollector[]): Fact[] {
   ];
 }
 
-/**
- * The callees of each node according to request logs: all instances of the services whose requests are nested in its
- * own, in call order, and of those that it names as a client or proxy.
- */
+/** The callees of each node according to request logs: all instances of the services that it names as a client or proxy. */
 export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>): Map<Node, Node[]> {
   const nodes = [...written.keys()];
   const services = [...groupBy(nodes, ({ name }) => baseName(name)).values()];
   const logsOf = (service: readonly Node[]): RequestLog[] =>
     service.flatMap((node) => written.get(node)?.requests ?? []);
-  const sampled = services
-    .map((service) => [service, spansOf(logsOf(service))] as const)
-    .filter(([, spans]) => spans.size > 0);
-  const nested = nestedCalls(new Map(sampled));
   const instancesOf = memoize((name: string) => instancesCalled(name, nodes));
   return new Map(
     services.flatMap((service) => {
       const names = new Set(logsOf(service).flatMap((log) => log.services()));
-      const named = [...names].flatMap(instancesOf);
-      const callees = new Set([...(nested.get(service) ?? []).flat(), ...named]);
+      const callees = new Set([...names].flatMap(instancesOf));
       for (const node of service) callees.delete(node);
       const shared = [...callees];
       return shared.length === 0 ? [] : service.map((node): [Node, Node[]] => [node, shared]);
     }),
   );
-}
-
-function spansOf(logs: readonly RequestLog[]): Map<number, Span[]> {
-  const all = new Map<number, Span[]>();
-  for (const { spans } of logs)
-    for (const [id, own] of spans.byId) for (const span of own) append(all, id, span);
-  return all;
 }
 
 const MIN_RECORDS = 10;

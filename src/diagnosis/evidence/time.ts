@@ -50,7 +50,7 @@ export const SETTLE_MS = 15_000;
 export const QUIET_GAP_MS = 25_000;
 /** The longest common connect or session timeout. */
 export const LONG_TIMEOUT_MS = 35_000;
-/** A system starts within this time from the beginning of its logs. */
+/** A restart takes at most this long. The start-up at the beginning of a log is measured: `NodeActivity.startupEndMs`. */
 export const STARTUP_MS = 40_000;
 /** The effects of a fault can appear up to this long after it. */
 export const AFTERMATH_MS = 60_000;

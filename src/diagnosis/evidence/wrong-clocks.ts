@@ -51,8 +51,7 @@ const MIN_LEAD = 2;
 
 /**
  * Finds the clocks that differ from the others by a constant amount, by comparing the times at which nodes log the same
- * events. The median clock counts as correct. A clock that is wrong only for a while shows in
- * `facts/cross-stream/clock-offsets.ts`.
+ * events. The median clock counts as correct.
  */
 export function wrongClocks({ observations }: Pick<ClusterEvidence, 'observations'>): WrongClock[] {
   const offsets = offsetsOf(sharedMoments(observations));

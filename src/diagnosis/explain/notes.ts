@@ -36,7 +36,6 @@ const PAIRS: Readonly<Record<PairKind, readonly [earlier: string, later: string]
   divergence: ['one replica', 'same version, other data than'],
   regression: ['before', 'lower than'],
   growth: ['before the growth', 'higher than'],
-  'clock-offset': ['on one clock', 'on another clock, same ID as'],
   'lost-update': ['one update', 'starts from the same value as'],
   slowdown: ['typical', 'slower than'],
   'stale-version': ['newer version', 'older version than'],

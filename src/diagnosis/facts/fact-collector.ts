@@ -2,7 +2,7 @@ import { sumBy } from '../../common/counting.ts';
 import type { Level, LogEvent } from '../../logs/event.ts';
 import { startupEndMs } from '../normal/startup.ts';
 import { Activity } from './activity.ts';
-import type { BurstFact, DuplicateFact, Fact, RateDropFact } from './fact.ts';
+import type { DuplicateFact, Fact } from './fact.ts';
 import { ColumnSet, VERY_LONG_STRIDE } from './fields/column-set.ts';
 import { findDuplicates } from './fields/duplicates.ts';
 import { findGrowth } from './fields/growth.ts';
@@ -14,7 +14,6 @@ import { findLostUpdates } from './fields/update-chains.ts';
 import { findVersionFields, VersionLog } from './fields/version-log.ts';
 import { FileClock, findClockSteps } from './file-clock.ts';
 import type { Omitted } from './omitted.ts';
-import { findBursts, findRateDrops } from './rates.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
 import { RequestLog } from './requests/request-log.ts';
 import { findSilences } from './silence.ts';
@@ -36,8 +35,6 @@ const ALL_ERRORS = 64;
 const ERROR_STRIDE = 7;
 /** Requests are sampled this many times more densely than numbers. */
 const REQUEST_DENSITY = 4;
-const MAX_BURSTS = 10;
-const MAX_DROPS = 10;
 
 /** The omitted records of one template. */
 export interface OmittedTemplate extends Omitted {
@@ -190,21 +187,15 @@ export class FactCollector {
     for (const template of this.templates.values()) template.columns?.finishWarmUp();
     const startMs = activity.firstMs ?? span.startMs;
 
-    const bursts: BurstFact[] = [];
-    const drops: RateDropFact[] = [];
     // Templates share sequences, so each is reported only once.
     const reported = new Set<string>();
     for (const [id, template] of this.templates) {
-      bursts.push(...findBursts(stream, id, template, activity, startedMs));
-      drops.push(...findRateDrops(stream, id, template, activity));
       if (template.columns === undefined || template.columns.columns.length === 0) continue;
       for (const fact of this.#fieldFacts(id, template.columns, startMs, startedMs, reported)) {
         if (fact.excerpts.length === 0) fact.excerpts = template.linesBetween(fact.startMs, fact.endMs, 4);
         if (fact.excerpts.length > 0) facts.push(fact);
       }
     }
-    facts.push(...bursts.sort((a, b) => burstWeight(b) - burstWeight(a)).slice(0, MAX_BURSTS));
-    facts.push(...drops.sort((a, b) => b.expected - b.count - (a.expected - a.count)).slice(0, MAX_DROPS));
     return facts;
   }
 
@@ -237,10 +228,4 @@ export class FactCollector {
     const firstSeenMs = [...this.templates.values()].map(({ firstMs }) => firstMs).filter(Number.isFinite);
     return startupEndMs(firstSeenMs, this.activity.firstMs ?? endMs, endMs);
   }
-}
-
-/** Ranks bursts by severity and size. */
-function burstWeight(burst: BurstFact): number {
-  const severity = burst.level === 'error' || burst.level === 'fatal' ? 3 : burst.level === 'warn' ? 2 : 1;
-  return severity * Math.log2(burst.count);
 }

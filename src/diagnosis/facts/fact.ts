@@ -1,4 +1,3 @@
-import type { Level } from '../../logs/event.ts';
 import type { Failure } from '../../logs/requests/served-request.ts';
 import type { Contrast, Excerpt, StreamExcerpt } from './excerpt.ts';
 
@@ -26,24 +25,6 @@ export interface SilenceFact extends FactBase {
   before: Excerpt;
   /** Undefined if the stream never logged again while others did. */
   after: Excerpt | undefined;
-}
-
-/** A template is logged far more often than its baseline rate. */
-export interface BurstFact extends FactBase {
-  kind: 'burst';
-  templateId: number;
-  count: number;
-  usualPerMinute: number;
-  level: Level | undefined;
-}
-
-/** A template with a steady rate stops or slows down while its stream keeps logging. */
-export interface RateDropFact extends FactBase {
-  kind: 'rate-drop';
-  templateId: number;
-  /** The records in the interval, and the number that the baseline rate predicts. */
-  count: number;
-  expected: number;
 }
 
 /** A duration field of a template is far above its baseline for a while. */
@@ -235,20 +216,6 @@ export interface HandedBackFact extends FactBase {
   times: number;
 }
 
-/**
- * The stream's clock is wrong: its records are shifted by a constant against another stream's records of the same
- * ids.
- */
-export interface ClockOffsetFact extends FactBase {
-  kind: 'clock-offset';
-  /** The stream it was compared with. */
-  other: string;
-  /** The stream's clock minus the correct time. */
-  offsetMs: number;
-  /** The number of record pairs that show the offset. */
-  pairs: number;
-}
-
 export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
 export type BadRouteFact = FactBase & BadRoute;
@@ -256,8 +223,6 @@ export type BadRouteFact = FactBase & BadRoute;
 /** A structural fact. It is derived from timing, rates, numbers and ids, without interpreting the message text. */
 export type Fact =
   | SilenceFact
-  | BurstFact
-  | RateDropFact
   | LatencyShiftFact
   | GrowthFact
   | ValueShiftFact
@@ -277,8 +242,7 @@ export type Fact =
   | SharedIdFact
   | HandedBackFact
   | BadRequestsFact
-  | BadRouteFact
-  | ClockOffsetFact;
+  | BadRouteFact;
 
 /** The messages that one instance processed while a queue grew, and the number that its earlier rate predicts. */
 export interface Pace {

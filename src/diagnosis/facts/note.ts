@@ -42,7 +42,6 @@ export type PairKind =
   | 'divergence'
   | 'regression'
   | 'growth'
-  | 'clock-offset'
   | 'lost-update'
   | 'slowdown'
   | 'stale-version'

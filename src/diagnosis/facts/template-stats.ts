@@ -13,8 +13,6 @@ const PAUSE_MS = 4000;
 /** In a long log, a pause must also be this many times the template's mean interval. */
 const UNUSUAL_INTERVALS = 6;
 const MAX_AFTER_PAUSES = 16;
-const MAX_PEAKS = 24;
-const FIRST_PEAK = 8;
 const MAX_KEPT = 2000;
 /** The number of records that are kept beyond those, in one scan and in one merged template. */
 export const MAX_FOLLOWED = 40_000;
@@ -35,9 +33,7 @@ export class TemplateStats {
   readonly rate = new TimeBins(1000, 512);
   /** Records that followed a pause of this template, in time order. */
   afterPauses: Excerpt[] = [];
-  /** Records at which the rate reached a new high. */
-  peaks: Excerpt[] = [];
-  /** Undefined if only the rate is collected. */
+  /** Undefined if its fields are not read. */
   columns: ColumnSet | undefined;
   /** Undefined if the template has no version field. */
   versionFields: VersionFields | undefined;
@@ -54,8 +50,6 @@ export class TemplateStats {
   #isFollowed: boolean | undefined;
   #lastMs = 0;
   #pauseMs = PAUSE_MS;
-  #nextPeak = FIRST_PEAK;
-
   readonly #isLong: boolean;
 
   constructor(file: string, columns: ColumnSet | undefined, isLong = false) {
@@ -82,11 +76,7 @@ export class TemplateStats {
     const timeMs = event.timeMs;
     if (timeMs !== undefined && isPlausibleTime(timeMs)) {
       if (timeMs < this.firstMs) this.firstMs = timeMs;
-      const inBin = this.rate.add(timeMs);
-      if (inBin >= this.#nextPeak && this.peaks.length < MAX_PEAKS) {
-        this.#nextPeak *= 2;
-        this.peaks.push(excerptWithException(this.file, event));
-      }
+      this.rate.add(timeMs);
       if (this.#isPause(timeMs - this.#lastMs)) this.#keepAfterPause(event);
       this.#lastMs = timeMs;
     }
@@ -147,7 +137,6 @@ export class TemplateStats {
     this.afterPauses = [...this.afterPauses, ...other.afterPauses]
       .sort(compareExcerpts)
       .slice(0, 2 * MAX_AFTER_PAUSES);
-    this.peaks = [...this.peaks, ...other.peaks].sort(compareExcerpts).slice(0, MAX_PEAKS);
     const room = Math.max(0, MAX_KEPT - this.kept.length);
     addMissing(this.kept, other.kept, MAX_KEPT);
     this.missingFromMs = Math.min(this.missingFromMs, other.missingFromMs);
@@ -162,16 +151,7 @@ export class TemplateStats {
 
   /** Up to `limit` sample lines between two times. */
   linesBetween(fromMs: number, toMs: number, limit: number): Excerpt[] {
-    const lines: Excerpt[] = [];
-    const quoted = new Set<number>();
-    for (const excerpt of [...this.afterPauses, ...this.peaks].sort(compareExcerpts)) {
-      const timeMs = excerpt.timeMs ?? 0;
-      if (timeMs < fromMs || timeMs > toMs || quoted.has(excerpt.line)) continue;
-      quoted.add(excerpt.line);
-      lines.push(excerpt);
-      if (lines.length >= limit) break;
-    }
-    return lines;
+    return this.afterPauses.filter(({ timeMs = 0 }) => timeMs >= fromMs && timeMs <= toMs).slice(0, limit);
   }
 }
 

@@ -37,7 +37,6 @@ const SAMPLED_FACTS: ReadonlySet<Fact['kind']> = new Set([
   'late-transfer',
   'queue',
   'shared-id',
-  'clock-offset',
 ]);
 
 /** A fact that starts this early in a window may have been true before it. */
@@ -272,11 +271,10 @@ function hasSampledIds({ templates }: FactCollector): boolean {
 /** A lull with this many missing records may have let a queue grow. */
 const MIN_MISSING_RECORDS = 200;
 
-/** Periods in which a busy node logged little or nothing. Only the full set of ids shows whether a backlog grew. */
+/** Periods in which a busy node logged nothing. Only the full set of ids shows whether a backlog grew. */
 function findLulls(input: ClusterEvidence): Excursion[] {
-  return [...factsOf(input, 'silence'), ...factsOf(input, 'rate-drop')].flatMap(
-    ({ startMs, endMs, expected }) =>
-      expected >= MIN_MISSING_RECORDS ? { startMs, endMs, weight: FACT_WEIGHT / 2 } : [],
+  return factsOf(input, 'silence').flatMap(({ startMs, endMs, expected }) =>
+    expected >= MIN_MISSING_RECORDS ? { startMs, endMs, weight: FACT_WEIGHT / 2 } : [],
   );
 }
 

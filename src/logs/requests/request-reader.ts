@@ -3,20 +3,15 @@ import { findLayout } from './access-logs.ts';
 import { parseTarget, type RequestReader } from './served-request.ts';
 import { createFieldReader } from './structured-logs.ts';
 
-/** A UUID or a trace id that is not part of a path or a query. */
-const ID = /(?<![\w/?&-])(?<![?&]\w{1,30}=)[\da-f]{8}(?:-?[\da-f]{4}){3}-?[\da-f]{12}\b/;
-
 /** Creates a reader for records with the same template as this one; undefined if it does not log a request. */
 export function createRequestReader(event: LogEvent): RequestReader | undefined {
   const layout = findLayout(requestText(event));
   if (layout === undefined) return event.fields && createFieldReader(event.fields);
-  const hasIds = ID.test(requestText(event));
   return (each) => {
     const line = requestText(each);
     const request = layout(line);
     if (request === undefined) return undefined;
     request.target = parseTarget(line);
-    if (hasIds && request.durationMs !== undefined) request.id = ID.exec(line)?.[0];
     return request;
   };
 }

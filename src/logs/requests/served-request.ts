@@ -12,8 +12,6 @@ export interface ServedRequest {
   status: number;
   /** Method and path, without the query: `GET /books/32`. */
   target?: string | undefined;
-  /** The request or trace id. Set only if the duration is logged too. */
-  id?: string | undefined;
   /** The group of servers addressed: a backend, a cluster, a router, or the host that a client called. */
   service: string | undefined;
   /** The server that was tried first: `host:port`, or its name in the proxy's settings. */

@@ -53,7 +53,6 @@ const NAMES = {
   service: names('upstreamcluster proxyupstreamname upstreamname routername'),
   upstreamStatus: ['upstreamstatus'],
   flags: ['responseflags'],
-  id: names('traceid ddtraceid tr trace correlationid xrequestid requestid reqid'),
   /** Durations that are used only if they have a unit. `service` is Heroku's. */
   took: names('latencyhuman duration latency elapsed took responsetime service'),
 };
@@ -119,7 +118,6 @@ function findField(paths: FieldPaths, of: keyof typeof NAMES): FieldPath | undef
 
 function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): RequestReader | undefined {
   const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
-  const id = readDurationMs && fieldFor('id');
   const [status, method, path] = (['status', 'method', 'path'] as const).map(fieldFor);
   // Fastify logs the method and path in an earlier record.
   if (status === undefined || !(method || path || paths.has('responsetime'))) return undefined;
@@ -140,7 +138,6 @@ function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): Re
     const first = tried.includes(',') ? Number.parseInt(fieldText(event, upstreamStatus) ?? '502', 10) : code;
     return {
       status: code,
-      id: fieldText(event, id),
       target: path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`),
       service: group,
       upstream: server,
@@ -180,7 +177,6 @@ function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): Re
   const [code, service, method, type] = names('grpccode grpcservice grpcmethod grpcmethodtype').map((name) =>
     paths.get(name),
   );
-  const id = findField(paths, 'id');
   const side = paths.get('grpccomponent') ?? paths.get('spankind');
   return (event) => {
     const status = GRPC_STATUS.get((fieldText(event, code) ?? '').toLowerCase().replaceAll('_', ''));
@@ -189,7 +185,6 @@ function createGrpcReader(paths: FieldPaths, readDurationMs: DurationReader): Re
     const isStream = fieldText(event, type)?.includes('stream') ?? event.message.includes('streaming');
     return {
       status,
-      id: fieldText(event, id),
       target: `POST /${name}/${fieldText(event, method) ?? ''}`,
       service: (fieldText(event, side) === 'client' && name) || undefined,
       upstream: undefined,

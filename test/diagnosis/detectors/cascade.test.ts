@@ -6,7 +6,6 @@ import { describeDetector } from './describe-detector.ts';
 
 const ERRORS = { fault: { status: 503 }, nth: 2 };
 const axios = (status: number): string => `AxiosError: Request failed with status code ${status}`;
-const timingOut = (error: string): Logs => callTree({ fault: { error, tookMs: 3_000 } });
 
 /** The errors begin at `rates`, the last service of the call tree. */
 const fromRates = (name: string, tree: CallTree) => ({
@@ -51,7 +50,7 @@ function instances(status: number, stepS = 1): Logs {
 
 describeDetector(cascade, {
   fires: [
-    fromRates('request ids show who calls whom', ERRORS),
+    fromRates('the services log request ids', ERRORS),
     fromRates('the deepest service fails fastest', { ...ERRORS, format: 'no-ids' }),
     fromRates('the other services log failed calls', { ...ERRORS, format: 'plain', errorMessage: axios }),
     fromRates('an HTTP client logs its calls', { ...ERRORS, format: 'httpx' }),
@@ -68,13 +67,6 @@ describeDetector(cascade, {
       pattern: 'cascading-failure',
       culprits: ['shop-2'],
       startS: 200,
-    },
-    {
-      name: 'a callee is silent while its caller times out',
-      logs: timingOut('AxiosError: timeout of 3000ms exceeded'),
-      pattern: 'process-pause',
-      culprits: ['rates1', 'rates2'],
-      startS: 100,
     },
   ],
   quiet: [
@@ -95,11 +87,6 @@ describeDetector(cascade, {
           every(0.5, 212, 300, 'INFO order # taken'),
         ].join('\n'),
       ),
-    },
-    {
-      name: 'a callee gets no calls because its caller waits for a cache',
-      logs: timingOut('ioredis: Command timed out'),
-      patterns: ['process-pause'],
     },
   ],
 });

@@ -21,10 +21,10 @@ describeDetector(limits, {
       },
     },
     {
-      name: 'no descriptors left, since the flood of connections that took them',
+      name: 'no descriptors left, after a flood of connections',
       pattern: 'connection-exhaustion',
       culprits: ['rmq1'],
-      startS: 60,
+      startS: 75,
       withinS: 3,
       logs: {
         'rmq1.log': rabbitNode(1, FLOOD, '75 warning file descriptor limit alarm set.'),

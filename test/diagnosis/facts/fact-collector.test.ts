@@ -43,7 +43,6 @@ describe('merging collectors', () => {
     const events = faultyLog();
     const unsplit = summarize(collect(events));
     expect(unsplit.map((line) => line.split(' ')[0])).toEqual([
-      'burst',
       'duplicate',
       'hot-key',
       'latency-shift',

@@ -98,7 +98,7 @@ describe('a node in several export files', () => {
       'b.csv': csv([...rows(150, 180, others), ...rows(180, 300)]),
     });
     expect(findings[0]).toMatchObject({ nodes: [PODS[0]], end: at(180) });
-    expect(findings[0]?.start?.slice(0, 19)).toBe(at(119).slice(0, 19));
+    expect(findings[0]?.start?.slice(0, 19)).toBe(at(120).slice(0, 19));
   });
 
   it('does not restart when the lines that a later file starts with come again', async () => {

@@ -41,16 +41,15 @@ describe('dependencies', () => {
     expect(dependenciesIn({ 'shop.log': shop, 'orders.log': member() })).toEqual([]);
   });
 
-  it('follow the request ids in request logs', () =>
-    expect(dependenciesIn(callTree({}))).toEqual(
-      expect.arrayContaining(['checkout>payments', 'gateway>rates1']),
-    ));
-
   it('do not follow from durations alone', () =>
     expect(dependenciesIn(callTree({ format: 'no-ids' }))).toEqual([]));
 
   it('show which of some nodes call none of the others', () => {
-    const timeline = timelineOf(callTree({}));
+    const timeline = timelineOf({
+      'gateway.log': calling('pricing'),
+      'pricing.log': member(),
+      'payments.log': member(),
+    });
     const nodes = ['gateway', 'pricing', 'payments'].map((name) => nodeNamed(timeline, name));
     expect(deepestOf(timeline.dependencies, nodes).map(({ name }) => name)).toEqual(['pricing', 'payments']);
   });

@@ -10,7 +10,6 @@ function requestIn(text: string) {
 }
 
 const TIME = '2026-11-20T10:00:00.000Z';
-const UUID = '76c98bd6-cd5f-4886-9a2f-ef7db6914862';
 const json = (members: object): string => JSON.stringify({ time: TIME, ...members });
 const dotnet = (category: string, message: string): string =>
   `2026-11-20 10:00:00.000 info: ${category}[101]\n      ${message}`;
@@ -129,15 +128,6 @@ describe('a 502', () => {
     ).toBeUndefined());
   it('is a missing response at a proxy', () =>
     expect(requestIn(json({ ...ASKED, status: 502, request_time: 0.018 }))?.failure).toBe('refused'));
-});
-
-describe('the id of a request', () => {
-  it.each([
-    [`${TIME} INFO [${UUID}] Completed 200 OK in 18ms`, UUID],
-    [json({ ...ASKED, status: 200, responseTime: 18, requestId: 'own', trace_id: 'handed-on' }), 'handed-on'],
-    [`${TIME} INFO GET /orders/${UUID} 200 18ms`, undefined],
-    [`${TIME} INFO GET /orders?user=${UUID} 200 18ms`, undefined],
-  ])('in %s is %s', (line, id) => expect(requestIn(line)?.id).toBe(id));
 });
 
 describe("an application's record of a call", () => {

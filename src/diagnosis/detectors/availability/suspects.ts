@@ -1,7 +1,6 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, groupBy, maxBy } from '../../../common/collections.ts';
 import { sumBy } from '../../../common/counting.ts';
-import { factsOf } from '../../evidence/evidence.ts';
 import { byTime, type Observation } from '../../evidence/observation.ts';
 import { LEADERLESS, TIMED_OUT } from '../../evidence/signal-groups.ts';
 import {
@@ -294,10 +293,9 @@ function describe(
   const endMs = recovery ? Math.max(recovery.timeMs, lastMs) : endOf(timeline, timed);
   const earlySigns = earlySignsOf(timeline, side, firstMs);
   const starts = [...earlySigns, ...timed.map(({ line }) => line)].map(beganMs);
-  const startMs = [
-    ...starts,
-    ...stallsBefore(timeline, new Set([...nodes, ...partners]), firstMs, endMs ?? lastMs),
-  ].reduce((a, b) => Math.min(a, b));
+  const startMs = [...starts, ...stallsBefore(timeline, new Set([...nodes, ...partners]), firstMs)].reduce(
+    (a, b) => Math.min(a, b),
+  );
   const span = { fromMs: startMs, toMs: Math.max(endMs ?? 0, lastMs + REACTION_MS) };
   return {
     nodes,
@@ -345,19 +343,12 @@ function earlySignsOf(
 
 /**
  * When work stopped that was still stopped at the first loss: it stops at once, and the loss is logged after a timeout.
- * Some template is always slow by chance, so a drop in its rate counts only if it ends with the outage.
  */
-function stallsBefore(
-  timeline: ClusterTimeline,
-  nodes: ReadonlySet<Node>,
-  firstMs: number,
-  endMs: number,
-): number[] {
+function stallsBefore(timeline: ClusterTimeline, nodes: ReadonlySet<Node>, firstMs: number): number[] {
   const silences = timeline.downtime.filter(
     (down) => down.kind === 'silence' && down.surprise >= MIN_SURPRISE && nodes.has(down.node),
   );
-  const drops = factsOf(timeline, 'rate-drop').filter((drop) => Math.abs(drop.endMs - endMs) <= SETTLE_MS);
-  return [...silences, ...drops]
+  return silences
     .filter(
       (stall) =>
         contains(stall, firstMs, SAME_MOMENT_MS) && stall.startMs >= firstMs - AFTERMATH_MS - SETTLE_MS,

@@ -1,14 +1,12 @@
 import type { Signal } from '../../../catalog/patterns/names.ts';
 import { distinct, maxBy } from '../../../common/collections.ts';
-import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
-import type { Observation } from '../../evidence/observation.ts';
+import { factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import { TIMED_OUT } from '../../evidence/signal-groups.ts';
-import { LONG_TIMEOUT_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS } from '../../evidence/time.ts';
+import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS } from '../../evidence/time.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { baseName } from '../../topology/names.ts';
 import { arePeers, hasOwnLog } from '../../topology/node.ts';
-import { protocolCalledIn } from '../../topology/products.ts';
-import { type Candidate, citeAll, citeFact, citeLine, type Detector, ramp, WEIGHT } from '../detector.ts';
+import { type Candidate, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
 import {
   calleeOrObserver,
   calleesOf,
@@ -47,20 +45,15 @@ const NOT_REACHED: readonly Signal[] = [
 ];
 const MIN_FAILED_CALLS = 10;
 const MIN_SERVER_ERRORS = { count: 15, share: 0.08 };
-const MIN_UNANSWERED_CALLS = 8;
-/** A gap in a log is a silence if the normal rate would have filled it with this many records. */
-const MIN_MISSING_RECORDS = 20;
 
-/** Errors that propagate up a call chain, blamed on the service where they begin, and callees that stop responding. */
+/** Errors that propagate up a call chain, blamed on the service where they begin. */
 export const cascade: Detector = {
   id: 'cascade',
-  patterns: ['cascading-failure', 'process-pause'],
-  detect: (timeline) => [
-    ...groupConcurrent([...serverErrors(timeline), ...failedCalls(timeline)]).flatMap(
+  patterns: ['cascading-failure'],
+  detect: (timeline) =>
+    groupConcurrent([...serverErrors(timeline), ...failedCalls(timeline)]).flatMap(
       (group) => cascadingFailure(timeline, group) ?? [],
     ),
-    ...silentCallees(timeline),
-  ],
 };
 
 function serverErrors(timeline: ClusterTimeline): Failure[] {
@@ -168,56 +161,4 @@ function cascadingFailure(timeline: ClusterTimeline, group: readonly Failure[]):
     },
     caveats: { nonspecific: true },
   };
-}
-
-/** Timeouts that name no callee, blamed on the service that the caller is known to call and that was silent meanwhile. */
-function silentCallees(timeline: ClusterTimeline): Candidate[] {
-  const silences = factsOf(timeline, 'silence').filter(({ expected }) => expected >= MIN_MISSING_RECORDS);
-  const lines = timeline.observations.find(TIMED_OUT).filter(isCallToService);
-  const suspectOf = ({ observer }: Observation) => observer;
-  return symptomsIn(timeline, lines, { kind: 'timeouts', minLines: MIN_UNANSWERED_CALLS, suspectOf }).flatMap(
-    (timeouts) => {
-      const caller = timeouts.suspect;
-      const matching = silences.filter((silence) => isSilentDuring(silence, timeouts));
-      // The services that it calls later are silent too, because they get no calls.
-      const first = timeline.callGraph.get(caller)?.find((one) => matching.some(({ node }) => node === one));
-      const own = matching.filter(({ node }) => first && baseName(node.name) === baseName(first.name));
-      if (own.length === 0) return [];
-      const period = {
-        startMs: Math.max(...own.map(({ startMs }) => startMs)),
-        endMs: Math.min(...own.map(({ endMs }) => endMs)),
-      };
-      return {
-        pattern: 'process-pause',
-        message: { id: 'silent-callee', data: { caller, count: timeouts.count } },
-        culprits: distinct(own.map(({ node }) => node)),
-        affected: [caller],
-        interval: intervalOf(timeline, period),
-        evidence: [
-          ...own.flatMap(({ node, before, after }) => [
-            ...citeLine(before, node, WEIGHT.key, 'before-silence'),
-            ...citeLine(after, node, WEIGHT.key, 'after-silence'),
-          ]),
-          ...citeAll(timeouts.lines, WEIGHT.key),
-        ],
-        features: {},
-        caveats: { ambiguous: true },
-      };
-    },
-  );
-}
-
-/** A caller that waits for its database also stops calling other services, so their silence means nothing. */
-function isCallToService(line: Observation): boolean {
-  const namesNoCallee = line.subjects.every((node) => node === line.inferredSubject);
-  return namesNoCallee && protocolCalledIn(line) === undefined;
-}
-
-function isSilentDuring(silence: FactOf<'silence'>, timeouts: Symptom): boolean {
-  const delayMs = timeouts.startMs - silence.startMs;
-  return (
-    delayMs >= -REACTION_MS &&
-    delayMs <= LONG_TIMEOUT_MS &&
-    Math.abs(silence.endMs - timeouts.endMs) <= LONG_TIMEOUT_MS
-  );
 }

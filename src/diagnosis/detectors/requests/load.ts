@@ -179,10 +179,9 @@ function growthOf(timeline: ClusterTimeline, gauge: 'backlog' | 'handles'): Fact
 
 /** A queue grows because less leaves it or because more arrives. The second is a fault only if it does not drain. */
 function backlogs(timeline: ClusterTimeline): Candidate[] {
-  const drops = [
-    ...factsOf(timeline, 'rate-drop'),
-    ...factsOf(timeline, 'value-shift').filter(({ field, from, to }) => to < from && isProgressName(field)),
-  ].filter((drop) => lengthOf(drop) >= TIMEOUT_MS);
+  const drops = factsOf(timeline, 'value-shift')
+    .filter(({ field, from, to }) => to < from && isProgressName(field))
+    .filter((drop) => lengthOf(drop) >= TIMEOUT_MS);
   return growthOf(timeline, 'backlog').flatMap((backlog) => {
     const { node, field, from, to, fellBack, startMs, endMs } = backlog;
     const concurrent = drops.filter((drop) => overlap(drop, backlog));

@@ -1,6 +1,5 @@
 import type { Fact } from '../fact.ts';
 import type { FactCollector } from '../fact-collector.ts';
-import { clockOffsets } from './clock-offsets.ts';
 import { sentHoles, sentInOrder } from './counters.ts';
 import type { IdSource, ServiceOf } from './id-sources.ts';
 import { lateTransfers } from './late-transfers.ts';
@@ -51,7 +50,6 @@ export function crossStreamFacts(
     ...lateTransfers(kept),
     ...queues(all, recurring, serviceOf),
     ...sharedIds(kept),
-    ...clockOffsets(kept),
     ...racingUpdates(collectors),
     ...versionFacts(collectors),
     ...handedBack(recurring.slice(0, MAX_SOURCES), kept, serviceOf),

@@ -7,7 +7,6 @@ import type { BadRequestsFact, BadRouteFact } from '../fact.ts';
 import { isPlausibleTime } from '../time-bins.ts';
 import { findBadRequests, findBadRoutes, type ServiceTracks } from './bad-requests.ts';
 import { RequestTrack } from './request-track.ts';
-import { RequestSpans } from './spans.ts';
 
 /** A node in the trie of routes. */
 interface Branch {
@@ -81,19 +80,14 @@ type Tracks = ServiceTracks & { routes: RouteTracks };
 
 /** The limit on the services and servers tracked for one stream, and separately on its routes. */
 const MAX_TRACKS = 2_000;
-/** In a sampled log, this many first requests are all read, so that the spans of different services have ids in common. */
-const SPAN_REQUESTS = 2_000;
 
 /** The requests that one stream served or proxied, by service, server and route, in bounded memory. */
 export class RequestLog {
-  /** A sample of the requests that it served itself. */
-  readonly spans = new RequestSpans();
   readonly #services = new Map<string | undefined, Tracks>();
   #merged: Tracks[] = [];
   #tracks = 0;
   readonly #roomForRoutes = { branches: MAX_TRACKS };
   #stride: number;
-  #offered = 0;
 
   /** @param stride one in this many requests is read, a power of two. The counts in facts are then estimates. */
   constructor(stride = 1) {
@@ -104,12 +98,10 @@ export class RequestLog {
   offer(read: RequestReader, event: LogEvent, file: string): void {
     // Not every nth: a proxy takes its servers in turn.
     const isSampled = ((Math.imul(event.line, 0x9e3779b1) >>> 16) & (this.#stride - 1)) === 0;
-    const isSpan = this.#stride === 1 || this.#offered++ < SPAN_REQUESTS;
-    const request = isSampled || isSpan ? read(event) : undefined;
+    const request = isSampled ? read(event) : undefined;
     const { timeMs } = event;
     if (request === undefined || timeMs === undefined || !isPlausibleTime(timeMs)) return;
-    if (isSpan && request.service === undefined) this.spans.add(request, timeMs);
-    if (isSampled) this.#track(request, timeMs, event, file);
+    this.#track(request, timeMs, event, file);
   }
 
   #track(request: ServedRequest, timeMs: number, event: RecordRef, file: string): void {
@@ -137,7 +129,6 @@ export class RequestLog {
   merge(other: RequestLog): void {
     for (const part of other.#all()) this.#merged.push(part);
     this.#stride = Math.max(this.#stride, other.#stride);
-    this.spans.merge(other.spans);
   }
 
   /** The intervals with far more bad requests than at baseline. */

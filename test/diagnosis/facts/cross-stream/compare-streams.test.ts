@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest';
 import { crossStreamFacts } from '../../../../src/diagnosis/facts/cross-stream/compare-streams.ts';
 import type { Fact } from '../../../../src/diagnosis/facts/fact.ts';
 import type { LogEvent } from '../../../../src/logs/event.ts';
-import { collect, every, ofKind, record, START_MS } from '../record.ts';
+import { collect, every, ofKind, record } from '../record.ts';
 
 function compare(a: readonly LogEvent[], b: readonly LogEvent[]): Fact[] {
   return crossStreamFacts([collect(a, 'sender', 'sender.log'), collect(b, 'receiver', 'receiver.log')]);
@@ -87,52 +87,6 @@ describe('comparing two streams', () => {
 
   it('ignores entities that one stream mentions occasionally', () => {
     expect(ofKind('missing-answer', alone('unit'))).toEqual([]);
-  });
-
-  it('reports a clock that is temporarily wrong, with its offset and stream', () => {
-    const skewed = every(0.2, 0, 60, (s, i) => received(i > 150 && i < 220 ? -46.95 : 0.05)(s, i));
-    const third = collect(every(0.2, 0, 60, received(0.1)), 'third', 'third.log');
-    const collectors = [collect(every(0.2, 0, 60, sent), 'sender'), collect(skewed, 'receiver'), third];
-    const facts = ofKind('clock-offset', crossStreamFacts(collectors));
-    expect(facts).toHaveLength(2);
-    for (const fact of facts) {
-      expect(fact.stream).toBe('receiver');
-      expect(fact.offsetMs).toBeCloseTo(-47_000, -2);
-      expect(fact.startMs).toBeGreaterThan(START_MS + 29_000);
-    }
-  });
-
-  it('uses the agreeing records as the baseline even if the clock is wrong most of the time', () => {
-    const skewed = every(0.2, 0, 60, (s, i) => received(i > 50 ? 29.05 : 0.05)(s, i));
-    const [fact] = ofKind('clock-offset', compare(every(0.2, 0, 60, sent), skewed));
-    expect(fact?.offsetMs).toBeCloseTo(29_000, -2);
-    expect(fact?.startMs).toBeGreaterThan(START_MS + 9_000);
-  });
-
-  it('ignores ids that are reused after a restart', () => {
-    const again = [...every(0.2, 0, 30, sent), ...every(0.2, 30, 60, sent)];
-    const first = every(0.2, 0, 30, received(0.05)).filter((_, i) => i % 2 === 0);
-    const second = every(0.2, 30, 60, received(0.05)).filter((_, i) => i % 2 === 1);
-    expect(ofKind('clock-offset', compare(again, [...first, ...second]))).toEqual([]);
-  });
-
-  it('ignores ids that a successor reissues, split between two templates', () => {
-    const withTemplate = (template: number) => (seconds: number, i: number) =>
-      record(seconds + 0.05, (i + template) % 2 === 0 ? 'event filed here' : 'copied from another store', {
-        eventId: `e-${i}`,
-      });
-    const kept = [...every(0.2, 0, 30, withTemplate(0)), ...every(0.2, 30, 60, withTemplate(1))];
-    const facts = crossStreamFacts([
-      collect(every(0.2, 0, 30, sent), 'first'),
-      collect(every(0.2, 30, 60, sent), 'second'),
-      collect(kept, 'store'),
-    ]);
-    expect(ofKind('clock-offset', facts)).toEqual([]);
-  });
-
-  it('ignores answers that are temporarily late', () => {
-    const late = every(0.2, 0, 60, (s, i) => received(i > 150 && i < 220 ? 1 + (i % 10) : 0.05)(s, i));
-    expect(ofKind('clock-offset', compare(every(0.2, 0, 60, sent), late))).toEqual([]);
   });
 
   it('distinguishes one late sender from a slow receiver', () => {
