@@ -5,7 +5,7 @@ import type { Run } from '../baseline/compare-runs.ts';
 import { compareRuns } from '../baseline/compare-runs.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Interval } from '../evidence/time.ts';
-import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { Watch } from '../normal/usual-rate.ts';
 import { behaviorOf } from '../normal/usual-rate.ts';
@@ -99,8 +99,10 @@ function inputOf({ scan, built }: Run): ChangeInput {
         own.flatMap(([, { kept }]) => kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
       ],
     );
-    // A log of complaints alone is empty while all is well, so its first record is no start.
-    const onlyComplains = activity.errors + activity.warnings === activity.total;
+    // A log of complaints alone is empty while all is well. If it begins late or has mostly errors, it shows no start.
+    const onlyComplains =
+      activity.errors + activity.warnings === activity.total &&
+      (activity.errors > activity.warnings || (activity.firstMs ?? 0) > startMs + SETTLE_MS);
     return {
       name: node.name,
       cluster: node.cluster,

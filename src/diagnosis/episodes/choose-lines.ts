@@ -181,7 +181,8 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
   const scoreOf = (one: Change): number =>
     worthOf(one, symptom) / 2 +
     POINTS.nearOnset * nearness(one, episode, gapMs / 4) -
-    Number(isStep(one)) +
+    Number(isStep(one)) -
+    Number(inTimeOrder(one, first) > 0) / 2 +
     POINTS.opening * Number(openings.has(one));
   const best = unlike(pickBest(near, scoreOf), MAX_PICKED);
   // Two lines are enough to recognize one event.

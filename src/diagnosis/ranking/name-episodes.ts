@@ -11,10 +11,11 @@ import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
 import { WEIGHT } from '../detectors/detector.ts';
 import { keyLinesOf } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
-import { standsOut } from '../episodes/episode.ts';
+import { MOST, standsOut } from '../episodes/episode.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
+import { isSerious } from './conclusions.ts';
 import type { Ranked } from './ranked.ts';
 import { chainOf } from './ranked.ts';
 import type { Scored } from './score.ts';
@@ -58,7 +59,13 @@ export function nameEpisodes(
       (root.background === undefined ||
         (root.background === 'chronic' && background === 'steady' && i === 0)) &&
       ([first, main, suspect ?? first].some((one) => explains(root, one)) ||
-        (root.confidence >= LIKELY && !background && beginsIn(root, episode)));
+        (root.confidence >= LIKELY &&
+          (background === 'steady'
+            ? root.lead.candidate.interval.endMs === undefined &&
+              isError(first) &&
+              root.lead.pattern.role !== 'symptom' &&
+              (first.share ?? 0) >= MOST
+            : !background && beginsIn(root, episode))));
     const needsFinding =
       i < MAX_PROGRAM_ERRORS &&
       (harm !== 'low' ||
@@ -90,7 +97,13 @@ export function nameEpisodes(
     (one) => !one.background && one.confidence >= LIKELY && one.impact?.isMeasured && !homes.has(one),
   );
   return {
-    findings: distinct(ofHarmful, likely, [...names.values()], ranked).map(review),
+    findings: distinct(
+      ofHarmful,
+      likely,
+      [...names.values()].filter(isSerious),
+      [...names.values()],
+      ranked,
+    ).map(review),
     names: new Map([...names].map(([episode, name]) => [episode, review(name)])),
   };
 }
