@@ -7,6 +7,7 @@ import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Interval } from '../evidence/time.ts';
 import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
+import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Watch } from '../normal/usual-rate.ts';
 import { behaviorOf } from '../normal/usual-rate.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
@@ -72,7 +73,7 @@ export function findChanges(
       untested !== 'steady' && (untested !== 'startup' || severity !== 'plain' || isOutlier),
   );
   return {
-    changes: markStrays(fold([...listed, ...others].sort(inTimeOrder), input.gapMs), span),
+    changes: markStrays(fold([...listed, ...others].sort(inTimeOrder), input.gapMs), input),
     steady: lines
       .filter(({ untested, severity }) => untested === 'steady' && severity !== 'plain')
       .map((one) => ({ ...one, share: one.count / work })),
@@ -201,19 +202,31 @@ function fold(changes: readonly Change[], gapMs: number): Change[] {
 const MIN_STRAYS = 12;
 
 /** A busy system logs some rare error for the first time all day long. Such arrivals are a series like any other. */
-function markStrays(changes: readonly Change[], span: Watch): Change[] {
+function markStrays(changes: readonly Change[], { nodes, span }: ChangeInput): Change[] {
   const isRare = (one: Change): boolean =>
     one.untested === 'rare' && !one.versusBaseline && isComplaint(one) && one.severity !== 'fatal';
   const arrivals = changes.flatMap((one) =>
-    isRare(one) && one.startMs !== undefined ? { startMs: one.startMs, endMs: one.startMs, count: 1 } : [],
+    isRare(one) && one.startMs !== undefined
+      ? { startMs: one.startMs, endMs: one.startMs, count: 1, one }
+      : [],
   );
-  const { kind, surges } = behaviorOf(arrivals, span, 1);
   const partMs = Math.max(QUIET_GAP_MS, (span.endMs - span.startMs) / (2 * MIN_STRAYS));
-  const parts = new Set(arrivals.map(({ startMs }) => Math.floor(startMs / partMs)));
-  if (kind !== 'steady' || parts.size < MIN_STRAYS) return [...changes];
-  return changes.map((one) =>
-    isRare(one) && !surges.some((surge) => contains(surge, one.startMs ?? 0))
-      ? { ...one, untested: 'stray' }
-      : one,
+  if (new Set(arrivals.map(({ startMs }) => Math.floor(startMs / partMs))).size < MIN_STRAYS)
+    return [...changes];
+  const clusterOf = new Map(nodes.map(({ name, cluster }) => [name, cluster]));
+  const byCluster = groupBy(arrivals, ({ one }) => clusterOf.get(one.nodes[0] ?? ''));
+  // There are none during start-up.
+  const watch = {
+    startMs: Math.min(arrivals[0]?.startMs ?? Infinity, span.startMs + MIN_FACTOR * partMs),
+    endMs: span.endMs,
+  };
+  // They stand out where they crowd, in the whole system or in one service.
+  const crowded = new Set(
+    [arrivals, ...byCluster.values()].flatMap((own) => {
+      const { kind, surges } = behaviorOf(own, watch, byCluster.size);
+      return own.filter(({ startMs }) => kind === 'new' || surges.some((surge) => contains(surge, startMs)));
+    }),
   );
+  const strays = new Set(arrivals.flatMap((arrival) => (crowded.has(arrival) ? [] : arrival.one)));
+  return changes.map((one) => (strays.has(one) ? { ...one, untested: 'stray' } : one));
 }

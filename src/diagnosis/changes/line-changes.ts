@@ -14,7 +14,7 @@ import {
   SETTLE_MS,
   unionOf,
 } from '../evidence/time.ts';
-import { MIN_FACTOR } from '../normal/change-test.ts';
+import { MAX_SHIFTS, MIN_FACTOR } from '../normal/change-test.ts';
 import type { Behavior, Bucket, Watch } from '../normal/usual-rate.ts';
 import { behaviorOf, findLulls } from '../normal/usual-rate.ts';
 import type { Change, ChangeInput, NodeLog, Untested } from './change.ts';
@@ -40,6 +40,7 @@ const OPENING_RECORDS = 5;
 const OVERDUE_PAUSES = 2;
 /** The runs of one line are split sooner than incidents are, since episodes can only join them. */
 const RUN_GAP_SHARE = 0.7;
+const MAX_RUNS = 12;
 const MAX_TROUBLED = 0.8;
 
 /** The changes and the steady lines of each kind. Only records in the requested time are counted and quoted. */
@@ -68,7 +69,9 @@ export function lineChanges(
   return new Map(
     kinds.map((line) => {
       const own = byKind.get(line) ?? [];
-      const steady = own.filter((one) => one.kind === 'steady' && !isPartOfTrouble(one));
+      const steady = own.filter(
+        (one) => (one.kind === 'steady' && !isPartOfTrouble(one)) || isHabit(one, input.gapMs),
+      );
       const changes = [
         ...newRuns(
           line,
@@ -134,6 +137,20 @@ function troubleTest(judged: readonly Judged[], span: Watch): (one: Judged) => b
   };
 }
 
+/** What keeps coming back from the beginning of a log on is noise, however unevenly it comes. */
+function isHabit({ buckets, watch }: Judged, gapMs: number): boolean {
+  const waitMs = (buckets[0]?.startMs ?? watch.endMs) - watch.startMs;
+  return (
+    waitMs <= (watch.endMs - watch.startMs) / MAX_SHIFTS && splitAtGaps(buckets, gapMs).length > MAX_RUNS
+  );
+}
+
+/** The runs of a line. Of too many, the closest are joined. */
+function fewRuns(buckets: readonly NodeBucket[], gapMs: number): NodeBucket[][] {
+  const runs = splitAtGaps(buckets, gapMs);
+  return runs.length > MAX_RUNS ? fewRuns(buckets, 2 * gapMs) : runs;
+}
+
 /** The requested part of some buckets as a change. */
 function changeOf(line: LineKind, all: readonly NodeBucket[], { scan, requested, span }: Context): Change[] {
   const buckets = all.filter(({ startMs }) => contains(requested, startMs));
@@ -193,7 +210,7 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
   );
   const gapMs = context.gapMs * RUN_GAP_SHARE;
   const runsOf = (isStartup: boolean): Change[] =>
-    splitAtGaps(
+    fewRuns(
       all.filter((bucket) => atStartup.has(bucket) === isStartup),
       gapMs,
     ).flatMap((run) =>

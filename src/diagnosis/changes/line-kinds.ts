@@ -98,13 +98,18 @@ export function wholeKind({ templateId, variant, severity, writers, sample }: Li
   };
 }
 
-/** A line that comes back with a longer period, such as a slow retry, stays one run for this many periods. */
+/** A line that comes back with a longer period, such as a slow retry, stays one run once it has more than this many steps. */
 const RUN_PERIODS = 3;
+/** The longest of random pauses grows with their number, up to about this many usual ones. */
+const MAX_RUN_PERIODS = 10;
 
 /** Splits buckets, given in time order, at quiet gaps. */
 export function splitAtGaps<T extends Bucket>(buckets: readonly T[], gapMs: number): T[][] {
   const steps = buckets.slice(1).map(({ startMs }, i) => startMs - (buckets[i]?.startMs ?? startMs));
-  const limitMs = Math.max(gapMs, steps.length > RUN_PERIODS ? RUN_PERIODS * quantile(steps, 0.4) : 0);
+  const limitMs = Math.max(
+    gapMs,
+    steps.length > RUN_PERIODS ? Math.min(steps.length, MAX_RUN_PERIODS) * quantile(steps, 0.4) : 0,
+  );
   const runs: T[][] = [];
   let lastMs = -Infinity;
   for (const bucket of buckets) {

@@ -1,10 +1,10 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
-import { memoize } from '../../common/collections.ts';
+import { groupBy, memoize } from '../../common/collections.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
+import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { MAX_BACKOFF_MS, REACTION_MS } from '../evidence/time.ts';
+import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
 import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Watch } from '../normal/usual-rate.ts';
 import type { Episode } from './episode.ts';
@@ -40,7 +40,7 @@ export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, sympt
   const running = groupInTime(
     signs.filter(({ untested }) => untested === undefined || untested === 'rare'),
     gapMs,
-  );
+  ).flatMap((group) => withoutTrail(group, gapMs));
   // A node that starts during an incident shows it in its start-up.
   const atStartup = signs.filter((one) => {
     if (one.untested !== 'startup') return false;
@@ -111,6 +111,21 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
     }
   }
   return groups;
+}
+
+/** In a noisy log, single lines form a chain of any length. A group with a burst keeps only those that are near it. */
+function withoutTrail(group: Group, gapMs: number): Group[] {
+  if (!group.some(isErrorBurst)) return [group];
+  const anchors = group.filter((one) => one.event || (isComplaint(one) && one.untested === undefined));
+  const isNear = unionOf(
+    anchors.map(({ startMs = 0, endMs = startMs }) => ({
+      startMs: startMs - gapMs,
+      endMs: endMs + 2 * gapMs,
+    })),
+  );
+  return [...groupBy(group, ({ startMs = 0 }) => isNear(startMs)).values()].flatMap((part) =>
+    groupInTime(part, gapMs),
+  );
 }
 
 function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {

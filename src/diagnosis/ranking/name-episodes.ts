@@ -72,7 +72,7 @@ export function nameEpisodes(
         (i === 0 && suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray')));
     const name =
       roots.find((root) => beginsIn(root, episode) && fits(root)) ??
-      roots.find(fits) ??
+      roots.find((root) => root.confidence >= LIKELY && fits(root)) ??
       (needsFinding ? programError(episode, timelines, misreadFiles) : undefined);
     if (name !== undefined) names.set(episode, name);
   }
