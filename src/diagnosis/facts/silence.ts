@@ -11,6 +11,8 @@ const MIN_RATIO = 2.5;
 const CONTEXT = 20;
 /** The time before a gap is divided into at least this many steps. */
 const MIN_STEPS = 6;
+/** A process that still logs after this time can fall silent, even if its start-up is not over. */
+const BUSY_AFTER_MS = 45_000;
 
 /**
  * Finds the gaps of a stream that are far longer than its others and are lulls in its logging, the longest first.
@@ -25,11 +27,15 @@ export function findSilences(
   watch: Watch,
 ): SilenceFact[] {
   const gaps = commonGaps(clocks, explained, watch.endMs);
+  const watchedFromMs = clocks.reduce(
+    (first, { minMs }) => Math.min(first, minMs + BUSY_AFTER_MS),
+    watch.startMs,
+  );
   const usualMs = longestUsualGap(gaps);
   return gaps.flatMap(({ fromMs, toMs, before, after }): SilenceFact | [] => {
     const gapMs = toMs - fromMs;
     if (before === undefined || gapMs < usualMs * MIN_RATIO) return [];
-    const startMs = Math.max(watch.startMs, fromMs - CONTEXT * gapMs);
+    const startMs = Math.max(watchedFromMs, fromMs - CONTEXT * gapMs);
     const endMs = Math.min(watch.endMs, toMs + CONTEXT * gapMs);
     const stepMs = Math.max(MOMENT_MS, Math.min(usualMs, (fromMs - startMs) / MIN_STEPS));
     const signs = signsOfLife(activity.timesBetween(startMs, endMs), startMs, stepMs);
