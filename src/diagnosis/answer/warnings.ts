@@ -136,7 +136,7 @@ export function outOfRangeWarnings(
   const isOutside = ({ time = '' }: Evidence): boolean =>
     time !== '' && !contains(requested, Date.parse(time), 1);
   const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
-  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: ${CONTEXT_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
+  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: up to ${CONTEXT_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
   const faults = outside
     .slice(0, MAX_OUTSIDE_FAULTS)
     .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))

@@ -4,9 +4,9 @@ import { isProblem } from '../../logs/event.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, REACTION_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { durationOf, type Episode, episodesOf, lineCount, rangeOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import { endsOf, isError } from '../timeline/observed.ts';
+import { durationOf, lineCount, rangeOf, type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isPublicAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
@@ -15,12 +15,12 @@ import {
   isExcerpt,
   type StatedFault,
   statedCandidate,
-  statedEpisodes,
   statedFaults,
+  statedSpells,
   transientInMaintenance,
 } from './stated-fault.ts';
 
-/** Both ends log a rejection, so the lines of all nodes form one episode. The end at fault is chosen afterwards. */
+/** Both ends log a rejection, so the lines of all nodes form one spell. The end at fault is chosen afterwards. */
 const REJECTED: StatedFault = {
   pattern: 'tls-auth-failure',
   message: 'rejected',
@@ -29,17 +29,17 @@ const REJECTED: StatedFault = {
   culprit: () => undefined,
   gapMs: AFTERMATH_MS,
   accepts: (line, { maintenance }) => !isInMaintenance(maintenance, line.observer, line.timeMs, ['shutdown']),
-  features: ({ episode }, timeline) => ({
-    duringMaintenance: transientInMaintenance(episode, timeline),
-    attempts: isExcerpt(timeline) ? 1 : ramp(attemptsIn(episode), 1, MANY_ATTEMPTS),
-    betweenNodes: episode.some(({ subjects }) => subjects.some(hasOwnLog)),
-    badCertificate: timeline.observations.has(CERTIFICATE_FAULTS, { ...rangeOf(episode), baseline: true }),
-    fromOutside: isFromOutside(episode),
-    afterOutage: endsOutage(episode, timeline),
+  features: ({ spell }, timeline) => ({
+    duringMaintenance: transientInMaintenance(spell, timeline),
+    attempts: isExcerpt(timeline) ? 1 : ramp(attemptsIn(spell), 1, MANY_ATTEMPTS),
+    betweenNodes: spell.some(({ subjects }) => subjects.some(hasOwnLog)),
+    badCertificate: timeline.observations.has(CERTIFICATE_FAULTS, { ...rangeOf(spell), baseline: true }),
+    fromOutside: isFromOutside(spell),
+    afterOutage: endsOutage(spell, timeline),
   }),
-  data: ({ episode, culprit }) => ({
-    what: term(episode.every(({ signal }) => signal === 'tls-failure') ? 'tls-handshakes' : 'logins'),
-    others: distinct(episode.flatMap(endsOf)).filter((node) => node !== culprit && hasOwnLog(node)),
+  data: ({ spell, culprit }) => ({
+    what: term(spell.every(({ signal }) => signal === 'tls-failure') ? 'tls-handshakes' : 'logins'),
+    others: distinct(spell.flatMap(endsOf)).filter((node) => node !== culprit && hasOwnLog(node)),
   }),
 };
 
@@ -94,38 +94,38 @@ export const authentication: Detector = {
   id: 'authentication',
   patterns: ['tls-auth-failure'],
   detect: (timeline) => [
-    ...statedEpisodes(timeline, REJECTED).map(({ episode }) => rejectionOf(episode, timeline)),
+    ...statedSpells(timeline, REJECTED).map(({ spell }) => rejectionOf(spell, timeline)),
     ...statedFaults(timeline, FORBIDDEN),
     ...statedFaults(timeline, EXPIRING),
   ],
 };
 
-function rejectionOf(whole: Episode, timeline: ClusterTimeline): Candidate {
-  const episode = withoutStartup(whole, timeline);
-  return statedCandidate(timeline, REJECTED, { episode, culprit: endAtFault(episode, timeline) });
+function rejectionOf(whole: Spell, timeline: ClusterTimeline): Candidate {
+  const spell = withoutStartup(whole, timeline);
+  return statedCandidate(timeline, REJECTED, { spell, culprit: endAtFault(spell, timeline) });
 }
 
 /** Drops rejections that stopped while the cluster formed: users and certificates are often created after the start. */
-function withoutStartup(episode: Episode, { maintenance }: ClusterTimeline): Episode {
+function withoutStartup(spell: Spell, { maintenance }: ClusterTimeline): Spell {
   const isStarting = (line: Observation): boolean =>
     endsOf(line).some((node) => isInMaintenance(maintenance, node, line.timeMs, ['startup']));
-  const bursts = episodesOf(episode, TIMEOUT_MS);
+  const bursts = spellsOf(spell, TIMEOUT_MS);
   const firstLater = bursts.findIndex((burst) => !burst.every(isStarting));
   const [first, ...rest] = bursts.slice(Math.max(0, firstLater)).flat();
-  return first ? [first, ...rest] : episode;
+  return first ? [first, ...rest] : spell;
 }
 
 /** The one node that was just changed, or else the end that the rejections have in common. `BLAME` decides between two ends. */
-function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefined {
+function endAtFault(spell: Spell, timeline: ClusterTimeline): Node | undefined {
   const { observations, nodes } = timeline;
-  const span = { ...rangeOf(episode), baseline: true };
-  const partners = partnersOf(episode);
-  const linesBy = groupBy(episode, ({ observer }) => observer);
-  const linesAbout = groupBy(episode, ({ subjects }) => subjects[0]);
+  const span = { ...rangeOf(spell), baseline: true };
+  const partners = partnersOf(spell);
+  const linesBy = groupBy(spell, ({ observer }) => observer);
+  const linesAbout = groupBy(spell, ({ subjects }) => subjects[0]);
   const brokenReplication = placesOf(observations.find(['replication-broken'], span));
   const changed = nodes.filter((node) => wasChanged(node, span.fromMs, timeline));
   const onlyChanged = soleItem(changed);
-  if (onlyChanged && mayBeEnd(onlyChanged, episode)) return onlyChanged;
+  if (onlyChanged && mayBeEnd(onlyChanged, spell)) return onlyChanged;
 
   const accepted = new Set(nodes.filter((node) => !partners.has(node)).map(({ cluster }) => cluster));
   return maxBy(partners.keys(), (node) => {
@@ -138,7 +138,7 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
       peersAccepted: accepted.has(node.cluster),
       replica: own.some((line) => line.signal === 'auth-failure' && brokenReplication.has(placeOf(line))),
       logsErrors: own.some(isError),
-      named: (linesAbout.get(node)?.length ?? 0) / episode.length,
+      named: (linesAbout.get(node)?.length ?? 0) / spell.length,
     };
     const names = Object.keys(BLAME) as (keyof typeof BLAME)[];
     return names.reduce(
@@ -149,20 +149,20 @@ function endAtFault(episode: Episode, timeline: ClusterTimeline): Node | undefin
 }
 
 /** Whether a node takes part in the rejections, or may be the client that a server names by an unknown address or not at all. */
-function mayBeEnd(node: Node, episode: Episode): boolean {
+function mayBeEnd(node: Node, spell: Spell): boolean {
   return (
-    episode.some((line) => endsOf(line).includes(node)) ||
-    !episode.some(
+    spell.some((line) => endsOf(line).includes(node)) ||
+    !spell.some(
       ({ observer, subjects }) => subjects.some(hasOwnLog) || (arePeers(observer, node) && !observer.kind),
     )
   );
 }
 
 /** For each node, the nodes with which it fails to authenticate. */
-function partnersOf(episode: Episode): Map<Node, Set<Node>> {
-  const partners = new Map(episode.flatMap(endsOf).map((node) => [node, new Set<Node>()]));
-  const clientsOf = groupBy(episode, ({ subjects }) => subjects[0]);
-  for (const { observer, subjects } of episode) {
+function partnersOf(spell: Spell): Map<Node, Set<Node>> {
+  const partners = new Map(spell.flatMap(endsOf).map((node) => [node, new Set<Node>()]));
+  const clientsOf = groupBy(spell, ({ subjects }) => subjects[0]);
+  for (const { observer, subjects } of spell) {
     // An unknown address may be that of any node, such as a client that reports the same rejection by name.
     const subject =
       subjects.slice(0, 2).find(hasOwnLog) ?? (clientsOf.has(observer) ? undefined : subjects[0]);
@@ -190,20 +190,20 @@ function wasChanged(node: Node, timeMs: number, { incarnations, observations }: 
 }
 
 /** The number of failed attempts. A server may write several kinds of line for each. */
-function attemptsIn(episode: Episode): number {
+function attemptsIn(spell: Spell): number {
   const attemptsOf = (own: readonly Observation[]): number =>
     Math.max(...[...groupBy(own, ({ templateId }) => templateId).values()].map(lineCount));
-  return [...groupBy(episode, ({ observer }) => observer).values()].reduce(
+  return [...groupBy(spell, ({ observer }) => observer).values()].reduce(
     (sum, own) => sum + attemptsOf(own),
     0,
   );
 }
 
 /** Scanners and password guessing: the other ends are unknown, and they are many or have public addresses. */
-function isFromOutside(episode: Episode): boolean {
-  const others = distinct(episode.flatMap(({ caller, subjects }) => caller ?? subjects));
+function isFromOutside(spell: Spell): boolean {
+  const others = distinct(spell.flatMap(({ caller, subjects }) => caller ?? subjects));
   if (others.length === 0 || others.some(hasOwnLog)) return false;
-  const areLogins = episode.every(({ signal }) => signal === 'auth-failure');
+  const areLogins = spell.every(({ signal }) => signal === 'auth-failure');
   return (
     (areLogins && others.length >= MANY_UNKNOWN_ADDRESSES) ||
     others.every(({ name }) => isPublicAddress(name))
@@ -211,14 +211,14 @@ function isFromOutside(episode: Episode): boolean {
 }
 
 /** A short burst late in an outage: tokens have expired and callers have abandoned their handshakes. A wrong secret stays wrong. */
-function endsOutage(episode: Episode, { outages, downtime }: ClusterTimeline): boolean {
-  const [{ timeMs, observer }] = episode;
+function endsOutage(spell: Spell, { outages, downtime }: ClusterTimeline): boolean {
+  const [{ timeMs, observer }] = spell;
   const periods = [
     ...outages,
     ...downtime.filter(({ kind, node }) => kind === 'silence' || node !== observer),
   ];
   return (
-    durationOf(episode) <= REACTION_MS &&
+    durationOf(spell) <= REACTION_MS &&
     periods.some((period) => period.startMs <= timeMs - TIMEOUT_MS && contains(period, timeMs, REACTION_MS))
   );
 }

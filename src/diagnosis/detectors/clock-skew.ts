@@ -13,8 +13,8 @@ import {
 } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import { reportedMs } from '../timeline/downtime.ts';
-import { endOf, episodesOf } from '../timeline/episodes.ts';
 import { endsOf } from '../timeline/observed.ts';
+import { endOf, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, cite, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
@@ -162,9 +162,9 @@ function reportedDifferences(timeline: ClusterTimeline, stepped: ReadonlySet<Nod
   const reports = timeline.observations
     .find(['clock-difference', 'clock-set-back'], { baseline: true })
     .filter(({ observer }) => !stepped.has(observer));
-  return episodesOf(reports, AFTERMATH_MS).flatMap((episode) => {
-    const suspects = suspectsOf(episode);
-    return [...groupBy(episode, (line) => suspects.get(line) ?? line.observer)].map(
+  return spellsOf(reports, AFTERMATH_MS).flatMap((spell) => {
+    const suspects = suspectsOf(spell);
+    return [...groupBy(spell, (line) => suspects.get(line) ?? line.observer)].map(
       ([node, lines]): Candidate => {
         const interval = { startMs: lines[0]?.timeMs ?? 0, endMs: endOf(timeline, lines) };
         const offsetMs = lines.map(reportedMs).find((ms) => ms !== undefined);

@@ -3,13 +3,13 @@ import { isIdName } from '../../logs/fields/names.ts';
 import { type FactOf, factsOf, placeOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { contains, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, REACTION_MS, SETTLE_MS } from '../evidence/time.ts';
-import { type Episode, endOf, episodesOf, lineCount, rangeOf } from '../timeline/episodes.ts';
+import { endOf, lineCount, rangeOf, type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { capturedIn } from '../topology/products.ts';
 import { type Candidate, citeAll, citeLine, type Detector, ramp, WEIGHT } from './detector.ts';
 import { fromFact, nodesNamed } from './fact-candidate.ts';
-import { type StatedFault, statedCandidate, statedEpisodes, statedFaults } from './stated-fault.ts';
+import { type StatedFault, statedCandidate, statedFaults, statedSpells } from './stated-fault.ts';
 
 /** Contention between concurrent operations: deadlocks, lock waits, conflicts, lost updates and missed barriers. */
 export const contention: Detector = {
@@ -68,13 +68,13 @@ function clientOfDatabase(
 /** Lock waits with no reported deadlock. They are a deadlock if they form a cycle; otherwise a holder is slow. */
 function lockWaits(timeline: ClusterTimeline): Candidate[] {
   const { observations } = timeline;
-  const isUndiagnosed = (waits: Episode): boolean =>
+  const isUndiagnosed = (waits: Spell): boolean =>
     !observations.has(['deadlock'], rangeOf(waits, QUIET_GAP_MS));
-  const cycles = episodesOf(observations.find(['lock-wait']))
+  const cycles = spellsOf(observations.find(['lock-wait']))
     .filter(isUndiagnosed)
     .flatMap((waits) => waitCycle(timeline, waits));
-  const blocked = statedEpisodes(timeline, BLOCKED)
-    .filter(({ episode }) => isSerious(episode) && isUndiagnosed(episode))
+  const blocked = statedSpells(timeline, BLOCKED)
+    .filter(({ spell }) => isSerious(spell) && isUndiagnosed(spell))
     .map((stated) => statedCandidate(timeline, BLOCKED, stated));
   const isPartOfCycle = ({ interval }: Candidate): boolean =>
     cycles.some((cycle) => !cycle.features.singleLock && overlap(cycle.interval, interval));
@@ -84,7 +84,7 @@ function lockWaits(timeline: ClusterTimeline): Candidate[] {
 const MIN_WAITS = 4;
 
 /** A few short waits for locks are normal. */
-function isSerious(waits: Episode): boolean {
+function isSerious(waits: Spell): boolean {
   return lineCount(waits) >= MIN_WAITS || waits.some(({ attrs }) => (attrs.ms ?? 0) >= MIN_OUTAGE_MS);
 }
 
@@ -99,8 +99,8 @@ const MANY_WAITS = 30;
 const NAME = /[\w-]{1,40}/g;
 
 /** A cycle in the wait-for graph (Coffman, Elphick and Shoshani 1971). */
-function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
-  const cycle = withoutAcyclic(waitsIn(episode));
+function waitCycle(timeline: ClusterTimeline, spell: Spell): Candidate[] {
+  const cycle = withoutAcyclic(waitsIn(spell));
   const lines = distinct(cycle.map(({ line }) => line));
   const [first] = lines;
   if (first === undefined) return [];
@@ -111,7 +111,7 @@ function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
   // A caller repeats the error of the node that it names.
   const lockOwners = distinct(lines.map(({ observer, subjects }) => subjects[0] ?? observer));
   // Waiters that release their locks and retry at once are not stuck, but they may collide again and again.
-  const retries = placesOf(timeline.observations.find(['retry'], rangeOf(episode, QUIET_GAP_MS)));
+  const retries = placesOf(timeline.observations.find(['retry'], rangeOf(spell, QUIET_GAP_MS)));
   const isYielding =
     lines.filter((line) => retries.has(placeOf(line)) && !line.attrs.ms).length > lines.length / 2;
   const locks = new Set(lines.flatMap(({ text }) => capturedIn(text, 'lock')));
@@ -120,12 +120,12 @@ function waitCycle(timeline: ClusterTimeline, episode: Episode): Candidate[] {
       pattern: isYielding ? 'livelock' : 'distributed-deadlock',
       message: { id: 'wait-cycle', data: { betweenNodes: holders.length > 1 } },
       culprits: holders.length > 1 ? holders : lockOwners,
-      affected: episode.map(({ observer }) => observer),
+      affected: spell.map(({ observer }) => observer),
       interval: {
         startMs: first.timeMs - Math.min(first.attrs.ms ?? 0, QUIET_GAP_MS),
         endMs: endOf(timeline, lines),
       },
-      evidence: [...citeAll(lines, WEIGHT.cause), ...citeAll(episode, WEIGHT.context)],
+      evidence: [...citeAll(lines, WEIGHT.cause), ...citeAll(spell, WEIGHT.context)],
       features: { repeats: ramp(lines.length, 2, MANY_WAITS), singleLock: locks.size === 1 },
       // The requests that queued up during a downtime all contend at once when it ends.
       caveats: {

@@ -5,7 +5,7 @@ import { type FactOf, factsOf, type NodeFact } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { GENERIC_FAILURE } from '../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
-import { lineCount } from '../timeline/episodes.ts';
+import { lineCount } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers } from '../topology/node.ts';
 import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';

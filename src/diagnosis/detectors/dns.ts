@@ -12,9 +12,9 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import { type Episode, lastOf, rangeOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
 import { isError } from '../timeline/observed.ts';
+import { lastOf, rangeOf, type Spell } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isAddress } from '../topology/address.ts';
 import { arePeers, hasOwnLog, type Node } from '../topology/node.ts';
@@ -23,14 +23,14 @@ import {
   type CommonFeatures,
   exitsDuring,
   isExcerpt,
-  type StatedEpisode,
   type StatedFault,
+  type StatedSpell,
   statedCandidate,
-  statedEpisodes,
+  statedSpells,
   transientInMaintenance,
 } from './stated-fault.ts';
 
-/** The lookups of all nodes form one episode, because resolvers are shared. */
+/** The lookups of all nodes form one spell, because resolvers are shared. */
 const LOOKUPS: StatedFault = {
   pattern: 'dns-failure',
   message: 'lookups-fail',
@@ -47,62 +47,60 @@ const CONTACT_LOST: readonly Signal[] = [...TIMED_OUT, ...PEER_SUSPECTED, 'no-ro
 export const dns: Detector = {
   id: 'dns',
   patterns: ['dns-failure'],
-  detect: (timeline) =>
-    statedEpisodes(timeline, LOOKUPS).map(({ episode }) => candidateOf(episode, timeline)),
+  detect: (timeline) => statedSpells(timeline, LOOKUPS).map(({ spell }) => candidateOf(spell, timeline)),
 };
 
-function candidateOf(episode: Episode, timeline: ClusterTimeline): Candidate {
-  const clients = distinct(episode.map(({ observer }) => observer));
-  const names = namesSought(episode);
-  const server = nameServerAtFault(episode, clients, timeline);
-  const span = { ...rangeOf(episode), baseline: true };
+function candidateOf(spell: Spell, timeline: ClusterTimeline): Candidate {
+  const clients = distinct(spell.map(({ observer }) => observer));
+  const names = namesSought(spell);
+  const server = nameServerAtFault(spell, clients, timeline);
+  const span = { ...rangeOf(spell), baseline: true };
   const nameUnknown = !server && timeline.observations.has(['name-unknown'], span);
-  const culprit =
-    server ?? (clients.length === 1 ? clients[0] : nameUnknown ? onlyTarget(episode) : undefined);
+  const culprit = server ?? (clients.length === 1 ? clients[0] : nameUnknown ? onlyTarget(spell) : undefined);
   const data = {
     server,
     name: soleItem(names),
     nameUnknown,
     shared: !culprit && !nameUnknown,
   };
-  return statedCandidate(timeline, { ...LOOKUPS, data: () => data }, { episode, culprit });
+  return statedCandidate(timeline, { ...LOOKUPS, data: () => data }, { spell, culprit });
 }
 
 function featuresOf(
-  { episode }: StatedEpisode,
+  { spell }: StatedSpell,
   timeline: ClusterTimeline,
 ): Features<Exclude<FeatureOf<'lookups-fail'>, keyof CommonFeatures>> {
-  const sinceFirstStart = hasAlwaysFailed(episode, timeline);
-  const sinceRestart = !sinceFirstStart && beginsWithRestart(episode, timeline);
+  const sinceFirstStart = hasAlwaysFailed(spell, timeline);
+  const sinceRestart = !sinceFirstStart && beginsWithRestart(spell, timeline);
   return {
-    duringMaintenance: transientInMaintenance(episode, timeline),
+    duringMaintenance: transientInMaintenance(spell, timeline),
     sinceFirstStart,
     sinceRestart,
-    exited: exitsDuring({ episode, culprit: lastOf(episode).observer }, timeline),
-    severalNames: namesSought(episode).length > 1,
-    targetDown: episode.filter((line) => seeksStoppedNode(line, timeline)).length / episode.length,
-    contactLostFirst: !sinceRestart && lostContactFirst(episode, timeline),
+    exited: exitsDuring({ spell, culprit: lastOf(spell).observer }, timeline),
+    severalNames: namesSought(spell).length > 1,
+    targetDown: spell.filter((line) => seeksStoppedNode(line, timeline)).length / spell.length,
+    contactLostFirst: !sinceRestart && lostContactFirst(spell, timeline),
   };
 }
 
 /** The host names that were looked up. An address in such a line is that of the name server. */
-function namesSought(episode: Episode): string[] {
-  const names = episode.flatMap(({ attrs, subjects }) => attrs.peer ?? subjects.map(({ name }) => name));
+function namesSought(spell: Spell): string[] {
+  const names = spell.flatMap(({ attrs, subjects }) => attrs.peer ?? subjects.map(({ name }) => name));
   return distinct(names).filter((name) => !isAddress(name));
 }
 
 /** The one node that all lookups seek. */
-function onlyTarget(episode: Episode): Node | undefined {
-  return soleItem(episode.flatMap(({ subjects }) => subjects).filter(({ name }) => !isAddress(name)));
+function onlyTarget(spell: Spell): Node | undefined {
+  return soleItem(spell.flatMap(({ subjects }) => subjects).filter(({ name }) => !isAddress(name)));
 }
 
 /** The name server that was down. If several clients fail, also the only one, or the only one that logged nothing. */
 function nameServerAtFault(
-  episode: Episode,
+  spell: Spell,
   clients: readonly Node[],
   timeline: ClusterTimeline,
 ): Node | undefined {
-  const [startMs, endMs] = [episode[0].timeMs, lastOf(episode).timeMs];
+  const [startMs, endMs] = [spell[0].timeMs, lastOf(spell).timeMs];
   const servers = timeline.nodes.filter(({ kind }) => kind === 'nameserver');
   const down = servers.filter((server) =>
     [
@@ -137,21 +135,21 @@ function seeksStoppedNode(
 }
 
 /** Whether a name outside the system has failed since the first start, as that of an update check does behind a firewall. */
-function hasAlwaysFailed(episode: Episode, timeline: ClusterTimeline): boolean {
+function hasAlwaysFailed(spell: Spell, timeline: ClusterTimeline): boolean {
   const { observations, incarnations } = timeline;
-  const [{ observer, signal, templateId }] = episode;
+  const [{ observer, signal, templateId }] = spell;
   const [firstRun] = incarnations.get(observer) ?? [];
-  if (firstRun === undefined || episode.some(({ subjects }) => subjects.some(hasOwnLog))) return false;
+  if (firstRun === undefined || spell.some(({ subjects }) => subjects.some(hasOwnLog))) return false;
   // A log that begins with errors and without a start may begin in the middle of an incident.
-  if (firstRun.startLine === undefined && (episode.some(isError) || isExcerpt(timeline))) return false;
+  if (firstRun.startLine === undefined && (spell.some(isError) || isExcerpt(timeline))) return false;
   return observations
     .find([signal], { observer, toMs: firstRun.startMs + SETTLE_MS, baseline: true })
     .some((line) => line.templateId === templateId);
 }
 
 /** Whether each node fails from its own restart on, which may have brought a wrong name or resolver. */
-function beginsWithRestart(episode: Episode, { incarnations }: ClusterTimeline): boolean {
-  return [...groupBy(episode, ({ observer }) => observer)].every(([node, [first = episode[0]]]) =>
+function beginsWithRestart(spell: Spell, { incarnations }: ClusterTimeline): boolean {
+  return [...groupBy(spell, ({ observer }) => observer)].every(([node, [first = spell[0]]]) =>
     (incarnations.get(node) ?? [])
       .slice(1)
       .some(({ startMs }) =>
@@ -161,9 +159,9 @@ function beginsWithRestart(episode: Episode, { incarnations }: ClusterTimeline):
 }
 
 /** Whether a node had lost contact with another before its first lookup failed: then the network is the cause of both. */
-function lostContactFirst(episode: Episode, { observations, maintenance }: ClusterTimeline): boolean {
-  const [{ timeMs: firstMs }] = episode;
-  const clients = new Set(episode.map(({ observer }) => observer));
+function lostContactFirst(spell: Spell, { observations, maintenance }: ClusterTimeline): boolean {
+  const [{ timeMs: firstMs }] = spell;
+  const clients = new Set(spell.map(({ observer }) => observer));
   return observations
     .find(CONTACT_LOST, { fromMs: firstMs - AFTERMATH_MS, toMs: firstMs - SAME_MOMENT_MS })
     .some(({ observer, subjects, timeMs }) => {

@@ -3,7 +3,7 @@ import { placeOf, placesOf } from '../evidence/evidence.ts';
 import { type Observation, recordOf } from '../evidence/observation.ts';
 import { AFTERMATH_MS } from '../evidence/time.ts';
 import { dependsOn } from '../timeline/dependencies.ts';
-import { type Episode, episodesOf } from '../timeline/episodes.ts';
+import { type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { protocolCalledIn } from '../topology/products.ts';
@@ -43,7 +43,7 @@ export function originsOf(
   const local = placesOf(timeline.observations.find(['no-socket'], { baseline: true }));
   const called = calledNodes(timeline);
   const origins = new Map<Observation, Node | undefined>();
-  for (const incident of episodesOf(lines, AFTERMATH_MS)) {
+  for (const incident of spellsOf(lines, AFTERMATH_MS)) {
     const reports = reportsOf(incident, quoted, called);
     const firstHand = [...reports.values()].filter(
       (report) => !report.isQuote && !namedOrigin(report, reports),
@@ -62,7 +62,7 @@ export function originsOf(
 }
 
 function reportsOf(
-  incident: Episode,
+  incident: Spell,
   quoted: ReadonlySet<string>,
   called: ReadonlySet<Node>,
 ): Map<Node, Report> {

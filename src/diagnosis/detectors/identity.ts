@@ -1,11 +1,11 @@
 import { distinct, maxBy } from '../../common/collections.ts';
 import type { Observation } from '../evidence/observation.ts';
-import { CLOCK_TOLERANCE_MS, MAX_BACKOFF_MS, STARTUP_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import type { Episode } from '../timeline/episodes.ts';
+import { CLOCK_TOLERANCE_MS, MAX_BACKOFF_MS, SLOW_START_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import type { Spell } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { Candidate, Detector, Features } from './detector.ts';
-import { type StatedEpisode, type StatedFault, statedCandidate, statedEpisodes } from './stated-fault.ts';
+import { type StatedFault, type StatedSpell, statedCandidate, statedSpells } from './stated-fault.ts';
 
 /** A node with the identity of another cluster or of another node. */
 export const identity: Detector = {
@@ -43,20 +43,20 @@ const SHARED_CLIENT_ID: StatedFault = {
 };
 
 function conflicts(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
-  return statedEpisodes(timeline, fault).map(({ episode }) => {
-    const culprit = newcomerAt(timeline, episode[0]) ?? commonParty(episode);
-    const candidate = statedCandidate(timeline, fault, { episode, culprit });
+  return statedSpells(timeline, fault).map(({ spell }) => {
+    const culprit = newcomerAt(timeline, spell[0]) ?? commonParty(spell);
+    const candidate = statedCandidate(timeline, fault, { spell, culprit });
     const peers = timeline.nodes.filter(({ cluster }) => cluster === culprit?.cluster);
     return { ...candidate, affected: distinct(candidate.affected, peers) };
   });
 }
 
 function featuresOf(
-  { episode }: StatedEpisode,
+  { spell }: StatedSpell,
   timeline: ClusterTimeline,
   endMs: number | undefined,
 ): Features<'justStarted' | 'ongoing'> {
-  return { justStarted: newcomerAt(timeline, episode[0]) !== undefined, ongoing: endMs === undefined };
+  return { justStarted: newcomerAt(timeline, spell[0]) !== undefined, ongoing: endMs === undefined };
 }
 
 /** The one member that started shortly before a conflict. The identity of those that kept running has not changed. */
@@ -68,19 +68,19 @@ function newcomerAt(
   const starts = [...incarnations]
     .filter(([node]) => clusters.includes(node.cluster))
     .flatMap(([, own]) => own.findLast(({ startMs }) => startMs <= timeMs + CLOCK_TOLERANCE_MS) ?? [])
-    .filter(({ startLine, startMs }) => startLine !== undefined && timeMs - startMs <= STARTUP_MS)
+    .filter(({ startLine, startMs }) => startLine !== undefined && timeMs - startMs <= SLOW_START_MS)
     .sort((a, b) => b.startMs - a.startMs);
   const [latest, before] = starts;
   return latest && latest.startMs - (before?.startMs ?? -Infinity) >= TIMEOUT_MS ? latest.node : undefined;
 }
 
 /** The node that is in conflict with the most others; of equals, the first to report it. */
-function commonParty(episode: Episode): Node | undefined {
+function commonParty(spell: Spell): Node | undefined {
   const opponents = new Map<Node, Set<Node>>();
   const add = (node: Node, others: readonly Node[]): void => {
     opponents.set(node, new Set([...(opponents.get(node) ?? []), ...others]));
   };
-  for (const { observer, subjects } of episode) {
+  for (const { observer, subjects } of spell) {
     add(observer, subjects.slice(0, 1));
     if (subjects[0]) add(subjects[0], [observer]);
   }

@@ -3,8 +3,8 @@ import { CLOCK_TOLERANCE_MS, contains, QUIET_GAP_MS } from '../evidence/time.ts'
 import { excerptOf } from '../facts/excerpt.ts';
 import type { Note } from '../facts/note.ts';
 import type { Attempt, WorkerPool } from '../facts/tasks.ts';
-import type { Period } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
+import type { Period } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import { type Candidate, citeLine, type Detector, type EvidenceLine, WEIGHT } from './detector.ts';

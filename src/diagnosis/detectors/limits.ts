@@ -4,7 +4,7 @@ import type { Observation } from '../evidence/observation.ts';
 import { AFTERMATH_MS, contains, QUIET_GAP_MS, SETTLE_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Detector } from './detector.ts';
-import { exitsDuring, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
+import { exitsDuring, type StatedFault, type StatedSpell, statedFaults } from './stated-fault.ts';
 
 /** A server or a machine has no connections, descriptors or workers left. */
 const CONNECTIONS: StatedFault = {
@@ -34,7 +34,7 @@ const FIXED_LIMIT: StatedFault = {
   gapMs: AFTERMATH_MS,
 };
 
-/** A rate limit belongs to an account, so the callers of one server share an episode. */
+/** A rate limit belongs to an account, so the callers of one server share a spell. */
 const RATE_LIMIT: StatedFault = {
   pattern: 'limit-reached',
   message: 'rate-limit',
@@ -64,7 +64,7 @@ export const limits: Detector = {
 };
 
 /** A pool is also exhausted when its server accepts no connections. A pool that names no server is most likely a database's. */
-function cannotConnect({ episode: [first] }: StatedEpisode, { observations }: ClusterTimeline): boolean {
+function cannotConnect({ spell: [first] }: StatedSpell, { observations }: ClusterTimeline): boolean {
   const isSameServer = ({ observer, subjects }: Observation): boolean =>
     first.subjects.length > 0
       ? observer === first.observer && subjects.some((node) => first.subjects.includes(node))
@@ -75,9 +75,9 @@ function cannotConnect({ episode: [first] }: StatedEpisode, { observations }: Cl
 }
 
 /** Whether work queues up at a caller while it is throttled. */
-function fallsBehind({ episode }: StatedEpisode, timeline: ClusterTimeline): boolean {
+function fallsBehind({ spell }: StatedSpell, timeline: ClusterTimeline): boolean {
   return factsOf(timeline, 'queue').some((queue) =>
-    episode.some(
+    spell.some(
       ({ observer, timeMs }) =>
         contains(queue, timeMs) && queue.paces.some(({ stream }) => stream === observer.name),
     ),

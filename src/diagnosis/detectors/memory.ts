@@ -17,7 +17,7 @@ const EXHAUSTED: StatedFault = {
   gapMs: AFTERMATH_MS,
   accepts: (line) => !isAboutChildProcess(line),
   features: (stated, timeline) => ({
-    allocationFailed: stated.episode.some(({ signal }) => signal !== 'memory-pressure'),
+    allocationFailed: stated.spell.some(({ signal }) => signal !== 'memory-pressure'),
     exited: exitsDuring(stated, timeline),
   }),
 };

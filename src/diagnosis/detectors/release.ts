@@ -2,8 +2,8 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { distinct, groupBy } from '../../common/collections.ts';
 import { factsOf } from '../evidence/evidence.ts';
 import { CLOCK_TOLERANCE_MS, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { durationOf, type Episode, endOf, episodesOf, lineCount } from '../timeline/episodes.ts';
 import { isError, isInfo } from '../timeline/observed.ts';
+import { durationOf, endOf, lineCount, type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import {
@@ -34,7 +34,7 @@ const SCHEMA_MISMATCH: StatedFault = {
   signals: ['schema-mismatch'],
   culprit: 'observer',
   minLines: 3,
-  features: ({ episode }, timeline) => ({ duringMaintenance: transientInMaintenance(episode, timeline) }),
+  features: ({ spell }, timeline) => ({ duringMaintenance: transientInMaintenance(spell, timeline) }),
   // A database logs the bad queries of its clients. The client is the better lead if it logs them too.
   accepts: ({ observer, signal, timeMs }, { observations }) =>
     observer.kind !== 'database' ||
@@ -93,7 +93,7 @@ function failingRollouts(timeline: ClusterTimeline): Candidate[] {
   );
 }
 
-/** The episodes of each error template that its cluster had hardly logged before. */
+/** The spells of each error template that its cluster had hardly logged before. */
 function newErrors({ observations }: ClusterTimeline): Failures[] {
   const errors = observations
     .find([...KIND_OF_SIGNAL.keys()], { keywords: true })
@@ -104,26 +104,26 @@ function newErrors({ observations }: ClusterTimeline): Failures[] {
   );
   return [...byTemplate.values()].flatMap((lines) => {
     let earlier = 0;
-    return episodesOf(lines).flatMap((episode) => {
-      const count = lineCount(episode);
+    return spellsOf(lines).flatMap((spell) => {
+      const count = lineCount(spell);
       const isNew = earlier <= count * MAX_EARLIER_SHARE;
       earlier += count;
-      return isNew ? failuresOf(episode, count) : [];
+      return isNew ? failuresOf(spell, count) : [];
     });
   });
 }
 
-function failuresOf(episode: Episode, count: number): Failures {
-  const [{ signal, timeMs }] = episode;
+function failuresOf(spell: Spell, count: number): Failures {
+  const [{ signal, timeMs }] = spell;
   const kind = KIND_OF_SIGNAL.get(signal) ?? 'other';
   return {
     kind,
-    nodes: distinct(episode.map(({ observer }) => observer)),
+    nodes: distinct(spell.map(({ observer }) => observer)),
     startMs: timeMs,
-    endMs: timeMs + durationOf(episode),
+    endMs: timeMs + durationOf(spell),
     count,
-    namesCallee: episode.every(({ subjects }) => subjects.some(({ streams }) => streams.length > 0)),
-    evidence: citeAll(episode, kind === 'other' ? WEIGHT.key : WEIGHT.cause),
+    namesCallee: spell.every(({ subjects }) => subjects.some(({ streams }) => streams.length > 0)),
+    evidence: citeAll(spell, kind === 'other' ? WEIGHT.key : WEIGHT.cause),
   };
 }
 

@@ -3,13 +3,13 @@ import { groupBy } from '../../common/collections.ts';
 import { type FactOf, factsOf, placesOf } from '../evidence/evidence.ts';
 import type { Observation } from '../evidence/observation.ts';
 import { contains, MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { type Episode, endOf, episodesOf, lastOf, rangeOf } from '../timeline/episodes.ts';
 import { isInMaintenance } from '../timeline/maintenance.ts';
+import { endOf, lastOf, rangeOf, type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { arePeers, type Node } from '../topology/node.ts';
 import { asNonspecific, type Candidate, citeAll, type Detector, ramp, WEIGHT } from './detector.ts';
 import { fromFact } from './fact-candidate.ts';
-import { type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
+import { type StatedFault, type StatedSpell, statedFaults } from './stated-fault.ts';
 
 /** Replicas that fall behind or differ, writes that are discarded, and reads that return outdated data. */
 export const replication: Detector = {
@@ -33,9 +33,9 @@ const LAG: StatedFault = {
   recovery: ['replication-resumed'],
   culprit: 'subject',
   minLines: 2,
-  features: ({ episode }, timeline) => ({
-    lagReported: episode.some(({ signal }) => signal === 'replication-lag'),
-    peerRestarting: isPeerRestarting(timeline, episode),
+  features: ({ spell }, timeline) => ({
+    lagReported: spell.some(({ signal }) => signal === 'replication-lag'),
+    peerRestarting: isPeerRestarting(timeline, spell),
   }),
 };
 
@@ -83,20 +83,18 @@ const STALE_READS: StatedFault = {
 };
 
 /** Copies are missing during a planned restart, and not every line says whose. */
-function isPeerRestarting({ nodes, maintenance }: ClusterTimeline, episode: Episode): boolean {
+function isPeerRestarting({ nodes, maintenance }: ClusterTimeline, spell: Spell): boolean {
   const restarts = nodes
     .flatMap((node) => maintenance.get(node) ?? [])
     .filter(({ kind }) => kind !== 'startup');
-  return [episode[0], lastOf(episode)].every(({ timeMs }) =>
-    restarts.some((window) => contains(window, timeMs)),
-  );
+  return [spell[0], lastOf(spell)].every(({ timeMs }) => restarts.some((window) => contains(window, timeMs)));
 }
 
 /** Whether the next attempt succeeded, from an archive or another source. */
-function resumesAtOnce({ observations }: ClusterTimeline, { episode }: StatedEpisode): boolean {
-  const [{ observer, timeMs }] = episode;
+function resumesAtOnce({ observations }: ClusterTimeline, { spell }: StatedSpell): boolean {
+  const [{ observer, timeMs }] = spell;
   const soon = { observer, fromMs: timeMs, toMs: timeMs + TIMEOUT_MS };
-  return placesOf(episode).size === 1 && observations.has(['replication-resumed'], soon);
+  return placesOf(spell).size === 1 && observations.has(['replication-resumed'], soon);
 }
 
 const REPLICATION_STOPPED: readonly Signal[] = ['replication-broken', 'replay-stopped'];
@@ -108,18 +106,15 @@ function divergedNode({ observer, subjects, timeMs }: Observation, { observation
 }
 
 /** Whether a healthy replica stopped at the difference. One that had lost its source before only needs a new copy. */
-function stopsReplica({ observations }: ClusterTimeline, { episode, culprit }: StatedEpisode): boolean {
-  const [{ timeMs }] = episode;
+function stopsReplica({ observations }: ClusterTimeline, { spell, culprit }: StatedSpell): boolean {
+  const [{ timeMs }] = spell;
   const around = { observer: culprit, fromMs: timeMs - QUIET_GAP_MS, toMs: timeMs + MIN_OUTAGE_MS };
   const [first] = observations.find(REPLICATION_STOPPED, around);
   return first !== undefined && first.timeMs >= timeMs;
 }
 
 /** Copies that were out of contact are expected to differ until they are reconciled. */
-function followsOutage(
-  { outages }: ClusterTimeline,
-  { episode: [{ timeMs }], culprit }: StatedEpisode,
-): boolean {
+function followsOutage({ outages }: ClusterTimeline, { spell: [{ timeMs }], culprit }: StatedSpell): boolean {
   return outages.some(
     (outage) =>
       contains({ startMs: outage.startMs, endMs: outage.endMs + QUIET_GAP_MS }, timeMs) &&
@@ -141,13 +136,13 @@ function resyncLoops(timeline: ClusterTimeline): Candidate[] {
     .find(['copy-begun'], { baseline: true })
     .filter(({ observer, timeMs }) => !isInMaintenance(timeline.maintenance, observer, timeMs));
   return [...groupBy(copies, ({ observer, templateId }) => `${observer.name} ${templateId}`).values()]
-    .flatMap((own) => episodesOf(own, MAX_BACKOFF_MS))
-    .filter((episode) => episode.length >= MIN_RESYNCS && !hasReasonToResync(timeline, episode))
-    .map((episode) => resyncLoop(timeline, episode));
+    .flatMap((own) => spellsOf(own, MAX_BACKOFF_MS))
+    .filter((spell) => spell.length >= MIN_RESYNCS && !hasReasonToResync(timeline, spell))
+    .map((spell) => resyncLoop(timeline, spell));
 }
 
 /** Each restart of a member and each leader change can require a full copy. */
-function hasReasonToResync({ incarnations, leadership }: ClusterTimeline, copies: Episode): boolean {
+function hasReasonToResync({ incarnations, leadership }: ClusterTimeline, copies: Spell): boolean {
   const [{ observer, timeMs }] = copies;
   const starts = [...incarnations].flatMap(([node, own]) =>
     node === observer || arePeers(node, observer) ? own : [],
@@ -156,7 +151,7 @@ function hasReasonToResync({ incarnations, leadership }: ClusterTimeline, copies
   return [...starts, ...terms].some(({ startMs }) => startMs > timeMs && startMs < lastOf(copies).timeMs);
 }
 
-function resyncLoop(timeline: ClusterTimeline, copies: Episode): Candidate {
+function resyncLoop(timeline: ClusterTimeline, copies: Spell): Candidate {
   const [{ observer: replica, timeMs }] = copies;
   const breaks = timeline.observations
     .find(LINK_BROKEN, rangeOf(copies))

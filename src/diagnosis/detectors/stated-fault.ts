@@ -10,17 +10,9 @@ import {
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import {
-  durationOf,
-  type Episode,
-  endOf,
-  episodesOf,
-  lastOf,
-  lineCount,
-  rangeOf,
-} from '../timeline/episodes.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../timeline/maintenance.ts';
 import { endsOf, isError, isInfo } from '../timeline/observed.ts';
+import { durationOf, endOf, lastOf, lineCount, rangeOf, type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import {
@@ -51,15 +43,11 @@ export type StatedFault<Kind = FindingKind> = Kind extends FindingKind
 
 /** Features in addition to the common ones. They are required if the finding weighs any. */
 type OwnFeatures<Own extends Feature> = [Own] extends [never]
-  ? { readonly features?: OfEpisode<Features> }
-  : { readonly features: OfEpisode<Features<Own>> };
+  ? { readonly features?: OfSpell<Features> }
+  : { readonly features: OfSpell<Features<Own>> };
 
 /** `endMs` is the end of the fault; undefined while it lasts. */
-type OfEpisode<Result> = (
-  stated: StatedEpisode,
-  timeline: ClusterTimeline,
-  endMs: number | undefined,
-) => Result;
+type OfSpell<Result> = (stated: StatedSpell, timeline: ClusterTimeline, endMs: number | undefined) => Result;
 
 /** How the lines of a stated fault are found and read. */
 export interface FaultLines {
@@ -71,22 +59,22 @@ export interface FaultLines {
    * `origin`: the observer, unless it only relays an error of another node (see `originsOf`).
    */
   readonly culprit: 'observer' | 'subject' | 'origin' | CulpritOf;
-  /** An episode with fewer lines is not proposed, unless the logs are only a short excerpt. Default: 1. */
+  /** A spell with fewer lines is not proposed, unless the logs are only a short excerpt. Default: 1. */
   readonly minLines?: number;
-  /** The quiet time that separates two episodes. Default: `QUIET_GAP_MS`. */
+  /** The quiet time that separates two spells. Default: `QUIET_GAP_MS`. */
   readonly gapMs?: number;
   /** Whether a line counts. Default: all do. */
   accepts?(observation: Observation, timeline: ClusterTimeline): boolean;
   /** Message data in addition to the common ones. */
-  readonly data?: OfEpisode<MessageData>;
+  readonly data?: OfSpell<MessageData>;
 }
 
 /** The node that a line blames; undefined if the logs do not show it. */
 type CulpritOf = (observation: Observation, timeline: ClusterTimeline) => Node | undefined;
 
 /** The lines of one occurrence of a fault, and the node that they blame. */
-export interface StatedEpisode {
-  readonly episode: Episode;
+export interface StatedSpell {
+  readonly spell: Spell;
   readonly culprit: Node | undefined;
 }
 
@@ -112,13 +100,13 @@ const EXCERPT = { nodes: 2, records: 30, lines: 300, repeats: 0.5 };
 /** An error that repeats this often for `SUSTAINED_MS` would have been logged again if the fault had lasted. */
 const STEADY_LINES = 5;
 
-/** One candidate for each episode and culprit. Baseline noise is included. */
+/** One candidate for each spell and culprit. Baseline noise is included. */
 export function statedFaults(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
-  return statedEpisodes(timeline, fault).map((stated) => statedCandidate(timeline, fault, stated));
+  return statedSpells(timeline, fault).map((stated) => statedCandidate(timeline, fault, stated));
 }
 
-/** The first half of `statedFaults`, for a detector that filters or regroups the episodes. */
-export function statedEpisodes(timeline: ClusterTimeline, fault: FaultLines): StatedEpisode[] {
+/** The first half of `statedFaults`, for a detector that filters or regroups the spells. */
+export function statedSpells(timeline: ClusterTimeline, fault: FaultLines): StatedSpell[] {
   const { signals, gapMs = QUIET_GAP_MS, minLines = 1 } = fault;
   const lines = timeline.observations
     .find(signals, { baseline: true })
@@ -126,9 +114,9 @@ export function statedEpisodes(timeline: ClusterTimeline, fault: FaultLines): St
   if (lines.length === 0) return [];
   const neededLines = isExcerpt(timeline) ? 1 : minLines;
   return [...groupBy(lines, blameOf(fault, lines, timeline))].flatMap(([culprit, blaming]) =>
-    episodesOf(blaming, gapMs)
-      .filter((episode) => lineCount(episode) >= neededLines)
-      .map((episode) => ({ episode, culprit })),
+    spellsOf(blaming, gapMs)
+      .filter((spell) => lineCount(spell) >= neededLines)
+      .map((spell) => ({ spell, culprit })),
   );
 }
 
@@ -136,21 +124,21 @@ export function statedEpisodes(timeline: ClusterTimeline, fault: FaultLines): St
 export function statedCandidate(
   timeline: ClusterTimeline,
   fault: StatedFault,
-  stated: StatedEpisode,
+  stated: StatedSpell,
 ): Candidate {
-  const { episode, culprit } = stated;
-  const observers = distinct(episode.map(({ observer }) => observer));
+  const { spell, culprit } = stated;
+  const observers = distinct(spell.map(({ observer }) => observer));
   const { endMs, isConfirmed, line } = endOfFault(timeline, fault, stated);
-  const longest = episode.reduce((most, { attrs }) => Math.max(most, attrs.ms ?? 0), 0) || undefined;
+  const longest = spell.reduce((most, { attrs }) => Math.max(most, attrs.ms ?? 0), 0) || undefined;
   // `StatedFault` has checked that these three fit. The compiler cannot follow that they come from the same fault.
   const claim = {
     pattern: fault.pattern,
     message: {
       id: fault.message,
-      data: { count: lineCount(episode), observers, longest, ...fault.data?.(stated, timeline, endMs) },
+      data: { count: lineCount(spell), observers, longest, ...fault.data?.(stated, timeline, endMs) },
     },
     features: {
-      ...commonFeatures(timeline, episode, fault.minLines),
+      ...commonFeatures(timeline, spell, fault.minLines),
       ...fault.features?.(stated, timeline, endMs),
     },
   } as Claim;
@@ -159,32 +147,32 @@ export function statedCandidate(
     culprits: culprit ? [culprit] : [],
     affected: distinct(
       observers,
-      episode.flatMap(({ subjects }) => subjects.slice(0, 1)),
+      spell.flatMap(({ subjects }) => subjects.slice(0, 1)),
     ),
-    interval: { startMs: (episode.find(({ untimed }) => !untimed) ?? episode[0]).timeMs, endMs },
-    evidence: [...citeEpisode(stated), ...(line ? [cite(line, WEIGHT.supporting, 'recovery')] : [])],
+    interval: { startMs: (spell.find(({ untimed }) => !untimed) ?? spell[0]).timeMs, endMs },
+    evidence: [...citeSpell(stated), ...(line ? [cite(line, WEIGHT.supporting, 'recovery')] : [])],
     caveats: { endUnconfirmed: endMs !== undefined && !isConfirmed, isRisk: isRisk(stated, timeline) },
   };
 }
 
 /** The common features of some lines, of which at least `minLines` are needed. */
-export function commonFeatures(timeline: ClusterTimeline, episode: Episode, minLines = 1): CommonFeatures {
+export function commonFeatures(timeline: ClusterTimeline, spell: Spell, minLines = 1): CommonFeatures {
   return {
     repeats: Math.max(
-      ramp(lineCount(episode), minLines, minLines * MANY_LINES_FACTOR),
+      ramp(lineCount(spell), minLines, minLines * MANY_LINES_FACTOR),
       isExcerpt(timeline) ? EXCERPT.repeats : 0,
     ),
-    sustained: ramp(durationOf(episode), SAME_MOMENT_MS, QUIET_GAP_MS),
-    severalObservers: episode.some(({ observer }) => observer !== episode[0].observer),
-    errorLevel: episode.some(isError),
-    infoOnly: episode.every(isInfo),
-    duringMaintenance: shareInMaintenance(episode, timeline),
+    sustained: ramp(durationOf(spell), SAME_MOMENT_MS, QUIET_GAP_MS),
+    severalObservers: spell.some(({ observer }) => observer !== spell[0].observer),
+    errorLevel: spell.some(isError),
+    infoOnly: spell.every(isInfo),
+    duringMaintenance: shareInMaintenance(spell, timeline),
   };
 }
 
-/** Whether the culprit's process ended without a graceful shutdown during an episode or right after it. */
-export function exitsDuring({ episode, culprit }: StatedEpisode, { downtime }: ClusterTimeline): boolean {
-  const period = { startMs: episode[0].timeMs - SAME_MOMENT_MS, endMs: lastOf(episode).timeMs + TIMEOUT_MS };
+/** Whether the culprit's process ended without a graceful shutdown during a spell or right after it. */
+export function exitsDuring({ spell, culprit }: StatedSpell, { downtime }: ClusterTimeline): boolean {
+  const period = { startMs: spell[0].timeMs - SAME_MOMENT_MS, endMs: lastOf(spell).timeMs + TIMEOUT_MS };
   return downtime.some(
     ({ kind, node, startMs }) => kind === 'exit' && node === culprit && contains(period, startMs),
   );
@@ -194,20 +182,20 @@ export function exitsDuring({ episode, culprit }: StatedEpisode, { downtime }: C
  * Replaces `duringMaintenance` for a fault that often comes with a restart, such as a wrong setting. Lines during a first
  * start always count as expected, and lines during a restart only if they soon stop.
  */
-export function transientInMaintenance(episode: Episode, timeline: ClusterTimeline): number {
-  if (durationOf(episode) <= TIMEOUT_MS) return shareInMaintenance(episode, timeline);
-  return shareInMaintenance(episode, timeline, ['startup']);
+export function transientInMaintenance(spell: Spell, timeline: ClusterTimeline): number {
+  if (durationOf(spell) <= TIMEOUT_MS) return shareInMaintenance(spell, timeline);
+  return shareInMaintenance(spell, timeline, ['startup']);
 }
 
 function shareInMaintenance(
-  episode: Episode,
+  spell: Spell,
   { maintenance }: ClusterTimeline,
   kinds?: readonly MaintenanceWindow['kind'][],
 ): number {
-  const expected = episode.filter((line) =>
+  const expected = spell.filter((line) =>
     endsOf(line).some((node) => isInMaintenance(maintenance, node, line.timeMs, kinds)),
   );
-  return expected.length / episode.length;
+  return expected.length / spell.length;
 }
 
 /** Whether the logs are only a few records, such as a pasted error. */
@@ -220,12 +208,10 @@ export function isExcerpt({ nodes, activity, observations }: ClusterTimeline): b
 }
 
 /** Whether every line only warns of a fault to come, and the culprit kept running. */
-function isRisk(stated: StatedEpisode, timeline: ClusterTimeline): boolean {
-  const warnings = timeline.observations.find(WARNINGS, { ...rangeOf(stated.episode), baseline: true });
+function isRisk(stated: StatedSpell, timeline: ClusterTimeline): boolean {
+  const warnings = timeline.observations.find(WARNINGS, { ...rangeOf(stated.spell), baseline: true });
   const templates = new Set(warnings.map(({ templateId }) => templateId));
-  return (
-    stated.episode.every(({ templateId }) => templates.has(templateId)) && !exitsDuring(stated, timeline)
-  );
+  return stated.spell.every(({ templateId }) => templates.has(templateId)) && !exitsDuring(stated, timeline);
 }
 
 function blameOf(
@@ -241,8 +227,8 @@ function blameOf(
 }
 
 /** Quotes the first line of each template and observer. The culprit's own lines come first. */
-function citeEpisode({ episode, culprit }: StatedEpisode): EvidenceLine[] {
-  const firsts = groupBy(episode, ({ observer, templateId }) => `${observer.name} ${templateId}`);
+function citeSpell({ spell, culprit }: StatedSpell): EvidenceLine[] {
+  const firsts = groupBy(spell, ({ observer, templateId }) => `${observer.name} ${templateId}`);
   return [...firsts.values()].flatMap((lines) =>
     lines.map((line, i) => {
       if (i > 0) return cite(line, WEIGHT.context);
@@ -258,9 +244,9 @@ interface FaultEnd {
 }
 
 /** A fault ends with a recovery line, with the restart of a culprit that exited during it, or else with its last line. */
-function endOfFault(timeline: ClusterTimeline, fault: FaultLines, stated: StatedEpisode): FaultEnd {
-  const { episode, culprit } = stated;
-  const last = lastOf(episode);
+function endOfFault(timeline: ClusterTimeline, fault: FaultLines, stated: StatedSpell): FaultEnd {
+  const { spell, culprit } = stated;
+  const last = lastOf(spell);
   const line = recoveryOf(timeline, fault, stated);
   if (line) return { endMs: line.timeMs, isConfirmed: true, line };
   const exited = (culprit && timeline.incarnations.get(culprit))?.findLast(
@@ -268,18 +254,18 @@ function endOfFault(timeline: ClusterTimeline, fault: FaultLines, stated: Stated
       ending !== 'running' && startMs <= last.timeMs && Math.abs(endMs - last.timeMs) <= TIMEOUT_MS,
   );
   if (exited) return { endMs: exited.next && Math.max(last.timeMs, exited.next.startMs), isConfirmed: true };
-  const wasSteady = episode.length >= STEADY_LINES && durationOf(episode) >= SUSTAINED_MS;
-  return { endMs: endOf(timeline, episode), isConfirmed: wasSteady };
+  const wasSteady = spell.length >= STEADY_LINES && durationOf(spell) >= SUSTAINED_MS;
+  return { endMs: endOf(timeline, spell), isConfirmed: wasSteady };
 }
 
-/** The first recovery line from or about the culprit after an episode, unless the fault comes back before it. */
+/** The first recovery line from or about the culprit after a spell, unless the fault comes back before it. */
 function recoveryOf(
   { observations }: ClusterTimeline,
   { recovery = [], signals }: FaultLines,
-  { episode, culprit }: StatedEpisode,
+  { spell, culprit }: StatedSpell,
 ): Observation | undefined {
   if (recovery.length === 0 || culprit === undefined) return undefined;
-  const last = lastOf(episode);
+  const last = lastOf(spell);
   const isOfCulprit = ({ observer, subjects }: Observation): boolean =>
     observer === culprit || subjects.includes(culprit);
   const line = observations

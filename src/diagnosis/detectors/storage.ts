@@ -1,7 +1,7 @@
 import { AFTERMATH_MS, MAX_BACKOFF_MS, REACTION_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Detector } from './detector.ts';
-import { exitsDuring, type StatedEpisode, type StatedFault, statedFaults } from './stated-fault.ts';
+import { exitsDuring, type StatedFault, type StatedSpell, statedFaults } from './stated-fault.ts';
 
 /** Writers retry only now and then, so errors of a disk can be far apart. */
 const RETRY_GAP_MS = AFTERMATH_MS;
@@ -68,11 +68,11 @@ export const storage: Detector = {
 };
 
 /** A process that resumes from a pause reports the write that was in progress as slow, and no later one. */
-function followsPause({ episode, culprit }: StatedEpisode, { downtime }: ClusterTimeline): boolean {
+function followsPause({ spell, culprit }: StatedSpell, { downtime }: ClusterTimeline): boolean {
   return downtime.some(
     ({ kind, node, endMs = Infinity }) =>
       kind === 'silence' &&
       node === culprit &&
-      episode.every(({ timeMs }) => Math.abs(timeMs - endMs) <= REACTION_MS),
+      spell.every(({ timeMs }) => Math.abs(timeMs - endMs) <= REACTION_MS),
   );
 }

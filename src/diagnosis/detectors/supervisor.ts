@@ -12,7 +12,7 @@ import {
   SAME_MOMENT_MS,
 } from '../evidence/time.ts';
 import { SYSTEMD } from '../scan/programs.ts';
-import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../timeline/episodes.ts';
+import { endOf, lastOf, lineCount, type Spell, spellsOf } from '../timeline/spells.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import {
@@ -52,26 +52,26 @@ function statusReports({ observations }: ClusterTimeline, signals: readonly Sign
   return observations.find(signals, { baseline: true }).filter(isStatusReport);
 }
 
-function episodesByNode(lines: readonly Observation[], gapMs: number): Episode[] {
-  return [...groupBy(lines, ({ observer }) => observer).values()].flatMap((own) => episodesOf(own, gapMs));
+function spellsByNode(lines: readonly Observation[], gapMs: number): Spell[] {
+  return [...groupBy(lines, ({ observer }) => observer).values()].flatMap((own) => spellsOf(own, gapMs));
 }
 
 /** The fields that all candidates of this detector have in common. A status report is filed under the node that it describes. */
-function about(episode: Episode, endMs: number | undefined): Occurrence & { features: Features } {
-  const [first] = episode;
-  const startMs = (episode.find(({ untimed }) => !untimed) ?? first).timeMs;
+function about(spell: Spell, endMs: number | undefined): Occurrence & { features: Features } {
+  const [first] = spell;
+  const startMs = (spell.find(({ untimed }) => !untimed) ?? first).timeMs;
   return {
     culprits: [first.observer],
     affected: [],
     interval: { startMs, endMs },
-    evidence: citeAll(episode, WEIGHT.key),
+    evidence: citeAll(spell, WEIGHT.key),
     features: {},
   };
 }
 
-/** When the node of an episode first logged one of some signals after it. */
-function timeOfNext({ observations }: ClusterTimeline, episode: Episode, signal: Signal): number | undefined {
-  const { observer, timeMs } = lastOf(episode);
+/** When the node of a spell first logged one of some signals after it. */
+function timeOfNext({ observations }: ClusterTimeline, spell: Spell, signal: Signal): number | undefined {
+  const { observer, timeMs } = lastOf(spell);
   return observations
     .find([signal], { observer, fromMs: timeMs, baseline: true })
     .find(({ untimed }) => !untimed)?.timeMs;
@@ -82,23 +82,23 @@ function restartLoops(timeline: ClusterTimeline): Candidate[] {
   const byUnit = timeline.observations
     .find(['crash-loop-noted'])
     .filter(({ program }) => program === SYSTEMD);
-  const units = episodesByNode(byUnit, AFTERMATH_MS)
-    .filter((episode) => lineCount(episode) >= MIN_UNIT_RESTARTS)
-    .map((episode) => unitRestarts(timeline, episode));
-  const containers = episodesByNode(statusReports(timeline, ['crash-loop-noted']), MAX_BACKOFF_MS);
-  return [...units, ...containers.map((episode) => backOff(timeline, episode))];
+  const units = spellsByNode(byUnit, AFTERMATH_MS)
+    .filter((spell) => lineCount(spell) >= MIN_UNIT_RESTARTS)
+    .map((spell) => unitRestarts(timeline, spell));
+  const containers = spellsByNode(statusReports(timeline, ['crash-loop-noted']), MAX_BACKOFF_MS);
+  return [...units, ...containers.map((spell) => backOff(timeline, spell))];
 }
 
 /** systemd restarts within a tenth of a second, so the server's own lines do not show how often it exited, only why. */
-function unitRestarts(timeline: ClusterTimeline, episode: Episode): Candidate {
-  const [{ observer, timeMs }] = episode;
-  const lastRestart = lastOf(episode).timeMs;
+function unitRestarts(timeline: ClusterTimeline, spell: Spell): Candidate {
+  const [{ observer, timeMs }] = spell;
+  const lastRestart = lastOf(spell).timeMs;
   const errors = timeline.observations.find(['startup-failed', 'panic', 'crash-report'], {
     observer,
     fromMs: timeMs - MIN_OUTAGE_MS,
     toMs: lastRestart + MIN_OUTAGE_MS,
   });
-  const common = about(episode, timeOfNext(timeline, episode, 'process-ready'));
+  const common = about(spell, timeOfNext(timeline, spell, 'process-ready'));
   return {
     ...common,
     pattern: 'crash-loop',
@@ -107,11 +107,11 @@ function unitRestarts(timeline: ClusterTimeline, episode: Episode): Candidate {
   };
 }
 
-function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
-  const common = about(episode, endOf(timeline, episode, MAX_BACKOFF_MS));
+function backOff(timeline: ClusterTimeline, spell: Spell): Candidate {
+  const common = about(spell, endOf(timeline, spell, MAX_BACKOFF_MS));
   const exits = timeline.observations
     .find(['crash-report', 'killed-by-probe', 'oom-killed'], {
-      observer: episode[0].observer,
+      observer: spell[0].observer,
       baseline: true,
     })
     .filter((line) => isStatusReport(line) && contains(common.interval, line.timeMs, MAX_BACKOFF_MS));
@@ -125,7 +125,7 @@ function backOff(timeline: ClusterTimeline, episode: Episode): Candidate {
     evidence: [
       ...citeAll(exits, WEIGHT.cause),
       ...common.evidence,
-      ...lastOutput(timeline, episode[0].observer, exits),
+      ...lastOutput(timeline, spell[0].observer, exits),
     ],
   };
 }
@@ -152,12 +152,12 @@ function containerExits(timeline: ClusterTimeline, loops: readonly Candidate[]):
       !loopsOfNode.get(observer)?.some(({ interval }) => contains(interval, timeMs, MAX_BACKOFF_MS)),
   );
   // Events and tables give rounded ages, so reports of one exit differ in time.
-  return episodesByNode(exits, AFTERMATH_MS).map((episode) => ({
-    ...about(episode, timeOfNext(timeline, episode, 'process-started')),
+  return spellsByNode(exits, AFTERMATH_MS).map((spell) => ({
+    ...about(spell, timeOfNext(timeline, spell, 'process-started')),
     pattern: 'node-crash',
     message: {
       id: 'reported-exit',
-      data: { byProbe: episode.some(({ signal }) => signal === 'killed-by-probe') },
+      data: { byProbe: spell.some(({ signal }) => signal === 'killed-by-probe') },
     },
   }));
 }
@@ -172,8 +172,8 @@ function unitExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Cand
         timeMs <= (timeline.activity.get(observer)?.firstMs ?? 0) &&
         !loops.some(({ culprits }) => culprits.includes(observer)),
     );
-  return episodesByNode(exits, AFTERMATH_MS).map((episode) => ({
-    ...about(episode, timeOfNext(timeline, episode, 'process-started')),
+  return spellsByNode(exits, AFTERMATH_MS).map((spell) => ({
+    ...about(spell, timeOfNext(timeline, spell, 'process-started')),
     pattern: 'node-crash',
     message: { id: 'reported-exit' },
   }));
@@ -181,25 +181,25 @@ function unitExits(timeline: ClusterTimeline, loops: readonly Candidate[]): Cand
 
 /** A pod that Kubernetes cannot schedule or start (no room, image, secret or volume), and that has not run since. */
 function unstartedPods(timeline: ClusterTimeline): Candidate[] {
-  return episodesByNode(statusReports(timeline, ['startup-failed', 'pod-unplaced']), MAX_BACKOFF_MS).flatMap(
-    (episode) => {
-      const { observer, timeMs, signal } = lastOf(episode);
+  return spellsByNode(statusReports(timeline, ['startup-failed', 'pod-unplaced']), MAX_BACKOFF_MS).flatMap(
+    (spell) => {
+      const { observer, timeMs, signal } = lastOf(spell);
       const hasRun =
-        timeOfNext(timeline, episode, 'process-started') !== undefined ||
+        timeOfNext(timeline, spell, 'process-started') !== undefined ||
         (timeline.activity.get(observer)?.lastMs ?? 0) > timeMs;
       // A status without a timestamp describes the present.
-      if (hasRun && episode.every(({ untimed }) => !untimed)) return [];
+      if (hasRun && spell.every(({ untimed }) => !untimed)) return [];
       const id = signal === 'pod-unplaced' ? 'unscheduled' : 'unstarted';
-      return { ...about(episode, undefined), pattern: 'crash-loop', message: { id } };
+      return { ...about(spell, undefined), pattern: 'crash-loop', message: { id } };
     },
   );
 }
 
 /** A machine that Kubernetes marks as not ready, unless it was drained or its kubelet was just starting. */
 function unreadyMachines(timeline: ClusterTimeline): Candidate[] {
-  return episodesByNode(statusReports(timeline, ['node-not-ready']), 2 * AFTERMATH_MS).flatMap((episode) => {
-    const [{ observer, timeMs }] = episode;
-    const readyMs = timeOfNext(timeline, [episode[0]], 'peer-reachable');
+  return spellsByNode(statusReports(timeline, ['node-not-ready']), 2 * AFTERMATH_MS).flatMap((spell) => {
+    const [{ observer, timeMs }] = spell;
+    const readyMs = timeOfNext(timeline, [spell[0]], 'peer-reachable');
     const wasDrained = timeline.observations.has(['node-cordoned'], {
       observer,
       fromMs: timeMs - MAX_DRAIN_MS,
@@ -207,7 +207,7 @@ function unreadyMachines(timeline: ClusterTimeline): Candidate[] {
     });
     if (wasDrained || (readyMs ?? Infinity) - timeMs < LONG_TIMEOUT_MS) return [];
     return {
-      ...about(episode, readyMs),
+      ...about(spell, readyMs),
       pattern: 'node-crash',
       message: { id: 'not-ready' },
       onset: { earliestMs: undefined, latestMs: timeMs },
@@ -218,15 +218,15 @@ function unreadyMachines(timeline: ClusterTimeline): Candidate[] {
 
 /** A unit that systemd killed because it did not stop or missed its watchdog. A large server may just be slow to stop. */
 function hungUnits({ observations }: ClusterTimeline): Candidate[] {
-  return episodesByNode(observations.find(['unit-hung']), AFTERMATH_MS).map((episode) => {
-    const [{ observer, timeMs }] = episode;
-    const endMs = lastOf(episode).timeMs;
+  return spellsByNode(observations.find(['unit-hung']), AFTERMATH_MS).map((spell) => {
+    const [{ observer, timeMs }] = spell;
+    const endMs = lastOf(spell).timeMs;
     const timeouts = observations.find(TIMED_OUT, {
       subject: observer,
       fromMs: timeMs - 2 * AFTERMATH_MS,
       toMs: endMs + SAME_MOMENT_MS,
     });
-    const common = about(episode, endMs);
+    const common = about(spell, endMs);
     return {
       ...common,
       pattern: 'process-pause',

@@ -46,12 +46,12 @@ export const SUSTAINED_MS = 8_000;
 export const TIMEOUT_MS = 10_000;
 /** A cluster settles within this time after a start, an election or a recovery. */
 export const SETTLE_MS = 15_000;
-/** A gap this long between errors separates two episodes. */
+/** A gap this long between errors separates two spells. */
 export const QUIET_GAP_MS = 25_000;
 /** The longest common connect or session timeout. */
 export const LONG_TIMEOUT_MS = 35_000;
 /** A restart takes at most this long. The start-up at the beginning of a log is measured: `NodeActivity.startupEndMs`. */
-export const STARTUP_MS = 40_000;
+export const SLOW_START_MS = 40_000;
 /** The effects of a fault can appear up to this long after it. */
 export const AFTERMATH_MS = 60_000;
 /** Retry and restart backoff is rarely capped above this. */

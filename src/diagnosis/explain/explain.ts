@@ -10,7 +10,7 @@ import { contains } from '../evidence/time.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
 import type { Ranked } from '../ranking/ranked.ts';
 import type { Scored } from '../ranking/score.ts';
-import { lineCount } from '../timeline/episodes.ts';
+import { lineCount } from '../timeline/spells.ts';
 import { listNames, type Node } from '../topology/node.ts';
 import { clock, duration } from './format.ts';
 import { render, renderAll } from './messages.ts';

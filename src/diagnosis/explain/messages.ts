@@ -2,7 +2,7 @@ import { maxBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import type { Candidate, EvidenceLine, MessageData, Phrase } from '../detectors/detector.ts';
 import { placesOf } from '../evidence/evidence.ts';
-import { lineCount } from '../timeline/episodes.ts';
+import { lineCount } from '../timeline/spells.ts';
 import { listNames } from '../topology/node.ts';
 import { amount, clock, duration, during, quoteMessage, size, when } from './format.ts';
 import { describePhrase } from './phrases.ts';

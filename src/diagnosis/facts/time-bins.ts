@@ -134,11 +134,11 @@ export class TimeBins {
   }
 }
 
-/** A longer pause starts a new episode. */
+/** A longer pause starts a new spell. */
 const MAX_PAUSE_MS = 15_000;
 
-/** Splits items into episodes at pauses of more than 15 s. Episodes and their items are in time order. */
-export function groupEpisodes<T>(items: readonly T[], timeOf: (item: T) => number): T[][] {
+/** Splits items into spells at pauses of more than 15 s. Spells and their items are in time order. */
+export function groupSpells<T>(items: readonly T[], timeOf: (item: T) => number): T[][] {
   const sorted = [...items].sort((a, b) => timeOf(a) - timeOf(b));
   const groups: T[][] = [];
   let lastMs = Number.NEGATIVE_INFINITY;

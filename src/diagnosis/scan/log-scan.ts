@@ -46,7 +46,7 @@ import {
 const STABLE_PID_RECORDS = 20;
 const MAX_PID_SWITCHES = 2;
 const MAX_SHAPES = 100_000;
-/** Omitted records with a signal get an excerpt this often, so that an episode of them stays one. */
+/** Omitted records with a signal get an excerpt this often, so that a spell of them stays one. */
 const OMITTED_EXCERPT_MS = 10_000;
 const MAX_OMITTED_EXCERPTS = 8;
 

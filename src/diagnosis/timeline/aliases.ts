@@ -6,9 +6,9 @@ import { MIN_OUTAGE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { isAddress } from '../topology/address.ts';
 import { isOpaqueId, isPod, workloadOf } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
-import { episodesOf } from './episodes.ts';
 import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
+import { spellsOf } from './spells.ts';
 
 /** The failures that name each node without a log. */
 type FailuresByAlias = ReadonlyMap<Node, readonly Observation[]>;
@@ -67,7 +67,7 @@ function ownersOfAddresses(observed: Observed, gaps: LogGaps, byAlias: FailuresB
   return owners;
 }
 
-/** The pod that each failure of a service is about. It can be another one in each episode. */
+/** The pod that each failure of a service is about. It can be another one in each spell. */
 function podsBehindServices(
   observed: Observed,
   gaps: LogGaps,
@@ -80,9 +80,9 @@ function podsBehindServices(
   for (const [service, failures] of byAlias) {
     if (!workloads.has(service.name)) continue;
     const isReplica = ({ name }: Node): boolean => workloadOf(name) === service.name;
-    for (const episode of episodesOf(failures)) {
-      const pod = unavailableDuring(gaps, episode, isReplica) ?? isolatedDuring(observed, episode, isReplica);
-      if (pod) for (const failure of episode) pods.set(failure, pod);
+    for (const spell of spellsOf(failures)) {
+      const pod = unavailableDuring(gaps, spell, isReplica) ?? isolatedDuring(observed, spell, isReplica);
+      if (pod) for (const failure of spell) pods.set(failure, pod);
     }
   }
   return pods;

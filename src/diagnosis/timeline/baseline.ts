@@ -8,10 +8,10 @@ import { GENERIC_FAILURE, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, QUIET_GAP_MS } from '../evidence/time.ts';
 import { addressesIn } from '../topology/address.ts';
 import type { Node } from '../topology/node.ts';
-import { lineCount } from './episodes.ts';
 import type { Incarnations } from './incarnations.ts';
 import { settledMs } from './maintenance.ts';
 import type { Observed } from './observed.ts';
+import { lineCount } from './spells.ts';
 
 const REJECTED: readonly Signal[] = [
   'auth-failure',

@@ -5,9 +5,9 @@ import type { Observation } from '../evidence/observation.ts';
 import { TIMED_OUT, UNREACHABLE } from '../evidence/signal-groups.ts';
 import { CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, QUIET_GAP_MS } from '../evidence/time.ts';
 import type { Node } from '../topology/node.ts';
-import { type Episode, episodesOf, lastOf, rangeOf } from './episodes.ts';
 import type { LogGaps } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
+import { lastOf, rangeOf, type Spell, spellsOf } from './spells.ts';
 
 /** What a caller would have logged if the name of a node had not disappeared. */
 interface Loss {
@@ -24,11 +24,10 @@ export function classifyLookups(observed: Observed, gaps: LogGaps): Observation[
   const lookups = observed.observations.find(['dns-failure'], { baseline: true });
   const losses = new Map<Observation, Loss>();
   for (const [node, own] of groupBy(lookups, nameSought))
-    for (const episode of episodesOf(own)) {
-      const loss = node && lossBehind(observed, gaps, node, episode);
+    for (const spell of spellsOf(own)) {
+      const loss = node && lossBehind(observed, gaps, node, spell);
       if (loss)
-        for (const lookup of [...episode, ...unnamedAround(observed, node, episode)])
-          losses.set(lookup, loss);
+        for (const lookup of [...spell, ...unnamedAround(observed, node, spell)]) losses.set(lookup, loss);
     }
   const unresolved = placesOf(lookups.filter((lookup) => !losses.has(lookup)));
   return observed.observations.all
@@ -41,7 +40,7 @@ function nameSought({ subjects }: Observation): Node | undefined {
   return soleItem(subjects.filter(({ kind }) => kind !== 'nameserver'));
 }
 
-function lossBehind(observed: Observed, gaps: LogGaps, node: Node, lookups: Episode): Loss | undefined {
+function lossBehind(observed: Observed, gaps: LogGaps, node: Node, lookups: Spell): Loss | undefined {
   const [firstMs, lastMs] = [lookups[0].timeMs, lastOf(lookups).timeMs];
   // Resolvers cache a missing name, so lookups can fail for a while after the node is back.
   const own = gaps.get(node) ?? [];
@@ -66,12 +65,12 @@ function timedOutBefore({ observations }: Observed, node: Node, timeMs: number):
   );
 }
 
-function lookupsAround({ observations }: Observed, lookups: Episode): Observation[] {
+function lookupsAround({ observations }: Observed, lookups: Spell): Observation[] {
   return observations.find(['dns-failure'], rangeOf(lookups, CLOCK_TOLERANCE_MS));
 }
 
 /** The concurrent lookups of other nodes that do not say which name failed, if no other name does. */
-function unnamedAround(observed: Observed, node: Node, lookups: Episode): Observation[] {
+function unnamedAround(observed: Observed, node: Node, lookups: Spell): Observation[] {
   const others = lookupsAround(observed, lookups).filter(({ observer }) => observer !== node);
   const names = distinct(others.flatMap((lookup) => nameSought(lookup) ?? []));
   return names.length === 1 ? others.filter((lookup) => nameSought(lookup) === undefined) : [];

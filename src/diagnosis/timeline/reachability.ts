@@ -14,9 +14,9 @@ import {
 } from '../evidence/time.ts';
 import type { Node } from '../topology/node.ts';
 import type { Downtime } from './downtime.ts';
-import { episodesOf } from './episodes.ts';
 import { isInMaintenance, type Maintenance } from './maintenance.ts';
 import type { Observed } from './observed.ts';
+import { spellsOf } from './spells.ts';
 
 /**
  * How contact failed. `read-timeout`: a request on an open connection got no answer. `timeout`: the record does not say
@@ -99,9 +99,9 @@ export function outagesOf(
     .filter((loss) => !isPlanned(maintenance, loss) && !hasAnswered(loss))
     .map((loss) => ({ ...loss, during: coincidingDowntime(downtimeOfNode, loss) }));
   const lossesOfLine = groupBy(losses, ({ line }) => line);
-  return episodesOf([...lossesOfLine.keys()]).map((episode) => {
-    const own = episode.flatMap((line) => lossesOfLine.get(line) ?? []);
-    const [startMs, endMs] = [episode[0].timeMs, own.at(-1)?.timeMs ?? 0];
+  return spellsOf([...lossesOfLine.keys()]).map((spell) => {
+    const own = spell.flatMap((line) => lossesOfLine.get(line) ?? []);
+    const [startMs, endMs] = [spell[0].timeMs, own.at(-1)?.timeMs ?? 0];
     return { startMs, endMs, losses: own, recoveries: recoveriesOf(observed, own, startMs, endMs) };
   });
 }

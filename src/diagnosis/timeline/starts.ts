@@ -9,7 +9,7 @@ import {
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
-  STARTUP_MS,
+  SLOW_START_MS,
   SUSTAINED_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
@@ -154,7 +154,7 @@ function signatureOf(log: NodeLog, opening: Burst): Set<number> {
 function continuesStart(log: NodeLog, start: Burst, burst: Burst): boolean {
   const [first] = burst;
   const sinceMs = first.timeMs - start[0].timeMs;
-  if (sinceMs > STARTUP_MS || exitsBetween(log, start[0], first)) return false;
+  if (sinceMs > SLOW_START_MS || exitsBetween(log, start[0], first)) return false;
   if (sinceMs < SAME_MOMENT_MS) return true;
   const readyMs = withSignal(start, 'process-ready').at(-1)?.timeMs ?? first.timeMs;
   const beginning = templatesOf(

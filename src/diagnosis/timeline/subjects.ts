@@ -7,10 +7,10 @@ import { LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS, SETTLE_MS } from '../evid
 import { arePeers, type Node } from '../topology/node.ts';
 import { mayBeCalled, protocolCalledIn } from '../topology/products.ts';
 import { dependenciesOf, dependsOn } from './dependencies.ts';
-import { type Episode, episodesOf, lastOf } from './episodes.ts';
 import { leadershipOf } from './leadership.ts';
 import { type LogGaps, unavailableDuring } from './log-gaps.ts';
 import type { Observed } from './observed.ts';
+import { lastOf, type Spell, spellsOf } from './spells.ts';
 
 /** Infers the subject of a record that names no node. */
 type Inference = (observation: Observation) => Node | undefined;
@@ -151,11 +151,11 @@ function calledPrimary(observed: Observed): Inference {
   const subjects = new Map<Observation, Node | undefined>();
   for (const [protocol, own] of byProtocol) {
     const onlyServer = soleItem(observed.knownNodes.filter((node) => node.protocol === protocol));
-    for (const episode of episodesOf(own)) {
+    for (const spell of spellsOf(own)) {
       const term = terms.findLast(
-        ({ leader, startMs }) => leader.protocol === protocol && startMs <= episode[0].timeMs,
+        ({ leader, startMs }) => leader.protocol === protocol && startMs <= spell[0].timeMs,
       );
-      for (const timeout of episode) subjects.set(timeout, onlyServer ?? term?.leader);
+      for (const timeout of spell) subjects.set(timeout, onlyServer ?? term?.leader);
     }
   }
   return (observation) => subjects.get(observation);
@@ -166,25 +166,25 @@ function silentNode(observed: Observed, gaps: LogGaps): Inference {
   const unnamed = observed.observations
     .find([...TIMED_OUT, ...CONNECTION_CLOSED, 'peer-unreachable'])
     .filter(({ subjects, untimed }) => subjects.length === 0 && !untimed);
-  const episodes = [...groupBy(unnamed, ({ observer }) => observer).values()]
-    .flatMap((own) => episodesOf(own))
+  const spells = [...groupBy(unnamed, ({ observer }) => observer).values()]
+    .flatMap((own) => spellsOf(own))
     .filter(({ length }) => length >= MIN_FAILURES);
-  if (episodes.length === 0) return () => undefined;
+  if (spells.length === 0) return () => undefined;
   const isPlausible = plausibilityTest(observed);
   const subjects = new Map<Observation, Node | undefined>();
-  for (const episode of episodes) {
+  for (const spell of spells) {
     const node = unavailableDuring(
       gaps,
-      episode,
-      (each) => isPlausible(episode, each) && !followsPeer(gaps, each, episode),
+      spell,
+      (each) => isPlausible(spell, each) && !followsPeer(gaps, each, spell),
     );
-    for (const failure of episode) subjects.set(failure, node);
+    for (const failure of spell) subjects.set(failure, node);
   }
   return (observation) => subjects.get(observation);
 }
 
 /** Whether the log of a peer ended well before some failures and stayed so. That peer is then the first suspect. */
-function followsPeer(gaps: LogGaps, node: Node, [{ timeMs }]: Episode): boolean {
+function followsPeer(gaps: LogGaps, node: Node, [{ timeMs }]: Spell): boolean {
   return [...gaps].some(
     ([peer, own]) =>
       arePeers(peer, node) &&
@@ -196,7 +196,7 @@ function followsPeer(gaps: LogGaps, node: Node, [{ timeMs }]: Episode): boolean 
  * Returns a test for whether some failures can be about a node. It rules out the observer's own callers, and any node in
  * whose place another is reported by name at that time: by the observer, or from the node's own cluster.
  */
-function plausibilityTest(observed: Observed): (episode: Episode, node: Node) => boolean {
+function plausibilityTest(observed: Observed): (spell: Spell, node: Node) => boolean {
   const dependencies = dependenciesOf(observed);
   const reports = observed.observations
     .find(UNREACHABLE)
@@ -204,17 +204,16 @@ function plausibilityTest(observed: Observed): (episode: Episode, node: Node) =>
   const byObserver = groupBy(reports, ({ observer }) => observer);
   const bySubject = groupBy(reports, ({ subject }) => subject);
   const byCluster = groupBy(reports, ({ subject }) => subject.cluster);
-  return (episode, node) => {
-    const { observer, timeMs } = episode[0];
+  return (spell, node) => {
+    const { observer, timeMs } = spell[0];
     const isConcurrent = (list: readonly { timeMs: number }[] = []): boolean =>
-      (list[firstFrom(list, timeMs - REACTION_MS)]?.timeMs ?? Infinity) <=
-      lastOf(episode).timeMs + REACTION_MS;
+      (list[firstFrom(list, timeMs - REACTION_MS)]?.timeMs ?? Infinity) <= lastOf(spell).timeMs + REACTION_MS;
     const isAnotherReported =
       isConcurrent(byObserver.get(observer)) || isConcurrent(byCluster.get(node.cluster));
     return (
       (isConcurrent(bySubject.get(node)) || !isAnotherReported) &&
       !dependsOn(dependencies, node, observer) &&
-      mayBeCalled(node, episode)
+      mayBeCalled(node, spell)
     );
   };
 }

@@ -28,7 +28,8 @@ function readStamped(text: string, end: number, context: FormatContext): ReadRes
 
 /** Whether a JSON record, or logfmt with a level, starts at `pos`. */
 function isStructured(text: string, pos: number): boolean {
-  if (codeAt(text, pos) === OPEN_BRACE) return text.endsWith('}') && /"(?:level|severity|msg|message)":/.test(text);
+  if (codeAt(text, pos) === OPEN_BRACE)
+    return text.endsWith('}') && /"(?:level|severity|msg|message)":/.test(text);
   return isLower(codeAt(text, pos)) && /^(?:t\w{0,8}=\S{1,40} )?level=/.test(text.slice(pos));
 }
 

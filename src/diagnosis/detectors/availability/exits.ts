@@ -10,12 +10,12 @@ import {
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
-  STARTUP_MS,
+  SLOW_START_MS,
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
 import type { ExitDowntime } from '../../timeline/downtime.ts';
-import { episodesOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
+import { spellsOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { cite, citeAll, citeLine, type EvidenceLine, type Onset, WEIGHT } from '../detector.ts';
@@ -72,7 +72,7 @@ export function exitsOf(timeline: ClusterTimeline): Exit[] {
 /** A quiet node may have run for long after its last record. Reports before the last run of closed connections are of other events. */
 function sinceLastClosed(reports: readonly Observation[]): readonly Observation[] {
   const isClosed = ({ signal }: Observation): boolean => CONNECTION_CLOSED.includes(signal);
-  const [first] = episodesOf(reports, AFTERMATH_MS).findLast((episode) => episode.some(isClosed)) ?? [];
+  const [first] = spellsOf(reports, AFTERMATH_MS).findLast((spell) => spell.some(isClosed)) ?? [];
   return first === undefined ? reports : reports.filter(({ timeMs }) => timeMs >= first.timeMs);
 }
 
@@ -143,7 +143,7 @@ function timeOf(
 
 /** Whether the node was logging steadily until its last record. Even a quiet one logs much while it starts. */
 function wasBusy({ activity }: ClusterTimeline, { node, startMs, incarnation }: ExitDowntime): boolean {
-  if (incarnation.startLine && startMs - incarnation.startMs < STARTUP_MS) return false;
+  if (incarnation.startLine && startMs - incarnation.startMs < SLOW_START_MS) return false;
   for (let toMs = startMs - SAME_MOMENT_MS; toMs > startMs - SETTLE_MS; toMs -= MIN_OUTAGE_MS)
     if (!activity.get(node)?.count(toMs - MIN_OUTAGE_MS, toMs)) return false;
   return true;

@@ -3,8 +3,8 @@ import { groupBy } from '../../../common/collections.ts';
 import type { Observation } from '../../evidence/observation.ts';
 import { LEADERLESS } from '../../evidence/signal-groups.ts';
 import { contains, type Interval, overlap, REACTION_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
-import { durationOf, type Episode, endOf, episodesOf, lastOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
+import { durationOf, endOf, lastOf, type Spell, spellsOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
@@ -17,7 +17,7 @@ const EXPLICIT: readonly Signal[] = ['link-down', 'no-route', 'partition-detecte
 /** Partitions that show only in the isolated node's own log, in records that name no other node. */
 export function isolationCandidates(timeline: ClusterTimeline, suspects: readonly Suspect[]): Candidate[] {
   const byNode = groupBy(symptomsOf(timeline), ({ observer }) => observer);
-  const episodes = new Map([...byNode].map(([node, lines]) => [node, episodesOf(lines)]));
+  const spells = new Map([...byNode].map(([node, lines]) => [node, spellsOf(lines)]));
   const named = groupBy(
     suspects
       .filter(({ isCertain }) => isCertain)
@@ -26,16 +26,14 @@ export function isolationCandidates(timeline: ClusterTimeline, suspects: readonl
       ),
     ({ node }) => node,
   );
-  return [...episodes].flatMap(([node, own]) =>
-    own.flatMap((episode) => {
-      const flapping = flappingLink(timeline, episode);
+  return [...spells].flatMap(([node, own]) =>
+    own.flatMap((spell) => {
+      const flapping = flappingLink(timeline, spell);
       if (flapping) return [flapping];
-      const isNamed = named
-        .get(node)
-        ?.some(({ interval }) => overlap(interval, spanOf(episode), REACTION_MS));
-      if (isNamed && !hasSignal(episode, ['link-down'])) return [];
-      if (durationOf(episode) < REACTION_MS && !hasSignal(episode, EXPLICIT)) return [];
-      return [isolated(timeline, episode, episodes)];
+      const isNamed = named.get(node)?.some(({ interval }) => overlap(interval, spanOf(spell), REACTION_MS));
+      if (isNamed && !hasSignal(spell, ['link-down'])) return [];
+      if (durationOf(spell) < REACTION_MS && !hasSignal(spell, EXPLICIT)) return [];
+      return [isolated(timeline, spell, spells)];
     }),
   );
 }
@@ -53,51 +51,51 @@ function symptomsOf({ observations, maintenance, startMs }: ClusterTimeline): Ob
 
 function isolated(
   timeline: ClusterTimeline,
-  episode: Episode,
-  episodes: ReadonlyMap<Node, readonly Episode[]>,
+  spell: Spell,
+  spells: ReadonlyMap<Node, readonly Spell[]>,
 ): Candidate {
-  const { observer: node, timeMs: startMs } = episode[0];
-  const middleMs = startMs + durationOf(episode) / 2;
+  const { observer: node, timeMs: startMs } = spell[0];
+  const middleMs = startMs + durationOf(spell) / 2;
   const peers = timeline.nodes.filter((other) => arePeers(node, other));
   const unaffected = peers.filter(
-    (peer) => !episodes.get(peer)?.some((other) => contains(spanOf(other), middleMs, REACTION_MS)),
+    (peer) => !spells.get(peer)?.some((other) => contains(spanOf(other), middleMs, REACTION_MS)),
   );
   return {
     pattern: 'network-partition',
     message: { id: 'alone', data: { unaffected } },
     culprits: [node],
     affected: [],
-    interval: { startMs, endMs: endOf(timeline, episode) },
+    interval: { startMs, endMs: endOf(timeline, spell) },
     evidence: [
       ...citeAll(
-        episode.filter(({ signal }) => EXPLICIT.includes(signal)),
+        spell.filter(({ signal }) => EXPLICIT.includes(signal)),
         WEIGHT.cause,
       ),
       ...citeAll(
-        episode.filter(({ signal }) => !EXPLICIT.includes(signal)),
+        spell.filter(({ signal }) => !EXPLICIT.includes(signal)),
         WEIGHT.key,
       ),
     ],
     features: {
-      linkDown: hasSignal(episode, ['link-down']),
-      noRoute: hasSignal(episode, ['no-route']),
-      reported: hasSignal(episode, ['partition-detected']),
-      connectTimeouts: hasSignal(episode, ['connect-unanswered']),
-      timeouts: hasSignal(episode, ['connection-timeout']),
-      leaderless: hasSignal(episode, LEADERLESS) && unaffected.length > peers.length / 2,
-      sustained: ramp(durationOf(episode), REACTION_MS, SETTLE_MS),
+      linkDown: hasSignal(spell, ['link-down']),
+      noRoute: hasSignal(spell, ['no-route']),
+      reported: hasSignal(spell, ['partition-detected']),
+      connectTimeouts: hasSignal(spell, ['connect-unanswered']),
+      timeouts: hasSignal(spell, ['connection-timeout']),
+      leaderless: hasSignal(spell, LEADERLESS) && unaffected.length > peers.length / 2,
+      sustained: ramp(durationOf(spell), REACTION_MS, SETTLE_MS),
       exited: timeline.downtime.some((down) => down.kind === 'exit' && contains(down, startMs, REACTION_MS)),
     },
-    caveats: { nonspecific: !hasSignal(episode, EXPLICIT) },
+    caveats: { nonspecific: !hasSignal(spell, EXPLICIT) },
   };
 }
 
 /** A network interface that went down and came back several times. */
-function flappingLink(timeline: ClusterTimeline, episode: Episode): Candidate | undefined {
-  const { observer, timeMs: startMs } = episode[0];
-  const downs = episode.filter(({ signal }) => signal === 'link-down');
+function flappingLink(timeline: ClusterTimeline, spell: Spell): Candidate | undefined {
+  const { observer, timeMs: startMs } = spell[0];
+  const downs = spell.filter(({ signal }) => signal === 'link-down');
   if (downs.length < MIN_FLAPS) return undefined;
-  const toMs = lastOf(episode).timeMs + SETTLE_MS;
+  const toMs = lastOf(spell).timeMs + SETTLE_MS;
   const ups = timeline.observations.find(['link-up'], { observer, fromMs: startMs, toMs });
   const times = Math.min(downs.length, ups.length);
   if (times < MIN_FLAPS) return undefined;
@@ -107,15 +105,15 @@ function flappingLink(timeline: ClusterTimeline, episode: Episode): Candidate | 
     culprits: [observer],
     affected: [],
     interval: { startMs, endMs: endOf(timeline, ups) },
-    evidence: [...citeAll(episode, WEIGHT.key), ...citeAll(ups, WEIGHT.supporting)],
+    evidence: [...citeAll(spell, WEIGHT.key), ...citeAll(ups, WEIGHT.supporting)],
     features: {},
   };
 }
 
-function hasSignal(episode: Episode, signals: readonly Signal[]): boolean {
-  return episode.some(({ signal }) => signals.includes(signal));
+function hasSignal(spell: Spell, signals: readonly Signal[]): boolean {
+  return spell.some(({ signal }) => signals.includes(signal));
 }
 
-function spanOf(episode: Episode): Interval {
-  return { startMs: episode[0].timeMs, endMs: lastOf(episode).timeMs };
+function spanOf(spell: Spell): Interval {
+  return { startMs: spell[0].timeMs, endMs: lastOf(spell).timeMs };
 }

@@ -12,8 +12,8 @@ import {
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
 import { type Downtime, LOST_TIME } from '../../timeline/downtime.ts';
-import { lineCount } from '../../timeline/episodes.ts';
 import type { ContactLoss, LossKind } from '../../timeline/reachability.ts';
+import { lineCount } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, hasOwnLog, type Node } from '../../topology/node.ts';
 import { ramp } from '../detector.ts';

@@ -10,7 +10,7 @@ import {
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
 import { reportedMs } from '../../timeline/downtime.ts';
-import { lastOf } from '../../timeline/episodes.ts';
+import { lastOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, citeLine, ramp, WEIGHT, withData } from '../detector.ts';
@@ -18,8 +18,8 @@ import {
   type FaultLines,
   type StatedFault,
   statedCandidate,
-  statedEpisodes,
   statedFaults,
+  statedSpells,
 } from '../stated-fault.ts';
 import { backlogOf } from './silence-features.ts';
 import { between, type Silence } from './silences.ts';
@@ -46,14 +46,14 @@ export function statedStalls(timeline: ClusterTimeline, silences: readonly Silen
     timeline.outages.flatMap((outage) => outage.losses).sort((a, b) => a.timeMs - b.timeMs),
     ({ subject }) => subject,
   );
-  const stalls = statedEpisodes(timeline, STALLING)
-    .filter(({ episode }) => !episode.every((line) => afterGap.has(line)))
+  const stalls = statedSpells(timeline, STALLING)
+    .filter(({ spell }) => !spell.every((line) => afterGap.has(line)))
     .map((stated): Candidate => {
-      const { episode } = stated;
-      const longest = episode.reduce((most, line) => Math.max(most, reportedMs(line) ?? 0), 0);
-      const startMs = episode[0].timeMs - (reportedMs(episode[0]) ?? 0);
-      const toMs = lastOf(episode).timeMs + MIN_OUTAGE_MS;
-      const reports = between(losses.get(episode[0].observer) ?? [], startMs, toMs).map(({ line }) => line);
+      const { spell } = stated;
+      const longest = spell.reduce((most, line) => Math.max(most, reportedMs(line) ?? 0), 0);
+      const startMs = spell[0].timeMs - (reportedMs(spell[0]) ?? 0);
+      const toMs = lastOf(spell).timeMs + MIN_OUTAGE_MS;
+      const reports = between(losses.get(spell[0].observer) ?? [], startMs, toMs).map(({ line }) => line);
       const observers = distinct(reports.map(({ observer }) => observer));
       const fault: StatedFault = {
         ...STALLING,
@@ -63,7 +63,7 @@ export function statedStalls(timeline: ClusterTimeline, silences: readonly Silen
           long: ramp(longest, SAME_MOMENT_MS, TIMEOUT_MS),
           unreachable: reports.length > 0,
           // Heartbeats are also late if the disk or the network is slow.
-          onlyHeartbeats: episode.every(({ signal }) => signal === 'heartbeat-late'),
+          onlyHeartbeats: spell.every(({ signal }) => signal === 'heartbeat-late'),
         }),
       };
       const candidate = statedCandidate(timeline, fault, stated);

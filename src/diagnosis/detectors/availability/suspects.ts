@@ -13,9 +13,9 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
-import { endOf } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
 import type { ContactLoss, LossKind, Outage } from '../../timeline/reachability.ts';
+import { endOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { splitAround } from './split.ts';

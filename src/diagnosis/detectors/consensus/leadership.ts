@@ -10,9 +10,9 @@ import {
   SAME_MOMENT_MS,
   SETTLE_MS,
 } from '../../evidence/time.ts';
-import { durationOf, lastOf } from '../../timeline/episodes.ts';
 import { type LeaderTerm, termsByCluster } from '../../timeline/leadership.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
+import { durationOf, lastOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import {
@@ -25,7 +25,7 @@ import {
   ramp,
   WEIGHT,
 } from '../detector.ts';
-import { type StatedFault, statedCandidate, statedEpisodes, statedFaults } from '../stated-fault.ts';
+import { type StatedFault, statedCandidate, statedFaults, statedSpells } from '../stated-fault.ts';
 
 /** Leaders that do not last, elections that do not end, and leaders or voters that break the protocol. */
 export const leadership: Detector = {
@@ -83,10 +83,9 @@ const WRITES_TO_REPLICA: StatedFault = {
 
 /** Lines that every failover produces for a moment. They count only if they go on, and any other fault explains them. */
 function symptoms(timeline: ClusterTimeline, fault: StatedFault): Candidate[] {
-  return statedEpisodes(timeline, fault)
+  return statedSpells(timeline, fault)
     .filter(
-      ({ episode }) =>
-        durationOf(episode) >= SETTLE_MS || lastOf(episode).timeMs >= timeline.endMs - MIN_OUTAGE_MS,
+      ({ spell }) => durationOf(spell) >= SETTLE_MS || lastOf(spell).timeMs >= timeline.endMs - MIN_OUTAGE_MS,
     )
     .map((stated) => statedCandidate(timeline, fault, stated))
     .map(asNonspecific);

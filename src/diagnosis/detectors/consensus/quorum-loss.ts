@@ -13,12 +13,12 @@ import {
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
-  STARTUP_MS,
+  SLOW_START_MS,
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
-import { type Episode, endOf, episodesOf, lastOf, lineCount } from '../../timeline/episodes.ts';
 import { termAt } from '../../timeline/leadership.ts';
 import { isInMaintenance, type MaintenanceWindow } from '../../timeline/maintenance.ts';
+import { endOf, lastOf, lineCount, type Spell, spellsOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { hasOwnLog, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, type Detector, ramp, WEIGHT } from '../detector.ts';
@@ -124,7 +124,7 @@ function membersDown(timeline: ClusterTimeline, cluster: Cluster, group: AbsentT
 
 /** Reports of members that they have no leader or quorum, up to the first sign of a leader. */
 interface LeaderlessPeriod {
-  readonly reports: Episode;
+  readonly reports: Spell;
   readonly recovery: Observation | undefined;
 }
 
@@ -135,9 +135,9 @@ function leaderlessPeriods({ observations }: ClusterTimeline, { name }: Cluster)
   const periods: LeaderlessPeriod[] = [];
   let reports: Observation[] = [];
   const close = (recovery?: Observation): void => {
-    const episodes = episodesOf(reports, LONG_TIMEOUT_MS);
-    for (const one of episodes)
-      periods.push({ reports: one, recovery: one === episodes.at(-1) ? recovery : undefined });
+    const spells = spellsOf(reports, LONG_TIMEOUT_MS);
+    for (const one of spells)
+      periods.push({ reports: one, recovery: one === spells.at(-1) ? recovery : undefined });
     reports = [];
   };
   for (const line of lines) {
@@ -189,7 +189,7 @@ function leaderless(
       features: {
         stated,
         everyMember,
-        sustained: reports[0].untimed ? 0 : ramp(untilMs - startMs, MIN_OUTAGE_MS, STARTUP_MS),
+        sustained: reports[0].untimed ? 0 : ramp(untilMs - startMs, MIN_OUTAGE_MS, SLOW_START_MS),
         repeats: ramp(lineCount(reports), 1, 10),
         duringStartup: isDuring(timeline, cluster, recovery ? startMs : untilMs, ['startup']),
         briefRestart:
@@ -205,7 +205,7 @@ function electorateOf({ members, voters }: Cluster): readonly Node[] {
 }
 
 /** Whether every member reports early in a period. An isolated member that returns also disturbs the others, but only then. */
-function areAllLeaderless(members: readonly Node[], reports: Episode, untilMs: number): boolean {
+function areAllLeaderless(members: readonly Node[], reports: Spell, untilMs: number): boolean {
   // Without timestamps, nothing shows that the reports coincide.
   if (members.length > 1 && reports[0].untimed) return false;
   const middleMs = (reports[0].timeMs + untilMs) / 2;

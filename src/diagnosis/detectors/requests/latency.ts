@@ -5,7 +5,7 @@ import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence
 import type { Observation } from '../../evidence/observation.ts';
 import { PEER_SUSPECTED } from '../../evidence/signal-groups.ts';
 import { AFTERMATH_MS, MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SETTLE_MS } from '../../evidence/time.ts';
-import { lineCount, type Period } from '../../timeline/episodes.ts';
+import { lineCount, type Period } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { baseName } from '../../topology/names.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
@@ -39,7 +39,7 @@ import {
   worstRoute,
 } from './symptoms.ts';
 
-/** `durations`: the times that a node logs have risen. The others are episodes of lines. */
+/** `durations`: the times that a node logs have risen. The others are spells of lines. */
 type Kind = 'durations' | 'timeouts' | 'slow-operations' | 'held-workers';
 type Slowness = Symptom<Kind> & { readonly usualMs?: number; readonly slowMs?: number };
 

@@ -7,7 +7,7 @@ import type { Observation } from '../../evidence/observation.ts';
 import { TIMED_OUT } from '../../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, overlap, QUIET_GAP_MS, SUSTAINED_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import { deepestOf } from '../../timeline/dependencies.ts';
-import { lineCount, type Period } from '../../timeline/episodes.ts';
+import { lineCount, type Period } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers, type Node } from '../../topology/node.ts';
 import { type Candidate, citeAll, citeFact, type Detector, ramp, WEIGHT } from '../detector.ts';
@@ -65,7 +65,7 @@ export const load: Detector = {
     ),
 };
 
-/** Episodes of rejected work, by the node that rejects it. A server that logs its rejections names its clients. */
+/** Spells of rejected work, by the node that rejects it. A server that logs its rejections names its clients. */
 function rejections(timeline: ClusterTimeline): Symptom[] {
   const suspectOf = (line: Observation): Node =>
     line.observer.kind ? line.observer : calleeOrObserver(line);

@@ -14,8 +14,8 @@ import {
   TIMEOUT_MS,
 } from '../../evidence/time.ts';
 import { deepestOf, dependsOn } from '../../timeline/dependencies.ts';
-import { endOf, episodesOf, lastOf, lineCount, type Period } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
+import { endOf, lastOf, lineCount, type Period, spellsOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 import { citeAll, citeFact, type EvidenceLine, type MessageData, WEIGHT } from '../detector.ts';
@@ -68,7 +68,7 @@ export function calleeOrObserver({ subjects, observer, caller }: Observation): N
   return subjects.find((node) => node !== caller) ?? observer;
 }
 
-/** The episodes of at least `minLines` lines about each suspect, unless they are expected. */
+/** The spells of at least `minLines` lines about each suspect, unless they are expected. */
 export function symptomsIn<Kind extends string>(
   timeline: ClusterTimeline,
   lines: readonly Observation[],
@@ -80,14 +80,14 @@ export function symptomsIn<Kind extends string>(
   );
   return [...groupBy(unplanned, suspectOf)]
     .flatMap(([suspect, own]) =>
-      episodesOf(own, SETTLE_MS).map((episode) => ({
+      spellsOf(own, SETTLE_MS).map((spell) => ({
         kind,
         suspect,
-        reporters: distinct(episode.map(({ observer }) => observer)),
-        startMs: episode[0].timeMs,
-        endMs: lastOf(episode).timeMs,
-        count: lineCount(episode),
-        lines: episode,
+        reporters: distinct(spell.map(({ observer }) => observer)),
+        startMs: spell[0].timeMs,
+        endMs: lastOf(spell).timeMs,
+        count: lineCount(spell),
+        lines: spell,
       })),
     )
     .filter((symptom) => symptom.count >= minLines && !isExpected(timeline, [symptom.suspect], symptom));

@@ -2,7 +2,7 @@ import { distinct } from '../../../common/collections.ts';
 import { isFailureName } from '../../../logs/fields/names.ts';
 import { type FactOf, factsOf } from '../../evidence/evidence.ts';
 import { MAX_BACKOFF_MS, overlap } from '../../evidence/time.ts';
-import { lineCount } from '../../timeline/episodes.ts';
+import { lineCount } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { arePeers } from '../../topology/node.ts';
 import { asNonspecific, type Candidate, citeLine, ramp, WEIGHT } from '../detector.ts';

@@ -4,8 +4,8 @@ import { quote } from '../../evidence/coordination/records.ts';
 import { type FactOf, factsOf, placeOf, placesOf } from '../../evidence/evidence.ts';
 import { contains, MIN_OUTAGE_MS, QUIET_GAP_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
-import type { Episode } from '../../timeline/episodes.ts';
 import { isInMaintenance } from '../../timeline/maintenance.ts';
+import type { Spell } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import type { Node } from '../../topology/node.ts';
 import { asNonspecific, type Candidate, citeLine, idList, ramp, WEIGHT } from '../detector.ts';
@@ -43,8 +43,8 @@ const LEASES: readonly StatedFault[] = [
     signals: ['claim-lost'],
     culprit: 'observer',
     minLines: 3,
-    features: ({ episode }, timeline) => ({
-      takenOver: isExpiry(timeline, episode) && wasTakenOver(timeline, episode),
+    features: ({ spell }, timeline) => ({
+      takenOver: isExpiry(timeline, spell) && wasTakenOver(timeline, spell),
     }),
   },
   {
@@ -53,27 +53,27 @@ const LEASES: readonly StatedFault[] = [
     signals: ['task-lease-expired'],
     culprit: 'subject',
     minLines: 3,
-    features: ({ episode }, timeline) => ({
-      takenOver: wasTakenOver(timeline, episode),
+    features: ({ spell }, timeline) => ({
+      takenOver: wasTakenOver(timeline, spell),
     }),
   },
 ];
 
 /** Whether the lines only say that leases expired, and not that their holders went on working. */
-function isExpiry({ observations }: ClusterTimeline, episode: Episode): boolean {
+function isExpiry({ observations }: ClusterTimeline, spell: Spell): boolean {
   const expiries = placesOf(observations.find(['task-lease-expired'], { baseline: true }));
-  return episode.every((line) => expiries.has(placeOf(line)));
+  return spell.every((line) => expiries.has(placeOf(line)));
 }
 
 /** Whether other workers completed the tasks of most lines, as leases are meant to let them. */
-function wasTakenOver(timeline: ClusterTimeline, episode: Episode): boolean {
+function wasTakenOver(timeline: ClusterTimeline, spell: Spell): boolean {
   const isTakeover = ({ outcome, taken }: Attempt): boolean =>
-    outcome === 'done' && taken.timeMs >= episode[0].timeMs;
+    outcome === 'done' && taken.timeMs >= spell[0].timeMs;
   return timeline
     .coordination()
     .pools.some(
       (pool) =>
-        2 * attemptsByTask(pool).filter(([, ...later]) => later.some(isTakeover)).length >= episode.length,
+        2 * attemptsByTask(pool).filter(([, ...later]) => later.some(isTakeover)).length >= spell.length,
     );
 }
 

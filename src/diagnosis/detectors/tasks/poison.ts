@@ -5,8 +5,8 @@ import { type Observation, recordOf } from '../../evidence/observation.ts';
 import { UNREACHABLE } from '../../evidence/signal-groups.ts';
 import { MIN_OUTAGE_MS, SETTLE_MS, TIMEOUT_MS } from '../../evidence/time.ts';
 import type { Attempt, WorkerPool } from '../../facts/tasks.ts';
-import { durationOf, type Episode, episodesOf, lineCount } from '../../timeline/episodes.ts';
 import { isInfo } from '../../timeline/observed.ts';
+import { durationOf, lineCount, type Spell, spellsOf } from '../../timeline/spells.ts';
 import type { ClusterTimeline } from '../../timeline/timeline.ts';
 import { asNonspecific, type Candidate, citeAll, ramp, WEIGHT } from '../detector.ts';
 import { fromFact } from '../fact-candidate.ts';
@@ -31,9 +31,7 @@ export function poisonCandidates(timeline: ClusterTimeline): Candidate[] {
     ...factsOf(timeline, 'repeated-error').flatMap((fact) =>
       retriedInput(timeline, fact, byNode.get(fact.node) ?? []),
     ),
-    ...[...byCluster.values()].flatMap((own) =>
-      episodesOf(own).flatMap((episode) => badInput(timeline, episode)),
-    ),
+    ...[...byCluster.values()].flatMap((own) => spellsOf(own).flatMap((spell) => badInput(timeline, spell))),
   ];
 }
 
@@ -54,9 +52,9 @@ const BAD_INPUT: StatedFault = {
   signals: ['unreadable-data', 'program-error'],
   culprit: 'observer',
   minLines: 8,
-  features: ({ episode }, timeline) => ({
-    workedBefore: workedBefore(episode, timeline),
-    frequent: durationOf(episode) / lineCount(episode) <= MIN_OUTAGE_MS,
+  features: ({ spell }, timeline) => ({
+    workedBefore: workedBefore(spell, timeline),
+    frequent: durationOf(spell) / lineCount(spell) <= MIN_OUTAGE_MS,
   }),
 };
 
@@ -137,7 +135,7 @@ function retriedInput(
   const { node, times, startMs, endMs } = fact;
   const [first, ...rest] = errors.filter(({ timeMs }) => timeMs >= startMs && timeMs <= endMs);
   if (first === undefined || lineCount([first, ...rest]) < times / 2) return [];
-  const episode: Episode = [first, ...rest];
+  const spell: Spell = [first, ...rest];
   const base = fromFact(fact);
   const starts = (timeline.incarnations.get(node) ?? []).filter(
     (run) => run.startMs >= startMs && run.startMs <= endMs,
@@ -147,11 +145,11 @@ function retriedInput(
       ...base,
       pattern: 'poison-message',
       message: { id: 'retried', data: { times } },
-      evidence: citeAll(episode, WEIGHT.cause),
+      evidence: citeAll(spell, WEIGHT.cause),
       features: {
         repeats: ramp(times, MIN_FAILURES, 5 * MIN_FAILURES),
-        parseError: episode.some(({ signal }) => signal === 'unreadable-data'),
-        duringMaintenance: commonFeatures(timeline, episode).duringMaintenance,
+        parseError: spell.some(({ signal }) => signal === 'unreadable-data'),
+        duringMaintenance: commonFeatures(timeline, spell).duringMaintenance,
         // What a process cannot read before it is ready is its own configuration or data.
         failsToStart: starts.length > 0 && starts.every(({ readyMs }) => readyMs === undefined),
       },
@@ -160,14 +158,14 @@ function retriedInput(
 }
 
 /** The instances of a service begin to throw on their input. The errors do not show that it is always the same message. */
-function badInput(timeline: ClusterTimeline, episode: Episode): Candidate[] {
-  if (lineCount(episode) < (BAD_INPUT.minLines ?? 0) || durationOf(episode) < TIMEOUT_MS) return [];
-  const stated = statedCandidate(timeline, BAD_INPUT, { episode, culprit: episode[0].observer });
-  return [{ ...asNonspecific(stated), culprits: distinct(episode.map((line) => line.observer)) }];
+function badInput(timeline: ClusterTimeline, spell: Spell): Candidate[] {
+  if (lineCount(spell) < (BAD_INPUT.minLines ?? 0) || durationOf(spell) < TIMEOUT_MS) return [];
+  const stated = statedCandidate(timeline, BAD_INPUT, { spell, culprit: spell[0].observer });
+  return [{ ...asNonspecific(stated), culprits: distinct(spell.map((line) => line.observer)) }];
 }
 
 /** Whether the writer of the first error had run for a while without it. */
-function workedBefore([{ observer, signal, timeMs }]: Episode, timeline: ClusterTimeline): boolean {
+function workedBefore([{ observer, signal, timeMs }]: Spell, timeline: ClusterTimeline): boolean {
   const logStartMs = timeline.activity.get(observer)?.firstMs ?? timeline.startMs;
   return (
     timeMs - logStartMs >= SETTLE_MS &&

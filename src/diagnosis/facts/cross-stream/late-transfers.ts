@@ -2,7 +2,7 @@ import { median, quantile } from '../../../common/statistics/quantile.ts';
 import type { LateTransferFact } from '../fact.ts';
 import type { IdEntry } from '../fields/id-set.ts';
 import { excerptsOfIds } from '../fields/id-set.ts';
-import { groupEpisodes } from '../time-bins.ts';
+import { groupSpells } from '../time-bins.ts';
 import type { IdSource } from './id-sources.ts';
 import { contrastsBetween, pairIds } from './id-sources.ts';
 
@@ -10,7 +10,7 @@ const MIN_LATE_MS = 1000;
 const TIMES_USUAL = 5;
 const MIN_LATE = 6;
 const MIN_USUAL = 12;
-/** The share of an episode's messages that must be late. */
+/** The share of a spell's messages that must be late. */
 const MIN_SHARE = 0.4;
 const MAX_FACTS = 8;
 
@@ -18,14 +18,14 @@ interface Transfer {
   from: IdSource;
   to: IdSource;
   usualMs: number;
-  /** The late ids, one list per episode. */
+  /** The late ids, one list per spell. */
   late: { a: IdEntry; b: IdEntry }[][];
   /** The send times of the ids that arrived on time. */
   inTimeMs: number[];
 }
 
 /**
- * Finds episodes in which ids take much longer than usual to get from one stream to the next. Their delays vary,
+ * Finds spells in which ids take much longer than usual to get from one stream to the next. Their delays vary,
  * whereas a wrong clock shifts them all equally.
  */
 export function lateTransfers(sources: readonly IdSource[]): LateTransferFact[] {
@@ -54,15 +54,15 @@ function compare(from: IdSource, to: IdSource): Transfer | undefined {
   const limitMs = Math.max(MIN_LATE_MS, TIMES_USUAL * usualMs);
   const isLate = (_: unknown, i: number): boolean => (delays[i] ?? 0) > limitMs;
   const late = rows.filter(isLate);
-  const episodes = groupEpisodes(late, ({ a }) => a.firstMs).filter((episode) => {
-    const startMs = episode[0]?.a.firstMs ?? 0;
-    const endMs = episode.at(-1)?.a.firstMs ?? 0;
+  const spells = groupSpells(late, ({ a }) => a.firstMs).filter((spell) => {
+    const startMs = spell[0]?.a.firstMs ?? 0;
+    const endMs = spell.at(-1)?.a.firstMs ?? 0;
     const within = rows.filter(({ a }) => a.firstMs >= startMs && a.firstMs <= endMs).length;
-    return episode.length >= MIN_LATE && episode.length >= within * MIN_SHARE && delaysVary(episode);
+    return spell.length >= MIN_LATE && spell.length >= within * MIN_SHARE && delaysVary(spell);
   });
   if (rows.length - late.length < MIN_USUAL) return undefined;
   const inTimeMs = rows.filter((row, i) => !isLate(row, i)).map(({ a }) => a.firstMs);
-  return { from, to, usualMs, late: episodes, inTimeMs };
+  return { from, to, usualMs, late: spells, inTimeMs };
 }
 
 function delaysVary(pairs: readonly { a: IdEntry; b: IdEntry }[]): boolean {
@@ -71,7 +71,7 @@ function delaysVary(pairs: readonly { a: IdEntry; b: IdEntry }[]): boolean {
 }
 
 /**
- * Whether another sender's messages reached the same receiver on time during the episode. If so, the receiver is
+ * Whether another sender's messages reached the same receiver on time during the spell. If so, the receiver is
  * not at fault.
  */
 function isSenderSpecific(

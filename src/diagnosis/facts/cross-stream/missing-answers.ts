@@ -6,11 +6,11 @@ import type { FactCollector } from '../fact-collector.ts';
 import { excerptsOfIds, hashId, type IdEntry } from '../fields/id-set.ts';
 import { identifiersOf } from '../fields/values.ts';
 import type { TemplateStats } from '../template-stats.ts';
-import { groupEpisodes } from '../time-bins.ts';
+import { groupSpells } from '../time-bins.ts';
 import { type IdSource, pairIds } from './id-sources.ts';
 
 const MIN_MISSING = 3;
-/** The share of ids that must be answered outside the episodes. */
+/** The share of ids that must be answered outside the spells. */
 const USUAL_SHARE = 0.97;
 const MIN_USUAL = 10;
 const MIN_SHARE_WITHIN = 0.1;
@@ -21,13 +21,13 @@ const MAX_FACTS = 12;
 interface Candidate {
   from: IdSource;
   to: IdSource;
-  /** The unanswered ids, one list per episode. */
-  episodes: IdEntry[][];
+  /** The unanswered ids, one list per spell. */
+  spells: IdEntry[][];
   scale: number;
 }
 
 /**
- * Finds episodes in which the ids of one template do not appear in the template that normally follows it most
+ * Finds spells in which the ids of one template do not appear in the template that normally follows it most
  * closely. `all` are the other sources where they may have appeared.
  */
 export function missingAnswers(
@@ -43,13 +43,13 @@ export function missingAnswers(
     const senders = compared.filter(
       ({ from }) => from.templateId === nearest?.from.templateId && from.field === nearest.from.field,
     );
-    const isSenderSpecific = senders.some(({ episodes }) => episodes.length === 0);
+    const isSenderSpecific = senders.some(({ spells }) => spells.length === 0);
     candidates.push(...senders.map((sender) => ({ ...sender, isSenderSpecific })));
   }
   const facts: MissingAnswerFact[] = [];
   for (const candidate of candidates) {
     const { from, to, scale } = candidate;
-    for (const missing of candidate.episodes) {
+    for (const missing of candidate.spells) {
       facts.push({
         kind: 'missing-answer',
         stream: to.collector.stream,
@@ -133,22 +133,22 @@ function compare(
         !idsInRareTemplates(to.collector).has(entry.hash),
     );
   const shared = { from, to, scale: (from.set.mask | to.set.mask) + 1 };
-  const episodes = groupEpisodes(missing, (entry) => entry.firstMs).filter(
+  const spells = groupSpells(missing, (entry) => entry.firstMs).filter(
     (entries) => entries.length >= MIN_MISSING,
   );
-  if (episodes.length === 0) return { ...shared, episodes };
+  if (spells.length === 0) return { ...shared, spells };
   let lost = 0;
   let within = 0;
-  for (const entries of episodes) {
+  for (const entries of spells) {
     const startMs = entries[0]?.firstMs ?? 0;
     const endMs = entries.at(-1)?.firstMs ?? 0;
     lost += entries.length;
     for (const { a } of pairs.matched) if (a.firstMs >= startMs && a.firstMs <= endMs) within++;
   }
-  const startMs = episodes[0]?.[0]?.firstMs ?? 0;
+  const startMs = spells[0]?.[0]?.firstMs ?? 0;
   const before = pairs.matched.filter(({ a }) => a.firstMs < startMs);
   if (before.length < MIN_USUAL || lost > 2 * pairs.matched.length) return undefined;
-  // If no answer had arrived before the episode, there is no baseline to compare with.
+  // If no answer had arrived before the spell, there is no baseline to compare with.
   if (before.every(({ b }) => b.firstMs > startMs)) return undefined;
   // Ids that are missing for nearly the entire log went to another receiver.
   if (within > pairs.matched.length * MAX_AFFECTED_SHARE && startMs - begin < MIN_BASELINE_MS)
@@ -160,7 +160,7 @@ function compare(
   const own = pairs.matched.map(({ a }) => a);
   return {
     ...shared,
-    episodes: episodes.filter((entries) => fallsShort(entries, own, pairs.alone().filter(wentToPeer))),
+    spells: spells.filter((entries) => fallsShort(entries, own, pairs.alone().filter(wentToPeer))),
   };
 }
 

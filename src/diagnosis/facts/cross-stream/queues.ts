@@ -48,7 +48,7 @@ export function queues(
     const later = downstreamHops(hop, hops).map(({ to }) => to);
     const reachedDownstream = ({ hash, done }: Passage): boolean =>
       !done && later.some(({ visits }) => visits.has(hash));
-    return waits.episodes.flatMap((late): QueueFact[] => {
+    return waits.spells.flatMap((late): QueueFact[] => {
       const queue = describeQueue(hop, waits, late);
       if (queue === undefined) return [];
       return [
@@ -125,7 +125,7 @@ interface Passage {
   waitMs: number;
 }
 
-/** The messages of a hop in send order, and the episodes of late ones. */
+/** The messages of a hop in send order, and the spells of late ones. */
 interface Waits {
   all: Passage[];
   /** Messages from other senders that the receiver processed. */
@@ -133,8 +133,8 @@ interface Waits {
   usualMs: number;
   /** A message that waits longer is late. */
   limitMs: number;
-  /** One list per episode with significantly more late messages than usual. */
-  episodes: Passage[][];
+  /** One list per spell with significantly more late messages than usual. */
+  spells: Passage[][];
 }
 
 const MIN_LATE_MS = 2_000;
@@ -164,7 +164,7 @@ function measureWaits({ from, to }: Hop, steps: readonly Step[], endMs: number):
     ),
     usualMs: Math.max(0, median(delays.filter((ms) => ms <= limitMs))),
     limitMs,
-    episodes: delays.length < MIN_PASSAGES ? [] : denseRuns(due, ({ waitMs }) => waitMs > limitMs),
+    spells: delays.length < MIN_PASSAGES ? [] : denseRuns(due, ({ waitMs }) => waitMs > limitMs),
   };
 }
 
@@ -213,7 +213,7 @@ const MIN_USUAL = 12;
 const EDGE_MS = 1_000;
 
 /**
- * Describes the queue behind an episode of late messages. Undefined if the waits were short or were only transit
+ * Describes the queue behind a spell of late messages. Undefined if the waits were short or were only transit
  * delay.
  */
 function describeQueue(
@@ -319,7 +319,7 @@ function drains(delivered: readonly Passage[]): boolean {
   return median(waits.slice(-Math.ceil(waits.length / 20))) < quantile(waits, 0.95) / 2;
 }
 
-/** `ratio` is the length of the episode divided by that of the baseline. */
+/** `ratio` is the length of the spell divided by that of the baseline. */
 function measurePaces(before: readonly Visit[], during: readonly Visit[], ratio: number): Pace[] {
   const streams = new Set([...before, ...during].map(({ stream }) => stream));
   return [...streams].sort().map((stream) => {

@@ -14,7 +14,7 @@ const MIN_CHANGING = 10;
 const MIN_STALE = 5;
 const MIN_FRESH = 10;
 const MIN_SHARE = 0.1;
-/** The share of stale records that is tolerated before the episode. */
+/** The share of stale records that is tolerated before the spell. */
 const MAX_STALE_BEFORE = 0.02;
 
 type StreamRecord = VersionRecord & { stream: string };
@@ -108,7 +108,7 @@ function markStale(own: readonly StreamRecord[]): Marked[] {
   });
 }
 
-/** Finds an episode of stale versions in a template that normally has the latest. */
+/** Finds a spell of stale versions in a template that normally has the latest. */
 function findStaleReads(field: string, marked: readonly Marked[]): StaleVersionFact | undefined {
   const from = marked.findIndex(
     ({ newer }, i) => newer && marked.slice(i, i + MIN_FRESH).filter((one) => one.newer).length > 1,

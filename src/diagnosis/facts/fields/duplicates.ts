@@ -9,18 +9,18 @@ import { excerptsOfIds } from './id-set.ts';
 /** The number of unique ids required before the first repeat. */
 const MIN_UNIQUE_BEFORE = 10;
 const MIN_IDS = 2;
-/** The share of the episode's ids that must repeat. */
+/** The share of the spell's ids that must repeat. */
 const MIN_SHARE = 0.05;
 const MIN_EXPECTED = 5;
 const MAX_DELAY_MS = 120_000;
 /** An id that mostly recurs alongside new values is an entity such as a customer, not a duplicated message. */
 const MAX_WITH_NEW_SHARE = 0.7;
-const MAX_EPISODES = 4;
+const MAX_SPELLS = 4;
 const MIN_BASELINE_SHARE = 0.25;
 /** Caps the weight of an id that is redelivered many times. */
 const MAX_COUNTED_REPEATS = 3;
 
-/** Finds episodes of repeated ids in a field whose ids are normally unique. */
+/** Finds spells of repeated ids in a field whose ids are normally unique. */
 export function findDuplicates(stream: string, templateId: number, column: Column): DuplicateFact[] {
   const ids = column.ids;
   if (ids === undefined) return [];
@@ -39,12 +39,12 @@ export function findDuplicates(stream: string, templateId: number, column: Colum
   }
   if (!isIdName(column.name) && ids.repeatsWithNewValue >= extra * MAX_WITH_NEW_SHARE) return [];
   if (median(repeated.map((entry) => entry.againMs - entry.firstMs)) > MAX_DELAY_MS) return [];
-  if (!isEpisode(all, repeated, startMs, endMs)) return [];
+  if (!isSpell(all, repeated, startMs, endMs)) return [];
   // A mask of n bits samples one id in 2^n.
   const scale = ids.mask + 1;
   return groupRepeats(repeated)
     .sort((a, b) => b.length - a.length)
-    .slice(0, MAX_EPISODES)
+    .slice(0, MAX_SPELLS)
     .map((entries) => ({
       kind: 'duplicate',
       stream,
@@ -66,7 +66,7 @@ export function findDuplicates(stream: string, templateId: number, column: Colum
 
 const APART_MS = 60_000;
 
-/** Groups repeated ids into episodes by the time of their repeats. */
+/** Groups repeated ids into spells by the time of their repeats. */
 function groupRepeats(repeated: readonly IdEntry[]): IdEntry[][] {
   const times: IdEntry[][] = [];
   let lastMs = Number.NEGATIVE_INFINITY;
@@ -78,8 +78,8 @@ function groupRepeats(repeated: readonly IdEntry[]): IdEntry[][] {
   return times;
 }
 
-/** Repeats form an episode if ids were unique before, many repeat during it, and it does not span the entire log. */
-function isEpisode(
+/** Repeats form a spell if ids were unique before, many repeat during it, and it does not span the entire log. */
+function isSpell(
   all: readonly IdEntry[],
   repeated: readonly IdEntry[],
   startMs: number,
@@ -102,7 +102,7 @@ function isEpisode(
   // Without new ids, this is a loop over a fixed set.
   if (within < repeated.length / 2 && before + after < 4 * repeated.length) return false;
   if (repeated.length / within < MIN_SHARE) return false;
-  // If the episode's rate predicts this few repeats outside it, that rate may be normal.
+  // If the spell's rate predicts this few repeats outside it, that rate may be normal.
   if (((before + after) * repeated.length) / within < MIN_EXPECTED) return false;
   // In a small set of recurring entities (customers, accounts), all ids look unique at the start.
   return (before + after) / records >= MIN_BASELINE_SHARE || endMs - startMs <= (lastMs - firstMs) / 2;

@@ -2,20 +2,20 @@ import { sumBy } from '../../../common/counting.ts';
 import { median } from '../../../common/statistics/quantile.ts';
 import type { Excerpt } from '../excerpt.ts';
 import type { OutOfOrderFact, SequenceHoleFact } from '../fact.ts';
-import { groupEpisodes } from '../time-bins.ts';
+import { groupSpells } from '../time-bins.ts';
 import type { LateArrival, Sequence } from './sequence.ts';
 
 const MIN_VALUES = 30;
 const MIN_LATE = 5;
-/** The share of an episode's values that must be late. */
+/** The share of a spell's values that must be late. */
 const MIN_LATE_SHARE = 0.1;
 /** Adjacent values swap whenever two are processed concurrently. */
 const MIN_PLACES = 2;
-/** The share of late values that must fall into episodes. If they are scattered, the order is not meaningful. */
-const MIN_IN_EPISODES = 0.7;
-const MAX_EPISODES = 4;
+/** The share of late values that must fall into spells. If they are scattered, the order is not meaningful. */
+const MIN_IN_SPELLS = 0.7;
+const MAX_SPELLS = 4;
 
-/** Finds episodes of reordering in a sequence that is normally in order. */
+/** Finds spells of reordering in a sequence that is normally in order. */
 export function findLateArrivals(
   stream: string,
   templateId: number,
@@ -25,34 +25,34 @@ export function findLateArrivals(
   const { late } = sequence;
   if (sequence.isUnusable || sequence.count < MIN_VALUES || late.length < MIN_LATE) return [];
   const facts: OutOfOrderFact[] = [];
-  let inEpisodes = 0;
-  for (const episode of groupEpisodes(late, ({ timeMs }) => timeMs)) {
-    const fact = reordering(episode);
+  let inSpells = 0;
+  for (const spell of groupSpells(late, ({ timeMs }) => timeMs)) {
+    const fact = reordering(spell);
     if (fact === undefined) continue;
-    inEpisodes += episode.length;
+    inSpells += spell.length;
     facts.push({ kind: 'out-of-order', stream, templateId, field, ...fact });
   }
   const elsewhere = sequence.count - sumBy(facts, (fact) => fact.among);
-  if (inEpisodes < late.length * MIN_IN_EPISODES || elsewhere < MIN_VALUES / 2) return [];
-  return facts.sort((a, b) => b.late - a.late).slice(0, MAX_EPISODES);
+  if (inSpells < late.length * MIN_IN_SPELLS || elsewhere < MIN_VALUES / 2) return [];
+  return facts.sort((a, b) => b.late - a.late).slice(0, MAX_SPELLS);
 }
 
 function reordering(
-  episode: readonly LateArrival[],
+  spell: readonly LateArrival[],
 ): Pick<OutOfOrderFact, 'startMs' | 'endMs' | 'excerpts' | 'late' | 'among' | 'places'> | undefined {
-  const first = episode[0];
-  const last = episode.at(-1);
-  if (first === undefined || last === undefined || episode.length < MIN_LATE) return undefined;
-  const among = Math.max(episode.length, last.passedBy - Math.min(first.value, first.passedBy) + 1);
-  const places = median(episode.map(({ value, passedBy }) => passedBy - value));
-  if (places < MIN_PLACES || episode.length < among * MIN_LATE_SHARE) return undefined;
+  const first = spell[0];
+  const last = spell.at(-1);
+  if (first === undefined || last === undefined || spell.length < MIN_LATE) return undefined;
+  const among = Math.max(spell.length, last.passedBy - Math.min(first.value, first.passedBy) + 1);
+  const places = median(spell.map(({ value, passedBy }) => passedBy - value));
+  if (places < MIN_PLACES || spell.length < among * MIN_LATE_SHARE) return undefined;
   return {
     startMs: first.timeMs,
     endMs: last.timeMs,
-    excerpts: episode
+    excerpts: spell
       .slice(0, 8)
       .map(({ excerpt, value, passedBy }) => ({ ...excerpt, note: { kind: 'overtaken', value, passedBy } })),
-    late: episode.length,
+    late: spell.length,
     among,
     places,
   };
@@ -63,7 +63,7 @@ const MAX_HOLEY = 0.75;
 const MIN_HOLES = 2;
 const MIN_DENSITY = 0.6;
 
-/** Finds episodes of missing values in an otherwise contiguous sequence, across all templates that log it. */
+/** Finds spells of missing values in an otherwise contiguous sequence, across all templates that log it. */
 export function findSequenceHoles(
   stream: string,
   templateId: number,
@@ -75,13 +75,13 @@ export function findSequenceHoles(
   if (density < MIN_DENSITY) return [];
   const facts: SequenceHoleFact[] = [];
   let within = 0;
-  for (const episode of groupEpisodes(holes, (hole) => hole.toMs)) {
-    const first = episode[0];
-    const last = episode.at(-1);
-    if (first === undefined || last === undefined || episode.length < MIN_HOLES) continue;
+  for (const spell of groupSpells(holes, (hole) => hole.toMs)) {
+    const first = spell[0];
+    const last = spell.at(-1);
+    if (first === undefined || last === undefined || spell.length < MIN_HOLES) continue;
     let missing = 0;
-    for (const hole of episode) missing += hole.to - hole.from + 1;
-    const excerpts = episode
+    for (const hole of spell) missing += hole.to - hole.from + 1;
+    const excerpts = spell
       .flatMap(({ after, from, to }): Excerpt[] =>
         after ? [{ ...after, note: { kind: 'after-hole', from, to } }] : [],
       )
@@ -98,5 +98,5 @@ export function findSequenceHoles(
     within += last.to - first.from + 1;
   }
   if (within > (sequence.count / density) * MAX_HOLEY) return [];
-  return facts.slice(0, MAX_EPISODES);
+  return facts.slice(0, MAX_SPELLS);
 }

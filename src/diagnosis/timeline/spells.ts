@@ -4,7 +4,7 @@ import type { Observation } from '../evidence/observation.ts';
 import { MAX_BACKOFF_MS, MIN_OUTAGE_MS, QUIET_GAP_MS, SETTLE_MS } from '../evidence/time.ts';
 
 /** Observations of one problem, in time order. Never empty. */
-export type Episode = readonly [Observation, ...Observation[]];
+export type Spell = readonly [Observation, ...Observation[]];
 
 /** An interval with a known end. */
 export interface Period {
@@ -20,47 +20,46 @@ const BACKOFF = { factors: [1, 2], jitter: 0.25, attempts: 4 };
 const MIN_RECORDS_FOR_RATE = 5;
 
 /**
- * Splits observations, given in time order, at quiet gaps. Baseline noise forms episodes of its own, and the attempts of a
+ * Splits observations, given in time order, at quiet gaps. Baseline noise forms spells of its own, and the attempts of a
  * slow retry loop stay together.
  */
-export function episodesOf(observations: readonly Observation[], gapMs = QUIET_GAP_MS): Episode[] {
+export function spellsOf(observations: readonly Observation[], gapMs = QUIET_GAP_MS): Spell[] {
   const fresh = observations.filter(({ isBaseline }) => !isBaseline);
   const [noise, ...moreNoise] = observations.filter(({ isBaseline }) => isBaseline);
-  const episodes = joinBackoff(splitAtGaps(fresh, gapMs));
-  return noise === undefined ? episodes : [...episodes, [noise, ...moreNoise]];
+  const spells = joinBackoff(splitAtGaps(fresh, gapMs));
+  return noise === undefined ? spells : [...spells, [noise, ...moreNoise]];
 }
 
-function splitAtGaps(observations: readonly Observation[], gapMs: number): Episode[] {
-  const episodes: [Observation, ...Observation[]][] = [];
+function splitAtGaps(observations: readonly Observation[], gapMs: number): Spell[] {
+  const spells: [Observation, ...Observation[]][] = [];
   let previousMs = -Infinity;
   let longestMs = 0;
   for (const observation of observations) {
     const sinceMs = observation.timeMs - previousMs;
     const sampledGapMs = Math.min(gapMs * observation.weight, longestMs * SAMPLED_GAP_FACTOR);
     const continues = sinceMs <= Math.max(gapMs, sampledGapMs);
-    if (continues) episodes.at(-1)?.push(observation);
-    else episodes.push([observation]);
+    if (continues) spells.at(-1)?.push(observation);
+    else spells.push([observation]);
     longestMs = continues ? Math.max(longestMs, sinceMs) : 0;
     previousMs = observation.timeMs;
   }
-  return episodes;
+  return spells;
 }
 
-function joinBackoff(episodes: readonly Episode[]): Episode[] {
-  const joined: Episode[] = [];
-  for (let first = 0; first < episodes.length; ) {
+function joinBackoff(spells: readonly Spell[]): Spell[] {
+  const joined: Spell[] = [];
+  for (let first = 0; first < spells.length; ) {
     let last = first;
-    while (isNextAttempt(last > first ? episodes[last - 1] : undefined, episodes[last], episodes[last + 1]))
-      last++;
+    while (isNextAttempt(last > first ? spells[last - 1] : undefined, spells[last], spells[last + 1])) last++;
     if (last - first + 1 < BACKOFF.attempts) last = first;
-    const [head, ...rest] = episodes.slice(first, last + 1).flat();
+    const [head, ...rest] = spells.slice(first, last + 1).flat();
     if (head) joined.push([head, ...rest]);
     first = last + 1;
   }
   return joined;
 }
 
-function isNextAttempt(previous?: Episode, current?: Episode, next?: Episode): boolean {
+function isNextAttempt(previous?: Spell, current?: Spell, next?: Spell): boolean {
   if (current === undefined || next === undefined) return false;
   const waitMs = next[0].timeMs - lastOf(current).timeMs;
   const previousWaitMs = previous ? current[0].timeMs - lastOf(previous).timeMs : waitMs;
@@ -75,19 +74,19 @@ function isNextAttempt(previous?: Episode, current?: Episode, next?: Episode): b
   );
 }
 
-/** The last observation of an episode. */
-export function lastOf(episode: Episode): Observation {
-  return episode.at(-1) ?? episode[0];
+/** The last observation of a spell. */
+export function lastOf(spell: Spell): Observation {
+  return spell.at(-1) ?? spell[0];
 }
 
-/** The time from the first observation of an episode to the last. */
-export function durationOf(episode: Episode): number {
-  return lastOf(episode).timeMs - episode[0].timeMs;
+/** The time from the first observation of a spell to the last. */
+export function durationOf(spell: Spell): number {
+  return lastOf(spell).timeMs - spell[0].timeMs;
 }
 
-/** The time range of an episode as an observation filter, widened by `slackMs` at both ends. */
-export function rangeOf(episode: Episode, slackMs = 0): { fromMs: number; toMs: number } {
-  return { fromMs: episode[0].timeMs - slackMs, toMs: lastOf(episode).timeMs + slackMs };
+/** The time range of a spell as an observation filter, widened by `slackMs` at both ends. */
+export function rangeOf(spell: Spell, slackMs = 0): { fromMs: number; toMs: number } {
+  return { fromMs: spell[0].timeMs - slackMs, toMs: lastOf(spell).timeMs + slackMs };
 }
 
 /** How many lines some observations stand for. A line with several signals counts once, a sampled line several times. */

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { Observation } from '../../../src/diagnosis/evidence/observation.ts';
-import { durationOf, endOf, episodesOf, lineCount } from '../../../src/diagnosis/timeline/episodes.ts';
+import { durationOf, endOf, lineCount, spellsOf } from '../../../src/diagnosis/timeline/spells.ts';
 import { timelineOf } from '../../synthetic/diagnose-logs.ts';
 import { atSecond, log4j } from '../../synthetic/write-log.ts';
 
@@ -11,14 +11,14 @@ function errorsAt(...seconds: number[]): Observation[] {
 }
 
 const sizesOf = (errors: readonly Observation[], gapMs?: number): number[] =>
-  episodesOf(errors, gapMs).map(({ length }) => length);
+  spellsOf(errors, gapMs).map(({ length }) => length);
 
-describe('episodesOf', () => {
-  it('finds none without observations', () => expect(episodesOf([])).toEqual([]));
+describe('spellsOf', () => {
+  it('finds none without observations', () => expect(spellsOf([])).toEqual([]));
 
   it('splits at quiet gaps', () => {
-    const episodes = episodesOf(errorsAt(0, 10, 20, 100, 105));
-    expect(episodes.map(durationOf)).toEqual([20_000, 5_000]);
+    const spells = spellsOf(errorsAt(0, 10, 20, 100, 105));
+    expect(spells.map(durationOf)).toEqual([20_000, 5_000]);
   });
 
   it('takes the length of a quiet gap', () => expect(sizesOf(errorsAt(0, 1, 10), 5_000)).toEqual([2, 1]));
@@ -35,7 +35,7 @@ describe('episodesOf', () => {
     expect(sizesOf(errors.map((error) => ({ ...error, weight: 4 })))).toEqual([3]);
   });
 
-  it('puts all baseline noise into one last episode', () => {
+  it('puts all baseline noise into one last spell', () => {
     const errors = errorsAt(0, 1, 2, 200).map((error, i) => ({ ...error, isBaseline: i !== 1 }));
     expect(sizesOf(errors)).toEqual([1, 3]);
   });
