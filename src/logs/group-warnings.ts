@@ -17,7 +17,7 @@ export function groupWarnings(files: readonly FileWarnings[]): string[] {
   for (const { name, warnings } of files) {
     for (const warning of warnings) {
       const problem = warning.startsWith(name) ? warning.slice(name.length) : warning;
-      const key = problem.replace(/\d+/g, '0');
+      const key = problem.replace(/\d+/g, '0').replace('0 lines (first: line 0) are', 'line 0 is');
       const group = groups.get(key);
       if (group === undefined) groups.set(key, { warning, others: [] });
       else group.others.push(name);

@@ -103,7 +103,11 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     : others.length > 0
       ? describeOtherFiles(others)
       : undefined;
-  const lead = { finding: outside ?? findings[0], isExcluded: outside !== undefined };
+  const lead = {
+    finding: outside ?? findings[0],
+    isExcluded: outside !== undefined,
+    namesFirst: episodes.slice(0, 1).some((first) => ranking.names.get(first) === ranking.findings[0]),
+  };
   const idOf = (episode: Episode): string | undefined =>
     shown.find(({ ranked }) => ranked === ranking.names.get(episode))?.id;
   return {

@@ -16,6 +16,8 @@ export interface NodeLog {
   startMs: number | undefined;
   endMs: number | undefined;
   startupEndMs: number | undefined;
+  /** When it started again, for each later process that did not fail. */
+  restartsMs: readonly number[];
   /** How many records it wrote. */
   count: number;
   /** The first records of each template, by final template id. */

@@ -46,13 +46,13 @@ export function findChanges(
   requested: Interval,
   healthy: (Run & { root: string }) | undefined,
 ): ChangeList {
-  const input = inputOf(run);
+  const input = inputOf(run, timelines);
   const ours = judgeRun(run, input, requested);
   const kinds = [...ours.lines.keys()];
   const baseline = healthy && compareRuns(run, healthy, healthy.root, requested);
   const lines =
     healthy && baseline
-      ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy), ALL_TIME), baseline.comparison)
+      ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy, []), ALL_TIME), baseline.comparison)
       : [...ours.lines.values()].flat();
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
   const others = [
@@ -88,9 +88,15 @@ function judgeRun(run: Run, input: ChangeInput, requested: Interval): JudgedRun 
   return { run, lines: lineChanges(lineKinds(input), input, requested) };
 }
 
-function inputOf({ scan, built }: Run): ChangeInput {
+function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): ChangeInput {
   const { facts, startMs, endMs, catalog } = built.input;
   const finalId = (templateId: number): number => scan.miner.resolve(templateId);
+  const restarts = groupBy(
+    timelines
+      .flatMap(({ incarnations }) => [...incarnations.values()].flatMap((own) => own.slice(1)))
+      .filter(({ ending }) => ending === 'running' || ending === 'graceful'),
+    ({ node }) => node.name,
+  );
   const factsByNode = groupBy(facts, ({ node }) => node);
   const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
     const { activity, templates } = collector;
@@ -113,6 +119,7 @@ function inputOf({ scan, built }: Run): ChangeInput {
       startupEndMs: onlyComplains
         ? startMs
         : (built.input.activity.get(node)?.startupEndMs ?? collector.startupEndMs(endMs)),
+      restartsMs: restarts.get(node.name)?.map((one) => one.startMs) ?? [],
       count: activity.total,
       records: new Map(records),
       facts: factsByNode.get(node) ?? [],

@@ -58,7 +58,9 @@ export function lineChanges(
   const judged = kinds.flatMap((line) =>
     [...groupBy(line.writers, ({ node }) => node.cluster)].map(([cluster, writers]): Judged => {
       const buckets = nodeBuckets(writers);
-      const watch = watches.get(cluster) ?? input.span;
+      const own = watches.get(cluster) ?? input.span;
+      // A quiet node was still watched for a while after its last line.
+      const watch = { ...own, endMs: Math.min(input.span.endMs, own.endMs + AFTERMATH_MS) };
       const running = buckets.filter((bucket) => !isAtStartup(bucket));
       return { line, buckets, watch, ...behaviorOf(running, watch, families.get(isOrdinary(line)) ?? 1) };
     }),
@@ -97,6 +99,10 @@ function watchOf(nodes: readonly NodeLog[]): Watch {
     startMs: nodes.reduce((first, { startupEndMs = first }) => Math.min(first, startupEndMs), Infinity),
     endMs: nodes.reduce((last, { endMs = last }) => Math.max(last, endMs), -Infinity),
   };
+}
+
+function followsRestart({ node: { restartsMs, startMs = 0, startupEndMs = 0 }, endMs }: NodeBucket): boolean {
+  return restartsMs.some((ms) => endMs >= ms - SAME_MOMENT_MS && endMs - ms < startupEndMs - startMs);
 }
 
 function isAtStartup({ node, endMs }: NodeBucket): boolean {
@@ -208,6 +214,10 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
       return run.every(isAtStartup) ? own.filter(isAtStartup) : [];
     }),
   );
+  // A complaint that a node makes at every start is as little news after a restart.
+  const habitual = new Set([...atStartup].map(({ node }) => node));
+  if (!isOrdinary(line))
+    for (const bucket of all) if (habitual.has(bucket.node) && followsRestart(bucket)) atStartup.add(bucket);
   const gapMs = context.gapMs * RUN_GAP_SHARE;
   const runsOf = (isStartup: boolean): Change[] =>
     fewRuns(

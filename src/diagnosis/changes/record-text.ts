@@ -144,7 +144,7 @@ export function shorten(text: string, maxChars: number = MAX_QUOTE_CHARS): strin
 
 /** The start of a text and an ellipsis, cut at a word boundary if one is near. */
 function head(text: string, chars: number): string {
-  return truncateText(text, chars).replace(/ [^ ]{0,12}…$/, '…');
+  return truncateText(text, chars).replace(/(?: \|)? [^ ]{0,12}…$/, '…');
 }
 
 function lastWords(text: string, chars: number): string {

@@ -140,7 +140,7 @@ function harmOf(
   { suspect, isOngoing, background }: Pick<Episode, 'suspect' | 'isOngoing' | 'background'>,
 ): Episode['harm'] {
   if (background === 'steady') {
-    const failing = changes.filter((one) => isError(one) && (one.share ?? 0) >= MOST);
+    const failing = changes.filter((one) => isAtLeast(one.severity, 'error') && (one.share ?? 0) >= MOST);
     // A log of little but errors does not show how much succeeds.
     if (
       failing.some(
@@ -152,7 +152,8 @@ function harmOf(
     return changes.some(isError) ? 'medium' : 'low';
   }
   if (background !== undefined) return 'low';
-  const bursts = changes.filter(isErrorBurst);
+  // Many errors at one moment, or a few on each of many services, are one event to the test but harm all the same.
+  const bursts = changes.filter((one) => isErrorBurst(one) || (isError(one) && one.count >= OUTAGE.errors));
   const lasting = bursts.filter(
     ({ severity, startMs = 0, endMs = 0 }) =>
       isAtLeast(severity, 'error') && (isOngoing || endMs - startMs >= OUTAGE.ms),

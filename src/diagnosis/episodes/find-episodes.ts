@@ -10,6 +10,7 @@ import type { Watch } from '../normal/usual-rate.ts';
 import type { Episode } from './episode.ts';
 import { episodeOf, MOST, weightOf } from './episode.ts';
 import type { Symptom } from './symptom.ts';
+import { textOf } from './symptom.ts';
 
 type Group = [Change, ...Change[]];
 
@@ -69,6 +70,15 @@ export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, sympt
   ].sort((a, b) => relevance(b) - relevance(a));
 }
 
+/** Whether a later error quotes an earlier one, as a caller does with the answer of its server. */
+function isPassedOn(earlier: Change, later: Change): boolean {
+  return (
+    isComplaint(earlier) &&
+    earlier.sample.message.includes(' ') &&
+    textOf(later).includes(earlier.sample.message)
+  );
+}
+
 function isFaint(change: Change): boolean {
   return change.severity === 'suspect' && !isComplaint(change) && !change.signals?.length;
 }
@@ -98,7 +108,8 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
       const isDense =
         member.event !== undefined ||
         member.count * gapMs >= (isError(member) ? 1 : MIN_FACTOR) * (endMs - startMs);
-      if (timeMs < endMs - REACTION_MS) return isDense && timeMs - startMs <= MAX_BACKOFF_MS;
+      if (timeMs < endMs - REACTION_MS)
+        return isDense && (timeMs - startMs <= MAX_BACKOFF_MS || isPassedOn(member, change));
       return timeMs - endMs <= gapMs / 2;
     };
     open = open.filter((own) => own.findLast(({ startMs = 0, endMs = startMs }) => endMs + gapMs >= timeMs));

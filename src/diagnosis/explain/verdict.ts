@@ -8,6 +8,7 @@ import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import { maskedValue, quoteBriefly, shorten } from '../changes/record-text.ts';
 import { keyLinesOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
+import { standsOut } from '../episodes/episode.ts';
 import { LIKELY } from '../ranking/score.ts';
 import type { Analysis, Finding } from '../types.ts';
 import { CONFIDENT } from './findings.ts';
@@ -27,6 +28,8 @@ export interface VerdictInput {
   /** The first finding, also if `check` or `nodes` exclude it. */
   readonly finding: Finding | undefined;
   readonly isExcluded: boolean;
+  /** Whether that finding names the first episode. */
+  readonly namesFirst: boolean;
   readonly summary: Analysis['summary'];
   readonly shortfall: Pick<Shortfall, 'reason' | 'reduction'>;
   /** A sentence about input that needs another tool. It rules out an all-clear. */
@@ -50,7 +53,8 @@ const EVENTS: Readonly<Record<NodeEvent, string>> = {
 /** About 400 characters. It has the words "root cause" only for a finding above the bar. */
 export function writeVerdict(input: VerdictInput): string {
   const { shortfall, referral, finding } = input;
-  const isNamed = finding?.confirmed === true;
+  const isNamed =
+    finding?.confirmed === true && (input.namesFirst || !input.episodes.slice(0, 1).some(standsOut));
   const texts = QUOTE_CHARS.map((chars) =>
     isNamed ? describeCause(finding, input, chars) : describeLogs(input, chars),
   );
@@ -70,10 +74,10 @@ function sentences(...parts: (string | false | undefined)[]): string {
 
 function describeCause(
   cause: Finding,
-  { isExcluded, episodes, summary }: VerdictInput,
+  { isExcluded, namesFirst, episodes, summary }: VerdictInput,
   chars: number,
 ): string {
-  const first = episodes[0]?.first;
+  const first = namesFirst && episodes[0]?.first;
   const scope = isExcluded ? ', outside the requested areas or nodes' : '';
   return sentences(
     `${cause.confidence >= CONFIDENT ? 'Root' : 'Probable root'} cause${scope}: ${cause.title} (${patternAndCulprits(cause)}${describeTimeSpan(cause)}, confidence ${cause.confidence.toFixed(2)}).`,
@@ -110,7 +114,10 @@ function describeLogs(input: VerdictInput, chars: number): string {
   );
   const isRepeating = episode.changes.some((one) => one.isOngoing && isComplaint(one) && one.count > 2);
   const isLikely =
-    finding?.role === 'root-cause' && finding.pattern !== 'program-error' && finding.confidence >= LIKELY;
+    input.namesFirst &&
+    finding?.role === 'root-cause' &&
+    finding.pattern !== 'program-error' &&
+    finding.confidence >= LIKELY;
   return sentences(
     ...told.map((change) => `${describeObserved(change, chars, summary.end)}.`),
     endMs !== undefined &&

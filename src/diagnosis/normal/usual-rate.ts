@@ -82,7 +82,7 @@ export function behaviorOf(buckets: readonly Bucket[], watch: Watch, tried: numb
 
   const reach = (rest.at(-1)?.to ?? 0) - (rest[0]?.from ?? 0);
   // A short log is too little to call anything usual that its first part lacks.
-  const isLate = length < SHORT_LOG_MS && (cells[0]?.from ?? 0) > length * STEADY.share;
+  const isLate = length < SHORT_LOG_MS && (cells[0]?.from ?? 0) > length / 4;
   if (!isLate && rest.length >= STEADY.events && reach >= restLength * STEADY.share)
     return { kind: 'steady', surges: rises.map((rise) => departureOf(rise, watch)) };
   return { kind: rises.length > 0 ? 'new' : 'rare', surges: [] };

@@ -59,19 +59,21 @@ export function nameEpisodes(
       (root.background === undefined ||
         (root.background === 'chronic' && background === 'steady' && i === 0)) &&
       ([first, main, suspect ?? first].some((one) => explains(root, one)) ||
-        (root.confidence >= LIKELY &&
+        ((root.confidence >= LIKELY || root.impact?.isMeasured === true) &&
           (background === 'steady'
             ? root.lead.candidate.interval.endMs === undefined &&
               isError(first) &&
               root.lead.pattern.role !== 'symptom' &&
               (first.share ?? 0) >= MOST
             : !background && beginsIn(root, episode))));
+    const own = roots.filter((root) => beginsIn(root, episode) && fits(root));
     const needsFinding =
       i < MAX_PROGRAM_ERRORS &&
       (harm !== 'low' ||
         (i === 0 && suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray')));
     const name =
-      roots.find((root) => beginsIn(root, episode) && fits(root)) ??
+      own.find((root) => !isOutlived(root, episode)) ??
+      own[0] ??
       roots.find((root) => root.confidence >= LIKELY && fits(root)) ??
       (needsFinding ? programError(episode, timelines, misreadFiles) : undefined);
     if (name !== undefined) names.set(episode, name);
@@ -128,17 +130,24 @@ function passesBar(
   // Slowness is an effect, and info lines of one node do not explain an error.
   if (isError(first) && (lead.pattern.id === 'latency-spike' || (impact.isRoutine && !impact.isWidespread)))
     return false;
-  const isOver = one.group.members.every(
-    ({ candidate }) => (candidate.interval.endMs ?? Infinity) + TIMEOUT_MS < (episode.main.startMs ?? 0),
-  );
-  // What was over before errors began that still go on is not their cause.
-  if (isOver && episode.main.isOngoing && episode.main.untested === undefined) return false;
+  if (isOutlived(one, episode)) return false;
   const blamesSuspect = one.group.members.some(({ candidate }) =>
     candidate.culprits.some(({ name }) => suspect?.nodes.includes(name)),
   );
   return (
     background === undefined &&
     (explains(first) || (suspect !== undefined && blamesSuspect && explains(suspect)))
+  );
+}
+
+/** What was over before errors began that still go on is not their cause. */
+function isOutlived({ group }: Ranked, { main }: Episode): boolean {
+  return (
+    main.isOngoing === true &&
+    main.untested === undefined &&
+    group.members.every(
+      ({ candidate }) => (candidate.interval.endMs ?? Infinity) + TIMEOUT_MS < (main.startMs ?? 0),
+    )
   );
 }
 

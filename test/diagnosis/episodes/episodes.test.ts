@@ -125,6 +125,14 @@ describe('a steady error', () => {
   it('does not become new by ending early', async () =>
     expect((await alone([every(20, 0.5, 1_300, 'ERROR invoice has no currency')])).changes).toBeUndefined());
 
+  it('may come in many uneven spells', async () => {
+    const spells = Array.from({ length: 20 }, (_, i) => 20 + 85 * i + ((i * 37) % 40));
+    const { episodes } = await alone(
+      spells.map((at, i) => every(1, at + 0.5, at + 3 + ((i * 7) % 9), 'ERROR invoice has no currency')),
+    );
+    expect(episodes).toBeUndefined();
+  });
+
   it('does not hide a new code', async () => {
     const { changes } = await alone([
       every(5, 0.5, 1_801, 'ERROR charge declined code=4012'),
@@ -142,6 +150,24 @@ describe('start-up', () => {
     });
     expect(changes).toMatchObject([{ text: 'invoice has no currency', episode: 'E1' }]);
     expect(changes?.[0]?.note).toBeUndefined();
+  });
+
+  it.each([
+    ['the same error as before', 'plugin folder is empty', false],
+    ['another error', 'invoice has no currency', true],
+  ])('after a restart, with %s', async (_, text, isNews) => {
+    const start = (at: number, error: string) =>
+      `${at} INFO starting server version 1.2.3\n${at + 0.5} ERROR ${error}`;
+    const log = log4j(
+      start(0, 'plugin folder is empty'),
+      work(900, 1),
+      '900 INFO received SIGTERM, shutting down',
+      start(905, text),
+      work(1_801, 906),
+    );
+    const { changes = [] } = await ask({ 'store.log': log }, { detail: 'full', maxBytes: 40_000 });
+    const row = changes.findLast(({ level }) => level === 'error');
+    expect([row?.text, row?.note === undefined]).toEqual([text, isNews]);
   });
 
   it('does not begin at `since`', async () => {

@@ -36,9 +36,15 @@ export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer
     build(caps): AnalysisAnswer {
       const omitted = new OmissionList();
       const answer = applyCaps(analysis, caps, omitted);
+      // More findings are no use to a call that cannot show those it has.
+      const weaker =
+        answer.findings.length < analysis.findings.length
+          ? given.find(({ see }) => see?.arguments.max_findings)
+          : undefined;
+      omitted.count('findings', weaker?.count ?? 0);
       const byCall = groupBy(omitted.items, ({ what }) => JSON.stringify(followUp(what, analysis, options)));
       const omissions = [
-        ...given.map(complete),
+        ...given.filter((one) => one !== weaker).map(complete),
         ...[...byCall.values()].map(
           (alike): Omission => ({
             what: soleItem(alike)?.what ?? alike.map(({ what, count }) => `${what} (${count})`).join(', '),
