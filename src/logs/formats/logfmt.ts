@@ -27,6 +27,12 @@ export const logfmtFormat: LogFormat = {
   parse: readLogfmt,
   samples: [
     {
+      text: 'time=2024-01-15T10:30:45.123Z level=INFO msg=compacted level=0',
+      time: '2024-01-15T10:30:45.123Z',
+      level: 'info',
+      message: 'compacted',
+    },
+    {
       text: 'ts=2024-01-15T10:30:45.123Z level=error msg="no leader"',
       time: '2024-01-15T10:30:45.123Z',
       level: 'error',

@@ -53,7 +53,9 @@ export function logfmtFields(text: string, pos: number): JsonObject | undefined 
       const start = keyEnd + 1;
       const quoted = codeAt(text, start) === QUOTE;
       at = quoted ? endOfString(text, start) : valueEnd(text, start);
-      fields[key] = quoted ? unquote(text.slice(start, at)) : text.slice(start, at);
+      // The logger writes its level first. A later one is the program's own, such as a level of compaction.
+      if (key !== 'level' || fields.level === undefined)
+        fields[key] = quoted ? unquote(text.slice(start, at)) : text.slice(start, at);
       pairs++;
     } else {
       bare++;
