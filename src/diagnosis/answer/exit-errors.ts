@@ -191,8 +191,14 @@ function listedError({ candidate }: Scored, { built, changes }: ExitContext): Ev
   const [node] = candidate.culprits;
   if (node === undefined) return undefined;
   const crashMs = candidate.interval.startMs;
+  // The errors of an orderly shutdown are not why the next start fails.
+  const wasStopped = changes.some(
+    ({ event, nodes, startMs = 0 }) =>
+      event === 'shutdown' && nodes[0] === node.name && Math.abs(crashMs - startMs) <= REACTION_MS,
+  );
   const error = changes.find(
     ({ change, untested, severity, nodes, startMs = 0 }) =>
+      !wasStopped &&
       change === 'new' &&
       untested !== 'startup' &&
       isAtLeast(severity, 'error') &&

@@ -42,6 +42,7 @@ describe('new lines', () => {
         line: 124,
         text: 'the moon is wrong phase=3',
         episode: 'E1',
+        finding: 'F1',
       },
     ]);
   });
