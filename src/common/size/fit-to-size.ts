@@ -30,12 +30,10 @@ export interface SizePolicy<Caps, Answer> {
   /** The call that shows what `build` reported without one. `index` counts the reported omissions. */
   followUp?(what: string, index: number): SuggestedCall | undefined;
   /**
-   * A second size that must be within the limit, to keep headroom or space for `fill`. It guides the search, so
+   * A second size that must be within the limit, to keep headroom. It guides the search, so
    * that usually only the result is sanitized: `jsonBytes` makes fitting a long list much faster.
    */
   measure?(answer: NoInfer<Answer>, caps: Caps): number;
-  /** Spends the remaining space of an answer that passed `measure`. */
-  fill?(answer: NoInfer<Answer>): NoInfer<Answer>;
   /** Replacements, best first, for an answer that is too large after all reductions. */
   lastResorts?(smallest: NoInfer<Answer>): NoInfer<Answer>[];
 }
@@ -75,8 +73,7 @@ function search<Caps extends object, Answer extends { omissions?: Omission[] }>(
   const attempt = (caps: Caps): Attempt<Answer> => {
     const answer = buildAnswer(policy, caps);
     if ((policy.measure?.(answer, caps) ?? 0) > maxBytes) return { answer, fits: false };
-    const filled = policy.fill?.(answer) ?? answer;
-    return isDeliverable(filled) ? { answer: filled, fits: true } : { answer, fits: false };
+    return { answer, fits: isDeliverable(answer) };
   };
 
   let { caps } = policy;

@@ -7,11 +7,11 @@ import {
   AFTERMATH_MS,
   contains,
   MIN_OUTAGE_MS,
-  overlap,
   QUIET_GAP_MS,
   REACTION_MS,
   SAME_MOMENT_MS,
   SETTLE_MS,
+  TIMEOUT_MS,
   unionOf,
 } from '../evidence/time.ts';
 import { MAX_SHIFTS, MIN_FACTOR } from '../normal/change-test.ts';
@@ -288,7 +288,8 @@ function stopsOf({ line, buckets }: Judged, { scan, requested }: Context, tried:
       const { startMs, endMs, count, expected } = lull;
       const earlier = own.filter((bucket) => bucket.endMs <= startMs);
       const last = earlier.at(-1);
-      if (last === undefined || endMs - startMs < MIN_OUTAGE_MS || !overlap(requested, lull)) return [];
+      if (last === undefined || endMs - startMs < MIN_OUTAGE_MS || !contains(requested, startMs, TIMEOUT_MS))
+        return [];
       if (behaviorOf(earlier, { startMs: watch.startMs, endMs: startMs }, tried).kind !== 'steady') return [];
       const isOngoing = endMs >= watch.endMs;
       const later = countRecords(own.filter((bucket) => bucket.startMs >= endMs));

@@ -74,7 +74,8 @@ export function episodeOf(
         weightOf(one) +
         2 * symptom.fit(one) +
         Number(one.isOngoing === true && isComplaint(one)) -
-        Number(one.untested === 'startup'),
+        Number(one.untested === 'startup') -
+        Number(one.value !== undefined) / 2,
     ) ?? earliest;
   const first =
     background === 'steady' || background === 'stray' ? main : (firstError(changes) ?? complaints[0] ?? main);

@@ -167,6 +167,7 @@ function describeObserved(change: Change, chars: number, end: string | undefined
   const { startMs, endMs = startMs, untested, event } = change;
   const what = describeAction(change, chars);
   if (untested === 'steady') return `Throughout, ${what}`;
+  if (untested === 'startup') return `At the start of its log, ${what}`;
   if (startMs === undefined || endMs === undefined) return what;
   return `${event || clock(endMs) === clock(startMs) ? 'At' : 'From'} ${timeOf(startMs, end)} ${what}`;
 }

@@ -128,13 +128,6 @@ describe('a policy', () => {
     expect(delivered(fit(() => 0))).toBeLessThanOrEqual(1000);
   });
 
-  it('fills the remaining space within the limit', () => {
-    const fill = (answer: Answer) => ({ ...answer, title: 'x'.repeat(600) });
-    const answer = fitToSize(1000, policyFor(sample(10, 0), { fill }));
-    expect(answer.title).toHaveLength(600);
-    expect(delivered(answer)).toBeLessThanOrEqual(1000);
-  });
-
   it.each([
     [1000, 500],
     [250, 100],

@@ -30,7 +30,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
   omitted.count('findings', analysis.findings.length - chosen.length);
   const kept = new Set([...chosen.map(({ id }) => id), ...episodes.map(({ row }) => row.id)]);
   const findings = removeRepeats(chosen, caps).map((finding, i) =>
-    capFinding(finding, i === 0 && finding.role !== 'background', kept, caps, omitted),
+    capFinding(finding, i === 0 && finding.severity !== 'info', kept, caps, omitted),
   );
   const changes = keepChanges(analysis, findings, kept, caps);
   omitted.count('changes', analysis.totals.changes - changes.length);
