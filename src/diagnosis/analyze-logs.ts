@@ -115,7 +115,7 @@ export async function explainRanking(
   const analysis = buildAnalysis(input, { ...diagnosis, changes, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;
   const charts = buildChartData(
-    { scan: input.pass.scan, built: input.built },
+    { scan: input.pass.scan, built: input.built, requested: input.interval },
     timelines,
     analysis.findings,
     changes,

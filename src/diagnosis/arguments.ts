@@ -10,15 +10,17 @@ import {
   untilParam,
 } from '../logs/arguments.ts';
 
+export const MAX_SYMPTOM_CHARS = 2_000;
+
 export const analyzeLogsInput = z.strictObject({
   paths: logPathsParam,
   text: z.string().describe('Pasted log lines, instead of paths').optional(),
   symptom: z
     .string()
-    .max(2_000)
+    .max(MAX_SYMPTOM_CHARS)
     .describe('What the person reported, in their words; orders the episodes')
     .optional()
-    .register(flag, { value: 'TEXT' }),
+    .register(flag, { value: 'TEXT', help: 'What is wrong, in your words; episodes that fit it come first' }),
   check: z
     .array(z.enum([...CATEGORIES, 'all']))
     .describe('Categories to list; default all')
@@ -52,7 +54,10 @@ export const analyzeLogsInput = z.strictObject({
   max_bytes: maxBytesParam
     .unwrap()
     .describe('Answer size, up to 40000; default 8000, or 16000 with full')
-    .optional(),
+    .optional()
+    .register(flag, {
+      help: 'Size limit of the answer, up to 40000 (default: 8000, or 16000 with --detail full)',
+    }),
 });
 
 export type AnalyzeArguments = z.output<typeof analyzeLogsInput>;

@@ -1,5 +1,6 @@
 import { unknownValue } from '../../common/nearest-name.ts';
 import { UserError } from '../../common/user-error.ts';
+import { createAnalysisStore } from '../../diagnosis/analysis-store.ts';
 import { SEVERITIES } from '../../diagnosis/types.ts';
 import { analyzeLogsTool } from '../tools/analyze-logs.ts';
 import { defineCommand } from './define-command.ts';
@@ -21,9 +22,12 @@ export const command = defineCommand({
   },
   async run(input, terminal) {
     const failOn = severityRank(input.text('fail-on'));
-    const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal);
+    const analyses = createAnalysisStore();
+    const answer = await runTool(analyzeLogsTool, { paths: logPaths(input) }, input, terminal, { analyses });
     if (answer === undefined) return 2;
-    return answer.findings?.some(({ severity }) => SEVERITIES.indexOf(severity) <= failOn) ? 1 : 0;
+    // The status does not depend on which findings fit into the answer.
+    const { findings = [] } = analyses.get(answer.analysis_id) ?? {};
+    return findings.some(({ severity }) => SEVERITIES.indexOf(severity) <= failOn) ? 1 : 0;
   },
 });
 

@@ -20,7 +20,7 @@ export async function runTool<Input extends z.ZodObject, Output extends z.ZodObj
   own: RawArguments<NoInfer<Input>>,
   input: CommandInput,
   terminal: Terminal,
-  extra: Pick<ToolContext, 'sources' | 'signal'> = {},
+  extra: Partial<Pick<ToolContext, 'sources' | 'signal' | 'analyses'>> = {},
 ): Promise<z.output<Output> | undefined> {
   const args = { ...readArguments(tool, input), ...own };
   const readPaths = sanitize(pathArguments(args));

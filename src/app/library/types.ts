@@ -37,6 +37,8 @@ export interface CallOptions {
 export type AnalyzeLogsArguments = z.input<typeof analyzeLogsInput>;
 export type AnalyzeLogsAnswer = z.output<typeof analyzeLogsOutput>;
 export type Finding = NonNullable<AnalyzeLogsAnswer['findings']>[number];
+export type Episode = NonNullable<AnalyzeLogsAnswer['episodes']>[number];
+export type Change = NonNullable<AnalyzeLogsAnswer['changes']>[number];
 
 export type QueryLogsArguments = z.input<typeof queryLogsInput>;
 export type QueryLogsAnswer = z.output<typeof queryLogsOutput>;

@@ -1,3 +1,5 @@
+import { MAX_SYMPTOM_CHARS } from '../../diagnosis/arguments.ts';
+
 /** An argument that a person fills in. */
 interface PromptArgument {
   name: string;
@@ -40,6 +42,11 @@ function formatPaths(text: string | undefined): string {
     : '[the folder with the logs of ALL nodes; if it is not known, download them with fetch_telemetry or ask]';
 }
 
+function analyzeArguments(paths: string | undefined, symptoms: string | undefined): string {
+  const symptom = symptoms && `, "symptom": ${JSON.stringify(symptoms.slice(0, MAX_SYMPTOM_CHARS))}`;
+  return `"paths": ${formatPaths(paths)}${symptom ?? ''}`;
+}
+
 /** The reported symptoms as a block quote; empty if there are none. */
 function quoteSymptoms(symptoms: string | undefined): string {
   return symptoms === undefined
@@ -56,8 +63,8 @@ const investigate: PromptSpec = {
     text: `${quoteSymptoms(symptoms)}Find the root cause. Work in this order, and show file and line for each claim.
 
 1. Search past incidents: memory_search with the symptoms, and two or three other phrasings as alternatives (including the error text you expect in the logs).
-2. Observe: analyze_logs { "paths": ${formatPaths(paths)} }. Read changes before trusting the verdict. Check that every expected node is in summary.nodes, and read warnings and omissions.
-3. Hypothesize: write down at least two explanations, the first finding and the best of ruled_out; for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
+2. Observe: analyze_logs { ${analyzeArguments(paths, symptoms)} }. Read the first episode and its changes; a finding that is not confirmed is only a lead. Check that every expected node was read (query_logs, group_by node), and read warnings and omissions.
+3. Hypothesize: write down at least two explanations of its earliest change, using findings and ruled_out; for each, what the faulty node, its peers and its clients would have logged, and what would contradict it. Save them with memory_create, type working.
 4. Test: try to refute the leading hypothesis with query_logs (its next_steps first): the seconds before the onset on all nodes, the silent nodes, the lines each alternative predicts. Use reconstruct_trace for spans or trace ids, analyze_metrics for metrics, and compare_state for snapshots.
 5. Conclude: what broke first, where, when; what followed; what refuted the alternatives; what is unknown and which log or metric would settle it.
 6. Store the session: memory_create, type episodic, with symptoms as someone would search for them, evidence, outcome, and links to the pattern and the module.`,
@@ -113,7 +120,7 @@ const checklistPrompts: readonly PromptSpec[] = CHECKLISTS.map(([checklist, name
   description: `Works through the checklist "${checklist}" on your logs.`,
   arguments: [PATHS, SYMPTOMS],
   build: ({ paths, symptoms }) => ({
-    text: `${quoteSymptoms(symptoms)}Work through the checklist below in order. Start with memory_search for the symptoms, then analyze_logs { "paths": ${formatPaths(paths)}${areas.length > 0 ? `, "check": ${JSON.stringify(areas)}` : ''} }; if the cause is in another area, call it again without "check". For each item, cite the line that answers it, or say what evidence is missing. Decide by the listed observations, not by the noisiest error; test at least one alternative explanation. End with the root cause, the next action and how to verify it.`,
+    text: `${quoteSymptoms(symptoms)}Work through the checklist below in order. Start with memory_search for the symptoms, then analyze_logs { ${analyzeArguments(paths, symptoms)}${areas.length > 0 ? `, "check": ${JSON.stringify(areas)}` : ''} }; if the cause is in another area, call it again without "check". For each item, cite the line that answers it, or say what evidence is missing. Decide by the listed observations, not by the noisiest error; test at least one alternative explanation. End with the root cause, the next action and how to verify it.`,
     resource: `dsdebug://checklist/${checklist}`,
   }),
 }));
@@ -135,8 +142,8 @@ const verifyFix: PromptSpec = {
   build: ({ paths, baseline_paths, symptoms }) => ({
     text: `Verify a fix${symptoms === undefined ? '' : ` for: "${symptoms}"`}. A quiet log does not prove that it works.
 
-1. analyze_logs { "paths": ${formatPaths(paths)}, "baseline_paths": ${formatPaths(baseline_paths)} }.
-2. Did it work? The old failure must not be among the findings, and the run must include the original trigger: the same load, the same fault, for long enough. State the time range, the nodes, and the evidence that the trigger occurred.
+1. analyze_logs { ${analyzeArguments(paths, symptoms)}, "baseline_paths": ${formatPaths(baseline_paths)}, "detail": "full" }.
+2. Did it work? The old failure must not be among the episodes, findings or steady errors, and the run must include the original trigger: the same load, the same fault, for long enough. State the time range, the nodes, and the evidence that the trigger occurred.
 3. What regressed? Go through baseline (gone, surging, fading, latencies) and templates.new_since_baseline; for each significant row, read its lines with query_logs and say whether the fix explains it.
 4. Verdict: fixed, not fixed, or not shown; what is still unproven and the test that would prove it.
 5. Record it: memory_update on the memory of this incident (outcome, and whether the memories that were used helped or misled).`,
@@ -157,8 +164,8 @@ const writePostmortem: PromptSpec = {
   build: ({ analysis_id }) => ({
     text: `Write a postmortem of the incident${analysis_id === undefined ? ' that was analyzed last' : ` of analysis ${analysis_id}`}. If there is no analysis yet, run one first (prompt investigate).
 
-1. Get the draft: repeat that analyze_logs call with "report_path": "postmortem.md", and read the file or its resource link. It has the summary, impact, timeline, root cause, evidence, actions and open questions.
-2. Check it against the investigation. Where the first finding was overruled, rewrite the root cause. Add each refuted hypothesis with the line that refuted it.
+1. Get the draft: repeat that analyze_logs call with "report_path": "postmortem.md", and read the file or its resource link. It has the summary, impact, episodes, timeline, root cause or leads, evidence, actions and open questions.
+2. Check it against the investigation. Where it has only leads, or its first finding was overruled, write the root cause. Add each refuted hypothesis with the line that refuted it.
 3. Add what the draft lacks: the effect on users (who, how long, what was lost, with measured figures only); detection (what revealed it, what could have revealed it sooner); what went well and what was luck; an owner to be named and a test of completion for each action.
 4. Cut the evidence and the appendix to what a reader needs. For a timeline with charts, repeat the call with "report_path": "incident.html".
 

@@ -5,6 +5,7 @@ import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '../../pages/charts.ts';
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
+import type { Interval } from '../evidence/time.ts';
 import type { Activity } from '../facts/activity.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
 import { isSerious } from '../ranking/conclusions.ts';
@@ -34,21 +35,22 @@ export interface ChartData {
 type State = Lane['states'][number];
 
 export function buildChartData(
-  run: { scan: LogScan; built: BuiltEvidence },
+  run: { scan: LogScan; built: BuiltEvidence; requested: Interval },
   timelines: readonly ClusterTimeline[],
   findings: readonly Finding[],
   changes: readonly Change[],
 ): ChartData {
   const { input, collectors } = run.built;
-  const all = { startMs: input.startMs, endMs: Math.max(input.endMs, input.startMs + 1000) };
-  const views = input.endMs > 0 ? chooseViews(all, findings) : [];
+  // The scan includes context on both sides of the requested time.
+  const startMs = Math.max(input.startMs, run.requested.startMs);
+  const endMs = Math.min(input.endMs, run.requested.endMs ?? Infinity);
+  const all = { startMs, endMs: Math.max(endMs, startMs + 1000) };
+  const views = input.endMs > 0 ? chooseViews(all, findings.filter(isIncident)) : [];
   const activities = new Map(Array.from(collectors, ([{ name }, { activity }]) => [name, activity]));
   const lanes = timelines.flatMap((timeline) =>
     timeline.nodes.map((node): Lane => {
       const activity = activities.get(node.name);
-      const own = findings.filter(
-        (finding) => finding.role !== 'background' && finding.culprits.includes(node.name),
-      );
+      const own = findings.filter((finding) => isIncident(finding) && finding.culprits.includes(node.name));
       const lifecycle = lifecycleStates(timeline, node, own, all);
       const states = [
         ...lifecycle,
@@ -58,7 +60,7 @@ export function buildChartData(
       ];
       return {
         node: node.name,
-        states: states.slice(0, MAX_STATES),
+        states: clip(states, all).slice(0, MAX_STATES),
         rates: views.map((view) => ratesOf(activity, view)),
       };
     }),
@@ -68,6 +70,17 @@ export function buildChartData(
     .slice(0, MAX_TRENDS)
     .map((change) => ({ row: changeRow(change), sparkline: sparklineOf(change, run, views) }));
   return { views, lanes, trends };
+}
+
+/** Whether a finding is about something that failed. */
+export function isIncident({ role }: Finding): boolean {
+  return role === 'root-cause' || role === 'consequence';
+}
+
+function clip<Item extends Period>(periods: readonly Item[], { startMs, endMs }: Period): Item[] {
+  return periods
+    .filter((one) => one.startMs <= endMs && one.endMs >= startMs)
+    .map((one) => ({ ...one, startMs: Math.max(one.startMs, startMs), endMs: Math.min(one.endMs, endMs) }));
 }
 
 /** The serious findings, with some normal operation on both sides. */
@@ -87,10 +100,11 @@ function chooseViews(all: Period, findings: readonly Finding[]): ChartData['view
 /** When a finding lasted. One that is ongoing lasts until the end of the logs. */
 export function periodsOf({ start, end, occurrences }: Finding, logs: Period): Period[] {
   const all = occurrences ?? (start === undefined ? [] : [{ start, end }]);
-  return all.map((one) => ({
+  const periods = all.map((one) => ({
     startMs: Date.parse(one.start),
     endMs: one.end === null ? logs.endMs : Date.parse(one.end ?? one.start),
   }));
+  return clip(periods, logs);
 }
 
 function ratesOf(activity: Activity | undefined, { startMs, endMs }: Period): Rates {
@@ -150,7 +164,8 @@ const STATE_OF_PATTERN: ReadonlyMap<string, NodeState> = new Map<PatternId, Node
 
 function diagnosedStates(own: readonly Finding[], lifecycle: readonly State[], logs: Period): State[] {
   return own.filter(isSerious).flatMap((finding) => {
-    const state = STATE_OF_PATTERN.get(finding.pattern);
+    const isLead = finding.role === 'root-cause' && !finding.confirmed;
+    const state = isLead ? undefined : STATE_OF_PATTERN.get(finding.pattern);
     if (state === undefined || lifecycle.some((known) => known.state === state)) return [];
     return periodsOf(finding, logs).map((period) => ({ state, ...period }));
   });

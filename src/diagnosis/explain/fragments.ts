@@ -21,6 +21,16 @@ export function describeChange(row: ChangeRow): string {
   return details.length === 0 ? text : `${text} [${details.join('; ')}]`;
 }
 
+/** `root-cause` only if confirmed. What follows from a lead is no more certain than the lead. */
+export function describeRole(
+  { role, confirmed, caused_by: ids = [] }: Finding,
+  all: readonly Finding[],
+): string {
+  if (role === 'root-cause') return confirmed ? role : 'lead';
+  const isProven = all.some((other) => other.confirmed && ids.includes(other.id));
+  return ids.length === 0 ? role : `${isProven ? '' : 'possible '}${role} of ${ids.join(', ')}`;
+}
+
 /** The nodes of a change: `a, b, c and 4 more`. */
 export function describeNodes({ nodes, node_count: count = nodes.length }: ChangeRow): string {
   return nodes.join(', ') + andMore(count - nodes.length);

@@ -1,4 +1,4 @@
-/** The end of a report: everything that changed, and what was read. */
+/** The end of a report: the changes that belong to no episode, and what was read. */
 
 import { counted } from '../../common/plural.ts';
 import { type Block, section, type Text } from '../../pages/document.ts';
@@ -14,7 +14,8 @@ export interface ReportStyle {
 }
 
 export function appendix(answer: AnalysisAnswer, style: ReportStyle): Block[] {
-  const { changes = [], other_lines: others = [], summary, templates, baseline } = answer;
+  const { other_lines: others = [], summary, templates, baseline } = answer;
+  const changes = (answer.changes ?? []).filter(({ episode }) => episode === undefined);
   const { clock } = style;
   const nodes = summary.nodes.map((node) => [
     node.node,
@@ -36,7 +37,7 @@ export function appendix(answer: AnalysisAnswer, style: ReportStyle): Block[] {
     .join(', ');
   return section('Appendix', 2, [
     {
-      summary: `What changed (${changes.length})`,
+      summary: `Changes outside the episodes (${changes.length})`,
       folded: [{ lines: changes.map((row) => changeLine(row, style)) }],
     },
     { summary: 'One line of every other template', folded: [{ list: others.map((code) => ({ code })) }] },

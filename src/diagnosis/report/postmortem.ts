@@ -12,19 +12,19 @@ import {
   section,
   type Text,
 } from '../../pages/document.ts';
-import type { ChartData } from '../answer/chart-data.ts';
-import { describeNodes } from '../explain/fragments.ts';
+import { type ChartData, isIncident } from '../answer/chart-data.ts';
+import { describeNodes, describeRole } from '../explain/fragments.ts';
 import { isSerious } from '../ranking/conclusions.ts';
-import type { AnalysisAnswer, Evidence, Finding, NextStep } from '../types.ts';
+import type { AnalysisAnswer, ChangeRow, Evidence, Finding, NextStep } from '../types.ts';
 import { appendix, changeLine, type ReportStyle } from './appendix.ts';
 import { type ContextLines, markedText } from './context-lines.ts';
 import { peerMatrix } from './peer-matrix.ts';
-import { isProblem, timelineCharts } from './timeline-chart.ts';
+import { timelineCharts } from './timeline-chart.ts';
 
 const OPEN_EVIDENCE = 6;
 const OPEN_MINOR_EVIDENCE = 2;
 const OPEN_EVENTS = 25;
-const FIRST_CHANGES = 8;
+const OPEN_CHANGES = 10;
 const MAX_TITLE_CHARS = 100;
 const MAX_NAMES = 12;
 
@@ -32,6 +32,8 @@ export interface ReportInput {
   /** Sanitized, like `charts`. */
   answer: AnalysisAnswer;
   charts: ChartData;
+  /** The changes of `answer`, the most important first. */
+  ranked: readonly ChangeRow[];
   /** The shell command for a suggested call. Undefined if the input was pasted or piped. */
   commandOf: ((step: NextStep) => string) | undefined;
 }
@@ -44,7 +46,8 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
   const clock = (time = ''): string =>
     isOneDay && time.startsWith(day) ? time.slice(11, -1) : time.replace('T', ' ').replace('Z', '');
   const style = { clock, lines };
-  const first = findings.find(isSerious);
+  const first = findings.filter(isIncident).find(isSerious);
+  const subject = first?.confirmed ? first.title : listNames((answer.episodes?.[0] ?? first)?.nodes ?? []);
   // Evidence is linked first, so that it gets its context even in a very large report.
   const details = findings.map((finding) => findingDetail(finding, style));
   const span = summary.start
@@ -52,7 +55,7 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
     : '';
   const read = `${counted(summary.events, 'record')} in ${counted(summary.files, 'file')}${span}`;
   return {
-    title: first ? `Incident report: ${truncateText(first.title, MAX_TITLE_CHARS)}` : 'Log report',
+    title: first ? `Incident report: ${truncateText(subject, MAX_TITLE_CHARS)}` : 'Log report',
     details,
     blocks: [
       ...section('Summary', 2, [
@@ -65,8 +68,10 @@ export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDo
         },
       ]),
       ...section('Impact', 2, impact(answer, style)),
+      ...section('Episodes', 2, episodes(input, style)),
+      ...section('Steady errors', 2, [{ list: (answer.steady ?? []).map((code) => ({ code })) }]),
       ...section('Timeline', 2, events(answer, style)),
-      ...section('Root cause', 2, rootCause(answer, style)),
+      ...findingsByRole(answer, style),
       ...section('Evidence', 2, orElse(evidence(input, style), 'No line stands out.')),
       ...section('Actions', 2, orElse(actions(input), 'The logs suggest none.')),
       ...section('Open questions', 2, openQuestions(answer)),
@@ -80,9 +85,10 @@ function orElse(blocks: Block[], text: string): Block[] {
 }
 
 function impact({ findings, summary }: AnalysisAnswer, style: ReportStyle): Block[] {
-  const shown = findings.filter(({ role }) => role !== 'background');
+  const shown = findings.filter(isIncident);
   const rows = shown.map((finding): Text[] => [
     [{ link: finding.id, opens: finding.id }, ` ${finding.title}`],
+    describeRole(finding, findings),
     { badge: finding.severity, tone: finding.severity },
     describePeriod(finding, style),
     listNames(finding.nodes),
@@ -90,11 +96,34 @@ function impact({ findings, summary }: AnalysisAnswer, style: ReportStyle): Bloc
   const sum = (key: 'errors' | 'warnings'): number => sumBy(summary.nodes, (node) => node[key]);
   const totals = `${counted(summary.nodes.length, 'node')} logged ${counted(sum('errors'), 'error')} and ${counted(sum('warnings'), 'warning')}.`;
   return [
-    { head: ['Finding', 'Severity', 'When', 'Affected nodes'], table: rows },
+    { head: ['Finding', 'Role', 'Severity', 'When', 'Affected nodes'], table: rows },
     {
       paragraph: `${rows.length > 0 ? '' : 'No impact was found. '}${totals} Add the effect on users, which was not assessed.`,
     },
   ];
+}
+
+/** Each episode with its most important changes in time order. The others are folded. */
+function episodes({ answer, ranked }: ReportInput, style: ReportStyle): Block[] {
+  const { changes = [], findings } = answer;
+  return (answer.episodes ?? []).flatMap((episode) => {
+    const own = ranked.filter((row) => row.episode === episode.id);
+    const [open = [], more = []] = [own.slice(0, OPEN_CHANGES), own.slice(OPEN_CHANGES)].map((rows) =>
+      changes.filter((row) => rows.includes(row)).map((row) => changeLine(row, style)),
+    );
+    const named = findings.filter(({ id }) => id === episode.finding);
+    return section(`${episode.id} ${describePeriod(episode, style)}`.trim(), 3, [
+      { paragraph: [`On ${listNames(episode.nodes)}: `, { code: episode.summary }] },
+      ...named.map((finding) => ({ paragraph: findingLink(finding, findings) })),
+      { lines: open },
+      { summary: counted(more.length, 'more change'), folded: [{ lines: more }] },
+    ]);
+  });
+}
+
+function findingLink(finding: Finding, all: readonly Finding[]): Inline[] {
+  const { id, title } = finding;
+  return [{ link: id, opens: id }, ' ', { strong: title }, ` (${describeRole(finding, all)}).`];
 }
 
 function events({ timeline = [] }: AnalysisAnswer, { clock, lines }: ReportStyle): Block[] {
@@ -118,31 +147,29 @@ function events({ timeline = [] }: AnalysisAnswer, { clock, lines }: ReportStyle
   ];
 }
 
-function rootCause({ findings, ruled_out: alternatives = [] }: AnalysisAnswer, style: ReportStyle): Block[] {
-  const roots = findings.filter(({ role }) => role === 'root-cause');
-  const others = (role: Finding['role']): Block => ({
+function findingsByRole(
+  { findings, ruled_out: alternatives = [] }: AnalysisAnswer,
+  style: ReportStyle,
+): Block[] {
+  const inFull = (role: string): Block[] =>
+    findings
+      .filter((finding) => describeRole(finding, findings) === role)
+      .flatMap((finding) => section(`${finding.id} ${finding.title}`, 3, describeFinding(finding, style)));
+  const inBrief = (role: Finding['role']): Block => ({
     list: findings
       .filter((finding) => finding.role === role)
-      .map(
-        ({ id, title, summary, caused_by: causes = [] }): Text => [
-          { link: id, opens: id },
-          ' ',
-          { strong: title },
-          `${causes.length > 0 ? ` (caused by ${causes.join(', ')})` : ''}. ${inPlainTerms(summary)}`,
-        ],
-      ),
+      .map((finding) => [...findingLink(finding, findings), ` ${inPlainTerms(finding.summary)}`]),
   });
   const ruledOut = alternatives.filter(({ status }) => status === 'ruled out');
   return [
-    ...orElse(
-      roots.flatMap((finding) =>
-        section(`${finding.id} ${finding.title}`, 3, describeFinding(finding, style)),
-      ),
-      'No root cause was identified.',
-    ),
-    ...section('Consequences', 3, [others('consequence')]),
-    ...section('Background', 3, [others('background')]),
-    ...section('Alternatives that were ruled out', 3, [{ list: ruledOut.map(describeAlternative) }]),
+    ...section('Root cause', 2, orElse(inFull('root-cause'), 'No root cause was identified.')),
+    ...section('Unconfirmed leads', 2, inFull('lead')),
+    ...section('Other findings', 2, [
+      ...section('Consequences', 3, [inBrief('consequence')]),
+      ...section('Risks', 3, [inBrief('risk')]),
+      ...section('Background', 3, [inBrief('background')]),
+      ...section('Alternatives that were ruled out', 3, [{ list: ruledOut.map(describeAlternative) }]),
+    ]),
   ];
 }
 
@@ -151,7 +178,7 @@ function describeFinding(finding: Finding, style: ReportStyle): Block[] {
   const where = culprits.length > 0 ? ` on ${listNames(culprits)}` : '';
   const facts = [
     `${pattern}${where}`,
-    `confidence ${confidence.toFixed(2)} as the root cause`,
+    `confidence ${confidence.toFixed(2)}${finding.confirmed ? ' as the root cause' : ''}`,
     describePeriod(finding, style),
   ];
   const times = occurrences.map(
@@ -175,7 +202,7 @@ function describeAlternative({
 }
 
 function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] {
-  const { findings, changes = [], peers = [] } = answer;
+  const { findings, peers = [] } = answer;
   const quoted = findings.flatMap((finding) => {
     const { id, title, evidence: all, evidence_count: count } = finding;
     const open = finding.role === 'root-cause' || isSerious(finding) ? OPEN_EVIDENCE : OPEN_MINOR_EVIDENCE;
@@ -189,9 +216,6 @@ function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] 
       },
     ]);
   });
-  const fresh = changes.filter(
-    (row) => row.change === 'new' && row.note === undefined && row.finding === undefined && isProblem(row),
-  );
   const trends = charts.trends.map(({ row, sparkline }): Text[] => {
     const values = [row.before, row.during, row.after].filter((value) => value !== undefined).join(' → ');
     return [
@@ -203,9 +227,6 @@ function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] 
   });
   return [
     ...quoted,
-    ...section('The first new errors and warnings that no finding quotes', 3, [
-      { lines: fresh.slice(0, FIRST_CHANGES).map((row) => changeLine(row, style)) },
-    ]),
     ...section('Who could not reach whom', 3, peerMatrix(peers, style)),
     ...section('Rates and values that moved', 3, [
       { head: ['Over time', 'Change', 'Where', 'Line'], table: trends, chartColumn: 0 },
@@ -237,7 +258,7 @@ function findingDetail(finding: Finding, style: ReportStyle): Detail {
 
 function actions({ answer, commandOf }: ReportInput): Block[] {
   const tasks = answer.findings.flatMap(
-    ({ id, title, recommendations = [], verify: [fixed, sideEffects] = [] }) => {
+    ({ id, title, role, confirmed, recommendations = [], verify: [fixed, sideEffects] = [] }) => {
       const labeled = [
         ...recommendations.map((text) => ['Do', text]),
         ['Verify', fixed],
@@ -246,7 +267,8 @@ function actions({ answer, commandOf }: ReportInput): Block[] {
       const list = labeled.flatMap(([label, text]): Text[] =>
         text ? [[{ strong: `${label}:` }, ` ${text}`]] : [],
       );
-      return section(`${id} ${title}`, 3, [{ list, isTasks: true }]);
+      const condition = role === 'root-cause' && !confirmed ? 'If confirmed: ' : '';
+      return section(`${condition}${id} ${title}`, 3, [{ list, isTasks: true }]);
     },
   );
   const steps = [
@@ -269,6 +291,7 @@ function openQuestions({
 }: AnalysisAnswer): Block[] {
   const open = alternatives.filter(({ status }) => status === 'open').map(describeAlternative);
   const unresolved = findings
+    .filter(isIncident)
     .filter((finding) => isSerious(finding) && (finding.end === null || finding.end_unconfirmed))
     .map(({ id, title }) => `Is ${id} over (${title})? The logs show no recovery.`);
   const unread = [
@@ -285,7 +308,7 @@ function openQuestions({
 
 /** `16:32:42.302 to 16:33:07.103 (25 s)` */
 function describePeriod(
-  { start, end, end_unconfirmed: isUnconfirmed }: Finding,
+  { start, end, end_unconfirmed: isUnconfirmed }: Pick<Finding, 'start' | 'end' | 'end_unconfirmed'>,
   { clock }: ReportStyle,
 ): string {
   if (start === undefined) return '';

@@ -4,8 +4,8 @@ import { counted } from '../../common/plural.ts';
 import { truncateText } from '../../common/shorten.ts';
 import type { Lane, TimelineChart } from '../../pages/charts.ts';
 import type { Block } from '../../pages/document.ts';
-import { type ChartData, periodsOf } from '../answer/chart-data.ts';
-import { describeChange } from '../explain/fragments.ts';
+import { type ChartData, isIncident, periodsOf } from '../answer/chart-data.ts';
+import { describeChange, describeRole } from '../explain/fragments.ts';
 import type { AnalysisAnswer, ChangeRow } from '../types.ts';
 import type { ContextLines } from './context-lines.ts';
 
@@ -24,10 +24,8 @@ export function timelineCharts(
   const logs = views.at(-1);
   if (logs === undefined)
     return [{ paragraph: { faint: 'The records have no times, so there is no timeline.' } }];
-  const findings = answer.findings.filter(({ role }) => role !== 'background').slice(0, MAX_SPANS);
-  const culprits = new Set(
-    findings.flatMap((finding) => (finding.role === 'root-cause' ? finding.culprits : [])),
-  );
+  const findings = answer.findings.filter(isIncident).slice(0, MAX_SPANS);
+  const culprits = new Set(findings.flatMap((finding) => (finding.confirmed ? finding.culprits : [])));
   const changes = (answer.changes ?? []).filter(({ count }) => count > 0);
   const { ordered, affected } = orderLanes(lanes, answer, changes);
   const chartOf = (shown: readonly Lane[], spans: TimelineChart['spans']): Block => {
@@ -42,7 +40,7 @@ export function timelineCharts(
   const spans = findings.flatMap((finding) =>
     periodsOf(finding, logs).map((period) => ({
       ...period,
-      label: `${finding.id} ${finding.title}`,
+      label: `${finding.id} ${describeRole(finding, findings) === 'lead' ? '(lead) ' : ''}${finding.title}`,
       tone: finding.severity,
       opens: finding.id,
     })),
@@ -64,7 +62,7 @@ function orderLanes(
   { findings }: AnalysisAnswer,
   changes: readonly ChangeRow[],
 ): { ordered: Lane[]; affected: number } {
-  const relevant = findings.filter(({ role }) => role !== 'background');
+  const relevant = findings.filter(isIncident);
   const tiers = [
     ...relevant.map(({ culprits }) => culprits),
     relevant.flatMap(({ evidence }) => evidence.map(({ node }) => node)),
@@ -123,6 +121,6 @@ function marksOf(
     });
 }
 
-export function isProblem({ level, frame, exception }: ChangeRow): boolean {
+function isProblem({ level, frame, exception }: ChangeRow): boolean {
   return level === 'warn' || level === 'error' || level === 'fatal' || (frame ?? exception) !== undefined;
 }

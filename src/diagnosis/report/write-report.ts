@@ -25,7 +25,13 @@ export async function writeReport(path: string, kept: KeptAnalysis, context: Run
   const fitted = fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call });
   const safe = sanitize({ answer: withMatchedWords(fitted, analysis.findings), charts: kept.charts });
   const lines = new ContextLines();
-  const report = buildPostmortem({ ...safe, commandOf: await commandsFor(call, context.baseFolder) }, lines);
+  // The answer has the leading entries, in time order.
+  const { changes = [] } = safe.answer;
+  const entries = analysis.changes.slice(0, changes.length);
+  const inTime = entries.toSorted((a, b) => a.order - b.order);
+  const ranked = entries.flatMap((entry) => changes[inTime.indexOf(entry)] ?? []);
+  const commandOf = await commandsFor(call, context.baseFolder);
+  const report = buildPostmortem({ ...safe, ranked, commandOf }, lines);
   if (extname(path).toLowerCase() !== '.html')
     return writeOutput(path, renderMarkdownPage(report), 'report_path');
   const details = [...(report.details ?? []), ...(await lines.read(kept, context))];

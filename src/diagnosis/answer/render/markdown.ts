@@ -6,7 +6,13 @@ import {
   type MarkdownStyle,
   PLAIN_STYLE,
 } from '../../../common/safety/markup.ts';
-import { describeChange, describeEnding, describeNodes, describeTimeSpan } from '../../explain/fragments.ts';
+import {
+  describeChange,
+  describeEnding,
+  describeNodes,
+  describeRole,
+  describeTimeSpan,
+} from '../../explain/fragments.ts';
 import type {
   AnalysisAnswer,
   BaselineComparison,
@@ -32,34 +38,18 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
   const day = commonDay(answer);
   const parts = [`**${answer.verdict}**`, heading(answer, day)];
   for (const step of answer.next_steps ?? []) parts.push(renderStep(step, style));
-  if (answer.episodes)
-    parts.push(
-      listSection(
-        'Episodes',
-        answer.episodes.map((row) => renderEpisode(row, day, style)),
-      ),
-    );
-  if (answer.changes)
-    parts.push(
-      listSection(
-        'What changed',
-        answer.changes.map((row) => renderChange(row, day, style)),
-      ),
-    );
-  for (const finding of answer.findings) parts.push(renderFinding(finding, day, style));
-  if (answer.steady) parts.push(listSection('Steady errors', answer.steady.map(style.quote)));
-  if (answer.other_lines)
-    parts.push(listSection('All other lines, one of each template', answer.other_lines.map(style.quote)));
-  if (answer.peers)
-    parts.push(
-      listSection(
-        'Connection problems',
-        answer.peers.map((row) => renderPeer(row, day)),
-      ),
-    );
-  if (answer.ruled_out) parts.push(listSection('Alternatives', answer.ruled_out.map(renderRuledOut)));
-  const events = answer.timeline?.map((entry) => renderEntry(entry, day));
-  if (events) parts.push(listSection('Timeline', events));
+  const list = <Row>(title: string, rows: readonly Row[] | undefined, render: (row: Row) => string): void => {
+    if (rows) parts.push(listSection(title, rows.map(render)));
+  };
+  list('Episodes', answer.episodes, (row) => renderEpisode(row, day, style));
+  list('What changed', answer.changes, (row) => renderChange(row, day, style));
+  for (const finding of answer.findings)
+    parts.push(renderFinding(finding, describeRole(finding, answer.findings), day, style));
+  list('Steady errors', answer.steady, style.quote);
+  list('All other lines, one of each template', answer.other_lines, style.quote);
+  list('Connection problems', answer.peers, (row) => renderPeer(row, day));
+  list('Alternatives', answer.ruled_out, renderRuledOut);
+  list('Timeline', answer.timeline, (entry) => renderEntry(entry, day));
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
   parts.push(...renderTemplates(answer, day, style));
   parts.push(overview(answer, day));
@@ -145,18 +135,20 @@ function describeSilence({ silence }: NodeSummary, day: string | undefined): str
   return `; silent ${formatClock(start, day)} to ${formatClock(end, day)} (about ${counted(expected, 'line')} expected), then ${next} in one second${more}`;
 }
 
-function renderFinding(finding: Finding, day: string | undefined, style: MarkdownStyle): string {
-  const { id, severity, pattern, role, confidence, title } = finding;
-  const cause =
-    finding.caused_by && finding.caused_by.length > 0 ? ` of ${finding.caused_by.join(', ')}` : '';
-  const isConfirmed = finding.confirmed === true;
+function renderFinding(
+  finding: Finding,
+  role: string,
+  day: string | undefined,
+  style: MarkdownStyle,
+): string {
+  const { id, severity, pattern, confidence, title } = finding;
   const area = finding.category === pattern ? '' : ` (${finding.category})`;
   const lines = [
     `## ${id} ${title}`,
-    `${severity} ${pattern}${area}, ${role === 'root-cause' && !isConfirmed ? 'lead' : role}${cause}, confidence ${confidence.toFixed(2)}${describeTimeSpan(finding)}`,
+    `${severity} ${pattern}${area}, ${role}, confidence ${confidence.toFixed(2)}${describeTimeSpan(finding)}`,
   ];
   if (finding.culprits.length > 0)
-    lines.push(`${isConfirmed ? 'Fault on' : 'Look at'}: ${finding.culprits.join(', ')}`);
+    lines.push(`${finding.confirmed ? 'Fault on' : 'Look at'}: ${finding.culprits.join(', ')}`);
   if (finding.nodes.length > 0) lines.push(`Affected: ${finding.nodes.join(', ')}`);
   lines.push(escapeLineStart(finding.summary));
   const times = finding.occurrences?.map(
