@@ -160,6 +160,17 @@ describe('prompts', () => {
     expect(text).toContain('> writes fail\n> since noon');
   });
 
+  it.each(['investigate', 'debug_consensus', 'verify_fix'])('%s passes the symptom, if any', async (name) => {
+    const { client } = await startServer(GOLDEN);
+    const callWith = async (symptoms: string) => {
+      const given = { paths: 'logs', symptoms, ...(name === 'verify_fix' && { baseline_paths: 'old' }) };
+      const { messages } = await client.getPrompt({ name, arguments: given });
+      return JSON.parse(/analyze_logs (\{.*? \})/.exec(messages[0].content.text)[1]);
+    };
+    expect((await callWith('"writes" fail\nsince noon')).symptom).toBe('"writes" fail\nsince noon');
+    expect(await callWith('')).not.toHaveProperty('symptom');
+  });
+
   it('say what is missing or unknown', async () => {
     const { client } = await startServer(GOLDEN);
     await expect(client.getPrompt({ name: 'verify_fix', arguments: { paths: 'logs' } })).rejects.toThrow(

@@ -4,7 +4,6 @@ import { UserError } from '../../src/common/user-error.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 import { cite } from '../../src/diagnosis/detectors/detector.ts';
 import type { Observation } from '../../src/diagnosis/evidence/observation.ts';
-import { renderVerdict } from '../../src/diagnosis/explain/verdict.ts';
 import type { Analysis, AnalyzeRequest } from '../../src/diagnosis/types.ts';
 import { temporaryFolder } from '../input/files/temporary-folder.ts';
 import { REQUEST, timelineOf } from '../synthetic/diagnose-logs.ts';
@@ -179,5 +178,6 @@ describe('a rotated log', () => {
 it('gives no all-clear if a busy log ends long before the others', async () => {
   const presses = (name: string, toS: number): string => service(name)(every(0.2, 0, toS, 'info "pressed"'));
   const analysis = await analyze({ 'mill1.log': presses('mill1', 200), 'mill2.log': presses('mill2', 60) });
-  expect(renderVerdict(analysis)).toMatch(/^No known failure pattern.*Uncertain: mill2 stopped logging/);
+  expect(analysis.verdict).toMatch(/mill2 stopped logging/);
+  expect(analysis.verdict).not.toMatch(/No failure|root cause/i);
 });

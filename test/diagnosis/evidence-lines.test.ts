@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { OmissionList } from '../../src/common/omission.ts';
 import { applyCaps } from '../../src/diagnosis/answer/size/apply-caps.ts';
-import { START_CAPS } from '../../src/diagnosis/answer/size/size-caps.ts';
+import { FULL_CAPS } from '../../src/diagnosis/answer/size/size-caps.ts';
 import { stripJsonHeader } from '../../src/diagnosis/explain/findings.ts';
 import type { Finding } from '../../src/diagnosis/types.ts';
 import { diagnoseLogs, type Logs } from '../synthetic/diagnose-logs.ts';
@@ -13,7 +13,7 @@ import { sampleAnalysis } from './sample-analysis.ts';
 /** The finding of a pattern, as shown in an answer with room for few lines. */
 function shown(logs: Logs, pattern: string, evidence = 2, quote = 300): Finding {
   const findings = diagnoseLogs(logs).filter((one) => one.pattern === pattern);
-  const caps = { ...START_CAPS.full, evidence, minorEvidence: evidence, lowEvidence: evidence, quote };
+  const caps = { ...FULL_CAPS, evidence, minorEvidence: evidence, quote };
   const [first] = applyCaps(sampleAnalysis(1, { findings }), caps, new OmissionList()).findings;
   if (first === undefined) throw new Error(`no finding of ${pattern}`);
   return first;

@@ -71,7 +71,7 @@ describe('a large cluster', () => {
   it('gets an answer with counts instead of lists of names', async () => {
     const analysis = await analyzeFiles(split(120, 60));
     const concise = fitSize(analysis, { detail: 'concise', maxBytes: 16_000, call: {} });
-    expect(concise.verdict).toMatch(/and 57 others were partitioned .* and 56 more.* Do first/);
+    expect(concise.verdict).toMatch(/and 57 others were partitioned .* and 57 more.* and 119 more logged/);
     expect(concise.ruled_out?.[0]?.culprits?.length).toBeLessThan(60);
     const full = fitSize(analysis, { detail: 'full', maxBytes: 40_000, call: {} });
     expect(JSON.stringify(full.omissions)).not.toContain('db-');

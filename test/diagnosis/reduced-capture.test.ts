@@ -77,13 +77,13 @@ describe('a reduced capture', () => {
   it.each([0, 20_000])(
     'has the true counts and is quiet, with its own times %i ms ahead',
     async (aheadMs) => {
-      const { summary, findings, digest } = await analyze(await capture({ aheadMs }));
+      const { summary, findings, changes } = await analyze(await capture({ aheadMs }));
       expect(summary.nodes).toMatchObject([
         { lines: HOUR.length, start: new Date(START_MS + aheadMs).toISOString() },
       ]);
       expect(summary.nodes[0].silence).toBeUndefined();
       expect(findings).toEqual([]);
-      expect(JSON.stringify(digest)).not.toMatch(/stopped|surge/);
+      expect(changes).toEqual([]);
     },
   );
 

@@ -11,6 +11,7 @@ export function sampleFinding(id: string, lines: number, changes: Partial<Findin
     title: `node-3 was cut off (${id})`,
     summary: 'Nodes 1 and 2 lost node-3 within a second of each other, and it lost both of them. '.repeat(3),
     role: 'root-cause',
+    confirmed: true,
     culprits: ['node-3'],
     nodes: ['node-1', 'node-2', 'node-3'],
     start: '2026-11-02T10:00:32.000Z',
@@ -41,6 +42,7 @@ export function sampleAnalysis(size: number, changes: Partial<Analysis> = {}): A
     nodes: ['node-1', 'node-2'],
   });
   return {
+    verdict: 'Root cause: node-3 was cut off.',
     analysis_id: 'an-1',
     root: '/var/log/cluster',
     summary: {
@@ -63,8 +65,48 @@ export function sampleAnalysis(size: number, changes: Partial<Analysis> = {}): A
       })),
     },
     findings: each((i) =>
-      sampleFinding(`F${i + 1}`, size, i === 0 ? {} : { role: 'consequence', caused_by: ['F1'] }),
+      sampleFinding(
+        `F${i + 1}`,
+        size,
+        i === 0 ? {} : { role: 'consequence', confirmed: undefined, caused_by: ['F1'] },
+      ),
     ),
+    episodes: each((i) => ({
+      row: {
+        id: `E${i + 1}`,
+        start: '2026-11-02T10:00:32.000Z',
+        end: null,
+        nodes: ['node-1'],
+        summary: `node-1 logged "shard ${i} has no leader" at node-1.log:${500 + i}`,
+        ...(i === 0 && { finding: 'F1' }),
+      },
+      brief: `node-1 logged "shard ${i} has no leader"`,
+      isSerious: true,
+    })),
+    changes: each((i) => ({
+      row: {
+        change: 'new',
+        time: '2026-11-02T10:00:32.000Z',
+        nodes: ['node-1'],
+        count: 3,
+        level: 'error',
+        file: 'node-1.log',
+        line: 500 + i,
+        text: `shard ${i} has no leader`,
+        episode: `E${i + 1}`,
+      },
+      brief: `shard ${i} has no leader`,
+      places: [],
+      order: i,
+      isRedundant: false,
+      isMinor: false,
+    })),
+    steady: each((i) => `40x error node-2 (node-2.log:${i + 1}): coupon ${i} is unknown`),
+    totals: { changes: size, steady: size },
+    otherLines: undefined,
+    interrupted: [],
+    incidents: [],
+    peers: each((i) => ({ from: `node-${i + 1}`, to: 'node-3', problem: 'refused', count: 4 })),
     ruled_out: each((i) => ({
       pattern: 'node-crash',
       culprits: [`node-${i + 1}`],

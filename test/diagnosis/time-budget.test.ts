@@ -3,7 +3,6 @@ import type { RunContext } from '../../src/common/run-context.ts';
 import { analyzeLogs } from '../../src/diagnosis/analyze-logs.ts';
 import { fitSize } from '../../src/diagnosis/answer/size/fit-size.ts';
 import { DETECTORS } from '../../src/diagnosis/detectors/registry.ts';
-import { renderVerdict } from '../../src/diagnosis/explain/verdict.ts';
 import { checkFileLimit } from '../../src/diagnosis/reading/read-logs.ts';
 import { MAX_STREAMS } from '../../src/diagnosis/scan/stream-scan.ts';
 import { TimeBudget, withTimeForNodes } from '../../src/diagnosis/time-budget.ts';
@@ -77,7 +76,7 @@ describe('the time budget', () => {
   it('gives the share that was read, and no all-clear', async () => {
     const setClock = stopClock();
     const analysis = await analyze(HEALTHY, { deadlineMs: BUDGET_MS, onProgress: () => setClock(80_000) });
-    const verdict = renderVerdict(analysis);
+    const verdict = analysis.verdict;
     expect(verdict).toMatch(/^Partial result: the time budget ended after \d\d?% of the input was read/);
     expect(verdict).not.toContain('No failure');
   });
@@ -87,7 +86,7 @@ describe('the time budget', () => {
     const setClock = stopClock();
     afterFirstDetector(() => setClock(BUDGET_MS));
     const analysis = await analyze(CRASH, { deadlineMs: BUDGET_MS });
-    expect(renderVerdict(analysis)).toMatch(/^Partial result: .* 100% .*confidence 0\.60/);
+    expect(analysis.verdict).toMatch(/^Partial result: .* 100% .*confidence 0\.60/);
     expect(analysis.findings[0]).toMatchObject({ pattern: 'node-crash', confidence: 0.6 });
     expect(new Set(analysis.ruled_out?.map(({ status }) => status))).toEqual(new Set(['open']));
     expect(analysis.omissions?.[0]?.what).toMatch(/\d+ of \d+ detectors \(.*tasks\)/);
@@ -129,6 +128,6 @@ describe('a log with too many nodes', () => {
       JSON.stringify({ time: '2026-11-02T10:00:00Z', level: 'info', host: `web-${i}`, msg: 'ready' }),
     );
     const analysis = await analyze({ 'all.log': `${lines.join('\n')}\n` });
-    expect(renderVerdict(analysis)).toMatch(/^Partial result: a log has more than 2,000 nodes/);
+    expect(analysis.verdict).toMatch(/^Partial result: a log has more than 2,000 nodes/);
   });
 });

@@ -147,10 +147,11 @@ describe('the tarball', () => {
     symlinkSync(installed, join(user, 'node_modules', NAME));
     writeFileSync(
       join(user, 'use.mts'),
-      `import { analyzeLogs, type FileReport, type Level, type LogEvent, type LogFile } from '${NAME}';
+      `import { analyzeLogs, type Change, type Episode, type FileReport, type Level, type LogEvent, type LogFile } from '${NAME}';
        export type Released = [FileReport, Level, LogEvent, LogFile];
        const answer = await analyzeLogs({ paths: [${JSON.stringify(LOGS)}] });
        const pattern: string | undefined = answer.findings?.[0]?.pattern;
+       export const rows: [Episode[]?, Change[]?] = [answer.episodes, answer.changes];
        // @ts-expect-error: not a parameter
        export const wrong = () => analyzeLogs({ path: 'logs' });
        console.log(pattern);`,

@@ -73,6 +73,7 @@ const TABLES: Table[] = [
       logs: missingFile,
       check: ['concensus', '--check: unknown value "concensus"; did you mean consensus?'],
       nodes: ['zz', '--nodes'],
+      symptom: ['x'.repeat(2001), '--symptom'],
       baseline: missingFile,
       timezone,
       'date-order': dateOrder,

@@ -13,7 +13,7 @@ const compareCalls = ({ next_steps = [] }) => next_steps.filter(({ tool }) => to
 describe('state snapshots given as logs', () => {
   it.each([0, 2])('get no all-clear, at an indentation of %i', async (indent) => {
     const result = await answer({ 'a.json': snapshot('a', indent), 'b.json': snapshot('b', indent) });
-    expect(result.verdict).toMatch(/^No known failure pattern; .*compare_state/);
+    expect(result.verdict).toMatch(/^No incident stands out .*compare_state/);
     expect(compareCalls(result)).toHaveLength(1);
     expect(result).not.toHaveProperty('onlySnapshots');
   });

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
-import { finalOrigins } from '../../../src/diagnosis/baseline/template-stats.ts';
 import type { Analysis } from '../../../src/diagnosis/types.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
-import { REQUEST, scanLogs } from '../../synthetic/diagnose-logs.ts';
+import { REQUEST } from '../../synthetic/diagnose-logs.ts';
 import { every, service } from '../../synthetic/write-log.ts';
+import { analyzeFiles } from '../analyze-files.ts';
 
 const START = `
   0 info "starting server"
@@ -145,11 +145,9 @@ describe('without a confident cause', () => {
   });
 });
 
-it('names all streams of a file that wrote a template, and no other', () => {
-  const lines = ['db1 db: session opened', 'db2 db: session opened', 'db3 db: checkpoint is complete'];
-  const scan = scanLogs({ 'a.log': lines.map((line) => `Mar  1 10:00:00 ${line}\n`).join('') });
-  const nodes = [...finalOrigins(scan).values()].map(({ streams }) =>
-    [...streams].map((key) => key.slice(-3)),
-  );
-  expect(nodes).toEqual([['db1', 'db2'], ['db3']]);
+it('names all nodes of a file that wrote a template, and no other', async () => {
+  const log = (node: string, ...blocks: string[]) => service(node)(WORK, ...blocks);
+  const odd = '70.5 warn "ledger looks odd"';
+  const { templates } = await analyzeFiles({ 'all.log': log('db1', odd) + log('db2', odd) + log('db3') });
+  expect(templates.rare?.map(({ nodes }) => nodes)).toEqual([['db1', 'db2']]);
 });

@@ -134,7 +134,7 @@ describe('an analysis of logs', () => {
   it('gives no all-clear for spans that it did not read', async () => {
     const cwd = temporaryFolder({ 'api.log': LOG, 'spans.log': OTLP });
     const answer = JSON.parse((await runCommand(['analyze', '.', '--json'], { cwd })).stdout);
-    expect(answer.verdict).toMatch(/^No known failure pattern in 5 records.*The spans were not analyzed/);
+    expect(answer.verdict).toMatch(/^No incident stands out in 5 records.*The spans were not analyzed/);
     expect(answer.warnings).toContainEqual(expect.stringMatching(/^spans\.log: spans, not read/));
     expect(answer).not.toHaveProperty('notAnalyzed');
     await expect(analyze(cwd, ['spans.log'])).rejects.toThrow('holds spans. Use reconstruct_trace');

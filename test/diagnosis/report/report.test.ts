@@ -4,11 +4,16 @@ import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import MarkdownIt from 'markdown-it';
 import { describe, expect, it } from 'vitest';
+import { fitSize } from '../../../src/diagnosis/answer/size/fit-size.ts';
+import { ContextLines } from '../../../src/diagnosis/report/context-lines.ts';
+import { buildPostmortem } from '../../../src/diagnosis/report/postmortem.ts';
 import { analyzeLogs } from '../../../src/index.ts';
 import type { TimelineChart } from '../../../src/pages/charts.ts';
 import { renderMarkdownPage } from '../../../src/pages/markdown.ts';
 import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { writeFleet } from '../../report-logs.ts';
+import { every, service } from '../../synthetic/write-log.ts';
+import { sampleAnalysis, sampleFinding } from '../sample-analysis.ts';
 
 const session = (name: string) => fileURLToPath(new URL(`../../../sessions/${name}/logs`, import.meta.url));
 const markdown = new MarkdownIt({ html: true, linkify: true });
@@ -44,8 +49,10 @@ describe('the Markdown report', () => {
     expect(text.match(/(?<=^## ).*/gm)).toEqual([
       'Summary',
       'Impact',
+      'Episodes',
       'Timeline',
       'Root cause',
+      'Other findings',
       'Evidence',
       'Actions',
       'Open questions',
@@ -99,6 +106,41 @@ describe('the Markdown report', () => {
       expect(shown.filter(({ type }) => type !== 'text' && type !== 'code_inline')).toEqual([]);
       expect(shown.map(({ content }) => content).join('')).toBe(`${text}${text}x ${text} ${text.repeat(6)}`);
     },
+  );
+});
+
+describe('a report of errors that no pattern explains', () => {
+  const text = service('api')(
+    every(1, 0, 1200, 'info "request done"'),
+    every(17, 0.5, 1200, 'error "coupon is unknown"'),
+    every(1, 200.5, 260, 'error "invoice lacks a currency"'),
+    every(1, 900.5, 1200, 'error "tariff has no zone"'),
+  );
+
+  it('lists the episodes by rank with their findings and changes, then the steady errors', async () => {
+    const parts = (await report('md', { text })).split(/^#+ /m);
+    const [first, second, steady] = parts.slice(parts.findIndex((part) => part.startsWith('E1')));
+    expect(first).toMatch(/ongoing.*\nF1 .*\(lead\).*\n- .*tariff has no zone/s);
+    expect(first).not.toMatch(/invoice|coupon/);
+    expect(second).toMatch(/^E2 .*\nF2 .*\n- .*invoice lacks a currency/s);
+    expect(steady).toMatch(/^Steady errors.*coupon is unknown/s);
+  });
+
+  it('presents no lead as the cause', async () => {
+    const page = await report('md', { text });
+    expect(page).toContain('# Incident report: api\n');
+    expect(page).toContain('## Unconfirmed leads\n\n### F1');
+    expect(page.match(/.*root.cause.*/gi)).toEqual(['## Root cause', 'No root cause was identified.']);
+    expect(chartsOf(await report('html', { text }), 'timeline')[0].lanes[0].isCulprit).toBe(false);
+  });
+});
+
+it('shows a risk, but not as an incident', () => {
+  const findings = [sampleFinding('F1', 1, { role: 'risk', confirmed: undefined })];
+  const answer = fitSize(sampleAnalysis(0, { findings }), { detail: 'full', maxBytes: 40_000, call: {} });
+  const input = { answer, charts: { views: [], lanes: [], trends: [] }, ranked: [], commandOf: undefined };
+  expect(renderMarkdownPage(buildPostmortem(input, new ContextLines()))).toMatch(
+    /# Log report.*No impact was found.*### Risks\n\n- F1/s,
   );
 });
 
@@ -161,6 +203,25 @@ describe('the timeline', () => {
     const values = points.map(([, value]: number[]) => value);
     expect(Math.min(...values)).toBeLessThan(30);
     expect(Math.max(...values)).toBeGreaterThan(899);
+  });
+
+  it('covers only the requested time', async () => {
+    const [since, until] = ['2026-11-02T10:09:00Z', '2026-11-02T10:10:21Z'];
+    const html = await report('html', { paths: [writeFleet(temporaryFolder(), 3)], since, until });
+    const [{ views, lanes, spans, marks }]: TimelineChart[] = chartsOf(html, 'timeline');
+    const periods = [
+      ...views,
+      ...spans,
+      ...lanes.flatMap(({ states }) => states),
+      ...chartsOf(html, 'sparkline'),
+    ];
+    const times = [
+      ...periods.flatMap(({ startMs, endMs }) => [startMs, endMs]),
+      ...marks.map(({ timeMs }) => timeMs),
+    ];
+    expect(Math.min(...times)).toBe(Date.parse(since));
+    expect(Math.max(...times)).toBeLessThan(Date.parse(until) + 1000);
+    expect(lanes[0].rates.at(-1).problems.reduce((all, count) => all + count)).toBe(11);
   });
 
   it('is left out, with a reason, if no record has a time', async () => {

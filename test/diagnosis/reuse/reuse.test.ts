@@ -157,6 +157,13 @@ describe('an analysis id', () => {
     expect((await match(id, restarted())).warnings).toEqual([expect.stringContaining('for all nodes')]);
   });
 
+  it('leaves no symptom in the cache, and says so when it is rebuilt', async () => {
+    const id = await analysisId({ symptom: 'the narwhal cannot pay' });
+    expect(cacheText()).toContain('logs');
+    expect(cacheText()).not.toContain('narwhal');
+    expect((await match(id, restarted())).warnings).toEqual([expect.stringContaining('without its symptom')]);
+  });
+
   it('is not saved for pasted text', async () => {
     const id = await analysisId({ paths: undefined, text: LOG });
     expect((await query(id, server)).total).toBe(2);

@@ -39,7 +39,7 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
   const parts = [`**${answer.verdict}**`, heading(answer, day)];
   for (const step of answer.next_steps ?? []) parts.push(renderStep(step, style));
   const list = <Row>(title: string, rows: readonly Row[] | undefined, render: (row: Row) => string): void => {
-    if (rows) parts.push(listSection(title, rows.map(render)));
+    if (rows?.length) parts.push(listSection(title, rows.map(render)));
   };
   list('Episodes', answer.episodes, (row) => renderEpisode(row, day, style));
   list('What changed', answer.changes, (row) => renderChange(row, day, style));
@@ -51,7 +51,10 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
   list('Alternatives', answer.ruled_out, renderRuledOut);
   list('Timeline', answer.timeline, (entry) => renderEntry(entry, day));
   if (answer.baseline) parts.push(renderBaseline(answer.baseline));
-  parts.push(...renderTemplates(answer, day, style));
+  const template = (row: TemplateRow): string => renderTemplate(row, day, style);
+  list('Surging templates', answer.templates.surging, template);
+  list('Rare templates', answer.templates.rare, template);
+  list('New since the baseline', answer.templates.new_since_baseline, template);
   parts.push(overview(answer, day));
   if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
   if (answer.omissions && answer.omissions.length > 0) parts.push(renderOmissions(answer.omissions, style));
@@ -160,17 +163,11 @@ function renderFinding(
     lines.push(...finding.evidence.map((line) => renderEvidence(line, day, style)));
   }
   for (const advice of finding.recommendations ?? []) lines.push(`- Do: ${advice}`);
-  lines.push(...renderVerify(finding.verify ?? []));
+  const [fixed, sideEffects] = finding.verify ?? [];
+  if (fixed) lines.push(`- Verify: ${fixed}`);
+  if (sideEffects) lines.push(`- Watch for: ${sideEffects}`);
   for (const step of finding.next_steps ?? []) lines.push(renderStep(step, style));
   return lines.join('\n');
-}
-
-/** How to confirm the fix, then the side effects to watch for. */
-function renderVerify([fixed, sideEffects]: readonly string[]): string[] {
-  return [
-    ...(fixed === undefined ? [] : [`- Verify: ${fixed}`]),
-    ...(sideEffects === undefined ? [] : [`- Watch for: ${sideEffects}`]),
-  ];
 }
 
 function renderEvidence(evidence: Evidence, day: string | undefined, style: MarkdownStyle): string {
@@ -198,29 +195,6 @@ function renderRuledOut(other: NonNullable<AnalysisAnswer['ruled_out']>[number])
   const where = other.culprits && other.culprits.length > 0 ? ` on ${other.culprits.join(', ')}` : '';
   const status = other.status === 'ruled out' ? 'ruled out: ' : '';
   return `${other.pattern}${where}: ${status}${other.why}. To distinguish: ${other.would_tell}`;
-}
-
-function renderTemplates(
-  { templates }: AnalysisAnswer,
-  day: string | undefined,
-  style: MarkdownStyle,
-): string[] {
-  const lists: [string, TemplateRow[] | undefined][] = [
-    ['Surging templates', templates.surging],
-    ['Rare templates', templates.rare],
-    ['New since the baseline', templates.new_since_baseline],
-  ];
-  const parts: string[] = [];
-  for (const [title, rows] of lists) {
-    if (rows === undefined || rows.length === 0) continue;
-    parts.push(
-      listSection(
-        title,
-        rows.map((row) => renderTemplate(row, day, style)),
-      ),
-    );
-  }
-  return parts;
 }
 
 function renderTemplate(

@@ -1,21 +1,47 @@
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { type FitOptions, fitSize } from '../../../../src/diagnosis/answer/size/fit-size.ts';
+import type { AnalysisAnswer } from '../../../../src/diagnosis/types.ts';
 import { sampleAnalysis, sampleFinding } from '../../sample-analysis.ts';
 
 const call = { paths: ['/var/log/cluster'] };
 const options = (changes: Partial<FitOptions> = {}): FitOptions => ({
   detail: 'concise',
-  maxBytes: 16_000,
+  maxBytes: 8000,
   call,
   ...changes,
 });
 const bytes = (value: unknown) => Buffer.byteLength(JSON.stringify(value));
 
+/** How many of something were left out. Parts that one call shows share a row: `nodes (3), peers (2)`. */
+function countOmitted({ omissions = [] }: AnalysisAnswer, name: string): number {
+  const parts = omissions.flatMap(({ what, count }) =>
+    what === name ? `${what} (${count})` : what.split(', '),
+  );
+  return Number(parts.find((part) => part.startsWith(`${name} (`))?.match(/\d+/)?.[0] ?? 0);
+}
+
 describe('fitSize', () => {
+  it.each([1, 10, 60])('keeps a row of every list of %i in the default size', (size) => {
+    const answer = fitSize(sampleAnalysis(size), options());
+    const listsOf = (part: object) =>
+      Object.keys(part).filter((key) => Array.isArray(part[key]) && part[key].length > 0);
+    const all = fitSize(sampleAnalysis(size), options({ detail: 'full', maxBytes: 10_000_000 }));
+    const lists = (one: AnalysisAnswer) =>
+      [one, one.summary, one.templates, one.baseline, one.findings[0]].map(listsOf);
+    expect(lists(answer)).toEqual(lists(all));
+  });
+
+  it.each(['concise', 'full'] as const)('suggests each call once in a %s answer', (detail) => {
+    const calls = fitSize(sampleAnalysis(60), options({ detail })).omissions.map(({ see }) =>
+      JSON.stringify(see),
+    );
+    expect(calls).toEqual([...new Set(calls)]);
+  });
+
   it('keeps all parts of a small analysis', () => {
     const analysis = sampleAnalysis(3);
-    const answer = fitSize(analysis, options({ detail: 'full' }));
+    const answer = fitSize(analysis, options({ detail: 'full', maxBytes: 16_000 }));
     expect(answer.omissions).toEqual([{ what: 'evidence lines', count: 81, see: expect.anything() }]);
     expect(answer.findings.map((finding) => finding.evidence.length)).toEqual([3, 3, 3]);
     expect(answer.timeline).toEqual(analysis.timeline);
@@ -31,9 +57,9 @@ describe('fitSize', () => {
       );
 
     it('is only counted in a concise answer', () => {
-      const { findings, omissions } = answerBeside(0.9, 'concise');
-      expect(findings).toHaveLength(1);
-      expect(omissions).toContainEqual(expect.objectContaining({ what: 'findings', count: 1 }));
+      const answer = answerBeside(0.9, 'concise');
+      expect(answer.findings).toHaveLength(1);
+      expect(countOmitted(answer, 'findings')).toBe(1);
     });
 
     it('is shown in the full answer', () => {
@@ -43,7 +69,7 @@ describe('fitSize', () => {
 
   it('has no omissions if everything fits', () => {
     const findings = [sampleFinding('F1', 2, { evidence_count: 2 })];
-    expect(fitSize(sampleAnalysis(2, { findings }), options()).omissions).toBeUndefined();
+    expect(fitSize(sampleAnalysis(1, { findings }), options()).omissions).toBeUndefined();
   });
 
   it.each([2000, 4000, 8000, 16_000, 40_000])('keeps to %i bytes, however large the analysis', (maxBytes) => {
@@ -65,7 +91,10 @@ describe('fitSize', () => {
         (size, maxBytes) => {
           const analysis = sampleAnalysis(size);
           const answer = fitSize(analysis, options({ maxBytes }));
-          const omitted = (what: string) => answer.omissions?.find((one) => one.what === what)?.count ?? 0;
+          const omitted = (what: string) => countOmitted(answer, what);
+          expect(omitted('episodes') + (answer.episodes?.length ?? 0)).toBe(size);
+          expect(omitted('changes') + (answer.changes?.length ?? 0)).toBe(size);
+          expect(omitted('steady errors') + (answer.steady?.length ?? 0)).toBe(size);
           expect(omitted('findings') + answer.findings.length).toBe(size);
           expect(omitted('nodes') + answer.summary.nodes.length).toBe(size);
           expect(omitted('timeline entries') + (answer.timeline?.length ?? 0)).toBe(size);
@@ -86,22 +115,22 @@ describe('fitSize', () => {
     expect(answer.findings[0]?.evidence.length).toBeGreaterThanOrEqual(2);
   });
 
-  it('keeps the nodes that findings name', () => {
-    const answer = fitSize(sampleAnalysis(60), options());
+  it('keeps culprits and interrupted nodes before louder ones', () => {
+    const answer = fitSize(sampleAnalysis(60, { interrupted: ['node-1'] }), options());
     expect(answer.summary.nodes.map((node) => node.node)).toEqual(
-      expect.arrayContaining(['node-1', 'node-2', 'node-3']),
+      expect.arrayContaining(['node-1', 'node-3']),
     );
   });
 
   it('names for each omission the call that shows the rest', () => {
-    const { omissions = [] } = fitSize(sampleAnalysis(60), options());
+    const { omissions = [] } = fitSize(sampleAnalysis(60), options({ detail: 'full' }));
     for (const omission of omissions) expect(omission.see).toBeDefined();
     const see = Object.fromEntries(omissions.map((one) => [one.what, one.see]));
     expect(see.templates).toEqual({
       tool: 'query_logs',
       arguments: { analysis_id: 'an-1', group_by: 'template' },
     });
-    expect(see.findings).toEqual({
+    expect(omissions.find(({ what }) => what.includes('findings'))?.see).toEqual({
       tool: 'analyze_logs',
       arguments: { ...call, detail: 'full', max_bytes: 40_000 },
     });
@@ -112,7 +141,7 @@ describe('fitSize', () => {
     const timeline = [{ time: '2026-11-02T10:00:00.000Z', node: 'n', event: 'e', finding: 'F9' }];
     const answer = fitSize(sampleAnalysis(1, { findings, timeline }), options());
     expect(answer.findings[1]?.caused_by).toEqual([]);
-    expect(answer.timeline?.[0]).not.toHaveProperty('finding');
+    expect(JSON.stringify(answer)).not.toContain('F9');
   });
 
   it('keeps what the analysis itself left out', () => {
