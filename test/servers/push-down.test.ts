@@ -98,7 +98,7 @@ describe('a reduced fetch from two shards', () => {
       Array(3).fill([14_400, undefined]),
     );
     expect(answer.findings ?? []).toEqual([]);
-    expect(JSON.stringify(answer.digest ?? [])).not.toMatch(/stopped|surge/);
+    expect(JSON.stringify(answer.changes ?? [])).not.toMatch(/stopped|surge/);
     const range = { since: iso(START_MS + 1_200_000), until: iso(START_MS + 1_800_000) };
     const part = await runTool<AnalyzeLogsAnswer>('analyze_logs', { paths: [fetched.path], ...range });
     expect(Math.abs(part.summary.events - 7_200)).toBeLessThan(40);

@@ -8,6 +8,7 @@ const DEMO = fileURLToPath(new URL('../../../sessions/etcd-leader-cut-off/logs',
 const work = (toS = 1200) => every(1, 0, toS, 'info "request done"');
 const NOISE = every(17, 0.5, 1200, 'error "coupon is unknown"');
 const BURST = every(1, 900.5, 1200, 'error "tariff has no zone"');
+const ENDED = every(1, 900.5, 1000, 'error "tariff has no zone"');
 const api = (...blocks: string[]) => temporaryFolder({ 'api.log': service('api')(work(), ...blocks) });
 
 async function analyze(...args: string[]) {
@@ -28,7 +29,7 @@ describe('--fail-on high', () => {
   });
 
   it('fails for a finding that does not fit into the answer', async () => {
-    const logs = api(every(1, 200.5, 204, 'error "invoice lacks a currency"'), BURST);
+    const logs = api(every(1, 700.5, 704, 'error "invoice lacks a currency"'), ENDED);
     const { status, findings } = await analyze(
       logs,
       '--fail-on=high',
@@ -41,7 +42,7 @@ describe('--fail-on high', () => {
 });
 
 it('--symptom puts the episode that fits it first', async () => {
-  const logs = api(every(1, 200.5, 260, 'error "invoice lacks a currency"'), BURST);
+  const logs = api(every(1, 200.5, 260, 'error "invoice lacks a currency"'), ENDED);
   expect((await analyze(logs)).episodes[0].summary).toContain('tariff');
   expect((await analyze(logs, '--symptom', 'invoices, without a currency')).episodes[0].summary).toContain(
     'invoice',

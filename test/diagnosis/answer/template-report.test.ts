@@ -8,8 +8,8 @@ import { analyzeFiles } from '../analyze-files.ts';
 
 const START = `
   0 info "starting server"
-  0.1 warn "option legacy_mode is deprecated"
   0.2 info "plugins loaded"`;
+const STARTUP_WARNING = '0.1 warn "option legacy_mode is deprecated"';
 const WORK = every(1, 1, 120, 'info "request done" "n":#');
 
 async function analyze(...blocks: string[]): Promise<Analysis> {
@@ -22,10 +22,10 @@ const rareTemplates = ({ templates }: Analysis): string[] =>
 
 describe('rare templates without a finding', () => {
   it('exclude startup lines, including warnings', async () => {
-    expect(rareTemplates(await analyze())).toEqual([]);
+    expect(rareTemplates(await analyze(STARTUP_WARNING))).toEqual([]);
   });
 
-  it('list warnings before other new lines, the earliest first', async () => {
+  it('list the first warning, the line before it, then later warnings', async () => {
     const analysis = await analyze(
       '40.5 info "price list changed hands"',
       '70.5 warn "ledger looks odd"',
@@ -33,27 +33,26 @@ describe('rare templates without a finding', () => {
     );
     expect(rareTemplates(analysis)).toEqual([
       'tariff has no zone',
-      'ledger looks odd',
       'price list changed hands',
+      'ledger looks odd',
     ]);
     expect(analysis.templates.rare?.[0]?.start).toBe('2026-11-20T10:00:50.500Z');
   });
 
-  it('list a multi-line report once, and no separator lines', async () => {
-    const analysis = await analyze(
-      '40.5 warn "**********"',
-      '50.5 warn "tariff has no zone"',
-      '50.5 warn "ledger looks odd"',
-    );
+  it('exclude separator lines', async () => {
+    const analysis = await analyze('40.5 warn "**********"', '50.5 warn "tariff has no zone"');
     expect(rareTemplates(analysis)).toEqual(['tariff has no zone']);
   });
 
-  it('include new repeated lines, warnings first', async () => {
+  it('leave new repeated lines to the surging ones, warnings first', async () => {
     const analysis = await analyze(
       every(9, 40.5, 100, 'warn "tariff has no zone"'),
       every(9, 41.5, 100, 'info "price list changed hands"'),
     );
-    expect(rareTemplates(analysis)).toEqual(['tariff has no zone', 'price list changed hands']);
+    expect(analysis.templates.surging?.map(({ template }) => template)).toEqual([
+      'tariff has no zone',
+      'price list changed hands',
+    ]);
   });
 
   it('recognize an error by its text at info level', async () => {
@@ -64,17 +63,18 @@ describe('rare templates without a finding', () => {
     expect(rareTemplates(analysis)[0]).toBe('cannot build the bridge: broken pipe');
   });
 
-  it('list a new warning before one that occurs from the start', async () => {
+  it('leave a warning that occurs from the start to the steady errors', async () => {
     const analysis = await analyze(
       every(20, 0.5, 120, 'warn "tariff has no zone"'),
       '70.5 warn "ledger looks odd"',
     );
-    expect(rareTemplates(analysis)).toEqual(['ledger looks odd', 'tariff has no zone']);
+    expect(rareTemplates(analysis)).toEqual(['ledger looks odd']);
+    expect(analysis.steady).toEqual([expect.stringContaining('tariff has no zone')]);
   });
 });
 
 describe('rare templates with a confident cause', () => {
-  it('are those near its time, except its key line', async () => {
+  it('begin with its lines, and keep the others', async () => {
     const analysis = await analyze(
       '30.5 warn "ledger looks odd"',
       '70.5 error "write failed: no space left on device"',
@@ -83,7 +83,10 @@ describe('rare templates with a confident cause', () => {
       every(1, 72.5, 78, 'warn "cache entry looks odd"'),
     );
     expect(analysis.findings[0]?.pattern).toBe('disk-full');
-    expect(rareTemplates(analysis)).toEqual(['tariff has no zone']);
+    expect(rareTemplates(analysis)[0]).toContain('no space left');
+    expect(rareTemplates(analysis)).toEqual(
+      expect.arrayContaining(['ledger looks odd', 'tariff has no zone']),
+    );
   });
 });
 
@@ -95,7 +98,7 @@ describe('the next step without a finding', () => {
   });
 
   it('is absent if all warnings are from startup', async () => {
-    const { next_steps } = await analyze();
+    const { next_steps } = await analyze(STARTUP_WARNING);
     expect(next_steps).toBeUndefined();
   });
 });
@@ -104,13 +107,13 @@ describe('without a confident cause', () => {
   const ODD = 'warn "tariff looks odd" "zone":"z#"';
 
   it('a template includes its first line', async () => {
-    const [row] = (await analyze(every(1, 50.5, 53, ODD))).templates.rare ?? [];
-    expect(row?.first.text).toContain('"zone":"z1"');
+    const [row] = (await analyze(every(1, 50.5, 53, ODD))).templates.surging ?? [];
+    expect(row?.first.text).toContain('zone=z1');
   });
 
   it('an intermittent warning has several bursts, and a continuous one has one', async () => {
     const bursts = async (...blocks: string[]) =>
-      (await analyze(...blocks)).templates.rare?.[0]?.spells?.map(({ start, count }) => [
+      (await analyze(...blocks)).templates.surging?.[0]?.spells?.map(({ start, count }) => [
         start.slice(14, 19),
         count,
       ]);
