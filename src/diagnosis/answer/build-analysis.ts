@@ -108,8 +108,8 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     isExcluded: outside !== undefined,
     namesFirst: episodes.slice(0, 1).some((first) => ranking.names.get(first) === ranking.findings[0]),
   };
-  const idOf = (episode: Episode): string | undefined =>
-    shown.find(({ ranked }) => ranked === ranking.names.get(episode))?.id;
+  const nameOf = (episode: Episode): Conclusion | undefined =>
+    shown.find(({ ranked }) => ranked === ranking.names.get(episode));
   return {
     verdict: writeVerdict({ episodes, prelude, changes, steady, ...lead, summary, shortfall, referral }),
     analysis_id: id,
@@ -118,7 +118,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
-    episodes: episodes.slice(0, MAX_FINDINGS).map((episode, i) => episodeEntry(episode, i, idOf(episode))),
+    episodes: episodes.slice(0, MAX_FINDINGS).map((episode, i) => episodeEntry(episode, i, nameOf(episode))),
     changes: changeEntries(changes, episodes, prelude),
     steady: unlike(steady, MAX_STEADY).map(steadyRow),
     totals: { changes: changes.length, steady: steady.length },

@@ -11,10 +11,11 @@ import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/r
 import { isDuring, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { placeOf } from '../evidence/evidence.ts';
-import { contains } from '../evidence/time.ts';
+import { contains, SETTLE_MS } from '../evidence/time.ts';
 import { clock } from '../explain/format.ts';
 import { describeChangeNote } from '../explain/notes.ts';
 import { summarizeEpisode } from '../explain/verdict.ts';
+import type { Conclusion } from '../ranking/conclusions.ts';
 import type { ChangeEntry, ChangeRow, EpisodeEntry } from '../types.ts';
 
 /** No answer, not even a report, shows more. */
@@ -62,8 +63,12 @@ function episodeId(index: number): string {
   return `E${index + 1}`;
 }
 
-export function episodeEntry(episode: Episode, index: number, finding: string | undefined): EpisodeEntry {
-  const { startMs, endMs, isOngoing, nodes, harm } = episode;
+export function episodeEntry(episode: Episode, index: number, finding: Conclusion | undefined): EpisodeEntry {
+  const { startMs, endMs, nodes, harm } = episode;
+  // Counts cannot tell a recovery just before the end of the logs, but a finding may have seen it.
+  const recoveredMs =
+    finding?.ranked.isConfirmed && !finding.isEndUnconfirmed ? finding.interval.endMs : undefined;
+  const isOngoing = episode.isOngoing && (endMs ?? 0) > (recoveredMs ?? -Infinity) + SETTLE_MS;
   const first = isError(episode.first) ? episode.first : episode.main;
   return {
     row: {
@@ -71,7 +76,7 @@ export function episodeEntry(episode: Episode, index: number, finding: string | 
       ...(startMs !== undefined && { start: iso(startMs), end: isOngoing ? null : iso(endMs ?? startMs) }),
       nodes: [...nodes],
       summary: `${summarizeEpisode(episode, first)} at ${first.sample.file}:${first.sample.line}`,
-      ...(finding !== undefined && { finding }),
+      ...(finding !== undefined && { finding: finding.id }),
     },
     brief: summarizeEpisode(episode, first, BRIEF_CHARS),
     isSerious: harm !== 'low',

@@ -10,7 +10,6 @@ import type { ClusterEvidence, EmptyLog } from '../evidence/evidence.ts';
 import { contains, type Interval } from '../evidence/time.ts';
 import { candidateTitle } from '../explain/explain.ts';
 import type { Ranked } from '../ranking/ranked.ts';
-import { CONTEXT_MS } from '../reading/read-logs.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { unfollowedFromMs } from '../scan/statements/followed-records.ts';
 import { givenNames, hasOwnLog, listNames } from '../topology/node.ts';
@@ -136,7 +135,7 @@ export function outOfRangeWarnings(
   const isOutside = ({ time = '' }: Evidence): boolean =>
     time !== '' && !contains(requested, Date.parse(time), 1);
   const ids = findings.filter(({ evidence }) => evidence.some(isOutside)).map(({ id }) => id);
-  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: up to ${CONTEXT_MS / 60_000} minutes on either side were read for context. Counts cover only the requested time.`;
+  const quoted = `Evidence for ${ids.join(', ')} extends beyond the requested time: the logs around it were read for context. Counts cover only the requested time.`;
   const faults = outside
     .slice(0, MAX_OUTSIDE_FAULTS)
     .map(({ lead }) => ({ title: candidateTitle(lead), startMs: lead.candidate.interval.startMs }))

@@ -7,6 +7,7 @@ import { shareTemplates } from '../baseline/compare-runs.ts';
 import { likelihoodRatio, limitFor, MIN_FACTOR } from '../normal/change-test.ts';
 import type { BaselineComparison } from '../types.ts';
 import type { Change } from './change.ts';
+import { isError } from './change.ts';
 import type { LineKind } from './line-kinds.ts';
 import { wholeKind } from './line-kinds.ts';
 
@@ -41,7 +42,11 @@ export function againstBaseline(
     if (usual === 0)
       return own.map((one) => ({
         ...one,
-        untested: isSurge ? undefined : one.untested && 'rare',
+        untested: isSurge
+          ? undefined
+          : one.untested === 'startup' && !isError(one)
+            ? 'startup'
+            : one.untested && 'rare',
         versusBaseline: 'new',
       }));
     const value = { field: 'lines', before: String(Math.ceil(usual * scale)), during: String(whole.count) };

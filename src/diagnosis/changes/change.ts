@@ -69,6 +69,7 @@ export interface Change {
   detail: string;
   /** The signals that it matches. */
   signals?: readonly Signal[];
+  hasFailureSignal?: boolean;
   untested?: Untested | undefined;
   event?: NodeEvent;
   /** It lasts to the end of the logs. */
@@ -124,3 +125,6 @@ export function isComplaint({ change, severity, sample }: Change): boolean {
 export function isErrorBurst(change: Change): boolean {
   return isError(change) && change.untested === undefined;
 }
+
+/** Fewer errors in a row are what retries absorb. */
+export const OUTAGE_ERRORS = 20;

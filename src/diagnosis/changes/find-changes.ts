@@ -1,5 +1,6 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
-import { distinct, groupBy, tally } from '../../common/collections.ts';
+import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { compareRuns } from '../baseline/compare-runs.ts';
@@ -58,30 +59,57 @@ export function findChanges(
   const others = [
     ...timelines.flatMap(nodeEvents),
     ...input.nodes.flatMap(requestChanges),
-    ...valueChanges(input).filter(({ sample }) => !quoted.has(placeOf(sample))),
+    ...valueChanges(input).filter(
+      ({ sample, severity, startMs = Infinity }) =>
+        !quoted.has(placeOf(sample)) && (severity !== 'plain' || startMs >= requested.startMs),
+    ),
   ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
   const span = {
     startMs: Math.max(input.span.startMs, requested.startMs),
     endMs: Math.min(input.span.endMs, requested.endMs ?? Infinity),
   };
-  const work = kinds.reduce(
-    (most, kind) => Math.max(most, kind.severity === 'plain' ? wholeKind(kind).count : 0),
-    0,
-  );
+  const workOf = workDone(kinds, input.span);
   const listed = markOutliers(lines, kinds, input.nodes).filter(
-    ({ untested, severity, isOutlier }) =>
-      untested !== 'steady' && (untested !== 'startup' || severity !== 'plain' || isOutlier),
+    ({ untested, severity, isOutlier, versusBaseline }) =>
+      untested !== 'steady' &&
+      (untested !== 'startup' || severity !== 'plain' || isOutlier || versusBaseline),
   );
   return {
     changes: markStrays(fold([...listed, ...others].sort(inTimeOrder), input.gapMs), input),
     steady: lines
-      .filter(({ untested, severity }) => untested === 'steady' && severity !== 'plain')
-      .map((one) => ({ ...one, share: one.count / work })),
+      .filter(
+        (one) =>
+          one.untested === 'steady' && (one.versusBaseline ? isComplaint(one) : one.severity !== 'plain'),
+      )
+      .map((one) => ({ ...one, share: one.count / workOf(one.nodes) })),
     kinds,
     span,
     gapMs: input.gapMs,
     baseline,
   };
+}
+
+/** Estimates how much work some nodes did by their most frequent ordinary line. Nodes that log little of it share the system's. */
+function workDone(
+  kinds: readonly LineKind[],
+  { startMs, endMs }: Watch,
+): (nodes: readonly string[]) => number {
+  const busiest = new Map<string, number>();
+  for (const { writers } of kinds.filter(({ severity }) => severity === 'plain'))
+    for (const [{ name }, own] of groupBy(writers, ({ node }) => node))
+      busiest.set(
+        name,
+        Math.max(
+          busiest.get(name) ?? 0,
+          sumBy(own, ({ series }) => series.count),
+        ),
+      );
+  const least = Math.min(maxBy(busiest.values(), (count) => count) ?? 0, (endMs - startMs) / TIMEOUT_MS);
+  return (nodes) =>
+    Math.max(
+      least,
+      sumBy(nodes, (name) => busiest.get(name) ?? 0),
+    );
 }
 
 function judgeRun(run: Run, input: ChangeInput, requested: Interval): JudgedRun {

@@ -1,7 +1,8 @@
 /** Judges each kind of line against its own normal: new, surging, stopped, steady, or part of start-up. */
 
 import { distinct, groupBy, tally } from '../../common/collections.ts';
-import { sumBy } from '../../common/counting.ts';
+import { sum, sumBy } from '../../common/counting.ts';
+import { median } from '../../common/statistics/quantile.ts';
 import type { Interval } from '../evidence/time.ts';
 import {
   AFTERMATH_MS,
@@ -18,7 +19,7 @@ import { MAX_SHIFTS, MIN_FACTOR } from '../normal/change-test.ts';
 import type { Behavior, Bucket, Watch } from '../normal/usual-rate.ts';
 import { behaviorOf, findLulls } from '../normal/usual-rate.ts';
 import type { Change, ChangeInput, NodeLog, Untested } from './change.ts';
-import { isAtLeast } from './change.ts';
+import { isAtLeast, OUTAGE_ERRORS } from './change.ts';
 import type { LineKind, NodeBucket } from './line-kinds.ts';
 import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from './line-kinds.ts';
 
@@ -40,6 +41,9 @@ const OPENING_RECORDS = 5;
 const OVERDUE_PAUSES = 2;
 /** The runs of one line are split sooner than incidents are, since episodes can only join them. */
 const RUN_GAP_SHARE = 0.7;
+/** Without timestamps, a line is steady if it reaches over this share of its log. */
+const THROUGHOUT_SHARE = 0.7;
+const MIN_CLUMPS = 4;
 const MAX_RUNS = 12;
 const MAX_TROUBLED = 0.8;
 
@@ -62,7 +66,13 @@ export function lineChanges(
       // A quiet node was still watched for a while after its last line.
       const watch = { ...own, endMs: Math.min(input.span.endMs, own.endMs + AFTERMATH_MS) };
       const running = buckets.filter((bucket) => !isAtStartup(bucket));
-      return { line, buckets, watch, ...behaviorOf(running, watch, families.get(isOrdinary(line)) ?? 1) };
+      const behavior = behaviorOf(running, watch, families.get(isOrdinary(line)) ?? 1);
+      return {
+        line,
+        buckets,
+        watch,
+        ...(isOrdinary(line) ? behavior : byRuns(behavior, line, running, watch, input.gapMs)),
+      };
     }),
   );
   const isPartOfTrouble = troubleTest(judged, input.span);
@@ -88,6 +98,45 @@ export function lineChanges(
       return [line, changes];
     }),
   );
+}
+
+/**
+ * Revises a complaint by what its runs are like. A few short ones that are spread over the log are clumps of noise. Errors
+ * that fill minutes are an outage, even if it has a period.
+ */
+function byRuns(
+  behavior: Behavior,
+  { severity }: LineKind,
+  buckets: readonly Bucket[],
+  watch: Watch,
+  gapMs: number,
+): Behavior {
+  const runs = splitAtGaps(buckets, gapMs).map((run) => ({
+    startMs: run[0]?.startMs ?? 0,
+    endMs: lastTimeOf(run),
+    count: countRecords(run),
+  }));
+  if (runs.length < MIN_CLUMPS || behavior.surges.length > 0) return behavior;
+  const durations = runs.map(({ startMs, endMs }) => endMs - startMs);
+  const [count, durationMs] = [median(runs.map((run) => run.count)), median(durations)];
+  if (behavior.kind === 'steady') {
+    const isOutage = isAtLeast(severity, 'error') && count >= OUTAGE_ERRORS && durationMs >= AFTERMATH_MS;
+    return isOutage && sum(durations) * MIN_FACTOR <= watch.endMs - watch.startMs
+      ? { kind: 'new', surges: [] }
+      : behavior;
+  }
+  const starts = runs.map(({ startMs }) => ({ startMs, endMs: startMs, count: 1 }));
+  if ((count >= OUTAGE_ERRORS && durationMs >= SETTLE_MS) || behaviorOf(starts, watch, 1).kind !== 'steady')
+    return behavior;
+  return {
+    kind: 'steady',
+    surges: runs
+      .filter((run) => run.count >= Math.max(OUTAGE_ERRORS, MIN_FACTOR * count))
+      .map((run) => ({
+        ...run,
+        expected: (count * runs.length * (run.endMs - run.startMs)) / (watch.endMs - watch.startMs),
+      })),
+  };
 }
 
 function isOrdinary({ severity }: LineKind): boolean {
@@ -203,7 +252,7 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
   // Lines that run on from start-up without a pause are one run, which is part of it only if it soon ends.
   const atStartup = new Set(
     [...groupBy(all, ({ node }) => node).values()].flatMap((own) => {
-      const [run = []] = splitAtGaps(own, MIN_OUTAGE_MS);
+      const [run = []] = splitAtGaps(own, MIN_OUTAGE_MS, SETTLE_MS);
       const { startupEndMs = -Infinity, endMs = Infinity } = run[0]?.node ?? {};
       if (!run.some(isAtStartup)) return [];
       // A start that ends in a stack trace has failed.
@@ -269,7 +318,12 @@ function untimedLines(line: LineKind): Change[] {
   const marginRecords = Math.max(OPENING_RECORDS, (OVERDUE_PAUSES * (lastOrdinal - firstOrdinal)) / count);
   const isOngoing = node.count - lastOrdinal <= marginRecords;
   let untested: Untested = 'rare';
-  if (count > 2 && firstOrdinal <= marginRecords && isOngoing) untested = 'steady';
+  if (
+    count > 2 &&
+    ((firstOrdinal <= marginRecords && isOngoing) ||
+      lastOrdinal - firstOrdinal >= node.count * THROUGHOUT_SHARE)
+  )
+    untested = 'steady';
   else if (
     isOrdinary(line)
       ? firstOrdinal <= OPENING_RECORDS || node.startMs

@@ -19,6 +19,7 @@ export interface LineKind {
   readonly templateId: number;
   readonly variant: Variant;
   readonly severity: RecordSeverity;
+  readonly hasFailureSignal: boolean;
   readonly writers: readonly { readonly series: Series; readonly node: NodeLog }[];
   /** Its first record. */
   readonly sample: RecordSample;
@@ -48,10 +49,14 @@ export function lineKinds(input: ChangeInput): LineKind[] {
     if (first === undefined) return [];
     const { variant } = first;
     const sample = input.scan.sampleFrom(first);
-    const severity = recordSeverity(sample, variant.signals.some(input.isFailureSignal));
-    // Separator lines and ASCII art say nothing.
-    if (severity === 'plain' && !/\p{L}{2}/u.test(recordBody(sample))) return [];
-    return [{ templateId: input.finalId(variant.templateId), variant, severity, writers, sample }];
+    const hasFailureSignal = variant.signals.some(input.isFailureSignal);
+    const severity = recordSeverity(sample, hasFailureSignal);
+    // Empty lines, separators and ASCII art say nothing.
+    if (!sample.trace && !(severity === 'plain' ? /\p{L}{2}/u : /[\p{L}\d]/u).test(recordBody(sample)))
+      return [];
+    return [
+      { templateId: input.finalId(variant.templateId), variant, severity, hasFailureSignal, writers, sample },
+    ];
   });
 }
 
@@ -83,7 +88,14 @@ export function lastTimeOf(buckets: readonly Bucket[]): number {
 }
 
 /** All records of a kind as one change that quotes the first. */
-export function wholeKind({ templateId, variant, severity, writers, sample }: LineKind): Change {
+export function wholeKind({
+  templateId,
+  variant,
+  severity,
+  hasFailureSignal,
+  writers,
+  sample,
+}: LineKind): Change {
   return {
     change: 'new',
     sample,
@@ -95,6 +107,7 @@ export function wholeKind({ templateId, variant, severity, writers, sample }: Li
     templateId,
     detail: variant.detail,
     signals: variant.signals,
+    hasFailureSignal,
   };
 }
 
@@ -104,7 +117,11 @@ const RUN_PERIODS = 3;
 const MAX_RUN_PERIODS = 10;
 
 /** Splits buckets, given in time order, at quiet gaps. */
-export function splitAtGaps<T extends Bucket>(buckets: readonly T[], gapMs: number): T[][] {
+export function splitAtGaps<T extends Bucket>(
+  buckets: readonly T[],
+  gapMs: number,
+  maxGapMs = Infinity,
+): T[][] {
   const steps = buckets.slice(1).map(({ startMs }, i) => startMs - (buckets[i]?.startMs ?? startMs));
   const limitMs = Math.max(
     gapMs,
@@ -113,7 +130,7 @@ export function splitAtGaps<T extends Bucket>(buckets: readonly T[], gapMs: numb
   const runs: T[][] = [];
   let lastMs = -Infinity;
   for (const bucket of buckets) {
-    if (bucket.startMs - lastMs > limitMs) runs.push([]);
+    if (bucket.startMs - lastMs > Math.min(limitMs, maxGapMs)) runs.push([]);
     runs.at(-1)?.push(bucket);
     lastMs = Math.max(lastMs, bucket.endMs);
   }

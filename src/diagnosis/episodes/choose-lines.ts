@@ -3,7 +3,7 @@
 import { distinct, groupBy, maxBy, memoize } from '../../common/collections.ts';
 import { isProblem } from '../../logs/event.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isError, isErrorBurst } from '../changes/change.ts';
+import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { contains, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Episode } from './episode.ts';
@@ -11,6 +11,7 @@ import { weightOf } from './episode.ts';
 import type { Symptom } from './symptom.ts';
 import { tellingWords, textOf } from './symptom.ts';
 
+const MAX_PRELUDE_MS = 3_600_000;
 const EARLIEST_ERRORS = 3;
 const PRELUDE = { first: 3, all: 5 };
 /** The rest stays in the order of its scores. */
@@ -59,6 +60,14 @@ function likeness(a: Change, b: Change): number {
   )
     return 1;
   if (a.change !== b.change && (a.sample.level !== b.sample.level || !isProblem(a.sample.level))) return 0;
+  if (
+    isComplaint(a) &&
+    a.templateId !== undefined &&
+    a.templateId === b.templateId &&
+    a.detail === b.detail &&
+    a.change === b.change
+  )
+    return 1;
   const [ours, theirs] = [wordsOf(a), wordsOf(b)];
   const shared = [...ours].filter((word) => theirs.has(word)).length;
   return shared / Math.max(1, ours.size + theirs.size - shared);
@@ -156,6 +165,8 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
     (one, i) =>
       startMs - (one.startMs ?? 0) <= 2 * gapMs ||
       (i >= fresh.length - PRELUDE.all &&
+        first.untested === undefined &&
+        startMs - (one.startMs ?? 0) <= MAX_PRELUDE_MS &&
         !changes.some(
           (other) =>
             isErrorBurst(other) &&

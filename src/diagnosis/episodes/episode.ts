@@ -1,7 +1,8 @@
 import { distinct, maxBy } from '../../common/collections.ts';
 import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/change.ts';
-import { isAtLeast, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
+import { isAtLeast, isComplaint, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
+import { FAILURE_WORDS } from '../changes/record-text.ts';
 import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Symptom } from './symptom.ts';
@@ -14,6 +15,7 @@ export interface Episode {
   readonly startMs: number | undefined;
   readonly endMs: number | undefined;
   readonly isOngoing: boolean;
+  readonly fitsSymptom: boolean;
   readonly nodes: readonly string[];
   /** Its earliest error, or else its earliest complaint or change. */
   readonly first: Change;
@@ -43,10 +45,21 @@ const EVENT_POINTS: Readonly<Record<NodeEvent, number>> = {
   silent: 2,
   shutdown: 1,
 };
-/** This many errors over this time are an outage. Fewer are what retries absorb. */
-const OUTAGE = { errors: 20, ms: TIMEOUT_MS };
+/** This many errors over this time are an outage. */
+const OUTAGE = { errors: OUTAGE_ERRORS, many: 100, ms: TIMEOUT_MS };
 /** From this share of the work on, a steady error hits most of it. */
 export const MOST = 0.5;
+/** The longest common deadline for a job or a lease. A node may be missed only after it. */
+export const NOTICED_MS = 300_000;
+/** About one word that few other lines have. */
+export const MIN_FIT = 0.3;
+
+/** Much software logs banners and notices as warnings. */
+function statesFailure({ sample, value, detail, hasFailureSignal }: Change): boolean {
+  return (
+    hasFailureSignal === true || value !== undefined || detail !== '' || FAILURE_WORDS.test(sample.message)
+  );
+}
 
 /** How much a change says by itself: its severity, and up to one point for how often it occurs. */
 export function weightOf(change: Change): number {
@@ -55,7 +68,8 @@ export function weightOf(change: Change): number {
     isComplaint(change) || (change.change === 'new' && !change.untested)
       ? Math.min(1, Math.log10(Math.max(1, change.count)) / 2)
       : 0;
-  return SEVERITY_POINTS[change.severity] + volume;
+  const isNotice = change.severity === 'warning' && !statesFailure(change);
+  return SEVERITY_POINTS[change.severity] + volume - Number(isNotice) / 2;
 }
 
 /** @param changes in time order */
@@ -78,7 +92,9 @@ export function episodeOf(
         Number(one.value !== undefined) / 2,
     ) ?? earliest;
   const first =
-    background === 'steady' || background === 'stray' ? main : (firstError(changes) ?? complaints[0] ?? main);
+    background === 'steady' || background === 'stray' || (earliest.startMs === undefined && isError(main))
+      ? main
+      : (firstError(changes) ?? complaints.find(statesFailure) ?? complaints[0] ?? main);
   const suspect = changes.find((one) => isMissed(one, complaints));
   const isOngoing =
     (complaints.length > 0 ? complaints : changes).some((one) => one.isOngoing) ||
@@ -90,6 +106,7 @@ export function episodeOf(
       earliest.startMs &&
       changes.reduce((last, { startMs = 0, endMs = startMs }) => Math.max(last, endMs), 0),
     isOngoing,
+    fitsSymptom: changes.some((one) => symptom.fit(one) >= MIN_FIT),
     nodes: distinct(
       suspect?.nodes ?? [],
       first.nodes,
@@ -103,9 +120,13 @@ export function episodeOf(
   };
 }
 
-/** A failed request says less than the error that is logged with it, and an error at start-up less than a later one. */
+/** A failed request says less than the error that is logged with it, and one at start-up, or one seen before, less than a new one. */
 function firstError(changes: readonly Change[]): Change | undefined {
-  const errors = changes.filter((one) => isError(one) && one.untested !== 'startup');
+  const isNovel = changes.some((one) => isErrorBurst(one) && !one.isRepeat);
+  const errors = changes.filter(
+    (one) =>
+      isError(one) && one.untested !== 'startup' && !(isNovel && one.isRepeat && one.count < OUTAGE.errors),
+  );
   const [first = changes.find(isError)] = errors;
   return (
     errors.find(
@@ -122,7 +143,7 @@ function isMissed(
 ): boolean {
   if (event === undefined) return false;
   const later = complaints.filter((one) => (one.startMs ?? 0) >= startMs - SAME_MOMENT_MS);
-  const toMs = Math.min(startMs + AFTERMATH_MS, endMs + REACTION_MS);
+  const toMs = Math.min(startMs + NOTICED_MS, endMs + REACTION_MS);
   const goesOn = complaints.some(
     (one) =>
       isErrorBurst(one) &&
@@ -132,7 +153,11 @@ function isMissed(
   return (
     !goesOn &&
     2 * later.length > complaints.length &&
-    later.some((one) => (one.startMs ?? 0) <= toMs && one.nodes.some((other) => other !== node))
+    later.some(
+      (one) =>
+        (one.startMs ?? 0) <= (one.untested ? Math.min(toMs, startMs + AFTERMATH_MS) : toMs) &&
+        one.nodes.some((other) => other !== node),
+    )
   );
 }
 
@@ -156,8 +181,12 @@ function harmOf(
   // Many errors at one moment, or a few on each of many services, are one event to the test but harm all the same.
   const bursts = changes.filter((one) => isErrorBurst(one) || (isError(one) && one.count >= OUTAGE.errors));
   const lasting = bursts.filter(
-    ({ severity, startMs = 0, endMs = 0 }) =>
-      isAtLeast(severity, 'error') && (isOngoing || endMs - startMs >= OUTAGE.ms),
+    ({ severity, count, untested, change, templateId, startMs = 0, endMs = 0 }) => {
+      // More of a usual error, or errors that passed no test, need to go on or be very many.
+      const isClear =
+        (untested === undefined && (change === 'new' || templateId === undefined)) || count >= OUTAGE.many;
+      return isAtLeast(severity, 'error') && (isOngoing || (isClear && endMs - startMs >= OUTAGE.ms));
+    },
   );
   const hasDied = changes.some(({ event }) => event === 'exited');
   // Peers complain during any orderly restart. That is an outage only if they do not recover.
@@ -187,8 +216,13 @@ function harmOf(
 
 /** Whether an episode is worth listing if nobody reported a failure and no pattern fits it. */
 export function standsOut({ harm, background, changes, suspect }: Episode): boolean {
+  // Any long log has a stray error or two. They stay among the changes.
+  const errors = countRecords(changes.filter(isError));
   const isNotable = (one: Change): boolean =>
-    (isError(one) && one.sample.level !== 'info') || (isComplaint(one) && one.untested === undefined);
+    (isError(one) &&
+      one.sample.level !== 'info' &&
+      (errors > 2 || one.isOngoing === true || one.sample.trace !== undefined)) ||
+    (isComplaint(one) && one.untested === undefined);
   return (
     harm !== 'low' ||
     (background === undefined && changes.some(suspect?.event === 'shutdown' ? isErrorBurst : isNotable))

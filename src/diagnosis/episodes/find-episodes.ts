@@ -8,18 +8,16 @@ import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
 import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Watch } from '../normal/usual-rate.ts';
 import type { Episode } from './episode.ts';
-import { episodeOf, MOST, weightOf } from './episode.ts';
+import { episodeOf, MIN_FIT, MOST, NOTICED_MS, weightOf } from './episode.ts';
 import type { Symptom } from './symptom.ts';
 import { textOf } from './symptom.ts';
 
 type Group = [Change, ...Change[]];
 
-/** A steady line needs this fit, about one word that few other lines have, to be what the caller reports. */
-const MIN_STEADY_FIT = 0.3;
 /** On the scale of `SEVERITY_POINTS`. Chosen, not fitted. */
 const POINTS = {
-  harm: { high: 2, medium: 1, low: 0 },
-  background: { steady: -3.5, stray: -3, startup: -4 },
+  harm: { high: 2.5, medium: 1, low: 0 },
+  background: { steady: -3, stray: -3, startup: -4 },
   words: 4,
   time: 3,
   ongoing: 2.5,
@@ -47,14 +45,14 @@ export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, sympt
     if (one.untested !== 'startup') return false;
     const during = isError(one) && !one.isRepeat ? running.find((group) => covers(group, one)) : undefined;
     during?.push(one);
-    return during === undefined && (isError(one) || symptom.fit(one) >= MIN_STEADY_FIT);
+    return during === undefined && (isError(one) || symptom.fit(one) >= MIN_FIT);
   });
   // A fault may fill the whole log.
   const leading = steady.filter(
     (one) =>
       isComplaint(one) &&
       one.versusBaseline !== 'same' &&
-      (symptom.fit(one) >= MIN_STEADY_FIT || (isError(one) && (one.share ?? 0) >= MOST)),
+      (symptom.fit(one) >= MIN_FIT || (isError(one) && (one.share ?? 0) >= MOST)),
   );
   const build = (groups: readonly (readonly Change[])[], background?: Episode['background']): Episode[] =>
     groups.flatMap((group) => {
@@ -80,7 +78,7 @@ function isPassedOn(earlier: Change, later: Change): boolean {
 }
 
 function isFaint(change: Change): boolean {
-  return change.severity === 'suspect' && !isComplaint(change) && !change.signals?.length;
+  return change.severity === 'suspect' && !isComplaint(change) && !change.hasFailureSignal;
 }
 
 function covers(group: Group, { startMs: timeMs = Number.NaN }: Change): boolean {
@@ -104,6 +102,8 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
       if (isFaint(member) && !isFaint(change)) return timeMs - startMs <= REACTION_MS;
       if (timeMs - startMs <= gapMs) return true;
       if (isFaint(member)) return false;
+      if (member.event && member.isOngoing)
+        return change.untested === undefined && timeMs - startMs <= NOTICED_MS;
       if (member.untested !== undefined || (member.severity === 'plain' && !member.event)) return false;
       const isDense =
         member.event !== undefined ||
@@ -112,7 +112,9 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
         return isDense && (timeMs - startMs <= MAX_BACKOFF_MS || isPassedOn(member, change));
       return timeMs - endMs <= gapMs / 2;
     };
-    open = open.filter((own) => own.findLast(({ startMs = 0, endMs = startMs }) => endMs + gapMs >= timeMs));
+    open = open.filter((own) =>
+      own.findLast(({ startMs = 0, endMs = startMs }) => endMs + NOTICED_MS >= timeMs),
+    );
     const group = open.findLast((own) => own.findLast(leadsTo));
     if (group) group.push(change);
     else {

@@ -69,7 +69,7 @@ export function describeChangeNote({
 }: Change): string | undefined {
   if (event) return EVENTS[event];
   if (isOutlier) return 'at the start of its log, but not on its peers';
-  return untested === 'startup'
+  return untested === 'startup' && !versusBaseline
     ? 'at the start of its log'
     : versusBaseline && VERSUS_BASELINE[versusBaseline];
 }

@@ -140,7 +140,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
   );
   const usual = steady.filter(({ versusBaseline }) => versusBaseline !== 'same');
   const hasLead = finding !== undefined && finding.role !== 'background';
-  const moved = changes.filter(({ untested }) => untested !== 'startup');
+  const moved = changes.filter(({ untested, versusBaseline }) => untested !== 'startup' || versusBaseline);
   const isClear =
     notable.length + usual.length + moved.length === 0 && !hasLead && !shortfall.reason && !referral;
   const read = `${counted(summary.events, 'record')} from ${counted(summary.nodes.length, 'node')}`;

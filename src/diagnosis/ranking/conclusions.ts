@@ -75,11 +75,14 @@ function conclusionOf(ranked: Ranked, listed: readonly Ranked[], { isOutOfTime }
   const { lead, group, cause, background } = ranked;
   const idOf = (one: Ranked): string => `F${listed.indexOf(one) + 1}`;
   const causeId = cause && listed.includes(cause) ? idOf(cause) : undefined;
-  const isBackground = background !== undefined || (!isSerious(ranked) && !cause);
+  const isBackground = background !== undefined || (!isSerious(ranked) && !cause && !ranked.isLead);
   const isRisk = !cause && background !== 'baseline' && lead.candidate.caveats?.isRisk === true;
   const reported = group.kind === 'parallel' ? group.members : [lead];
   const endMs = Math.max(...reported.map(({ candidate }) => candidate.interval.endMs ?? Infinity));
-  const isOpen = endMs === Infinity || background === 'chronic';
+  const isOpen =
+    endMs === Infinity ||
+    (ranked.isOngoing && lead.candidate.caveats?.endUnconfirmed) ||
+    background === 'chronic';
   return {
     ranked,
     id: idOf(ranked),

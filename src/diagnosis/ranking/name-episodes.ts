@@ -4,7 +4,7 @@ import type { Severity } from '../../catalog/patterns/categories.ts';
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { distinct, groupBy, memoize } from '../../common/collections.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
+import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { quoteBriefly, shorten } from '../changes/record-text.ts';
 import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
@@ -70,7 +70,9 @@ export function nameEpisodes(
     const needsFinding =
       i < MAX_PROGRAM_ERRORS &&
       (harm !== 'low' ||
-        (i === 0 && suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray')));
+        (i === 0 &&
+          (episode.fitsSymptom ||
+            (suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray')))));
     const name =
       own.find((root) => !isOutlived(root, episode)) ??
       own[0] ??
@@ -91,10 +93,24 @@ export function nameEpisodes(
       : cause || home || one.impact?.isMeasured
         ? one.severity
         : withoutEpisode(one);
-    return { ...one, cause, confidence, severity, isConfirmed, background: own ? undefined : one.background };
+    return {
+      ...one,
+      cause,
+      confidence,
+      severity,
+      isConfirmed,
+      isOngoing:
+        own?.some(({ changes }) =>
+          changes.some((change) => change.isOngoing && isErrorBurst(change) && explains(one, change)),
+        ) ?? false,
+      isLead: own !== undefined && home === episodes[0],
+      background: own ? undefined : one.background,
+    };
   });
   // Wrong data shows in no count, so it may have no episode. It comes after those that did harm.
-  const ofHarmful = [...names].flatMap(([{ harm }, name], i) => (harm !== 'low' && i === 0 ? name : []));
+  const ofHarmful = [...names].flatMap(([{ harm, fitsSymptom }, name], i) =>
+    (harm !== 'low' || fitsSymptom) && i === 0 ? name : [],
+  );
   const likely = roots.filter(
     (one) => !one.background && one.confidence >= LIKELY && one.impact?.isMeasured && !homes.has(one),
   );

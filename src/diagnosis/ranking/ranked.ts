@@ -19,6 +19,10 @@ export interface Ranked {
   readonly features: ConfidenceFeatures | undefined;
   /** Whether its root cause is above the bar. Undefined if it was not checked against episodes. */
   readonly isConfirmed?: boolean | undefined;
+  /** It is the best explanation of the first episode. */
+  readonly isLead?: boolean;
+  /** Errors that it explains last to the end of the logs. */
+  readonly isOngoing?: boolean;
 }
 
 /** A finding and its causes, up to the root cause. */

@@ -73,7 +73,7 @@ export async function scanFiles(
   const bounds = { sinceMs, untilMs };
   const wider = {
     ...request,
-    sinceMs: contextStart(sinceMs, aroundMs, indexes),
+    sinceMs: aroundMs === 0 ? sinceMs : contextStart(sinceMs, aroundMs, indexes),
     untilMs: untilMs + aroundMs,
   };
   const shapes = new ShapeCatalog(vocabulary);
@@ -116,13 +116,29 @@ export async function scanFiles(
   };
 }
 
-/** Where the context before a time begins. That of very busy logs is shorter, so that it cannot use up the time budget. */
-function contextStart(sinceMs: number, aroundMs: number, indexes: Pass['indexes']): number {
-  const fromMs = sinceMs - aroundMs;
+const LONG_CONTEXT = { ms: 24 * 3_600_000, bytes: 16 * 2 ** 20 };
+
+/**
+ * Where the context before a time begins. An outage may be older than that time, so it reaches back as far as is cheap.
+ * In very busy logs it is even shorter than `aroundMs`, so that it cannot use up the time budget.
+ */
+function contextStart(
+  sinceMs: number,
+  aroundMs: number,
+  indexes: Pass['indexes'],
+  triedMs = LONG_CONTEXT.ms,
+): number {
+  const fromMs = sinceMs - triedMs;
   const bytes = sumBy([...indexes.values()], ({ blocks }) =>
     sumBy(blocks, ({ span, bytes }) => (span && span.toMs > fromMs && span.toMs < sinceMs ? bytes : 0)),
   );
-  return bytes > MAX_CONTEXT_BYTES ? contextStart(sinceMs, aroundMs / 2, indexes) : fromMs;
+  if (bytes <= (triedMs > aroundMs ? LONG_CONTEXT.bytes : MAX_CONTEXT_BYTES)) return fromMs;
+  return contextStart(
+    sinceMs,
+    aroundMs,
+    indexes,
+    triedMs > aroundMs ? Math.max(aroundMs, triedMs / 2) : triedMs / 2,
+  );
 }
 
 async function buildIndexes(

@@ -47,6 +47,29 @@ describe('episodes', () => {
     expect(steady).toHaveLength(1);
   });
 
+  it('are several if outages of minutes have a period', async () => {
+    const outages = [200, 650, 1_100, 1_550].map((at) =>
+      every(1, at + 0.5, at + 90, 'ERROR invoice has no currency'),
+    );
+    expect((await alone(outages)).episodes).toHaveLength(4);
+  });
+
+  it('are none for a few short clumps, or for a single error', async () => {
+    const clumps = [200, 450, 1_000, 1_150, 1_600].map((at) =>
+      every(1, at + 0.5, at + 12, 'ERROR invoice has no currency'),
+    );
+    const { episodes, changes } = await alone([...clumps, '700.5 ERROR avatar is drawn upside down']);
+    expect(episodes).toBeUndefined();
+    expect(changes).toMatchObject([{ text: 'avatar is drawn upside down' }]);
+  });
+
+  it('include an outage that began long before `since`', async () => {
+    const { findings } = await alone([every(5, 600.5, 1_801, 'ERROR invoice has no currency')], {
+      sinceMs: atSecond(1_500),
+    });
+    expect(findings).toMatchObject([{ severity: 'high', end: null }]);
+  });
+
   it('join errors that follow each other', async () => {
     const { episodes } = await alone([INVOICES, every(1, 420.5, 460, 'ERROR avatar is drawn upside down')]);
     expect(episodes).toHaveLength(1);
@@ -91,8 +114,8 @@ describe('a node whose log ends', () => {
       'painter.log': log4j(every(1, 0.2, toS, 'INFO drew tile #')),
     });
 
-  it('is the suspect if others complain just after', async () => {
-    const { findings, verdict } = await withPeer(1_195);
+  it.each([1_195, 1_060])('is the suspect if it ends at second %i, before others complain', async (toS) => {
+    const { findings, verdict } = await withPeer(toS);
     expect(findings[0]?.culprits).toEqual(['painter']);
     expect(verdict).toContain('painter');
   });
@@ -148,7 +171,7 @@ describe('start-up', () => {
       'store.log': log4j(work(), '901.5 ERROR invoice has no currency'),
       'painter.log': log4j('900 INFO starting server', every(1, 901, 1_801, 'INFO drew tile #')),
     });
-    expect(changes).toMatchObject([{ text: 'invoice has no currency', episode: 'E1' }]);
+    expect(changes).toMatchObject([{ text: 'invoice has no currency' }]);
     expect(changes?.[0]?.note).toBeUndefined();
   });
 

@@ -111,12 +111,22 @@ function relevantEvents(
   );
 }
 
-/** The first episode, one for each finding that is shown, and some of the rest. */
-function keepEpisodes({ episodes }: Analysis, findings: readonly Finding[], caps: SizeCaps): EpisodeEntry[] {
+/** The first episode, one for each finding that is shown, the serious ones if all incidents are wanted, and some of the rest. */
+function keepEpisodes(
+  { episodes, incidents }: Analysis,
+  findings: readonly Finding[],
+  caps: SizeCaps,
+): EpisodeEntry[] {
   const unlisted = new Set<string | undefined>(findings.map(({ id }) => id));
   let others = 0;
   return episodes
-    .filter(({ row }, i) => unlisted.delete(row.finding) || i === 0 || others++ < caps.otherEpisodes)
+    .filter(
+      ({ row, isSerious }, i) =>
+        unlisted.delete(row.finding) ||
+        i === 0 ||
+        (isSerious && incidents.length > 0) ||
+        others++ < caps.otherEpisodes,
+    )
     .slice(0, caps.episodes);
 }
 

@@ -63,17 +63,22 @@ export function fitSize(analysis: Analysis, options: FitOptions): AnalysisAnswer
         { ...smallest, omissions: [...given.filter(isRepeat).map(complete), most] },
         short,
         // Only very long names get here. Drop the evidence and truncate the names.
-        { ...short, findings: short.findings.map(shortenNames) },
+        ...[60, 24].map((chars) => ({
+          ...short,
+          verdict: truncateText(short.verdict, 5 * chars),
+          findings: short.findings.map((one) => shortenNames(one, chars)),
+        })),
       ];
     },
   });
 }
 
-function shortenNames(finding: ShownFinding): ShownFinding {
-  const truncate = (name: string): string => truncateText(name, 60);
+function shortenNames(finding: ShownFinding, chars: number): ShownFinding {
+  const truncate = (name: string): string => truncateText(name, chars);
   return {
     ...finding,
-    title: truncateText(finding.title, 120),
+    title: truncateText(finding.title, 2 * chars),
+    summary: truncateText(finding.summary, 2 * chars),
     evidence: [],
     culprits: finding.culprits.slice(0, 2).map(truncate),
     nodes: finding.nodes.slice(0, 2).map(truncate),

@@ -169,6 +169,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
   { shrink: 'changes', to: 12 },
   { otherFindings: 0, leads: 3, peers: 1, nodes: 2, prose: 300, quote: 260, brief: 70, names: 3, formats: 1 },
   { shrink: 'changes', to: 7 },
+  { episodes: 10 },
   { shrink: 'leads', to: 0 },
   { steady: 1, otherEpisodes: 1, quote: 180, evidence: 2, warnings: 1 },
   { shrink: 'changes', to: 4 },
