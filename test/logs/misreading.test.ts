@@ -86,10 +86,10 @@ describe('with a file that was not understood', () => {
   });
 
   it('no cause comes from that file, but its lines are shown', async () => {
-    const { verdict, findings, changes } = await run('analyze', { 'b.log': tuples(40, FULL) });
+    const { verdict, findings, steady } = await run('analyze', { 'b.log': tuples(40, FULL) });
     expect(verdict).not.toMatch(/root cause/i);
     expect(findings).toBeUndefined();
-    expect(changes[0].text).toContain(FULL);
+    expect(steady[0]).toContain(FULL);
   });
 
   it('a cause may come from another file', async () => {

@@ -76,7 +76,11 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const findings = buildFindings(shown, context);
   const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
   const episodes = diagnosis.episodes.filter(
-    (episode, i) => standsOut(episode) || ranking.names.has(episode) || (i === 0 && Boolean(request.symptom)),
+    (episode, i) =>
+      standsOut(episode) ||
+      episode.fitsSymptom ||
+      ranking.names.has(episode) ||
+      (i === 0 && Boolean(request.symptom)),
   );
   const prelude = episodes[0] ? preludeOf(episodes[0], changeList, symptom) : [];
   const steady = steadyByImportance(changeList.steady, symptom);

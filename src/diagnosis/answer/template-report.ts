@@ -5,11 +5,11 @@ import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder } from '../changes/change.ts';
+import { inTimeOrder, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from '../changes/line-kinds.ts';
-import { recordBody, shorten } from '../changes/record-text.ts';
 import { contains, SUSTAINED_MS } from '../evidence/time.ts';
+import { stripJsonHeader } from '../explain/findings.ts';
 import type { Bucket } from '../normal/usual-rate.ts';
 import type { Analysis, TemplateBurst, TemplateRow } from '../types.ts';
 
@@ -30,7 +30,9 @@ export function templateReport(
 ): Analysis['templates'] {
   const texts = new Map(miner.templates().map(({ id, text }) => [id, text]));
   const kindsOf = groupBy(kinds, ({ templateId }): number | undefined => templateId);
-  const rising = changes.filter(({ change }) => change === 'new' || change === 'surge');
+  const rising = changes.filter(
+    (one) => (one.change === 'new' || one.change === 'surge') && (one.untested !== 'startup' || isError(one)),
+  );
   const [rare, surging]: [TemplateRow[], TemplateRow[]] = [[], []];
   for (const [id, own] of groupBy(rising, ({ templateId }) => templateId)) {
     const [first] = own.toSorted(inTimeOrder);
@@ -46,8 +48,9 @@ export function templateReport(
     const [origin = first] = alike.map(wholeKind).sort(inTimeOrder);
     const { sample } = contains(span, origin.startMs ?? span.startMs) ? origin : first;
     const details = isDetailed && {
-      text: shorten(recordBody(sample)),
-      ...(sample.trace && { error: shorten(sample.trace.cause) }),
+      text:
+        sample.quote.line === sample.line ? stripJsonHeader(sample.quote.text).trimStart() : sample.message,
+      ...(sample.trace && { error: sample.trace.cause }),
     };
     list.push({
       template: texts.get(id) ?? '',

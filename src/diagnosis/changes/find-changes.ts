@@ -59,10 +59,15 @@ export function findChanges(
   const others = [
     ...timelines.flatMap(nodeEvents),
     ...input.nodes.flatMap(requestChanges),
-    ...valueChanges(input).filter(
-      ({ sample, severity, startMs = Infinity }) =>
-        !quoted.has(placeOf(sample)) && (severity !== 'plain' || startMs >= requested.startMs),
-    ),
+    ...valueChanges(input)
+      .filter(
+        ({ sample, severity, startMs = Infinity }) =>
+          !quoted.has(placeOf(sample)) && (severity !== 'plain' || startMs >= requested.startMs),
+      )
+      .map((one) => ({
+        ...one,
+        isOngoing: one.value?.after === undefined && input.span.endMs - (one.endMs ?? 0) <= input.gapMs / 2,
+      })),
   ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
   const span = {
     startMs: Math.max(input.span.startMs, requested.startMs),
@@ -125,6 +130,12 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
       .filter(({ ending }) => ending === 'running' || ending === 'graceful'),
     ({ node }) => node.name,
   );
+  // Start-up is over at the latest when the first process begins to shut down.
+  const stops = new Map(
+    timelines.flatMap(({ incarnations }) =>
+      [...incarnations].map(([{ name }, [first]]) => [name, first?.endLine?.timeMs] as const),
+    ),
+  );
   const factsByNode = groupBy(facts, ({ node }) => node);
   const nodes = [...built.collectors].map(([node, collector]): NodeLog => {
     const { activity, templates } = collector;
@@ -146,7 +157,10 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
       endMs: activity.lastMs,
       startupEndMs: onlyComplains
         ? startMs
-        : (built.input.activity.get(node)?.startupEndMs ?? collector.startupEndMs(endMs)),
+        : Math.min(
+            stops.get(node.name) ?? Infinity,
+            built.input.activity.get(node)?.startupEndMs ?? collector.startupEndMs(endMs),
+          ),
       restartsMs: restarts.get(node.name)?.map((one) => one.startMs) ?? [],
       count: activity.total,
       records: new Map(records),

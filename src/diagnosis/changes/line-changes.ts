@@ -7,6 +7,8 @@ import type { Interval } from '../evidence/time.ts';
 import {
   AFTERMATH_MS,
   contains,
+  LONG_TIMEOUT_MS,
+  MAX_BACKOFF_MS,
   MIN_OUTAGE_MS,
   QUIET_GAP_MS,
   REACTION_MS,
@@ -75,7 +77,7 @@ export function lineChanges(
       };
     }),
   );
-  const isPartOfTrouble = troubleTest(judged, input.span);
+  const isPartOfTrouble = troubleTest(judged, input);
   const byKind = groupBy(judged, ({ line }) => line);
   const tried = sumBy(kinds, ({ writers }) => writers.length);
   return new Map(
@@ -116,26 +118,30 @@ function byRuns(
     endMs: lastTimeOf(run),
     count: countRecords(run),
   }));
-  if (runs.length < MIN_CLUMPS || behavior.surges.length > 0) return behavior;
+  if (runs.length < MIN_CLUMPS || watch.endMs - watch.startMs < MAX_BACKOFF_MS) return behavior;
   const durations = runs.map(({ startMs, endMs }) => endMs - startMs);
   const [count, durationMs] = [median(runs.map((run) => run.count)), median(durations)];
+  const isNoClump = (run: Bucket): boolean =>
+    run.count >= Math.max(count > 2 ? OUTAGE_ERRORS : 0, MIN_FACTOR * Math.max(2, count)) ||
+    (run.count > count && run.endMs - run.startMs >= Math.max(LONG_TIMEOUT_MS, MIN_FACTOR * durationMs));
   if (behavior.kind === 'steady') {
     const isOutage = isAtLeast(severity, 'error') && count >= OUTAGE_ERRORS && durationMs >= AFTERMATH_MS;
     return isOutage && sum(durations) * MIN_FACTOR <= watch.endMs - watch.startMs
       ? { kind: 'new', surges: [] }
-      : behavior;
+      : {
+          ...behavior,
+          surges: behavior.surges.filter((surge) => isNoClump(surge) || durationMs >= AFTERMATH_MS),
+        };
   }
   const starts = runs.map(({ startMs }) => ({ startMs, endMs: startMs, count: 1 }));
   if ((count >= OUTAGE_ERRORS && durationMs >= SETTLE_MS) || behaviorOf(starts, watch, 1).kind !== 'steady')
     return behavior;
   return {
     kind: 'steady',
-    surges: runs
-      .filter((run) => run.count >= Math.max(OUTAGE_ERRORS, MIN_FACTOR * count))
-      .map((run) => ({
-        ...run,
-        expected: (count * runs.length * (run.endMs - run.startMs)) / (watch.endMs - watch.startMs),
-      })),
+    surges: runs.filter(isNoClump).map((run) => ({
+      ...run,
+      expected: (count * runs.length * (run.endMs - run.startMs)) / (watch.endMs - watch.startMs),
+    })),
   };
 }
 
@@ -162,7 +168,7 @@ function isAtStartup({ node, endMs }: NodeBucket): boolean {
  * A few scattered lines pass for steady by themselves. They are not if nearly all fall into the periods in which other
  * complaints are new, and those leave much of the time free.
  */
-function troubleTest(judged: readonly Judged[], span: Watch): (one: Judged) => boolean {
+function troubleTest(judged: readonly Judged[], { span, gapMs }: ChangeInput): (one: Judged) => boolean {
   const periods = judged
     .filter(({ line }) => !isOrdinary(line))
     .flatMap(({ kind, buckets, surges }): Bucket[][] =>
@@ -173,7 +179,10 @@ function troubleTest(judged: readonly Judged[], span: Watch): (one: Judged) => b
             QUIET_GAP_MS,
           ),
     )
-    .map((run) => ({ startMs: (run[0]?.startMs ?? 0) - MIN_OUTAGE_MS, endMs: lastTimeOf(run) + SETTLE_MS }));
+    .map((run) => ({
+      startMs: (run[0]?.startMs ?? 0) - Math.max(MIN_OUTAGE_MS, gapMs / 8),
+      endMs: lastTimeOf(run) + SETTLE_MS,
+    }));
   const isTroubled = unionOf(periods);
   const probes = Array.from(
     { length: 100 },
@@ -201,8 +210,8 @@ function isHabit({ buckets, watch }: Judged, gapMs: number): boolean {
 }
 
 /** The runs of a line. Of too many, the closest are joined. */
-function fewRuns(buckets: readonly NodeBucket[], gapMs: number): NodeBucket[][] {
-  const runs = splitAtGaps(buckets, gapMs);
+function fewRuns(buckets: readonly NodeBucket[], gapMs: number, maxGapMs = Infinity): NodeBucket[][] {
+  const runs = splitAtGaps(buckets, gapMs, maxGapMs);
   return runs.length > MAX_RUNS ? fewRuns(buckets, 2 * gapMs) : runs;
 }
 
@@ -272,6 +281,8 @@ function newRuns(line: LineKind, judged: readonly Judged[], context: Context): C
     fewRuns(
       all.filter((bucket) => atStartup.has(bucket) === isStartup),
       gapMs,
+      // A line that comes with each of several incidents has no rhythm of its own.
+      judged.every(({ kind }) => kind === 'steady') ? gapMs : Infinity,
     ).flatMap((run) =>
       changeOf(line, run, context).map((change): Change => {
         const isTested = change.count > 2 && run.some((bucket) => tested.has(bucket));

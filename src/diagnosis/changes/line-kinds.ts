@@ -114,7 +114,7 @@ export function wholeKind({
 /** A line that comes back with a longer period, such as a slow retry, stays one run once it has more than this many steps. */
 const RUN_PERIODS = 3;
 /** The longest of random pauses grows with their number, up to about this many usual ones. */
-const MAX_RUN_PERIODS = 10;
+const MAX_RUN_PERIODS = 16;
 
 /** Splits buckets, given in time order, at quiet gaps. */
 export function splitAtGaps<T extends Bucket>(

@@ -224,6 +224,6 @@ function statesIn(points: readonly Point<number | string>[], tried: number): Val
 }
 
 /** Formats a number with its unit. Non-integers get four significant digits. */
-export function formatQuantity({ value, unit }: Quantity): string {
+function formatQuantity({ value, unit }: Quantity): string {
   return `${Number.isInteger(value) ? value : Number(value.toPrecision(4))}${unit}`;
 }

@@ -5,7 +5,7 @@ import { isProblem } from '../../logs/event.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
-import { contains, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import { contains, LONG_TIMEOUT_MS, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Episode } from './episode.ts';
 import { weightOf } from './episode.ts';
 import type { Symptom } from './symptom.ts';
@@ -17,7 +17,7 @@ const PRELUDE = { first: 3, all: 5 };
 /** The rest stays in the order of its scores. */
 const MAX_COMPARED = 300;
 const MAX_PICKED = 60;
-/** On the scale of `SEVERITY_POINTS`. Chosen, not fitted. */
+/** On the scale of `weightOf`. Chosen, not fitted. */
 const POINTS = {
   firstEpisode: 1.5,
   nearOnset: 1.5,
@@ -149,8 +149,14 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
     episode.changes.find(
       (one) => isErrorBurst(one) && Math.abs((one.startMs ?? 0) - (first.startMs ?? 0)) <= gapMs,
     ) ?? first;
+  // A line stops some time after its last record.
+  const mayHaveStopped = (one: Change): boolean =>
+    first.change === 'stopped' && (one.startMs ?? 0) <= (first.startMs ?? 0) + LONG_TIMEOUT_MS;
   const earlier = changes.filter(
-    (one) => inTimeOrder(one, onset) < 0 && !isError(one) && (one.change === 'new' || one.change === 'value'),
+    (one) =>
+      (inTimeOrder(one, onset) < 0 || mayHaveStopped(one)) &&
+      !isError(one) &&
+      (one.change === 'new' || one.change === 'value'),
   );
   if (startMs === undefined)
     return earlier
@@ -205,6 +211,7 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
 /** The earliest errors of an episode, and the change that shows its harm. */
 export function keyLinesOf({ changes, first, main }: Episode): Change[] {
   const errors = changes.filter((one) => isError(one) && one.untested !== 'startup');
+  if (first.startMs === undefined) errors.sort((a, b) => weightOf(b) - weightOf(a));
   // An error with a stack trace at the end of the logs is the state in which the system was left.
   const latest = errors.filter(({ isOngoing, sample }) => isOngoing && sample.trace).slice(0, 1);
   return unlike([first, main, ...latest, ...errors], EARLIEST_ERRORS);

@@ -30,7 +30,7 @@ export interface Episode {
 }
 
 /** What one record says about harm. */
-export const SEVERITY_POINTS: Readonly<Record<RecordSeverity, number>> = {
+const SEVERITY_POINTS: Readonly<Record<RecordSeverity, number>> = {
   fatal: 4,
   error: 3,
   exception: 2.8,
@@ -46,7 +46,7 @@ const EVENT_POINTS: Readonly<Record<NodeEvent, number>> = {
   shutdown: 1,
 };
 /** This many errors over this time are an outage. */
-const OUTAGE = { errors: OUTAGE_ERRORS, many: 100, ms: TIMEOUT_MS };
+const OUTAGE = { errors: OUTAGE_ERRORS, many: 100, nodes: 5, ms: TIMEOUT_MS };
 /** From this share of the work on, a steady error hits most of it. */
 export const MOST = 0.5;
 /** The longest common deadline for a job or a lease. A node may be missed only after it. */
@@ -155,7 +155,8 @@ function isMissed(
     2 * later.length > complaints.length &&
     later.some(
       (one) =>
-        (one.startMs ?? 0) <= (one.untested ? Math.min(toMs, startMs + AFTERMATH_MS) : toMs) &&
+        (one.startMs ?? 0) <=
+          (one.untested || endMs < Infinity ? Math.min(toMs, startMs + AFTERMATH_MS) : toMs) &&
         one.nodes.some((other) => other !== node),
     )
   );
@@ -179,19 +180,23 @@ function harmOf(
   }
   if (background !== undefined) return 'low';
   // Many errors at one moment, or a few on each of many services, are one event to the test but harm all the same.
-  const bursts = changes.filter((one) => isErrorBurst(one) || (isError(one) && one.count >= OUTAGE.errors));
-  const lasting = bursts.filter(
-    ({ severity, count, untested, change, templateId, startMs = 0, endMs = 0 }) => {
-      // More of a usual error, or errors that passed no test, need to go on or be very many.
-      const isClear =
-        (untested === undefined && (change === 'new' || templateId === undefined)) || count >= OUTAGE.many;
-      return isAtLeast(severity, 'error') && (isOngoing || (isClear && endMs - startMs >= OUTAGE.ms));
-    },
+  const bursts = changes.filter(
+    (one) => isErrorBurst(one) || (isError(one) && one.untested === 'rare' && one.count >= OUTAGE.errors),
   );
+  const lasting = bursts.filter((one) => {
+    const { severity, count, untested, change, templateId, nodes, startMs = 0, endMs = 0 } = one;
+    // More of a usual error, or errors that passed no test, need to go on, be very many or hit many nodes.
+    const isClear =
+      (untested === undefined && (change === 'new' || templateId === undefined)) ||
+      count >= OUTAGE.many ||
+      nodes.length >= OUTAGE.nodes;
+    return isAtLeast(severity, 'error') && (one.isOngoing || (isClear && endMs - startMs >= OUTAGE.ms));
+  });
   const hasDied = changes.some(({ event }) => event === 'exited');
   // Peers complain during any orderly restart. That is an outage only if they do not recover.
   const restarts = changes.filter(({ event }) => event === 'shutdown');
   const isRestart =
+    !changes.some((one) => one.isOngoing && isError(one) && one.count > 2) &&
     (suspect ?? changes.find(({ event }) => event))?.event === 'shutdown' &&
     changes
       .filter(isError)

@@ -14,15 +14,15 @@ import { textOf } from './symptom.ts';
 
 type Group = [Change, ...Change[]];
 
-/** On the scale of `SEVERITY_POINTS`. Chosen, not fitted. */
+/** On the scale of `weightOf`. Chosen, not fitted. */
 const POINTS = {
   harm: { high: 2.5, medium: 1, low: 0 },
   background: { steady: -3, stray: -3, startup: -4 },
-  words: 4,
+  words: 4.5,
   time: 3,
-  ongoing: 2.5,
+  ongoing: 3.5,
   victims: 1,
-  /** For each factor of ten in the number of its changes. */
+  /** For ten changes or more. */
   breadth: 1,
   /** For each factor of ten in the time since its end, beyond ten minutes. */
   age: -1.5,
@@ -105,6 +105,9 @@ function groupInTime(changes: readonly Change[], gapMs: number): Group[] {
       if (member.event && member.isOngoing)
         return change.untested === undefined && timeMs - startMs <= NOTICED_MS;
       if (member.untested !== undefined || (member.severity === 'plain' && !member.event)) return false;
+      // Slowness can grow for hours before anything fails.
+      if (member.change === 'value' && isErrorBurst(change) && !change.isRepeat && timeMs <= endMs)
+        return true;
       const isDense =
         member.event !== undefined ||
         member.count * gapMs >= (isError(member) ? 1 : MIN_FACTOR) * (endMs - startMs);
@@ -149,16 +152,18 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
     [startMs, first.startMs].some((ms) => ms !== undefined && symptom.mentions(ms));
   // A line or two at the very end, or without a time, does not show that anything goes on.
   const isBlip = startMs === undefined || (harm === 'low' && complaints.every(({ count }) => count <= 2));
+  const fit = changes.reduce((best, one) => Math.max(best, symptom.fit(one)), 0);
   const ageMs = isNamed ? 0 : span.endMs - endMs;
   return (
     weightOf(main) +
-    POINTS.harm[harm] +
-    (background ? POINTS.background[background] : POINTS.breadth * Math.log10(changes.length)) +
-    POINTS.words * changes.reduce((best, one) => Math.max(best, symptom.fit(one)), 0) +
+    (background
+      ? POINTS.background[background]
+      : POINTS.harm[harm] + POINTS.breadth * Math.min(1, Math.log10(changes.length))) +
+    POINTS.words * fit +
     POINTS.time * Number(isNamed) +
     (isOngoing && complaints.length > 0 ? POINTS.ongoing / (isBlip ? 3 : 1) : 0) +
     POINTS.victims * Number(!background && new Set(complaints.flatMap(({ nodes }) => nodes)).size > 1) +
-    POINTS.early * (ageMs / Math.max(MAX_BACKOFF_MS, span.endMs - span.startMs)) +
+    POINTS.early * (1 - fit) * (ageMs / Math.max(MAX_BACKOFF_MS, span.endMs - span.startMs)) +
     POINTS.age * Math.log10(Math.max(1, ageMs / MAX_BACKOFF_MS))
   );
 }

@@ -49,7 +49,7 @@ interface Transition {
 }
 
 /** The event text of a graceful shutdown. */
-export const GRACEFUL_SHUTDOWN = 'shuts down gracefully';
+const GRACEFUL_SHUTDOWN = 'shuts down gracefully';
 /** The start of the event text for a new leader. */
 const BECOMES_LEADER = 'becomes leader';
 

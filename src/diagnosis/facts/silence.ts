@@ -12,7 +12,7 @@ const CONTEXT = 20;
 /** The time before a gap is divided into at least this many steps. */
 const MIN_STEPS = 6;
 /** A process that still logs after this time can fall silent, even if its start-up is not over. */
-const BUSY_AFTER_MS = 45_000;
+const BUSY_AFTER_MS = 30_000;
 
 /**
  * Finds the gaps of a stream that are far longer than its others and are lulls in its logging, the longest first.

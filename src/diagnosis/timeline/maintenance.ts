@@ -28,7 +28,7 @@ export interface MaintenanceWindow extends Interval {
 export type Maintenance = ReadonlyMap<Node, readonly MaintenanceWindow[]>;
 
 /** The kinds of window in which a node is starting or stopped on purpose. */
-export const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
+const EXPECTED_DOWN: readonly MaintenanceWindow['kind'][] = ['startup', 'restart', 'shutdown'];
 
 /** Faults on which some software shuts down in an orderly way. */
 const FORCES_SHUTDOWN: readonly Signal[] = [

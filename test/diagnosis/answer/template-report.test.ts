@@ -108,7 +108,7 @@ describe('without a confident cause', () => {
 
   it('a template includes its first line', async () => {
     const [row] = (await analyze(every(1, 50.5, 53, ODD))).templates.surging ?? [];
-    expect(row?.first.text).toContain('zone=z1');
+    expect(row?.first.text).toContain('"zone":"z1"');
   });
 
   it('an intermittent warning has several bursts, and a continuous one has one', async () => {

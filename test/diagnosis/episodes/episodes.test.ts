@@ -86,6 +86,14 @@ describe('episodes', () => {
     },
   );
 
+  it('begin with what fits the symptom, even if something else goes on', async () => {
+    const { episodes } = await alone(
+      [INVOICES, every(1, 1_760.5, 1_801, 'ERROR avatar is drawn upside down')],
+      { symptom: 'invoices lack their currency' },
+    );
+    expect(episodes?.[0]?.summary).toContain('invoice');
+  });
+
   it('begin with what still goes on, not with what was louder', async () => {
     const { episodes, verdict } = await alone([
       every(0.1, 400.55, 440, 'ERROR invoice has no currency'),

@@ -41,7 +41,7 @@ describe.each(['Python', 'Go', 'Node.js'])('the spans that %s prints on several 
   it('are no log records', async () => {
     expect((await analyze(spans.join(''))).stderr).toContain('holds spans');
     const { verdict } = JSON.parse((await analyze(LINE + spans.join(''))).stdout);
-    expect(verdict).toMatch(/^No known failure pattern in 1 record.*The spans were not analyzed/);
+    expect(verdict).toMatch(/^No incident stands out in 1 record.*The spans were not analyzed/);
   });
 });
 

@@ -165,8 +165,9 @@ export class Series {
     const lines = [...new Set(this.#blocks.flatMap(({ first, high, low }) => [first, high, low]))]
       .filter(({ timeMs = 0, value }) => timeMs >= fromMs && timeMs <= toMs && isWanted?.(value) !== false)
       .sort(compareExcerpts);
-    const share = Math.min(1, limit / lines.length);
-    return lines.filter((_, i) => Math.floor(i * share) > Math.floor((i - 1) * share));
+    if (lines.length <= limit) return lines;
+    const step = (lines.length - 1) / Math.max(1, limit - 1);
+    return Array.from({ length: limit }, (_, i) => lines[Math.round(i * step)] ?? []).flat();
   }
 
   /** The line between two times whose value is closest to `value`. Undefined if none is within a factor of two. */
