@@ -1,10 +1,11 @@
 import { distinct, maxBy } from '../../common/collections.ts';
 import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/change.ts';
-import { isAtLeast, isComplaint, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
+import { isComplaint, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { FAILURE_WORDS } from '../changes/record-text.ts';
-import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { MIN_FACTOR } from '../normal/change-test.ts';
+import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
+import type { Harm } from './harm.ts';
+import { harmOf, steadyHarm } from './harm.ts';
 import type { Symptom } from './symptom.ts';
 
 /** Changes that belong together: one incident. */
@@ -23,8 +24,7 @@ export interface Episode {
   readonly main: Change;
   /** A node that stopped logging just before others complained. */
   readonly suspect: Change | undefined;
-  /** `high`: work kept failing, or a process died. `medium`: errors passed the test, or a node was missed. */
-  readonly harm: 'high' | 'medium' | 'low';
+  readonly harm: Harm;
   /** Set if none of its changes happened while the system was running normally. */
   readonly background: Exclude<Untested, 'rare'> | undefined;
 }
@@ -45,10 +45,6 @@ const EVENT_POINTS: Readonly<Record<NodeEvent, number>> = {
   silent: 2,
   shutdown: 1,
 };
-/** This many errors over this time are an outage. */
-const OUTAGE = { errors: OUTAGE_ERRORS, many: 100, nodes: 5, ms: TIMEOUT_MS };
-/** From this share of the work on, a steady error hits most of it. */
-export const MOST = 0.5;
 /** The longest common deadline for a job or a lease. A node may be missed only after it. */
 export const NOTICED_MS = 300_000;
 /** About one word that few other lines have. */
@@ -76,7 +72,6 @@ export function weightOf(change: Change): number {
 export function episodeOf(
   changes: readonly [Change, ...Change[]],
   background: Episode['background'],
-
   symptom: Symptom,
 ): Episode {
   const [earliest] = changes;
@@ -115,17 +110,25 @@ export function episodeOf(
     first,
     main,
     suspect,
-    harm: harmOf(changes, { suspect, isOngoing, background }),
+    harm:
+      background === undefined
+        ? harmOf(changes, suspect, isOngoing)
+        : background === 'steady'
+          ? steadyHarm(changes)
+          : 'low',
     background,
   };
 }
 
-/** A failed request says less than the error that is logged with it, and one at start-up, or one seen before, less than a new one. */
+/**
+ * The earliest error that is news: not one of start-up, nor a small one seen before. A failed request gives way to the
+ * error that is logged with it.
+ */
 function firstError(changes: readonly Change[]): Change | undefined {
   const isNovel = changes.some((one) => isErrorBurst(one) && !one.isRepeat);
   const errors = changes.filter(
     (one) =>
-      isError(one) && one.untested !== 'startup' && !(isNovel && one.isRepeat && one.count < OUTAGE.errors),
+      isError(one) && one.untested !== 'startup' && !(isNovel && one.isRepeat && one.count < OUTAGE_ERRORS),
   );
   const [first = changes.find(isError)] = errors;
   return (
@@ -160,63 +163,6 @@ function isMissed(
         one.nodes.some((other) => other !== node),
     )
   );
-}
-
-function harmOf(
-  changes: readonly Change[],
-  { suspect, isOngoing, background }: Pick<Episode, 'suspect' | 'isOngoing' | 'background'>,
-): Episode['harm'] {
-  if (background === 'steady') {
-    const failing = changes.filter((one) => isAtLeast(one.severity, 'error') && (one.share ?? 0) >= MOST);
-    // A log of little but errors does not show how much succeeds.
-    if (
-      failing.some(
-        ({ count, share = 0, startMs = 0, endMs = 0 }) =>
-          share <= MIN_FACTOR && count >= Math.max(OUTAGE.errors, (endMs - startMs) / OUTAGE.ms),
-      )
-    )
-      return 'high';
-    return changes.some(isError) ? 'medium' : 'low';
-  }
-  if (background !== undefined) return 'low';
-  // Many errors at one moment, or a few on each of many services, are one event to the test but harm all the same.
-  const bursts = changes.filter(
-    (one) => isErrorBurst(one) || (isError(one) && one.untested === 'rare' && one.count >= OUTAGE.errors),
-  );
-  const lasting = bursts.filter((one) => {
-    const { severity, count, untested, change, templateId, nodes, startMs = 0, endMs = 0 } = one;
-    // More of a usual error, or errors that passed no test, need to go on, be very many or hit many nodes.
-    const isClear =
-      (untested === undefined && (change === 'new' || templateId === undefined)) ||
-      count >= OUTAGE.many ||
-      nodes.length >= OUTAGE.nodes;
-    return isAtLeast(severity, 'error') && (one.isOngoing || (isClear && endMs - startMs >= OUTAGE.ms));
-  });
-  const hasDied = changes.some(({ event }) => event === 'exited');
-  // Peers complain during any orderly restart. That is an outage only if they do not recover.
-  const restarts = changes.filter(({ event }) => event === 'shutdown');
-  const isRestart =
-    !changes.some((one) => one.isOngoing && isError(one) && one.count > 2) &&
-    (suspect ?? changes.find(({ event }) => event))?.event === 'shutdown' &&
-    changes
-      .filter(isError)
-      .every(
-        ({ startMs = 0 }) =>
-          startMs + (startMs % SAME_MOMENT_MS === 0 ? SAME_MOMENT_MS : 0) >= (restarts[0]?.startMs ?? 0),
-      ) &&
-    bursts.every(
-      (one) =>
-        !one.isOngoing &&
-        restarts.some(({ startMs = 0, endMs = startMs }) => (one.endMs ?? 0) <= endMs + AFTERMATH_MS),
-    );
-  if (isRestart && !hasDied) return 'low';
-  if (countRecords(lasting) >= OUTAGE.errors || (hasDied && isOngoing && changes.some(isError)))
-    return 'high';
-  const isFatal = changes.some(
-    ({ severity, isOngoing, sample }) =>
-      severity === 'fatal' || (severity === 'error' && isOngoing && sample.trace),
-  );
-  return bursts.length > 0 || hasDied || isFatal || suspect !== undefined ? 'medium' : 'low';
 }
 
 /** Whether an episode is worth listing if nobody reported a failure and no pattern fits it. */

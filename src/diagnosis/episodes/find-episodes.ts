@@ -8,7 +8,8 @@ import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
 import { MIN_FACTOR } from '../normal/change-test.ts';
 import type { Watch } from '../normal/usual-rate.ts';
 import type { Episode } from './episode.ts';
-import { episodeOf, MIN_FIT, MOST, NOTICED_MS, weightOf } from './episode.ts';
+import { episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
+import { hitsMostWork } from './harm.ts';
 import type { Symptom } from './symptom.ts';
 import { textOf } from './symptom.ts';
 
@@ -50,9 +51,7 @@ export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, sympt
   // A fault may fill the whole log.
   const leading = steady.filter(
     (one) =>
-      isComplaint(one) &&
-      one.versusBaseline !== 'same' &&
-      (symptom.fit(one) >= MIN_FIT || (isError(one) && (one.share ?? 0) >= MOST)),
+      isComplaint(one) && one.versusBaseline !== 'same' && (symptom.fit(one) >= MIN_FIT || hitsMostWork(one)),
   );
   const build = (groups: readonly (readonly Change[])[], background?: Episode['background']): Episode[] =>
     groups.flatMap((group) => {

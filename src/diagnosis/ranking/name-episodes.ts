@@ -4,30 +4,24 @@ import type { Severity } from '../../catalog/patterns/categories.ts';
 import { SEVERITIES } from '../../catalog/patterns/categories.ts';
 import { distinct, groupBy, memoize } from '../../common/collections.ts';
 import type { Change } from '../changes/change.ts';
-import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
-import { countRecords } from '../changes/line-kinds.ts';
-import { quoteBriefly, shorten } from '../changes/record-text.ts';
-import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
-import { WEIGHT } from '../detectors/detector.ts';
-import { keyLinesOf } from '../episodes/choose-lines.ts';
+import { isError, isErrorBurst } from '../changes/change.ts';
 import type { Episode } from '../episodes/episode.ts';
-import { MOST, standsOut } from '../episodes/episode.ts';
+import { standsOut } from '../episodes/episode.ts';
+import { hitsMostWork } from '../episodes/harm.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
-import type { Node } from '../topology/node.ts';
 import { isSerious } from './conclusions.ts';
+import { programError } from './program-error.ts';
 import type { Ranked } from './ranked.ts';
 import { chainOf } from './ranked.ts';
 import type { Scored } from './score.ts';
-import { LIKELY, scoreCandidate } from './score.ts';
+import { LIKELY } from './score.ts';
 
 /** A finding needs this confidence to name an episode. */
 const CREDIBLE = 0.3;
 /** The highest confidence of a finding below the bar. */
 const BELOW_BAR = 0.75;
 const MAX_PROGRAM_ERRORS = 20;
-const TITLE_CHARS = 110;
-const FRAME_CHARS = 100;
 
 /** The findings in the order of their episodes, and the finding that names each episode. */
 export interface Named {
@@ -53,31 +47,15 @@ export function nameEpisodes(
     );
   const names = new Map<Episode, Ranked>();
   for (const [i, episode] of episodes.entries()) {
-    const { first, main, suspect, background, harm } = episode;
-    const fits = (root: Ranked): boolean =>
-      root.confidence >= CREDIBLE &&
-      (root.background === undefined ||
-        (root.background === 'chronic' && background === 'steady' && i === 0)) &&
-      ([first, main, suspect ?? first].some((one) => explains(root, one)) ||
-        ((root.confidence >= LIKELY || root.impact?.isMeasured === true) &&
-          (background === 'steady'
-            ? root.lead.candidate.interval.endMs === undefined &&
-              isError(first) &&
-              root.lead.pattern.role !== 'symptom' &&
-              (first.share ?? 0) >= MOST
-            : !background && beginsIn(root, episode))));
-    const own = roots.filter((root) => beginsIn(root, episode) && fits(root));
-    const needsFinding =
-      i < MAX_PROGRAM_ERRORS &&
-      (harm !== 'low' ||
-        (i === 0 &&
-          (episode.fitsSymptom ||
-            (suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray')))));
+    const fitting = roots.filter((root) =>
+      canName(root, episode, i === 0, (change) => explains(root, change)),
+    );
+    const own = fitting.filter((root) => beginsIn(root, episode));
     const name =
       own.find((root) => !isOutlived(root, episode)) ??
       own[0] ??
-      roots.find((root) => root.confidence >= LIKELY && fits(root)) ??
-      (needsFinding ? programError(episode, timelines, misreadFiles) : undefined);
+      fitting.find(({ confidence }) => confidence >= LIKELY) ??
+      (needsFinding(episode, i) ? programError(episode, timelines, misreadFiles) : undefined);
     if (name !== undefined) names.set(episode, name);
   }
   const homes = groupBy(names, ([, name]) => name);
@@ -124,6 +102,33 @@ export function nameEpisodes(
     ).map(review),
     names: new Map([...names].map(([episode, name]) => [episode, review(name)])),
   };
+}
+
+/** A finding must explain a key line of an episode. For a likely or measured one it is enough to coincide with it. */
+function canName(
+  root: Ranked,
+  episode: Episode,
+  isFirst: boolean,
+  explains: (change: Change) => boolean,
+): boolean {
+  const { first, main, suspect = first, background } = episode;
+  const { confidence, impact, lead } = root;
+  const isChronicLead = root.background === 'chronic' && background === 'steady' && isFirst;
+  if (confidence < CREDIBLE || (root.background !== undefined && !isChronicLead)) return false;
+  if ([first, main, suspect].some(explains)) return true;
+  if (confidence < LIKELY && !impact?.isMeasured) return false;
+  if (background !== 'steady') return background === undefined && beginsIn(root, episode);
+  return (
+    hitsMostWork(first) && lead.candidate.interval.endMs === undefined && lead.pattern.role !== 'symptom'
+  );
+}
+
+/** Every serious episode gets a finding. So does the first, unless it is an orderly restart or next to nothing. */
+function needsFinding(episode: Episode, rank: number): boolean {
+  const { harm, fitsSymptom, suspect, background } = episode;
+  if (harm !== 'low') return rank < MAX_PROGRAM_ERRORS;
+  const isNotable = suspect?.event !== 'shutdown' && (standsOut(episode) || background === 'stray');
+  return rank === 0 && (fitsSymptom || isNotable);
 }
 
 /**
@@ -203,62 +208,4 @@ function accountsFor(
   if (isAbout || (untested ?? 'rare') !== 'rare') return isAbout;
   if (Math.abs(startMs - interval.startMs) <= CLOCK_TOLERANCE_MS) return true;
   return isWidespread && (startMs <= interval.startMs + 2 * AFTERMATH_MS || startMs >= endMs - AFTERMATH_MS);
-}
-
-/** The finding of an episode with errors that no pattern explains. It says where to look, so its score is its confidence. */
-function programError(
-  episode: Episode,
-  timelines: readonly ClusterTimeline[],
-  misreadFiles: ReadonlySet<string>,
-): Ranked | undefined {
-  const { first, suspect, changes, background, isOngoing, harm } = episode;
-  const nodes = new Map(timelines.flatMap((timeline) => timeline.nodes.map((node) => [node.name, node])));
-  const nodesOf = (names: readonly string[]): Node[] => names.flatMap((name) => nodes.get(name) ?? []);
-  const [writer] = nodesOf(first.nodes);
-  const timeline = timelines.find((one) => writer && one.nodes.includes(writer));
-  if (
-    !writer ||
-    !timeline ||
-    !(isComplaint(first) || first.event === 'exited') ||
-    misreadFiles.has(first.sample.file)
-  )
-    return undefined;
-  const evidence = distinct(keyLinesOf(episode), suspect ? [suspect] : []).map(
-    ({ sample: { quote, line, message }, nodes: names, event }, i, all): EvidenceLine => ({
-      ...quote,
-      ...(event && { note: 'last-line' }),
-      node: nodesOf(names)[0] ?? writer,
-      weight: WEIGHT.cause + 2 * (all.length - i),
-      head: quote.line === line ? undefined : message,
-    }),
-  );
-  const data = {
-    error: quoteBriefly(first.sample, TITLE_CHARS),
-    writer,
-    writers: nodesOf(first.nodes),
-    count: first.count,
-    frame: first.sample.trace?.frame && shorten(first.sample.trace.frame, FRAME_CHARS),
-    silent: nodesOf(suspect?.nodes ?? []),
-  };
-  const { startMs = timeline.startMs } = suspect && inTimeOrder(suspect, first) < 0 ? suspect : first;
-  const candidate: Candidate = {
-    pattern: 'program-error',
-    message: { id: background === 'steady' ? 'steady' : 'unexplained', data },
-    culprits: suspect ? data.silent : [writer],
-    affected: nodesOf(episode.nodes),
-    interval: { startMs, endMs: isOngoing ? undefined : (episode.endMs ?? startMs) },
-    evidence,
-    support: countRecords(changes.filter(isError)),
-    features: { fatal: first.severity === 'fatal' },
-    caveats: { endUnconfirmed: true },
-  };
-  const lead = { ...scoreCandidate(candidate, { id: 'unexplained' }, timeline), alternatives: [] };
-  const unknown = { cause: undefined, background: undefined, impact: undefined, features: undefined };
-  return {
-    lead,
-    group: { kind: 'single', members: [lead] },
-    confidence: lead.score,
-    severity: isError(first) ? 'medium' : harm,
-    ...unknown,
-  };
 }

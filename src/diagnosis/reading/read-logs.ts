@@ -49,7 +49,7 @@ export interface LogInput extends Reading {
  * The context read on either side of the requested time. It covers normal operation to compare with, the shutdown
  * before a start, and the end of a gap.
  */
-export const CONTEXT_MS = 300_000;
+const CONTEXT_MS = 300_000;
 
 /**
  * Finds and scans the logs and the baseline of a request, and builds their evidence.

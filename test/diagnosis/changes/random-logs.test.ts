@@ -14,8 +14,8 @@ function randomLogs(seed: number, burstAt?: number) {
   };
   const arrivals = (meanGap: number, text: () => string, from = 0, to = SECONDS) => {
     const lines = [];
-    for (let at = from - meanGap * Math.log(next()); at < to; at -= meanGap * Math.log(next()))
-      lines.push(`${at.toFixed(3)} ${text()}`);
+    const gap = () => -meanGap * Math.log(next());
+    for (let at = from + gap(); at < to; at += gap()) lines.push(`${at.toFixed(3)} ${text()}`);
     return lines;
   };
   const declined = () => `ERROR card ${Math.floor(next() * 1e6)} was declined`;

@@ -164,6 +164,15 @@ describe('a steady error', () => {
     expect(episodes).toBeUndefined();
   });
 
+  it('does not hide an outage among its spells', async () => {
+    const spells = Array.from({ length: 15 }, (_, i) => 20 + 85 * i + ((i * 37) % 30));
+    const { episodes } = await alone([
+      ...spells.map((at) => every(0.7, at + 0.5, at + 18, 'ERROR invoice has no currency')),
+      every(0.2, 1_600.55, 1_700, 'ERROR invoice has no currency'),
+    ]);
+    expect(episodes?.map(({ start }) => Date.parse(start ?? ''))).toEqual([atSecond(1_600.55)]);
+  });
+
   it('does not hide a new code', async () => {
     const { changes } = await alone([
       every(5, 0.5, 1_801, 'ERROR charge declined code=4012'),

@@ -1,6 +1,4 @@
 import { describe, expect, it } from 'vitest';
-import type { Change } from '../../../src/diagnosis/changes/change.ts';
-import { parseSample } from '../../../src/diagnosis/changes/record-text.ts';
 import { type Candidate, cite } from '../../../src/diagnosis/detectors/detector.ts';
 import { alternativesOf } from '../../../src/diagnosis/explain/alternatives.ts';
 import { candidate, findingsFor, ranking } from '../../synthetic/candidates.ts';

@@ -1,0 +1,72 @@
+/** How much the changes of an episode show to have suffered, whatever the cause. */
+
+import type { Change } from '../changes/change.ts';
+import { isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
+import { countRecords } from '../changes/line-kinds.ts';
+import { AFTERMATH_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { MIN_FACTOR } from '../normal/change-test.ts';
+
+/** `high`: work kept failing, or a process died. `medium`: errors passed the test, or a node was missed. */
+export type Harm = 'high' | 'medium' | 'low';
+
+/** More of a usual error, or errors that passed no test, are an outage only from this count or on this many nodes. */
+const UNDOUBTED = { errors: 100, nodes: 5 };
+
+/** Whether a steady error is at least half as frequent as the work of its nodes. */
+export function hitsMostWork(change: Change): boolean {
+  return isError(change) && (change.share ?? 0) >= 0.5;
+}
+
+export function steadyHarm(changes: readonly Change[]): Harm {
+  // A log of little but errors does not show how much succeeds.
+  const isOutage = ({ severity, count, share = 0, startMs = 0, endMs = 0 }: Change): boolean =>
+    isAtLeast(severity, 'error') &&
+    share <= MIN_FACTOR &&
+    count >= Math.max(OUTAGE_ERRORS, (endMs - startMs) / TIMEOUT_MS);
+  if (changes.filter(hitsMostWork).some(isOutage)) return 'high';
+  return changes.some(isError) ? 'medium' : 'low';
+}
+
+/** @param suspect the node that stopped logging just before others complained */
+export function harmOf(changes: readonly Change[], suspect: Change | undefined, isOngoing: boolean): Harm {
+  const hasDied = changes.some(({ event }) => event === 'exited');
+  if (!hasDied && isOrderlyRestart(changes, suspect)) return 'low';
+  const bursts = changes.filter(isBurst);
+  if (countRecords(bursts.filter(isLasting)) >= OUTAGE_ERRORS) return 'high';
+  if (hasDied) return isOngoing && changes.some(isError) ? 'high' : 'medium';
+  return bursts.length > 0 || suspect !== undefined || changes.some(isFinal) ? 'medium' : 'low';
+}
+
+/** Many errors at one moment are one event to the test, but harm all the same. */
+function isBurst(change: Change): boolean {
+  return (
+    isErrorBurst(change) || (isError(change) && change.untested === 'rare' && change.count >= OUTAGE_ERRORS)
+  );
+}
+
+function isLasting(burst: Change): boolean {
+  const { severity, count, untested, change, templateId, nodes, isOngoing, startMs = 0, endMs = 0 } = burst;
+  const isNewFailure = untested === undefined && (change === 'new' || templateId === undefined);
+  const isClear = isNewFailure || count >= UNDOUBTED.errors || nodes.length >= UNDOUBTED.nodes;
+  return isAtLeast(severity, 'error') && (isOngoing || (isClear && endMs - startMs >= TIMEOUT_MS));
+}
+
+/** A fatal error, or a stack trace with which the logs end. */
+function isFinal({ severity, isOngoing, sample }: Change): boolean {
+  return severity === 'fatal' || (severity === 'error' && isOngoing === true && sample.trace !== undefined);
+}
+
+/** Peers complain during any restart. It is orderly if no error precedes the shutdown and all soon recover. */
+function isOrderlyRestart(changes: readonly Change[], suspect: Change | undefined): boolean {
+  if ((suspect ?? changes.find(({ event }) => event))?.event !== 'shutdown') return false;
+  const shutdowns = changes.filter(({ event }) => event === 'shutdown');
+  return changes.filter(isError).every((error) => {
+    const { startMs: firstMs = 0, endMs: lastMs = 0, isOngoing, count } = error;
+    // A time to the second may be up to a second early.
+    const latestMs = firstMs + (firstMs % SAME_MOMENT_MS === 0 ? SAME_MOMENT_MS : 0);
+    if (latestMs < (shutdowns[0]?.startMs ?? 0) || (isOngoing && count > 2)) return false;
+    return (
+      !isBurst(error) || shutdowns.some(({ startMs = 0, endMs = startMs }) => lastMs <= endMs + AFTERMATH_MS)
+    );
+  });
+}
