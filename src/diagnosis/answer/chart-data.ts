@@ -6,10 +6,14 @@ import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '.
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { Interval } from '../evidence/time.ts';
+import { SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Activity } from '../facts/activity.ts';
+import { spread } from '../facts/omitted.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
+import type { Bucket } from '../normal/usual-rate.ts';
 import { isSerious } from '../ranking/conclusions.ts';
 import type { LogScan } from '../scan/log-scan.ts';
+import { bucketsOf } from '../summary/summary.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
 import type { ChangeRow, Finding } from '../types.ts';
@@ -203,14 +207,22 @@ function sparklineOf(
   if (startMs === undefined || value?.during.includes(REDACTED)) return undefined;
   const view = views.find((one) => one.startMs < startMs && startMs < one.endMs) ?? views.at(-1);
   if (view === undefined) return undefined;
-  const [, collector] = [...built.collectors].find(([{ name }]) => name === nodes[0]) ?? [];
+  const [node, collector] = [...built.collectors].find(([{ name }]) => name === nodes[0]) ?? [];
   const templates = [...(collector?.templates ?? [])].flatMap(([id, stats]) =>
     scan.miner.resolve(id) === templateId ? stats : [],
   );
   const all =
     change.change === 'value'
       ? (change.points ?? valuePoints(templates, value?.field))
-      : ratePoints(templates, view);
+      : ratePoints(
+          [...scan.summary.series.values()]
+            .filter(
+              ({ stream, variant }) =>
+                node?.streams.includes(stream) && scan.miner.resolve(variant.templateId) === templateId,
+            )
+            .flatMap(bucketsOf),
+          view,
+        );
   const points = all.filter(([timeMs]) => timeMs >= view.startMs && timeMs <= view.endMs);
   if (points.length < 2) return undefined;
   return {
@@ -227,17 +239,15 @@ function valuePoints(templates: readonly TemplateStats[], field: string | undefi
   return bins.map(({ firstMs, middle }) => [firstMs, middle]);
 }
 
-function ratePoints(templates: readonly TemplateStats[], { startMs, endMs }: Period): Sparkline['points'] {
-  if (templates.length === 0) return [];
-  // A whole number of the widest bins, so that a steady rate is a flat line.
-  const binMs = Math.max(...templates.map(({ rate }) => rate.startOf(1) - rate.startOf(0)));
-  const stepMs = binMs * Math.ceil((endMs - startMs) / TREND_POINTS / binMs);
+function ratePoints(buckets: readonly Bucket[], { startMs, endMs }: Period): Sparkline['points'] {
+  if (buckets.length === 0) return [];
+  const stepMs = SAME_MOMENT_MS * Math.ceil((endMs - startMs) / TREND_POINTS / SAME_MOMENT_MS);
   const counts = new Array<number>(Math.floor((endMs - startMs) / stepMs)).fill(0);
-  for (const { rate } of templates) {
-    for (let bin = 0; bin < rate.length; bin++) {
-      const at = Math.floor((rate.startOf(bin) - startMs) / stepMs);
-      if (at >= 0 && at < counts.length) counts[at] = (counts[at] ?? 0) + rate.count(bin);
-    }
-  }
+  // The records of a bucket are spread over its time, so that a steady rate is a flat line.
+  for (const { startMs: fromMs, endMs: toMs, count } of buckets)
+    spread({ fromMs, toMs, count }, 1, TREND_POINTS, (timeMs, part) => {
+      const at = Math.floor((timeMs - startMs) / stepMs);
+      if (at >= 0 && at < counts.length) counts[at] = (counts[at] ?? 0) + part;
+    });
   return counts.map((count, at) => [Math.round(startMs + (at + 0.5) * stepMs), count]);
 }

@@ -4,6 +4,7 @@ import { memoize } from '../../common/collections.ts';
 import { type Bucket, behaviorOf, findLulls, type Watch } from '../normal/usual-rate.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
+import { listBuckets } from '../summary/time-counts.ts';
 import { contains, SAME_MOMENT_MS } from './time.ts';
 
 /** In a shorter log, a constant error may be the reason why it was collected. */
@@ -52,7 +53,7 @@ export function splitBaseline(
     const canBeNoise = signals.get(signal)?.tone === 'bad' || LEADERSHIP.has(signal);
     if (!canBeNoise || watch.endMs - watch.startMs < MIN_SPAN_MS) return undefined;
     return surgesOfNoise(
-      streams.flatMap(({ rates }) => rates.get(signal)?.buckets() ?? []),
+      streams.flatMap(({ rates }) => rates.get(signal) ?? []).flatMap(listBuckets),
       watch,
       PARTS,
     );

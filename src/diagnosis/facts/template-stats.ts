@@ -6,7 +6,7 @@ import { copyRecord, type KeptRecord, type RecordData } from './fields/values.ts
 import type { VersionFields } from './fields/version-log.ts';
 import type { Omitted } from './omitted.ts';
 import { exceptionLine, excerptWithException } from './stack-traces.ts';
-import { isPlausibleTime, TimeBins } from './time-bins.ts';
+import { isPlausibleTime } from './time-bins.ts';
 
 /** A record that follows a pause this long is kept as an excerpt. */
 const PAUSE_MS = 4000;
@@ -24,13 +24,12 @@ export interface RecordFollower {
   follows(sample: RecordData): boolean;
 }
 
-/** The statistics of one template in one stream: its rate over time, sample lines and fields. */
+/** The statistics of one template in one stream: its count, sample lines and fields. */
 export class TemplateStats {
   count = 0;
   level: Level | undefined;
   /** The time of its earliest record. */
   firstMs = Number.POSITIVE_INFINITY;
-  readonly rate = new TimeBins(1000, 512);
   /** Records that followed a pause of this template, in time order. */
   afterPauses: Excerpt[] = [];
   /** Undefined if its fields are not read. */
@@ -66,7 +65,7 @@ export class TemplateStats {
     this.columns?.add(event, this.file, sparse);
   }
 
-  /** Adds a record to the rate and the sample lines only. */
+  /** Adds a record to the count and the sample lines only. */
   addWithoutValues(event: LogEvent): void {
     this.count++;
     // Without a level, a stack trace on the first record marks the template as an error. On a later record it may
@@ -76,7 +75,6 @@ export class TemplateStats {
     const timeMs = event.timeMs;
     if (timeMs !== undefined && isPlausibleTime(timeMs)) {
       if (timeMs < this.firstMs) this.firstMs = timeMs;
-      this.rate.add(timeMs);
       if (this.#isPause(timeMs - this.#lastMs)) this.#keepAfterPause(event);
       this.#lastMs = timeMs;
     }
@@ -87,7 +85,6 @@ export class TemplateStats {
     this.count += omitted.count;
     this.level ??= level;
     this.firstMs = Math.min(this.firstMs, omitted.fromMs);
-    this.rate.addOmitted(omitted);
     this.#lastMs = Math.max(this.#lastMs, omitted.toMs);
     this.missingFromMs = Math.min(this.missingFromMs, omitted.fromMs);
   }
@@ -133,7 +130,6 @@ export class TemplateStats {
     this.count += other.count;
     this.level ??= other.level;
     this.firstMs = Math.min(this.firstMs, other.firstMs);
-    this.rate.merge(other.rate);
     this.afterPauses = [...this.afterPauses, ...other.afterPauses]
       .sort(compareExcerpts)
       .slice(0, 2 * MAX_AFTER_PAUSES);

@@ -1,11 +1,6 @@
-import type { Bucket } from '../normal/usual-rate.ts';
-import { type Omitted, spread } from './omitted.ts';
-
 /** Times outside 1990 to 2100 come from clocks that were never set. They would make the bins uselessly wide. */
 const EARLIEST_MS = Date.UTC(1990, 0);
 const LATEST_MS = Date.UTC(2100, 0);
-
-const PARTS_PER_BIN = 8;
 
 /** Whether a timestamp can be placed on the timeline. */
 export function isPlausibleTime(timeMs: number): boolean {
@@ -49,15 +44,6 @@ export class TimeBins {
     return index < 0 || index >= this.#length ? 0 : (this.#counts[index] ?? 0);
   }
 
-  /** The bins that have records. */
-  buckets(): Bucket[] {
-    const buckets: Bucket[] = [];
-    for (let i = 0; i < this.#length; i++)
-      if (this.count(i) > 0)
-        buckets.push({ startMs: this.startOf(i), endMs: this.startOf(i + 1) - 1, count: this.count(i) });
-    return buckets;
-  }
-
   /** Counts `n` records at a time; returns the new count of its bin. */
   add(timeMs: number, n = 1): number {
     let index = Math.floor(timeMs / this.widthMs) - this.#first;
@@ -65,11 +51,6 @@ export class TimeBins {
     const count = (this.#counts[index] ?? 0) + n;
     this.#counts[index] = count;
     return count;
-  }
-
-  addOmitted(omitted: Omitted): void {
-    // Parts that are small against a bin keep an even rate even.
-    spread(omitted, this.widthMs / PARTS_PER_BIN, this.#maxBins, (timeMs, n) => this.add(timeMs, n));
   }
 
   merge(other: TimeBins): void {

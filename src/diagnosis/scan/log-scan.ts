@@ -19,13 +19,13 @@ import {
   type Summary,
   UNTIMED,
 } from '../summary/summary.ts';
-import { ALL_TIME, type Bounds } from '../summary/time-counts.ts';
+import { ALL_TIME, addEvenly, type Bounds } from '../summary/time-counts.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
 import { newSampling, type Sampling, shouldSample, trackBursts } from './excerpt-log.ts';
 import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
 import type { RecordSample } from './record-sample.ts';
-import type { ShapeInfo, TemplateOrigin } from './record-template.ts';
+import type { ShapeInfo } from './record-template.ts';
 import { addRequested, addRequestedShare } from './requested-counts.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
@@ -67,7 +67,6 @@ export class LogScan {
   readonly #streams: StreamTable;
   readonly streams: ReadonlyMap<string, StreamScan>;
   readonly summary: Summary = { series: new Map(), isFull: false };
-  readonly origins: ReadonlyMap<number, TemplateOrigin>;
   /** Files that are sorted newest first. Their records arrive from the last line to the first. */
   readonly reversedFiles = new Set<string>();
   /** The lines and records of each file, regardless of the requested time range. */
@@ -102,7 +101,6 @@ export class LogScan {
     this.#catalog = catalog;
     this.vocabulary = catalog.vocabulary;
     this.miner = catalog.miner;
-    this.origins = catalog.origins;
     this.#stride = strideFor(bytes);
     this.#follower = this.#stride === 1 ? new CoordinationFollower() : undefined;
     this.#streams = new StreamTable(this.#stride, catalog.excerpts);
@@ -150,7 +148,7 @@ export class LogScan {
     if (event.resource !== undefined) addResource(stream, event.resource);
     this.#records++;
     addRequested(stream.requested, this.#bounds, event, this.#clockMs);
-    const info = this.#infoFor(file, stream, event);
+    const info = this.#infoFor(stream, event);
     const { template, signals, nameSearch } = info.known;
     info.sampling.records++;
     this.miner.count(template);
@@ -192,7 +190,7 @@ export class LogScan {
       stream.records += count;
       addRequestedShare(stream.requested, this.#bounds, omitted, omitted.isMixed ? undefined : like.level);
       if (omitted.isMixed) continue;
-      const info = this.#infoFor(file, stream, like);
+      const info = this.#infoFor(stream, like);
       period.templates.push({ fromMs, toMs, count, templateId: info.known.template.id, level: like.level });
       this.#countOmitted(stream, omitted, info);
     }
@@ -207,7 +205,8 @@ export class LogScan {
     const series = this.#seriesOf(stream, like, info, record);
     if (series !== undefined) countOmitted(series, omitted);
     if (info.known.signals.length === 0) return;
-    for (const signal of info.known.signals) rateOf(stream, signal).addOmitted(omitted);
+    for (const signal of info.known.signals)
+      addEvenly(rateOf(stream, signal), omitted.fromMs, (omitted.toMs - omitted.fromMs) / count, count);
     for (const match of this.#matchesOf(like, info)) {
       const excerpt = matchExcerpt(match, stream, like, info, undefined, undefined);
       spread(omitted, OMITTED_EXCERPT_MS, MAX_OMITTED_EXCERPTS, (middleMs, weight) => {
@@ -238,7 +237,7 @@ export class LogScan {
     const { program } = event;
     if (program === undefined) return;
     const stream = this.#streams.of(file, source, event.node);
-    stream.programs.add(program, event, this.#infoFor(file, stream, event).known.signals);
+    stream.programs.add(program, event, this.#infoFor(stream, event).known.signals);
   }
 
   /** The roles of the programs in the streams that have several. With them, another scan keeps those apart. */
@@ -307,15 +306,14 @@ export class LogScan {
     for (const { excerpts } of this.streams.values()) excerpts.replace([]);
   }
 
-  #infoFor(file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
+  #infoFor(stream: StreamScan, event: LogEvent): ShapeInfo {
     const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
-    return this.#shapes.get(shape) ?? this.#learn(shape, file, stream, retain(event));
+    return this.#shapes.get(shape) ?? this.#learn(shape, stream, retain(event));
   }
 
-  #learn(shape: number, file: string, stream: StreamScan, event: LogEvent): ShapeInfo {
+  #learn(shape: number, stream: StreamScan, event: LogEvent): ShapeInfo {
     const known = this.#catalog.describe(shape, event);
     const { template } = known;
-    this.#catalog.addOrigin(template, file, event);
     increment(stream.formats, event.format);
     let sampling = this.#samplings.get(template.id);
     if (!sampling) {

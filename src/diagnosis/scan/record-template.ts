@@ -4,8 +4,7 @@ import type { SignalMatch } from '../../catalog/signals/signal.ts';
 import type { LogEvent } from '../../logs/event.ts';
 import type { RequestReader } from '../../logs/requests/served-request.ts';
 import type { Template } from '../../logs/templates/template-miner.ts';
-import { type Excerpt, excerptOf, makeExcerpt } from '../facts/excerpt.ts';
-import { exceptionClass, exceptionLine } from '../facts/stack-traces.ts';
+import { exceptionClass } from '../facts/stack-traces.ts';
 import type { Variant } from '../summary/summary.ts';
 import type { Sampling } from './excerpt-log.ts';
 import type { ShapeNames } from './name-search.ts';
@@ -60,15 +59,4 @@ export function templateInput(event: LogEvent): string {
 export function stripExceptionClass(template: string): string {
   const at = template.lastIndexOf(EXCEPTION_SEPARATOR);
   return at < 0 ? template : template.slice(0, at);
-}
-
-/** The first record of a template. */
-export interface TemplateOrigin extends Excerpt {
-  /** The line of its stack trace that names the error. */
-  thrown: string | undefined;
-}
-
-export function templateOrigin(file: string, event: LogEvent): TemplateOrigin {
-  const raw = exceptionLine(event);
-  return { ...excerptOf(file, event), thrown: raw && makeExcerpt(file, event.line, event.timeMs, raw).text };
 }

@@ -7,12 +7,12 @@ import { createRequestReader } from '../../logs/requests/request-reader.ts';
 import { parseStackTrace } from '../../logs/stack-trace.ts';
 import { mix, ShapeTable } from '../../logs/templates/record-shape.ts';
 import { type KeptTokens, keepTokens } from '../../logs/templates/shape.ts';
-import { type Template, TemplateMiner } from '../../logs/templates/template-miner.ts';
+import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import { ExcerptBudget } from './excerpt-log.ts';
 import { endsProcess, signalsExit } from './excerpts.ts';
 import { NameSearch, newShapeNames } from './name-search.ts';
 import { RecordStore } from './record-sample.ts';
-import { type KnownShape, type TemplateOrigin, templateInput, templateOrigin } from './record-template.ts';
+import { type KnownShape, templateInput } from './record-template.ts';
 import { Variants } from './variants.ts';
 
 const MAX_SHAPES = 100_000;
@@ -39,8 +39,6 @@ export function standardVocabulary(): ScanVocabulary {
 export class ShapeCatalog {
   readonly vocabulary: ScanVocabulary;
   readonly miner = new TemplateMiner();
-  /** The earliest record of each template. */
-  readonly origins = new Map<number, TemplateOrigin>();
   readonly variants = new Variants();
   readonly records = new RecordStore();
   /** The allowances that all logs share. */
@@ -62,13 +60,6 @@ export class ShapeCatalog {
       this.#shapes.add(key, known);
     }
     return known;
-  }
-
-  /** Keeps a record if it is the earliest of its template so far. */
-  addOrigin({ id }: Template, file: string, event: LogEvent): void {
-    const known = this.origins.get(id);
-    if (!known || (event.timeMs ?? Number.POSITIVE_INFINITY) < (known.timeMs ?? Number.POSITIVE_INFINITY))
-      this.origins.set(id, templateOrigin(file, event));
   }
 
   #learn(event: LogEvent): KnownShape {

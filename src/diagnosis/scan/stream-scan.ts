@@ -6,8 +6,10 @@ import { HeldRecord } from '../../logs/lazy-event.ts';
 import { isRequest } from '../../logs/requests/served-request.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
 import { FactCollector } from '../facts/fact-collector.ts';
-import { isPlausibleTime, TimeBins } from '../facts/time-bins.ts';
+import { isPlausibleTime } from '../facts/time-bins.ts';
 import type { Series, Variant } from '../summary/summary.ts';
+import type { TimeCounts } from '../summary/time-counts.ts';
+import { ALL_TIME, addTime, mergeTimeCounts, newTimeCounts } from '../summary/time-counts.ts';
 import { type IdentityHints, mergeIdentityHints, newIdentityHints } from '../topology/identity-hints.ts';
 import type { KnownServer } from '../topology/products.ts';
 import { type ExcerptBudget, ExcerptLog, type SignalExcerpt } from './excerpt-log.ts';
@@ -16,8 +18,6 @@ import { Programs } from './programs.ts';
 import type { ShapeInfo } from './record-template.ts';
 import { type RequestedCounts, requestedCounts } from './requested-counts.ts';
 
-const RATE_BIN_MS = 1_000;
-const RATE_BINS = 512;
 /** This many consecutive records confirm a pending new process. */
 const CONFIRM_PID_RECORDS = 5;
 
@@ -52,7 +52,7 @@ export interface StreamScan {
   colocatedFacts: FactCollector | undefined;
   excerpts: ExcerptLog;
   /** Matching records over time, by signal. These counts are exact, while the excerpts are sampled. */
-  rates: Map<Signal, TimeBins>;
+  rates: Map<Signal, TimeCounts>;
   /** The number of shapes by format. */
   formats: Map<string, number>;
   /** The templates of its first records. Their recurrence suggests a restart. */
@@ -147,7 +147,7 @@ export function mergeStreamScans(ours: StreamScan | undefined, theirs: StreamSca
   ours.excerpts.merge(theirs.excerpts);
   for (const [signal, bins] of theirs.rates) {
     const known = ours.rates.get(signal);
-    if (known) known.merge(bins);
+    if (known) mergeTimeCounts(known, bins);
     else ours.rates.set(signal, bins);
   }
   return ours;
@@ -203,15 +203,15 @@ export function countSignals(
 ): boolean {
   if (timeMs === undefined || !isPlausibleTime(timeMs)) return false;
   const known = stream.rates.size;
-  for (const signal of signals) rateOf(stream, signal).add(timeMs);
+  for (const signal of signals) addTime(rateOf(stream, signal), timeMs);
   return stream.rates.size > known;
 }
 
 /** Finds or creates the histogram of a signal. */
-export function rateOf({ rates }: StreamScan, signal: Signal): TimeBins {
+export function rateOf({ rates }: StreamScan, signal: Signal): TimeCounts {
   let bins = rates.get(signal);
   if (!bins) {
-    bins = new TimeBins(RATE_BIN_MS, RATE_BINS);
+    bins = newTimeCounts(ALL_TIME);
     rates.set(signal, bins);
   }
   return bins;

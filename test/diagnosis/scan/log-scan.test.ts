@@ -73,7 +73,10 @@ describe('a scan', () => {
     const scan = scanLogs(logs);
     const template = scan.miner.templates().find(({ text }) => text.includes('cache emptied'));
     expect(template?.count).toBe(1);
-    expect(scan.origins.get(template?.id ?? -1)).toMatchObject({ file: 'api.log', line: 3_006 });
+    const series = [...scan.summary.series.values()].find(
+      ({ variant }) => variant.templateId === template?.id,
+    );
+    expect(series && scan.sampleFrom(series)).toMatchObject({ file: 'api.log', line: 3_006 });
   });
   it('has no excerpts if no record matches a signal', () => {
     const scan = scanLogs(one(logs, 'redis1.log'));
