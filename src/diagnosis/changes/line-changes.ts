@@ -2,6 +2,7 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { quantile } from '../../common/statistics/quantile.ts';
 import type { Interval } from '../evidence/time.ts';
 import {
   AFTERMATH_MS,
@@ -28,7 +29,7 @@ interface Context extends ChangeInput {
 const PER_MINUTE = 'lines/min';
 /** In a log without timestamps, nothing is new among this many first records. */
 const OPENING_RECORDS = 5;
-/** A line is overdue after this many of its longest pauses. */
+/** A line is overdue after this many of its long pauses. */
 const OVERDUE_PAUSES = 2;
 /** The runs of one line are split sooner than incidents are, since episodes can only join them. */
 const RUN_GAP_SHARE = 0.7;
@@ -82,9 +83,9 @@ function changeOf(line: LineKind, all: readonly NodeBucket[], { scan, requested,
   const { startMs, series } = first;
   const endMs = lastTimeOf(buckets);
   const nodes = distinct(buckets.map(({ node }) => node));
-  const pauseMs = buckets.reduce(
-    (most, one, i) => Math.max(most, one.startMs - (buckets[i - 1] ?? one).endMs),
-    0,
+  const pauseMs = quantile(
+    buckets.map((one, i) => Math.max(0, one.startMs - (buckets[i - 1] ?? one).endMs)),
+    0.9,
   );
   const next = scan.sampleFrom(series, startMs);
   return [

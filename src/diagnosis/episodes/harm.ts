@@ -3,7 +3,7 @@
 import type { Change } from '../changes/change.ts';
 import { isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
-import { AFTERMATH_MS, SAME_MOMENT_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { AFTERMATH_MS, contains, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import { MIN_FACTOR } from '../normal/change-test.ts';
 
 /** `high`: work kept failing, or a process died. `medium`: errors passed the test, or a node was missed. */
@@ -32,7 +32,8 @@ export function harmOf(changes: readonly Change[], suspect: Change | undefined, 
   const hasDied = changes.some(({ event }) => event === 'exited');
   if (!hasDied && isOrderlyRestart(changes, suspect)) return 'low';
   const bursts = changes.filter(isBurst);
-  if (countRecords(bursts.filter(isLasting)) >= OUTAGE_ERRORS) return 'high';
+  if (countRecords(bursts.filter((one) => isLasting(one) && !liesInRestarts(one, changes))) >= OUTAGE_ERRORS)
+    return 'high';
   if (hasDied) return isOngoing && changes.some(isError) ? 'high' : 'medium';
   return bursts.length > 0 || suspect !== undefined || changes.some(isFinal) ? 'medium' : 'low';
 }
@@ -49,6 +50,19 @@ function isLasting(burst: Change): boolean {
   const isNewFailure = untested === undefined && (change === 'new' || templateId === undefined);
   const isClear = isNewFailure || count >= UNDOUBTED.errors || nodes.length >= UNDOUBTED.nodes;
   return isAtLeast(severity, 'error') && (isOngoing || (isClear && endMs - startMs >= TIMEOUT_MS));
+}
+
+/** Whether errors begin and end around orderly shutdowns from which the nodes came back. */
+function liesInRestarts(
+  { startMs: firstMs = 0, endMs: lastMs = 0 }: Change,
+  changes: readonly Change[],
+): boolean {
+  return [firstMs, lastMs].every((ms) =>
+    changes.some(
+      ({ event, startMs = 0, endMs }) =>
+        event === 'shutdown' && endMs !== undefined && contains({ startMs, endMs }, ms, SETTLE_MS),
+    ),
+  );
 }
 
 /** A fatal error, or a stack trace with which the logs end. */

@@ -133,6 +133,28 @@ describe('a node whose log ends', () => {
   );
 });
 
+it.each([
+  [1_230, false],
+  [1_500, true],
+])('errors from a restart until second %i are an outage: %s', async (toS, isOutage) => {
+  const drawing = (fromS: number, untilS: number) => every(1, fromS, untilS, 'INFO drew tile #');
+  const { findings } = await ask({
+    'store.log': log4j(
+      work(),
+      '1190.5 ERROR invoice has no currency',
+      every(1, 1_200.5, toS, 'ERROR avatar is drawn upside down'),
+    ),
+    'painter.log': log4j(
+      '0 INFO starting server version 1.2.3',
+      drawing(1, 1_200),
+      '1200 INFO received SIGTERM, shutting down',
+      '1228 INFO starting server version 1.2.3',
+      drawing(1_229, 1_801),
+    ),
+  });
+  expect(findings.some(({ severity }) => severity === 'high' || severity === 'critical')).toBe(isOutage);
+});
+
 describe('a steady error', () => {
   const OFTEN = every(20, 0.5, 1_801, 'ERROR invoice has no currency');
 
