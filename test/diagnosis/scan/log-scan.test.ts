@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { LogScan } from '../../../src/diagnosis/scan/log-scan.ts';
 import { ShapeCatalog } from '../../../src/diagnosis/scan/shape-catalog.ts';
+import { listBuckets } from '../../../src/diagnosis/summary/time-counts.ts';
 import type { Finding } from '../../../src/diagnosis/types.ts';
 import type { LogEvent } from '../../../src/logs/event.ts';
 import { findingsOf, type Logs, realVocabulary, scanLogs } from '../../synthetic/diagnose-logs.ts';
@@ -61,8 +62,7 @@ describe('a scan', () => {
   it('keeps exact rates beside a bounded sample of excerpts', () => {
     const stream = [...scanLogs(logs).streams.values()].find((each) => each.source === 'api.log');
     const bins = stream?.rates.get('connection-refused');
-    let total = 0;
-    for (let i = 0; i < (bins?.length ?? 0); i++) total += bins?.count(i) ?? 0;
+    const total = bins && listBuckets(bins).reduce((sum, { count }) => sum + count, 0);
     expect(total).toBe(6_000);
     const kept = stream?.excerpts.all().filter((found) => found.signal === 'connection-refused');
     expect(kept?.length).toBeLessThan(1_500);
