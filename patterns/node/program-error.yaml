@@ -34,7 +34,7 @@ findings:
     title: 'new on <writer>: <error>'
     summary:
       - <writers> logged it <count:count:time>, and no known pattern explains it.
-      - <silent> stopped logging just before others complained.
+      - <silent> stopped logging just before other nodes reported problems.
       - It was thrown at <frame>.
   steady:
     score: { base: 0.3, fatal: 0.15 }

@@ -90,7 +90,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...otherFileSteps(input.found.others, request.paths),
     ...(snapshots ? [snapshots.step] : []),
   ];
-  const peers = peerReports(built.input, input.interval);
+  const peers = peerReports(built.input, input.interval, episodes[0]);
   const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
   const endings = logEndings(built, changes, pass.scan.lengths);

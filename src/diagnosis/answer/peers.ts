@@ -2,6 +2,7 @@ import type { Signal } from '../../catalog/patterns/names.ts';
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
+import type { Episode } from '../episodes/episode.ts';
 import { type ClusterEvidence, placeOf } from '../evidence/evidence.ts';
 import { type Observation, recordOf } from '../evidence/observation.ts';
 import type { Interval } from '../evidence/time.ts';
@@ -26,10 +27,15 @@ const SIGNALS = new Set(PROBLEMS.map(([signal]) => signal));
 const CONNECTING = /\b(?:connect|connecting|dial|dialing)\b|connect(?:ion )?(?:Exception|timeout|timed out)/i;
 
 /**
- * The connection problems per observer and peer, the most frequent first. Records that name no peer are skipped.
+ * The connection problems per observer and peer: those during `episode`, then the most frequent.
+ * Records that name no peer are skipped.
  * Problems reported only during startup come last.
  */
-export function peerReports(input: ClusterEvidence, requested: Interval): PeerReport[] {
+export function peerReports(
+  input: ClusterEvidence,
+  requested: Interval,
+  episode: Episode | undefined,
+): PeerReport[] {
   const observations = input.observations.filter(
     ({ signal, match, timeMs, untimed }) =>
       (untimed || contains(requested, timeMs)) && match === 'phrase' && SIGNALS.has(signal),
@@ -67,13 +73,21 @@ export function peerReports(input: ClusterEvidence, requested: Interval): PeerRe
       return [
         {
           row,
+          isInEpisode: times.some((ms) =>
+            contains({ startMs: episode?.startMs ?? Infinity, endMs: episode?.endMs }, ms),
+          ),
           isExpected: all.every(
             ({ observer, timeMs }) => timeMs < (input.activity.get(observer)?.startupEndMs ?? 0),
           ),
         },
       ];
     })
-    .sort((a, b) => Number(a.isExpected) - Number(b.isExpected) || b.row.count - a.row.count)
+    .sort(
+      (a, b) =>
+        Number(b.isInEpisode) - Number(a.isInEpisode) ||
+        Number(a.isExpected) - Number(b.isExpected) ||
+        b.row.count - a.row.count,
+    )
     .map(({ row }) => row);
 }
 

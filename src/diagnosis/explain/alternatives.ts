@@ -45,7 +45,13 @@ export function alternativesOf(findings: readonly Ranked[], isOutOfTime = false)
         .sort((a, b) => Number(a.isRefuted) - Number(b.isRefuted))
         .map(({ alternative }) => alternative);
       const ordered = [...runnersUp, ...lookAlikes(lead)];
-      return ordered.filter(isNew).slice(0, i === 0 ? MAX_ALTERNATIVES.first : MAX_ALTERNATIVES.others);
+      // A short answer may leave out a later finding, so its alternatives say what they replace.
+      const rival =
+        lead === findings[0]?.lead ? '' : ` (as an alternative to ${lead.pattern.id}, a later finding)`;
+      return ordered
+        .filter(isNew)
+        .slice(0, i === 0 ? MAX_ALTERNATIVES.first : MAX_ALTERNATIVES.others)
+        .map((one) => ({ ...one, why: one.why + rival }));
     });
 }
 

@@ -44,7 +44,7 @@ const NAME_CHARS = 50;
 
 const EVENTS: Readonly<Record<NodeEvent, string>> = {
   silent: 'stopped logging',
-  paused: 'paused its logging',
+  paused: 'logged nothing for a while',
   exited: 'exited',
   restarted: 'restarted',
   shutdown: 'shut down',

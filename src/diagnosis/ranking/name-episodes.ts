@@ -148,8 +148,8 @@ function passesBar(
   if (!impact?.isObserved || !(impact.isCorroborated || (impact.isMeasured && episode))) return false;
   if (episode === undefined) return one.impact?.isMeasured === true;
   const { first, suspect, background } = episode;
-  // Slowness is an effect, and info lines of one node do not explain an error.
-  if (isError(first) && (lead.pattern.id === 'latency-spike' || (impact.isRoutine && !impact.isWidespread)))
+  // Neither what any fault can cause nor info lines of one node explain an error.
+  if (isError(first) && (lead.pattern.role === 'symptom' || (impact.isRoutine && !impact.isWidespread)))
     return false;
   if (isOutlived(one, episode)) return false;
   const blamesSuspect = one.group.members.some(({ candidate }) =>

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import { atSecond, every, log4j } from '../../synthetic/write-log.ts';
+import { analyzeFiles } from '../analyze-files.ts';
 import { answerFor } from '../changes/answer-for.ts';
 
 const work = (toS = 1_801, fromS = 0) => every(1, fromS, toS, 'INFO stored parcel #');
@@ -153,6 +154,24 @@ it.each([
     ),
   });
   expect(findings.some(({ severity }) => severity === 'high' || severity === 'critical')).toBe(isOutage);
+});
+
+it('the connection problems of the first episode come before more frequent ones', async () => {
+  const refused = (host: number) => `ERROR dial tcp 10.0.0.${host}:5432: connect: connection refused`;
+  const { peers } = await analyzeFiles({
+    'store.log': log4j(work(), every(0.5, 400.2, 440, refused(7)), every(1, 1_770.5, 1_801, refused(8))),
+  });
+  expect(peers?.map(({ to }) => to)).toEqual(['10.0.0.8', '10.0.0.7']);
+});
+
+it('an alternative says so if it belongs to a later finding', async () => {
+  const full = every(1, 400.5, 440, 'ERROR write failed: No space left on device');
+  const [first, later] = [
+    await alone([full]),
+    await alone([full, AVATARS], { symptom: 'avatars are upside down' }),
+  ];
+  expect(first.ruled_out?.[0]?.why).not.toContain('later finding');
+  expect(later.ruled_out?.[0]?.why).toContain('alternative to disk-full');
 });
 
 describe('a steady error', () => {
