@@ -181,9 +181,9 @@ function transitOf(
 ): number {
   const margin = (during - before) / 5;
   let arrival = from;
-  while ((values[arrival] ?? during) < during - margin) arrival++;
+  while (arrival < values.length && (values[arrival] ?? 0) < during - margin) arrival++;
   let departure = arrival - 1;
-  while ((values[departure] ?? before) > before + margin) departure--;
+  while (departure >= 0 && (values[departure] ?? 0) > before + margin) departure--;
   return departure < 0 && !isContinuous ? Infinity : arrival - departure;
 }
 
