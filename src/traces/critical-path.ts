@@ -1,5 +1,6 @@
+import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
-import type { TraceTree } from './tree.ts';
+import { children, type TraceTree } from './tree.ts';
 
 /** An interval of the critical path that is attributed to one span. */
 export interface PathSection {
@@ -22,14 +23,14 @@ export interface PathSection {
  * documentation.
  */
 export function criticalPath(tree: TraceTree): PathSection[] {
-  const { roots, orphans, parent } = tree;
   const clipped = clip(tree);
-  const missing = new Set(orphans);
-  const realRoots = roots.filter((root) => !missing.has(root));
   const sections: PathSection[] = [];
-  for (const root of realRoots.length > 0 ? realRoots : roots) walk(clipped, root, sections);
-  sections.sort((a, b) => a.startUs - b.startUs || a.endUs - b.endUs);
-  return parent.length === 0 ? [] : sections;
+  for (const root of pathRoots(tree)) walk(clipped, root, sections);
+  return sections.sort((a, b) => a.startUs - b.startUs || a.endUs - b.endUs);
+}
+
+function pathRoots({ roots, orphans }: TraceTree): number[] {
+  return roots.length > orphans.length ? roots.slice(0, roots.length - orphans.length) : roots;
 }
 
 /** The synchronous children of each span, clipped to their parent. */
@@ -146,64 +147,86 @@ export interface Bottleneck {
 }
 
 const MAX_BOTTLENECKS = 10;
-/** Limit on the ancestors and siblings visited to compute all savings. */
-const MAX_STEPS = 2_000_000;
+/** A wrapper ends within this share of the duration of the call that it waits for. */
+const WRAPPER_TOLERANCE = 0.05;
 
 /** The operations with the most time on the critical path, longest first. */
 export function findBottlenecks(tree: TraceTree, path: readonly PathSection[]): Bottleneck[] {
-  const work: { first: number; us: number; sections: PathSection[] }[] = [];
-  /** Nested by service and operation, because two lookups are cheaper than building a joined key. */
-  const indexes = new Map<string, Map<string, number>>();
-  let total = 0;
-  for (const section of path) {
-    const span = tree.spans[section.span];
-    if (span === undefined) continue;
-    let operations = indexes.get(span.service);
-    if (operations === undefined) {
-      operations = new Map();
-      indexes.set(span.service, operations);
-    }
-    const us = section.endUs - section.startUs;
-    total += us;
-    const known = work[operations.get(span.operation) ?? -1];
-    if (known === undefined)
-      operations.set(span.operation, work.push({ first: section.span, us, sections: [section] }) - 1);
-    else {
-      known.us += us;
-      known.sections.push(section);
-    }
-  }
-  const longest = work.sort((a, b) => b.us - a.us).slice(0, MAX_BOTTLENECKS);
-  const budget = { steps: MAX_STEPS };
-  return longest.map(({ first, us, sections }) => ({
-    service: tree.spans[first]?.service ?? '',
-    operation: tree.spans[first]?.operation ?? '',
-    critical_ms: us / 1000,
-    share: Math.round((us / Math.max(1, total)) * 1000) / 1000,
-    saves_ms: sumBy(sections, (section) => computeDrag(tree, section, budget)) / 1000,
-  }));
+  const length = ({ startUs, endUs }: PathSection): number => endUs - startUs;
+  const total = Math.max(1, sumBy(path, length));
+  const names = tree.spans.map(({ service, operation }) => `${service}\n${operation}`);
+  const replay = createReplay(tree, path);
+  const actualUs = replay(() => false);
+  return [...groupBy(path, ({ span }) => names[span])]
+    .map(([name, sections]) => ({ name, at: sections[0]?.span ?? 0, us: sumBy(sections, length) }))
+    .sort((a, b) => b.us - a.us)
+    .slice(0, MAX_BOTTLENECKS)
+    .map(({ name, at, us }) => ({
+      service: tree.spans[at]?.service ?? '',
+      operation: tree.spans[at]?.operation ?? '',
+      critical_ms: us / 1000,
+      share: Math.round((us / total) * 1000) / 1000,
+      saves_ms: (actualUs - replay((span) => names[span] === name)) / 1000,
+    }));
 }
 
 /**
- * The time saved if a section of the path took no time ("drag" in critical-path scheduling). At each level up to
- * the root, a sibling that ends within the section still delays what follows, and one that outlasts it still
- * delays the end of the parent.
+ * Returns a function that gives the duration of the trace if some spans took no time of their own. A span waits for
+ * the siblings that ended before it started, and a parent for all its children. The gap after each wait is the
+ * parent's own time.
  */
-function computeDrag(tree: TraceTree, section: PathSection, budget: { steps: number }): number {
-  const { parent, childFrom, childList, startUs, endUs } = tree;
-  let gain = section.endUs - section.startUs;
-  let at = section.span;
-  for (let above = parent[at] ?? -1; above !== -1 && gain > 0; above = parent[at] ?? -1) {
-    if (budget.steps-- <= 0) return gain;
-    for (let c = childFrom[above] ?? 0; c < (childFrom[above + 1] ?? 0); c++) {
-      const sibling = childList[c] ?? 0;
-      if (sibling === at || (startUs[sibling] ?? 0) >= section.endUs) continue;
-      if (budget.steps-- <= 0) return gain;
-      const end = Math.min(endUs[sibling] ?? 0, endUs[above] ?? 0);
-      if (end <= section.startUs) continue;
-      gain = Math.min(gain, end < section.endUs ? section.endUs - end : (endUs[above] ?? 0) - end);
-    }
-    at = above;
-  }
-  return Math.max(0, gain);
+function createReplay(
+  tree: TraceTree,
+  path: readonly PathSection[],
+): (isFree: (at: number) => boolean) => number {
+  const { startUs, endUs, childList, childFrom, inside } = clip(tree);
+  const onPath = new Set(path.map(({ span }) => span));
+  const start = (at: number): number => startUs[at] ?? 0;
+  const end = (at: number): number => endUs[at] ?? 0;
+  const schedule = (spans: readonly number[]): { byStart: number[]; byEnd: number[] } => {
+    const byStart = spans
+      .filter((at) => end(at) > start(at))
+      .sort((a, b) => start(a) - start(b) || end(a) - end(b))
+      .filter((at, i, all) => onPath.has(at) || !isWrapper(tree, at, all[i + 1] ?? -1));
+    return { byStart, byEnd: byStart.toSorted((a, b) => end(a) - end(b)) };
+  };
+  const none = schedule([]);
+  const schedules = Array.from(inside, (count, at) =>
+    count === 0 ? none : schedule([...childList.subarray(childFrom[at], (childFrom[at] ?? 0) + count)]),
+  );
+  const roots = schedule(pathRoots(tree));
+  const durations = new Float64Array(inside.length);
+  /** Relative to the start of the parent. */
+  const newEnds = new Float64Array(inside.length);
+  const run = ({ byStart, byEnd }: typeof none, fromUs: number, toUs: number, isFree: boolean): number => {
+    let [next, waitedUs, lastEndUs] = [0, 0, fromUs];
+    const reach = (us: number): number => {
+      for (let at = byEnd[next]; at !== undefined && end(at) <= us; at = byEnd[++next]) {
+        waitedUs = Math.max(waitedUs, newEnds[at] ?? 0);
+        lastEndUs = end(at);
+      }
+      return waitedUs + (isFree ? 0 : us - lastEndUs);
+    };
+    for (const at of byStart) newEnds[at] = reach(start(at)) + (durations[at] ?? 0);
+    return reach(toUs);
+  };
+  const childrenFirst = tree.order.toReversed();
+  return (isFree) => {
+    for (const at of childrenFirst)
+      durations[at] = run(schedules[at] ?? none, start(at), end(at), isFree(at));
+    return run(roots, start(roots.byStart[0] ?? 0), end(roots.byEnd.at(-1) ?? 0), false);
+  };
+}
+
+/**
+ * Whether a span only waits for the call that starts next to it. Reactive frameworks record a handler as a sibling of
+ * the call that it makes: an internal span without children that ends with the call.
+ */
+function isWrapper(tree: TraceTree, at: number, next: number): boolean {
+  const [span, call] = [tree.spans[at], tree.spans[next]];
+  if (span?.kind !== 'internal' || call?.service !== span.service || call.operation === span.operation)
+    return false;
+  const isCall = call.kind === 'client' || children(tree, next).length > 0;
+  const apartUs = Math.abs((tree.endUs[at] ?? 0) - (tree.endUs[next] ?? 0));
+  return isCall && children(tree, at).length === 0 && apartUs <= WRAPPER_TOLERANCE * call.durationUs;
 }

@@ -186,6 +186,74 @@ describe('bottlenecks', () => {
     expect(bottlenecks(tree)).toEqual(['op long: 10 1 1']);
   });
 
+  it('count the slack of parallel work once for all sections of an operation', () => {
+    const tree = treeOf(
+      { id: 'root', at: 0, for: 10_000 },
+      { id: 'call', parent: 'root', at: 0, for: 10_000 },
+      { id: 'server', parent: 'call', at: 4000, for: 1000 },
+      { id: 'other', parent: 'root', at: 0, for: 8000 },
+    );
+    expect(bottlenecks(tree)[0]).toBe('op call: 9 0.9 2');
+  });
+
+  it.each<[string, Partial<ShortSpan>, number]>([
+    ['a handler that waits for the call', {}, 9],
+    ['another call', { kind: 'client' }, 0.1],
+    ['another service', { service: 'db' }, 0.1],
+    ['work that ends much earlier', { for: 7000 }, 3],
+  ])('tell a wrapper from parallel work: %s', (_, sibling, saves) => {
+    const tree = treeOf(
+      { id: 'root', at: 0, for: 10_000 },
+      { id: 'sibling', parent: 'root', at: 0, for: 9900, ...sibling },
+      { id: 'call', parent: 'root', kind: 'client', at: 1000, for: 9000 },
+    );
+    expect(bottlenecks(tree)[0]).toBe(`op call: 9 0.9 ${saves}`);
+  });
+
+  it('save what a brute-force replay of the trace saves', () => {
+    const anySpan = fc.record({
+      parent: fc.nat(),
+      at: fc.integer({ min: -10, max: 100 }),
+      for: fc.integer({ min: 0, max: 80 }),
+      operation: fc.constantFrom('a', 'b', 'c'),
+      follows: fc.constantFrom(false, false, false, true),
+    });
+    fc.assert(
+      fc.property(fc.array(anySpan, { maxLength: 14 }), (drawn) => {
+        const root = { id: 'n0', at: 0, for: 100, operation: 'a', follows: false, parent: undefined };
+        const spans = [
+          root,
+          ...drawn.map((one, i) => ({ ...one, id: `n${i + 1}`, parent: `n${one.parent % (i + 1)}` })),
+        ];
+        const duration = (one: (typeof spans)[number], from: number, to: number, free: string): number => {
+          const inner = spans
+            .filter(({ parent, follows }) => parent === one.id && !follows)
+            .map((child) => ({
+              child,
+              from: Math.max(from, child.at),
+              to: Math.min(to, child.at + child.for),
+            }))
+            .filter((part) => part.to > part.from);
+          const reached = (time: number): number => {
+            const before = inner.filter((part) => part.to <= time);
+            const gap = time - Math.max(from, ...before.map((part) => part.to));
+            const ends = before.map(
+              (part) => reached(part.from) + duration(part.child, part.from, part.to, free),
+            );
+            return Math.max(0, ...ends) + (one.operation === free ? 0 : gap);
+          };
+          return reached(to);
+        };
+        const tree = treeOf(...spans.map((one) => ({ ...one, kind: 'server' as const })));
+        for (const { operation, saves_ms, critical_ms } of findBottlenecks(tree, criticalPath(tree))) {
+          expect(saves_ms).toBe((100 - duration(root, 0, 100, operation)) / 1000);
+          expect(saves_ms).toBeLessThanOrEqual(critical_ms);
+        }
+      }),
+      { numRuns: 500 },
+    );
+  });
+
   it('group spans by operation', () => {
     const tree = treeOf(
       { id: 'root', operation: 'get', at: 0, for: 4000 },
