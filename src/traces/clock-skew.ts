@@ -16,6 +16,8 @@ export interface SkewRow {
   skew_ms?: number;
   /** No constant offset fits all calls: a clock was stepped or is drifting. */
   varies?: boolean;
+  /** Set if no skew is significant: the number of measured pairs for which this row stands. */
+  pairs?: number;
 }
 
 /** Smaller offsets are measurement noise. */
@@ -115,6 +117,30 @@ function toMs(us: number): number {
 /** The skew and the number of calls needed to make a service a suspect. */
 const SUSPICIOUS_MS = 10;
 const SUSPICIOUS_CALLS = 3;
+
+/** A smaller skew does not change how a trace of that duration reads. */
+const SIGNIFICANT_SHARE = 0.05;
+
+/**
+ * The pairs whose skew is large, or large for one of the listed traces. If there is none, one row stands for all.
+ * @param rows largest skew first
+ * @param isAdjusted times are being corrected, so any skew counts
+ */
+export function significantSkew(
+  rows: readonly SkewRow[],
+  listed: readonly { services: readonly string[]; duration_ms: number }[],
+  isAdjusted: boolean,
+): SkewRow[] {
+  const tracesOf = ({ caller, callee }: SkewRow): typeof listed =>
+    listed.filter(({ services }) => services.includes(caller) && services.includes(callee));
+  const significant = rows.filter((row) => {
+    if (row.skew_ms === undefined) return false;
+    const limits = tracesOf(row).map(({ duration_ms }) => duration_ms * SIGNIFICANT_SHARE);
+    return isAdjusted || Math.abs(row.skew_ms) >= Math.min(SUSPICIOUS_MS, ...limits);
+  });
+  const example = rows.find((row) => row.skew_ms !== undefined || tracesOf(row).length > 0) ?? rows[0];
+  return significant.length > 0 || example === undefined ? significant : [{ ...example, pairs: rows.length }];
+}
 
 /**
  * The services with a skewed clock. Of each skewed pair, it blames the one that disagrees with a larger share of

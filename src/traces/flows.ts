@@ -4,11 +4,13 @@ import type { LoggedMessage } from './readers/log-messages.ts';
 import { Sample } from './statistics.ts';
 import type { TraceTree } from './tree.ts';
 
-interface EdgeRow {
+export interface ServiceEdge {
   from: string;
   to: string;
   count: number;
   errors: number;
+  /** The part of `count` that the receiver did not record. */
+  unanswered?: number;
   /** Call latency or message transit time. Absent without timestamps. */
   p50_ms?: number;
   p95_ms?: number;
@@ -17,8 +19,9 @@ interface EdgeRow {
 
 /** Messages between services over many traces. */
 export interface Flows {
+  /** Those that the receiver recorded. */
   messages: number;
-  edges: EdgeRow[];
+  edges: ServiceEdge[];
   /** Services that call each other in a cycle within one trace. */
   loops: { services: string[]; traces: number }[];
   /** Single spans that send very many messages. */
@@ -50,7 +53,7 @@ interface Edge {
   deliveries: { sentUs: number; receivedUs: number }[];
 }
 
-/** Aggregates the messages of traces incrementally. */
+/** Aggregates the received messages of traces incrementally. `ServiceGraph` adds the unanswered calls. */
 export class FlowCounter {
   #messages = 0;
   #unmatchedReceives = 0;
@@ -60,12 +63,6 @@ export class FlowCounter {
   readonly #edges = new Map<string, Edge>();
   readonly #loops = new Map<string, { services: string[]; traces: number }>();
   readonly #storms: Flows['broadcast_storms'] = [];
-  readonly #services = new Set<string>();
-  /** Sends without a receiving span, by the peer that they name. */
-  readonly #unanswered = new Map<string, number>();
-  /** The peer of each operation, learned from traces in which the receiver has a span. */
-  readonly #peers = new Map<string, string>();
-  readonly #peerless = new Map<string, number>();
 
   add(tree: TraceTree): void {
     this.#countEdges(tree);
@@ -79,12 +76,10 @@ export class FlowCounter {
     for (let at = 0; at < spans.length; at++) {
       const span = spans[at];
       if (span === undefined) continue;
-      this.#services.add(span.service);
       const above = parent[at] ?? -1;
       const caller = spans[above];
       if (caller !== undefined && caller.service !== span.service) {
         this.#messages += 1;
-        this.#peers.set(`${caller.service}\n${caller.operation}`, span.service);
         const sender =
           spans[parent[above] ?? -1]?.service === caller.service ? (parent[above] ?? above) : above;
         increment(sent, sender);
@@ -100,12 +95,6 @@ export class FlowCounter {
       }
       if (orphans.has(at) && (span.kind === 'server' || span.kind === 'consumer'))
         this.#unmatchedReceives += 1;
-      const childless = childFrom[at] === childFrom[at + 1];
-      if (childless && (span.kind === 'client' || span.kind === 'producer')) {
-        const key = span.peer === undefined ? `${span.service}\n${span.operation}` : '';
-        if (span.peer !== undefined) increment(this.#unanswered, span.peer);
-        else increment(this.#peerless, key);
-      }
       this.#duplicates += countDuplicates(tree, at, childList);
     }
     for (const [at, messages] of sent) {
@@ -188,9 +177,6 @@ export class FlowCounter {
   /** The totals, busiest edges first. */
   flows(): Flows {
     const edges = [...this.#edges.values()].sort((a, b) => b.count - a.count);
-    let unmatched = this.#unmatchedSends;
-    for (const [peer, count] of this.#unanswered) if (this.#services.has(peer)) unmatched += count;
-    for (const [operation, count] of this.#peerless) if (this.#peers.has(operation)) unmatched += count;
     return {
       messages: this.#messages,
       edges: edges.map(({ from, to, count, errors, ms }) => {
@@ -201,7 +187,7 @@ export class FlowCounter {
       }),
       loops: [...this.#loops.values()].sort((a, b) => b.traces - a.traces).slice(0, MAX_LOOPS),
       broadcast_storms: this.#storms.sort((a, b) => b.messages - a.messages),
-      unmatched_sends: unmatched,
+      unmatched_sends: this.#unmatchedSends,
       unmatched_receives: this.#unmatchedReceives,
       duplicates: this.#duplicates,
       reordered: sumBy(edges, ({ deliveries }) => inversions(deliveries)),

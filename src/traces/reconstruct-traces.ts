@@ -11,11 +11,12 @@ import type { TraceArguments } from './arguments.ts';
 import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
 import { addEvents, loadExecutions } from './causality/load-executions.ts';
-import { skewedServices } from './clock-skew.ts';
+import { significantSkew, skewedServices } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
+import type { ServiceEdge } from './flows.ts';
 import { type LoadedTraces, loadTraces } from './load-traces.ts';
-import { type ServiceEdge, ServiceGraph } from './service-graph.ts';
+import { ServiceGraph } from './service-graph.ts';
 import { normalizeId } from './span.ts';
 import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSummary } from './survey.ts';
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
@@ -30,7 +31,7 @@ export interface Reconstruction {
   described: DescribedTrace | undefined;
   orders: CausalOrder[];
   loaded: LoadedTraces;
-  /** Empty unless a diagram is requested. */
+  /** Empty unless flows or a diagram are requested. */
   graph: ServiceGraph;
   edges: ServiceEdge[];
   /** Analyzes a trace of the overview, by its position in the list. */
@@ -80,7 +81,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
     throw unknownTraceError(request.trace_id ?? '', loaded);
   const requested = requestedId === undefined ? undefined : buildTree(spans);
   const graph = new ServiceGraph();
-  const counters = isDrawn ? { flows: true, graph } : { flows: request.analyze_flow };
+  const counters = isDrawn || request.analyze_flow ? { flows: true, graph } : {};
   const survey = surveyTraces(loaded, counters, requested, request);
   if (loaded.store.rows > 0 && survey.summaries.length === 0) throw emptyRangeError(survey);
   const omissions = loadOmissions(loaded, baseline, request);
@@ -124,8 +125,10 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
       });
     if (isDrawn) described = describeListed(0);
   }
-  if (survey.skew.length > 0) answer.clock_skew = survey.skew;
-  if (request.analyze_flow && survey.flows !== undefined) answer.flows = survey.flows;
+  if (survey.skew.length > 0)
+    answer.clock_skew = significantSkew(survey.skew, answer.traces, request.adjust_clock_skew);
+  const flows = survey.flows && graph.complete(survey.flows);
+  if (request.analyze_flow && flows !== undefined) answer.flows = flows;
   const causality = clocks.executions.length === 0 ? undefined : analyzeExecutions(clocks.executions);
   if (causality !== undefined) answer.causality = causality.answer;
   const warnings = [
@@ -136,7 +139,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   ];
   if (warnings.length > 0) answer.warnings = warnings;
   if (omissions.length > 0) answer.omissions = omissions;
-  const edges = survey.flows === undefined ? [] : graph.edges(survey.flows);
+  const edges = flows?.edges ?? [];
   return { answer, described, orders: causality?.orders ?? [], loaded, graph, edges, describeListed };
 }
 

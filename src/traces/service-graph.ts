@@ -5,9 +5,6 @@ import type { TraceTree } from './tree.ts';
 /** Stands for the receiver of a failed call that no span names. */
 const UNKNOWN_PEER = '(unknown service)';
 
-/** The calls from one service to another. `count` and `errors` cover those that the receiver recorded. */
-export type ServiceEdge = Flows['edges'][number] & { unanswered: number; unansweredErrors: number };
-
 /** Whether a span is a call that has no receiving span, and is not a wrapper around another call. */
 export function isUnanswered({ spans, childFrom, childList }: TraceTree, at: number): boolean {
   const span = spans[at];
@@ -20,16 +17,18 @@ export function isUnanswered({ spans, childFrom, childList }: TraceTree, at: num
 }
 
 /**
- * Who calls whom, for diagrams. It adds to the flows the calls without a receiving span: those to a service that is
- * down, and those to one that is not traced, such as a database.
+ * Finds the receivers of the calls without a receiving span: those to a service that is down, and those to one that is
+ * not traced, such as a database.
  */
 export class ServiceGraph {
   /** The service that answers each kind of call; null if several do. */
   readonly #receivers = new Map<string, string | null>();
+  readonly #traced = new Set<string>();
   readonly #unanswered = new Map<string, { span: Span; calls: number; errors: number }>();
 
   add(tree: TraceTree): void {
     for (const [at, span] of tree.spans.entries()) {
+      this.#traced.add(span.service);
       const caller = tree.spans[tree.parent[at] ?? -1];
       if (caller !== undefined && caller.service !== span.service) {
         const key = callKey(caller);
@@ -50,24 +49,25 @@ export class ServiceGraph {
     return this.#receivers.get(callKey(span)) ?? span.peer ?? UNKNOWN_PEER;
   }
 
-  /** The edges of `flows` with the unanswered calls. Those with failures come first, then the busiest. */
-  edges(flows: Flows): ServiceEdge[] {
-    const none = { unanswered: 0, unansweredErrors: 0 };
-    const edges = new Map(flows.edges.map((edge) => [`${edge.from}\n${edge.to}`, { ...edge, ...none }]));
-    for (const { span, calls, errors } of this.#unanswered.values()) {
+  /** The flows with the unanswered calls. Edges with failures come first, then the busiest. */
+  complete(flows: Flows): Flows {
+    const edges = new Map(flows.edges.map((edge) => [`${edge.from}\n${edge.to}`, { ...edge }]));
+    let unmatched = flows.unmatched_sends;
+    for (const [key, { span, calls, errors }] of this.#unanswered) {
       const [from, to] = [span.service, this.receiverOf(span)];
-      if (to === from || (to === UNKNOWN_PEER && errors === 0)) continue;
-      const edge = edges.get(`${from}\n${to}`) ?? { from, to, count: 0, errors: 0, ...none };
-      edge.unanswered += to === UNKNOWN_PEER ? errors : calls;
-      edge.unansweredErrors += errors;
+      if (this.#traced.has(to) || this.#receivers.has(key)) unmatched += calls;
+      const count = to === UNKNOWN_PEER ? errors : calls;
+      if (to === from || count === 0) continue;
+      const edge = edges.get(`${from}\n${to}`) ?? { from, to, count: 0, errors: 0 };
+      edge.count += count;
+      edge.errors += errors;
+      edge.unanswered = (edge.unanswered ?? 0) + count;
       edges.set(`${from}\n${to}`, edge);
     }
-    return [...edges.values()].sort((a, b) => failedCalls(b) - failedCalls(a) || allCalls(b) - allCalls(a));
+    const sorted = [...edges.values()].sort((a, b) => b.errors - a.errors || b.count - a.count);
+    return { ...flows, edges: sorted, unmatched_sends: unmatched };
   }
 }
-
-export const allCalls = (edge: ServiceEdge): number => edge.count + edge.unanswered;
-export const failedCalls = (edge: ServiceEdge): number => edge.errors + edge.unansweredErrors;
 
 function callKey({ service, operation, peer }: Span): string {
   return `${service}\n${operation}\n${peer ?? ''}`;

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { adjustSkew, SkewMeter, skewedServices } from '../../src/traces/clock-skew.ts';
+import { adjustSkew, SkewMeter, significantSkew, skewedServices } from '../../src/traces/clock-skew.ts';
 import { type ShortSpan, treeOf } from './fixtures.ts';
 
 const caller = { id: 'a', kind: 'client', at: 10_000, for: 100_000 } as const;
@@ -111,5 +111,29 @@ describe('adjusting clocks', () => {
   it('is refused where the root is missing or there are several', () => {
     expect(adjusted({ id: 'b', parent: 'gone', at: 0, for: 5 })).toContain('missing');
     expect(adjusted({ id: 'a', at: 0, for: 5 }, { id: 'b', at: 0, for: 5 })).toContain('2 roots');
+  });
+});
+
+describe('the skew in an answer', () => {
+  const row = (callee: string, skew_ms?: number) => ({
+    caller: 'web',
+    callee,
+    calls: 9,
+    min_ms: -3,
+    max_ms: 3,
+    skew_ms,
+  });
+  const rows = [row('db', 2), row('cache', -1.5), row('mail')];
+  const trace = (duration_ms: number) => [{ services: ['web', 'db', 'cache'], duration_ms }];
+
+  it('takes one row if it is negligible', () => {
+    expect(significantSkew(rows, trace(900), false)).toEqual([{ ...rows[0], pairs: 3 }]);
+    expect(significantSkew(rows.slice(2), [], false)).toEqual([{ ...rows[2], pairs: 1 }]);
+  });
+
+  it('lists the pairs where it is large, large for a listed trace, or corrected', () => {
+    expect(significantSkew([row('pay', -400), ...rows], trace(900), false)).toEqual([row('pay', -400)]);
+    expect(significantSkew(rows, trace(8), false)).toEqual(rows.slice(0, 2));
+    expect(significantSkew(rows, trace(900), true)).toEqual(rows.slice(0, 2));
   });
 });

@@ -1,11 +1,12 @@
 import { describe, expect, it } from 'vitest';
 import { FlowCounter, type Flows } from '../../src/traces/flows.ts';
+import { ServiceGraph } from '../../src/traces/service-graph.ts';
 import { answerOf, type ShortSpan, treeOf } from './fixtures.ts';
 
 function flowsOf(...traces: ShortSpan[][]): Flows {
-  const counter = new FlowCounter();
-  for (const spans of traces) counter.add(treeOf(...spans));
-  return counter.flows();
+  const [counter, graph] = [new FlowCounter(), new ServiceGraph()];
+  for (const spans of traces) for (const one of [counter, graph]) one.add(treeOf(...spans));
+  return graph.complete(counter.flows());
 }
 
 const call = (id: string, parent: string, to: string, rest: Partial<ShortSpan> = {}): ShortSpan[] => [
@@ -33,6 +34,17 @@ describe('flows between services', () => {
     expect(flows.edges).toEqual([
       { from: 'shop', to: 'db', count: 2, errors: 1, p50_ms: 5, p95_ms: 9, p99_ms: 9 },
     ]);
+  });
+
+  it('count failed calls to a service that recorded nothing', () => {
+    const refused = call('x', 'r', 'db', { error: true }).slice(0, 1);
+    const flows = flowsOf([root, ...call('x', 'r', 'db')], [root, ...refused], [root, ...refused]);
+    expect(flows.edges).toMatchObject([{ from: 'shop', to: 'db', count: 3, errors: 2, unanswered: 2 }]);
+    expect(flows).toMatchObject({ messages: 1, unmatched_sends: 2 });
+  });
+
+  it('have no edge for successful calls to an unknown receiver', () => {
+    expect(flowsOf([root, ...call('x', 'r', 'db').slice(0, 1)]).edges).toEqual([]);
   });
 
   it('find call cycles between services, but not repeated calls', () => {

@@ -56,6 +56,7 @@ const flows = z.object({
     p50_ms: optionalNumber,
     p95_ms: optionalNumber,
     p99_ms: optionalNumber,
+    ...secondary({ unanswered: optionalNumber }),
   }),
   ...secondary({
     loops: rows({ services: strings, traces: number }),
@@ -125,7 +126,7 @@ export const reconstructTraceOutput = z.object({
     calls: number,
     ...secondary({ min_ms: optionalNumber, max_ms: optionalNumber }),
     skew_ms: optionalNumber,
-    ...secondary({ varies: optionalBoolean }),
+    ...secondary({ varies: optionalBoolean, pairs: optionalNumber }),
   }),
   flows: flows.optional(),
   causality: causality.optional(),

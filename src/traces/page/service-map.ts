@@ -4,9 +4,9 @@ import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import type { Block, Detail, Text } from '../../pages/document.ts';
 import { formatDuration, type ServiceMapChart } from '../../pages/trace-charts.ts';
+import type { ServiceEdge } from '../flows.ts';
 import { describeEdge, walkEdges } from '../render/flow-diagrams.ts';
 import { label, percent } from '../render/layout.ts';
-import { allCalls, failedCalls, type ServiceEdge } from '../service-graph.ts';
 
 const MAX_SERVICES = 60;
 const MAX_DRAWN_EDGES = 100;
@@ -26,8 +26,8 @@ export function serviceMap(
     edges: drawn.map((edge) => ({
       from: index.get(edge.from) ?? 0,
       to: index.get(edge.to) ?? 0,
-      calls: allCalls(edge),
-      failed: failedCalls(edge),
+      calls: edge.count,
+      failed: edge.errors,
       title: `${label(edge.from)} → ${label(edge.to)}: ${describeEdge(edge)}`,
     })),
   };
@@ -92,13 +92,13 @@ function placeServices(edges: readonly ServiceEdge[]): { name: string; column: n
 
 function edgeTable(edges: readonly ServiceEdge[]): Block[] {
   const table = edges.slice(0, MAX_LISTED_EDGES).map((edge): Text[] => {
-    const [calls, failed] = [allCalls(edge), failedCalls(edge)];
+    const { count: calls, errors: failed } = edge;
     return [
       label(edge.from),
       label(edge.to),
       String(calls),
       failed > 0 ? { badge: `${failed} (${percent(failed / calls)})`, tone: 'critical' } : '0',
-      String(edge.unanswered),
+      String(edge.unanswered ?? 0),
       ...[edge.p50_ms, edge.p95_ms, edge.p99_ms].map((ms) =>
         ms === undefined ? '' : formatDuration(ms * 1000),
       ),

@@ -3,19 +3,19 @@
 import { groupBy } from '../../common/collections.ts';
 import { counted } from '../../common/plural.ts';
 import { formatDuration } from '../../pages/trace-charts.ts';
-import { allCalls, failedCalls, type ServiceEdge } from '../service-graph.ts';
+import type { ServiceEdge } from '../flows.ts';
 import { label } from './layout.ts';
 import { maxLines, writeSequence } from './text-diagrams.ts';
 
 const MAX_INDENT = 10;
 
 /** For example `40 calls, 12 failed, 12 without a server span, p95 80 ms`. */
-export function describeEdge(edge: ServiceEdge): string {
+export function describeEdge({ count, errors, unanswered, p95_ms }: ServiceEdge): string {
   return [
-    counted(allCalls(edge), 'call'),
-    ...(failedCalls(edge) > 0 ? [`${failedCalls(edge)} failed`] : []),
-    ...(edge.unanswered > 0 ? [`${edge.count === 0 ? 'all' : edge.unanswered} without a server span`] : []),
-    ...(edge.p95_ms === undefined ? [] : [`p95 ${formatDuration(edge.p95_ms * 1000)}`]),
+    counted(count, 'call'),
+    ...(errors > 0 ? [`${errors} failed`] : []),
+    ...(unanswered ? [`${unanswered === count ? 'all' : unanswered} without a server span`] : []),
+    ...(p95_ms === undefined ? [] : [`p95 ${formatDuration(p95_ms * 1000)}`]),
   ].join(', ');
 }
 
@@ -57,7 +57,7 @@ export function drawFlowTree(edges: readonly ServiceEdge[], maxBytes: number): s
       root = edge.from;
       lines.push(`  ${label(root, 40)}`);
     }
-    const arrow = `${failedCalls(edge) > 0 ? '!' : ' '} ${'   '.repeat(Math.min(depth, MAX_INDENT))}->`;
+    const arrow = `${edge.errors > 0 ? '!' : ' '} ${'   '.repeat(Math.min(depth, MAX_INDENT))}->`;
     lines.push(`${arrow} ${label(edge.to, 40)} (${describeEdge(edge)}${closesCycle ? ', loop' : ''})`);
   }
   if (edges.length > shown.length) lines.push(`... ${counted(edges.length - shown.length, 'more edge')}`);
@@ -69,7 +69,7 @@ export function drawFlowSequence(edges: readonly ServiceEdge[], maxBytes: number
   const shown = edges.slice(0, maxLines(maxBytes));
   const arrows = walkEdges(shown).map(({ edge }) => ({
     ...edge,
-    arrow: failedCalls(edge) > 0 ? '-x' : '->>',
+    arrow: edge.errors > 0 ? '-x' : '->>',
     text: describeEdge(edge),
   }));
   const hidden = edges.length - shown.length;

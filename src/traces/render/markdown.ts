@@ -4,6 +4,7 @@ import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { codeBlock, listSection, section } from '../../common/safety/markup.ts';
 import type { SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
+import type { SkewRow } from '../clock-skew.ts';
 import type { Flows } from '../flows.ts';
 import { percent } from './layout.ts';
 
@@ -25,16 +26,7 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
     );
   if (answer.trace) parts.push(...renderDetail(answer.trace, answer.traces?.[0]));
   else if (answer.traces && answer.traces.length > 0) parts.push(renderOverview(answer.traces));
-  if (answer.clock_skew) {
-    const rows = answer.clock_skew.map(({ caller, callee, calls, min_ms, max_ms, skew_ms, varies }) => {
-      const verdict =
-        skew_ms === undefined
-          ? 'no skew detected'
-          : `skew ${skew_ms} ms${varies === true ? ', not constant' : ''}`;
-      return `- ${callee} relative to ${caller}: ${verdict} (between ${min_ms} and ${max_ms} ms, ${counted(calls, 'call')})`;
-    });
-    parts.push(section('Clock skew', rows));
-  }
+  if (answer.clock_skew?.length) parts.push(section('Clock skew', answer.clock_skew.map(skewLine)));
   if (answer.flows) parts.push(renderFlows(answer.flows));
   if (answer.causality) parts.push(renderCausality(answer.causality));
   if (answer.visualization) {
@@ -46,6 +38,13 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
   if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
   if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
   return parts.join('\n\n');
+}
+
+function skewLine({ caller, callee, calls, min_ms, max_ms, skew_ms, varies, pairs }: SkewRow): string {
+  const lead =
+    pairs === undefined ? '' : `None significant in ${counted(pairs, 'pair')} of services, such as `;
+  const skew = skew_ms === undefined ? '' : `: skew ${skew_ms} ms${varies === true ? ', not constant' : ''}`;
+  return `- ${lead}${callee} relative to ${caller}${skew} (between ${min_ms} and ${max_ms} ms, ${counted(calls, 'call')})`;
 }
 
 function renderOverview(traces: NonNullable<TraceAnswer['traces']>): string {
@@ -122,8 +121,8 @@ function renderFlows(flows: Flows): string {
   const lines = [
     `${counted(flows.messages, 'message')}; ${counted(flows.unmatched_sends, 'unmatched send')}; ${counted(flows.unmatched_receives, 'unmatched receive')}; ${counted(flows.duplicates, 'duplicate')}; ${flows.reordered} out of order`,
     ...flows.edges.map(
-      ({ from, to, count, errors, p50_ms, p95_ms, p99_ms }) =>
-        `- ${from} -> ${to}: ${counted(count, 'message')}, ${counted(errors, 'error')}${p50_ms === undefined ? '' : `, p50 ${p50_ms} ms, p95 ${p95_ms} ms, p99 ${p99_ms} ms`}`,
+      ({ from, to, count, errors, unanswered, p50_ms, p95_ms, p99_ms }) =>
+        `- ${from} -> ${to}: ${counted(count, 'message')}, ${counted(errors, 'error')}${unanswered ? `, ${unanswered} without a server span` : ''}${p50_ms === undefined ? '' : `, p50 ${p50_ms} ms, p95 ${p95_ms} ms, p99 ${p99_ms} ms`}`,
     ),
     ...flows.loops.map(
       ({ services, traces }) => `- loop in ${counted(traces, 'trace')}: ${services.join(' -> ')}`,
