@@ -33,13 +33,13 @@ export function isFrame(line: string): boolean {
 /** The stack trace of a record, from its continuation lines or from a JSON field; undefined where it has none. */
 export function parseStackTrace(event: LogEvent): StackTrace | undefined {
   const { raw, rest } = event.own ?? event;
-  if (rest !== undefined) return summarize([event.format === 'crash' ? raw : event.message, ...rest]);
+  if (rest !== undefined) return summarizeStack([event.format === 'crash' ? raw : event.message, ...rest]);
   const text = traceField(event.fields ?? {}, 0) ?? event.message;
   if (!text.includes('\n')) return undefined;
   const lines = text.split('\n');
   // Go's loggers put only the frames into the field.
   const hasError = text === event.message || /\s|Error|Exception/.test(lines[0] ?? '');
-  const trace = summarize(hasError ? lines : [event.message, ...lines]);
+  const trace = summarizeStack(hasError ? lines : [event.message, ...lines]);
   return trace && { ...trace, causeOffset: 0 };
 }
 
@@ -52,7 +52,8 @@ function traceField(fields: object, depth: number): string | undefined {
   return undefined;
 }
 
-function summarize(lines: readonly string[]): StackTrace | undefined {
+/** Summarizes the lines of a stack trace; undefined if they are none. */
+export function summarizeStack(lines: readonly string[]): StackTrace | undefined {
   const { outer, deepest, frames } = lines.some(startsPythonTrace)
     ? pythonChain(lines)
     : causedByChain(lines);

@@ -45,6 +45,34 @@ export interface PathRow {
   end_us: number;
 }
 
+export interface EventRow {
+  name: string;
+  /** From the start of the span. NaN if it has no timestamp. */
+  offset_ms: number;
+  count?: number;
+  attributes: Record<string, string>;
+}
+
+export interface SpanDetails {
+  span_id: string;
+  service: string;
+  operation: string;
+  attributes: Record<string, string>;
+  events: EventRow[];
+  resource: Record<string, string>;
+}
+
+export interface LogRow {
+  time?: string;
+  service: string;
+  span_id?: string;
+  error?: boolean;
+  message: string;
+  count?: number;
+  file: string;
+  line: number;
+}
+
 export interface TraceDetail {
   trace_id: string;
   start?: string;
@@ -56,6 +84,8 @@ export interface TraceDetail {
   orphans: number;
   adjusted_skew?: { service: string; skew_ms: number }[];
   spans: SpanRow[];
+  span_details?: SpanDetails[];
+  logs?: LogRow[];
   critical_path: PathRow[];
   bottlenecks: Bottleneck[];
   anomalies: Anomaly[];

@@ -121,8 +121,11 @@ export function describeTrace(tree: TraceTree, profile: Profile, adjust: boolean
 }
 
 /** Takes the top of a ranking. Returns those indexes in ascending order, and their new positions in rank order. */
-function takeTop(indexes: readonly number[]): { chosen: number[]; byWeight: number[] } {
-  const first = indexes.slice(0, MAX_ROWS);
+export function takeTop(
+  indexes: readonly number[],
+  max = MAX_ROWS,
+): { chosen: number[]; byWeight: number[] } {
+  const first = indexes.slice(0, max);
   const chosen = [...first].sort((a, b) => a - b);
   const place = new Map(chosen.map((index, i) => [index, i]));
   return { chosen, byWeight: first.map((index) => place.get(index) ?? 0) };

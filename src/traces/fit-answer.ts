@@ -4,74 +4,174 @@ import { fitToSize, MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { TraceAnswer } from './answer.ts';
 import type { ExecutionAnswer } from './causality/answer.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
+import { detailSpans, keySpans, listLogs } from './span-details.ts';
 
-/** Bytes reserved for each omission. */
-const OMISSION_BYTES = 260;
 const MAX_WARNINGS = 12;
+/** The parts of `max_bytes` for one service name, one log line and the attributes of one span. */
+const SERVICE_BYTES = 600;
+const LOG_BYTES = 800;
+const ATTRIBUTE_SHARE = 1 / 16;
+const MIN_ATTRIBUTE_BYTES = 300;
+const LOG_LINES = 'log lines of the trace';
 
-interface FittedList extends WeightedList {
+interface FittedList<Item = unknown> extends WeightedList {
+  items: readonly Item[];
   /** The full count, if `items` is already truncated. */
   total?: number;
 }
 
+/** Returns the items of a list that stay. A trailing number in the name tells lists of one kind apart. */
+type Select = <Item>(list: FittedList<Item>) => Item[];
+
 /**
- * Truncates an answer to `maxBytes`. Each list keeps its most important items in their original order. Omissions
- * report how much is missing and the call that shows it.
+ * Truncates an answer to `maxBytes`. Each list keeps its most important items in their original order. If one item of
+ * each is too much, the lists with the least weight go. Omissions report how much is missing and the call that shows it.
  */
 export function fitAnswer(
-  found: Pick<Reconstruction, 'answer' | 'described'>,
+  found: Reconstruction,
   maxBytes: number,
   call: Record<string, unknown>,
 ): TraceAnswer {
-  const { described } = found;
-  const answer = limitServices(found.answer, Math.max(3, Math.floor(maxBytes / 600)));
-  const { trace, flows } = answer;
+  const answer = limitServices(found.answer, Math.max(3, Math.floor(maxBytes / SERVICE_BYTES)));
+  const selectTrace = traceSelector(found, maxBytes);
   const lists: FittedList[] = [];
-  const add = (name: string, items: readonly unknown[] | undefined, weight: number): void => {
-    if (items !== undefined && items.length > 0) lists.push({ name, items, weight });
+  const collect: Select = (list) => {
+    if (list.items.length > 0) lists.push(list);
+    return [...list.items];
   };
-  if (trace !== null && described !== undefined) {
-    const { detail, tree, path, rowsByWeight, sectionsByWeight } = described;
-    lists.push(
-      { name: 'spans', items: detail.spans, total: tree.spans.length, weight: 10, priority: rowsByWeight },
-      {
+  selectLists(answer, collect);
+  selectTrace(collect);
+  lists.sort((a, b) => b.weight - a.weight);
+  const see = { tool: 'reconstruct_trace', arguments: followUpCall(maxBytes, call, answer) };
+  const { paths, trace_id, timezone } = call;
+  const seeLogs = { tool: 'query_logs', arguments: { paths, trace_id, timezone } };
+  return fitToSize(maxBytes, {
+    // Rows are chosen by their size before repeats are removed, so they may add up to more than the limit.
+    caps: { listBytes: 2 * maxBytes, lists: lists.length, hasCalls: true, hasDiagram: true },
+    reductions: [
+      { shrink: 'listBytes', to: 1 },
+      { shrink: 'lists', to: 3 },
+      { hasDiagram: false },
+      { shrink: 'lists', to: 2 },
+      { hasCalls: false },
+      { lists: 1 },
+    ],
+    build(caps, omitted) {
+      const chosen = shareSpace(lists.slice(0, caps.lists), caps.listBytes);
+      const select: Select = ({ name, items, total = items.length }) => {
+        const kept = (chosen.get(name) ?? []).flatMap((i) => items[i] ?? []);
+        omitted.count(name.replace(/ \d+$/, ''), total - kept.length);
+        return kept;
+      };
+      const { omittedDetails = 0, ...traceLists } = selectTrace(select) ?? {};
+      omitted.count('attributes and events', omittedDetails);
+      const fitted = selectLists(answer, select);
+      fitted.trace &&= { ...fitted.trace, ...traceLists };
+      if (!caps.hasDiagram && fitted.visualization?.text !== undefined) {
+        fitted.visualization = { ...fitted.visualization, text: '' };
+        omitted.add({ what: 'the diagram' });
+      }
+      if (!caps.hasCalls && fitted.omissions)
+        fitted.omissions = fitted.omissions.map(({ see, ...rest }) => rest);
+      // One follow-up call covers all lists but the logs, so it is given once.
+      const first = omitted.items.find(({ what }) => what !== LOG_LINES);
+      const logs = omitted.items.find(({ what }) => what === LOG_LINES);
+      if (caps.hasCalls && first) first.see = see;
+      if (caps.hasCalls && logs && (caps.lists === lists.length || !first)) logs.see = seeLogs;
+      return fitted;
+    },
+    measure: jsonBytes,
+    lastResorts: ({ root, summary }) =>
+      [root, '…'].map((shown) => ({
+        root: shown,
+        summary,
+        trace: null,
+        omissions: [{ what: 'everything else (raise "max_bytes")' }],
+      })),
+  });
+}
+
+type TraceLists = Partial<NonNullable<TraceAnswer['trace']>> & { omittedDetails: number };
+
+/** Returns a function that selects from the lists of the requested trace, if there is one. */
+function traceSelector(
+  { answer, described, annotations, loaded }: Reconstruction,
+  maxBytes: number,
+): (select: Select) => TraceLists | undefined {
+  if (answer.trace === null || described === undefined) return () => undefined;
+  const { detail, tree, path, rowsByWeight, sectionsByWeight } = described;
+  const partBytes = Math.max(MIN_ATTRIBUTE_BYTES, maxBytes * ATTRIBUTE_SHARE);
+  const key = keySpans(described);
+  const details = key.flatMap((at) =>
+    detailSpans(tree, [at], annotations, partBytes).rows.map((row) => ({ at, row })),
+  );
+  const logs = listLogs(tree, key, loaded.logs.records, maxBytes / LOG_BYTES);
+  return (select) => {
+    const spans = select({
+      name: 'spans',
+      items: detail.spans,
+      total: tree.spans.length,
+      weight: 10,
+      priority: rowsByWeight,
+    });
+    const detailed = select({ name: 'spans with details', items: details, weight: 7 }).map(({ at }) => at);
+    const { rows, omitted } = detailSpans(tree, detailed, annotations, partBytes);
+    return {
+      spans,
+      span_details: rows,
+      omittedDetails: omitted,
+      logs: select({ name: LOG_LINES, weight: 5, ...logs }),
+      critical_path: select({
         name: 'sections of the critical path',
         items: detail.critical_path,
         total: path.length,
         weight: 6,
         priority: sectionsByWeight,
-      },
-    );
-  }
-  add('anomalies', trace?.anomalies, 4);
-  add('bottlenecks', trace?.bottlenecks, 2);
-  add('traces', answer.traces, 8);
-  add('suspects', answer.suspects, 3);
-  add('pairs of services and their clock skew', answer.clock_skew, 1.5);
-  add('edges between services', flows?.edges, 4);
-  add('warnings', answer.warnings?.slice(0, MAX_WARNINGS), 1.5);
-  for (const [i, execution] of listExecutions(answer).entries()) {
-    add(`hosts ${i}`, execution.by_host, 1);
-    add(`violations ${i}`, execution.violations, 3);
-    add(`gaps ${i}`, execution.gaps, 2);
-  }
-  const bare = applySelection(answer, new Map(lists.map(({ name }) => [name, []])));
-  const margin = lists.length * OMISSION_BYTES + jsonBytes(call) * 2;
-  const see = { tool: 'reconstruct_trace', arguments: followUpCall(maxBytes, call, answer) };
-  return fitToSize(maxBytes, {
-    caps: { listBytes: Math.max(1, maxBytes - jsonBytes(bare) - margin) },
-    reductions: [{ shrink: 'listBytes', to: 1 }],
-    build({ listBytes }, omitted) {
-      const chosen = shareSpace(lists, listBytes);
-      for (const { name, items, total = items.length } of lists)
-        omitted.count(name.replace(/ \d+$/, ''), total - (chosen.get(name)?.length ?? 0));
-      omitted.count('warnings', (answer.warnings?.length ?? 0) - MAX_WARNINGS);
-      return applySelection(answer, chosen);
-    },
-    // One follow-up call covers all lists, so it is given once.
-    followUp: (_, index) => (index === 0 ? see : undefined),
-    measure: jsonBytes,
+      }),
+      anomalies: select({ name: 'anomalies', items: detail.anomalies, weight: 4 }),
+      bottlenecks: select({ name: 'bottlenecks', items: detail.bottlenecks, weight: 2 }),
+      ...(detail.adjusted_skew && {
+        adjusted_skew: select({ name: 'adjusted clocks', items: detail.adjusted_skew, weight: 1 }),
+      }),
+    };
+  };
+}
+
+/** Selects from the lists outside the trace. */
+function selectLists(answer: TraceAnswer, select: Select): TraceAnswer {
+  const pick = <Item>(name: string, items: readonly Item[], weight: number): Item[] =>
+    select({ name, items, weight });
+  const { traces, suspects, clock_skew, warnings, flows, causality } = answer;
+  const fitted = { ...answer };
+  if (traces) fitted.traces = pick('traces', traces, 12);
+  if (suspects) fitted.suspects = pick('suspects', suspects, 3);
+  if (clock_skew) fitted.clock_skew = pick('pairs of services and their clock skew', clock_skew, 1.5);
+  if (warnings)
+    fitted.warnings = select({
+      name: 'warnings',
+      items: warnings.slice(0, MAX_WARNINGS),
+      total: warnings.length,
+      weight: 1.5,
+    });
+  if (flows)
+    fitted.flows = {
+      ...flows,
+      edges: pick('edges between services', flows.edges, 4),
+      loops: pick('loops', flows.loops, 1),
+      broadcast_storms: pick('broadcast storms', flows.broadcast_storms, 1),
+    };
+  const truncate = (execution: ExecutionAnswer, i: number): ExecutionAnswer => ({
+    ...execution,
+    by_host: pick(`hosts ${i}`, execution.by_host, 1),
+    ...(execution.violations && { violations: pick(`violations ${i}`, execution.violations, 3) }),
+    ...(execution.gaps && { gaps: pick(`gaps ${i}`, execution.gaps, 2) }),
   });
+  if (causality === undefined) return fitted;
+  if (!('executions' in causality)) return { ...fitted, causality: truncate(causality, 0) };
+  const all = causality.executions;
+  const executions = pick('executions', all, 8).map((one) => truncate(one, all.indexOf(one)));
+  const [differences] = pick('differences', causality.differences ? [causality.differences] : [], 2);
+  return { ...fitted, causality: { executions, ...(differences && { differences }) } };
 }
 
 /** Replaces the tail of long service lists with a count. */
@@ -85,49 +185,6 @@ function limitServices(answer: TraceAnswer, max: number): TraceAnswer {
     trace: answer.trace && { ...answer.trace, services: limit(answer.trace.services) },
     ...(answer.traces && { traces: answer.traces.map((row) => ({ ...row, services: limit(row.services) })) }),
   };
-}
-
-function listExecutions({ causality }: TraceAnswer): ExecutionAnswer[] {
-  if (causality === undefined) return [];
-  return 'executions' in causality ? causality.executions : [causality];
-}
-
-/** Keeps the chosen items of each list. Lists without an entry are unchanged. */
-function applySelection(answer: TraceAnswer, chosen: ReadonlyMap<string, number[]>): TraceAnswer {
-  const pick = <Item>(name: string, items: readonly Item[]): Item[] => {
-    const indexes = chosen.get(name);
-    if (indexes === undefined) return [...items];
-    return indexes.flatMap((i) => items[i] ?? []);
-  };
-  const { trace, flows, causality } = answer;
-  const fitted: TraceAnswer = { ...answer };
-  if (trace !== null)
-    fitted.trace = {
-      ...trace,
-      spans: pick('spans', trace.spans),
-      critical_path: pick('sections of the critical path', trace.critical_path),
-      anomalies: pick('anomalies', trace.anomalies),
-      bottlenecks: pick('bottlenecks', trace.bottlenecks),
-    };
-  if (answer.traces) fitted.traces = pick('traces', answer.traces);
-  if (answer.suspects) fitted.suspects = pick('suspects', answer.suspects);
-  if (answer.clock_skew)
-    fitted.clock_skew = pick('pairs of services and their clock skew', answer.clock_skew);
-  if (answer.warnings) fitted.warnings = pick('warnings', answer.warnings);
-  if (flows) fitted.flows = { ...flows, edges: pick('edges between services', flows.edges) };
-  if (causality !== undefined) {
-    const truncate = (execution: ExecutionAnswer, i: number): ExecutionAnswer => ({
-      ...execution,
-      by_host: pick(`hosts ${i}`, execution.by_host),
-      ...(execution.violations && { violations: pick(`violations ${i}`, execution.violations) }),
-      ...(execution.gaps && { gaps: pick(`gaps ${i}`, execution.gaps) }),
-    });
-    fitted.causality =
-      'executions' in causality
-        ? { ...causality, executions: causality.executions.map(truncate) }
-        : truncate(causality, 0);
-  }
-  return fitted;
 }
 
 function followUpCall(

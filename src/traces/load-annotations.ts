@@ -1,26 +1,13 @@
 import { groupBy } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import type { JsonObject } from '../common/json.ts';
+import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
-import type { LoadedTraces } from './load-traces.ts';
 import type { TraceRecord } from './readers/log-records.ts';
 import { readJsonSpans, type SpanInspector } from './readers/read-json-spans.ts';
-import {
-  type Annotations,
-  MAX_EVENTS,
-  readAnnotations,
-  readResourceAttributes,
-  type SpanEvent,
-} from './readers/span-annotations.ts';
+import { type Annotations, readAnnotations, readResourceAttributes } from './readers/span-annotations.ts';
+import type { Reconstruction } from './reconstruct-traces.ts';
 import { normalizeId, type Span, type SpanSink } from './span.ts';
-
-/** The attributes and events of some spans. */
-export interface LoadedAnnotations {
-  /** Spans that were not reached, because of a limit or the deadline, have no entry. */
-  bySpan: Map<Span, Annotations>;
-  /** Why some spans have no entry. */
-  warning: string | undefined;
-}
 
 /** Bounds the size of a page. */
 const MAX_CHARS = 8_000_000;
@@ -28,15 +15,17 @@ const MAX_CHARS = 8_000_000;
 const DISCARD: SpanSink = { add: () => {}, open: () => 0, close: () => {} };
 
 /**
- * Reads the span files again for the attributes and events of a few spans. Which traces are drawn is known only after
- * the first pass, and keeping those of all spans would multiply its memory. Log records of a span become events.
+ * Reads the span files again for the attributes and events of a few spans, until it has them all. Which spans matter is
+ * known only after the first pass, and keeping those of all spans would multiply its memory. Adds them to
+ * `annotations`, and a warning to the answer if some were not reached.
  */
 export async function loadAnnotations(
-  loaded: LoadedTraces,
+  { loaded, annotations, answer }: Reconstruction,
   spans: readonly Span[],
   context: RunContext,
-): Promise<LoadedAnnotations> {
-  const collector = new Collector(spans.filter(({ fromLog }) => !fromLog));
+): Promise<void> {
+  const wanted = spans.filter((span) => !span.fromLog && !annotations.has(span));
+  const collector = new Collector(wanted);
   const isLate = (): boolean => performance.now() > (context.deadlineMs ?? Number.POSITIVE_INFINITY);
   const shouldStop = (): boolean => collector.isDone() || isLate();
   const totalBytes = sumBy(loaded.spanFiles, ({ file }) => file.bytes);
@@ -56,16 +45,16 @@ export async function loadAnnotations(
       inspector: collector,
     });
   }
-  const { bySpan } = collector;
-  const missing = spans.filter((span) => !span.fromLog && !bySpan.has(span)).length;
-  addLogRecords(bySpan, spans, loaded.logs.records);
+  for (const [span, found] of collector.bySpan) annotations.set(span, found);
+  const missing = wanted.length - collector.bySpan.size;
+  if (missing === 0) return;
   const reason = collector.isFull()
-    ? 'the page reached its size limit'
+    ? 'their size limit was reached'
     : isLate()
       ? 'the time budget ran out'
       : 'the input changed while it was read';
-  const warning = `the page lacks the attributes and events of ${missing} of its ${spans.length} spans: ${reason}`;
-  return { bySpan, warning: missing > 0 ? warning : undefined };
+  const warning = `the attributes and events of ${missing} of ${counted(spans.length, 'span')} were not read: ${reason}`;
+  answer.warnings = [warning, ...(answer.warnings ?? [])];
 }
 
 const spanKey = ({ traceId, spanId }: Span): string => `${normalizeId(traceId)} ${normalizeId(spanId)}`;
@@ -147,18 +136,23 @@ function merge(known: Annotations, part: Annotations): Annotations {
   };
 }
 
-/** A record belongs to the span whose id it has. If spans were inferred from line order, service and time decide. */
-function addLogRecords(
-  bySpan: Map<Span, Annotations>,
+/**
+ * The log records of the traces of some spans, each with its span if it has one. That is the span whose id it has. If
+ * spans were inferred from line order, service and time decide.
+ */
+export function matchLogRecords(
   spans: readonly Span[],
   records: readonly TraceRecord[],
-): void {
+): { record: TraceRecord; span: Span | undefined }[] {
+  const traces = new Set(spans.map(({ traceId }) => normalizeId(traceId)));
+  const own = records.filter(({ traceId }) => traces.has(traceId));
+  if (own.length === 0) return [];
   const byId = groupBy(spans, spanKey);
   const inferred = groupBy(
     spans.filter(({ fromLog }) => fromLog),
     ({ traceId, service }) => `${normalizeId(traceId)} ${service}`,
   );
-  for (const record of records) {
+  return own.map((record) => {
     const timeUs = Math.round(record.timeMs * 1000);
     const candidates =
       record.spanId === undefined
@@ -166,16 +160,6 @@ function addLogRecords(
             .get(`${record.traceId} ${record.service}`)
             ?.filter(({ startUs, durationUs }) => startUs <= timeUs && timeUs <= startUs + durationUs)
         : byId.get(`${record.traceId} ${normalizeId(record.spanId)}`);
-    const span = candidates?.find(({ service }) => service === record.service) ?? candidates?.[0];
-    if (span === undefined) continue;
-    const annotations = bySpan.get(span) ?? { attributes: [], events: [], resource: [], omitted: 0 };
-    bySpan.set(span, annotations);
-    const event: SpanEvent = {
-      timeUs,
-      name: record.message,
-      attributes: [['log', `${record.file}:${record.line}`]],
-    };
-    if (annotations.events.length < MAX_EVENTS) annotations.events.push(event);
-    else annotations.omitted += 1;
-  }
+    return { record, span: candidates?.find(({ service }) => service === record.service) ?? candidates?.[0] };
+  });
 }

@@ -16,8 +16,9 @@ import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
 import type { ServiceEdge } from './flows.ts';
 import { type LoadedTraces, loadTraces } from './load-traces.ts';
+import type { Annotations } from './readers/span-annotations.ts';
 import { ServiceGraph } from './service-graph.ts';
-import { normalizeId } from './span.ts';
+import { normalizeId, type Span } from './span.ts';
 import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSummary } from './survey.ts';
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
 import { buildTree, type TraceTree } from './tree.ts';
@@ -31,6 +32,8 @@ export interface Reconstruction {
   described: DescribedTrace | undefined;
   orders: CausalOrder[];
   loaded: LoadedTraces;
+  /** Filled by `loadAnnotations`. */
+  annotations: Map<Span, Annotations>;
   /** Empty unless flows or a diagram are requested. */
   graph: ServiceGraph;
   edges: ServiceEdge[];
@@ -140,7 +143,16 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   if (warnings.length > 0) answer.warnings = warnings;
   if (omissions.length > 0) answer.omissions = omissions;
   const edges = flows?.edges ?? [];
-  return { answer, described, orders: causality?.orders ?? [], loaded, graph, edges, describeListed };
+  return {
+    answer,
+    described,
+    orders: causality?.orders ?? [],
+    loaded,
+    annotations: new Map(),
+    graph,
+    edges,
+    describeListed,
+  };
 }
 
 /** Merges the warnings of several traces that differ only in numbers. */

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest';
 import { jsonBytes } from '../../src/common/safety/safe-output.ts';
 import { fitAnswer } from '../../src/traces/fit-answer.ts';
-import { reconstruct } from './fixtures.ts';
+import { callTrace, reconstruct } from './fixtures.ts';
 
 const START_US = 1_700_000_000_000_000;
 
@@ -31,6 +31,41 @@ describe('a truncated trace answer', () => {
     expect(shown).toBeGreaterThan(0);
     expect(answer.omissions?.find(({ what }) => what === 'spans')?.count).toBe(5000 - shown);
     expect(answer.omissions?.some(({ see }) => see?.tool === 'reconstruct_trace')).toBe(true);
+  });
+
+  const long = (text: string): string => `${text} ${'é '.repeat(70)}`;
+  const failing = Array.from({ length: 40 }, (_, i) => ({
+    traceId: 'f1',
+    id: `${i + 1}`,
+    ...(i > 0 && { parentId: `${i}` }),
+    name: long(`operation ${i}`),
+    timestamp: START_US - i * 50_000,
+    duration: 90_000 - i,
+    localEndpoint: { serviceName: `a-service-with-a-long-name-${i % 9}` },
+    tags: { error: long(`failure ${i}`), query: long(`query ${i}`) },
+  }));
+  const everything = { analyze_flow: true, adjust_clock_skew: true };
+
+  it.each([
+    { trace_id: 'f1', visualize: 'sequence', ...everything },
+    { trace_id: 'f1', visualize: 'timeline', paths: Array(300).fill('a.json') },
+    { visualize: 'tree', ...everything },
+  ])('is within every limit when one row of each list is too much: %#', async (args) => {
+    for (const max_bytes of [2000, 2300, 2700, 3200, 4000, 5500]) {
+      const { data } = await callTrace({ 'a.json': failing }, { ...args, max_bytes });
+      expect(jsonBytes(data)).toBeLessThanOrEqual(max_bytes);
+      expect(data.trace?.spans ?? data.traces).not.toHaveLength(0);
+      expect(data.omissions).toBeDefined();
+    }
+  });
+
+  it('is within the limit even if the trace id is longer', async () => {
+    const trace_id = 'z-'.repeat(1500);
+    const { data } = await callTrace(
+      { 'a.json': [{ ...failing[0], traceId: trace_id }] },
+      { trace_id, max_bytes: 2000 },
+    );
+    expect(jsonBytes(data)).toBeLessThanOrEqual(2000);
   });
 
   it('keeps the longest sections of the path and the spans they belong to, in their order', async () => {

@@ -1,5 +1,8 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { callTool } from '../../src/app/tools/call-tool.ts';
+import { reconstructTraceTool } from '../../src/app/tools/reconstruct-trace.ts';
+import { createAnalysisStore } from '../../src/diagnosis/analysis-store.ts';
 import type { TraceAnswer } from '../../src/traces/answer.ts';
 import { reconstructTraceInput } from '../../src/traces/arguments.ts';
 import {
@@ -34,21 +37,34 @@ export function treeOf(...spans: ShortSpan[]): TraceTree {
   return buildTree(spans.map(span));
 }
 
-/** Writes the files to a temporary folder and reconstructs them. Objects are written as JSON. */
-export async function reconstruct(
-  files: Record<string, unknown>,
-  request: Partial<TraceRequest> = {},
-): Promise<Reconstruction> {
+/** Writes the files to a temporary folder. Objects are written as JSON. */
+function writeFiles(files: Record<string, unknown>): string {
   const folder = temporaryFolder();
   for (const [name, body] of Object.entries(files))
     writeFileSync(
       join(folder, name),
       typeof body === 'string' || body instanceof Uint8Array ? body : JSON.stringify(body),
     );
+  return folder;
+}
+
+export async function reconstruct(
+  files: Record<string, unknown>,
+  request: Partial<TraceRequest> = {},
+): Promise<Reconstruction> {
   return reconstructTraces(
     { ...reconstructTraceInput.parse({ paths: ['.'] }), ...request },
-    { baseFolder: folder },
+    { baseFolder: writeFiles(files) },
   );
+}
+
+/** The answer of the tool as its caller receives it, checked against the output schema. */
+export async function callTrace(files: Record<string, unknown>, args: object) {
+  const context = { baseFolder: writeFiles(files), analyses: createAnalysisStore() };
+  const outcome = await callTool(reconstructTraceTool, { paths: ['.'], ...args }, context);
+  if (!outcome.ok) throw new Error(outcome.message);
+  reconstructTraceTool.output.parse(outcome.answer.data);
+  return outcome.answer;
 }
 
 export async function answerOf(

@@ -10,10 +10,11 @@ const text = (key: string, stringValue: string) => ({ key, value: { stringValue 
 
 /** The annotations of each span of the trace, in tree order. */
 async function load(files: Record<string, unknown>, context = {}) {
-  const { loaded, described } = await reconstruct(files, { trace_id: TRACE });
-  const spans = Array.from(described.tree.order, (at) => described.tree.spans[at]);
-  const { bySpan, warning } = await loadAnnotations(loaded, spans, { baseFolder: '.', ...context });
-  return { spans: spans.map((span) => bySpan.get(span)), warning };
+  const found = await reconstruct(files, { trace_id: TRACE });
+  const { tree } = found.described;
+  const spans = Array.from(tree.order, (at) => tree.spans[at]);
+  await loadAnnotations(found, spans, { baseFolder: '.', ...context });
+  return { spans: spans.map((span) => found.annotations.get(span)), warning: found.answer.warnings?.[0] };
 }
 
 const otlp = (traceId: string, user: string) => ({
@@ -102,20 +103,10 @@ describe('loadAnnotations', () => {
     expect(spans.map(({ events }) => events.map(({ name }) => name))).toEqual([['ws'], []]);
   });
 
-  it('adds the log records of a span as events, and no others', async () => {
-    const line = (span_id: string, msg: string) =>
-      `${JSON.stringify({ time: '2023-11-14T22:13:20.000Z', level: 'info', msg, trace_id: TRACE, span_id })}\n`;
-    const { spans } = await load({
-      'a.json': otlp(TRACE, 'ann'),
-      'b.log': line(SPAN, 'mine') + line('11f067aa0ba902b7', 'other'),
-    });
-    expect(spans[0].events.map(({ name }) => name)).toEqual(['retry', 'mine']);
-  });
-
   it('says so when the time budget has run out', async () => {
     const { spans, warning } = await load({ 'a.json': otlp(TRACE, 'ann') }, { deadlineMs: 0 });
     expect(spans).toEqual([undefined]);
-    expect(warning).toMatch(/1 of its 1 spans: the time budget ran out/);
+    expect(warning).toMatch(/1 of 1 span were not read: the time budget ran out/);
   });
 });
 

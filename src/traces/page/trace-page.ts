@@ -1,5 +1,6 @@
 /** The page of `reconstruct_trace`: one trace, or the overview of many. */
 
+import { groupBy } from '../../common/collections.ts';
 import { flagsOf } from '../../common/flags.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -11,10 +12,13 @@ import { type Block, type Detail, type PageDocument, section, type Text } from '
 import type { TraceAnswer, TraceRow } from '../answer.ts';
 import { reconstructTraceInput } from '../arguments.ts';
 import type { Flows } from '../flows.ts';
-import { loadAnnotations } from '../load-annotations.ts';
+import { loadAnnotations, matchLogRecords } from '../load-annotations.ts';
+import type { TraceRecord } from '../readers/log-records.ts';
+import { type Annotations, MAX_EVENTS, type SpanEvent } from '../readers/span-annotations.ts';
 import { MIN_TRACES, type Reconstruction } from '../reconstruct-traces.ts';
 import { label } from '../render/layout.ts';
 import { waterfallChart } from '../render/waterfall.ts';
+import { normalizeId, type Span } from '../span.ts';
 import { serviceMap } from './service-map.ts';
 import { type DrawnTrace, formatMs, spanDetails, traceBlocks } from './trace-view.ts';
 
@@ -39,8 +43,17 @@ export async function buildTracePage(
   const spans = traces.flatMap(({ described, shown }) =>
     shown.flatMap((at) => described.tree.spans[at] ?? []),
   );
-  const { bySpan, warning } = await loadAnnotations(found.loaded, spans, context);
-  if (warning !== undefined) answer.warnings = [warning, ...(answer.warnings ?? [])];
+  await loadAnnotations(found, spans, context);
+  const roots = new Map(spans.toReversed().map((span) => [normalizeId(span.traceId), span]));
+  const logs = groupBy(
+    matchLogRecords(spans, found.loaded.logs.records),
+    ({ record, span }) => span ?? (record.spanId === undefined ? roots.get(record.traceId) : undefined),
+  );
+  const bySpan = (span: Span): Annotations | undefined =>
+    withLogs(
+      found.annotations.get(span),
+      (logs.get(span) ?? []).map(({ record }) => record),
+    );
   const suspects = (answer.suspects ?? []).map(({ service }) => service);
   const map = serviceMap(answer.trace === null || answer.flows ? found.edges : [], suspects);
   const mapSection = section('Service map of all traces', 2, [...map.blocks, ...flowBlocks(answer.flows)]);
@@ -88,6 +101,25 @@ export async function buildTracePage(
       ...traces.flatMap((trace) => spanDetails(trace, bySpan, [backTo(trace)])),
       ...map.details,
     ],
+  };
+}
+
+/** Log records become events. */
+function withLogs(known: Annotations | undefined, records: readonly TraceRecord[]): Annotations | undefined {
+  if (records.length === 0) return known;
+  const { attributes = [], resource = [], events = [], omitted = 0 } = known ?? {};
+  const logged = records.slice(0, Math.max(0, MAX_EVENTS - events.length)).map(
+    ({ timeMs, message, file, line }): SpanEvent => ({
+      timeUs: Math.round(timeMs * 1000),
+      name: message,
+      attributes: [['log', `${file}:${line}`]],
+    }),
+  );
+  return {
+    attributes,
+    resource,
+    events: [...events, ...logged],
+    omitted: omitted + records.length - logged.length,
   };
 }
 

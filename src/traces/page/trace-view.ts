@@ -79,7 +79,7 @@ export function traceBlocks({ described, chart, shown }: DrawnTrace, level: 2 | 
 /** @param footer ends each detail */
 export function spanDetails(
   { described, chart, shown }: DrawnTrace,
-  annotations: ReadonlyMap<Span, Annotations>,
+  annotationsOf: (span: Span) => Annotations | undefined,
   footer: readonly Block[],
 ): Detail[] {
   const { tree } = described;
@@ -100,7 +100,7 @@ export function spanDetails(
         : []),
       { paragraph: timing(span, row, self[at] ?? 0, chart.totalUs) },
       { paragraph: identity(span, parent) },
-      ...annotationBlocks(annotations.get(span), span),
+      ...annotationBlocks(annotationsOf(span), span),
       ...footer,
     ];
     return { id: row.opens, title: `${row.service} ${row.operation}`, blocks };

@@ -1,4 +1,4 @@
-/** The attributes and events of a span, in any format. Only a page shows them, so the analysis does not keep them. */
+/** The attributes and events of a span, in any format. The analysis does not keep them. */
 
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { isSecretField } from '../../common/safety/mask-secrets.ts';
@@ -6,6 +6,7 @@ import { quoteLine } from '../../common/safety/quote-line.ts';
 import { isSecretNeighbor } from '../../common/safety/secrets/neighbors.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import { truncateText } from '../../common/shorten.ts';
+import { summarizeStack } from '../../logs/stack-trace.ts';
 import type { Span } from '../span.ts';
 import { detectOtherUnit, nanosToMicros } from './span-fields.ts';
 
@@ -44,7 +45,7 @@ export function readAnnotations(value: JsonObject): Annotations {
   let omitted = Math.max(0, events.length - MAX_EVENTS);
   const limit = (pairs: readonly Pair[]): Attribute[] => {
     omitted += Math.max(0, pairs.length - MAX_ATTRIBUTES);
-    return pairs.slice(0, MAX_ATTRIBUTES).map(mask);
+    return pairs.slice(0, MAX_ATTRIBUTES).flatMap(withStackSummary).map(mask);
   };
   const attributes = limit(all);
   const kept = events.slice(0, MAX_EVENTS).map((event) => {
@@ -109,6 +110,19 @@ function flattenValue(key: string, value: unknown, depth: number): Pair[] {
   return type === 'kvlist'
     ? flatten(inner.values, `${key}.`, depth + 1)
     : flattenValue(key, inner.values, depth);
+}
+
+/** Precedes a stack trace with its innermost cause and application frame, which truncation would remove. */
+function withStackSummary(pair: Pair, _: number, all: readonly Pair[]): Pair[] {
+  const [key, value] = pair;
+  const stack = key.toLowerCase().includes('stack') ? summarizeStack(value.split('\n')) : undefined;
+  if (stack?.frame === undefined) return [pair];
+  const { exception, cause, frame } = stack;
+  const isStated =
+    cause === exception &&
+    all.some(([name, text]) => name.endsWith('message') && text !== '' && cause.endsWith(text));
+  const causes: Pair[] = isStated ? [] : [[`${key}.cause`, cause]];
+  return [...causes, [`${key}.frame`, frame], pair];
 }
 
 /** A value is masked as a field, and as a line after its name, which is how headers such as cookies are recognized. */

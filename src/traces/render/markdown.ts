@@ -2,7 +2,7 @@ import { omissionLines } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { codeBlock, listSection, section } from '../../common/safety/markup.ts';
-import type { SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
+import type { LogRow, SpanDetails, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { SkewRow } from '../clock-skew.ts';
 import type { Flows } from '../flows.ts';
@@ -17,7 +17,7 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
     parts.push(
       `${counted(summary.traces, 'trace')}, ${counted(summary.spans, 'span')} (${formats}) in ${counted(summary.files, 'file')} under ${answer.root}`,
     );
-  if (answer.suspects)
+  if (answer.suspects?.length)
     parts.push(
       section(
         'Suspects',
@@ -32,10 +32,10 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
   if (answer.visualization) {
     const { format, text, path } = answer.visualization;
     const language = format === 'sequence' ? 'mermaid' : 'text';
-    const body = text === undefined ? [] : [codeBlock(text, language)];
+    const body = text ? [codeBlock(text, language)] : [];
     parts.push(section(`Diagram (${format})`, path === undefined ? body : [`Written to ${path}`, ...body]));
   }
-  if (answer.warnings) parts.push(listSection('Warnings', answer.warnings));
+  if (answer.warnings?.length) parts.push(listSection('Warnings', answer.warnings));
   if (answer.omissions) parts.push(section('Left out', omissionLines(answer.omissions, style)));
   return parts.join('\n\n');
 }
@@ -85,6 +85,20 @@ function renderDetail(trace: TraceDetail, row: TraceRow | undefined): string[] {
         ),
       ),
     );
+  if (trace.span_details?.length)
+    parts.push(
+      section(
+        'Span details (values that an ancestor shows are not repeated)',
+        trace.span_details.flatMap(detailLines),
+      ),
+    );
+  if (trace.logs?.length)
+    parts.push(
+      section(
+        'Logs',
+        trace.logs.map((row) => logLine(row, trace.start)),
+      ),
+    );
   if (trace.spans.length > 0)
     parts.push(
       section(
@@ -105,8 +119,34 @@ function renderDetail(trace: TraceDetail, row: TraceRow | undefined): string[] {
   return parts;
 }
 
+const times = (count: number | undefined): string => (count === undefined ? '' : ` (${count} times)`);
+const between = (from: string, to: string): string => offset((Date.parse(to) - Date.parse(from)) * 1000);
+
+function detailLines({ span_id, service, operation, attributes, events, resource }: SpanDetails): string[] {
+  const pairs = (lead: string, values: Record<string, string>): string => {
+    const list = Object.entries(values).map(([key, value]) => `${key}=${value}`);
+    return list.length === 0 ? '' : lead + list.join('; ');
+  };
+  return [
+    `- ${service} ${operation} [${span_id}]${pairs(': ', attributes)}`,
+    ...events.map(
+      ({ name, offset_ms, count, attributes }) =>
+        `  - event ${name}${Number.isNaN(offset_ms) ? '' : ` after ${offset_ms} ms`}${times(count)}${pairs(': ', attributes)}`,
+    ),
+    pairs('  - resource: ', resource),
+  ].filter((line) => line !== '');
+}
+
+function logLine(
+  { time, service, span_id, error, message, count, file, line }: LogRow,
+  start?: string,
+): string {
+  const when = time === undefined ? '' : `${start === undefined ? time : between(start, time)} `;
+  return `- ${when}${service}${span_id ? ` [${span_id}]` : ''}${error ? ' ERROR' : ''}: ${message}${times(count)} (${file}:${line})`;
+}
+
 function spanLine(span: SpanRow, traceStart = ''): string {
-  const since = (time: string): string => offset((Date.parse(time) - Date.parse(traceStart)) * 1000);
+  const since = (time: string): string => between(traceStart, time);
   const start = span.start === undefined ? '' : ` ${since(span.start)}`;
   const indent = '  '.repeat(Math.min(span.depth, 20));
   const deep = span.depth > 20 ? `(depth ${span.depth}) ` : '';

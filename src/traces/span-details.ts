@@ -1,0 +1,196 @@
+/** The attributes, events and log lines of the spans that explain one trace, as an answer shows them. */
+
+import { groupBy } from '../common/collections.ts';
+import { highestFirst, increment } from '../common/counting.ts';
+import { truncateText } from '../common/shorten.ts';
+import { leadingRows } from '../common/size/choose-rows.ts';
+import type { EventRow, LogRow, SpanDetails } from './answer.ts';
+import { type DescribedTrace, formatTimestamp, takeTop } from './describe-trace.ts';
+import { matchLogRecords } from './load-annotations.ts';
+import type { TraceRecord } from './readers/log-records.ts';
+import type { Annotations, Attribute } from './readers/span-annotations.ts';
+import type { Span } from './span.ts';
+import { children, type TraceTree } from './tree.ts';
+
+const MAX_KEY_SPANS = 12;
+const MAX_ORIGINS = 4;
+const MAX_SLOW_SPANS = 3;
+const MIN_SLOW_SHARE = 0.1;
+const MAX_VALUE_CHARS = 200;
+
+/**
+ * The spans that explain a trace, most important first: the deepest failures, those that spent the time, the root,
+ * those with anomalies, and other failures. Of spans that do the same with the same result, one is taken.
+ */
+export function keySpans({ tree, path, detail }: DescribedTrace): number[] {
+  const distinct = (list: readonly number[]): number[] => {
+    const alike = groupBy(list, (at) => {
+      const span = tree.spans[at];
+      return `${span?.service}\n${span?.host}\n${span?.operation}\n${span?.error}\n${span?.message}`;
+    });
+    return [...alike.values()].flatMap((group) => group.slice(0, 1));
+  };
+  const hasFailed = (at: number): boolean => tree.spans[at]?.error === true;
+  const failed = [...tree.order]
+    .filter(hasFailed)
+    .sort((a, b) => (tree.depth[b] ?? 0) - (tree.depth[a] ?? 0));
+  const critical = new Map<number, number>();
+  for (const { span, startUs, endUs } of path) increment(critical, span, (endUs - startUs) / 1000);
+  const slow = highestFirst(critical).flatMap(([at, ms]) =>
+    ms >= MIN_SLOW_SHARE * detail.duration_ms ? at : [],
+  );
+  const unusual = new Set(detail.anomalies.map(({ span_ids }) => span_ids[0]));
+  const first = new Set([
+    ...distinct(failed.filter((at) => !children(tree, at).some(hasFailed))).slice(0, MAX_ORIGINS),
+    ...distinct(slow).slice(0, MAX_SLOW_SPANS),
+    ...tree.roots.slice(0, 1),
+  ]);
+  const others = [...tree.order.filter((at) => unusual.has(tree.spans[at]?.spanId)), ...failed];
+  return [...new Set([...first, ...distinct([...first, ...others])])].slice(0, MAX_KEY_SPANS);
+}
+
+/** Attributes that the row of a span already expresses, or that describe the instrumentation. */
+const REDUNDANT = /^(?:span\.kind$|service\.name$|internal\.span\.|otel\.|telemetry\.|sampler\.|thread\.id$)/;
+const OUTCOME = /error|exception|status/i;
+/** The attributes that identify a process, best first. */
+const IDENTITY = ['service.version', 'service.instance.id', 'k8s.pod.name', 'host.name', 'hostname'];
+
+/**
+ * The details of some spans in tree order, and the number of attributes and events that had no room. Nothing is
+ * repeated: not an attribute that the nearest ancestor with that key shows, a resource attribute that the service last
+ * showed, or an event of a more important span.
+ * @param chosen most important first
+ * @param partBytes the room for the attributes of a span, and that for its events
+ */
+export function detailSpans(
+  tree: TraceTree,
+  chosen: readonly number[],
+  annotations: ReadonlyMap<Span, Annotations>,
+  partBytes: number,
+): { rows: SpanDetails[]; omitted: number } {
+  let omitted = 0;
+  const fit = <Item>(items: readonly Item[], maxBytes: number): Item[] => {
+    const kept = leadingRows(items, maxBytes, (item) => item);
+    omitted += items.length - kept.length;
+    return kept;
+  };
+  const seen = new Set<string>();
+  const eventsOf = (span: Span, { events }: Annotations): EventRow[] => {
+    const alike = groupBy(events, ({ name, attributes }) => JSON.stringify([name, attributes]));
+    const rows = [...alike].flatMap(([key, group]): EventRow[] => {
+      const [first] = group;
+      if (first === undefined || (seen.has(key) && first.attributes.length > 0)) return [];
+      seen.add(key);
+      const offset_ms = (first.timeUs - span.startUs) / 1000;
+      const attributes = Object.fromEntries(fit(shorten(first.attributes), partBytes * 0.9));
+      return [{ name: first.name, offset_ms, ...(group.length > 1 && { count: group.length }), attributes }];
+    });
+    const isFailure = ({ name }: EventRow): number => Number(OUTCOME.test(name));
+    return fit(
+      rows.sort((a, b) => isFailure(b) - isFailure(a)),
+      partBytes * 1.2,
+    );
+  };
+  const found = chosen.flatMap((at) => {
+    const span = tree.spans[at];
+    const own = span && annotations.get(span);
+    return span && own
+      ? { at, span, own, events: eventsOf(span, own), position: tree.order.indexOf(at) }
+      : [];
+  });
+  const inherited = new Map<number, ReadonlyMap<string, string>>();
+  const resources = new Map<string, ReadonlyMap<string, string>>();
+  const rows: SpanDetails[] = [];
+  for (const { at, span, own, events } of found.sort((a, b) => a.position - b.position)) {
+    let above = at;
+    while (above !== -1 && !inherited.has(above)) above = tree.parent[above] ?? -1;
+    const [fromAbove, fromService] = [inherited.get(above), resources.get(span.service)];
+    const fresh = shorten(own.attributes)
+      .filter(
+        ([key, value]) => fromAbove?.get(key) !== value && !(key === 'error' && value === `${span.error}`),
+      )
+      .sort(([a], [b]) => Number(OUTCOME.test(b)) - Number(OUTCOME.test(a)));
+    const attributes = fit(fresh, partBytes);
+    inherited.set(at, new Map([...(fromAbove ?? []), ...attributes]));
+    const process = identify(own.resource, span.service);
+    const resource = fit(
+      process.filter(([key, value]) => fromService?.get(key) !== value),
+      partBytes / 2,
+    );
+    resources.set(span.service, new Map(process));
+    omitted += own.omitted;
+    if (attributes.length + events.length + resource.length === 0) continue;
+    rows.push({
+      span_id: span.spanId,
+      service: span.service,
+      operation: span.operation,
+      attributes: Object.fromEntries(attributes),
+      events,
+      resource: Object.fromEntries(resource),
+    });
+  }
+  return { rows, omitted };
+}
+
+/** One short value for each key. A stack trace gives way to its summary. */
+function shorten(attributes: readonly Attribute[]): Attribute[] {
+  const byKey = groupBy(
+    attributes.filter(([key, value]) => value !== '' && !REDUNDANT.test(key)),
+    ([key]) => key,
+  );
+  return [...byKey]
+    .filter(([key]) => !byKey.has(`${key}.frame`))
+    .map(([key, items]) => [key, truncateText(items.map(([, value]) => value).join(', '), MAX_VALUE_CHARS)]);
+}
+
+/** The attributes of a resource, version and instance first, with each name under one key only. */
+function identify(resource: readonly Attribute[], service: string): Attribute[] {
+  const rank = ([key]: Attribute): number =>
+    IDENTITY.includes(key) ? IDENTITY.indexOf(key) : IDENTITY.length;
+  return shorten(resource)
+    .sort((a, b) => rank(a) - rank(b))
+    .filter(([, value], i, all) => value !== service && all.findIndex(([, other]) => other === value) === i);
+}
+
+/**
+ * The log lines of a trace in time order, with repeats counted. The priority is errors, then lines of the key spans or
+ * of no span, then the rest.
+ */
+export function listLogs(
+  { spans }: TraceTree,
+  key: readonly number[],
+  records: readonly TraceRecord[],
+  maxRows: number,
+): { items: LogRow[]; priority: number[]; total: number } {
+  const matched = matchLogRecords(spans, records).sort((a, b) => a.record.timeMs - b.record.timeMs || 0);
+  const alike = groupBy(
+    matched,
+    ({ record, span }) => `${record.service}\n${span?.spanId}\n${record.message}`,
+  );
+  const keys = key.map((at) => spans[at]);
+  const ranks: number[] = [];
+  const rows = [...alike.values()].flatMap((group): LogRow[] => {
+    if (group[0] === undefined) return [];
+    const { timeMs, service, spanId, error, message, file, line } = group[0].record;
+    const { span } = group[0];
+    const position = span === undefined ? 0 : keys.indexOf(span);
+    ranks.push((error ? 0 : 2 * MAX_KEY_SPANS) + (position < 0 ? MAX_KEY_SPANS : position));
+    const [time, span_id] = [formatTimestamp(timeMs * 1000), span?.spanId ?? spanId];
+    const count = group.length > 1 && { count: group.length };
+    return [
+      {
+        ...(time && { time }),
+        service,
+        ...(span_id && { span_id }),
+        ...(error && { error }),
+        message,
+        ...count,
+        file,
+        line,
+      },
+    ];
+  });
+  const ranked = [...rows.keys()].sort((a, b) => (ranks[a] ?? 0) - (ranks[b] ?? 0));
+  const { chosen, byWeight } = takeTop(ranked, maxRows);
+  return { items: chosen.flatMap((i) => rows[i] ?? []), priority: byWeight, total: rows.length };
+}
