@@ -13,6 +13,7 @@ const LAYERS = {
     ['app'],
     ['diagnosis', 'memory'],
     ['catalog', 'traces', 'metrics', 'state', 'histories'],
+    ['requests'],
     ['logs', 'pages'],
     ['input'],
     ['common'],

@@ -50,16 +50,20 @@ interface LoadOptions {
   timezone?: string | undefined;
   /** Files that another reader handles. */
   skip?: ReadonlySet<string>;
+  /** Where to put the spans, in place of a store without attributes. */
+  store?: SpanStore;
+  /** Leave log records to another reader. */
+  onlySpans?: boolean;
 }
 
 /** Reads the spans of all files, detecting the format of each. An unreadable file causes a warning. */
 export async function loadTraces(
-  found: FoundFiles,
+  found: Pick<FoundFiles, 'root' | 'files' | 'warnings'>,
   context: RunContext,
   options: LoadOptions = {},
 ): Promise<LoadedTraces> {
   const { root, files } = found;
-  const store = new SpanStore(options.requestedId);
+  const { store = new SpanStore(options.requestedId) } = options;
   const loaded: LoadedTraces = {
     root,
     files,
@@ -95,7 +99,7 @@ export async function loadTraces(
   for (const [index, file] of files.entries()) {
     context.signal?.throwIfAborted();
     if (options.skip?.has(file.name) === true || file.bytes === 0) continue;
-    if (!shouldStop()) await readOne(file, loaded, reading);
+    if (!shouldStop()) await (options.onlySpans ? readOnlySpans : readOne)(file, loaded, reading);
     if (stopped) {
       loaded.unread = files.slice(index);
       break;
@@ -133,6 +137,15 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
     if (spans > 0) return;
   }
   loaded.warnings.push(...log.whyEmpty);
+}
+
+async function readOnlySpans(file: LogFile, loaded: LoadedTraces, reading: Reading): Promise<void> {
+  const layout = await detectSpanLayout(file, reading.signal);
+  for (const tried of layout === undefined ? (['printed', 'in-log'] as const) : [layout]) {
+    const { spans, warnings } = await readSpans(file, tried, loaded, reading);
+    loaded.warnings.push(...warnings);
+    if (spans > 0) return;
+  }
 }
 
 async function readSpans(

@@ -192,7 +192,7 @@ export function hasFailedChild(tree: TraceTree, at: number): boolean {
  * Self times in microseconds. Instrumentation that loses its context records a child as a sibling. So if a leaf
  * overlaps the next sibling of its service and that sibling has children, the overlap counts as the sibling's.
  */
-function localTimes(tree: TraceTree): Float64Array {
+export function localTimes(tree: TraceTree): Float64Array {
   const own = selfTimes(tree);
   const { spans, startUs, endUs, childFrom, childList, order } = tree;
   const isLeaf = (at: number): boolean => childFrom[at] === childFrom[at + 1];

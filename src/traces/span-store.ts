@@ -1,9 +1,14 @@
+import { membersOf, objectsIn } from '../common/json.ts';
+import type { Attribute, AttributeTable } from '../requests/attributes.ts';
+import { internAttributes } from './readers/span-fields.ts';
 import {
   createSpan,
   normalizeId,
   type ServiceName,
   SPAN_KINDS,
   type Span,
+  type SpanDetails,
+  type SpanRecord,
   type SpanSink,
   UNKNOWN_SERVICE,
 } from './span.ts';
@@ -42,6 +47,8 @@ export class SpanStore implements SpanSink {
   #columns = createColumns(1024);
   #spanIds: string[] = [];
   #parentIds: (string | undefined)[] = [];
+  #details: (SpanDetails | undefined)[] = [];
+  readonly #attributes: AttributeTable | undefined;
   #traces = new Interner();
   /** Trace ids as first written, by trace number. */
   #traceNames: string[] = [''];
@@ -51,8 +58,12 @@ export class SpanStore implements SpanSink {
   readonly #marks: { row: number; requested: number }[] = [];
   #byTrace: { rows: Int32Array; starts: Int32Array } | undefined;
 
-  /** @param requestedId the normalized id of the requested trace */
-  constructor(requestedId?: string, maxSpans = MAX_SPANS) {
+  /**
+   * @param requestedId the normalized id of the requested trace
+   * @param attributes if given, spans keep their attributes and their place
+   */
+  constructor(requestedId?: string, maxSpans = MAX_SPANS, attributes?: AttributeTable) {
+    this.#attributes = attributes;
     this.#requestedId = requestedId;
     this.#maxSpans = maxSpans;
   }
@@ -61,7 +72,7 @@ export class SpanStore implements SpanSink {
     return this.#rows;
   }
 
-  add(span: Span): void {
+  add(span: Span, record?: SpanRecord): void {
     this.added += 1;
     const trace = this.#normalize(span.traceId);
     if (trace === this.#requestedId) {
@@ -72,6 +83,7 @@ export class SpanStore implements SpanSink {
     if (this.sampling > 1 && !isSampled(trace, this.sampling)) return;
     if (this.#rows >= this.#maxSpans) this.#halve();
     if (this.sampling > 1 && !isSampled(trace, this.sampling)) return;
+    this.#details[this.#rows] = this.#attributes && record && detailsOf(record, this.#attributes);
     this.#push(span, trace);
   }
 
@@ -141,7 +153,7 @@ export class SpanStore implements SpanSink {
       };
     }
     const { service, host } = this.#columns;
-    const found = new Map<number, { service: number; host: number } | undefined>();
+    const found = new Map<number, { service: number; host: number; resource: Attribute[] } | undefined>();
     for (let row = from.row; row < this.#rows; row++) {
       const number = service[row] ?? 0;
       const name = this.#names.lookup(number);
@@ -153,6 +165,7 @@ export class SpanStore implements SpanSink {
           given && {
             service: this.#names.intern(given.service),
             host: this.#names.intern(given.host ?? ''),
+            resource: this.#attributes ? internAttributes(this.#attributes, [given.attributes], true) : [],
           },
         );
       }
@@ -160,6 +173,8 @@ export class SpanStore implements SpanSink {
       if (resolved === undefined) continue;
       service[row] = resolved.service;
       if (resolved.host !== 0) host[row] = resolved.host;
+      const details = this.#details[row];
+      if (details !== undefined) this.#details[row] = { ...details, resource: resolved.resource };
     }
   }
 
@@ -220,6 +235,7 @@ export class SpanStore implements SpanSink {
       shared: (flags & SHARED) !== 0,
       isPartial: (flags & PARTIAL) !== 0,
       fromLog: (flags & FROM_LOG) !== 0,
+      details: this.#details[row],
       startUs: columns.startUs[row] ?? Number.NaN,
       durationUs: columns.durationUs[row] ?? Number.NaN,
     });
@@ -277,6 +293,7 @@ export class SpanStore implements SpanSink {
       columns.trace[to] = trace;
       this.#spanIds[to] = this.#spanIds[row] ?? '';
       this.#parentIds[to] = this.#parentIds[row];
+      this.#details[to] = this.#details[row];
       to += 1;
     }
     for (; mark < this.#marks.length; mark++)
@@ -284,10 +301,24 @@ export class SpanStore implements SpanSink {
     this.#rows = to;
     this.#spanIds.length = to;
     this.#parentIds.length = to;
+    this.#details.length = to;
     this.#traces = traces;
     this.#traceNames = names;
     this.#byTrace = undefined;
   }
+}
+
+function detailsOf({ file, line, value }: SpanRecord, table: AttributeTable): SpanDetails {
+  const exceptions = objectsIn(value.events).flatMap(({ name, attributes }) =>
+    name === 'exception' ? [attributes] : [],
+  );
+  const resources = [membersOf(value.resource).attributes, membersOf(value.process).tags];
+  return {
+    file,
+    line,
+    attributes: internAttributes(table, [value.attributes, value.tags, value.tag, ...exceptions], false),
+    resource: internAttributes(table, resources, true),
+  };
 }
 
 /** Selects one in `sampling` traces by an FNV-1a hash of the id, so the result does not depend on input order. */

@@ -1,3 +1,6 @@
+import type { JsonObject } from '../common/json.ts';
+import type { Request } from '../requests/request.ts';
+
 /** OpenTelemetry's span kinds. The default is `internal`. */
 export const SPAN_KINDS = ['internal', 'server', 'client', 'producer', 'consumer'] as const;
 export type SpanKind = (typeof SPAN_KINDS)[number];
@@ -35,6 +38,17 @@ export interface Span {
   isPartial: boolean;
   /** Whether it was built from log lines. */
   fromLog: boolean;
+  /** Set if it comes from a store that keeps attributes. */
+  details?: SpanDetails | undefined;
+}
+
+export type SpanDetails = Pick<Request, 'file' | 'line' | 'attributes' | 'resource'>;
+
+/** A span as it stands in its file. */
+export interface SpanRecord {
+  file: string;
+  line: number;
+  value: JsonObject;
 }
 
 /** Creates a span with defaults for the missing fields. */
@@ -58,12 +72,13 @@ export function createSpan(traceId: string, spanId: string, parts: Partial<Span>
     shared: parts.shared ?? false,
     isPartial: parts.isPartial ?? false,
     fromLog: parts.fromLog ?? false,
+    details: parts.details,
   };
 }
 
 /** Receives the spans that a reader finds. */
 export interface SpanSink {
-  add(span: Span): void;
+  add(span: Span, record?: SpanRecord): void;
   /** Begins a part of a document whose envelope may name the services of its spans. Returns a mark for `close`. */
   open(): number;
   /** Ends that part and resolves the missing services of the spans added since the mark. */
@@ -73,6 +88,8 @@ export interface SpanSink {
 export interface ServiceName {
   service: string;
   host: string | undefined;
+  /** The attributes of its process, as the file has them. */
+  attributes?: unknown;
 }
 
 /** Normalizes a hexadecimal id for comparison: lower case, without dashes, `0x` and leading zeros. */

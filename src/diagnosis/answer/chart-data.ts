@@ -2,6 +2,7 @@
 
 import type { PatternId } from '../../catalog/patterns/names.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '../../pages/charts.ts';
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
@@ -10,7 +11,6 @@ import { SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Activity } from '../facts/activity.ts';
 import { spread } from '../facts/omitted.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
-import type { Bucket } from '../normal/usual-rate.ts';
 import { isSerious } from '../ranking/conclusions.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { bucketsOf } from '../summary/summary.ts';

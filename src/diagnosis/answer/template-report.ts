@@ -3,6 +3,7 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isError } from '../changes/change.ts';
@@ -10,7 +11,6 @@ import type { ChangeList } from '../changes/find-changes.ts';
 import { countRecords, lastTimeOf, nodeBuckets, splitAtGaps, wholeKind } from '../changes/line-kinds.ts';
 import { contains, SUSTAINED_MS } from '../evidence/time.ts';
 import { stripJsonHeader } from '../explain/findings.ts';
-import type { Bucket } from '../normal/usual-rate.ts';
 import type { Analysis, TemplateBurst, TemplateRow } from '../types.ts';
 
 const MAX_ROWS = 24;

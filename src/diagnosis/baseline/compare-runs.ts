@@ -1,11 +1,11 @@
 import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median, quantile } from '../../common/statistics/quantile.ts';
 import { rankSum } from '../../common/statistics/significance.ts';
 import { TemplateMiner } from '../../logs/templates/template-miner.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { Interval } from '../evidence/time.ts';
-import { likelihoodRatio, limitFor, MIN_FACTOR } from '../normal/change-test.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import { bucketsOf, type Series } from '../summary/summary.ts';
 import type { BaselineComparison, LatencyChange, TemplateChange } from '../types.ts';

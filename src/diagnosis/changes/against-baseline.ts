@@ -2,9 +2,9 @@
 
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { likelihoodRatio, limitFor, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { shareTemplates } from '../baseline/compare-runs.ts';
-import { likelihoodRatio, limitFor, MIN_FACTOR } from '../normal/change-test.ts';
 import type { BaselineComparison } from '../types.ts';
 import type { Change } from './change.ts';
 import { isError } from './change.ts';

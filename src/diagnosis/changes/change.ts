@@ -1,7 +1,7 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
+import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
-import type { Watch } from '../normal/usual-rate.ts';
 import type { LogScan } from '../scan/log-scan.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
 

@@ -2,7 +2,10 @@
 
 import { groupBy, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { MAX_SHIFTS, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median } from '../../common/statistics/quantile.ts';
+import type { Behavior, Bucket, Watch } from '../../common/statistics/usual-rate.ts';
+import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import {
   AFTERMATH_MS,
   contains,
@@ -13,9 +16,6 @@ import {
   SETTLE_MS,
   unionOf,
 } from '../evidence/time.ts';
-import { MAX_SHIFTS, MIN_FACTOR } from '../normal/change-test.ts';
-import type { Behavior, Bucket, Watch } from '../normal/usual-rate.ts';
-import { behaviorOf } from '../normal/usual-rate.ts';
 import type { ChangeInput, NodeLog } from './change.ts';
 import { isAtLeast, OUTAGE_ERRORS } from './change.ts';
 import type { LineKind, NodeBucket } from './line-kinds.ts';

@@ -3,6 +3,8 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
+import type { Watch } from '../../common/statistics/usual-rate.ts';
+import { behaviorOf, findLulls } from '../../common/statistics/usual-rate.ts';
 import type { Interval } from '../evidence/time.ts';
 import {
   AFTERMATH_MS,
@@ -13,8 +15,6 @@ import {
   SETTLE_MS,
   TIMEOUT_MS,
 } from '../evidence/time.ts';
-import type { Watch } from '../normal/usual-rate.ts';
-import { behaviorOf, findLulls } from '../normal/usual-rate.ts';
 import type { Change, ChangeInput } from './change.ts';
 import { isAtLeast } from './change.ts';
 import type { Judged } from './line-behavior.ts';

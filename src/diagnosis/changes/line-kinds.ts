@@ -1,7 +1,7 @@
 import { distinct, groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
-import type { Bucket } from '../normal/usual-rate.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
 import type { Series, Variant } from '../summary/summary.ts';
 import { bucketsOf } from '../summary/summary.ts';

@@ -1,12 +1,12 @@
 /** Groups changes into episodes and ranks them. It uses no pattern. */
 
 import { groupBy, memoize } from '../../common/collections.ts';
+import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
-import { MIN_FACTOR } from '../normal/change-test.ts';
-import type { Watch } from '../normal/usual-rate.ts';
 import type { Episode } from './episode.ts';
 import { episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
 import { hitsMostWork } from './harm.ts';

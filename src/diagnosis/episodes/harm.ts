@@ -1,10 +1,10 @@
 /** How much the changes of an episode show to have suffered, whatever the cause. */
 
+import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import type { Change } from '../changes/change.ts';
 import { isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { AFTERMATH_MS, contains, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
-import { MIN_FACTOR } from '../normal/change-test.ts';
 
 /** `high`: work kept failing, or a process died. `medium`: errors passed the test, or a node was missed. */
 export type Harm = 'high' | 'medium' | 'low';

@@ -1,7 +1,7 @@
 import type { Catalog } from '../../catalog/patterns/catalog.ts';
 import type { Signal } from '../../catalog/patterns/names.ts';
 import { memoize } from '../../common/collections.ts';
-import { type Bucket, behaviorOf, findLulls, type Watch } from '../normal/usual-rate.ts';
+import { type Bucket, behaviorOf, findLulls, type Watch } from '../../common/statistics/usual-rate.ts';
 import type { SignalExcerpt } from '../scan/excerpt-log.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
 import { listBuckets } from '../summary/time-counts.ts';

@@ -1,4 +1,4 @@
-import { type Bucket, findLulls, MOMENT_MS, type Watch } from '../normal/usual-rate.ts';
+import { type Bucket, findLulls, MOMENT_MS, type Watch } from '../../common/statistics/usual-rate.ts';
 import type { Activity } from './activity.ts';
 import type { SilenceFact } from './fact.ts';
 import type { FileClock, Gap } from './file-clock.ts';

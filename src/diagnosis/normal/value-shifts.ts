@@ -1,8 +1,8 @@
 /** The test for a change, applied to the values of a field: unusual values as a share of all values. */
 import { groupBy } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { findShareRises, HICCUP_MS, MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { median, quantile } from '../../common/statistics/quantile.ts';
-import { coarsen, findShifts, limitFor, MIN_FACTOR } from './change-test.ts';
 
 export interface Point<Value> {
   readonly value: Value;
@@ -31,13 +31,10 @@ export const MIN_USUAL = 6;
 const MIN_DIFFERENCE = { duration: 30, number: 3 };
 /** The limits that are tried, as multiples of the nearest. A far one separates a slow tail from the usual spread. */
 const LIMITS = [1, 3, 10, 100];
-/** One hiccup delays all concurrent operations, so the values within this time are one event. */
-const HICCUP_MS = 3_000;
 /** Fewer rare values come together by chance. */
 const MIN_RUN = 3;
 /** A field that departs more often is a variable, not a state. */
 const MAX_STATE_SHIFTS = 4;
-const BUCKETS = 120;
 
 /**
  * Where amounts are far above their usual range or, except for durations, far below it. The strongest shift is first.
@@ -107,25 +104,12 @@ function intervalsOf<Value>(
   tried: number,
 ): Interval<Value>[] {
   const events = [...points.keys()].filter((i) => points[i] !== undefined && isUnusual(points[i].value));
-  const cells = coarsen(
-    events.map((i) => ({ from: i, to: i + 1, count: 1 })),
-    events.length > BUCKETS ? points.length / BUCKETS : 1,
-  );
-  return findShifts({ cells, length: points.length }, 'rise', tried).flatMap(({ from, to, score }) =>
-    splitAtLulls(events.filter((i) => i >= from && i < to)).flatMap((run) => {
-      const unusual = run.flatMap((i) => points[i] ?? []);
-      const lastedMs = (unusual.at(-1)?.timeMs ?? Infinity) - (unusual[0]?.timeMs ?? 0);
-      if (lastedMs < HICCUP_MS || run.length < MIN_RUN) return [];
-      return { from: run[0] ?? from, to: (run.at(-1) ?? to) + 1, unusual, score };
-    }),
-  );
-}
-
-/** The best interval may span several incidents. Within one, a gap of k median gaps has a chance of 2^-k. */
-function splitAtLulls(events: readonly number[]): number[][] {
-  const maxGap = (median(stepsOf(events)) * limitFor(1, events.length)) / Math.LN2;
-  const starts = events.flatMap((at, i) => (at - (events[i - 1] ?? -Infinity) > maxGap ? i : []));
-  return starts.map((start, i) => events.slice(start, starts[i + 1]));
+  return findShareRises(events, points.length, tried).flatMap(({ events: run, score }) => {
+    const unusual = run.flatMap((i) => points[i] ?? []);
+    const lastedMs = (unusual.at(-1)?.timeMs ?? Infinity) - (unusual[0]?.timeMs ?? 0);
+    if (lastedMs < HICCUP_MS || run.length < MIN_RUN) return [];
+    return { from: run[0] ?? 0, to: (run.at(-1) ?? 0) + 1, unusual, score };
+  });
 }
 
 /** The one run in which a constant has other values. A constant has no spread, so this needs no test. */

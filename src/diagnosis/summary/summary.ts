@@ -1,8 +1,8 @@
 /** What the logs contain, as plain data: exact counts by stream, variant and time, with samples. */
 import type { Signal } from '../../catalog/patterns/names.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
 import { isProblem, type Level, type LogEvent } from '../../logs/event.ts';
 import type { Omitted } from '../facts/omitted.ts';
-import type { Bucket } from '../normal/usual-rate.ts';
 import {
   addEvenly,
   addTime,

@@ -1,5 +1,5 @@
 /** Exact counts of events over time, in bounded memory. The result does not depend on the order of the events. */
-import type { Bucket } from '../normal/usual-rate.ts';
+import type { Bucket } from '../../common/statistics/usual-rate.ts';
 
 /** The requested time, including both ends. */
 export interface Bounds {

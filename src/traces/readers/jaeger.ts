@@ -51,7 +51,9 @@ export function readProcesses(processes: unknown): Map<string, ServiceName> {
 
 function readProcess(process: JsonObject): ServiceName | undefined {
   const service = asString(process.serviceName);
-  return service === undefined ? undefined : { service, host: readAttributes(process.tags).host };
+  return service === undefined
+    ? undefined
+    : { service, host: readAttributes(process.tags).host, attributes: process.tags };
 }
 
 interface Parent {

@@ -59,7 +59,7 @@ export function readOtlpSpan(value: JsonObject, onUnit: (unit: string) => void):
 export function readResource(resource: unknown): ServiceName | undefined {
   if (!isObject(resource)) return undefined;
   const { service, host } = readAttributes(resource.attributes);
-  return service === undefined ? undefined : { service, host };
+  return service === undefined ? undefined : { service, host, attributes: resource.attributes };
 }
 
 function exceptionMessage(events: unknown): string | undefined {

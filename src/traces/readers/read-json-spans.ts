@@ -66,6 +66,7 @@ export async function readJsonSpans(
   let unknown = 0;
   let documents = 0;
   let depth = 0;
+  let printedLine = 0;
   let partial: string | undefined;
 
   const { inspector } = options;
@@ -73,12 +74,16 @@ export async function readJsonSpans(
   const addSpan = (given: unknown): void => {
     const value = (isObject(given) && consoleSpanToOtlp(given)) || given;
     const found = isObject(value) ? readSpan(value, onUnit) : undefined;
-    if (found?.span === undefined) {
+    if (found?.span === undefined || !isObject(value)) {
       unknown += 1;
       return;
     }
-    sink.add(found.span);
-    if (inspector?.wants(found.span) && isObject(value)) inspector.add(found.span, value, found.format);
+    sink.add(found.span, {
+      file: file.name,
+      line: layout === 'printed' ? printedLine : splitter.line,
+      value,
+    });
+    if (inspector?.wants(found.span)) inspector.add(found.span, value, found.format);
     report.spans += 1;
     report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
   };
@@ -123,7 +128,13 @@ export async function readJsonSpans(
     else if (isSpan) splitter.broken += 1;
     else report.hasLogs = true;
   });
-  const reader = layout === 'printed' ? new LineSplitter((text) => printed.push(text)) : splitter;
+  const reader =
+    layout === 'printed'
+      ? new LineSplitter((text) => {
+          printedLine++;
+          printed.push(text);
+        })
+      : splitter;
   const problem = await readText(
     file,
     (chunk) => {

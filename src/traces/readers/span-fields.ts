@@ -1,4 +1,5 @@
 import { asNumber, asString, isObject, type JsonObject } from '../../common/json.ts';
+import type { Attribute, AttributeTable } from '../../requests/attributes.ts';
 import type { SpanKind } from '../span.ts';
 
 /** The span attributes that the analysis uses, normalized across conventions. */
@@ -116,17 +117,33 @@ export function parseSpanKind(value: unknown): SpanKind | undefined {
  * Reads attributes from OTLP (`[{ key, value: { stringValue } }]`), Jaeger (`[{ key, value }]`) or a plain object.
  */
 export function readAttributes(list: unknown, known: KnownAttributes = noAttributes()): KnownAttributes {
-  if (isObject(list)) {
-    for (const key in list) HANDLERS.get(key)?.(known, list[key]);
-    return known;
-  }
-  if (!Array.isArray(list)) return known;
-  for (const entry of list) {
-    if (!isObject(entry) || typeof entry.key !== 'string') continue;
-    const { value } = entry;
-    HANDLERS.get(entry.key)?.(known, isObject(value) ? unwrapAnyValue(value) : value);
-  }
+  forEachAttribute(list, (key, value) => HANDLERS.get(key)?.(known, value));
   return known;
+}
+
+function forEachAttribute(list: unknown, visit: (key: string, value: unknown) => void): void {
+  if (isObject(list)) for (const key in list) visit(key, list[key]);
+  else if (Array.isArray(list))
+    for (const entry of list)
+      if (isObject(entry) && typeof entry.key === 'string')
+        visit(entry.key, isObject(entry.value) ? unwrapAnyValue(entry.value) : entry.value);
+}
+
+const MAX_ATTRIBUTES = 64;
+
+/** The scalar attributes in some lists, in any of the layouts of `readAttributes`. */
+export function internAttributes(
+  table: AttributeTable,
+  lists: readonly unknown[],
+  isResource: boolean,
+): Attribute[] {
+  const attributes: Attribute[] = [];
+  for (const list of lists)
+    forEachAttribute(list, (key, value) => {
+      const attribute = attributes.length < MAX_ATTRIBUTES ? table.intern(key, value, isResource) : undefined;
+      if (attribute !== undefined) attributes.push(attribute);
+    });
+  return attributes;
 }
 
 function unwrapAnyValue(value: JsonObject): unknown {

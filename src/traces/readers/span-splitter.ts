@@ -57,6 +57,11 @@ export class SpanSplitter implements JsonVisitor<Part> {
     this.#reader = new JsonReader(this, { maxValueBytes: MAX_ELEMENT_BYTES, parse: parseValue });
   }
 
+  /** The line on which the current span starts. */
+  get line(): number {
+    return this.#reader.line;
+  }
+
   /** The caller may reuse the chunk after the call. */
   push(chunk: Buffer): void {
     this.#reader.push(chunk);

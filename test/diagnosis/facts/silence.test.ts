@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
 import type { LogEvent } from '../../../src/logs/event.ts';
-import { shareOfRuns } from '../normal/arrivals.ts';
+import { shareOfRuns } from '../../common/statistics/arrivals.ts';
 import { collect, every, factsOf, ofKind, record, START_MS } from './record.ts';
 
 const beat = (seconds: number, i: number): LogEvent => record(seconds, `beat ${i}`);

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest';
-import { type Bucket, behaviorOf, findLulls } from '../../../src/diagnosis/normal/usual-rate.ts';
+import { type Bucket, behaviorOf, findLulls } from '../../../src/common/statistics/usual-rate.ts';
 import { type Arrivals, END, shareOfRuns } from './arrivals.ts';
 
 type Times = (a: Arrivals) => number[];

@@ -1,7 +1,6 @@
 /** What is normal for one kind of record over time: its usual rate, and where it departs from it. */
 
-import { sumBy } from '../../common/counting.ts';
-import { quantile } from '../../common/statistics/quantile.ts';
+import { sumBy } from '../counting.ts';
 import {
   type Cell,
   coarsen,
@@ -15,6 +14,7 @@ import {
   MAX_SHIFTS,
   type Shift,
 } from './change-test.ts';
+import { quantile } from './quantile.ts';
 
 /** Some records, and the times of the first and the last. */
 export interface Bucket {

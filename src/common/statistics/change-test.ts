@@ -2,8 +2,8 @@
  * The one test for a change. It finds the interval in which events are most or least frequent against the rest (a scan
  * statistic; Kulldorff 1997), accepts it above a limit that grows with what was tried, removes it, and looks again.
  */
-import { sumBy } from '../../common/counting.ts';
-import { median, quantile } from '../../common/statistics/quantile.ts';
+import { sumBy } from '../counting.ts';
+import { median, quantile } from './quantile.ts';
 
 /** Some events between two positions on an axis. */
 export interface Cell {
@@ -107,6 +107,36 @@ export function findShifts(series: EventSeries, direction: 'rise' | 'fall', trie
       const usualShare = medianRateBefore(cells, shift) / rate;
       return count * 2 < expected * usualShare && score * usualShare * 2 >= limit;
     });
+}
+
+const SHARE_CELLS = 120;
+/** One hiccup delays all concurrent operations, so the slow ones within this time are one event. */
+export const HICCUP_MS = 3_000;
+
+/**
+ * The runs in which a share rises, each with its events.
+ * @param events the trials that are events, by their position among all, in order
+ */
+export function findShareRises(
+  events: readonly number[],
+  trials: number,
+  tried: number,
+): { events: number[]; score: number }[] {
+  const cells = coarsen(
+    events.map((i) => ({ from: i, to: i + 1, count: 1 })),
+    events.length > SHARE_CELLS ? trials / SHARE_CELLS : 1,
+  );
+  return findShifts({ cells, length: trials }, 'rise', tried).flatMap(({ from, to, score }) =>
+    splitAtLulls(events.filter((i) => i >= from && i < to)).map((run) => ({ events: run, score })),
+  );
+}
+
+/** The best interval may span several incidents. Within one, a gap of k median gaps has a chance of 2^-k. */
+function splitAtLulls(events: readonly number[]): number[][] {
+  const gaps = events.slice(1).map((at, i) => at - (events[i] ?? at));
+  const maxGap = (median(gaps) * limitFor(1, events.length)) / Math.LN2;
+  const starts = events.flatMap((at, i) => (at - (events[i - 1] ?? -Infinity) > maxGap ? i : []));
+  return starts.map((start, i) => events.slice(start, starts[i + 1]));
 }
 
 function rateOf({ cells, length }: EventSeries): number {

@@ -1,0 +1,341 @@
+/** Finds the periods in which requests began to fail or to be slow, where that arose, and for whom. */
+
+import { distinct, groupBy, maxBy, tally } from '../common/collections.ts';
+import { sumBy } from '../common/counting.ts';
+import { findShareRises, HICCUP_MS, limitFor, MIN_FACTOR } from '../common/statistics/change-test.ts';
+import { logLikelihoodRatio } from '../common/statistics/significance.ts';
+import { contextOf, valueInContext } from './context.ts';
+import { inOrder, type Operation, type Request } from './request.ts';
+import {
+  errorTests,
+  kindOf,
+  MIN_BAD,
+  ownTimeTests,
+  type Problem,
+  type Series,
+  segmentSeries,
+  type Test,
+  type Usual,
+  waitingTests,
+  wholeSeries,
+} from './series.ts';
+import { type Selector, type Share, shareOf, splitByAttributes } from './split.ts';
+
+/** A period in which far more requests than usual were bad in one way. */
+export interface BadRequests {
+  readonly problem: Problem;
+  /** The requests at which the error arose or the time was spent, in time order. */
+  readonly origins: readonly [Request, ...Request[]];
+  /** All requests of the operations that were tested, in order, and which of them are bad in this way, at any time. */
+  readonly all: readonly Request[];
+  readonly bad: ReadonlySet<Request>;
+  /** The times of the first and the last bad request. */
+  readonly startMs: number;
+  readonly endMs: number;
+  /** Too few good requests follow to show a recovery. */
+  readonly isOngoing: boolean;
+  /** The shares in this period, and in all others. */
+  readonly during: Share;
+  readonly usual: Share;
+  /** Whether the requests before it show that it began, and was not there from the start. */
+  readonly hasHistory: boolean;
+  /** For slow requests: how many times the usual duration they take at least. */
+  readonly factor: number | undefined;
+  readonly selectors: readonly Selector[];
+  /** The log-likelihood ratio. */
+  readonly score: number;
+}
+
+/** A period of a series that passed the test. */
+interface Hit extends Series {
+  readonly startMs: number;
+  readonly endMs: number;
+  readonly score: number;
+}
+
+/** No answer has room for more. */
+const MAX_FOUND = 60;
+/** Three kinds of tests, on operations and on services, as wholes and in segments. They share one chance of a false alarm. */
+const FAMILIES = 12;
+/** This many bad requests were to be expected, and did not come, before a period counts as over. */
+const MISSED_AT_RECOVERY = 5;
+/** Errors that share this much of the shorter one's words are wordings of the same. */
+const SAME_WORDS = 0.5;
+
+/**
+ * Tests operations before their services, errors before slowness, and own time before waiting. A bad request counts
+ * for the first series that explains it, so each fault is found once and at its origin.
+ * @param byOperation each list in order
+ * @param hasTime whether to begin another family of tests
+ */
+export function findBadRequests(
+  byOperation: ReadonlyMap<Operation, readonly Request[]>,
+  usual: Usual,
+  hasTime: () => boolean = () => true,
+): BadRequests[] {
+  const operations = [...byOperation.values()];
+  const services = [...groupBy(byOperation, ([{ service }]) => service).values()]
+    .filter(({ length }) => length > 1)
+    .map((own) => own.flatMap(([, requests]) => requests).sort(inOrder));
+  const told = new Set<Request>();
+  const found: { hit: Hit; change: BadRequests; twins: Hit[] }[] = [];
+  const search = (family: readonly Series[]): void => {
+    const tried = FAMILIES * family.length;
+    const hits = hasTime() ? family.flatMap((series) => hitsOf(series, tried)) : [];
+    for (const hit of hits.sort(
+      (a, b) => Number(a.test.isMixed ?? 0) - Number(b.test.isMixed ?? 0) || b.score - a.score,
+    )) {
+      if (found.length >= MAX_FOUND || !stillHolds(hit, told, tried)) continue;
+      const untold = focus({ ...hit, test: narrow(hit, told) }, byOperation);
+      const change = describe(untold);
+      if (!change) continue;
+      const twin = found.find((other) => isSameFault(other.change, change, hit.test));
+      if (twin) twin.twins.push(untold);
+      else found.push({ hit: untold, change, twins: [] });
+      for (const origin of change.origins) told.add(origin);
+    }
+    for (const one of found.filter(({ twins }) => twins.length > 0)) {
+      one.hit = join(one.hit, one.twins.splice(0));
+      one.change = describe(one.hit) ?? one.change;
+      for (const origin of one.change.origins) told.add(origin);
+    }
+  };
+  for (const testsOf of [errorTests, ownTimeTests, waitingTests])
+    for (const groups of [operations, services]) {
+      const wholes = hasTime() ? groups.map((all) => wholeSeries(all, testsOf(all, usual))) : [];
+      search(wholes.flat());
+      search(wholes.flatMap(segmentSeries));
+    }
+  return found.map(({ change }) => change);
+}
+
+function hitsOf(series: Series, tried: number): Hit[] {
+  const { tested, test } = series;
+  const events: number[] = [];
+  // The retries and the parallel calls of one trace are one event.
+  const traces = new Set<Request['trace']>();
+  for (const [i, request] of tested.entries())
+    if (test.originOf(request) && traces.size < traces.add(request.trace).size) events.push(i);
+  return findShareRises(events, tested.length, tried).flatMap(({ events: run, score }) => {
+    const times = run.flatMap((i) => (tested[i]?.trace.isBaseline === false ? tested[i].timeMs : []));
+    const [startMs = 0, endMs = 0] = [times[0], times.at(-1)];
+    const isHiccup = test.problem === 'slow' && endMs - startMs < HICCUP_MS;
+    return times.length < MIN_BAD || isHiccup ? [] : { ...series, startMs, endMs, score };
+  });
+}
+
+function isIn({ startMs, endMs }: Pick<Hit, 'startMs' | 'endMs'>, { timeMs, trace }: Request): boolean {
+  return timeMs >= startMs && timeMs <= endMs && !trace.isBaseline;
+}
+
+/** The test of a hit without the requests that are explained. For errors: with other wordings, and without steady texts. */
+function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
+  const { test, tested, all } = hit;
+  const origins = new Map<Request, Request>();
+  for (const request of all) {
+    const origin = test.originOf(request);
+    if (origin && !told.has(origin)) origins.set(request, origin);
+  }
+  if (test.problem !== 'slow') {
+    const [example] = origins.keys();
+    const exposure = tested.filter((request) => isIn(hit, request)).length / tested.length;
+    const members = new Set(tested);
+    const failed = all.filter(
+      (one) => one.outcome === test.problem && one.error !== undefined && !told.has(one),
+    );
+    for (const own of groupBy(failed, kindOf).values()) {
+      const counted = own.filter((request) => members.has(request));
+      const inside = counted.filter((request) => isIn(hit, request)).length;
+      const hasRisen =
+        inside > 0 && inside * (1 - exposure) >= MIN_FACTOR * (counted.length - inside) * exposure;
+      const belongs = hasRisen && (test.isMixed ? own.some(test.originOf) : areAlike(own[0], example));
+      for (const request of own) {
+        if (belongs) origins.set(request, request);
+        else if (test.isMixed) origins.delete(request);
+      }
+    }
+  }
+  return { ...test, originOf: (request) => origins.get(request) };
+}
+
+function areAlike(a: Request | undefined, b: Request | undefined): boolean {
+  const [ours = [], theirs = []] = [a, b].map((one) =>
+    distinct(one?.error?.toLowerCase().match(/\p{L}{3,30}/gu) ?? []),
+  );
+  const shared = ours.filter((word) => theirs.includes(word)).length;
+  return shared > 0 && shared >= SAME_WORDS * Math.min(ours.length, theirs.length);
+}
+
+function sharesOf(requests: readonly Request[], hit: Hit): { during: Share; usual: Share } {
+  const during = { bad: 0, all: 0 };
+  const usual = { bad: 0, all: 0 };
+  for (const request of requests) {
+    const share = isIn(hit, request) ? during : usual;
+    share.all++;
+    if (hit.test.originOf(request)) share.bad++;
+  }
+  return { during, usual };
+}
+
+/** Whether what is left of a hit passes, also against each operation's own share: a shift in their mix is no fault. */
+function stillHolds(whole: Hit, told: ReadonlySet<Request>, tried: number): boolean {
+  const originOf = (request: Request): Request | undefined => {
+    const origin = whole.test.originOf(request);
+    return origin && !told.has(origin) ? origin : undefined;
+  };
+  const hit = { ...whole, test: { ...whole.test, originOf } };
+  const { during, usual } = sharesOf(hit.tested, hit);
+  if (
+    during.bad < MIN_BAD ||
+    logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) < limitFor(tried)
+  )
+    return false;
+  const expected = sumBy(groupBy(hit.tested, ({ operation }) => operation).values(), (requests) => {
+    const own = sharesOf(requests, hit);
+    return own.during.all * shareOf(own.usual.all > 0 ? own.usual : usual);
+  });
+  return during.bad >= MIN_FACTOR * expected;
+}
+
+/** Limits a hit to the operations that it is about. One that exists only during the fault is counted among its callers. */
+function focus(hit: Hit, byOperation: ReadonlyMap<Operation, readonly Request[]>): Hit {
+  const bad = hit.tested.filter((request) => isIn(hit, request) && hit.test.originOf(request));
+  const operations = new Set(bad.map(({ operation }) => operation));
+  const [all, tested] = [hit.all, hit.tested].map((some) =>
+    some.filter(({ operation }) => operations.has(operation)),
+  );
+  if (!all || !tested) return hit;
+  if (all.filter((request) => !isIn(hit, request)).length >= MIN_BAD) return { ...hit, all, tested };
+  const origins = new Map(bad.map((request) => [request.parent, hit.test.originOf(request)]));
+  if (origins.has(undefined)) return hit;
+  const callers = distinct(bad.flatMap(({ parent }) => parent?.operation ?? []))
+    .flatMap((operation) => byOperation.get(operation) ?? [])
+    .sort(inOrder);
+  const startMs = bad[0]?.parent?.timeMs ?? hit.startMs;
+  return {
+    ...hit,
+    startMs,
+    all: callers,
+    tested: callers,
+    test: { ...hit.test, originOf: (caller) => origins.get(caller) },
+  };
+}
+
+function describe(hit: Hit): BadRequests | undefined {
+  const { test, all, tested } = hit;
+  const bad = new Set(all.filter(test.originOf));
+  const { selectors, selects } = splitByAttributes({
+    items: all.filter((request) => isIn(hit, request)),
+    usual: all.filter((request) => !isIn(hit, request) && !bad.has(request)),
+    isBad: (request) => bad.has(request),
+    attributesOf: contextOf,
+    readValue: valueInContext,
+  });
+  const segment = selectors.length > 0 ? all.filter(selects) : tested;
+  const members = trimmed(segment, bad, hit);
+  const [first, ...later] = members.flatMap((request) => test.originOf(request) ?? []);
+  if (first === undefined) return undefined;
+  const period = { ...hit, startMs: members[0]?.timeMs ?? 0, endMs: members.at(-1)?.timeMs ?? 0 };
+  const own = sharesOf(segment, period);
+  if (shareOf(own.during) < MIN_FACTOR * shareOf(own.usual)) return undefined;
+  const isRiseIn = (requests: readonly Request[]): boolean => {
+    const earlier = requests.filter(({ timeMs, trace }) => timeMs < period.startMs || trace.isBaseline);
+    const [{ during }, { usual }] = [sharesOf(requests, period), sharesOf(earlier, period)];
+    return (
+      shareOf(during) > shareOf(usual) &&
+      logLikelihoodRatio(during.bad, during.all, usual.bad, usual.all) >= limitFor(1)
+    );
+  };
+  const afterward = segment.filter(({ timeMs, trace }) => timeMs > period.endMs && !trace.isBaseline).length;
+  const hasEnded =
+    (all.at(-1)?.timeMs ?? 0) - (segment.at(-1)?.timeMs ?? 0) >
+    10 * ((period.endMs - period.startMs) / members.length);
+  return {
+    problem: test.problem,
+    origins: [first, ...later],
+    all,
+    bad,
+    startMs: period.startMs,
+    endMs: period.endMs,
+    isOngoing: !hasEnded && afterward * shareOf(own.during) < MISSED_AT_RECOVERY,
+    ...sharesOf(all, period),
+    hasHistory: isRiseIn(segment) || isRiseIn(all),
+    factor: test.factor,
+    selectors,
+    score: hit.score,
+  };
+}
+
+/**
+ * The bad requests of a segment from the likeliest start of the fault to its likeliest end (Kadane's maximal segment).
+ * The test sees coarse cells, and a usual error just before a fault would date it early.
+ */
+function trimmed(segment: readonly Request[], bad: ReadonlySet<Request>, hit: Hit): Request[] {
+  const { during, usual } = sharesOf(segment, hit);
+  const [high, low] = [during.bad / (during.all + 1), (usual.bad + 0.5) / (usual.all + 1)];
+  // A segment that exists only during the fault, such as a release, has no usual share.
+  if (high < MIN_FACTOR * low) return segment.filter((request) => bad.has(request) && isIn(hit, request));
+  const [gain, loss] = [Math.log(high / low), Math.log((1 - high) / (1 - low))];
+  let [sum, from] = [0, 0];
+  let best = { sum: 0, from: 0, to: 0 };
+  for (const [i, request] of segment.entries()) {
+    if (request.trace.isBaseline || sum <= 0) [sum, from] = [0, i];
+    sum += bad.has(request) && !request.trace.isBaseline ? gain : loss;
+    const overlaps = request.timeMs >= hit.startMs && (segment[from]?.timeMs ?? 0) <= hit.endMs;
+    if (overlaps && sum > best.sum) best = { sum, from, to: i + 1 };
+  }
+  return segment.slice(best.from, best.to).filter((request) => bad.has(request));
+}
+
+/** The operation at which most of some bad requests arose. */
+export function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operation {
+  const [most = origins[0].operation] =
+    maxBy(tally(origins.map(({ operation }) => operation)), ([, count]) => count) ?? [];
+  return most;
+}
+
+/** One fault can show in several operations of a service, at several limits of duration, or in several wordings. */
+function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
+  const [ours, theirs] = [mainOperation(a), mainOperation(b)];
+  const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
+  const lengths = [a, b].map(({ startMs, endMs }) => endMs - startMs);
+  if (a.problem !== b.problem || ours.service !== theirs.service) return false;
+  if (a.problem !== 'slow' && !areAlike(a.origins[0], b.origins[0]) && !(test.isMixed && ours === theirs))
+    return false;
+  // The requests that an operation serves and those that wait for it cannot be counted together.
+  if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
+    return false;
+  if (ours === theirs) return sharedMs >= 0;
+  const [first, second] = [a, b].map(({ selectors }) => selectors.find(({ name }) => name !== 'operation'));
+  const isSameSegment =
+    !first ||
+    !second ||
+    (first.name === second.name && first.values.some((value) => second.values.includes(value)));
+  return (
+    isSameSegment && 2 * sharedMs >= Math.min(...lengths) && MIN_FACTOR * sharedMs >= Math.max(...lengths)
+  );
+}
+
+function join(first: Hit, others: readonly Hit[]): Hit {
+  const hits = [first, ...others];
+  const origins = new Map<Request, Request>();
+  for (const { all, test } of hits)
+    for (const request of all) {
+      const origin = test.originOf(request);
+      if (origin) origins.set(request, origin);
+    }
+  const all = distinct(...hits.map((hit) => hit.all)).sort(inOrder);
+  const factors = hits.flatMap(({ test }) => test.factor ?? []);
+  return {
+    all,
+    tested: all,
+    test: {
+      problem: first.test.problem,
+      ...(factors.length > 0 && { factor: Math.min(...factors) }),
+      originOf: (request) => origins.get(request),
+    },
+    startMs: Math.min(...hits.map(({ startMs }) => startMs)),
+    endMs: Math.max(...hits.map(({ endMs }) => endMs)),
+    score: Math.max(...hits.map(({ score }) => score)),
+  };
+}

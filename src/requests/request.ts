@@ -1,0 +1,80 @@
+import type { Attribute } from './attributes.ts';
+
+/** One kind of work of one service. Requests of the same kind share the object. */
+export interface Operation {
+  readonly service: string;
+  readonly name: string;
+}
+
+/** One piece of work: a span, or a request that a line of a log reports. */
+export interface Request {
+  readonly operation: Operation;
+  readonly timeMs: number;
+  /** NaN if unknown. `ownMs` is the part that it did not wait for other requests of its trace. */
+  readonly durationMs: number;
+  readonly ownMs: number;
+  /** `rejected`: it was answered with a client error. */
+  readonly outcome: 'ok' | 'rejected' | 'failed';
+  /** Why it was not `ok`. Undefined if it only passed on the failure of a request below it. */
+  readonly error: string | undefined;
+  /** The service or server that it called, and whether that is known to have given no answer. */
+  readonly callee: string | undefined;
+  readonly isUnanswered: boolean;
+  readonly attributes: readonly Attribute[];
+  /** The attributes of the process. */
+  readonly resource: readonly Attribute[];
+  readonly parent: Request | undefined;
+  readonly trace: Trace;
+  readonly file: string;
+  readonly line: number;
+}
+
+/** The requests that one request from outside gave rise to. A line of a log is a trace by itself. */
+export interface Trace {
+  readonly id: string | undefined;
+  /** Parents come before their children. */
+  readonly requests: readonly Request[];
+  /** It is from a healthy run, which only shows what is normal. */
+  readonly isBaseline: boolean;
+}
+
+/** The request through which a trace entered the system. */
+export function entryOf(request: Request): Request {
+  return request.trace.requests[0] ?? request;
+}
+
+/** Whether a request came into its service from outside. */
+export function isServed({ parent, operation }: Request): boolean {
+  return parent?.operation.service !== operation.service;
+}
+
+/** Compares requests by time. Those of a baseline come first. */
+export function inOrder(a: Request, b: Request): number {
+  return Number(b.trace.isBaseline) - Number(a.trace.isBaseline) || a.timeMs - b.timeMs;
+}
+
+/** `checkout POST /orders`. */
+export function nameOf({ service, name }: Operation): string {
+  return `${service} ${name}`.trim();
+}
+
+/** More names than this in one service hold ids. */
+const MAX_NAMES = 500;
+const VARIABLE = /\b(?:\d{1,20}|[\da-f]{8,64}(?:-[\da-f]{4,12}){0,4})\b/g;
+
+/** Gives the same object for the same operation. Numbers and ids in a path are masked. */
+export class OperationTable {
+  readonly #services = new Map<string, Map<string, Operation>>();
+
+  intern(service: string, given: string): Operation {
+    const names = this.#services.get(service) ?? new Map<string, Operation>();
+    this.#services.set(service, names);
+    const known = names.get(given);
+    if (known !== undefined) return known;
+    const masked = given.includes('/') ? given.replace(VARIABLE, '*') : given;
+    const name = names.has(masked) || names.size < MAX_NAMES ? masked : 'other operations';
+    const operation = names.get(name) ?? { service, name };
+    names.set(name, operation);
+    return operation;
+  }
+}

@@ -1,0 +1,60 @@
+/** The releases that began to serve requests, from the versions that the requests carry. */
+
+import { distinct, groupBy, maxBy } from '../common/collections.ts';
+import { limitFor } from '../common/statistics/change-test.ts';
+import type { Attribute } from './attributes.ts';
+import { instanceOf } from './context.ts';
+import { inOrder, type Request } from './request.ts';
+
+export interface Rollout {
+  /** The first request of the new version. */
+  readonly first: Request;
+  readonly version: Attribute;
+  /** The most common version before it. */
+  readonly previous: string;
+  readonly count: number;
+  /** The time of its last request, if other versions go on without it. */
+  readonly withdrawnMs: number | undefined;
+  /** The instances that have it, and how many served requests while it did. */
+  readonly instances: readonly string[];
+  readonly among: number;
+}
+
+/** A version is new if too many requests without it precede it for its later share. */
+export function findRollouts(requests: readonly Request[]): Rollout[] {
+  const services = groupBy(
+    requests.filter((request) => !request.trace.isBaseline && versionOf(request)),
+    ({ operation }) => operation.service,
+  );
+  return [...services.values()].flatMap((all) => {
+    const versions = groupBy(all.sort(inOrder), versionOf);
+    return [...versions].flatMap(([version, own]): Rollout | [] => {
+      const [first] = own;
+      if (first === undefined || version === undefined) return [];
+      const [from, to] = [all.indexOf(first), all.lastIndexOf(own.at(-1) ?? first) + 1];
+      // A few requests that happen to be close give no share, so one more gap is assumed.
+      const share = (own.length - 1) / (to - from + 1);
+      const isAbsentFrom = (count: number): boolean =>
+        -own.length * Math.log(1 - count / (count + to - from)) >= limitFor(services.size * versions.size) &&
+        count * share >= limitFor(services.size);
+      const [previous] = maxBy(groupBy(all.slice(0, from), versionOf), ([, { length }]) => length) ?? [];
+      if (previous === undefined || !isAbsentFrom(from)) return [];
+      const instancesOf = (some: readonly Request[]): string[] =>
+        distinct(some.flatMap((one) => instanceOf(one) ?? []));
+      return {
+        first,
+        version,
+        previous: previous.value,
+        count: own.length,
+        withdrawnMs: isAbsentFrom(all.length - to) ? own.at(-1)?.timeMs : undefined,
+        instances: instancesOf(own),
+        // Those that it replaced no longer count.
+        among: distinct(instancesOf(own), instancesOf(all.slice(Math.floor((from + to) / 2), to))).length,
+      };
+    });
+  });
+}
+
+function versionOf({ resource }: Request): Attribute | undefined {
+  return resource.find(({ role }) => role === 'version');
+}
