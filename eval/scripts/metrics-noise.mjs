@@ -32,6 +32,18 @@ async function countAlarms(kind, { files, series, points, isSinceGiven }) {
   return alarms;
 }
 
+/** A heap that fills at a changing rate and is collected at a changing limit. */
+function collectedHeap({ uniform, normal }) {
+  const usualRate = 5 + 25 * uniform();
+  let [used, limit, rate] = [200 + 200 * uniform(), 500, usualRate];
+  return () => {
+    used += 2 * rate * uniform();
+    if (used > limit)
+      [used, limit, rate] = [200 + 20 * normal(), 500 + 40 * normal(), usualRate * (0.5 + uniform())];
+    return used;
+  };
+}
+
 const FLEET = { files: 9, series: 100, points: 300 };
 const RUNS = {
   '900 series, without `since`': FLEET,
@@ -40,7 +52,7 @@ const RUNS = {
 };
 
 process.stdout.write(`| Noise | ${Object.keys(RUNS).join(' | ')} |\n|---|---|---|---|\n`);
-for (const [name, kind] of Object.entries({ ...HEALTHY, ...WANDERING })) {
+for (const [name, kind] of Object.entries({ ...HEALTHY, 'collected heap': collectedHeap, ...WANDERING })) {
   const counts = [];
   for (const run of Object.values(RUNS)) counts.push(await countAlarms(kind, run));
   process.stdout.write(`| ${name} | ${counts.join(' | ')} |\n`);

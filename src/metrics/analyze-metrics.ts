@@ -25,6 +25,7 @@ import {
   toSubject,
 } from './detect/anomalies.ts';
 import { MIN_BASELINE_POINTS } from './detect/episodes.ts';
+import { shapeOf } from './detect/shape.ts';
 import { matcherOf } from './find-series.ts';
 import { findOutliers, groupRows, percentilesOf } from './groups.ts';
 import { type Metrics, type MetricsContext, readMetrics } from './read/read-metrics.ts';
@@ -149,7 +150,9 @@ export async function analyzeSeries(
     warnings.push(...checkBaseline(subjects, baseline && references));
 
   const weighted = weighAnomalies([...changes, ...mergeInterruptions(interruptions, signals)], sinceMs);
-  const anomalies = weighted.map(({ anomaly }) => anomaly).filter(({ isSignificant }) => isSignificant);
+  const anomalies = weighted
+    .filter(({ anomaly }) => anomaly.isSignificant)
+    .map(({ anomaly }) => ({ ...anomaly, values: shapeOf(anomaly, request) }));
   const outliers = looksForChanges ? findOutliers(subjects) : [];
   const suspects = rankSuspects(weighted, outliers, signals);
   const notable = [...anomalies, ...outliers].map(({ signal }) => signal);

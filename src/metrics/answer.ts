@@ -16,6 +16,8 @@ export interface AnomalyRow
     before: number;
     during: number;
     unit: string;
+    period_ms: number;
+    values: number[];
     note: string;
   }> {
   series: string;

@@ -83,7 +83,8 @@ function directionOf({ before, during = before }: Anomaly): number {
   return Math.sign(during - before);
 }
 
-function valueAt({ times, values }: Signal, time: number): number {
+/** The value of the nearest point. */
+export function valueAt({ times, values }: Signal, time: number): number {
   const next = Math.min(countBelow(times, time), times.length - 1);
   const isEarlierNearer = time - (times[next - 1] ?? -Infinity) < (times[next] ?? 0) - time;
   return values[isEarlierNearer ? next - 1 : next] ?? 0;

@@ -4,6 +4,8 @@ import { counted } from '../common/plural.ts';
 import { truncateText } from '../common/shorten.ts';
 import type { AnomalyRow } from './answer.ts';
 import type { Anomaly } from './detect/anomalies.ts';
+import { isOwnerKey, parseSelector } from './read/labels.ts';
+import { knownUnit, unitOfName } from './read/units.ts';
 import type { Series } from './series.ts';
 import type { Signal } from './signal.ts';
 
@@ -32,7 +34,7 @@ export function unitOf({ series, isRate }: Signal): string | undefined {
 }
 
 export function toAnomalyRow(anomaly: Anomaly): AnomalyRow {
-  const { signal, change, start, end, before, during, score } = anomaly;
+  const { signal, change, start, end, before, during, score, period, values } = anomaly;
   const { series } = signal;
   return {
     series: shortName(series.id),
@@ -44,6 +46,8 @@ export function toAnomalyRow(anomaly: Anomaly): AnomalyRow {
     during: during === undefined ? undefined : rounded(during),
     unit: change === 'reset' ? series.unit : unitOf(signal),
     score: twoDecimals(score),
+    period_ms: series.clock === 'rows' ? undefined : period && rounded(period),
+    values: values?.length ? [...values] : undefined,
     note: notesOf(anomaly).join('; '),
   };
 }
@@ -58,30 +62,63 @@ function notesOf({ change, count = 0, precedents = 0, isOld, sharedWith = [] }: 
   ].filter((note) => note !== false);
 }
 
-/** What moved, by how much and when: `cpu rose from 2 to 90 (45x) at …`. */
-export function describeAnomaly(anomaly: Anomaly, name: string = anomaly.signal.series.id): string {
-  const notes = notesOf(anomaly);
-  const noise = anomaly.isSignificant ? [] : ['noise could explain it'];
-  const remarks = [...notes, ...noise].join('; ');
-  return `${shortName(name)} ${describeChange(anomaly)}${remarks && ` (${remarks})`}`;
+/** The metric with the labels that tell a series from the others of its owner: `memory.used (G1 Old Gen, heap)`. */
+export function quantityOf({ id, metric }: Series): string {
+  const labels = [...parseSelector(id.slice(Math.max(0, id.indexOf(`${metric}{`)))).labels]
+    .filter(([name]) => !isOwnerKey(name))
+    .map(([name, value]) => (Number.isNaN(Number(value)) ? value : `${name} ${value}`));
+  return shortName(labels.length > 0 ? `${metric} (${labels.join(', ')})` : metric);
 }
 
-function describeChange({ signal, change, start, end, before, during = before }: Anomaly): string {
-  const time = formatTime(start, signal.series);
-  const [from, to] = [rounded(before), rounded(during)];
-  if (change === 'reset') return `was reset from ${from} to ${to} at ${time}`;
-  if (change === 'gap')
-    return end === undefined
-      ? `stopped reporting at ${time}`
-      : `has no data from ${time} to ${formatTime(end, signal.series)}`;
-  const unit = unitOf(signal)?.replace(/^(?=\w)/, ' ') ?? '';
+/** What moved and by how much, without the owner and the time: `cpu_percent rose from 2% to 90% (45x)`. */
+export function describeAnomaly(anomaly: Anomaly): string {
+  return `${quantityOf(anomaly.signal.series)} ${describeChange(anomaly)}`;
+}
+
+/** What moved, by how much and when, with remarks. */
+export function describeWithTime(anomaly: Anomaly, name: string = anomaly.signal.series.id): string {
+  const { signal, change, start, end, period, isSignificant } = anomaly;
+  const [from, to] = [start, end].map((time) => (time === undefined ? '' : formatTime(time, signal.series)));
+  const lasts = change === 'trend' || change === 'saturation' || period !== undefined;
+  const when = change === 'gap' && to ? `from ${from} to ${to}` : `${lasts ? 'since' : 'at'} ${from}`;
+  const remarks = [...notesOf(anomaly), ...(isSignificant ? [] : ['noise could explain it'])].join('; ');
+  return `${shortName(name)} ${describeChange(anomaly)} ${when}${remarks && ` (${remarks})`}`;
+}
+
+const VERBS = { step: ['rose', 'fell'], spike: ['spiked', 'dipped'], trend: ['grew', 'declined'] };
+
+function describeChange({ signal, change, end, period, before, during = before }: Anomaly): string {
+  if (change === 'gap') return end === undefined ? 'stopped reporting' : 'has no data';
+  const { series } = signal;
+  const named = series.unit ?? unitOfName(series.metric)?.name;
+  const per = signal.isRate && change !== 'reset' ? `/${series.clock === 'rows' ? 'row' : 's'}` : '';
+  const [from, to] = [before, during].map((value) => formatQuantity(value, named) + per);
+  const every =
+    period === undefined ? '' : ` every ${formatQuantity(period, series.clock === 'rows' ? 'rows' : 'ms')}`;
+  if (change === 'reset') return `was reset from ${from} to ${to}${every}`;
   if (change === 'saturation')
-    return `is held at a limit of ${to}${unit} from ${time}${during > 1.05 * before ? `, up from ${from}` : ''}`;
-  const isUp = during > before;
-  const verb = { step: ['rose', 'fell'], spike: ['spiked', 'dipped'], trend: ['grew', 'declined'] }[change][
-    isUp ? 0 : 1
-  ];
-  return `${verb} from ${from} to ${to}${unit}${describeRatio(before, during)} ${change === 'trend' ? 'since' : 'at'} ${time}`;
+    return `is held at a limit of ${to}${during > 1.05 * before ? ` (up from ${from})` : ''}`;
+  if (change === 'trend' && every) return `climbs from ${from} to ${to} and resets${every}`;
+  const extent = signal.meaning ? every && `, one${every}` : describeRatio(before, during);
+  return `${VERBS[change][during > before ? 0 : 1]} from ${from} to ${to}${extent}`;
+}
+
+const SCALES: Readonly<Record<string, readonly string[]>> = {
+  ms: ['h', 'min', 's', 'ms', 'us'],
+  bytes: ['TB', 'GB', 'MB', 'kB', 'bytes'],
+  'bytes/s': ['GB/s', 'MB/s', 'kB/s', 'bytes/s'],
+};
+
+/** Three significant digits, in the largest unit of time or size that gives at least 1. */
+function formatQuantity(value: number, unit = ''): string {
+  const { base = '', factor = 1 } = knownUnit(unit) ?? {};
+  const scales = (SCALES[base] ?? []).flatMap((name) => knownUnit(name) ?? []);
+  const scale = scales.find((one) => Math.abs(value) * factor >= one.factor) ?? { name: unit, factor };
+  const amount = (value * factor) / scale.factor;
+  // A success rate differs in its fourth digit.
+  const digits =
+    Math.abs(amount) >= 1000 ? Math.round(amount) : Number(amount.toPrecision(base === '%' ? 4 : 3));
+  return `${digits}${scale.name.replace(/^(?=\w)/, ' ')}`;
 }
 
 function describeRatio(before: number, during: number): string {

@@ -128,8 +128,9 @@ export function findOutliers(subjects: readonly Subject[]): Outlier[] {
   return [...families.values()].flatMap(outliersAmong);
 }
 
-/** One reading of a counter shows only how long its process has run. */
-const isComparable = ({ series, isRate }: Signal): boolean => isRate || series.kind !== 'counter';
+/** One reading of a counter shows only how long its process has run, and times have no ratio. */
+const isComparable = ({ series, isRate, meaning }: Signal): boolean =>
+  !meaning && (isRate || series.kind !== 'counter');
 
 const INSTANCE_LABEL =
   /^(?:node|host|hostname|instance|pod|server|replica|agent|worker|member)(?:[._]?(?:id|name))?$/i;

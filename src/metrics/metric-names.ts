@@ -66,6 +66,36 @@ export function counterHintOf(metric: string): 'likely' | 'possible' | undefined
   return EVENTS.test(words) ? 'possible' : undefined;
 }
 
+const OUTGOING = anyWord('client outbound outgoing upstream egress');
+
+/** Whether a metric describes the calls that its owner makes, and not those that it serves. */
+export const isOutgoing = (metric: string): boolean => OUTGOING.test(wordsOf(metric));
+
+const RESTARTS = / restarts? (?:total |count )?$/;
+const MOMENT = anyWord(
+  'time timestamp ts epoch unixtime date at last created updated start boot expiry expiration',
+);
+/** The years 2001 to 2096 since the epoch, in seconds down to nanoseconds. */
+const isEpoch = (value: number): boolean =>
+  [1, 1e3, 1e6, 1e9].some((unit) => value >= 1e9 * unit && value < 4e9 * unit);
+
+/** Whether name and values are those of a running count of restarts, or of points in time, where 0 means never. */
+export function meaningOf(
+  { metric, kind }: Series,
+  values: Float64Array,
+): 'restarts' | 'timestamp' | undefined {
+  if (kind === 'delta') return undefined;
+  const words = wordsOf(metric);
+  const isCount = (value: number, i: number): boolean =>
+    Number.isInteger(value) && value >= (values[i - 1] ?? 0);
+  if (RESTARTS.test(words) && !words.includes(' since ') && values.every(isCount)) return 'restarts';
+  const isMoment =
+    MOMENT.test(words) && !words.includes(' bytes ') && !words.includes(' total ') && kind !== 'counter';
+  return isMoment && values.some(isEpoch) && values.every((value) => value === 0 || isEpoch(value))
+    ? 'timestamp'
+    : undefined;
+}
+
 const PERCENT = /%| (?:percent|percentage|pct) /;
 const SHARE = anyWord('ratio fraction util utilization cpu success availability');
 const ABSOLUTE_UNIT = anyWord('core millicore second ms byte mb mib total count');

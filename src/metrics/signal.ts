@@ -1,6 +1,6 @@
 import { countBelow } from '../common/binary-search.ts';
 import { median } from '../common/statistics/quantile.ts';
-import { counterHintOf, type Role, roleOf } from './metric-names.ts';
+import { counterHintOf, meaningOf, type Role, roleOf } from './metric-names.ts';
 import type { Series, Thinned } from './series.ts';
 
 /** Values without missing ones, and their times. */
@@ -22,6 +22,8 @@ export interface Signal extends Points {
   readonly series: Series;
   readonly role: Role;
   readonly isRate: boolean;
+  /** Set for a running count of restarts, which is analyzed as recorded, and for values that are points in time. */
+  readonly meaning?: 'restarts' | 'timestamp' | undefined;
   /** The values as recorded. */
   readonly recorded: Points;
   readonly resets: readonly Reset[];
@@ -41,9 +43,10 @@ export function toSignal(series: Series, infersCounters = true): Signal {
   const isCounter =
     series.kind === 'counter' ||
     (infersCounters && series.kind === 'unknown' && isEvidentCounter(series.metric, recorded.values));
-  const common = { series, role: roleOf(series.metric), recorded };
+  const meaning = meaningOf(series, recorded.values);
+  const common = { series, role: roleOf(series.metric), meaning, recorded };
   const quantum = recorded.values.every(Number.isInteger) ? 1 : 0;
-  if ((!isCounter && series.kind !== 'delta') || recorded.values.length < 2)
+  if (meaning || (!isCounter && series.kind !== 'delta') || recorded.values.length < 2)
     return { ...common, ...recorded, isRate: false, resets: [], quantum };
   const perInterval = quantum / (usualInterval(recorded.times) / timeUnit(series));
   return { ...common, ...ratesOf(recorded, series), isRate: true, quantum: perInterval };
@@ -66,14 +69,22 @@ const MAX_CHANCE_RISES = 12;
 function isEvidentCounter(metric: string, values: Float64Array): boolean {
   const hint = counterHintOf(metric);
   if (hint === undefined) return false;
+  if (
+    values.some((value, i) => value < 0 || (value < (values[i - 1] ?? 0) && value > (values[i - 1] ?? 0) / 2))
+  )
+    return false;
+  const { rises, falls } = movesOf(values);
+  return rises >= (hint === 'likely' ? 3 : MAX_CHANCE_RISES) && rises >= 4 * falls;
+}
+
+/** How often a value is above and below the previous one. */
+export function movesOf(values: ArrayLike<number>): { rises: number; falls: number } {
   let [rises, falls] = [0, 0];
   for (let i = 1; i < values.length; i++) {
-    const [previous, value] = [values[i - 1] ?? 0, values[i] ?? 0];
-    if (value < 0 || (value < previous && value > previous / 2)) return false;
-    if (value > previous) rises++;
-    else if (value < previous) falls++;
+    rises += Number((values[i] ?? 0) > (values[i - 1] ?? 0));
+    falls += Number((values[i] ?? 0) < (values[i - 1] ?? 0));
   }
-  return rises >= (hint === 'likely' ? 3 : MAX_CHANCE_RISES) && rises >= 4 * falls;
+  return { rises, falls };
 }
 
 const timeUnit = (series: Series): number => (series.clock === 'rows' ? 1 : 1000);

@@ -3,11 +3,12 @@
 import { countBelow } from '../common/binary-search.ts';
 import { groupBy } from '../common/collections.ts';
 import type { SuspectRow } from './answer.ts';
+import { findCallees, serviceOf } from './callees.ts';
 import { MAX_LAG_STEPS } from './correlations.ts';
-import { describeAnomaly, shortName, twoDecimals } from './describe.ts';
+import { describeWithTime, quantityOf, shortName, twoDecimals } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';
-import type { Role } from './metric-names.ts';
+import { isOutgoing, type Role } from './metric-names.ts';
 import { type Signal, usualInterval } from './signal.ts';
 
 /** A service uses its own resources, whereas it inherits latency from those it calls and traffic from its callers. */
@@ -100,6 +101,32 @@ interface Evidence {
   describe(name: string): string;
 }
 
+/** If the main change is that a service waits for its calls, and no other is itself slow, those it calls are suspects. */
+function calleeEvidence(weighted: readonly Weighted[], signals: readonly Signal[]): Evidence[] {
+  const slower = weighted.filter(
+    ({ anomaly: { signal, before, during = before, isSignificant } }) =>
+      isSignificant && signal.role === 'latency' && during > before,
+  );
+  const [main] = slower;
+  if (main === undefined || main !== weighted[0]) return [];
+  const caller = main.anomaly.signal;
+  const outgoing = slower
+    .map(({ anomaly }) => anomaly.signal)
+    .filter(({ series }) => isOutgoing(series.metric));
+  const waiting = new Set(outgoing.map(serviceOf));
+  const isExplanation = ({ anomaly, weight }: Weighted): boolean =>
+    !waiting.has(serviceOf(anomaly.signal)) && weight > main.weight / 2;
+  if (outgoing[0] !== caller || slower.some(isExplanation)) return [];
+  return findCallees(caller, signals).map(({ signal, r }) => ({
+    signal,
+    kind: 'callee',
+    weight: main.weight * Math.sqrt(r),
+    isSignificant: false,
+    describe: () =>
+      `the slow calls of ${shortName(serviceOf(caller) ?? '')} may go here, since their traffic moves together (r ${twoDecimals(r)})`,
+  }));
+}
+
 /** The services with the most evidence against them. If all nodes are of one service, the nodes are ranked. */
 export function rankSuspects(
   weighted: readonly Weighted[],
@@ -116,8 +143,9 @@ export function rankSuspects(
         kind: anomaly.change === 'gap' || anomaly.change === 'reset' ? anomaly.change : anomaly.signal.role,
         weight,
         isSignificant: anomaly.isSignificant,
-        describe: (name: string) => describeAnomaly(anomaly, name),
+        describe: (name: string) => describeWithTime(anomaly, name),
       })),
+    ...calleeEvidence(weighted, signals),
     ...outliers.map((outlier) => ({
       signal: outlier.signal,
       kind: 'outlier',
@@ -138,7 +166,7 @@ export function rankSuspects(
       .filter(({ isSignificant }, i) => isSignificant || i === 0)
       .slice(0, 2)
       .map(({ signal: { series }, describe }) =>
-        describe(series.node === service ? series.metric : `${series.metric} on ${series.node}`),
+        describe(`${quantityOf(series)}${series.node === service ? '' : ` on ${series.node}`}`),
       );
     const isSignificant = all.some((one) => one.isSignificant);
     return [{ service: shortName(service), score: 1 - doubt, why: why.join('; '), isSignificant }];

@@ -2,7 +2,7 @@
 
 import { counted, countedOf } from '../common/plural.ts';
 import type { MetricsAnswer, ScalingRow, SuspectRow, ThresholdRow } from './answer.ts';
-import { describeAnomaly, formatTime, shortName } from './describe.ts';
+import { describeWithTime, formatTime, shortName } from './describe.ts';
 import type { Anomaly } from './detect/anomalies.ts';
 import { describeOutlier, type Outlier } from './groups.ts';
 
@@ -75,7 +75,7 @@ function describeChanges({
         suspect !== undefined && [series.node, series.group].includes(suspect.service),
     );
     const { start, signal } = owned ?? first;
-    const lead = suspect ? describeSuspect(suspect, suspects) : describeAnomaly(first);
+    const lead = suspect ? describeSuspect(suspect, suspects) : describeWithTime(first);
     const when = signal.series.clock === 'rows' ? '' : ` around ${formatTime(start, signal.series)}`;
     return `${countedOf(changed, searched + tooShort, 'series', 'series')} changed. ${lead}. ${weak(when)}`;
   }
@@ -88,7 +88,7 @@ function describeChanges({
   return [
     `No anomaly in ${counted(searched, 'series', 'series')}${scope}.`,
     nearest !== undefined && nearest.score >= WORTH_MENTIONING
-      ? `The nearest to one: ${describeAnomaly(nearest)}.`
+      ? `The nearest to one: ${describeWithTime(nearest)}.`
       : '',
     short,
     `${WEAK_EVIDENCE}: if something failed, run analyze_logs on that time.`,

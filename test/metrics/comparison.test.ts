@@ -155,6 +155,36 @@ describe('suspects', () => {
     );
   });
 
+  describe('of slow outgoing calls', () => {
+    const traffic = noisy(() => 500);
+    const system = (name) => [
+      series(`web:${name}`, step(150, 10, 200)),
+      series('web:rps', traffic),
+      series(
+        'db:rps',
+        traffic.map((value) => value * (2 + 0.02 * normal())),
+      ),
+      series(
+        'batch:rps',
+        noisy(() => 500),
+      ),
+      series('twin:rps', traffic),
+    ];
+
+    it('include a service whose traffic moves with that of the caller', async () => {
+      expect((await analyze(system('client_latency_ms'))).suspects).toMatchObject([
+        { service: 'web' },
+        { service: 'db', why: expect.stringContaining('slow calls of web may go here') },
+      ]);
+    });
+
+    it('are not inferred for served calls, or if another service is slow', async () => {
+      expect(await ranked(system('server_latency_ms'))).toEqual(['web']);
+      const slow = series('cache:server_latency_ms', step(150, 10, 100));
+      expect(await ranked([...system('client_latency_ms'), slow])).toEqual(['web', 'cache']);
+    });
+  });
+
   it('prefers the earlier of two like changes', async () => {
     const all = [series('a:latency_ms', step(170, 10, 60)), series('b:latency_ms', step(150, 10, 50))];
     expect(await ranked(all)).toEqual(['b', 'a']);

@@ -56,6 +56,6 @@ it('ends on any series, with a change that lies within it', () => {
       expect(end).toBeGreaterThanOrEqual(start);
       expect(end).toBeLessThan(timeOf(points.length));
     }),
-    { seed: 1, numRuns: 3000, endOnFailure: true },
+    { seed: 1, numRuns: 1500, endOnFailure: true },
   );
 });

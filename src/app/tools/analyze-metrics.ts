@@ -47,7 +47,12 @@ export const analyzeMetricsOutput = z.object({
     before: optionalNumber,
     during: optionalNumber,
     score: number,
-    ...secondary({ unit: optionalString, note: optionalString }),
+    ...secondary({
+      unit: optionalString,
+      period_ms: optionalNumber,
+      values: z.array(number).optional(),
+      note: optionalString,
+    }),
   }),
   correlations: rows({
     a: string,

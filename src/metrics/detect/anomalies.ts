@@ -3,7 +3,7 @@
 import { countBelow } from '../../common/binary-search.ts';
 import { groupBy } from '../../common/collections.ts';
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
-import { concatenate } from '../../common/statistics/robust.ts';
+import { concatenate, stepSpread } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
 import {
   extremesOf,
@@ -16,7 +16,15 @@ import {
 import { type Episode, findEpisode, MIN_BASELINE_POINTS } from './episodes.ts';
 import { findGap } from './gaps.ts';
 import { findSaturation } from './saturation.ts';
-import type { Deviation, Sample, Sensitivity } from './significance.ts';
+import { findSawtooth, type Sawtooth } from './sawtooth.ts';
+import {
+  type Deviation,
+  isRandomWalk,
+  MIN_RELATIVE_CHANGE,
+  noiseFloor,
+  type Sample,
+  type Sensitivity,
+} from './significance.ts';
 import { findTrend, isGradual } from './trend.ts';
 
 export type Change = 'step' | 'spike' | 'trend' | 'gap' | 'reset' | 'saturation';
@@ -39,6 +47,10 @@ export interface Anomaly {
   readonly precedents?: number;
   /** Whether it was already under way when the data or the time in question began. */
   readonly isOld?: boolean;
+  /** The usual time between the falls of a sawtooth, between resets or between restarts. */
+  readonly period?: number | undefined;
+  /** About a dozen values that show its shape. */
+  readonly values?: readonly number[];
   /** The number of resets, or of missing points. */
   readonly count?: number;
   /** The other series with the same gap or reset. */
@@ -80,8 +92,13 @@ const toSample = (values: Float64Array): Sample => ({ values, sorted: sortedCopy
  */
 export function findLevelChange(subject: Subject, alpha: number): Anomaly | undefined {
   const { signal, window, isContinuous } = subject;
-  if (window.values.length === 0) return undefined;
+  if (window.values.length === 0 || signal.meaning === 'timestamp') return undefined;
+  if (signal.meaning === 'restarts') return findRestarts(subject);
   const sensitivity = sensitivityOf(subject, alpha);
+  const history = subject.reference ? window : pointsWithin(signal, { untilMs: window.times.at(-1) });
+  const sawtooth = findSawtooth(history);
+  if (sawtooth && !(subject.reference && findSawtooth(subject.reference)))
+    return fromSawtooth(subject, history, sawtooth, sensitivity) ?? thinnedSpike(subject, sensitivity);
   const baseline = subject.baseline && toSample(subject.baseline.values);
   const episode = findEpisode(window, baseline, sensitivity);
   const found = episode && fromEpisode(subject, episode, window.values, sensitivity);
@@ -90,22 +107,59 @@ export function findLevelChange(subject: Subject, alpha: number): Anomaly | unde
   if (saturation !== undefined) {
     const { before, during, isNew } = saturation;
     const score = isNew ? Math.max(0.7, found?.score ?? 0) : 0.3;
-    const span = spanOf(window, saturation.from, saturation.to);
-    return {
-      signal,
-      change: 'saturation',
-      ...span,
-      before,
-      during,
-      score,
-      isSignificant: true,
-      isOld: !isNew,
-    };
+    const span = { ...spanOf(window, saturation.from, saturation.to), isOld: !isNew };
+    return { signal, change: 'saturation', ...span, before, during, score, isSignificant: true };
   }
   const isOldTrend =
     found?.change === 'trend' && isContinuous && baseline && findTrend(baseline.values, sensitivity);
-  if (found?.isSignificant && !isOldTrend) return found;
-  return wholeTrend(subject, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? found;
+  const isChance = found?.isSignificant && !subject.reference && isRandomWalk(history.values, alpha);
+  if (found?.isSignificant && !isOldTrend && !isChance) return found;
+  return (
+    wholeTrend(subject, sensitivity) ?? thinnedSpike(subject, sensitivity) ?? (isChance ? undefined : found)
+  );
+}
+
+/** The usual time between three or more events. */
+const periodOf = (times: readonly number[]): number | undefined =>
+  times.length < 3 ? undefined : usualInterval(Float64Array.from(times));
+
+/** Every restart is a fault, however regular it is. */
+function findRestarts({ signal, window }: Subject): Anomaly | undefined {
+  const earlier = signal.values[countBelow(signal.times, window.times[0] ?? 0) - 1];
+  const [before = 0, during = 0] = [earlier ?? window.values[0], window.values.at(-1)];
+  const rises = [...window.times].filter(
+    (_, i) => (window.values[i] ?? 0) > (window.values[i - 1] ?? before),
+  );
+  const [start] = rises;
+  if (start === undefined) return undefined;
+  const score = 0.8 - 0.2 / (during - before);
+  const span = { start, end: undefined, period: periodOf(rises) };
+  return { signal, change: 'step', ...span, before, during, score, isSignificant: true };
+}
+
+/** A sawtooth is an anomaly if it is new, if its troughs rise, or if the baseline files stay well below its peaks. */
+function fromSawtooth(
+  { signal, window, reference }: Subject,
+  points: Points,
+  sawtooth: Sawtooth,
+  sensitivity: Sensitivity,
+): Anomaly | undefined {
+  const { kind, from, to, during, period } = sawtooth;
+  const before = reference && kind === 'steady' ? extremesOf(reference).max : sawtooth.before;
+  const span = spanOf(points, from, to);
+  const since = window.times[0] ?? 0;
+  const least = kind === 'steady' ? (during - sawtooth.before) / 2 : MIN_RELATIVE_CHANGE * Math.abs(before);
+  if ((kind === 'steady' && !reference) || during - before < least || (span.end ?? since) < since)
+    return undefined;
+  const noise = Math.max(
+    stepSpread(points.values.subarray(0, from || undefined)),
+    noiseFloor(before, sensitivity),
+  );
+  const size = scoreOf({ before, during, sigmas: (during - before) / noise }, sensitivity);
+  // Each repetition confirms a new pattern.
+  const score = kind === 'leaking' ? size : (1 + size) / 2;
+  const cycle = { isOld: span.start < since - period, period: kind === 'leaking' ? undefined : period };
+  return { signal, change: 'trend', ...span, before, during, score, isSignificant: true, ...cycle };
 }
 
 function sensitivityOf({ signal, isContinuous }: Subject, alpha: number): Sensitivity {
@@ -154,7 +208,10 @@ function fromEpisode(
 }
 
 /** Grows with the distance in standard deviations and with the relative change, each with diminishing returns. */
-function scoreOf({ before, during, sigmas }: Deviation, { magnitude }: Sensitivity): number {
+function scoreOf(
+  { before, during, sigmas }: Omit<Deviation, 'strength'>,
+  { magnitude }: Sensitivity,
+): number {
   const relative = Math.abs(during - before) / Math.min(magnitude(before), magnitude(during));
   const unusual = Math.log1p(sigmas) / (Math.log1p(sigmas) + 1);
   return unusual * (1 - 1 / (1 + 2 * Math.sqrt(Math.min(relative, 100))));
@@ -226,23 +283,15 @@ export function findInterruptions(
     const before = signal.values[Math.max(0, countBelow(signal.times, start) - 1)] ?? Number.NaN;
     const score = 0.75 - 1 / (2 + missing / 2);
     const isOld = start < (time.sinceMs ?? -Infinity) - 5 * usualInterval(recorded.times);
-    found.push({
-      ...common,
-      change: 'gap',
-      start,
-      end,
-      before,
-      during: undefined,
-      score,
-      count: missing,
-      isOld,
-    });
+    const span = { start, end, count: missing, isOld };
+    found.push({ ...common, change: 'gap', ...span, before, during: undefined, score });
   }
   const { sinceMs = -Infinity, untilMs = Infinity } = time;
   const resets = signal.resets.filter((reset) => reset.time >= sinceMs && reset.time <= untilMs);
   const [first] = resets;
   if (first !== undefined) {
-    const span = { start: first.time, end: resets.at(-1)?.time };
+    const times = resets.map((reset) => reset.time);
+    const span = { start: first.time, end: times.at(-1), count: times.length, period: periodOf(times) };
     found.push({
       ...common,
       change: 'reset',
@@ -250,7 +299,6 @@ export function findInterruptions(
       before: first.before,
       during: first.after,
       score: 0.55,
-      count: resets.length,
     });
   }
   return found;

@@ -11,6 +11,7 @@ import {
   stepSpread,
   withoutSorted,
 } from '../../common/statistics/robust.ts';
+import { findOnset } from './onset.ts';
 import {
   type Deviation,
   findExcursions,
@@ -56,9 +57,21 @@ export function findEpisode(
   const all = [...findRises(window, baseline, sensitivity), ...falls];
   const significant = all.filter(({ strength }) => strength >= 1);
   // A step can also be read as an episode that ends at the step. What came first is the baseline.
-  const later = significant.filter(({ from }) => baseline !== undefined || from > 0);
+  const later = significant.filter(
+    ({ from, before, during }) =>
+      baseline !== undefined || (median(window.values.subarray(0, from)) - before) / (during - before) < 0.5,
+  );
   const area = ({ from, to, before, during }: Episode): number => (to - from) * Math.abs(during - before);
-  return maxBy(later, area) ?? maxBy(significant, area) ?? maxBy(all, ({ strength }) => strength);
+  const main = maxBy(later, area) ?? maxBy(significant, area);
+  if (main === undefined) return maxBy(all, ({ strength }) => strength);
+  const sign = Math.sign(main.during - main.before);
+  // A fault that worsens has a first stage, which the main episode may have taken for its baseline.
+  const stages = later.filter(({ to, before, during }) => to >= main.from && sign * (during - before) > 0);
+  const { from, before } = maxBy([main, ...stages], (stage) => -stage.from) ?? main;
+  const values = window.values.map((value) => sign * value);
+  const spread = robustSpread(baseline?.values ?? window.values.subarray(0, from), before);
+  const onset = findOnset(values, main, sign * before, Math.max(spread, noiseFloor(before, sensitivity)));
+  return { ...main, from: onset, before: from < main.from && onset < main.from ? before : main.before };
 }
 
 function negate({ values, sorted }: Sample): Sample {
@@ -153,38 +166,14 @@ function judge(
   const normal = covered > MAX_INCIDENT_SHARE.one ? baseline : without(baseline, incidents);
   const trials =
     length > 2 ? window.values.length / (length / 3) : Math.max(window.values.length, given ? 10 : 100);
-  const transit = transitOf(
-    window.values,
-    interval.from,
-    quantileOfSorted(normal.sorted, 0.5),
-    during,
-    sensitivity,
-  );
-  // A series that glides to a level which it has held before is swinging, not failing.
-  if (transit > 2 && transit < Infinity && (baseline.sorted.at(-2) ?? during) >= during) return undefined;
-  const horizon = Math.min(transit, (given ? interval.from : 0) + Math.ceil(length / 2));
+  // Nothing shows how far the series drifted between the baseline files and the window.
+  const horizon = given && !sensitivity.isContinuous ? interval.from + Math.ceil(length / 2) : 1;
   const measured = [
     measureDeviation(normal, episode, trials, horizon, sensitivity),
     isFlat ? measureFrequency(baseline, episode, trials, sensitivity) : undefined,
   ].flatMap((deviation) => deviation ?? []);
   const best = maxBy(measured, ({ strength }) => strength);
   return best && { ...interval, ...best, precedents: similar.length };
-}
-
-/** The number of points in which the series gets from the level `before` to `during`. Drift cannot explain a jump. */
-function transitOf(
-  values: Float64Array,
-  from: number,
-  before: number,
-  during: number,
-  { isContinuous }: Sensitivity,
-): number {
-  const margin = (during - before) / 5;
-  let arrival = from;
-  while (arrival < values.length && (values[arrival] ?? 0) < during - margin) arrival++;
-  let departure = arrival - 1;
-  while (departure >= 0 && (values[departure] ?? 0) > before + margin) departure--;
-  return departure < 0 && !isContinuous ? Infinity : arrival - departure;
 }
 
 /** Whether the series keeps returning to the level of the baseline, which is then only a few of its troughs. */

@@ -3,7 +3,7 @@
 import { median, quantileOfSorted } from '../../common/statistics/quantile.ts';
 import { densestInterval, type Interval } from '../../common/statistics/robust.ts';
 import { fullScaleOf } from '../metric-names.ts';
-import type { Signal } from '../signal.ts';
+import { movesOf, type Signal } from '../signal.ts';
 import { findExcursions, type Sample } from './significance.ts';
 
 export interface Saturation extends Interval {
@@ -54,7 +54,6 @@ export function findSaturation(
 
 /** Whether most values differ from the previous one, so that a flat stretch is remarkable. */
 function keepsMoving(values: Float64Array): boolean {
-  let moves = 0;
-  for (let i = 1; i < values.length; i++) if (values[i] !== values[i - 1]) moves++;
-  return moves >= 3 && moves > values.length / 2;
+  const { rises, falls } = movesOf(values);
+  return rises + falls > Math.max(2, values.length / 2);
 }

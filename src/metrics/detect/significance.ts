@@ -146,6 +146,29 @@ function blockScore(
   return normalScore(rise / (gain * spread), count - 1);
 }
 
+/** Fewer points do not show that a series wanders. */
+const MIN_WALK_POINTS = 24;
+
+/**
+ * Whether a series wanders like a random walk, and never moves further in any number of steps than such a walk does.
+ * The levels that it happens to reach then mean nothing.
+ */
+export function isRandomWalk(values: Float64Array, alpha: number): boolean {
+  const step = stepSpread(values);
+  if (values.length < MIN_WALK_POINTS || step === 0) return false;
+  const movesOver = (lag: number): Float64Array =>
+    values.subarray(lag).map((value, i) => value - (values[i] ?? 0));
+  // Over four steps, a walk moves twice as far as in one, and noise around a level or a line no further.
+  const moves = movesOver(4);
+  if (robustSpread(moves, blockMedians(moves, 1)[0] ?? 0) < 1.4 * step) return false;
+  // The steps of a fault may be much larger than the ordinary ones.
+  const early = stepSpread(values.subarray(0, values.length >> 2));
+  const limit = Math.min(step, 2 * early) * requiredScore(values.length, alpha);
+  for (let lag = 1; lag < values.length; lag *= 2)
+    if (movesOver(lag).some((move) => Math.abs(move) > limit * Math.sqrt(lag))) return false;
+  return true;
+}
+
 const MIN_CYCLE_POINTS = 6;
 
 /**

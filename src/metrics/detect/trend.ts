@@ -1,8 +1,7 @@
 /** Finds steady growth or decline over a whole series, such as a leak. */
 
 import { linearRegression, mean, sampleCorrelation, sampleStandardDeviation } from 'simple-statistics';
-import { median } from '../../common/statistics/quantile.ts';
-import { blockMedians, blocksOf, normalScore, stepSpread } from '../../common/statistics/robust.ts';
+import { blockMedians, normalScore, stepSpread } from '../../common/statistics/robust.ts';
 import {
   type Deviation,
   MIN_RELATIVE_CHANGE,
@@ -13,7 +12,6 @@ import {
 
 const MIN_POINTS = 5;
 const FINE_BLOCKS = 20;
-const COARSE_BLOCKS = 8;
 
 /** A significant trend, with the levels at both ends as `before` and `during`. */
 export function findTrend(values: Float64Array, sensitivity: Sensitivity): Deviation | undefined {
@@ -24,13 +22,7 @@ export function findTrend(values: Float64Array, sensitivity: Sensitivity): Devia
   if (change === 0 || change < MIN_RELATIVE_CHANGE * sensitivity.magnitude(before)) return undefined;
   const noise = Math.max(stepSpread(values) / Math.SQRT2, noiseFloor(before, sensitivity));
   const scores = [driftScore(levels), lineScore(levels, noise / Math.sqrt(values.length / levels.length))];
-  if (levels.every((level) => level > 0)) scores.push(driftScore(levels.map(Math.log)), orderScore(levels));
-  if (values.length >= 5 * COARSE_BLOCKS) {
-    // The troughs of a sawtooth show a leak that garbage collection hides in the medians.
-    const troughs = blocksOf(values, COARSE_BLOCKS).map((block) => block.reduce((a, b) => Math.min(a, b)));
-    const isRising = (troughs.at(-1) ?? 0) - (troughs[0] ?? 0) > change / 3 && during > before;
-    if (isRising) scores.push(driftScore(troughs), ladderScore(troughs, values));
-  }
+  if (levels.every((level) => level > 0)) scores.push(driftScore(levels.map(Math.log)));
   const strength = Math.max(...scores) / requiredScore(1, sensitivity.alpha);
   return strength >= 1 ? { before, during, sigmas: change / noise, strength } : undefined;
 }
@@ -62,31 +54,6 @@ function lineScore(levels: readonly number[], expectedScatter: number): number {
   const error =
     (inflation * Math.max(scatter, expectedScatter)) / Math.sqrt((count * (count * count - 1)) / 12);
   return normalScore(Math.abs(m) / error, (count - 2) / inflation);
-}
-
-/** For positive levels that triple or more without turning back: the chance that they are in this order. */
-function orderScore(levels: readonly number[]): number {
-  const rising = (levels[0] ?? 0) < (levels.at(-1) ?? 0) ? levels : levels.toReversed();
-  const steps = differences(rising.map(Math.log));
-  const total = steps.reduce((sum, step) => sum + step);
-  const rises = steps.filter((step) => step > total / 200).length;
-  const turnsBack = steps.some((step) => step < -total / 20);
-  if (total < Math.log(3) || turnsBack || rises < steps.length / 2) return 0;
-  let logOrders = 0;
-  for (let i = 2; i <= rises + 1; i++) logOrders += Math.log(i);
-  return Math.sqrt(2 * logOrders);
-}
-
-/** Troughs that rise each time, in a series that falls sharply again and again, are far from a random walk. */
-function ladderScore(troughs: readonly number[], values: Float64Array): number {
-  if (differences(troughs).some((step) => step < 0)) return 0;
-  const sharp = Math.max(6 * stepSpread(values), 0.05 * Math.abs(median(values)));
-  let balance = 0;
-  for (let i = 1; i < values.length; i++) {
-    const step = (values[i] ?? 0) - (values[i - 1] ?? 0);
-    if (Math.abs(step) > sharp) balance -= Math.sign(step);
-  }
-  return balance >= 4 ? Math.sqrt(2 * (COARSE_BLOCKS + balance)) : 0;
 }
 
 /** Whether values climb or sink throughout, away from the level `before`, as opposed to jumping and staying. */

@@ -1,4 +1,5 @@
 import { groupBy } from '../../common/collections.ts';
+import { movesOf } from '../signal.ts';
 import type { Draft, Identity } from './identity.ts';
 import { formatLabels, type Labels } from './labels.ts';
 import { unitOfName } from './units.ts';
@@ -44,7 +45,7 @@ export function summarizeHistograms(drafts: readonly Draft[]): Draft[] {
     if (part === undefined) return draft;
     return `${draft.clock} ${draft.node} ${part.family}${formatLabels(withoutBound(draft.labels))}`;
   });
-  return [...families.values()].flatMap((members) => {
+  return [...families.values()].map(withTrueKind).flatMap((members) => {
     if (members.length === 1) return members;
     const withRole = (role: Part['role']): Draft[] =>
       members.filter((one) => histogramPart(one)?.role === role);
@@ -59,6 +60,13 @@ export function summarizeHistograms(drafts: readonly Draft[]): Draft[] {
       ...(count ? [count] : []),
     ];
   });
+}
+
+/** Some exporters send the count of each interval as if it were cumulative. It then falls about as often as it rises. */
+function withTrueKind(members: Draft[]): Draft[] {
+  const count = members.find((one) => one.kind === 'counter' && histogramPart(one)?.role === 'count');
+  const { rises, falls } = movesOf(count?.values ?? []);
+  return falls >= 3 && falls > rises / 2 ? members.map((one) => ({ ...one, kind: 'delta' })) : members;
 }
 
 function quantiles(buckets: readonly Draft[]): Draft[] {
@@ -123,9 +131,8 @@ function perInterval(
 function isCumulative({ kind, values }: Draft): boolean {
   if (values.length < 2 || kind === 'delta' || kind === 'gauge') return false;
   if (kind === 'counter') return true;
-  const falls = values.filter((value, i) => value < (values[i - 1] ?? 0)).length;
-  const grows = values.some((value, i) => value > (values[i - 1] ?? Infinity));
-  return grows && falls <= values.length * RESET_SHARE && values.every((value) => !(value % 1 > 0));
+  const { rises, falls } = movesOf(values);
+  return rises > 0 && falls <= values.length * RESET_SHARE && values.every((value) => !(value % 1 > 0));
 }
 
 /** NaN where the series has no point. */

@@ -1,4 +1,4 @@
-import { sumBy } from '../../common/counting.ts';
+import { concatenate } from '../../common/statistics/robust.ts';
 import type { Thinned } from '../series.ts';
 
 const INITIAL_CAPACITY = 4;
@@ -163,18 +163,9 @@ function gather(order: Uint32Array, valueAt: (index: number) => number | undefin
 export function joinColumns(parts: readonly Column[]): Column {
   const [first] = parts;
   if (first !== undefined && parts.length === 1) return first;
-  const concat = (arrayOf: (part: Column) => Float64Array): Float64Array => {
-    const all = new Float64Array(sumBy(parts, ({ times }) => times.length));
-    let at = 0;
-    for (const part of parts) {
-      all.set(arrayOf(part), at);
-      at += part.times.length;
-    }
-    return all;
-  };
-  const order = timeOrder(concat(({ times }) => times));
+  const order = timeOrder(concatenate(parts.map(({ times }) => times)));
   const sorted = (arrayOf: (part: Column) => Float64Array): Float64Array => {
-    const all = concat(arrayOf);
+    const all = concatenate(parts.map(arrayOf));
     return gather(order, (i) => all[i]);
   };
   return {

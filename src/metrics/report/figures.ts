@@ -5,7 +5,7 @@ import { counted } from '../../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../../common/statistics/quantile.ts';
 import type { Interval, ScalingChart, SeriesChart, Trace } from '../../pages/metrics-charts.ts';
 import type { ScalingRow } from '../answer.ts';
-import { describeAnomaly, rounded, shortName, unitOf } from '../describe.ts';
+import { describeWithTime, rounded, shortName, unitOf } from '../describe.ts';
 import type { Anomaly, Subject } from '../detect/anomalies.ts';
 import { MIN_BASELINE_POINTS } from '../detect/episodes.ts';
 import { describeOutlier, type Outlier } from '../groups.ts';
@@ -139,7 +139,7 @@ function plotSeries(signal: Signal, isRate: boolean, context: Context): Figure<S
   const closeUp = intervals[0] && closeUpOf(intervals[0], range, points);
   const run = subject?.reference;
   const sentences = [
-    ...anomalies.map((anomaly) => describeAnomaly(anomaly, 'It')),
+    ...anomalies.map((anomaly) => describeWithTime(anomaly, 'It')),
     outlier && `It stands out: ${describeOutlier(outlier)}`,
     ...checks.map(({ rule, holds, value }) =>
       holds
