@@ -32,6 +32,12 @@ advice:
     - rerun work that failed or was left incomplete from <time> on
     - deploy the next release to a few instances first, and compare their errors per route with the rest
 findings:
+  requests:
+    score: { base: 0.7 }
+    title: 'version <version> of <writer>: <error>'
+    summary:
+      - <count> of <among> requests, against <usual> at other times.
+      - It began after version <version> was rolled out, and the instances with other versions do not show it.
   since-change:
     score:
       base: 0.17

@@ -36,6 +36,18 @@ findings:
       - <writers> logged it <count:count:time>, and no known pattern explains it.
       - <silent> stopped logging just before other nodes reported problems.
       - It was thrown at <frame>.
+  requests:
+    score: { base: 0.5 }
+    title: '<writer>: <error>'
+    summary:
+      - <count> of <among> requests, against <usual> at other times.
+      - <!among?><count:count:request>.
+      - The error arose in a call to <callee>.
+    advice:
+      lasting:
+        - open one of these traces, and read the attributes and logs of its deepest failing span on <writer>
+      over:
+        - open one of these traces, and read the attributes and logs of its deepest failing span on <writer>
   steady:
     score: { base: 0.3, fatal: 0.15 }
     title: 'throughout on <writer>: <error>'

@@ -45,6 +45,15 @@ reasons:
       - "find the session that holds the lock at <node> (pg_blocking_pids, the server's list of locks): an open or prepared transaction, or a migration blocked by one"
       - limit how long a transaction may stay open and how long a statement waits for a lock
 findings:
+  requests:
+    score: { base: 0.5 }
+    title: '<writer>: <error>'
+    summary:
+      - <count> of <among> requests, against <usual> at other times.
+      - The time passed in a call to <callee>.
+    advice:
+      lasting:
+        - open one of these traces, and compare the span that spent the time on <writer> with a fast one
   slow:
     score:
       base: 0.03

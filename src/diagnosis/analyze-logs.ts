@@ -1,11 +1,13 @@
 import type { RunContext } from '../common/run-context.ts';
+import { MAX_ANSWER_BYTES } from '../common/size/fit-to-size.ts';
 import type { RequestedRange, TimeRange } from '../logs/parse-time.ts';
+import { surveyRequests } from '../requests/survey.ts';
 import type { StoredAnalysis } from './analysis-store.ts';
 import { buildAnalysis } from './answer/build-analysis.ts';
 import { buildChartData, type ChartData } from './answer/chart-data.ts';
 import { readExitErrors } from './answer/exit-errors.ts';
 import { nodesNamed } from './answer/select-nodes.ts';
-import type { ChangeList } from './changes/find-changes.ts';
+import type { ChangeList, Surveys } from './changes/find-changes.ts';
 import { findChanges } from './changes/find-changes.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
 import { byImportance } from './episodes/choose-lines.ts';
@@ -77,6 +79,7 @@ export async function rankLogs(
     timelines,
     input.interval,
     input.baseline,
+    await surveySignals(input, budget),
   );
   const { changes, steady } = changeList;
   const symptom = readSymptom(request.symptom ?? '', [...changes, ...steady]);
@@ -94,6 +97,32 @@ export async function rankLogs(
   return { input, timelines, changeList, episodes, symptom, ranking };
 }
 
+/** Tests the spans and the metrics. */
+async function surveySignals({ signals, range }: LogInput, budget: TimeBudget): Promise<Surveys> {
+  const hasTime = (): boolean => budget.allowsStep() || !budget.skipped.add('some tests of the spans');
+  const traces = signals.traces(range.untilMs);
+  const requests = traces.some(({ isBaseline }) => !isBaseline) ? surveyRequests(traces, hasTime) : undefined;
+  if (signals.metrics === undefined) return { requests, metrics: undefined };
+  const { analyzeSeries } = await import('../metrics/analyze-metrics.ts');
+  const isInRange = signals.metrics.series.some(
+    ({ clock, times }) =>
+      clock === 'epoch' &&
+      times.some((ms) => ms >= (range.sinceMs ?? -Infinity) && ms <= (range.untilMs ?? Infinity)),
+  );
+  if (!isInRange && signals.metrics.series.some(({ clock }) => clock === 'epoch'))
+    return { requests, metrics: undefined };
+  const request = { paths: [], limit: 1, max_bytes: MAX_ANSWER_BYTES, ...(isInRange && range) };
+  const { evidence } = await analyzeSeries(
+    signals.metrics,
+    signals.baselineMetrics,
+    request,
+    budget.contextOf('diagnosis'),
+  );
+  const series = evidence.subjects.map(({ signal }) => signal.series);
+  if (series.length < signals.metrics.series.length) budget.skipped.add('the tests of some metrics');
+  return { requests, metrics: { anomalies: evidence.anomalies, series } };
+}
+
 /** The steps that put a ranking into words. They only read it. */
 export async function explainRanking(
   { input, ...diagnosis }: RankedLogs,
@@ -101,7 +130,7 @@ export async function explainRanking(
 ): Promise<AnalysisRun> {
   // 10-11: explain, answer.
   const { timelines, changeList, episodes, symptom, ranking } = diagnosis;
-  const changes = byImportance(changeList, episodes[0], symptom);
+  const changes = byImportance(changeList, episodes, symptom);
   const run = budget.contextOf('diagnosis');
   const exitErrors = await readExitErrors(ranking.findings, {
     built: input.built,

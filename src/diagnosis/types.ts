@@ -196,6 +196,10 @@ export interface ChangeRow {
   before?: string;
   during?: string;
   after?: string;
+  /** The attribute values that select the bad requests, each row narrowing the one before it. */
+  only_where?: string[];
+  /** For a metric: some values that show its shape. */
+  values?: number[];
   /** What it was compared with, or what happened to its node. */
   note?: string;
   /** The finding that quotes this line. */
@@ -216,6 +220,8 @@ export interface ChangeEntry {
   /** A more important change says the same. */
   isRedundant: boolean;
   isMinor: boolean;
+  /** Its row has numbers and attributes that a quote of its line lacks. */
+  isMeasured?: boolean;
 }
 
 /** Changes that belong together. */
@@ -228,6 +234,22 @@ export interface EpisodeRow {
   summary: string;
   /** The id of the finding that names it. */
   finding?: string;
+  /** For bad requests: the entry points of their traces, with the effect there, and a typical trace. */
+  reaches?: string[];
+  trace_id?: string;
+  /** The dependencies and metrics that were checked and stayed flat. */
+  unchanged?: string[];
+}
+
+/** The requests that came into one service. */
+export interface ServiceRow {
+  service: string;
+  requests: number;
+  per_minute: number;
+  failed: number;
+  p50_ms?: number;
+  p95_ms?: number;
+  p99_ms?: number;
 }
 
 export interface EpisodeEntry {
@@ -259,6 +281,9 @@ export interface Analysis {
     bytes: number;
     events: number;
     unparsed_lines: number;
+    /** Read from the inputs that are not logs. `events` counts neither. */
+    spans?: number;
+    series?: number;
     start?: string;
     end?: string;
     formats: { format: string; files: number; lines: number }[];
@@ -280,6 +305,8 @@ export interface Analysis {
   /** Why the result is partial. The verdict starts with it. */
   unread?: string;
   peers?: PeerReport[];
+  /** The service that was asked about first. */
+  services?: ServiceRow[];
   /** If no finding is serious: the call to make if users still saw a failure. */
   next_steps?: NextStep[];
   ruled_out?: RuledOut[];

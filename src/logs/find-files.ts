@@ -42,6 +42,9 @@ export interface OtherFile {
   name: string;
   /** What another call can pass to read it. */
   path: string;
+  file: LogFile;
+  /** It is a log too. */
+  isMixed?: boolean;
 }
 
 export interface FoundFiles {
@@ -100,7 +103,7 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
   if (others.size === 0 && !texts.some((file) => file.bytes > 0))
     throw nothingToRead(paths, texts, collected, problems, purpose === 'metrics' ? 'metrics' : 'logs');
 
-  const rooted = texts.length > 0 ? texts : [...others.keys()];
+  const rooted = [...texts, ...others.keys()];
   const origins = rooted.flatMap(({ origin, stream }) => (stream === undefined ? origin : []));
   const root = origins.length > 0 ? commonFolder(origins) : baseFolder;
   const nameOf = (path: string): string => streamedName(path, streams) ?? nameUnder(root, path);
@@ -109,7 +112,10 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
     root,
     captures,
     files: inReadingOrder(texts, nameOf),
-    others: Array.from(others, ([{ path }, kind]) => ({ kind, name: nameOf(path), path })),
+    others: Array.from(others, ([{ path, content, bytes, modifiedMs }, kind]) => {
+      const name = nameOf(path);
+      return { kind, name, path, file: { path, content, bytes, modifiedMs, name } };
+    }),
     unread: problems.unread + collected.leftOut,
     leftOut: collected.leftOut,
     isLate: opener.isLate,

@@ -11,6 +11,7 @@ import { localClock, wallClockMs } from './times/zones.ts';
 /**
  * Gives times of day their date: the latest day on which they lie within a log, else the day of the logs on which they
  * come closest. An `until` before `since` is on the next day if the logs pass midnight.
+ * @param others the times of inputs that are not logs
  * @returns a warning too, if the logs span several days
  * @throws UserError if the logs have no times, or the range is empty.
  */
@@ -19,12 +20,13 @@ export async function resolveRange(
   files: readonly LogFile[],
   timezone: string | undefined,
   context: RunContext,
+  others: readonly TimeSpan[] = [],
 ): Promise<{ range: TimeRange; warnings: string[] }> {
   const { sinceTimeOfDay: since, untilTimeOfDay: until, sinceMs, untilMs } = requested;
   const fixed = { ...(sinceMs !== undefined && { sinceMs }), ...(untilMs !== undefined && { untilMs }) };
   const first = since ?? until;
   if (first === undefined) return { range: fixed, warnings: [] };
-  const spans = await readTimeSpans(files, timezone, context);
+  const spans = [...(await readTimeSpans(files, timezone, context)), ...others];
   if (spans.length === 0) {
     throw new UserError(
       `"${first.text}" is a time of day, but these logs have no timestamp to take the date from; omit "since" and "until"`,

@@ -40,7 +40,7 @@ export type AttributeView = ReadonlyMap<string, Attribute>;
 export interface SplitInput<Item> {
   readonly items: readonly Item[];
   /** Good items of other times. A value that they have is not merely how a failure is recorded. */
-  readonly usual: readonly Item[];
+  readonly usual: readonly Item[] | undefined;
   isBad(item: Item): boolean;
   attributesOf(item: Item): AttributeView;
   readValue(item: Item, name: string): string | undefined;
@@ -102,7 +102,9 @@ export function splitByAttributes<Item>({
     const isEffect =
       (choice.role === 'request' || choice.role === 'related') &&
       next.good.length <= now.all * MAX_GOOD_SHARE &&
-      !evenSample(usual, MAX_SAMPLED).some(has);
+      !evenSample(usual ?? [], MAX_SAMPLED).some(has) &&
+      // Without other times, only the name of a value tells that it is an effect.
+      usual !== undefined;
     if (isEffect) continue;
     const { name, role, values, range, among } = choice;
     const outside = without({ bad: bad.length, all: items.length }, now);

@@ -198,6 +198,14 @@ export class SpanStore implements SpanSink {
     return numbers;
   }
 
+  /** The first and the last start of a span, if any has one. */
+  period(): { startMs: number; endMs: number }[] {
+    const starts = this.#columns.startUs.subarray(0, this.#rows).filter(Number.isFinite).sort();
+    return starts.length > 0
+      ? [{ startMs: (starts[0] ?? 0) / 1000, endMs: (starts.at(-1) ?? 0) / 1000 }]
+      : [];
+  }
+
   /** The id of a trace as it was first written. */
   getTraceId(trace: number): string {
     return this.#traceNames[trace] ?? '';

@@ -106,6 +106,7 @@ export interface WeightedFeatures {
     | 'repeats' | 'severalObservers' | 'sustained';
   'duplicate-node-id/sessions-replaced': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'justStarted'
     | 'ongoing' | 'repeats' | 'severalObservers' | 'sustained';
+  'faulty-release/requests': never;
   'faulty-release/since-change': 'failures' | 'newVersion' | 'outlastsRollout' | 'ownErrors' | 'rolledBack'
     | 'specificError';
   'hot-spot/key': 'contention' | 'traffic';
@@ -114,6 +115,7 @@ export interface WeightedFeatures {
     | 'sustained';
   'latency-spike/blocked-by-lock': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
+  'latency-spike/requests': never;
   'latency-spike/route': never;
   'latency-spike/slow': 'callersWait' | 'heldWorkers' | 'keptLogging' | 'onlyProxy' | 'slowOperations'
     | 'slowdown' | 'stopped' | 'sustained' | 'timeouts' | 'unreachable';
@@ -218,6 +220,7 @@ export interface WeightedFeatures {
     | 'otherFaults' | 'readTimeouts' | 'recovered' | 'refused' | 'reportsLoss' | 'suspected' | 'sustained'
     | 'timedOut' | 'witnesses' | 'wokeUp';
   'process-pause/upstream': 'keptLogging' | 'named' | 'rare' | 'typical';
+  'program-error/requests': never;
   'program-error/steady': 'fatal';
   'program-error/unexplained': 'fatal';
   'progress-regression/went-down': 'isProgress' | 'many' | 'unkeyed';

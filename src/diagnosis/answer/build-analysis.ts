@@ -2,10 +2,11 @@ import { randomBytes } from 'node:crypto';
 import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
 import type { Change } from '../changes/change.ts';
-import type { ChangeList } from '../changes/find-changes.ts';
+import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
 import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { standsOut } from '../episodes/episode.ts';
+import { hasManyRequests } from '../episodes/find-episodes.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
@@ -19,15 +20,15 @@ import { writeVerdict } from '../explain/verdict.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
 import { conclude, isSerious } from '../ranking/conclusions.ts';
 import type { Ranking } from '../ranking/rank.ts';
-import { describeOtherFiles, otherFileSteps, otherFileWarnings } from '../reading/other-telemetry.ts';
 import type { LogInput } from '../reading/read-logs.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Analysis } from '../types.ts';
 import { changeEntries, episodeEntry, otherLines, steadyRow } from './change-rows.ts';
 import { peerReports } from './peers.ts';
 import { selectNodes, unknownNodes } from './select-nodes.ts';
+import { serviceRows } from './service-rows.ts';
 import { findSnapshots } from './snapshot-files.ts';
-import { logEndings, summarize } from './summary.ts';
+import { logEndings, summarize, withSignals } from './summary.ts';
 import { templateReport } from './template-report.ts';
 import {
   colocatedProgramWarnings,
@@ -64,7 +65,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const { pass, built, request } = input;
   const { timelines, changeList, changes, symptom, ranking, exitErrors, shortfall } = diagnosis;
   const id = request.analysisId ?? `an-${randomBytes(4).toString('hex')}`;
-  const selection = request.nodes && selectNodes(request.nodes, built.directory);
+  const selection = request.nodes && selectNodes(request.nodes, built.directory, servicesOf(changeList));
   const { isOutOfTime } = shortfall;
   const { selected, shown, excludedCause } = conclude(ranking.findings, {
     check: request.check,
@@ -72,7 +73,19 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     maxFindings: request.max_findings,
     isOutOfTime,
   });
-  const context = { analysisId: id, paths: request.paths, writerOf: soleWriters(built), exitErrors };
+  const traces = new Map(
+    [...ranking.names].flatMap(([{ first }, name]) =>
+      first.requests?.example ? [[name, first.requests.example] as const] : [],
+    ),
+  );
+  const context = {
+    analysisId: id,
+    paths: request.paths,
+    writerOf: soleWriters(built),
+    exitErrors,
+    traces,
+    hasLogs: pass.files.length > 0,
+  };
   const findings = buildFindings(shown, context);
   const [outside] = excludedCause ? buildFindings([excludedCause], context) : [];
   const episodes = diagnosis.episodes.filter(
@@ -80,14 +93,13 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       standsOut(episode) ||
       episode.fitsSymptom ||
       ranking.names.has(episode) ||
-      (i === 0 && Boolean(request.symptom)),
+      (i === 0 && Boolean(request.symptom) && !hasManyRequests(changeList)),
   );
   const prelude = episodes[0] ? preludeOf(episodes[0], changeList, symptom) : [];
   const steady = steadyByImportance(changeList.steady, symptom);
   const snapshots = findSnapshots(pass, request.paths);
   const steps = [
-    ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], id)),
-    ...otherFileSteps(input.found.others, request.paths),
+    ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], context)),
     ...(snapshots ? [snapshots.step] : []),
   ];
   const peers = peerReports(built.input, input.interval, episodes[0]);
@@ -100,13 +112,14 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...shortfall.omissions,
     ...omittedFindings(ranking.findings.length, selected.length, findings.length),
   ];
-  const summary = summarize(built, pass.reports, endings, hasConfidentCause(findings));
-  const { others } = input.found;
-  const referral = snapshots?.isAllInput
-    ? SNAPSHOTS
-    : others.length > 0
-      ? describeOtherFiles(others)
-      : undefined;
+  const summary = withSignals(
+    summarize(built, pass.reports, endings, hasConfidentCause(findings)),
+    input.signals,
+    changeList.span,
+  );
+  const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
+  const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };
+  const services = serviceRows(changeList, asked, input.signals.spans.sampling);
   const lead = {
     finding: outside ?? findings[0],
     isExcluded: outside !== undefined,
@@ -115,7 +128,17 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const nameOf = (episode: Episode): Conclusion | undefined =>
     shown.find(({ ranked }) => ranked === ranking.names.get(episode));
   return {
-    verdict: writeVerdict({ episodes, prelude, changes, steady, ...lead, summary, shortfall, referral }),
+    verdict: writeVerdict({
+      episodes,
+      prelude,
+      changes,
+      steady,
+      ...lead,
+      summary,
+      services,
+      shortfall,
+      referral,
+    }),
     analysis_id: id,
     root: input.root,
     summary,
@@ -131,6 +154,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     interrupted: distinct(changes.flatMap(({ event, nodes }) => (event ? nodes : []))),
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
     ...(peers.length > 0 && { peers }),
+    ...(services.length > 0 && { services }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
     ...(events.length > 0 && { timeline: events }),
     templates: templateReport(changeList, changes, pass.scan.miner, !hasConfidentCause(findings)),
@@ -142,14 +166,13 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
 
 /** Warnings that affect the diagnosis come first, since a short answer keeps only the first few. */
 function collectWarnings(
-  { built, interval, files, found, pass, warnings }: LogInput,
+  { built, interval, files, pass, warnings }: LogInput,
   ranking: Ranking,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
 ): string[] {
   return [
     ...(built.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
-    ...otherFileWarnings(found.others),
     ...truncatedLogWarnings(built),
     ...missingLogWarnings(findings, built),
     ...unfollowedWarnings(pass.scan),

@@ -8,12 +8,13 @@ import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { wholeKind } from '../changes/line-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
-import { isDuring, unlike } from '../episodes/choose-lines.ts';
+import { isDuring, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { contains, SETTLE_MS } from '../evidence/time.ts';
 import { clock } from '../explain/format.ts';
 import { describeChangeNote } from '../explain/notes.ts';
+import { describeOrder, describeReach, describeSelectors, describeUnchanged } from '../explain/requests.ts';
 import { summarizeEpisode } from '../explain/verdict.ts';
 import type { Conclusion } from '../ranking/conclusions.ts';
 import type { ChangeEntry, ChangeRow, EpisodeEntry } from '../types.ts';
@@ -42,19 +43,38 @@ export function changeEntries(
 ): ChangeEntry[] {
   const shown = changes.slice(0, MAX_ROWS);
   const order = new Map(shown.toSorted(inTimeOrder).map((change, i) => [change, i]));
-  const members = new Map(episodes.flatMap((episode, i) => episode.changes.map((change) => [change, i])));
+  const members = new Map(
+    episodes
+      .flatMap((episode, i) =>
+        [...surroundingsOf(episode), ...episode.changes].map((change) => [change, i] as const),
+      )
+      .reverse(),
+  );
   const different = new Set(unlike(shown, MAX_COMPARED));
   return shown.map((change, i) => {
     const at =
       members.get(change) ??
       (prelude.includes(change) ? 0 : episodes.findIndex((one) => isDuring(change, one)));
+    const episode = episodes[at];
+    const isOrdered = episode?.circumstances.deployments.includes(change);
     return {
-      row: { ...changeRow(change), ...(at >= 0 && { episode: episodeId(at) }) },
-      brief: quoteWithLogger(change.sample, i < KEY_ROWS && isError(change) ? MAX_QUOTE_CHARS : LINE_CHARS),
+      row: {
+        ...changeRow(change),
+        ...(episode && isOrdered && { note: describeOrder(change, episode) }),
+        ...(at >= 0 && { episode: episodeId(at) }),
+      },
+      brief: quoteWithLogger(
+        change.sample,
+        i < KEY_ROWS && (isError(change) || change.requests) ? MAX_QUOTE_CHARS : LINE_CHARS,
+      ),
       places: [placeOf(change.sample), placeOf(change.sample.quote)],
       order: order.get(change) ?? 0,
+      isMeasured: change.requests !== undefined || Boolean(change.selectors?.length),
       isRedundant: !different.has(change),
-      isMinor: !isError(change) && (at !== 0 || (episodes[0]?.harm === 'low' && !isComplaint(change))),
+      isMinor:
+        !isError(change) &&
+        !change.requests?.fault?.isOngoing &&
+        (at !== 0 || (episodes[0]?.harm === 'low' && !isComplaint(change))),
     };
   });
 }
@@ -69,14 +89,21 @@ export function episodeEntry(episode: Episode, index: number, finding: Conclusio
   const recoveredMs =
     finding?.ranked.isConfirmed && !finding.isEndUnconfirmed ? finding.interval.endMs : undefined;
   const isOngoing = episode.isOngoing && (endMs ?? 0) > (recoveredMs ?? -Infinity) + SETTLE_MS;
-  const first = isError(episode.first) ? episode.first : episode.main;
+  const first = isError(episode.first) || episode.first.requests ? episode.first : episode.main;
+  const { requests } = first;
+  const [reaches, unchanged] = [requests ? describeReach(requests) : [], describeUnchanged(episode)];
   return {
     row: {
       id: episodeId(index),
       ...(startMs !== undefined && { start: iso(startMs), end: isOngoing ? null : iso(endMs ?? startMs) }),
       nodes: [...nodes],
-      summary: `${summarizeEpisode(episode, first)} at ${first.sample.file}:${first.sample.line}`,
+      summary:
+        summarizeEpisode(episode, first) +
+        (requests || first.metric ? '' : ` at ${first.sample.file}:${first.sample.line}`),
       ...(finding !== undefined && { finding: finding.id }),
+      ...(reaches.length > 0 && { reaches }),
+      ...(requests?.example !== undefined && { trace_id: requests.example }),
+      ...(unchanged.length > 0 && { unchanged }),
     },
     brief: summarizeEpisode(episode, first, BRIEF_CHARS),
     isSerious: harm !== 'low',
@@ -89,6 +116,7 @@ export function changeRow(change: Change): ChangeRow {
   const isWrapped = trace !== undefined && !trace.exception.includes(trace.cause);
   const isTimed = timeMs !== undefined && startMs !== undefined;
   const note = describeChangeNote(change);
+  const onlyWhere = describeSelectors(change);
   return {
     change: change.change,
     ...(isTimed && { time: iso(startMs) }),
@@ -109,19 +137,23 @@ export function changeRow(change: Change): ChangeRow {
       during: maskedValue(value.field, value.during),
       ...(value.after !== undefined && { after: maskedValue(value.field, value.after) }),
     }),
+    ...(onlyWhere.length > 0 && { only_where: onlyWhere }),
+    ...(change.metric?.values.length && { values: [...change.metric.values] }),
     ...(note !== undefined && { note }),
   };
 }
 
 /** `412x error api api.log:7 text`. */
-export function steadyRow({ count, nodes, sample, versusBaseline }: Change): string {
+export function steadyRow(change: Change): string {
+  const { count, nodes, sample, versusBaseline } = change;
+  const where = describeSelectors(change).at(-1);
   const head = [
     `${count}x`,
     sample.level,
     listAndCount(nodes, 1),
     `(${sample.file}:${sample.line}${versusBaseline ? ', also in the baseline' : ''})`,
   ];
-  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}`;
+  return `${head.filter(Boolean).join(' ')}: ${quoteRecord(sample, LINE_CHARS)}${where ? ` [only ${where}]` : ''}`;
 }
 
 /** One line of every kind that is neither a change nor a steady error. Undefined if there are too many. */

@@ -11,15 +11,17 @@ import type { FrozenDirectory } from '../topology/node-directory.ts';
 export function selectNodes(
   given: readonly string[],
   directory: FrozenDirectory,
+  services: readonly string[] = [],
 ): { names: string[]; unknown: string[] } {
   const names = new Set<string>();
   const unknown: string[] = [];
   for (const name of given) {
-    const found = nodesNamed(name, directory);
+    const isNamed = (service: string): boolean => service.toLowerCase() === name.trim().toLowerCase();
+    const found = [...nodesNamed(name, directory), ...services.filter(isNamed)];
     for (const each of found) names.add(each);
     if (found.length === 0) unknown.push(name.trim());
   }
-  if (names.size === 0) throw new UserError(unknownNodes(unknown, directory));
+  if (names.size === 0) throw new UserError(unknownNodes(unknown, directory, services));
   return { names: [...names], unknown };
 }
 
@@ -48,8 +50,15 @@ function logsTo(node: Node, file: string): boolean {
 }
 
 /** The message for unknown node names. It lists the known nodes. */
-export function unknownNodes(unknown: readonly string[], directory: FrozenDirectory): string {
-  const names = directory.nodes.filter((node) => node.streams.length > 0).map((node) => node.name);
+export function unknownNodes(
+  unknown: readonly string[],
+  directory: FrozenDirectory,
+  services: readonly string[] = [],
+): string {
+  const names = [
+    ...services,
+    ...directory.nodes.filter((node) => node.streams.length > 0).map((node) => node.name),
+  ];
   const more = names.length > 12 ? `, ${names.length - 12} more` : '';
   const trimmed = unknown.slice(0, 6).map((name) => `"${name.slice(0, 60)}"`);
   return `"nodes": no node is named ${trimmed.join(', ')}; the nodes are ${names.slice(0, 12).join(', ')}${more}`;

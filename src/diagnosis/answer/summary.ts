@@ -1,6 +1,8 @@
 import { groupBy } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { iso } from '../../common/iso.ts';
 import { once } from '../../common/once.ts';
+import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { FileReport } from '../../logs/event.ts';
 import { shapeOf } from '../../logs/templates/shape.ts';
 import type { Change } from '../changes/change.ts';
@@ -9,6 +11,7 @@ import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { type FactOf, factsOf, type NodeActivity } from '../evidence/evidence.ts';
 import type { Activity } from '../facts/activity.ts';
 import { type Excerpt, excerptOf } from '../facts/excerpt.ts';
+import type { SignalReader } from '../reading/read-signals.ts';
 import type { RecordSample } from '../scan/record-sample.ts';
 import { requestedCounts } from '../scan/requested-counts.ts';
 import type { StreamScan } from '../scan/stream-scan.ts';
@@ -50,6 +53,24 @@ export function summarize(
       const silence = longestSilence(silences.get(node) ?? [], built.input.activity.get(node));
       return { ...nodeSummary(node, streams), ...endings.get(node), ...(silence && { silence }) };
     }),
+  };
+}
+
+/** Adds the spans and the metrics to the totals of the logs. `span` is the time of all inputs. */
+export function withSignals(
+  logs: Analysis['summary'],
+  { files, formats, spans, metrics }: SignalReader,
+  span: Watch,
+): Analysis['summary'] {
+  if (formats.length === 0) return logs;
+  return {
+    ...logs,
+    files: logs.files + files.length,
+    bytes: logs.bytes + sumBy(files, ({ bytes }) => bytes),
+    ...(spans.count > 0 && { spans: spans.count }),
+    ...(metrics && { series: metrics.series.length }),
+    ...(span.endMs > 0 && { start: iso(span.startMs), end: iso(span.endMs) }),
+    formats: [...logs.formats, ...formats].sort((a, b) => b.lines - a.lines),
   };
 }
 

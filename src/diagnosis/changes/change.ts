@@ -1,5 +1,11 @@
 import type { Signal } from '../../catalog/patterns/names.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
+import type { Anomaly } from '../../metrics/detect/anomalies.ts';
+import type { BadRequests } from '../../requests/bad-requests.ts';
+import type { Operation } from '../../requests/request.ts';
+import type { Problem } from '../../requests/series.ts';
+import type { Selector } from '../../requests/split.ts';
+import type { TrafficShift } from '../../requests/traffic.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -10,6 +16,8 @@ export interface NodeLog {
   name: string;
   /** Nodes of one cluster or service share it. */
   cluster: string;
+  /** The service that its records name, or else its cluster. */
+  service: string;
   /** Keys of its log streams. */
   streams: readonly string[];
   /** The times of its first and last record. Undefined if it has no timestamps. */
@@ -29,7 +37,7 @@ export interface NodeLog {
 /** The logs in which changes are sought. It contains no diagnosis. */
 export interface ChangeInput {
   nodes: readonly NodeLog[];
-  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore'>;
+  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore' | 'recordOf'>;
   /** The time of all logs. */
   span: Watch;
   /** The quiet time that separates two incidents. */
@@ -51,6 +59,42 @@ export type Untested = 'rare' | 'stray' | 'startup' | 'steady';
 
 /** What happened to a whole node. `paused`: its log has a gap. `silent`: its log ends early. */
 export type NodeEvent = 'silent' | 'paused' | 'exited' | 'restarted' | 'shutdown';
+
+/** The traces of some bad requests that came in through one operation. */
+export interface Reach {
+  readonly operation: Operation;
+  readonly count: number;
+  /** How many of them failed there too, or were slow there. */
+  readonly suffered: number;
+  /** Their median duration, and the usual one. */
+  readonly tookMs: number;
+  readonly usualMs: number;
+}
+
+/** Requests that are bad in the same way, at the place where that arose. */
+export interface RequestGroup {
+  readonly problem: Problem;
+  /** Set if their share passed the test. */
+  readonly fault: BadRequests | undefined;
+  /** The most frequent first. */
+  readonly operations: readonly Operation[];
+  readonly traces: ReadonlySet<string>;
+  /** The id of a typical trace. */
+  readonly example: string | undefined;
+  readonly reaches: readonly Reach[];
+  /** The services above them that they made fail or wait. */
+  readonly callers: readonly string[];
+  /** What most of them called. */
+  readonly callee: string | undefined;
+  /** The mean number of requests above them. */
+  readonly depth: number;
+  /** The median time that they spent themselves, and the usual one if it is far less. */
+  readonly tookMs: number;
+  readonly usualMs: number | undefined;
+  /** The instances that have them, and how many served their operations meanwhile. */
+  readonly instances: readonly string[];
+  readonly allInstances: number;
+}
 
 /** One difference from normal. */
 export interface Change {
@@ -86,6 +130,18 @@ export interface Change {
   points?: [timeMs: number, value: number][];
   /** How it relates to the baseline: only here, only there, in both, or a duration with another median. */
   versusBaseline?: 'new' | 'gone' | 'same' | 'median';
+  /** The service of its first node. */
+  service?: string | undefined;
+  /** The attribute values that select its requests or records. */
+  selectors?: readonly Selector[];
+  /** One of these is set if it is not about the lines of a log. */
+  requests?: RequestGroup;
+  traffic?: TrafficShift;
+  metric?: { anomaly: Anomaly; values: readonly number[] };
+  /** It is a release, or a change of settings. */
+  isDeployment?: boolean;
+  /** It is listed because it was logged in the traces of an episode. */
+  isInTraces?: boolean;
 }
 
 /** Compares changes by time. Untimed ones come first, in file order. */

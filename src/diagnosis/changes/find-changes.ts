@@ -5,6 +5,7 @@ import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import { quantile } from '../../common/statistics/quantile.ts';
 import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
+import type { RequestSurvey } from '../../requests/survey.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { compareRuns } from '../baseline/compare-runs.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
@@ -16,19 +17,31 @@ import type { JudgedRun } from './against-baseline.ts';
 import { againstBaseline } from './against-baseline.ts';
 import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { inTimeOrder, isComplaint } from './change.ts';
+import { deploymentLines } from './deployments.ts';
 import { lineChanges } from './line-changes.ts';
 import type { LineKind } from './line-kinds.ts';
 import { lineKinds, wholeKind } from './line-kinds.ts';
-import { nodeEvents, requestChanges } from './node-changes.ts';
+import { type MetricSurvey, metricChanges, ownerOf } from './metric-changes.ts';
+import { accessLogChanges, nodeEvents } from './node-changes.ts';
+import { requestChanges } from './request-changes.ts';
+import { type TracedLines, tracedLines } from './traced-lines.ts';
 import { valueChanges } from './values.ts';
 
-/** What differs from normal in the logs, and what does not. It is independent of the detectors. */
-export interface ChangeList {
+/** The results of the tests on the inputs that are not logs. */
+export interface Surveys {
+  readonly requests: RequestSurvey | undefined;
+  readonly metrics: MetricSurvey | undefined;
+}
+
+/** What differs from normal in the inputs, and what does not. It is independent of the detectors. */
+export interface ChangeList extends Surveys, TracedLines {
   /** In time order. */
   readonly changes: readonly Change[];
   /** The errors and warnings that occur all the time. */
   readonly steady: readonly Change[];
   readonly kinds: readonly LineKind[];
+  /** The lines that report a release or a change of settings, whether they are changes or not. */
+  readonly deployments: readonly Change[];
   /** The part of the logs that was requested. */
   readonly span: Watch;
   /** The quiet time that separates two incidents. */
@@ -46,6 +59,7 @@ export function findChanges(
   timelines: readonly ClusterTimeline[],
   requested: Interval,
   healthy: (Run & { root: string }) | undefined,
+  surveys: Surveys = { requests: undefined, metrics: undefined },
 ): ChangeList {
   const input = inputOf(run, timelines);
   const ours = judgeRun(run, input, requested);
@@ -58,7 +72,7 @@ export function findChanges(
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
   const others = [
     ...timelines.flatMap(nodeEvents),
-    ...input.nodes.flatMap(requestChanges),
+    ...input.nodes.flatMap(accessLogChanges),
     ...valueChanges(input)
       .filter(
         ({ sample, severity, startMs = Infinity }) =>
@@ -69,10 +83,19 @@ export function findChanges(
         isOngoing: one.value?.after === undefined && input.span.endMs - (one.endMs ?? 0) <= input.gapMs / 2,
       })),
   ].filter(({ startMs, endMs }) => startMs === undefined || overlap(requested, { startMs, endMs }));
+  const whole = wholeSpan(input.span, surveys);
   const span = {
-    startMs: Math.max(input.span.startMs, requested.startMs),
-    endMs: Math.min(input.span.endMs, requested.endMs ?? Infinity),
+    startMs: Math.max(whole.startMs, requested.startMs),
+    endMs: Math.min(whole.endMs, requested.endMs ?? Infinity),
   };
+  const gapMs = input.span.endMs > 0 ? input.gapMs : gapFor(whole.endMs - whole.startMs);
+  const services = new Map(input.nodes.map(({ name, service }) => [name, service]));
+  const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
+  const measured = [
+    ...(surveys.requests ? requestChanges(surveys.requests, requested) : []),
+    ...(surveys.metrics ? metricChanges(surveys.metrics) : []),
+  ];
+  const isSteady = ({ untested }: Change): boolean => untested === 'steady';
   const workOf = workDone(kinds, input.span);
   const listed = markOutliers(lines, kinds, input.nodes).filter(
     ({ untested, severity, isOutlier, versusBaseline }) =>
@@ -80,18 +103,53 @@ export function findChanges(
       (untested !== 'startup' || severity !== 'plain' || isOutlier || versusBaseline),
   );
   return {
-    changes: markStrays(fold([...listed, ...others].sort(inTimeOrder), input.gapMs), input),
+    ...surveys,
+    ...tracedLines(kinds, input),
+    changes: markStrays(
+      [
+        ...fold([...listed, ...others].sort(inTimeOrder), gapMs).map(withService),
+        ...measured.filter((one) => !isSteady(one)),
+      ].sort(inTimeOrder),
+      { ...input, span: whole },
+    ),
+    deployments: deploymentLines(input.nodes),
     steady: lines
       .filter(
         (one) =>
           one.untested === 'steady' && (one.versusBaseline ? isComplaint(one) : one.severity !== 'plain'),
       )
-      .map((one) => ({ ...one, share: one.count / workOf(one.nodes) })),
+      .map((one) => withService({ ...one, share: one.count / workOf(one.nodes) }))
+      .concat(measured.filter(isSteady)),
     kinds,
     span,
-    gapMs: input.gapMs,
+    gapMs,
     baseline,
   };
+}
+
+/** The services that spans and metrics name. */
+export function servicesOf({ requests, metrics }: Surveys): string[] {
+  return distinct(
+    [...(requests?.byOperation.keys() ?? [])].map(({ service }) => service),
+    metrics?.series.flatMap((series) => ownerOf(series) ?? []) ?? [],
+  );
+}
+
+/** The time of the logs and the spans or, without either, of the metrics. */
+function wholeSpan(logs: Watch, { requests, metrics }: Surveys): Watch {
+  const spans = [logs.endMs > 0 ? logs : [], requests?.span ?? []].flat();
+  for (const { clock, times } of spans.length > 0 ? [] : (metrics?.series ?? []))
+    if (clock === 'epoch' && times.length > 0)
+      spans.push({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 });
+  return spans.reduce(
+    (all, one) => ({ startMs: Math.min(all.startMs, one.startMs), endMs: Math.max(all.endMs, one.endMs) }),
+    spans[0] ?? logs,
+  );
+}
+
+/** Slow systems are watched for longer, so the gap between incidents grows with the length of a log. */
+function gapFor(lengthMs: number): number {
+  return Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, lengthMs / GAPS_PER_LOG));
 }
 
 /** Estimates how much work some nodes did by their most frequent ordinary line. Nodes that log little of it share the system's. */
@@ -152,6 +210,7 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
     return {
       name: node.name,
       cluster: node.cluster,
+      service: built.streamsOf.get(node)?.[0]?.resources?.[0]?.service ?? node.service ?? node.cluster,
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,
@@ -168,13 +227,11 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
     };
   });
   const isFailureSignal = (signal: Signal): boolean => catalog.signals.get(signal)?.tone === 'bad';
-  // Slow systems are watched for longer, so the gap grows with the length of a typical log.
   const typicalMs = quantile(
     nodes.map(({ startMs = endMs }) => endMs - startMs),
     0.75,
   );
-  const gapMs = Math.min(MAX_GAP_MS, Math.max(LONG_TIMEOUT_MS, typicalMs / GAPS_PER_LOG));
-  return { nodes, scan, span: { startMs, endMs }, gapMs, finalId, isFailureSignal };
+  return { nodes, scan, span: { startMs, endMs }, gapMs: gapFor(typicalMs), finalId, isFailureSignal };
 }
 
 const MIN_PEERS = 3;
@@ -263,7 +320,7 @@ function markStrays(changes: readonly Change[], { nodes, span }: ChangeInput): C
   if (new Set(arrivals.map(({ startMs }) => Math.floor(startMs / partMs))).size < MIN_STRAYS)
     return [...changes];
   const clusterOf = new Map(nodes.map(({ name, cluster }) => [name, cluster]));
-  const byCluster = groupBy(arrivals, ({ one }) => clusterOf.get(one.nodes[0] ?? ''));
+  const byCluster = groupBy(arrivals, ({ one }) => clusterOf.get(one.nodes[0] ?? '') ?? one.service);
   // There are none during start-up.
   const watch = {
     startMs: Math.min(arrivals[0]?.startMs ?? Infinity, span.startMs + MIN_FACTOR * partMs),

@@ -21,6 +21,7 @@ import type { Judged } from './line-behavior.ts';
 import { isAtStartup, isOrdinary, judgeKinds, MAX_RUNS, watchOf } from './line-behavior.ts';
 import type { LineKind, NodeBucket } from './line-kinds.ts';
 import { countRecords, lastTimeOf, splitAtGaps, wholeKind } from './line-kinds.ts';
+import { perMinute } from './units.ts';
 
 interface Context extends ChangeInput {
   readonly requested: Interval;
@@ -240,8 +241,4 @@ function stopsOf({ line, buckets }: Judged, { scan, requested }: Context, tried:
       ];
     });
   });
-}
-
-function perMinute(count: number, ms: number): string {
-  return String(Number(((count * 60_000) / Math.max(SAME_MOMENT_MS, ms)).toPrecision(2)));
 }

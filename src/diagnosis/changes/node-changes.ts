@@ -70,7 +70,7 @@ function eventOf(
 }
 
 /** The periods in which a node's requests failed or were slow. */
-export function requestChanges({ name, facts, endMs: lastMs = Infinity }: NodeLog): Change[] {
+export function accessLogChanges({ name, facts, endMs: lastMs = Infinity }: NodeLog): Change[] {
   return facts.flatMap((fact): Change[] => {
     const [line] = fact.excerpts;
     if (line === undefined || fact.kind !== 'bad-requests') return [];

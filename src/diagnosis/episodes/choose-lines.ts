@@ -13,6 +13,7 @@ import { tellingWords, textOf } from './symptom.ts';
 
 const MAX_PRELUDE_MS = 3_600_000;
 const EARLIEST_ERRORS = 3;
+const LEADING_METRICS = 4;
 const PRELUDE = { first: 3, all: 5 };
 /** The rest stays in the order of its scores. */
 const MAX_COMPARED = 300;
@@ -52,6 +53,8 @@ function wordsOf(change: Change): Set<string> {
 
 /** From 0 to 1. Errors with the same innermost cause say the same, whatever wraps them. */
 function likeness(a: Change, b: Change): number {
+  // What was measured has its own place and numbers, whatever its words.
+  if ([a, b].some((one) => (one.requests && !one.untested) || one.metric || one.traffic)) return 0;
   if (a.sample.trace && b.sample.trace && a.detail !== '' && a.detail === b.detail) return 1;
   if (
     a.sample.file === b.sample.file &&
@@ -156,7 +159,10 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
     (one) =>
       (inTimeOrder(one, onset) < 0 || mayHaveStopped(one)) &&
       !isError(one) &&
-      (one.change === 'new' || one.change === 'value'),
+      (one.change === 'new' || one.change === 'value') &&
+      !one.metric &&
+      // Traces show which services have a part in it.
+      (!first.requests || episode.nodes.includes(one.service ?? '')),
   );
   if (startMs === undefined)
     return earlier
@@ -217,16 +223,38 @@ export function keyLinesOf({ changes, first, main }: Episode): Change[] {
   return unlike([first, main, ...latest, ...errors], EARLIEST_ERRORS);
 }
 
+/** The changes that are shown with an episode without being part of it. */
+export function surroundingsOf({ circumstances: { deployments, metrics, lines } }: Episode): Change[] {
+  return [...deployments, ...metrics, ...lines];
+}
+
 /** All changes, the most important first: the key lines of the first episode, what preceded them, and then the rest. */
-export function byImportance(list: ChangeList, episode: Episode | undefined, symptom: Symptom): Change[] {
+export function byImportance(list: ChangeList, episodes: readonly Episode[], symptom: Symptom): Change[] {
+  const [episode, ...others] = episodes;
   const prelude = episode ? preludeOf(episode, list, symptom) : [];
-  const members = new Set([...(episode?.changes ?? []), ...prelude]);
+  const members = new Set([
+    ...(episode?.changes ?? []),
+    ...prelude,
+    ...(episode ? surroundingsOf(episode) : []),
+  ]);
+  const { deployments = [], metrics = [], lines = [] } = episode?.circumstances ?? {};
+  const reported = others.filter(
+    ({ first, fitsSymptom, isOngoing }) => first.requests && !first.untested && fitsSymptom && isOngoing,
+  );
   const leading = episode
-    ? [...keyLinesOf(episode), episode.suspect ?? [], ...prelude.slice(0, PRELUDE.first)].flat()
+    ? [
+        ...keyLinesOf(episode),
+        episode.suspect ?? [],
+        ...reported.slice(0, EARLIEST_ERRORS).map(({ first }) => first),
+        ...lines,
+        ...metrics.slice(0, LEADING_METRICS),
+        ...(episode.first.requests ? deployments : []),
+        ...prelude.slice(0, PRELUDE.first),
+      ].flat()
     : [];
   const halfMs = list.gapMs / 4;
   return pickBest(
-    list.changes,
+    distinct(list.changes, episodes.flatMap(surroundingsOf)),
     (one) =>
       worthOf(one, symptom) +
       POINTS.unresolved * Number(isError(one) && one.isOngoing === true && !members.has(one)) +
@@ -239,9 +267,10 @@ export function byImportance(list: ChangeList, episode: Episode | undefined, sym
 
 /** Whether an ordinary line first appears during an episode. */
 export function isDuring(
-  { startMs: timeMs, severity, untested }: Change,
-  { startMs, endMs, background }: Episode,
+  { startMs: timeMs, severity, untested, service = '', metric }: Change,
+  { startMs, endMs, background, first, nodes }: Episode,
 ): boolean {
+  if (metric || (first.requests && !nodes.includes(service))) return false;
   if (timeMs === undefined || startMs === undefined || background !== undefined) return false;
   return (
     severity === 'plain' && untested !== 'startup' && contains({ startMs, endMs }, timeMs, SAME_MOMENT_MS)

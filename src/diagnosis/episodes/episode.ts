@@ -1,11 +1,13 @@
 import { distinct, maxBy } from '../../common/collections.ts';
+import type { Series } from '../../metrics/series.ts';
+import type { Dependency } from '../../requests/status.ts';
 import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/change.ts';
 import { isComplaint, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { FAILURE_WORDS } from '../changes/record-text.ts';
 import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
 import type { Harm } from './harm.ts';
-import { harmOf, steadyHarm } from './harm.ts';
+import { harmOf, requestHarm, steadyHarm } from './harm.ts';
 import type { Symptom } from './symptom.ts';
 
 /** Changes that belong together: one incident. */
@@ -27,6 +29,20 @@ export interface Episode {
   readonly harm: Harm;
   /** Set if none of its changes happened while the system was running normally. */
   readonly background: Exclude<Untested, 'rare'> | undefined;
+  readonly circumstances: Circumstances;
+}
+
+/** What surrounds an episode without being part of it. */
+export interface Circumstances {
+  /** Those that name its services or instances, the most telling first. */
+  readonly deployments: readonly Change[];
+  /** The most important first. */
+  readonly metrics: readonly Change[];
+  /** Complaints in its traces that are no change by themselves. */
+  readonly lines: readonly Change[];
+  readonly dependencies: readonly Dependency[];
+  /** One series of each quantity that did not move, of its services or named in the symptom. */
+  readonly flatMetrics: readonly Series[];
 }
 
 /** What one record says about harm. */
@@ -73,9 +89,11 @@ export function episodeOf(
   changes: readonly [Change, ...Change[]],
   background: Episode['background'],
   symptom: Symptom,
-): Episode {
+): Omit<Episode, 'circumstances'> {
   const [earliest] = changes;
   const complaints = changes.filter(isComplaint);
+  const faults = changes.filter(({ requests, untested }) => requests && !untested);
+  if (faults.length > 0) return requestEpisode(changes, faults, symptom);
   const main =
     maxBy(
       changes,
@@ -117,6 +135,37 @@ export function episodeOf(
           ? steadyHarm(changes)
           : 'low',
     background,
+  };
+}
+
+/** An episode with bad requests is about their origin: the deepest of its faults. They also give its time. */
+function requestEpisode(
+  changes: readonly [Change, ...Change[]],
+  faults: readonly Change[],
+  symptom: Symptom,
+): Omit<Episode, 'circumstances'> {
+  const startMs = Math.min(...faults.map((one) => one.startMs ?? 0));
+  // The order of the first requests is chance, so the largest of equally deep faults leads.
+  const first =
+    maxBy(faults, ({ requests, count }) => Math.round(requests?.depth ?? 0) - 1 / (1 + count)) ?? changes[0];
+  const isOngoing = faults.some((one) => one.isOngoing);
+  return {
+    changes,
+    startMs,
+    endMs: Math.max(...faults.map((one) => one.endMs ?? 0)),
+    isOngoing,
+    fitsSymptom: faults.some((one) => symptom.fit(one) >= MIN_FIT),
+    nodes: distinct(
+      first.nodes,
+      faults.flatMap(({ nodes }) => nodes),
+      faults.flatMap(({ requests }) => requests?.callers ?? []),
+      changes.flatMap(({ nodes }) => nodes),
+    ),
+    first,
+    main: maxBy(faults, weightOf) ?? first,
+    suspect: undefined,
+    harm: requestHarm(faults, isOngoing),
+    background: undefined,
   };
 }
 
@@ -173,7 +222,9 @@ export function standsOut({ harm, background, changes, suspect }: Episode): bool
     (isError(one) &&
       one.sample.level !== 'info' &&
       (errors > 2 || one.isOngoing === true || one.sample.trace !== undefined)) ||
-    (isComplaint(one) && one.untested === undefined);
+    (isComplaint(one) && one.untested === undefined) ||
+    one.metric !== undefined ||
+    one.traffic !== undefined;
   return (
     harm !== 'low' ||
     (background === undefined && changes.some(suspect?.event === 'shutdown' ? isErrorBurst : isNotable))

@@ -7,9 +7,11 @@ import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
+import { circumstancesOf, NO_CIRCUMSTANCES } from './circumstances.ts';
 import type { Episode } from './episode.ts';
 import { episodeOf, MIN_FIT, NOTICED_MS, weightOf } from './episode.ts';
 import { hitsMostWork } from './harm.ts';
+import { groupByTraces } from './request-groups.ts';
 import type { Symptom } from './symptom.ts';
 import { textOf } from './symptom.ts';
 
@@ -31,12 +33,24 @@ const POINTS = {
   early: -2,
 };
 
+/** Beside spans, a steady error can lead by the symptom only if it hits this share of the work. */
+const MIN_STEADY_SHARE = 0.05;
+const MIN_REQUESTS = 200;
+/** No answer tells the circumstances of more episodes. */
+const MAX_COMPLETED = 12;
+
 /** The episodes of some logs, the most relevant first. */
-export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, symptom: Symptom): Episode[] {
-  const signs = changes.filter(
-    ({ severity, change, versusBaseline }) =>
-      severity !== 'plain' || (change === 'stopped' && versusBaseline !== 'gone'),
+export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
+  const { changes, steady, span, gapMs, requests } = list;
+  const all = changes.filter(
+    ({ severity, change, versusBaseline, traffic }) =>
+      severity !== 'plain' ||
+      (change === 'stopped' && versusBaseline !== 'gone') ||
+      (traffic && change === 'surge'),
   );
+  const traced = groupByTraces(all, list);
+  const taken = new Set(traced.flat());
+  const signs = all.filter((one) => !taken.has(one));
   const running = groupInTime(
     signs.filter(({ untested }) => untested === undefined || untested === 'rare'),
     gapMs,
@@ -51,20 +65,49 @@ export function findEpisodes({ changes, steady, span, gapMs }: ChangeList, sympt
   // A fault may fill the whole log.
   const leading = steady.filter(
     (one) =>
-      isComplaint(one) && one.versusBaseline !== 'same' && (symptom.fit(one) >= MIN_FIT || hitsMostWork(one)),
+      isComplaint(one) &&
+      one.versusBaseline !== 'same' &&
+      (hitsMostWork(one) ||
+        (symptom.fit(one) >= MIN_FIT && (!requests || (one.share ?? 0) >= MIN_STEADY_SHARE))),
   );
   const build = (groups: readonly (readonly Change[])[], background?: Episode['background']): Episode[] =>
     groups.flatMap((group) => {
       const [first, ...later] = group.toSorted(inTimeOrder);
-      return first ? episodeOf([first, ...later], background, symptom) : [];
+      return first
+        ? { ...episodeOf([first, ...later], background, symptom), circumstances: NO_CIRCUMSTANCES }
+        : [];
     });
   const relevance = memoize((episode: Episode) => relevanceOf(episode, span, symptom));
-  return [
-    ...build(running),
-    ...build([leading], 'steady'),
-    ...build([signs.filter(({ untested }) => untested === 'stray')], 'stray'),
-    ...build(groupInTime(atStartup, gapMs), 'startup'),
-  ].sort((a, b) => relevance(b) - relevance(a));
+  const complete = (episodes: readonly Episode[]): Episode[] =>
+    episodes
+      .toSorted((a, b) => relevance(b) - relevance(a))
+      .map((one, i) =>
+        i < MAX_COMPLETED ? { ...one, circumstances: circumstancesOf(one, list, symptom) } : one,
+      );
+  const episodes = complete(
+    [
+      ...build([...traced, ...running]),
+      ...build([leading], 'steady'),
+      ...build([signs.filter(({ untested }) => untested === 'stray')], 'stray'),
+      ...build(groupInTime(atStartup, gapMs), 'startup'),
+      // Where requests show how the system is doing, what passed no test and did no harm is no episode.
+    ].filter(
+      (one) => !hasManyRequests(list) || one.harm !== 'low' || one.changes.some(({ untested }) => !untested),
+    ),
+  );
+  const joined = new Set(episodes.flatMap(({ circumstances }) => circumstances.metrics));
+  const measured = groupBy(
+    changes.filter((one) => one.metric && !joined.has(one)),
+    ({ service }) => service,
+  );
+  return [...episodes, ...complete(build([...measured.values()]))].sort(
+    (a, b) => relevance(b) - relevance(a),
+  );
+}
+
+/** Whether there are enough requests for their tests to see a fault. */
+export function hasManyRequests({ requests }: ChangeList): boolean {
+  return (requests?.requests.length ?? 0) >= MIN_REQUESTS;
 }
 
 /** Whether a later error quotes an earlier one, as a caller does with the answer of its server. */
@@ -151,7 +194,9 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
     [startMs, first.startMs].some((ms) => ms !== undefined && symptom.mentions(ms));
   // A line or two at the very end, or without a time, does not show that anything goes on.
   const isBlip = startMs === undefined || (harm === 'low' && complaints.every(({ count }) => count <= 2));
-  const fit = changes.reduce((best, one) => Math.max(best, symptom.fit(one)), 0);
+  // A line that merely coincides with a fault of requests does not make it the one that was reported.
+  const telling = first.requests && !background ? changes.filter(({ requests }) => requests) : changes;
+  const fit = telling.reduce((best, one) => Math.max(best, symptom.fit(one)), 0);
   const ageMs = isNamed ? 0 : span.endMs - endMs;
   return (
     weightOf(main) +
@@ -161,7 +206,12 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
     POINTS.words * fit +
     POINTS.time * Number(isNamed) +
     (isOngoing && complaints.length > 0 ? POINTS.ongoing / (isBlip ? 3 : 1) : 0) +
-    POINTS.victims * Number(!background && new Set(complaints.flatMap(({ nodes }) => nodes)).size > 1) +
+    POINTS.victims *
+      Number(
+        !background &&
+          new Set(complaints.flatMap(({ nodes, requests }) => [...nodes, ...(requests?.callers ?? [])]))
+            .size > 1,
+      ) +
     POINTS.early * (1 - fit) * (ageMs / Math.max(MAX_BACKOFF_MS, span.endMs - span.startMs)) +
     POINTS.age * Math.log10(Math.max(1, ageMs / MAX_BACKOFF_MS))
   );

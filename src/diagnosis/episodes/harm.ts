@@ -1,6 +1,8 @@
 /** How much the changes of an episode show to have suffered, whatever the cause. */
 
+import { sumBy } from '../../common/counting.ts';
 import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
+import type { Problem } from '../../requests/series.ts';
 import type { Change } from '../changes/change.ts';
 import { isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
@@ -27,6 +29,23 @@ export function steadyHarm(changes: readonly Change[]): Harm {
   return changes.some(isError) ? 'medium' : 'low';
 }
 
+/** A user notices when a request takes this much longer. */
+const NOTICEABLE_MS = 500;
+
+/** The harm of bad requests is what arrives at their entry points. */
+export function requestHarm(faults: readonly Change[], isOngoing: boolean): Harm {
+  const felt = (problem: Problem): number =>
+    sumBy(
+      faults.flatMap(({ requests }) => (requests?.problem === problem ? requests.reaches : [])),
+      ({ suffered, tookMs, usualMs }) =>
+        problem !== 'slow' || tookMs - usualMs >= NOTICEABLE_MS ? suffered : 0,
+    );
+  if (felt('failed') >= (isOngoing ? OUTAGE_ERRORS : UNDOUBTED.errors)) return 'high';
+  if (isOngoing && felt('slow') >= UNDOUBTED.errors) return 'high';
+  const isMany = countRecords(faults.filter(({ requests }) => requests?.problem !== 'slow')) >= OUTAGE_ERRORS;
+  return felt('failed') + felt('slow') > 0 || isMany ? 'medium' : 'low';
+}
+
 /** @param suspect the node that stopped logging just before others complained */
 export function harmOf(changes: readonly Change[], suspect: Change | undefined, isOngoing: boolean): Harm {
   const hasDied = changes.some(({ event }) => event === 'exited');
@@ -35,7 +54,8 @@ export function harmOf(changes: readonly Change[], suspect: Change | undefined, 
   if (countRecords(bursts.filter((one) => isLasting(one) && !liesInRestarts(one, changes))) >= OUTAGE_ERRORS)
     return 'high';
   if (hasDied) return isOngoing && changes.some(isError) ? 'high' : 'medium';
-  return bursts.length > 0 || suspect !== undefined || changes.some(isFinal) ? 'medium' : 'low';
+  const hasCeased = changes.some(({ traffic }) => traffic?.count === 0);
+  return bursts.length > 0 || hasCeased || suspect !== undefined || changes.some(isFinal) ? 'medium' : 'low';
 }
 
 /** Many errors at one moment are one event to the test, but harm all the same. */

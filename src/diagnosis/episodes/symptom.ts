@@ -1,6 +1,7 @@
 import { stem } from '../../catalog/matching/vocabulary.ts';
 import { memoize, tally } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
+import { nameOf } from '../../requests/request.ts';
 import type { Change } from '../changes/change.ts';
 import { recordBody } from '../changes/record-text.ts';
 
@@ -8,6 +9,10 @@ import { recordBody } from '../changes/record-text.ts';
 export interface Symptom {
   /** From 0 to 1: how many telling words a change and its nodes share with it. */
   fit(change: Change): number;
+  /** From 0 to 1: the share of the words of a service or an operation that it has. */
+  nameFit(name: string): number;
+  /** Whether it has a word of a name. */
+  names(name: string): boolean;
   /** Whether it names a time of day at about which a period began. */
   mentions(startMs: number): boolean;
 }
@@ -19,6 +24,7 @@ const GENERAL = new Set(
     .map(stem),
 );
 const MAX_CHARS = 600;
+const MAX_PLACES = 8;
 /** This many words that no other line has are a full fit. */
 const FULL_FIT_WORDS = 2;
 const TIME_OF_DAY = /(?<![\d:])([01]?\d|2[0-3]):([0-5]\d)/g;
@@ -43,12 +49,19 @@ export function textOf({ sample }: Change): string {
   return `${sample.trace?.cause ?? ''} ${recordBody(sample)}`;
 }
 
+/** Where a change is, and the entry points at which it is felt. */
+function placesOf({ nodes: [node = ''], requests }: Change): string[] {
+  const felt = requests?.reaches.filter(({ suffered }) => suffered > 0) ?? [];
+  const operations = [...(requests?.operations ?? []), ...felt.map(({ operation }) => operation)];
+  return [node, ...operations.slice(0, MAX_PLACES).map(nameOf)];
+}
+
 /** A word counts for less the more of `changes` have it. An empty text fits nothing. */
 export function readSymptom(text: string, changes: readonly Change[]): Symptom {
   const wanted = [...tellingWords(text)];
   const shared = memoize((change: Change): string[] => {
     if (wanted.length === 0) return [];
-    const own = tellingWords(`${change.nodes[0]} ${change.value?.field ?? ''} ${textOf(change)}`);
+    const own = tellingWords(`${placesOf(change).join(' ')} ${change.value?.field ?? ''} ${textOf(change)}`);
     return wanted.filter((word) => own.has(word));
   });
   const frequencies = tally(changes.flatMap(shared));
@@ -58,7 +71,23 @@ export function readSymptom(text: string, changes: readonly Change[]): Symptom {
     ([, hour, minute]) => 60 * Number(hour) + Number(minute),
   );
   return {
-    fit: (change) => Math.min(1, sumBy(shared(change), weightOf) / FULL_FIT_WORDS),
+    fit(change: Change): number {
+      const words = shared(change);
+      // People name what they call. One word of a service or an entry point tells more than one of a message.
+      const named =
+        change.requests && !change.untested ? tellingWords(placesOf(change).join(' ')) : undefined;
+      return Math.min(
+        1,
+        sumBy(words, (word) => weightOf(word) * (named?.has(word) ? 2 : 1)) / FULL_FIT_WORDS,
+      );
+    },
+    nameFit(name: string): number {
+      const words = [...tellingWords(name)];
+      return text.includes(name)
+        ? 1
+        : words.filter((word) => wanted.includes(word)).length / (words.length + 1);
+    },
+    names: (name) => wanted.some((word) => tellingWords(name).has(word)),
     mentions: (startMs) =>
       minutes.some((minute) => {
         const apart = Math.abs(((startMs / 60_000) % DAY_MINUTES) - minute);

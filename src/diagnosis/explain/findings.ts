@@ -19,6 +19,8 @@ export interface FindingContext extends StepContext {
   /** The name of the only node that wrote a file; undefined if several did. */
   writerOf?: (file: string) => string | undefined;
   exitErrors?: ReadonlyMap<Ranked, ExitErrors>;
+  /** A typical trace of each finding about bad requests. */
+  traces?: ReadonlyMap<Ranked, string>;
 }
 
 /** The number of evidence lines that an answer usually shows. */
@@ -48,7 +50,7 @@ function toFinding(conclusion: Conclusion, context: FindingContext, suggested: S
   const needsAdvice =
     role === 'root-cause' || role === 'risk' || severity === 'critical' || severity === 'high';
   const began = isTimed ? { startMs: interval.startMs, onset: candidate.onset } : undefined;
-  const steps = unsuggested(nextSteps(began, lines, context), role, suggested);
+  const steps = unsuggested(nextSteps(began, lines, context, context.traces?.get(ranked)), role, suggested);
   return {
     id,
     pattern: pattern.id,

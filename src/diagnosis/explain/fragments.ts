@@ -1,5 +1,6 @@
+import { counted } from '../../common/plural.ts';
 import { andMore } from '../../common/shorten.ts';
-import type { ChangeRow, Finding, NodeSummary } from '../types.ts';
+import type { Analysis, ChangeRow, Finding, NodeSummary } from '../types.ts';
 
 /** The values of `ending` that do not read as English after "ends". */
 const ENDINGS: Partial<Record<NonNullable<NodeSummary['ending']>, string>> = {
@@ -13,6 +14,8 @@ export function describeChange(row: ChangeRow): string {
   const { text, exception, frame, field, before, during, after, note, finding } = row;
   const details = [
     field && `${field}: ${[before, during, after].filter((value) => value !== undefined).join(' → ')}`,
+    row.only_where && `only ${row.only_where.join('; ')}`,
+    row.values?.join(' '),
     exception && `wrapped in ${exception}`,
     frame && `at ${frame}`,
     note,
@@ -51,4 +54,14 @@ export function describeTimeSpan({ start, end, end_unconfirmed: isUnconfirmed }:
   if (!isUnconfirmed) return isMoment ? `, at ${start}` : `, ${start} to ${end}`;
   // The last error does not show a recovery.
   return `, from ${start}${isMoment ? '' : `, last seen at ${end}`}, no recovery logged`;
+}
+
+/** `120 records from 3 nodes, 900 spans`. */
+export function describeInput({ events, nodes, spans, series }: Analysis['summary']): string {
+  const others = [
+    spans && counted(spans, 'span'),
+    series && counted(series, 'metric series', 'metric series'),
+  ].filter(Boolean);
+  const logs = `${counted(events, 'record')} from ${counted(nodes.length, 'node')}`;
+  return (events > 0 || others.length === 0 ? [logs, ...others] : others).join(', ');
 }

@@ -15,16 +15,20 @@ export interface StepContext {
   analysisId: string;
   /** The analyzed paths, as the caller gave them. */
   paths: string[];
+  /** False if all input is spans and metrics. */
+  hasLogs?: boolean;
 }
 
 /** The follow-up calls for a finding: all logs at its start, the context of its key line, and a trace. */
 export function nextSteps(
   began: { startMs: number; onset: Onset | undefined } | undefined,
   evidence: readonly Evidence[],
-  { analysisId, paths }: StepContext,
+  { analysisId, paths, hasLogs }: StepContext,
+  traceId?: string,
 ): NextStep[] {
   const first = evidence[0];
   if (!first) return [];
+  if (hasLogs === false) return traceId === undefined ? [] : [showTrace(traceId, paths)];
   const around = linesAround(first, analysisId, `context of the key evidence line, on ${first.node}`);
   if (began === undefined) return [around, ...traceStep(evidence, paths)];
   const { startMs, onset } = began;
@@ -35,7 +39,13 @@ export function nextSteps(
     arguments: { analysis_id: analysisId, since: iso(fromMs), until: iso(toMs), format: 'lines' },
     why: 'what all nodes logged when it began',
   };
+  if (traceId !== undefined) return [showTrace(traceId, paths), atOnset];
   return [atOnset, around, ...traceStep(evidence, paths)];
+}
+
+function showTrace(traceId: string, paths: string[]): NextStep {
+  const why = 'a typical bad request, with its attributes and logs';
+  return { tool: 'reconstruct_trace', arguments: { paths, trace_id: traceId }, why };
 }
 
 /** A call that reconstructs the first trace mentioned in the evidence. */
@@ -68,8 +78,21 @@ function aroundFirst(a: NextStep, b: NextStep): number {
 }
 
 /** The step for an analysis without a serious finding: the context of the most important change. */
-export function stepsWithoutFinding(changes: readonly Change[], analysisId: string): NextStep[] {
-  const first = changes.find((one) => one.count > 0 && (isError(one) || one.untested !== 'startup'))?.sample;
+export function stepsWithoutFinding(
+  changes: readonly Change[],
+  { analysisId, paths }: StepContext,
+): NextStep[] {
+  const change = changes.find(
+    (one) =>
+      one.count > 0 &&
+      !one.traffic &&
+      !(one.isDeployment && one.value) &&
+      (isError(one) || one.untested !== 'startup'),
+  );
+  if (change?.metric)
+    return [{ tool: 'analyze_metrics', arguments: { paths }, why: 'all that changed in the metrics' }];
+  if (change?.requests?.example !== undefined) return [showTrace(change.requests.example, paths)];
+  const first = change?.sample;
   const why = 'context of the most important change: start here if users saw a failure';
   return first ? [linesAround(first, analysisId, why)] : [];
 }

@@ -20,6 +20,7 @@ interface Coverage {
     readShare: number;
     omissions: readonly Omission[];
   };
+  signals?: { gaps: readonly string[]; spans: { sampling: number } };
   /** What the time budget left unread. */
   omissions: readonly Omission[];
 }
@@ -39,10 +40,15 @@ export interface Shortfall {
 /** @param skipped the steps that the time budget left no room for */
 export function findShortfall(input: Coverage, skipped: ReadonlySet<string>): Shortfall {
   const isOutOfTime = input.omissions.length > 0 || skipped.size > 0;
+  const sampling = input.signals?.spans.sampling ?? 1;
   const reasons = [
     ...describeMisread(input),
     ...(isOutOfTime ? [describeBudget(input)] : []),
     ...describeLimits(input, isOutOfTime),
+    ...(input.signals?.gaps ?? []),
+    ...(sampling > 1
+      ? [`one trace in ${sampling} was tested, and the counts of spans are of that sample`]
+      : []),
   ];
   const omission = {
     what: `steps skipped because the time budget ended: ${[...skipped].join('; ')}. Pass fewer files, or "since" and "until"`,

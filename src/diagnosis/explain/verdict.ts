@@ -10,11 +10,18 @@ import { keyLinesOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { standsOut } from '../episodes/episode.ts';
 import { LIKELY } from '../ranking/score.ts';
-import type { Analysis, Finding } from '../types.ts';
+import type { Analysis, Finding, ServiceRow } from '../types.ts';
 import { CONFIDENT } from './findings.ts';
 import { clock, duration } from './format.ts';
-import { describeTimeSpan } from './fragments.ts';
+import { describeInput, describeTimeSpan } from './fragments.ts';
 import type { Shortfall } from './partial-result.ts';
+import {
+  describeOrder,
+  describeReach,
+  describeSelectors,
+  describeService,
+  describeShare,
+} from './requests.ts';
 
 /** What a verdict is made from. */
 export interface VerdictInput {
@@ -31,6 +38,8 @@ export interface VerdictInput {
   /** Whether that finding names the first episode. */
   readonly namesFirst: boolean;
   readonly summary: Analysis['summary'];
+  /** The one that was asked about first. */
+  readonly services?: readonly ServiceRow[];
   readonly shortfall: Pick<Shortfall, 'reason' | 'reduction'>;
   /** A sentence about input that needs another tool. It rules out an all-clear. */
   readonly referral: string | undefined;
@@ -40,6 +49,8 @@ const VERDICT_CHARS = 440;
 /** The lengths that are tried for each quote. */
 const QUOTE_CHARS = [200, 160, 130, 100];
 const SUMMARY_QUOTE_CHARS = 130;
+const BRIEF_QUOTE_CHARS = 50;
+const METRIC_CHARS = 160;
 const NAME_CHARS = 50;
 
 const EVENTS: Readonly<Record<NodeEvent, string>> = {
@@ -104,6 +115,7 @@ function describeLogs(input: VerdictInput, chars: number): string {
   const [episode] = episodes;
   if (episode === undefined) return describeCalm(input, chars);
   const { first, main, suspect, isOngoing, endMs, background } = episode;
+  if (first.requests && !first.untested) return describeRequests(episode, input, chars);
   // A node that the first error already names adds less than what happened before.
   const isTold = suspect === undefined || suspect.nodes[0] === first.nodes[0];
   const [before] = isTold
@@ -119,7 +131,9 @@ function describeLogs(input: VerdictInput, chars: number): string {
     finding.pattern !== 'program-error' &&
     finding.confidence >= LIKELY;
   return sentences(
+    episode.harm === 'low' && describeStatus(input),
     ...told.map((change) => `${describeObserved(change, chars, summary.end)}.`),
+    describeMetric(episode.circumstances.metrics[0], summary.end),
     endMs !== undefined &&
       background !== 'steady' &&
       (isOngoing
@@ -130,6 +144,37 @@ function describeLogs(input: VerdictInput, chars: number): string {
     isLikely && `It resembles ${patternAndCulprits(finding)} (unconfirmed).`,
     describeOthers(episodes),
   );
+}
+
+/** What went wrong with which requests, whom that reaches, and what came with it. */
+function describeRequests(episode: Episode, input: VerdictInput, chars: number): string {
+  const { first, isOngoing, endMs = 0, harm, circumstances } = episode;
+  const { end } = input.summary;
+  const reaches = first.requests ? describeReach(first.requests) : [];
+  const [deployment] = circumstances.deployments;
+  const second = input.episodes
+    .slice(1)
+    .find((one) => one.first.requests && one.fitsSymptom && one.isOngoing && !one.background);
+  return sentences(
+    harm === 'low' && describeStatus(input),
+    `${describeObserved(first, chars, end)}.`,
+    reaches.length > 0 && `It reaches ${listAndCount(reaches, 1)}.`,
+    isOngoing ? 'Still going on.' : `Last seen at ${timeOf(endMs, end)}.`,
+    !isOngoing && harm !== 'low' && describeStatus(input),
+    describeMetric(circumstances.metrics[0], end),
+    deployment &&
+      `"${quoteBriefly(deployment.sample, chars / 2)}" came ${describeOrder(deployment, episode)}.`,
+    second && `Separately, ${summarizeEpisode(second, second.first, BRIEF_QUOTE_CHARS)}.`,
+    describeOthers(input.episodes.filter((one) => one !== second)),
+  );
+}
+
+function describeMetric(change: Change | undefined, end: string | undefined): string | undefined {
+  return change && `${describeObserved(change, METRIC_CHARS, end)}.`;
+}
+
+function describeStatus({ services: [service] = [] }: VerdictInput): string | undefined {
+  return service && `${describeService(service)}.`;
 }
 
 /** The verdict without an episode. An all-clear requires that all input was read and that nothing changed or keeps failing. */
@@ -143,14 +188,20 @@ function describeCalm(input: VerdictInput, chars: number): string {
   const moved = changes.filter(({ untested, versusBaseline }) => untested !== 'startup' || versusBaseline);
   const isClear =
     notable.length + usual.length + moved.length === 0 && !hasLead && !shortfall.reason && !referral;
-  const read = `${counted(summary.events, 'record')} from ${counted(summary.nodes.length, 'node')}`;
+  const read = describeInput(summary);
+  const status = describeStatus(input);
+  // Beside numbers on the requests, what is new tells more than a stray error.
+  const news = status
+    ? moved.filter((one) => !isComplaint(one) && (one.change === 'new' || one.isDeployment || !one.untested))
+    : [];
   const lead =
     hasLead && `${finding.id}, ${finding.role === 'risk' ? 'a risk: ' : ''}${shorten(finding.title, chars)}.`;
   return sentences(
     hasLead && finding.role !== 'risk'
       ? lead
       : sentences(`${isClear ? 'No failure found' : 'No incident stands out'} in ${read}.`, lead),
-    ...unlike([...notable, ...usual, ...moved], hasLead ? 1 : 2).map(
+    status,
+    ...unlike([...news, ...notable, ...usual, ...moved], hasLead ? 1 : 2).map(
       (change) => `${describeObserved(change, chars, summary.end)}.`,
     ),
   );
@@ -169,15 +220,23 @@ function describeObserved(change: Change, chars: number, end: string | undefined
   if (untested === 'steady') return `Throughout, ${what}`;
   if (untested === 'startup') return `At the start of its log, ${what}`;
   if (startMs === undefined || endMs === undefined) return what;
+  if (change.metric || change.traffic) return `From ${timeOf(startMs, end)} ${what}`;
   return `${event || clock(endMs) === clock(startMs) ? 'At' : 'From'} ${timeOf(startMs, end)} ${what}`;
 }
 
-function describeAction(
-  { change, event, nodes, sample, count, value, startMs = 0, endMs }: Change,
-  chars: number,
-): string {
+function describeAction(one: Change, chars: number): string {
+  const where = describeSelectors(one).at(-1);
+  return describeEvent(one, chars) + (where ? `, only ${where}` : '');
+}
+
+function describeEvent(one: Change, chars: number): string {
+  const { change, event, nodes, sample, count, value, startMs = 0, endMs } = one;
   const who = listAndCount(nodes, 1, (name) => truncateText(name, NAME_CHARS));
+  if (one.requests) return `${who} "${quoteBriefly(sample, chars)}" (${describeShare(one)})`;
+  if (one.metric) return `${one.service ?? who}: ${shorten(sample.message, Math.max(chars, METRIC_CHARS))}`;
   const quote = `"${quoteBriefly(sample, chars)}"`;
+  if (value && (one.traffic || one.isDeployment))
+    return `${who} ${quote}${one.traffic ? ` (${value.before} -> ${value.during} ${value.field})` : ''}`;
   if (event === 'paused' && endMs !== undefined && count === 1)
     return `${who} logged nothing for ${duration(endMs - startMs)}`;
   if (event)

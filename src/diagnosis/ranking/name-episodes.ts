@@ -8,6 +8,7 @@ import { isError, isErrorBurst } from '../changes/change.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { standsOut } from '../episodes/episode.ts';
 import { hitsMostWork } from '../episodes/harm.ts';
+import { originsOf } from '../episodes/request-groups.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import { isSerious } from './conclusions.ts';
@@ -115,6 +116,11 @@ function canName(
   const { confidence, impact, lead } = root;
   const isChronicLead = root.background === 'chronic' && background === 'steady' && isFirst;
   if (confidence < CREDIBLE || (root.background !== undefined && !isChronicLead)) return false;
+  // Traces show where a fault is. What happened elsewhere at the same time does not name it.
+  const places =
+    first.requests && new Set(episode.changes.flatMap((one) => [...originsOf(one), ...one.nodes]));
+  if (places && !lead.candidate.culprits.some(({ name, cluster }) => places.has(name) || places.has(cluster)))
+    return false;
   if ([first, main, suspect].some(explains)) return true;
   if (confidence < LIKELY && !impact?.isMeasured) return false;
   if (background !== 'steady') return background === undefined && beginsIn(root, episode);

@@ -1,8 +1,10 @@
 import { distinct } from '../../common/collections.ts';
+import { shareOf } from '../../requests/split.ts';
 import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { quoteBriefly, shorten } from '../changes/record-text.ts';
-import type { Candidate, EvidenceLine } from '../detectors/detector.ts';
+import { percent } from '../changes/units.ts';
+import type { Candidate, Claim, EvidenceLine, MessageData } from '../detectors/detector.ts';
 import { WEIGHT } from '../detectors/detector.ts';
 import { keyLinesOf } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
@@ -22,9 +24,14 @@ export function programError(
 ): Ranked | undefined {
   const { first, suspect, changes, background, isOngoing, harm } = episode;
   const nodes = new Map(timelines.flatMap((timeline) => timeline.nodes.map((node) => [node.name, node])));
+  // A service may have spans and no log.
+  for (const name of episode.nodes)
+    if (!nodes.has(name))
+      nodes.set(name, { name, cluster: name, streams: [], hosts: new Set(), ports: new Set() });
   const nodesOf = (names: readonly string[]): Node[] => names.flatMap((name) => nodes.get(name) ?? []);
   const [writer] = nodesOf(first.nodes);
-  const timeline = timelines.find((one) => writer && one.nodes.includes(writer));
+  const timeline =
+    timelines.find((one) => writer && one.nodes.includes(writer)) ?? (first.requests && timelines[0]);
   if (
     !writer ||
     !timeline ||
@@ -51,14 +58,16 @@ export function programError(
   };
   const { startMs = timeline.startMs } = suspect && inTimeOrder(suspect, first) < 0 ? suspect : first;
   const candidate: Candidate = {
-    pattern: 'program-error',
-    message: { id: background === 'steady' ? 'steady' : 'unexplained', data },
+    ...(requestClaim(episode, data) ?? {
+      pattern: 'program-error',
+      message: { id: background === 'steady' ? 'steady' : 'unexplained', data },
+      features: { fatal: first.severity === 'fatal' },
+    }),
     culprits: suspect ? data.silent : [writer],
     affected: nodesOf(episode.nodes),
     interval: { startMs, endMs: isOngoing ? undefined : (episode.endMs ?? startMs) },
     evidence,
-    support: countRecords(changes.filter(isError)),
-    features: { fatal: first.severity === 'fatal' },
+    support: first.requests ? first.count : countRecords(changes.filter(isError)),
     caveats: { endUnconfirmed: true },
   };
   const lead = { ...scoreCandidate(candidate, { id: 'unexplained' }, timeline), alternatives: [] };
@@ -67,7 +76,35 @@ export function programError(
     lead,
     group: { kind: 'single', members: [lead] },
     confidence: lead.score,
-    severity: isError(first) ? 'medium' : harm,
+    severity: isError(first) && !first.requests ? 'medium' : harm,
     ...unknown,
   };
+}
+
+/** Bad requests are named by what is wrong with them, or by the release that only they have. */
+function requestClaim(
+  { first, startMs = 0, circumstances }: Episode,
+  common: MessageData,
+): Claim | undefined {
+  const { requests, selectors = [] } = first;
+  if (requests === undefined) return undefined;
+  const { during, usual } = requests.fault ?? {};
+  const release = circumstances.deployments.find(
+    ({ value, startMs: atMs = 0 }) =>
+      atMs <= startMs &&
+      selectors.some(({ role, values }) => role === 'version' && values.includes(value?.during ?? '')),
+  );
+  const data = {
+    ...common,
+    among: during?.all,
+    usual: usual && percent(shareOf(usual)),
+    callee: requests.callee && shorten(requests.callee, FRAME_CHARS),
+    version: release?.value && shorten(release.value.during, FRAME_CHARS),
+  };
+  const pattern = release
+    ? 'faulty-release'
+    : requests.problem === 'slow'
+      ? 'latency-spike'
+      : 'program-error';
+  return { pattern, message: { id: 'requests', data }, features: {} };
 }

@@ -1,4 +1,4 @@
-/** Finds the files of spans and metrics among the inputs of a call for logs, and refers them to their own tools. */
+/** Finds the files of spans and metrics among the inputs of a call for logs, and refers queries to their own tools. */
 
 import { groupBy } from '../../common/collections.ts';
 import { plural } from '../../common/plural.ts';
@@ -14,7 +14,6 @@ import {
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { isMetricsFile } from '../../metrics/read/probe.ts';
 import { classifyExport } from '../../traces/readers/export-kind.ts';
-import type { NextStep } from '../types.ts';
 import type { Pass } from './scan-files.ts';
 
 const NAMES_SHOWN = 3;
@@ -22,25 +21,19 @@ const NAMES_SHOWN = 3;
 const MAX_PATHS = 5;
 const MAX_EXAMINED_LOGS = 100;
 
-const READERS = {
-  spans: {
-    tool: 'reconstruct_trace',
-    why: 'the failed and slow requests in the spans that are among these files',
-  },
-  metrics: { tool: 'analyze_metrics', why: 'what changed in the metrics that are among these files' },
-} as const satisfies Record<OtherKind, Omit<NextStep, 'arguments'>>;
+const READERS: Readonly<Record<OtherKind, string>> = {
+  spans: 'reconstruct_trace',
+  metrics: 'analyze_metrics',
+};
 
-/**
- * Like `findFiles`, but sets files of the given kinds apart, even if the caller names them.
- * @throws UserError if no log remains
- */
-export async function findLogs(
+/** Like `findFiles`, but sets files of the given kinds apart, even if the caller names them. */
+export function findTelemetry(
   paths: readonly string[],
   options: FindOptions,
   kinds: readonly OtherKind[] = ['spans', 'metrics'],
 ): Promise<FoundFiles> {
   let examinedLogs = 0;
-  const found = await findFiles(paths, {
+  return findFiles(paths, {
     ...options,
     setApart: async (file) => {
       const head = fileHead(file);
@@ -54,41 +47,45 @@ export async function findLogs(
       return kinds.find((each) => each === kind);
     },
   });
+}
+
+/**
+ * Like `findTelemetry`, for a call that reads only logs.
+ * @throws UserError if there is none
+ */
+export async function findLogs(
+  paths: readonly string[],
+  options: FindOptions,
+  kinds?: readonly OtherKind[],
+): Promise<FoundFiles> {
+  const found = await findTelemetry(paths, options, kinds);
   if (found.files.some(({ bytes }) => bytes > 0)) return found;
   const referrals = byKind(found.others).map(
     ([kind, files]) =>
-      `${listFiles(files)} ${plural(files.length, 'holds', 'hold')} ${kind}. Use ${READERS[kind].tool} with: ${pathsToPass(files, paths).slice(0, MAX_PATHS).join(' ')}`,
+      `${listFiles(files)} ${plural(files.length, 'holds', 'hold')} ${kind}. Use ${READERS[kind]} with: ${pathsToPass(files, paths).slice(0, MAX_PATHS).join(' ')}`,
   );
-  throw new UserError(`No logs to analyze: ${referrals.join('; ')}`);
+  throw new UserError(`No logs to read: ${referrals.join('; ')}`);
 }
 
 /** The logs in which spans or metrics were skipped. */
 export function mixedLogs({ files, reports }: Pass): OtherFile[] {
   const kinds = new Map(reports.map(({ name, skipped }) => [name, skipped]));
-  return files.flatMap(({ name, path }) =>
-    [...(kinds.get(name) ?? [])].map((kind) => ({ kind, name: `part of ${name}`, path })),
+  return files.flatMap((file) =>
+    [...(kinds.get(file.name) ?? [])].map((kind) => ({
+      kind,
+      name: file.name,
+      path: file.path,
+      file,
+      isMixed: true,
+    })),
   );
 }
 
 export function otherFileWarnings(others: readonly OtherFile[]): string[] {
   return byKind(others).map(
     ([kind, files]) =>
-      `${listFiles(files)}: ${kind}, not read as a log. Use ${READERS[kind].tool} for ${plural(files.length, 'it', 'them')}.`,
+      `${listFiles(files)}: ${kind}, not read as a log. Use ${READERS[kind]} for ${plural(files.length, 'it', 'them')}.`,
   );
-}
-
-/** @param given the paths of the request */
-export function otherFileSteps(others: readonly OtherFile[], given: readonly string[]): NextStep[] {
-  return byKind(others).map(([kind, files]) => {
-    const { tool, why } = READERS[kind];
-    return { tool, arguments: { paths: pathsToPass(files, given) }, why };
-  });
-}
-
-/** The sentence for a verdict that names no cause. */
-export function describeOtherFiles(others: readonly OtherFile[]): string {
-  const kinds = byKind(others).map(([kind]) => kind);
-  return `The ${kinds.join(' and ')} were not analyzed: use ${kinds.map((kind) => READERS[kind].tool).join(' and ')}.`;
 }
 
 function byKind(others: readonly OtherFile[]): [OtherKind, OtherFile[]][] {

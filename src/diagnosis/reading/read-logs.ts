@@ -1,4 +1,5 @@
 import { loadCatalog } from '../../catalog/patterns/load-catalog.ts';
+import { sumBy } from '../../common/counting.ts';
 import type { Omission } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -13,12 +14,13 @@ import { inferTimeZones } from '../../logs/time-zones.ts';
 import { inferYears } from '../../logs/years.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { type BuiltEvidence, buildEvidence } from '../evidence/build-evidence.ts';
-import type { Interval } from '../evidence/time.ts';
+import { type Interval, overlap } from '../evidence/time.ts';
 import { standardVocabulary } from '../scan/shape-catalog.ts';
 import { withTimeForNodes } from '../time-budget.ts';
 import type { AnalyzeRequest } from '../types.ts';
 import { applyOffsets, clockWarning, findCorrectableClocks, recordCorrections } from './clock-correction.ts';
-import { findLogs, mixedLogs } from './other-telemetry.ts';
+import { findTelemetry, mixedLogs } from './other-telemetry.ts';
+import { SignalReader } from './read-signals.ts';
 import { rescanWindows } from './rescan.ts';
 import { type Pass, scanFiles } from './scan-files.ts';
 
@@ -39,8 +41,9 @@ export interface LogInput extends Reading {
   /** `range` as an interval. */
   interval: Interval;
   baseline: (Run & { root: string }) | undefined;
+  signals: SignalReader;
   /** The files that were left out before reading. */
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures'>;
   warnings: string[];
   omissions: Omission[];
 }
@@ -59,15 +62,24 @@ export async function readLogs(
   given: AnalyzeRequest & RequestedRange,
   context: RunContext,
 ): Promise<LogInput> {
-  const found = await findLogs(given.paths, context);
+  const found = await findTelemetry(given.paths, context);
   checkFileLimit(found);
   if (found.isLate) context.onSkipped?.('opening or unpacking some files (see warnings)');
   const dated = inferYears(await inferDateOrders(found.files, given.date_order, context));
   const files = given.timezone === undefined ? inferTimeZones(dated) : dated;
-  const { range, warnings: rangeWarnings } = await resolveRange(given, files, given.timezone, context);
+  const signals = new SignalReader(given.timezone);
+  await signals.read(found.others, found.root, withTimeForLogs(context, found));
+  const { range, warnings: rangeWarnings } = await resolveRange(
+    given,
+    files,
+    given.timezone,
+    context,
+    signals.periods(),
+  );
   const request: AnalyzeRequest = { ...given, ...range };
   const reading = await readOnOneClock(files, request, withTimeForNodes(context, files));
   const { pass } = reading;
+  await signals.read(mixedLogs(pass), found.root, context);
   const notes = {
     warnings: [...rangeWarnings, ...found.warnings, ...pass.warnings],
     omissions: [...pass.omissions],
@@ -80,12 +92,30 @@ export async function readLogs(
     request,
     range,
     interval: { startMs: request.sinceMs ?? -Infinity, endMs: request.untilMs },
-    baseline: await readBaseline(request, context, notes),
-    found: { ...found, others: [...found.others, ...mixedLogs(pass)] },
+    baseline: await readBaseline(request, signals, context, notes),
+    signals,
+    found,
   };
-  if ([...pass.scan.streams.values()].every(({ requested }) => requested.records === 0))
+  notes.warnings.push(...signals.warnings);
+  const hasSignals =
+    signals.periods().some((period) => overlap(period, input.interval)) ||
+    signals.metrics?.series.some(({ clock }) => clock !== 'epoch');
+  if (!hasSignals && [...pass.scan.streams.values()].every(({ requested }) => requested.records === 0))
     throw new UserError(await explainNoRecords(input, context));
   return input;
+}
+
+/** The context for reading spans and metrics. It leaves the logs their share of the time, and at least a quarter. */
+function withTimeForLogs(context: RunContext, { files, others }: FoundFiles): RunContext {
+  if (files.length === 0) return context;
+  const bytes = sumBy(others, ({ file }) => file.bytes);
+  const share = Math.min(3 / 4, Math.max(1 / 4, bytes / (bytes + sumBy(files, (file) => file.bytes))));
+  const nowMs = performance.now();
+  return {
+    ...context,
+    onProgress: () => undefined,
+    deadlineMs: nowMs + ((context.deadlineMs ?? Infinity) - nowMs) * share,
+  };
 }
 
 /**
@@ -130,11 +160,12 @@ async function readOnOneClock(
  */
 async function readBaseline(
   request: AnalyzeRequest,
+  signals: SignalReader,
   context: RunContext,
   notes: { warnings: string[]; omissions: Omission[] },
 ): Promise<(Run & { root: string }) | undefined> {
   if (request.baseline_paths === undefined) return undefined;
-  const found = await findLogs(request.baseline_paths, context);
+  const found = await findTelemetry(request.baseline_paths, context);
   checkFileLimit(found);
   found.files = await inferDateOrders(found.files, request.date_order, context);
   const unbounded: AnalyzeRequest = { ...request };
@@ -150,7 +181,10 @@ async function readBaseline(
     return undefined;
   }
   notes.warnings.push(...found.warnings, ...pass.warnings);
+  const others = [...found.others, ...mixedLogs(pass)];
+  await signals.read(others, found.root, { ...context, onProgress: () => undefined }, true);
   if (pass.scan.streams.size === 0) {
+    if (others.length > 0) return undefined;
     throw new UserError(
       `no records found in ${counted(found.files.length, 'file')} of "baseline_paths"; pass the logs of a healthy run, or omit it`,
     );
@@ -161,19 +195,20 @@ async function readBaseline(
 }
 
 async function explainNoRecords(
-  { pass, files, range, request, warnings }: LogInput,
+  { pass, files, range, request, warnings, signals }: LogInput,
   context: RunContext,
 ): Promise<string> {
   if (pass.omissions.length > 0)
     return 'the time budget ended before any record was read. Pass fewer files or one folder at a time, or retry.';
   const during = describeRange(range);
-  const spans = during === '' ? [] : await readTimeSpans(files, request.timezone, context);
+  const spans =
+    during === '' ? [] : [...(await readTimeSpans(files, request.timezone, context)), ...signals.periods()];
   const advice =
     spans.length > 0
       ? `The logs run ${describeSpans(spans)}; choose a time in that range, or omit "since" and "until".`
       : 'Pass non-empty logs, or widen the time range.';
   return (
-    `no records found in ${counted(files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
+    `no records found in ${counted(files.length + signals.files.length, 'file')}${during && ` between "since" and "until" (${during})`}. ` +
     `${advice}${warnings.length > 0 ? ` Warnings: ${warnings.slice(0, 3).join('; ')}` : ''}`
   );
 }

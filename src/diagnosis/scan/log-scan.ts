@@ -123,6 +123,10 @@ export class LogScan {
     return record ? this.#catalog.records.sample(record) : this.sampleFrom(series);
   }
 
+  recordOf(record: StoredRecord): LogEvent {
+    return this.#catalog.records.parse(record);
+  }
+
   /** The records of some streams that the summary has from a period, in order. */
   recordsBetween(streams: readonly string[], fromMs: number, toMs: number, file: string): LogEvent[] {
     return [...this.summary.series.values()]

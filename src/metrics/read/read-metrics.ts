@@ -3,7 +3,7 @@ import { counted } from '../../common/plural.ts';
 import { GroupedWarnings } from '../../common/problems.ts';
 import { UserError } from '../../common/user-error.ts';
 import { readText } from '../../input/files/read-bytes.ts';
-import { type FindOptions, findFiles } from '../../logs/find-files.ts';
+import { type FindOptions, type FoundFiles, findFiles } from '../../logs/find-files.ts';
 import { localClock } from '../../logs/times/zones.ts';
 import type { Series } from '../series.ts';
 import { assembleSeries } from './assemble.ts';
@@ -55,11 +55,19 @@ export interface Metrics {
  */
 export async function readMetrics(
   paths: readonly string[],
+  options: ReadMetricsOptions,
+  context: MetricsContext,
+): Promise<Metrics> {
+  localClock(options.timezone ?? 'UTC');
+  return readMetricsFiles(await findFiles(paths, { ...context, purpose: 'metrics' }), options, context);
+}
+
+/** Like `readMetrics`, for files that were found already. */
+export async function readMetricsFiles(
+  found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> & Partial<Pick<FoundFiles, 'isLate' | 'unread'>>,
   { select, keep, timezone = 'UTC', limits = DEFAULT_LIMITS }: ReadMetricsOptions,
   context: MetricsContext,
 ): Promise<Metrics> {
-  localClock(timezone);
-  const found = await findFiles(paths, { ...context, purpose: 'metrics' });
   const problems = new GroupedWarnings();
   const totalBytes = sumBy(found.files, ({ bytes }) => bytes);
   let doneBytes = 0;
@@ -74,7 +82,7 @@ export async function readMetrics(
       context.onProgress?.(doneBytes, totalBytes);
     },
     warn: oncePerFile((problem, file) => problems.addSkipped(problem, file)),
-    isPartial: found.isLate || found.unread > 0,
+    isPartial: found.isLate === true || (found.unread ?? 0) > 0,
   };
   await readFiles(
     findOrigins(found.files).flatMap((origin) =>

@@ -45,11 +45,13 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     verdict: quoteLine(analysis.verdict, caps.verdict),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
-    episodes: episodes.map(({ row: { finding = '', ...row }, brief }, i) => ({
+    episodes: episodes.map(({ row: { finding = '', reaches, unchanged, ...row }, brief }, i) => ({
       ...row,
       nodes: omitted.head('node names', row.nodes, caps.names),
       summary: caps.details || (i > 0 && !kept.has(finding)) ? row.summary : brief,
       ...(kept.has(finding) && { finding }),
+      ...(reaches && { reaches: reaches.slice(0, Math.max(1, caps.names)) }),
+      ...(unchanged && caps.services > 0 && (i === 0 || caps.details) && { unchanged }),
     })),
     changes,
     findings,
@@ -77,6 +79,7 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
       ...(finding !== undefined && kept.has(finding) && { finding }),
     }));
   }
+  if (analysis.services) answer.services = omitted.head('services', analysis.services, caps.services);
   if (analysis.peers) answer.peers = omitted.head('peers', analysis.peers, caps.peers).sort(byTime);
   if (analysis.ruled_out)
     answer.ruled_out = omitted.head('alternatives', analysis.ruled_out, caps.ruledOut).map((row) => ({
@@ -158,9 +161,10 @@ function keepChanges(
   );
   let [minor, repeats] = [0, 0];
   // The evidence of a pattern is not shown twice, unless its row adds a frame.
-  const isRepeat = ({ places, row }: ChangeEntry): boolean =>
+  const isRepeat = ({ places, row, isMeasured }: ChangeEntry): boolean =>
     findings[0]?.pattern !== 'program-error' &&
     row.frame === undefined &&
+    !isMeasured &&
     places.some((place) => quotedBy.has(place));
   return changes
     .filter((entry) => caps.details || !isRepeat(entry) || repeats++ === 0)
@@ -170,12 +174,12 @@ function keepChanges(
     )
     .slice(0, caps.changes)
     .sort((a, b) => a.order - b.order)
-    .map(({ row: { episode, ...row }, brief, places }) => {
+    .map(({ row: { episode, ...row }, brief, places, isMeasured }) => {
       // A row with a count of 0 refers to the baseline, whose files may have the same names.
       const [finding] = row.count > 0 ? places.flatMap((place) => quotedBy.get(place) ?? []) : [];
       const text = caps.details
         ? row.text
-        : finding && !row.frame && !isProblem(row.level)
+        : finding && !isMeasured && !row.frame && !isProblem(row.level)
           ? shorten(brief, REMINDER_CHARS)
           : brief;
       return { ...row, text, ...(finding && { finding }), ...(episode && kept.has(episode) && { episode }) };
@@ -325,6 +329,7 @@ function dropEmpty(answer: AnalysisAnswer): AnalysisAnswer {
     'warnings',
     'next_steps',
     'peers',
+    'services',
   ] as const)
     if (answer[key]?.length === 0) delete answer[key];
   for (const key of ['rare', 'surging', 'new_since_baseline'] as const) {

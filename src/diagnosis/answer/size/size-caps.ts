@@ -44,6 +44,7 @@ export interface SizeCaps {
   formats: number;
   warnings: number;
   peers: number;
+  services: number;
 }
 
 /** The default `max_bytes` for each level of detail. */
@@ -80,6 +81,7 @@ export const FULL_CAPS: Readonly<SizeCaps> = {
   formats: 40,
   warnings: 40,
   peers: 100,
+  services: 100,
 };
 
 /** The default answer does not fill its room with what nobody asked for. */
@@ -108,6 +110,7 @@ export const CONCISE_CAPS: Readonly<SizeCaps> = {
   formats: 3,
   warnings: 4,
   peers: 4,
+  services: 3,
 };
 
 /**
@@ -137,6 +140,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
     ruledOut: 3,
     nodes: 12,
     peers: 8,
+    services: 8,
     warnings: 10,
     steady: 8,
     names: 12,
@@ -154,7 +158,16 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
   },
   { shrink: 'changes', to: 16 },
   CONCISE_CAPS,
-  { timeline: 3, peers: 2, nextSteps: 1, healthyNodes: 3, nodeFiles: 1, steady: 3, otherFindings: 1 },
+  {
+    timeline: 3,
+    peers: 2,
+    services: 1,
+    nextSteps: 1,
+    healthyNodes: 3,
+    nodeFiles: 1,
+    steady: 3,
+    otherFindings: 1,
+  },
   {
     timeline: 2,
     recommendations: 1,
@@ -178,7 +191,7 @@ export const REDUCTIONS: SizePolicy<SizeCaps, unknown>['reductions'] = [
   { evidence: 1, prose: 120, quote: 100, brief: 36 },
   { shrink: 'episodes', to: 1 },
   { shrink: 'incidents', to: 0 },
-  { templates: 0, timeline: 0, peers: 0, ruledOut: 0 },
+  { templates: 0, timeline: 0, peers: 0, services: 0, ruledOut: 0 },
   { recommendations: 0, steady: 0, nodeFiles: 0 },
   { nextSteps: 0, nodes: 0 },
   { episodes: 0, warnings: 0 },

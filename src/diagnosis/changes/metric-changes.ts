@@ -1,0 +1,67 @@
+/** The anomalies of metrics, as changes. */
+
+import { distinct, groupBy } from '../../common/collections.ts';
+import { createEvent } from '../../logs/formats/format.ts';
+import { describeAnomaly, toAnomalyRow } from '../../metrics/describe.ts';
+import type { Anomaly } from '../../metrics/detect/anomalies.ts';
+import type { Series } from '../../metrics/series.ts';
+import { makeExcerpt } from '../facts/excerpt.ts';
+import { sampleOf } from '../scan/record-sample.ts';
+import type { Change } from './change.ts';
+
+/** What the analysis of the metrics found. */
+export interface MetricSurvey {
+  /** The most important first. */
+  readonly anomalies: readonly Anomaly[];
+  /** The series that were searched. */
+  readonly series: readonly Series[];
+}
+
+const MAX_CHANGES = 60;
+
+export function ownerOf({ group, node }: Series): string | undefined {
+  return group ?? node;
+}
+
+/** The quantity that a series is a statistic of. */
+export function quantityOf({ metric, derived }: Series): string {
+  return derived?.from ?? metric;
+}
+
+/** One change for each quantity of a service, however many instances and percentiles show it. */
+export function metricChanges({ anomalies }: MetricSurvey): Change[] {
+  const alike = groupBy(anomalies, ({ signal: { series }, before, during = before }) => {
+    const labels = Object.values(series.labels).filter((value) => value !== series.node);
+    return JSON.stringify([
+      ownerOf(series),
+      quantityOf(series),
+      series.derived ? [] : labels,
+      during >= before,
+    ]);
+  });
+  return [...alike.values()].slice(0, MAX_CHANGES).flatMap((all): Change | [] => {
+    const [anomaly] = all;
+    if (anomaly === undefined) return [];
+    const { series } = anomaly.signal;
+    const isDated = series.clock === 'epoch';
+    const own = all.filter(({ signal }) => signal.series.metric === series.metric);
+    const startMs = isDated ? Math.min(...own.map(({ start }) => start)) : undefined;
+    const isOngoing = own.some(({ end }) => end === undefined);
+    const message = describeAnomaly(anomaly);
+    const event = { ...createEvent('unknown', message, {}), message, line: 1, timeMs: startMs };
+    return {
+      change: 'value',
+      sample: { ...sampleOf(series.file, event), quote: makeExcerpt(series.file, 1, startMs, series.metric) },
+      startMs,
+      endMs: isDated ? Math.max(...own.map(({ end }) => end ?? series.times.at(-1) ?? 0)) : undefined,
+      isOngoing,
+      nodes: distinct(own.map(({ signal }) => signal.series.node ?? ownerOf(series) ?? series.file)),
+      service: ownerOf(series),
+      count: own.length,
+      severity: 'plain',
+      templateId: undefined,
+      detail: '',
+      metric: { anomaly, values: toAnomalyRow(anomaly).values ?? [] },
+    };
+  });
+}

@@ -1,0 +1,309 @@
+/** The results of the tests on requests, as changes. */
+
+import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
+import { highestFirst } from '../../common/counting.ts';
+import { median } from '../../common/statistics/quantile.ts';
+import { behaviorOf } from '../../common/statistics/usual-rate.ts';
+import { createEvent } from '../../logs/formats/format.ts';
+import type { Attribute } from '../../requests/attributes.ts';
+import type { BadRequests } from '../../requests/bad-requests.ts';
+import { contextOf, instanceOf, valueInContext } from '../../requests/context.ts';
+import { entryOf, type Request } from '../../requests/request.ts';
+import type { Rollout } from '../../requests/rollouts.ts';
+import { FACTORS, kindOf, slowFrom } from '../../requests/series.ts';
+import { evenSample, type Selector, shareOf, splitByAttributes } from '../../requests/split.ts';
+import type { RequestSurvey } from '../../requests/survey.ts';
+import type { TrafficShift } from '../../requests/traffic.ts';
+import { contains, type Interval, overlap } from '../evidence/time.ts';
+import { makeExcerpt } from '../facts/excerpt.ts';
+import { type RecordSample, sampleOf } from '../scan/record-sample.ts';
+import type { Change, Reach, RequestGroup } from './change.ts';
+import { latency, percent, perMinute } from './units.ts';
+
+/** An attribute is typical of some requests if this share of them has it. */
+const TYPICAL_SHARE = 0.8;
+const MAX_TRAITS = 4;
+const MAX_TRAIT_CHARS = 120;
+const MAX_SAMPLED = 200;
+/** The most frequent steady errors are split by attribute, if they are this many. */
+const STEADY_SPLITS = { kinds: 8, errors: 10 };
+const MAX_OTHER_ERRORS = 300;
+
+/** The changes in the requested time, and the errors that occur all the time (`untested: 'steady'`). */
+export function requestChanges(survey: RequestSurvey, requested: Interval): Change[] {
+  const lengthMs = survey.span.endMs - survey.span.startMs;
+  // Where most of the time is worse than its end, things have improved.
+  const faults = survey.faults.filter(
+    ({ hasHistory, isOngoing, problem, startMs, endMs }) =>
+      hasHistory || isOngoing || problem !== 'slow' || 2 * (endMs - startMs) < lengthMs,
+  );
+  const origins = new Set(faults.flatMap((fault) => fault.origins));
+  const others = survey.otherErrors.toSorted((a, b) => b.length - a.length).slice(0, MAX_OTHER_ERRORS);
+  return [
+    ...faults.map((fault) => faultChange(fault, survey)),
+    ...others.flatMap((errors, rank) => otherErrorChange(errors, rank, survey, requested)),
+    ...survey.traffic
+      .filter(
+        ({ requests, direction }) =>
+          direction === 'fall' || 2 * requests.filter((one) => origins.has(one)).length < requests.length,
+      )
+      .flatMap(trafficChange),
+    ...survey.rollouts.map(rolloutChange),
+  ].filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }));
+}
+
+/** A request as a record. `quoted` is the part of the message that stands in its file. */
+function sampleOfRequest(
+  { file, line, timeMs, operation, outcome }: Request,
+  message: string,
+  traits: readonly Attribute[] = [],
+  quoted = operation.name,
+): RecordSample {
+  const fields = Object.fromEntries(traits.map(({ name, value }) => [name, value]));
+  const level = outcome === 'failed' && message.includes(' failed') ? 'error' : undefined;
+  const event = { ...createEvent('unknown', message, {}), message, fields, line, timeMs, level } as const;
+  return { ...sampleOf(file, event), quote: makeExcerpt(file, line, timeMs, quoted) };
+}
+
+function errorSample(origins: readonly Request[], traits: readonly Attribute[]): RecordSample | undefined {
+  const [example] = maxBy(groupBy(origins, kindOf).values(), ({ length }) => length) ?? [];
+  if (example === undefined) return undefined;
+  const { operation, error = '', outcome, attributes } = example;
+  const message = `${operation.name} ${outcome === 'rejected' ? 'was rejected' : 'failed'}${error && `: ${error}`}`;
+  const stack = attributes.filter(({ name }) => name === 'exception.stacktrace');
+  const isStated = error !== '' && !error.startsWith('status ') && !/["\\\n]/.test(error);
+  return sampleOfRequest(example, message, distinct(traits, stack), isStated ? error : operation.name);
+}
+
+function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
+  const { problem, origins, during, usual, selectors, startMs, endMs, isOngoing, hasHistory } = fault;
+  const group = groupOf(problem, origins, survey, fault);
+  const traits = traitsOf(origins, selectors, survey);
+  const slowest = origins.find(({ ownMs }) => ownMs >= group.tookMs) ?? origins[0];
+  const { usualMs } = group;
+  const slow = `${slowest.operation.name} is slow: ${latency(group.tookMs)}${usualMs === undefined ? ', a new call' : `, usually ${latency(usualMs)}`}`;
+  return {
+    change: usual.bad === 0 && problem !== 'slow' ? 'new' : 'surge',
+    sample: (problem !== 'slow' && errorSample(origins, traits)) || sampleOfRequest(slowest, slow, traits),
+    startMs,
+    endMs,
+    isOngoing,
+    ...common(origins),
+    severity: problem === 'failed' ? 'error' : 'warning',
+    untested: hasHistory || isOngoing ? undefined : 'startup',
+    value: {
+      field: `${problem} requests`,
+      before: percent(shareOf(usual)),
+      during: percent(shareOf(during)),
+    },
+    selectors,
+    requests: group,
+  };
+}
+
+function common(
+  origins: readonly Request[],
+): Pick<Change, 'nodes' | 'service' | 'count' | 'templateId' | 'detail'> {
+  const nodes = distinct(origins.map(({ operation }) => operation.service));
+  return { nodes, service: nodes[0], count: origins.length, templateId: undefined, detail: '' };
+}
+
+/** Errors whose share did not rise are steady, rare, or new with the operation that has them. */
+function otherErrorChange(
+  all: readonly Request[],
+  rank: number,
+  survey: RequestSurvey,
+  requested: Interval,
+): Change[] {
+  const errors = all.filter(({ trace, timeMs }) => !trace.isBaseline && contains(requested, timeMs));
+  const [startMs = 0, endMs = 0] = [errors[0]?.timeMs, errors.at(-1)?.timeMs];
+  const own = all.filter(({ trace }) => !trace.isBaseline);
+  const times = own.map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, count: 1 }));
+  const tried = distinct(all.map(({ operation }) => operation)).flatMap(
+    (one) => survey.byOperation.get(one) ?? [],
+  );
+  const failed = new Set(all);
+  const isUsual = own.length < all.length;
+  const behavior = behaviorOf(times, survey.span, survey.otherErrors.length).kind;
+  // Errors that only follow the traffic are no news, unless there is little else.
+  const kind = isUsual || (behavior === 'new' && 2 * all.length < tried.length) ? 'steady' : behavior;
+  const isSplit = kind === 'steady' && rank < STEADY_SPLITS.kinds && all.length >= STEADY_SPLITS.errors;
+  const { selectors } = splitByAttributes({
+    items: isSplit ? tried : [],
+    usual: undefined,
+    isBad: (request) => failed.has(request),
+    attributesOf: contextOf,
+    readValue: valueInContext,
+  });
+  const sample = errorSample(errors, traitsOf(errors, selectors, survey));
+  if (sample === undefined) return [];
+  const pauseMs = (endMs - startMs) / errors.length;
+  return [
+    {
+      change: 'new',
+      sample,
+      startMs,
+      endMs,
+      isOngoing: survey.span.endMs - endMs <= 3 * pauseMs,
+      ...common(errors),
+      severity: 'error',
+      untested: kind === 'new' ? undefined : kind,
+      share: shareOf(selectors.at(-1)?.inside ?? { bad: all.length, all: tried.length }),
+      ...(isUsual && { versusBaseline: 'same' }),
+      selectors,
+      requests: groupOf('failed', errors, survey),
+    },
+  ];
+}
+
+function groupOf(
+  problem: RequestGroup['problem'],
+  origins: readonly Request[],
+  survey: RequestSurvey,
+  fault?: BadRequests,
+): RequestGroup {
+  const operations = highestFirst(tally(origins.map(({ operation }) => operation))).map(
+    ([operation]) => operation,
+  );
+  const main = origins.filter(({ operation }) => operation === operations[0]);
+  const tookMs = median(main.map(({ ownMs }) => ownMs));
+  const usualMs = operations[0] && survey.usual(operations[0]).ownMs;
+  const [callee, calls = 0] = highestFirst(tally(main.map((one) => one.callee)))[0] ?? [];
+  const sampled = evenSample(origins, MAX_SAMPLED);
+  const callers = new Set<string>();
+  let depth = 0;
+  for (const origin of sampled)
+    for (let above = origin.parent; above; above = above.parent) {
+      depth++;
+      if (problem !== 'failed' || above.outcome === 'failed') callers.add(above.operation.service);
+    }
+  const instancesOf = (some: readonly Request[]): string[] =>
+    distinct(some.flatMap((one) => instanceOf(one) ?? []));
+  const period = { startMs: origins[0]?.timeMs ?? 0, endMs: origins.at(-1)?.timeMs };
+  const served = operations.flatMap((one) => survey.byOperation.get(one) ?? []);
+  return {
+    problem,
+    fault,
+    operations,
+    traces: new Set(origins.flatMap(({ trace }) => trace.id ?? [])),
+    example: (main.find(({ ownMs }) => ownMs >= tookMs) ?? main[0])?.trace.id,
+    reaches: reachOf(origins, problem, survey),
+    callers: [...callers],
+    callee: 2 * calls > main.length ? callee : undefined,
+    depth: depth / sampled.length,
+    tookMs,
+    usualMs: usualMs !== undefined && slowFrom(usualMs, FACTORS[0]) < tookMs ? usualMs : undefined,
+    instances: instancesOf(origins),
+    allInstances: fault ? instancesOf(served.filter(({ timeMs }) => contains(period, timeMs))).length : 0,
+  };
+}
+
+/** The entry points of the traces of some requests, those that suffered most first. */
+function reachOf(
+  origins: readonly Request[],
+  problem: RequestGroup['problem'],
+  { usual }: RequestSurvey,
+): Reach[] {
+  return [...groupBy(distinct(origins.map(entryOf)), ({ operation }) => operation)]
+    .map(([operation, entries]): Reach => {
+      const usualMs = usual(operation).durationMs;
+      const suffered = entries.filter(({ outcome, durationMs }) =>
+        problem === 'slow' ? durationMs > slowFrom(usualMs, FACTORS[0]) : outcome !== 'ok',
+      );
+      const tookMs = median((suffered.length > 0 ? suffered : entries).map(({ durationMs }) => durationMs));
+      return { operation, count: entries.length, suffered: suffered.length, tookMs, usualMs };
+    })
+    .sort((a, b) => b.suffered - a.suffered || b.count - a.count);
+}
+
+/** The attributes that describe some bad requests: what nearly all of them have, and few of their service's others. */
+function traitsOf(
+  origins: readonly Request[],
+  selectors: readonly Selector[],
+  { requests, byOperation }: RequestSurvey,
+): Attribute[] {
+  const sampled = evenSample(origins, MAX_SAMPLED);
+  const [{ operation, error = '' } = { operation: undefined }] = sampled;
+  const bad = new Set(origins);
+  const peers = evenSample((operation && byOperation.get(operation)) ?? requests, MAX_SAMPLED).filter(
+    (one) => !bad.has(one),
+  );
+  const usual = tally(peers.flatMap(({ attributes }) => attributes));
+  const isCall = sampled[0]?.callee !== undefined;
+  return [...tally(sampled.flatMap(({ attributes }) => attributes))]
+    .flatMap(([attribute, count]) => {
+      const { name, value, role } = attribute;
+      const isTold =
+        error.includes(value) ||
+        operation?.name.includes(value) ||
+        selectors.some((one) => one.name === name);
+      if (count < sampled.length * TYPICAL_SHARE || isTold || value.length > MAX_TRAIT_CHARS) return [];
+      const isRare = 2 * (usual.get(attribute) ?? 0) <= peers.length;
+      // A single request has nothing in common with others but its outcome.
+      if (role !== 'outcome' && (sampled.length < 3 || !(isRare || (isCall && TARGET.test(name))))) return [];
+      return {
+        attribute,
+        rank: role === 'outcome' ? 0 : !isRare ? 2 : STANDARD.test(name) ? (TARGET.test(name) ? 2 : 3) : 1,
+      };
+    })
+    .sort((a, b) => a.rank - b.rank)
+    .slice(0, MAX_TRAITS)
+    .map(({ attribute }) => attribute);
+}
+
+/** OpenTelemetry's namespaces for what any request of a protocol has, and its names for what a call addresses. */
+const STANDARD = /^(?:db|net|network|http|url|rpc|server|client|messaging|peer|user_agent)\./;
+const TARGET =
+  /^(?:net\.peer\.name|server\.address|peer\.service|db\.(?:statement|query\.text)|messaging\.destination\.name)$/;
+
+function trafficChange(shift: TrafficShift): Change[] {
+  const { direction, requests, segment, operations, startMs, endMs, isOngoing, count, expected } = shift;
+  const isRise = direction === 'rise';
+  const example = isRise
+    ? requests.find(({ timeMs }) => timeMs >= startMs)
+    : requests.findLast(({ timeMs }) => timeMs <= startMs);
+  if (example === undefined) return [];
+  const { service, name } = example.operation;
+  const isNew = isRise && requests[0] === example;
+  const what = isNew ? 'is new' : `has ${isRise ? 'more' : count === 0 ? 'no' : 'less'} traffic`;
+  const rate = (some: number): string => perMinute(some, endMs - startMs);
+  return [
+    {
+      change: isNew ? 'new' : isRise ? 'surge' : 'stopped',
+      sample: sampleOfRequest(example, `${name} ${what}`, segment ? [segment] : []),
+      startMs,
+      endMs: isOngoing && !isRise ? undefined : endMs,
+      isOngoing,
+      ...common([example]),
+      nodes: distinct(
+        [service],
+        operations.map((one) => one.service),
+      ),
+      count: isRise ? count : requests.length,
+      severity: 'plain',
+      value: { field: 'requests/min', before: rate(expected), during: rate(count) },
+      traffic: shift,
+    },
+  ];
+}
+
+function rolloutChange(rollout: Rollout): Change {
+  const { first, version, previous, count, instances, among, withdrawnMs } = rollout;
+  const where = instances.length > 0 ? ` on ${instances.length} of ${among} instances` : '';
+  return {
+    change: 'value',
+    sample: sampleOfRequest(first, `version ${version.value} rolled out${where}`, [], version.value),
+    startMs: first.timeMs,
+    endMs: withdrawnMs ?? first.timeMs,
+    ...common([first]),
+    count,
+    severity: 'plain',
+    value: {
+      field: version.name,
+      before: previous,
+      during: version.value,
+      after: withdrawnMs === undefined ? undefined : 'withdrawn',
+    },
+    isDeployment: true,
+  };
+}

@@ -1,0 +1,65 @@
+/** Joins log lines and traces by their ids. */
+
+import { groupBy, memoize } from '../../common/collections.ts';
+import { findTraceIds } from '../../logs/fields/trace-ids.ts';
+import { normalizeId } from '../../traces/span.ts';
+import { contains, type Interval, TIMEOUT_MS } from '../evidence/time.ts';
+import type { StoredRecord } from '../summary/summary.ts';
+import type { Change, ChangeInput } from './change.ts';
+import { isAtLeast } from './change.ts';
+import { type LineKind, wholeKind } from './line-kinds.ts';
+
+export interface TracedLines {
+  /** The traces of a change, as far as its sampled records show them. */
+  tracesOf(change: Change): string[];
+  /** The complaints that were logged in some traces, the gravest and most frequent first. */
+  linesOf(traces: ReadonlySet<string>, period: Interval): Change[];
+}
+
+export function tracedLines(kinds: readonly LineKind[], { scan }: ChangeInput): TracedLines {
+  const idOf = memoize((record: StoredRecord): string | undefined => {
+    const ids = findTraceIds(scan.recordOf(record));
+    return ids && !ids.isRequest ? normalizeId(ids.traceId) : undefined;
+  });
+  const recordsOf = ({ writers }: LineKind, period: Interval, slackMs: number) =>
+    writers.flatMap(({ series, node }) =>
+      series.samples.records.flatMap((record) =>
+        contains(period, record.atMs, slackMs) ? { series, node, record } : [],
+      ),
+    );
+  const byTemplate = groupBy(kinds, ({ templateId }): number | undefined => templateId);
+  return {
+    tracesOf({ requests, templateId, detail, severity, startMs = 0, endMs }) {
+      if (requests) return [...requests.traces];
+      return (byTemplate.get(templateId) ?? [])
+        .filter((kind) => kind.variant.detail === detail && kind.severity === severity)
+        .flatMap((kind) => recordsOf(kind, { startMs, endMs }, 0))
+        .flatMap(({ record }) => idOf(record) ?? []);
+    },
+    linesOf: (traces, period) =>
+      kinds
+        .filter(({ severity }) => isAtLeast(severity, 'warning'))
+        .flatMap((kind): Change | [] => {
+          const found = recordsOf(kind, period, TIMEOUT_MS)
+            .filter(({ record }) => traces.has(idOf(record) ?? ''))
+            .sort((a, b) => a.record.atMs - b.record.atMs);
+          const [first] = found;
+          if (first === undefined) return [];
+          return {
+            ...wholeKind(kind),
+            sample: scan.sampleFrom(first.series, first.record.atMs),
+            startMs: first.record.atMs,
+            endMs: found.at(-1)?.record.atMs,
+            nodes: [...new Set(found.map(({ node }) => node.name))],
+            count: found.length,
+            untested: 'rare',
+            isInTraces: true,
+          };
+        })
+        .sort(
+          (a, b) =>
+            Number(isAtLeast(b.severity, 'exception')) - Number(isAtLeast(a.severity, 'exception')) ||
+            b.count - a.count,
+        ),
+  };
+}

@@ -1,0 +1,107 @@
+/** What surrounds an episode: releases and changes of settings, the metrics of its services, its logs, and what stayed flat. */
+
+import { distinct, groupBy } from '../../common/collections.ts';
+import type { Series } from '../../metrics/series.ts';
+import { flatDependencies } from '../../requests/status.ts';
+import type { Change } from '../changes/change.ts';
+import { inTimeOrder, isComplaint } from '../changes/change.ts';
+import type { ChangeList } from '../changes/find-changes.ts';
+import { ownerOf, quantityOf } from '../changes/metric-changes.ts';
+import { placeOf } from '../evidence/evidence.ts';
+import { overlap } from '../evidence/time.ts';
+import type { Circumstances, Episode } from './episode.ts';
+import { originsOf, periodOf } from './request-groups.ts';
+import { type Symptom, textOf } from './symptom.ts';
+
+export const NO_CIRCUMSTANCES: Circumstances = {
+  deployments: [],
+  metrics: [],
+  lines: [],
+  dependencies: [],
+  flatMetrics: [],
+};
+
+/** A release is rarely noticed later than this. */
+const MAX_DELAY_MS = 3_600_000;
+const MAX_LINES = 2;
+
+export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Symptom): Circumstances {
+  const { changes, first, startMs, endMs } = episode;
+  const faults = changes.filter(({ requests, untested }) => requests && !untested);
+  const subjects = faults.length > 0 ? faults : [first, episode.suspect ?? first];
+  const names = new Set(
+    subjects.flatMap((one) => [...originsOf(one), ...one.nodes, ...(one.requests?.instances ?? [])]),
+  );
+  const isOwn = ({ service = '', nodes }: Change): boolean =>
+    names.has(service) || nodes.some((node) => names.has(node));
+  const metrics = list.changes.filter(
+    (one) =>
+      one.metric &&
+      isOwn(one) &&
+      !changes.includes(one) &&
+      (startMs === undefined ||
+        one.startMs === undefined ||
+        overlap({ startMs, endMs }, periodOf(one), list.gapMs)),
+  );
+  const hasLines = changes.some((one) => !one.requests && isComplaint(one) && list.tracesOf(one).length > 0);
+  const traces = new Set(faults.flatMap(({ requests }) => [...(requests?.traces ?? [])]));
+  const tested = faults.flatMap(({ requests }) => requests?.fault ?? []);
+  return {
+    deployments: episode.background
+      ? []
+      : deploymentsOf(episode, list, (one) => isOwn(one) || mentions(one, names)),
+    metrics: metrics.sort((a, b) => (b.metric?.anomaly.score ?? 0) - (a.metric?.anomaly.score ?? 0)),
+    lines:
+      hasLines || traces.size === 0
+        ? []
+        : list.linesOf(traces, { startMs: startMs ?? 0, endMs }).slice(0, MAX_LINES),
+    dependencies: tested.length > 0 && list.requests ? flatDependencies(tested, list.requests.requests) : [],
+    flatMetrics: flatMetrics(list, names, symptom),
+  };
+}
+
+/** Whether a text has one of some names as a whole word, or as the start of the name of an instance. */
+function mentions(change: Change, names: ReadonlySet<string>): boolean {
+  return (textOf(change).match(/[\w.-]{2,120}/g) ?? []).some(
+    (word) => names.has(word) || names.has(word.replace(/\.$/, '')),
+  );
+}
+
+/** The release that the bad requests have, the last event before the onset, and the first and the last after it. */
+function deploymentsOf(
+  { first, startMs, endMs = 0 }: Episode,
+  list: ChangeList,
+  concerns: (change: Change) => boolean,
+): Change[] {
+  if (startMs === undefined) return [];
+  const known = new Map(
+    list.changes
+      .filter(({ templateId }) => templateId !== undefined)
+      .map((one) => [placeOf(one.sample), one]),
+  );
+  const all = [...list.changes.filter(({ isDeployment }) => isDeployment), ...list.deployments]
+    .filter(({ startMs: atMs = 0 }) => atMs >= startMs - MAX_DELAY_MS && atMs <= endMs + list.gapMs)
+    .filter(concerns)
+    .sort(inTimeOrder);
+  const [before, after] = [true, false].map((wanted) =>
+    all.filter((one) => (one.startMs ?? 0) <= startMs === wanted),
+  );
+  const versions = first.selectors?.flatMap(({ role, values }) => (role === 'version' ? values : [])) ?? [];
+  const selected = all.filter(({ value }) => value && versions.includes(value.during));
+  const isLine = ({ value }: Change): boolean => value === undefined;
+  const chosen = [...selected, before?.findLast(isLine), before?.at(-1), after?.[0], after?.findLast(isLine)];
+  return distinct(chosen.flatMap((one) => (one ? (known.get(placeOf(one.sample)) ?? one) : []))).slice(0, 3);
+}
+
+function flatMetrics({ metrics }: ChangeList, names: ReadonlySet<string>, symptom: Symptom): Series[] {
+  const keyOf = (series: Series): string => `${ownerOf(series)} ${quantityOf(series)}`;
+  const moved = new Set(metrics?.anomalies.map(({ signal }) => keyOf(signal.series)));
+  const flat = [...groupBy(metrics?.series ?? [], keyOf)].flatMap(([key, [series]]) =>
+    series && !moved.has(key) ? series : [],
+  );
+  const isOwn = (series: Series): boolean => names.has(ownerOf(series) ?? '');
+  // OpenTelemetry abbreviates the word.
+  const isAsked = (series: Series): boolean =>
+    symptom.names(quantityOf(series).replace(/^db\./, 'database.'));
+  return distinct(flat.filter(isAsked), flat.filter(isOwn));
+}

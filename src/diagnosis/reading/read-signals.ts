@@ -1,0 +1,129 @@
+/** Reads the spans and the metrics that are among the inputs of an analysis. */
+
+import { sumBy } from '../../common/counting.ts';
+import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { listAndCount } from '../../common/shorten.ts';
+import type { Watch } from '../../common/statistics/usual-rate.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { LogFile } from '../../logs/event.ts';
+import type { OtherFile } from '../../logs/find-files.ts';
+import type { Metrics } from '../../metrics/read/read-metrics.ts';
+import { AttributeTable } from '../../requests/attributes.ts';
+import { OperationTable, type Trace } from '../../requests/request.ts';
+import { loadTraces } from '../../traces/load-traces.ts';
+import { traceOf } from '../../traces/span-requests.ts';
+import { SpanStore } from '../../traces/span-store.ts';
+import { buildTree } from '../../traces/tree.ts';
+
+/** Beyond this number, whole traces are sampled. */
+const MAX_SPANS = 400_000;
+const NAMES_SHOWN = 3;
+
+/** Collects the spans and the series of a run and of its baseline. A file that cannot be used is a warning. */
+export class SignalReader {
+  readonly warnings: string[] = [];
+  /** What was not read completely, as clauses. */
+  readonly gaps: string[] = [];
+  /** The files that hold no log. */
+  readonly files: LogFile[] = [];
+  readonly formats: { format: string; files: number; lines: number }[] = [];
+  readonly #attributes = new AttributeTable();
+  readonly #stores = [false, true].map(() => new SpanStore(undefined, MAX_SPANS, this.#attributes));
+  readonly #metrics: (Metrics | undefined)[] = [undefined, undefined];
+  readonly #timezone: string | undefined;
+
+  constructor(timezone: string | undefined) {
+    this.#timezone = timezone;
+  }
+
+  get metrics(): Metrics | undefined {
+    return this.#metrics[0];
+  }
+
+  get baselineMetrics(): Metrics | undefined {
+    return this.#metrics[1];
+  }
+
+  /** All spans of the run. One in `sampling` traces is kept. */
+  get spans(): { count: number; sampling: number } {
+    return { count: this.#stores[0]?.added ?? 0, sampling: this.#stores[0]?.sampling ?? 1 };
+  }
+
+  async read(
+    others: readonly OtherFile[],
+    root: string,
+    context: RunContext,
+    isBaseline = false,
+  ): Promise<void> {
+    const ofKind = (wanted: OtherFile['kind']): LogFile[] =>
+      others.flatMap(({ kind, file }) => (kind === wanted ? file : []));
+    if (!isBaseline) for (const { file, isMixed } of others) if (!isMixed) this.files.push(file);
+    await this.#readMetrics(ofKind('metrics'), root, context, isBaseline);
+    const [files, store] = [ofKind('spans'), this.#stores[Number(isBaseline)]];
+    if (files.length === 0 || store === undefined) return;
+    const loaded = await loadTraces({ root, files, warnings: [] }, context, { store, onlySpans: true });
+    this.warnings.push(...loaded.warnings);
+    if (loaded.unread.length > 0) {
+      const names = listAndCount(loaded.unread, NAMES_SHOWN, ({ name }) => name);
+      context.onSkipped?.(`reading the spans of ${names}`);
+    } else if (loaded.spanFiles.length < files.length)
+      this.gaps.push(`no span could be read from ${counted(files.length - loaded.spanFiles.length, 'file')}`);
+    if (isBaseline) return;
+    for (const [format, lines] of loaded.formats)
+      this.formats.push({ format: `${format}-spans`, files: loaded.spanFiles.length, lines });
+  }
+
+  async #readMetrics(
+    files: readonly LogFile[],
+    root: string,
+    context: RunContext,
+    isBaseline: boolean,
+  ): Promise<void> {
+    if (files.length === 0) return;
+    const { readMetricsFiles } = await import('../../metrics/read/read-metrics.ts');
+    try {
+      const read = await readMetricsFiles(
+        { root, files: [...files], warnings: [] },
+        { timezone: this.#timezone },
+        context,
+      );
+      const known = this.#metrics[Number(isBaseline)];
+      this.#metrics[Number(isBaseline)] = { ...read, series: [...(known?.series ?? []), ...read.series] };
+      this.warnings.push(...read.warnings);
+      if (read.isPartial) this.gaps.push('some metrics were not read (see warnings)');
+      if (!isBaseline)
+        this.formats.push({
+          format: 'metrics',
+          files: files.length,
+          lines: sumBy(read.series, ({ points }) => points),
+        });
+    } catch (error) {
+      if (!(error instanceof UserError)) throw error;
+      this.warnings.push(error.message);
+      this.gaps.push('the metrics could not be read (see warnings)');
+    }
+  }
+
+  /** The traces of both runs. Those of the run itself begin no later than `untilMs`. */
+  traces(untilMs = Infinity): Trace[] {
+    const operations = new OperationTable();
+    return this.#stores.flatMap((store, i) =>
+      store.traceNumbers().flatMap((number) => {
+        const trace = traceOf(buildTree(store.getSpans(number)), operations, i > 0);
+        return (trace.requests[0]?.timeMs ?? Number.NaN) <= (i > 0 ? Infinity : untilMs) ? trace : [];
+      }),
+    );
+  }
+
+  /** The times that the spans and each dated series cover. */
+  periods(): Watch[] {
+    const dated = (this.metrics?.series ?? []).filter(
+      ({ clock, times }) => clock === 'epoch' && times.length > 0,
+    );
+    return [
+      ...(this.#stores[0]?.period() ?? []),
+      ...dated.map(({ times }) => ({ startMs: times[0] ?? 0, endMs: times.at(-1) ?? 0 })),
+    ];
+  }
+}
