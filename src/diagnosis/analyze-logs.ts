@@ -90,6 +90,7 @@ export async function rankLogs(
     changes,
     steady,
     episodes,
+    traced: changeList.traced,
     requested: input.interval,
     misreadFiles: new Set(pass.reports.flatMap(({ misread }) => misread?.file ?? [])),
     baseline: input.baseline && detectInBaseline(input.baseline.built.systems, budget),

@@ -237,6 +237,8 @@ export interface EpisodeRow {
   /** For bad requests: the entry points of their traces, with the effect there, and a typical trace. */
   reaches?: string[];
   trace_id?: string;
+  /** The metrics of its services that moved with it, in time order. */
+  metrics?: string[];
   /** The dependencies and metrics that were checked and stayed flat. */
   unchanged?: string[];
 }

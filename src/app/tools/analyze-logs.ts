@@ -165,7 +165,7 @@ export const analyzeLogsOutput = z.object({
     nodes: strings,
     summary: string,
     finding: optionalString,
-    ...secondary({ reaches: strings, trace_id: optionalString, unchanged: strings }),
+    ...secondary({ reaches: strings, trace_id: optionalString, metrics: strings, unchanged: strings }),
   }),
   services: rows({
     service: string,

@@ -14,7 +14,7 @@ import {
   MAX_SHIFTS,
   type Shift,
 } from './change-test.ts';
-import { quantile } from './quantile.ts';
+import { median, quantile } from './quantile.ts';
 
 /** Some records, and the times of the first and the last. */
 export interface Bucket {
@@ -53,6 +53,7 @@ const LONG_PAUSE = 0.9;
 /** A part of a log of this length is enough to show a habit. */
 const LONG_LOG_MS = 30 * 60_000;
 const SHORT_LOG_MS = 5 * 60_000;
+const MANY_CELLS = 100;
 const LATE = { events: 8, pauses: 4 };
 /** A spell lasts this long, ends at a pause of this many usual ones, and the spells hold this share of the records. */
 const SPELL = { ms: 15_000, records: 5, pauses: 10, share: 0.8 };
@@ -99,7 +100,9 @@ export function findLulls(buckets: readonly Bucket[], watch: Watch, tried: numbe
 function beginsLate(cells: readonly Cell[], length: number, tried: number): boolean {
   const wait = cells[0]?.from ?? 0;
   const pauses = cells.slice(1).map(({ from }, i) => from - (cells[i]?.to ?? from));
-  if (wait <= 2 * quantile(pauses, LONG_PAUSE)) return false;
+  // Many events are joined into cells, which cannot date a start more finely than they are wide.
+  const width = cells.length > MANY_CELLS ? median(cells.map(({ from, to }) => to - from)) : 0;
+  if (wait <= 2 * (quantile(pauses, LONG_PAUSE) + width)) return false;
   if (hasPeriod(cells) && cells.length > STEADY.events + 1) return true;
   // Of random pauses, the first is hardly ever several times as long as all the others.
   if (cells.length >= LATE.events && wait > LATE.pauses * Math.max(MOMENT_MS, ...pauses)) return true;

@@ -1,12 +1,11 @@
 import { randomBytes } from 'node:crypto';
 import { distinct } from '../../common/collections.ts';
 import type { Omission } from '../../common/omission.ts';
-import type { Change } from '../changes/change.ts';
+import { type Change, isError } from '../changes/change.ts';
 import { type ChangeList, servicesOf } from '../changes/find-changes.ts';
 import { preludeOf, steadyByImportance, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { standsOut } from '../episodes/episode.ts';
-import { hasManyRequests } from '../episodes/find-episodes.ts';
 import type { Symptom } from '../episodes/symptom.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
@@ -93,7 +92,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       standsOut(episode) ||
       episode.fitsSymptom ||
       ranking.names.has(episode) ||
-      (i === 0 && Boolean(request.symptom) && !hasManyRequests(changeList)),
+      (i === 0 && Boolean(request.symptom) && changeList.traced.size === 0),
   );
   const prelude = episodes[0] ? preludeOf(episodes[0], changeList, symptom) : [];
   const steady = steadyByImportance(changeList.steady, symptom);
@@ -105,8 +104,15 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const peers = peerReports(built.input, input.interval, episodes[0]);
   const alternatives = alternativesOf(ranking.findings, isOutOfTime);
   const events = listEvents(timelines, input.interval, findings);
+  const ofRequests = (one: Conclusion | undefined): boolean =>
+    one?.ranked.lead.candidate.message.id === 'requests';
   const endings = logEndings(built, changes, pass.scan.lengths);
-  const warnings = collectWarnings(input, ranking, findings, selection?.unknown ?? []);
+  const warnings = collectWarnings(
+    input,
+    ranking,
+    findings.filter((_, i) => !ofRequests(shown[i])),
+    selection?.unknown ?? [],
+  );
   const omissions = [
     ...input.omissions,
     ...shortfall.omissions,
@@ -123,6 +129,11 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const lead = {
     finding: outside ?? findings[0],
     isExcluded: outside !== undefined,
+    isTraced:
+      changeList.traced.size > 0 &&
+      changes.every(
+        (one) => !isError(one) || one.untested === 'stray' || changeList.traced.has(one.service ?? ''),
+      ),
     namesFirst: episodes.slice(0, 1).some((first) => ranking.names.get(first) === ranking.findings[0]),
   };
   const nameOf = (episode: Episode): Conclusion | undefined =>
@@ -146,7 +157,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     findings,
     ...(steps.length > 0 && { next_steps: steps }),
     episodes: episodes.slice(0, MAX_FINDINGS).map((episode, i) => episodeEntry(episode, i, nameOf(episode))),
-    changes: changeEntries(changes, episodes, prelude),
+    changes: changeEntries(changes, episodes, prelude, changeList),
     steady: unlike(steady, MAX_STEADY).map(steadyRow),
     totals: { changes: changes.length, steady: steady.length },
     incidents: request.symptom ? [] : separateIncidents(shown),

@@ -8,7 +8,7 @@ import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { wholeKind } from '../changes/line-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
-import { isDuring, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
+import { isDuring, isStray, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { contains, SETTLE_MS } from '../evidence/time.ts';
@@ -27,6 +27,8 @@ const MAX_DETAIL_CHARS = 160;
 const LINE_CHARS = 200;
 /** Errors among this many leading rows are not shortened further. */
 const KEY_ROWS = 3;
+const MAX_STRAYS = 2;
+const MAX_METRICS = 6;
 const BRIEF_CHARS = 50;
 /** This many leading rows are checked for saying the same. */
 const MAX_COMPARED = 60;
@@ -40,6 +42,7 @@ export function changeEntries(
   changes: readonly Change[],
   episodes: readonly Episode[],
   prelude: readonly Change[],
+  list: ChangeList,
 ): ChangeEntry[] {
   const shown = changes.slice(0, MAX_ROWS);
   const order = new Map(shown.toSorted(inTimeOrder).map((change, i) => [change, i]));
@@ -51,6 +54,7 @@ export function changeEntries(
       .reverse(),
   );
   const different = new Set(unlike(shown, MAX_COMPARED));
+  let strays = 0;
   return shown.map((change, i) => {
     const at =
       members.get(change) ??
@@ -70,7 +74,15 @@ export function changeEntries(
       places: [placeOf(change.sample), placeOf(change.sample.quote)],
       order: order.get(change) ?? 0,
       isMeasured: change.requests !== undefined || Boolean(change.selectors?.length),
-      isRedundant: !different.has(change),
+      // The summary of a later episode of requests is enough, unless that is what was reported.
+      isRedundant:
+        (at < 0 && isStray(change, list) && strays++ >= MAX_STRAYS) ||
+        // The episode lists its other metrics.
+        (change.metric !== undefined && (episode?.circumstances.metrics.indexOf(change) ?? 0) > 0) ||
+        !different.has(change) ||
+        (at > 0 &&
+          episode?.first.requests?.fault !== undefined &&
+          !(episode.fitsSymptom && change === episode.first)),
       isMinor:
         !isError(change) &&
         !change.requests?.fault?.isOngoing &&
@@ -91,6 +103,13 @@ export function episodeEntry(episode: Episode, index: number, finding: Conclusio
   const isOngoing = episode.isOngoing && (endMs ?? 0) > (recoveredMs ?? -Infinity) + SETTLE_MS;
   const first = isError(episode.first) || episode.first.requests ? episode.first : episode.main;
   const { requests } = first;
+  const metrics = episode.circumstances.metrics
+    .slice(0, MAX_METRICS)
+    .sort(inTimeOrder)
+    .map(
+      ({ startMs, sample }) =>
+        `${startMs === undefined ? '' : `${clock(startMs)} `}${shorten(sample.message, MAX_DETAIL_CHARS)}`,
+    );
   const [reaches, unchanged] = [requests ? describeReach(requests) : [], describeUnchanged(episode)];
   return {
     row: {
@@ -99,10 +118,11 @@ export function episodeEntry(episode: Episode, index: number, finding: Conclusio
       nodes: [...nodes],
       summary:
         summarizeEpisode(episode, first) +
-        (requests || first.metric ? '' : ` at ${first.sample.file}:${first.sample.line}`),
+        (requests || first.metric || first.traffic ? '' : ` at ${first.sample.file}:${first.sample.line}`),
       ...(finding !== undefined && { finding: finding.id }),
       ...(reaches.length > 0 && { reaches }),
       ...(requests?.example !== undefined && { trace_id: requests.example }),
+      ...(metrics.length > 0 && { metrics }),
       ...(unchanged.length > 0 && { unchanged }),
     },
     brief: summarizeEpisode(episode, first, BRIEF_CHARS),

@@ -22,7 +22,7 @@ import { lineChanges } from './line-changes.ts';
 import type { LineKind } from './line-kinds.ts';
 import { lineKinds, wholeKind } from './line-kinds.ts';
 import { type MetricSurvey, metricChanges, ownerOf } from './metric-changes.ts';
-import { accessLogChanges, nodeEvents } from './node-changes.ts';
+import { accessLogChanges, isUnrefuted, nodeEvents } from './node-changes.ts';
 import { requestChanges } from './request-changes.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
 import { valueChanges } from './values.ts';
@@ -40,6 +40,8 @@ export interface ChangeList extends Surveys, TracedLines {
   /** The errors and warnings that occur all the time. */
   readonly steady: readonly Change[];
   readonly kinds: readonly LineKind[];
+  /** The services whose spans show how they are doing. */
+  readonly traced: ReadonlySet<string>;
   /** The lines that report a release or a change of settings, whether they are changes or not. */
   readonly deployments: readonly Change[];
   /** The part of the logs that was requested. */
@@ -71,7 +73,7 @@ export function findChanges(
       : [...ours.lines.values()].flat();
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
   const others = [
-    ...timelines.flatMap(nodeEvents),
+    ...timelines.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests)),
     ...input.nodes.flatMap(accessLogChanges),
     ...valueChanges(input)
       .filter(
@@ -104,6 +106,7 @@ export function findChanges(
   );
   return {
     ...surveys,
+    traced: tracedServices(surveys),
     ...tracedLines(kinds, input),
     changes: markStrays(
       [
@@ -125,6 +128,14 @@ export function findChanges(
     gapMs,
     baseline,
   };
+}
+
+/** Fewer requests are too few for their tests to see a fault. */
+const MIN_REQUESTS = 200;
+
+function tracedServices({ requests }: Surveys): Set<string> {
+  const traced = requests?.requests.filter(({ trace }) => !trace.isBaseline) ?? [];
+  return new Set(traced.length < MIN_REQUESTS ? [] : traced.map(({ operation }) => operation.service));
 }
 
 /** The services that spans and metrics name. */
@@ -203,14 +214,15 @@ function inputOf({ scan, built }: Run, timelines: readonly ClusterTimeline[]): C
         own.flatMap(([, { kept }]) => kept).sort((a, b) => (a.event.timeMs ?? 0) - (b.event.timeMs ?? 0)),
       ],
     );
+    const resource = built.streamsOf.get(node)?.[0]?.resources?.[0];
     // A log of complaints alone is empty while all is well. If it begins late or has mostly errors, it shows no start.
     const onlyComplains =
       activity.errors + activity.warnings === activity.total &&
       (activity.errors > activity.warnings || (activity.firstMs ?? 0) > startMs + SETTLE_MS);
     return {
       name: node.name,
-      cluster: node.cluster,
-      service: built.streamsOf.get(node)?.[0]?.resources?.[0]?.service ?? node.service ?? node.cluster,
+      cluster: (resource?.isDeclared && resource.service) || node.cluster,
+      service: resource?.service ?? node.service ?? node.cluster,
       streams: node.streams,
       startMs: activity.firstMs,
       endMs: activity.lastMs,

@@ -29,22 +29,32 @@ export function quantityOf({ metric, derived }: Series): string {
 }
 
 /** One change for each quantity of a service, however many instances and percentiles show it. */
-export function metricChanges({ anomalies }: MetricSurvey): Change[] {
-  const alike = groupBy(anomalies, ({ signal: { series }, before, during = before }) => {
-    const labels = Object.values(series.labels).filter((value) => value !== series.node);
-    return JSON.stringify([
-      ownerOf(series),
-      quantityOf(series),
-      series.derived ? [] : labels,
-      during >= before,
-    ]);
-  });
-  return [...alike.values()].slice(0, MAX_CHANGES).flatMap((all): Change | [] => {
-    const [anomaly] = all;
+export function metricChanges({ anomalies, series: all }: MetricSurvey): Change[] {
+  const siblings = groupBy(all, (one) => `${ownerOf(one)} ${one.metric}`);
+  const isReplaced = ({ change, end, signal: { series } }: Anomaly): boolean =>
+    change === 'gap' &&
+    end === undefined &&
+    (siblings.get(`${ownerOf(series)} ${series.metric}`) ?? []).some(
+      ({ node, times }) => node !== series.node && (times[0] ?? 0) > (series.times[0] ?? 0),
+    );
+  const alike = groupBy(
+    anomalies.filter((one) => !isReplaced(one)),
+    ({ signal: { series }, before, during = before }) => {
+      const labels = Object.values(series.labels).filter((value) => value !== series.node);
+      return JSON.stringify([
+        ownerOf(series),
+        quantityOf(series),
+        series.derived ? [] : labels,
+        during >= before,
+      ]);
+    },
+  );
+  return [...alike.values()].slice(0, MAX_CHANGES).flatMap((same): Change | [] => {
+    const [anomaly] = same;
     if (anomaly === undefined) return [];
     const { series } = anomaly.signal;
     const isDated = series.clock === 'epoch';
-    const own = all.filter(({ signal }) => signal.series.metric === series.metric);
+    const own = same.filter(({ signal }) => signal.series.metric === series.metric);
     const startMs = isDated ? Math.min(...own.map(({ start }) => start)) : undefined;
     const isOngoing = own.some(({ end }) => end === undefined);
     const message = describeAnomaly(anomaly);

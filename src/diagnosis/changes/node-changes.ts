@@ -1,6 +1,9 @@
 /** Changes of a whole node: it stopped logging, or its requests began to fail. */
 
 import { groupBy } from '../../common/collections.ts';
+import { once } from '../../common/once.ts';
+import { instanceOf } from '../../requests/context.ts';
+import type { RequestSurvey } from '../../requests/survey.ts';
 import type { Interval } from '../evidence/time.ts';
 import { REACTION_MS, SUSTAINED_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
@@ -43,6 +46,21 @@ export function nodeEvents({ downtime, incarnations, nodes }: ClusterTimeline): 
     }),
   );
   return events.filter((one) => !usual.has(one));
+}
+
+/** A node whose spans go on did not stop with its log, and one whose successors carry the load was replaced. */
+export function isUnrefuted(survey: RequestSurvey | undefined): (change: Change) => boolean {
+  const byInstance = once(() => groupBy(survey?.requests ?? [], instanceOf));
+  return ({ event, nodes: [node], startMs = 0, endMs = Infinity }) => {
+    if (event !== 'silent' && event !== 'paused') return true;
+    const own = byInstance().get(node) ?? [];
+    const isReplaced = survey?.rollouts.some(
+      ({ first }) => event === 'silent' && first.operation.service === own[0]?.operation.service,
+    );
+    return (
+      !isReplaced && !own.some(({ timeMs }) => timeMs > startMs + TIMEOUT_MS && timeMs < endMs - TIMEOUT_MS)
+    );
+  };
 }
 
 function eventOf(

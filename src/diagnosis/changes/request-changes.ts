@@ -69,7 +69,7 @@ function errorSample(origins: readonly Request[], traits: readonly Attribute[]):
   const [example] = maxBy(groupBy(origins, kindOf).values(), ({ length }) => length) ?? [];
   if (example === undefined) return undefined;
   const { operation, error = '', outcome, attributes } = example;
-  const message = `${operation.name} ${outcome === 'rejected' ? 'was rejected' : 'failed'}${error && `: ${error}`}`;
+  const message = `${operation.name} ${outcome === 'rejected' ? 'was rejected' : 'failed'}${error && ` (${error})`}`;
   const stack = attributes.filter(({ name }) => name === 'exception.stacktrace');
   const isStated = error !== '' && !error.startsWith('status ') && !/["\\\n]/.test(error);
   return sampleOfRequest(example, message, distinct(traits, stack), isStated ? error : operation.name);
@@ -81,7 +81,8 @@ function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
   const traits = traitsOf(origins, selectors, survey);
   const slowest = origins.find(({ ownMs }) => ownMs >= group.tookMs) ?? origins[0];
   const { usualMs } = group;
-  const slow = `${slowest.operation.name} is slow: ${latency(group.tookMs)}${usualMs === undefined ? ', a new call' : `, usually ${latency(usualMs)}`}`;
+  const isNew = (survey.byOperation.get(slowest.operation)?.[0]?.timeMs ?? 0) >= startMs;
+  const slow = `${slowest.operation.name} is slow (${latency(group.tookMs)}, ${usualMs === undefined ? (isNew ? 'a new call' : 'made more often') : `usually ${latency(usualMs)}`})`;
   return {
     change: usual.bad === 0 && problem !== 'slow' ? 'new' : 'surge',
     sample: (problem !== 'slow' && errorSample(origins, traits)) || sampleOfRequest(slowest, slow, traits),
@@ -125,8 +126,8 @@ function otherErrorChange(
   const failed = new Set(all);
   const isUsual = own.length < all.length;
   const behavior = behaviorOf(times, survey.span, survey.otherErrors.length).kind;
-  // Errors that only follow the traffic are no news, unless there is little else.
-  const kind = isUsual || (behavior === 'new' && 2 * all.length < tried.length) ? 'steady' : behavior;
+  // Their share passed no test, so their times count only if their operations have little else.
+  const kind = isUsual ? 'steady' : behavior === 'new' && 2 * all.length < tried.length ? 'rare' : behavior;
   const isSplit = kind === 'steady' && rank < STEADY_SPLITS.kinds && all.length >= STEADY_SPLITS.errors;
   const { selectors } = splitByAttributes({
     items: isSplit ? tried : [],
@@ -239,7 +240,8 @@ function traitsOf(
         selectors.some((one) => one.name === name);
       if (count < sampled.length * TYPICAL_SHARE || isTold || value.length > MAX_TRAIT_CHARS) return [];
       const isRare = 2 * (usual.get(attribute) ?? 0) <= peers.length;
-      // A single request has nothing in common with others but its outcome.
+      if (role === 'outcome' && !isRare && sampled[0]?.outcome === 'ok') return [];
+      // Too few requests share values by chance.
       if (role !== 'outcome' && (sampled.length < 3 || !(isRare || (isCall && TARGET.test(name))))) return [];
       return {
         attribute,

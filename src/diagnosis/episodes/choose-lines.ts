@@ -13,7 +13,7 @@ import { tellingWords, textOf } from './symptom.ts';
 
 const MAX_PRELUDE_MS = 3_600_000;
 const EARLIEST_ERRORS = 3;
-const LEADING_METRICS = 4;
+const LEADING_METRICS = 1;
 const PRELUDE = { first: 3, all: 5 };
 /** The rest stays in the order of its scores. */
 const MAX_COMPARED = 300;
@@ -35,6 +35,8 @@ const POINTS = {
   repeat: -0.5,
   verbose: -1,
   background: -1,
+  /** For an error that passed no test, in a service whose spans show how it is doing. */
+  stray: -3,
   /** For a line that says the same as one that was chosen. */
   sameWords: -4,
   /** For each chosen line of the same node and second, since one event writes many lines. */
@@ -223,6 +225,12 @@ export function keyLinesOf({ changes, first, main }: Episode): Change[] {
   return unlike([first, main, ...latest, ...errors], EARLIEST_ERRORS);
 }
 
+/** Whether a change is one of the untested complaints and restarts that any busy service has. */
+export function isStray(change: Change, { traced }: Pick<ChangeList, 'traced'>): boolean {
+  const { service = '', untested, event } = change;
+  return traced.has(service) && (event === 'shutdown' || (untested !== undefined && isComplaint(change)));
+}
+
 /** The changes that are shown with an episode without being part of it. */
 export function surroundingsOf({ circumstances: { deployments, metrics, lines } }: Episode): Change[] {
   return [...deployments, ...metrics, ...lines];
@@ -258,6 +266,7 @@ export function byImportance(list: ChangeList, episodes: readonly Episode[], sym
     (one) =>
       worthOf(one, symptom) +
       POINTS.unresolved * Number(isError(one) && one.isOngoing === true && !members.has(one)) +
+      POINTS.stray * Number(isStray(one, list) && !members.has(one)) +
       POINTS.prelude * Number(prelude.includes(one)) +
       POINTS.firstEpisode * Number(members.has(one) || (episode !== undefined && isDuring(one, episode))) +
       (episode ? POINTS.nearOnset * nearness(one, episode, halfMs) : 0),

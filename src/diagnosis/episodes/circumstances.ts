@@ -24,6 +24,7 @@ export const NO_CIRCUMSTANCES: Circumstances = {
 /** A release is rarely noticed later than this. */
 const MAX_DELAY_MS = 3_600_000;
 const MAX_LINES = 2;
+const OF_REQUESTS = /^(?:http|rpc|grpc)[._]server|request[._]?(?:duration|latency|count|total)/i;
 
 export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Symptom): Circumstances {
   const { changes, first, startMs, endMs } = episode;
@@ -45,12 +46,16 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
   );
   const hasLines = changes.some((one) => !one.requests && isComplaint(one) && list.tracesOf(one).length > 0);
   const traces = new Set(faults.flatMap(({ requests }) => [...(requests?.traces ?? [])]));
+  // A metric of the requests themselves repeats what their spans show.
+  const worthOf = ({ metric }: Change): number =>
+    (metric?.anomaly.score ?? 0) -
+    Number(faults.length > 0 && OF_REQUESTS.test(metric?.anomaly.signal.series.metric ?? ''));
   const tested = faults.flatMap(({ requests }) => requests?.fault ?? []);
   return {
     deployments: episode.background
       ? []
       : deploymentsOf(episode, list, (one) => isOwn(one) || mentions(one, names)),
-    metrics: metrics.sort((a, b) => (b.metric?.anomaly.score ?? 0) - (a.metric?.anomaly.score ?? 0)),
+    metrics: metrics.sort((a, b) => worthOf(b) - worthOf(a)),
     lines:
       hasLines || traces.size === 0
         ? []

@@ -76,6 +76,7 @@ function statesFailure({ sample, value, detail, hasFailureSignal }: Change): boo
 /** How much a change says by itself: its severity, and up to one point for how often it occurs. */
 export function weightOf(change: Change): number {
   if (change.event) return EVENT_POINTS[change.event];
+  if (change.traffic && change.change !== 'new') return EVENT_POINTS.silent;
   const volume =
     isComplaint(change) || (change.change === 'new' && !change.untested)
       ? Math.min(1, Math.log10(Math.max(1, change.count)) / 2)

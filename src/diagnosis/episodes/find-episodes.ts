@@ -35,26 +35,29 @@ const POINTS = {
 
 /** Beside spans, a steady error can lead by the symptom only if it hits this share of the work. */
 const MIN_STEADY_SHARE = 0.05;
-const MIN_REQUESTS = 200;
 /** No answer tells the circumstances of more episodes. */
 const MAX_COMPLETED = 12;
 
 /** The episodes of some logs, the most relevant first. */
 export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
-  const { changes, steady, span, gapMs, requests } = list;
+  const { changes, steady, span, gapMs, traced } = list;
   const all = changes.filter(
     ({ severity, change, versusBaseline, traffic }) =>
       severity !== 'plain' ||
       (change === 'stopped' && versusBaseline !== 'gone') ||
       (traffic && change === 'surge'),
   );
-  const traced = groupByTraces(all, list);
-  const taken = new Set(traced.flat());
+  const ofRequests = groupByTraces(all, list);
+  const taken = new Set(ofRequests.flat());
   const signs = all.filter((one) => !taken.has(one));
-  const running = groupInTime(
+  // Traces would have shown a link between two services.
+  const apart = groupBy(
     signs.filter(({ untested }) => untested === undefined || untested === 'rare'),
-    gapMs,
-  ).flatMap((group) => withoutTrail(group, gapMs));
+    ({ service = '', traffic }) => (traffic ? undefined : traced.has(service) ? service : ''),
+  );
+  const running = [...apart.values()]
+    .flatMap((own) => groupInTime(own, gapMs))
+    .flatMap((group) => withoutTrail(group, gapMs));
   // A node that starts during an incident shows it in its start-up.
   const atStartup = signs.filter((one) => {
     if (one.untested !== 'startup') return false;
@@ -63,13 +66,12 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
     return during === undefined && (isError(one) || symptom.fit(one) >= MIN_FIT);
   });
   // A fault may fill the whole log.
-  const leading = steady.filter(
-    (one) =>
-      isComplaint(one) &&
-      one.versusBaseline !== 'same' &&
-      (hitsMostWork(one) ||
-        (symptom.fit(one) >= MIN_FIT && (!requests || (one.share ?? 0) >= MIN_STEADY_SHARE))),
-  );
+  const leading = steady.filter((one) => {
+    if (!isComplaint(one) || one.versusBaseline === 'same') return false;
+    const fits = symptom.fit(one) >= MIN_FIT;
+    if (!traced.has(one.service ?? '')) return fits || hitsMostWork(one);
+    return one.requests && (hitsMostWork(one) || (fits && (one.share ?? 0) >= MIN_STEADY_SHARE));
+  });
   const build = (groups: readonly (readonly Change[])[], background?: Episode['background']): Episode[] =>
     groups.flatMap((group) => {
       const [first, ...later] = group.toSorted(inTimeOrder);
@@ -86,18 +88,23 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
       );
   const episodes = complete(
     [
-      ...build([...traced, ...running]),
+      ...build([...ofRequests, ...running]),
       ...build([leading], 'steady'),
       ...build([signs.filter(({ untested }) => untested === 'stray')], 'stray'),
       ...build(groupInTime(atStartup, gapMs), 'startup'),
-      // Where requests show how the system is doing, what passed no test and did no harm is no episode.
     ].filter(
-      (one) => !hasManyRequests(list) || one.harm !== 'low' || one.changes.some(({ untested }) => !untested),
+      (one) =>
+        isTested(one) || traced.size === 0 || (one.harm !== 'low' && !traced.has(one.first.service ?? '')),
     ),
   );
   const joined = new Set(episodes.flatMap(({ circumstances }) => circumstances.metrics));
   const measured = groupBy(
-    changes.filter((one) => one.metric && !joined.has(one)),
+    changes.filter(
+      (one) =>
+        one.metric &&
+        !joined.has(one) &&
+        (!traced.has(one.service ?? '') || symptom.names(one.sample.message)),
+    ),
     ({ service }) => service,
   );
   return [...episodes, ...complete(build([...measured.values()]))].sort(
@@ -105,9 +112,17 @@ export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
   );
 }
 
-/** Whether there are enough requests for their tests to see a fault. */
-export function hasManyRequests({ requests }: ChangeList): boolean {
-  return (requests?.requests.length ?? 0) >= MIN_REQUESTS;
+/** Whether an episode shows more than the stray errors that any busy service has. */
+function isTested({ changes, background }: Episode): boolean {
+  return (
+    background === 'steady' ||
+    changes.some(
+      (one) =>
+        one.severity === 'fatal' ||
+        one.event === 'exited' ||
+        (!one.untested && (isComplaint(one) || one.traffic)),
+    )
+  );
 }
 
 /** Whether a later error quotes an earlier one, as a caller does with the answer of its server. */
@@ -193,7 +208,9 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
     background === undefined &&
     [startMs, first.startMs].some((ms) => ms !== undefined && symptom.mentions(ms));
   // A line or two at the very end, or without a time, does not show that anything goes on.
-  const isBlip = startMs === undefined || (harm === 'low' && complaints.every(({ count }) => count <= 2));
+  const isBlip =
+    startMs === undefined ||
+    (harm === 'low' && !first.traffic && complaints.every(({ count }) => count <= 2));
   // A line that merely coincides with a fault of requests does not make it the one that was reported.
   const telling = first.requests && !background ? changes.filter(({ requests }) => requests) : changes;
   const fit = telling.reduce((best, one) => Math.max(best, symptom.fit(one)), 0);
@@ -205,7 +222,7 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
       : POINTS.harm[harm] + POINTS.breadth * Math.min(1, Math.log10(changes.length))) +
     POINTS.words * fit +
     POINTS.time * Number(isNamed) +
-    (isOngoing && complaints.length > 0 ? POINTS.ongoing / (isBlip ? 3 : 1) : 0) +
+    (isOngoing && (complaints.length > 0 || first.traffic) ? POINTS.ongoing / (isBlip ? 3 : 1) : 0) +
     POINTS.victims *
       Number(
         !background &&

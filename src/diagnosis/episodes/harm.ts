@@ -42,7 +42,9 @@ export function requestHarm(faults: readonly Change[], isOngoing: boolean): Harm
     );
   if (felt('failed') >= (isOngoing ? OUTAGE_ERRORS : UNDOUBTED.errors)) return 'high';
   if (isOngoing && felt('slow') >= UNDOUBTED.errors) return 'high';
-  const isMany = countRecords(faults.filter(({ requests }) => requests?.problem !== 'slow')) >= OUTAGE_ERRORS;
+  const isMany = faults.some(
+    ({ count, requests }) => count >= (requests?.problem === 'slow' ? UNDOUBTED.errors : OUTAGE_ERRORS),
+  );
   return felt('failed') + felt('slow') > 0 || isMany ? 'medium' : 'low';
 }
 

@@ -35,6 +35,9 @@ export function groupByTraces(signs: readonly Change[], { gapMs, tracesOf }: Cha
     const ids = near.length > 0 ? tracesOf(change) : [];
     const apartMs = ({ period }: (typeof groups)[number]): number => Math.abs(period.startMs - startMs);
     const fitting = near.filter((group) => {
+      const operation = change.requests?.operations[0];
+      if (group.changes.some(({ requests }) => operation && requests?.operations[0] === operation))
+        return contains(group.period, startMs, gapMs);
       if (ids.length > 0 && group.traces.size > 0) return sharedShare(ids, group.traces) >= MIN_SHARED;
       // Without trace ids, only the service and the time can tell.
       if (!contains(group.period, startMs, gapMs) || untested === 'stray') return false;

@@ -50,9 +50,12 @@ export function textOf({ sample }: Change): string {
 }
 
 /** Where a change is, and the entry points at which it is felt. */
-function placesOf({ nodes: [node = ''], requests }: Change): string[] {
+function placesOf({ nodes: [node = ''], requests, traffic }: Change): string[] {
   const felt = requests?.reaches.filter(({ suffered }) => suffered > 0) ?? [];
-  const operations = [...(requests?.operations ?? []), ...felt.map(({ operation }) => operation)];
+  const operations = [
+    ...((requests ?? traffic)?.operations ?? []),
+    ...felt.map(({ operation }) => operation),
+  ];
   return [node, ...operations.slice(0, MAX_PLACES).map(nameOf)];
 }
 
@@ -75,7 +78,9 @@ export function readSymptom(text: string, changes: readonly Change[]): Symptom {
       const words = shared(change);
       // People name what they call. One word of a service or an entry point tells more than one of a message.
       const named =
-        change.requests && !change.untested ? tellingWords(placesOf(change).join(' ')) : undefined;
+        (change.requests ?? change.traffic) && !change.untested
+          ? tellingWords(placesOf(change).join(' '))
+          : undefined;
       return Math.min(
         1,
         sumBy(words, (word) => weightOf(word) * (named?.has(word) ? 2 : 1)) / FULL_FIT_WORDS,

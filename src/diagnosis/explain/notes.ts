@@ -67,10 +67,8 @@ export function describeChangeNote({
   event,
   versusBaseline,
   isInTraces,
-  metric,
 }: Change): string | undefined {
   if (isInTraces) return 'logged in the same traces';
-  if (metric) return 'a metric';
   if (event) return EVENTS[event];
   if (isOutlier) return 'at the start of its log, but not on its peers';
   return untested === 'startup' && !versusBaseline

@@ -47,12 +47,12 @@ export function describeSelectors({
 }
 
 /** `8 of 48, 0% otherwise`, and the other operations that it covers. */
-export function describeShare({ count, requests, share, untested }: Change): string {
+export function describeShare({ count, requests, share, untested, selectors = [] }: Change): string {
   const { fault, operations = [] } = requests ?? {};
   const others = operations.length > 1 ? `, in ${operations.length} operations` : '';
   if (fault)
     return `${fault.during.bad} of ${fault.during.all} requests${others}; ${percent(shareOf(fault.usual))} otherwise`;
-  return `${counted(count, 'request')}${others}${untested === 'steady' && share !== undefined ? `, ${percent(share)}` : ''}`;
+  return `${counted(count, 'request')}${others}${untested === 'steady' && share !== undefined && selectors.length === 0 ? `, ${percent(share)}` : ''}`;
 }
 
 /** The entry points that a fault reaches, unless it is at the only one. */

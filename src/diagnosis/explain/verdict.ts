@@ -40,6 +40,8 @@ export interface VerdictInput {
   readonly summary: Analysis['summary'];
   /** The one that was asked about first. */
   readonly services?: readonly ServiceRow[];
+  /** Whether spans show how all nodes with errors are doing. */
+  readonly isTraced?: boolean;
   readonly shortfall: Pick<Shortfall, 'reason' | 'reduction'>;
   /** A sentence about input that needs another tool. It rules out an all-clear. */
   readonly referral: string | undefined;
@@ -124,7 +126,9 @@ function describeLogs(input: VerdictInput, chars: number): string {
   const told = unlike([first, main, ...(before ? [before] : []), ...keyLinesOf(episode)], 3).sort(
     inTimeOrder,
   );
-  const isRepeating = episode.changes.some((one) => one.isOngoing && isComplaint(one) && one.count > 2);
+  const isRepeating = episode.changes.some(
+    (one) => one.isOngoing && (one.traffic || (isComplaint(one) && one.count > 2)),
+  );
   const isLikely =
     input.namesFirst &&
     finding?.role === 'root-cause' &&
@@ -151,16 +155,17 @@ function describeRequests(episode: Episode, input: VerdictInput, chars: number):
   const { first, isOngoing, endMs = 0, harm, circumstances } = episode;
   const { end } = input.summary;
   const reaches = first.requests ? describeReach(first.requests) : [];
+  const isQuiet = harm === 'low' && !isOngoing;
   const [deployment] = circumstances.deployments;
   const second = input.episodes
     .slice(1)
     .find((one) => one.first.requests && one.fitsSymptom && one.isOngoing && !one.background);
   return sentences(
-    harm === 'low' && describeStatus(input),
+    isQuiet && describeStatus(input),
     `${describeObserved(first, chars, end)}.`,
     reaches.length > 0 && `It reaches ${listAndCount(reaches, 1)}.`,
     isOngoing ? 'Still going on.' : `Last seen at ${timeOf(endMs, end)}.`,
-    !isOngoing && harm !== 'low' && describeStatus(input),
+    !isOngoing && !isQuiet && describeStatus(input),
     describeMetric(circumstances.metrics[0], end),
     deployment &&
       `"${quoteBriefly(deployment.sample, chars / 2)}" came ${describeOrder(deployment, episode)}.`,
@@ -190,6 +195,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
     notable.length + usual.length + moved.length === 0 && !hasLead && !shortfall.reason && !referral;
   const read = describeInput(summary);
   const status = describeStatus(input);
+  const isTraced = status !== undefined && input.isTraced === true;
   // Beside numbers on the requests, what is new tells more than a stray error.
   const news = status
     ? moved.filter((one) => !isComplaint(one) && (one.change === 'new' || one.isDeployment || !one.untested))
@@ -201,7 +207,8 @@ function describeCalm(input: VerdictInput, chars: number): string {
       ? lead
       : sentences(`${isClear ? 'No failure found' : 'No incident stands out'} in ${read}.`, lead),
     status,
-    ...unlike([...news, ...notable, ...usual, ...moved], hasLead ? 1 : 2).map(
+    isTraced && !shortfall.reason && 'No share of failed or slow requests rose.',
+    ...unlike([...news, ...(isTraced ? [] : [...notable, ...usual, ...moved])], hasLead ? 1 : 2).map(
       (change) => `${describeObserved(change, chars, summary.end)}.`,
     ),
   );
@@ -225,7 +232,8 @@ function describeObserved(change: Change, chars: number, end: string | undefined
 }
 
 function describeAction(one: Change, chars: number): string {
-  const where = describeSelectors(one).at(-1);
+  // The entry point alone is told with what the fault reaches.
+  const where = one.selectors?.some(({ name }) => name !== 'entry') && describeSelectors(one).at(-1);
   return describeEvent(one, chars) + (where ? `, only ${where}` : '');
 }
 

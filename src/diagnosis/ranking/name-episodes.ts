@@ -8,9 +8,9 @@ import { isError, isErrorBurst } from '../changes/change.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { standsOut } from '../episodes/episode.ts';
 import { hitsMostWork } from '../episodes/harm.ts';
-import { originsOf } from '../episodes/request-groups.ts';
 import { AFTERMATH_MS, CLOCK_TOLERANCE_MS, contains, LONG_TIMEOUT_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
+import type { Node } from '../topology/node.ts';
 import { isSerious } from './conclusions.ts';
 import { programError } from './program-error.ts';
 import type { Ranked } from './ranked.ts';
@@ -39,6 +39,7 @@ export function nameEpisodes(
   episodes: readonly Episode[],
   timelines: readonly ClusterTimeline[],
   misreadFiles: ReadonlySet<string>,
+  traced: ReadonlySet<string> = new Set(),
 ): Named {
   const roots = ranked.filter(({ cause, lead }) => !cause && !lead.candidate.caveats?.isRisk);
   const chains = groupBy(ranked, (one) => chainOf(one).at(-1));
@@ -65,13 +66,18 @@ export function nameEpisodes(
     const own = homes.get(one)?.map(([episode]) => episode);
     const [home = episodes.find(({ changes }) => changes.some((change) => explains(one, change)))] =
       own ?? [];
-    const isConfirmed = cause ? cause.isConfirmed : passesBar(one, home, (change) => explains(one, change));
+    const isStray = !own && !cause && isUnfelt(one, traced);
+    const isConfirmed = cause
+      ? cause.isConfirmed
+      : !isStray && passesBar(one, home, (change) => explains(one, change));
     const confidence = isConfirmed ? one.confidence : Math.min(one.confidence, BELOW_BAR);
     const severity = own
       ? withHarm(one.severity, own)
-      : cause || home || one.impact?.isMeasured
-        ? one.severity
-        : withoutEpisode(one);
+      : isStray && isSerious(one)
+        ? 'low'
+        : cause || home || one.impact?.isMeasured
+          ? one.severity
+          : withoutEpisode(one);
     return {
       ...one,
       cause,
@@ -91,7 +97,12 @@ export function nameEpisodes(
     (harm !== 'low' || fitsSymptom) && i === 0 ? name : [],
   );
   const likely = roots.filter(
-    (one) => !one.background && one.confidence >= LIKELY && one.impact?.isMeasured && !homes.has(one),
+    (one) =>
+      !one.background &&
+      one.confidence >= LIKELY &&
+      one.impact?.isMeasured &&
+      !homes.has(one) &&
+      !isUnfelt(one, traced),
   );
   return {
     findings: distinct(
@@ -116,16 +127,29 @@ function canName(
   const { confidence, impact, lead } = root;
   const isChronicLead = root.background === 'chronic' && background === 'steady' && isFirst;
   if (confidence < CREDIBLE || (root.background !== undefined && !isChronicLead)) return false;
-  // Traces show where a fault is. What happened elsewhere at the same time does not name it.
-  const places =
-    first.requests && new Set(episode.changes.flatMap((one) => [...originsOf(one), ...one.nodes]));
-  if (places && !lead.candidate.culprits.some(({ name, cluster }) => places.has(name) || places.has(cluster)))
-    return false;
+  if (first.requests || first.traffic) return namesRequests(root, episode, explains);
   if ([first, main, suspect].some(explains)) return true;
   if (confidence < LIKELY && !impact?.isMeasured) return false;
   if (background !== 'steady') return background === undefined && beginsIn(root, episode);
   return (
     hitsMostWork(first) && lead.candidate.interval.endMs === undefined && lead.pattern.role !== 'symptom'
+  );
+}
+
+/** Traces show where and when a fault began. A finding must agree, and be about the callee or about the episode's errors. */
+function namesRequests({ lead }: Ranked, episode: Episode, explains: (change: Change) => boolean): boolean {
+  const { culprits, interval } = lead.candidate;
+  const { changes, first, startMs = 0, background } = episode;
+  const isAt = (places: readonly (string | undefined)[]): boolean =>
+    culprits.some(({ name, cluster }) => places.includes(name) || places.includes(cluster));
+  if (background || lead.pattern.role === 'symptom' || Math.abs(interval.startMs - startMs) > LONG_TIMEOUT_MS)
+    return false;
+  if (isAt([first.requests?.callee]) && explains(first)) return true;
+  return (
+    isAt(changes.flatMap(({ service, nodes }) => [service, ...nodes])) &&
+    changes.some(
+      (one) => !one.requests && isErrorBurst(one) && one.service === first.service && explains(one),
+    )
   );
 }
 
@@ -187,6 +211,15 @@ function beginsIn({ group }: Ranked, { startMs = -Infinity, endMs }: Episode): b
 /** The harm of an episode counts in full, however doubtful its explanation is. */
 function withHarm(severity: Severity, episodes: readonly Episode[]): Severity {
   return SEVERITIES.find((one) => one === severity || episodes.some(({ harm }) => harm === one)) ?? severity;
+}
+
+/** Whether a finding is about services whose requests would have shown its harm. Wrong data and risks do not show there. */
+function isUnfelt({ lead: { candidate, pattern } }: Ranked, traced: ReadonlySet<string>): boolean {
+  const isHidden =
+    pattern.category === 'state-sync' || pattern.category === 'message-ordering' || candidate.caveats?.isRisk;
+  const isTraced = ({ cluster, partOf = [] }: Node): boolean =>
+    [cluster, ...partOf].some((name) => traced.has(name));
+  return !isHidden && [...candidate.culprits, ...candidate.affected].some(isTraced);
 }
 
 /** What shows in no episode did little harm. */

@@ -29,6 +29,8 @@ export interface RankingContext {
   readonly episodes?: readonly Episode[] | undefined;
   /** The errors and warnings that occur all the time. */
   readonly steady?: readonly Change[] | undefined;
+  /** The services whose spans show how they are doing. */
+  readonly traced?: ReadonlySet<string> | undefined;
   readonly requested?: Interval | undefined;
   /** The candidates of a healthy run. */
   readonly baseline?: readonly Scored[] | undefined;
@@ -89,7 +91,7 @@ export function rank(
   const kept = all.filter((one) => touched.has(one));
   return {
     ...(episodes
-      ? nameEpisodes(kept, episodes, timelines, misreadFiles)
+      ? nameEpisodes(kept, episodes, timelines, misreadFiles, context.traced)
       : { findings: kept, names: new Map() }),
     outside: all.filter(
       (one) => !touched.has(one) && !one.cause && !one.background && one.confidence >= LIKELY,

@@ -108,7 +108,7 @@ function formatTimes({ time, last }: Pick<ChangeRow, 'time' | 'last'>, day: stri
 }
 
 function renderEpisode(
-  { id, start, end, nodes, summary, finding, reaches, trace_id: traceId, unchanged }: EpisodeRow,
+  { id, start, end, nodes, summary, finding, reaches, trace_id: traceId, metrics, unchanged }: EpisodeRow,
   day: string | undefined,
   style: MarkdownStyle,
 ): string {
@@ -117,6 +117,7 @@ function renderEpisode(
   const details = [
     reaches && `reaches ${reaches.join(', ')}`,
     traceId && `such as trace ${traceId}`,
+    metrics && `metrics: ${metrics.join('; ')}`,
     unchanged && `unchanged: ${unchanged.join('; ')}`,
   ].flatMap((text) => (text ? `; ${style.quote(text)}` : []));
   return `${id}${when} (${nodes.join(', ')}): ${style.quote(summary)}${finding ? ` [${finding}]` : ''}${details.join('')}`;

@@ -45,12 +45,14 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     verdict: quoteLine(analysis.verdict, caps.verdict),
     analysis_id: analysis.analysis_id,
     root: analysis.root,
-    episodes: episodes.map(({ row: { finding = '', reaches, unchanged, ...row }, brief }, i) => ({
+    episodes: episodes.map(({ row: { finding = '', reaches, metrics, unchanged, ...row }, brief }, i) => ({
       ...row,
       nodes: omitted.head('node names', row.nodes, caps.names),
       summary: caps.details || (i > 0 && !kept.has(finding)) ? row.summary : brief,
       ...(kept.has(finding) && { finding }),
       ...(reaches && { reaches: reaches.slice(0, Math.max(1, caps.names)) }),
+      ...(metrics &&
+        caps.services > 0 && { metrics: i === 0 || caps.details ? metrics : metrics.slice(0, 1) }),
       ...(unchanged && caps.services > 0 && (i === 0 || caps.details) && { unchanged }),
     })),
     changes,
@@ -127,7 +129,7 @@ function keepEpisodes(
       ({ row, isSerious }, i) =>
         unlisted.delete(row.finding) ||
         i === 0 ||
-        (isSerious && incidents.length > 0) ||
+        (isSerious && (incidents.length > 0 || (row.trace_id !== undefined && row.end === null))) ||
         others++ < caps.otherEpisodes,
     )
     .slice(0, caps.episodes);
