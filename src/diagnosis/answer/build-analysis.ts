@@ -112,6 +112,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ranking,
     findings.filter((_, i) => !ofRequests(shown[i])),
     selection?.unknown ?? [],
+    Boolean(changeList.requests?.rollouts.length),
   );
   const omissions = [
     ...input.omissions,
@@ -181,10 +182,12 @@ function collectWarnings(
   ranking: Ranking,
   findings: Analysis['findings'],
   unknownNames: readonly string[],
+  hasRollouts: boolean,
 ): string[] {
   return [
     ...(built.input.onlyErrors === true ? [ONLY_ERRORS_WARNING] : []),
-    ...truncatedLogWarnings(built),
+    // New instances begin late.
+    ...(hasRollouts ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
     ...unfollowedWarnings(pass.scan),
     ...emptyLogWarnings(emptyLogs(files)),

@@ -8,7 +8,7 @@ import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
 import { wholeKind } from '../changes/line-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
-import { isDuring, isStray, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
+import { isDuring, isEcho, isStray, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
 import type { Episode } from '../episodes/episode.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { contains, SETTLE_MS } from '../evidence/time.ts';
@@ -76,7 +76,10 @@ export function changeEntries(
       isMeasured: change.requests !== undefined || Boolean(change.selectors?.length),
       // The summary of a later episode of requests is enough, unless that is what was reported.
       isRedundant:
-        (at < 0 && isStray(change, list) && strays++ >= MAX_STRAYS) ||
+        (at < 0 && isStray(change, list) && (episodes.length > 0 || strays++ >= MAX_STRAYS)) ||
+        (episode?.changes.includes(change) &&
+          isEcho(change, episode) &&
+          (change.startMs ?? 0) < (episode.startMs ?? 0)) ||
         // The episode lists its other metrics.
         (change.metric !== undefined && (episode?.circumstances.metrics.indexOf(change) ?? 0) > 0) ||
         !different.has(change) ||

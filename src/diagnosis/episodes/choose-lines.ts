@@ -216,9 +216,18 @@ export function preludeOf(episode: Episode, { changes, gapMs }: ChangeList, symp
     .slice(0, PRELUDE.all);
 }
 
+/** Whether a line only repeats what the traces of its episode show: a caller logs it, or it is older than the fault. */
+export function isEcho({ requests, service, startMs = 0 }: Change, episode: Episode): boolean {
+  const { first } = episode;
+  if (requests || !first.requests?.fault) return false;
+  const isOwn = service === first.service || service === first.requests.callee;
+  return !isOwn || startMs < (episode.startMs ?? 0) - LONG_TIMEOUT_MS;
+}
+
 /** The earliest errors of an episode, and the change that shows its harm. */
-export function keyLinesOf({ changes, first, main }: Episode): Change[] {
-  const errors = changes.filter((one) => isError(one) && one.untested !== 'startup');
+export function keyLinesOf(episode: Episode): Change[] {
+  const { changes, first, main } = episode;
+  const errors = changes.filter((one) => isError(one) && one.untested !== 'startup' && !isEcho(one, episode));
   if (first.startMs === undefined) errors.sort((a, b) => weightOf(b) - weightOf(a));
   // An error with a stack trace at the end of the logs is the state in which the system was left.
   const latest = errors.filter(({ isOngoing, sample }) => isOngoing && sample.trace).slice(0, 1);
@@ -267,6 +276,7 @@ export function byImportance(list: ChangeList, episodes: readonly Episode[], sym
       worthOf(one, symptom) +
       POINTS.unresolved * Number(isError(one) && one.isOngoing === true && !members.has(one)) +
       POINTS.stray * Number(isStray(one, list) && !members.has(one)) +
+      POINTS.stray * Number(episode?.changes.includes(one) === true && isEcho(one, episode)) +
       POINTS.prelude * Number(prelude.includes(one)) +
       POINTS.firstEpisode * Number(members.has(one) || (episode !== undefined && isDuring(one, episode))) +
       (episode ? POINTS.nearOnset * nearness(one, episode, halfMs) : 0),

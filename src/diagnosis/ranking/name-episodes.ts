@@ -66,18 +66,13 @@ export function nameEpisodes(
     const own = homes.get(one)?.map(([episode]) => episode);
     const [home = episodes.find(({ changes }) => changes.some((change) => explains(one, change)))] =
       own ?? [];
-    const isStray = !own && !cause && isUnfelt(one, traced);
-    const isConfirmed = cause
-      ? cause.isConfirmed
-      : !isStray && passesBar(one, home, (change) => explains(one, change));
+    const isConfirmed = cause ? cause.isConfirmed : passesBar(one, home, (change) => explains(one, change));
     const confidence = isConfirmed ? one.confidence : Math.min(one.confidence, BELOW_BAR);
     const severity = own
       ? withHarm(one.severity, own)
-      : isStray && isSerious(one)
-        ? 'low'
-        : cause || home || one.impact?.isMeasured
-          ? one.severity
-          : withoutEpisode(one);
+      : cause || home || one.impact?.isMeasured
+        ? one.severity
+        : withoutEpisode(one);
     return {
       ...one,
       cause,
@@ -105,13 +100,9 @@ export function nameEpisodes(
       !isUnfelt(one, traced),
   );
   return {
-    findings: distinct(
-      ofHarmful,
-      likely,
-      [...names.values()].filter(isSerious),
-      [...names.values()],
-      ranked,
-    ).map(review),
+    findings: distinct(ofHarmful, likely, [...names.values()].filter(isSerious), [...names.values()], ranked)
+      .filter((one) => chainOf(one).some((link) => homes.has(link) || !isUnfelt(link, traced)))
+      .map(review),
     names: new Map([...names].map(([episode, name]) => [episode, review(name)])),
   };
 }
