@@ -2,9 +2,9 @@ import { groupBy } from '../common/collections.ts';
 import { counted } from '../common/plural.ts';
 import { quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
 import { isAsyncChild, type PathSection } from './critical-path.ts';
+import { formatMs } from './format-ms.ts';
 import { classifyCall, hasFailedChild, type Profile } from './profile.ts';
 import { robustDeviation } from './statistics.ts';
-import { formatMs } from './suspects/reason.ts';
 import type { TraceTree } from './tree.ts';
 import { children } from './tree.ts';
 
@@ -148,7 +148,7 @@ function baselineLatency(
   profile: Profile,
   key: string,
 ): { limit: number; median: number; count: number } | undefined {
-  const values = profile.work.get(key)?.local.values;
+  const values = profile.work.get(key)?.values;
   if (values === undefined || values.length < MIN_BASELINE_SAMPLES) return undefined;
   const ordered = sortedCopy(values);
   const median = quantileOfSorted(ordered, 0.5);

@@ -38,8 +38,6 @@ export interface LoadedTraces {
 }
 
 interface LoadOptions {
-  /** The normalized id of a trace that is exempt from sampling. */
-  requestedId?: string | undefined;
   /** The template miner of another load, so that template ids are comparable. */
   miner?: TemplateMiner;
   /** Pair the sends and receives found in log records. */
@@ -63,7 +61,7 @@ export async function loadTraces(
   options: LoadOptions = {},
 ): Promise<LoadedTraces> {
   const { root, files } = found;
-  const { store = new SpanStore(options.requestedId) } = options;
+  const { store = new SpanStore() } = options;
   const loaded: LoadedTraces = {
     root,
     files,

@@ -1,3 +1,4 @@
+import { sumBy } from '../common/counting.ts';
 import type { Omission } from '../common/omission.ts';
 import { counted, countedOf } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
@@ -5,13 +6,14 @@ import { UserError } from '../common/user-error.ts';
 import { findFiles } from '../logs/find-files.ts';
 import { checkTimezone, type TimeRange } from '../logs/parse-time.ts';
 import { TemplateMiner } from '../logs/templates/template-miner.ts';
+import { AttributeTable } from '../requests/attributes.ts';
 import { anomalyScore, findAnomalies } from './anomalies.ts';
 import type { TraceAnswer, TraceRow } from './answer.ts';
 import type { TraceArguments } from './arguments.ts';
 import { analyzeExecutions } from './causality/answer.ts';
 import type { CausalOrder } from './causality/causal-order.ts';
 import { addEvents, loadExecutions } from './causality/load-executions.ts';
-import { significantSkew, skewedServices } from './clock-skew.ts';
+import { significantSkew } from './clock-skew.ts';
 import { criticalPath } from './critical-path.ts';
 import { type DescribedTrace, describeTrace, formatTimestamp, traceRow } from './describe-trace.ts';
 import type { ServiceEdge } from './flows.ts';
@@ -19,9 +21,11 @@ import { type LoadedTraces, loadTraces } from './load-traces.ts';
 import type { Annotations } from './readers/span-annotations.ts';
 import { ServiceGraph } from './service-graph.ts';
 import { normalizeId, type Span } from './span.ts';
-import { REQUESTED_TRACE, type Survey, splitTraces, surveyTraces, type TraceSummary } from './survey.ts';
+import { SpanStore } from './span-store.ts';
+import { REQUESTED_TRACE, type Survey, surveyTraces, type TraceSummary } from './survey.ts';
+import { MAX_TESTED_SPANS, observe, type TraceSet } from './suspects/observations.ts';
 import { rankSuspects, type Suspect } from './suspects/rank-suspects.ts';
-import { buildTree, type TraceTree } from './tree.ts';
+import { buildTree } from './tree.ts';
 
 /** The range selects the traces that overlap it. A trace requested by id is always shown. */
 export type TraceRequest = TraceArguments & TimeRange;
@@ -41,7 +45,7 @@ export interface Reconstruction {
   describeListed(index: number): DescribedTrace | undefined;
 }
 
-/** Traces needed to compare affected with unaffected ones. */
+/** Without a baseline, fewer traces give no suspects: their own anomalies say all that there is to say. */
 export const MIN_TRACES = 3;
 
 /**
@@ -58,13 +62,14 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   const clocks = await loadExecutions(found.files, request, context.signal);
   const miner = new TemplateMiner();
   const requestedId = request.trace_id === undefined ? undefined : normalizeId(request.trace_id);
+  const attributes = new AttributeTable();
   const loaded = await loadTraces(found, context, {
+    store: new SpanStore(requestedId, undefined, attributes),
     miner,
     followMessages: request.analyze_flow,
     collectClocks: request.parser === undefined,
     skip: clocks.files,
     timezone,
-    requestedId,
   });
   loaded.warnings.push(...clocks.warnings);
   if (loaded.clocks !== undefined) {
@@ -77,7 +82,11 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   const baseline =
     request.baseline_paths === undefined
       ? undefined
-      : await loadTraces(await findFiles(request.baseline_paths, context), context, { miner, timezone });
+      : await loadTraces(await findFiles(request.baseline_paths, context), context, {
+          store: new SpanStore(undefined, undefined, attributes),
+          miner,
+          timezone,
+        });
   context.signal?.throwIfAborted();
   const spans = loaded.store.requestedSpans();
   if (requestedId !== undefined && spans.length === 0)
@@ -101,7 +110,14 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
     },
     trace: null,
   };
-  const suspects = findSuspects(loaded, survey, baseline, requested);
+  const numbers = survey.summaries.map(({ number }) => number);
+  const input = { loaded, numbers, spans: sumBy(survey.summaries, (one) => one.spans), requested };
+  const suspects = findSuspects(input, survey, baseline);
+  if (input.spans > MAX_TESTED_SPANS && numbers.length >= MIN_TRACES)
+    omissions.push({
+      what: 'spans outside the sample of traces that suspects are tested on (narrow "since" and "until")',
+      count: input.spans - MAX_TESTED_SPANS,
+    });
   if (suspects.length > 0) answer.suspects = suspects;
   const ranked = rank(survey.summaries);
   const describeListed = (index: number): DescribedTrace | undefined => {
@@ -250,34 +266,12 @@ function requestedScore(described: DescribedTrace, survey: Survey): number {
   return anomalyScore(described.detail.anomalies, traceSummary?.slowdown ?? 1);
 }
 
-function findSuspects(
-  loaded: LoadedTraces,
-  survey: Survey,
-  baseline: LoadedTraces | undefined,
-  requested: TraceTree | undefined,
-): Suspect[] {
-  const templateText = (template: number): string => loaded.logs.templates().text(template);
-  const skewed = skewedServices(survey.skew);
-  if (baseline !== undefined && baseline.store.rows > 0) {
-    const before = surveyTraces(baseline, {}, undefined, {});
-    return rankSuspects({
-      before: before.all,
-      during: survey.all,
-      logsBefore: before.logs,
-      logsDuring: survey.logs,
-      templateText,
-      skewed,
-      baseline: true,
-    });
-  }
-  const affected = survey.summaries.filter((traceSummary) => traceSummary.affected).length;
-  if (affected < 1 || survey.summaries.length < MIN_TRACES) return [];
-  return rankSuspects({
-    ...splitTraces(loaded, survey.summaries, requested),
-    templateText,
-    skewed,
-    baseline: false,
-  });
+function findSuspects(input: TraceSet, survey: Survey, baseline: LoadedTraces | undefined): Suspect[] {
+  const healthy = baseline?.store.rows
+    ? { loaded: baseline, numbers: baseline.store.traceNumbers(), spans: baseline.store.rows }
+    : undefined;
+  if (healthy === undefined && input.numbers.length < MIN_TRACES) return [];
+  return rankSuspects(observe(input, healthy), input.loaded.logs.templates(), survey.skew);
 }
 
 const MAX_SUGGESTED_IDS = 5;

@@ -1,5 +1,4 @@
-import { median, quantileOfSorted, sortedCopy } from '../common/statistics/quantile.ts';
-import { rankSum } from '../common/statistics/significance.ts';
+import { median } from '../common/statistics/quantile.ts';
 
 /** A reservoir sample (Vitter's algorithm R) with a fixed seed. */
 export class Sample {
@@ -27,47 +26,4 @@ export class Sample {
 /** A robust standard deviation: 1.4826 times the median absolute deviation. */
 export function robustDeviation(values: ArrayLike<number>, center = median(values)): number {
   return 1.4826 * median(Float64Array.from(values, (value) => Math.abs(value - center)));
-}
-
-export interface Shift {
-  /** The winsorized mean of the second sample minus that of the first. */
-  difference: number;
-  /** Welch's t for that difference. */
-  t: number;
-  /** The z-score of the Mann-Whitney test. Positive if the second sample tends to be larger. */
-  z: number;
-  medians: [number, number];
-  /** 90th percentiles. */
-  tails: [number, number];
-}
-
-const MIN_VALUES = 3;
-/** Values above this quantile of the pooled samples are clamped to it, if there are enough values. */
-const WINSOR = 0.98;
-
-/** Returns undefined if either sample is too small. */
-export function compareSamples(first: Sample, second: Sample): Shift | undefined {
-  if (first.values.length < MIN_VALUES || second.values.length < MIN_VALUES) return undefined;
-  const [a, b] = [sortedCopy(first.values), sortedCopy(second.values)];
-  const all = sortedCopy([...a, ...b]);
-  const max = all.length >= 50 ? quantileOfSorted(all, WINSOR) : Number.POSITIVE_INFINITY;
-  const [ma, mb] = [moments(a, max), moments(b, max)];
-  const difference = mb.mean - ma.mean;
-  const error = Math.sqrt(ma.variance / a.length + mb.variance / b.length) + 1e-9;
-  return {
-    difference,
-    t: difference / error,
-    z: rankSum(a, b).z,
-    medians: [quantileOfSorted(a, 0.5), quantileOfSorted(b, 0.5)],
-    tails: [quantileOfSorted(a, 0.9), quantileOfSorted(b, 0.9)],
-  };
-}
-
-function moments(values: Float64Array, max: number): { mean: number; variance: number } {
-  let sum = 0;
-  for (const value of values) sum += Math.min(value, max);
-  const mean = sum / values.length;
-  let squares = 0;
-  for (const value of values) squares += (Math.min(value, max) - mean) ** 2;
-  return { mean, variance: squares / Math.max(1, values.length - 1) };
 }

@@ -1,9 +1,9 @@
 import { groupBy } from '../../common/collections.ts';
-import type { Profile } from '../profile.ts';
-import { failures, lostMessages, missingCalls } from './failures.ts';
-import { longGaps, slowness } from './latency.ts';
-import { logChanges } from './log-changes.ts';
-import type { Reason, SuspectInput } from './reason.ts';
+import { type SkewRow, skewedServices } from '../clock-skew.ts';
+import { logChanges, missingCalls, type Templates } from './behavior.ts';
+import type { Reason } from './excess.ts';
+import { faultReasons } from './faults.ts';
+import type { Observations } from './observations.ts';
 
 /** A service that may be at fault, and why. */
 export interface Suspect {
@@ -14,52 +14,47 @@ export interface Suspect {
 }
 
 const MAX_SUSPECTS = 8;
+const MAX_REASONS = 2;
 const MIN_SCORE = 0.05;
+const SKEW_WEIGHT = 0.4;
+/** What passes no test stays below this score. */
+const WEAK_SCORE = 0.3;
 
-/**
- * Ranks the services that may be at fault, most likely first. Each type of evidence (latency, error origins,
- * missing calls, lost messages, log changes, clock skew) gives a service a weight, and the weights are combined as
- * independent probabilities.
- */
-export function rankSuspects(input: SuspectInput): Suspect[] {
-  const reasons = [
-    ...slowness(input),
-    ...longGaps(input.during),
-    ...lostMessages(input.during, input.before),
-    ...failures(input.before, input.during),
-    ...missingCalls(input.before, input.during),
-    ...logChanges(input),
-    ...input.skewed.map(({ service, description }): Reason => ({ service, weight: 0.4, why: description })),
-  ];
-  const relevant = reasons.filter(({ service, weight }) => service !== '' && weight > 0);
-  const byService = groupBy(relevant, ({ service }) => service);
-  const suspects = [...byService].map(([service, list]): Suspect => {
-    list.sort((a, b) => b.weight - a.weight);
-    let notAtFault = 1;
-    for (const { weight } of list) notAtFault *= 1 - Math.min(0.95, weight);
-    return {
+/** Ranks the services that may be at fault, most likely first. */
+export function rankSuspects(seen: Observations, templates: Templates, skew: readonly SkewRow[]): Suspect[] {
+  const reasons: Reason[] = [
+    ...faultReasons(seen),
+    ...missingCalls(seen),
+    ...logChanges(seen, templates),
+    ...skewedServices(skew).map(({ service, description }) => ({
       service,
-      score: Math.round((1 - notAtFault) * 100) / 100,
-      why: list
-        .slice(0, 3)
-        .map(({ why }) => why)
-        .join('; '),
-    };
-  });
-  const ranked = suspects
-    .filter(({ score }) => score >= MIN_SCORE)
+      weight: SKEW_WEIGHT,
+      why: description,
+    })),
+  ];
+  const relevant = reasons.filter(({ weight }) => weight >= MIN_SCORE).sort((a, b) => b.weight - a.weight);
+  const ranked = [...groupBy(relevant, ({ service }) => service)]
+    .map(([service, own]): Suspect => {
+      const [first = 0, second = 0] = own.map(({ weight }) => weight);
+      // The reasons for one service are seldom independent, so the second counts half and the others not at all.
+      const score = first + ((1 - first) * second) / 2;
+      const why = own.slice(0, MAX_REASONS).map((reason) => reason.why);
+      return { service, score, why: why.join('. Also ') };
+    })
     .sort((a, b) => b.score - a.score)
-    .slice(0, MAX_SUSPECTS);
-  return input.baseline ? addEntryService(ranked, input.during) : ranked;
+    .slice(0, MAX_SUSPECTS)
+    .map((suspect) => ({ ...suspect, score: Math.round(suspect.score * 100) / 100 }));
+  return seen.requests[0]?.trace.isBaseline ? addEntryService(ranked, seen) : ranked;
 }
 
-/**
- * Adds the entry service if the evidence against all others is weak, because the fault may be in uninstrumented
- * work.
- */
-function addEntryService(ranked: readonly Suspect[], during: Profile): Suspect[] {
-  const [entry] = during.entries;
-  if (entry === undefined || (ranked[0]?.score ?? 0) > 0.3 || ranked.some(({ service }) => service === entry))
+/** A baseline implies that something is wrong. If the spans do not show it, it may be in work that has none. */
+function addEntryService(ranked: readonly Suspect[], { requests }: Observations): Suspect[] {
+  const entry = requests.find(({ trace }) => !trace.isBaseline)?.operation.service;
+  if (
+    entry === undefined ||
+    (ranked[0]?.score ?? 0) > WEAK_SCORE ||
+    ranked.some(({ service }) => service === entry)
+  )
     return [...ranked];
   const why =
     'traces start here and downstream spans show little change; the cause may be uninstrumented work in this service';

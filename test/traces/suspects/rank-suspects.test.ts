@@ -1,4 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import type { Suspect } from '../../../src/traces/suspects/rank-suspects.ts';
+import { generate, type ScenarioName } from '../../requests/telemetry/generate.ts';
 import { answerOf } from '../fixtures.ts';
 
 const START_US = 1_700_000_000_000_000;
@@ -93,14 +95,18 @@ function shop(
   return { data };
 }
 
-async function suspectsOf(during: unknown, before?: unknown): Promise<string[]> {
+async function rank(during: unknown, before?: unknown): Promise<Suspect[]> {
   const files: Record<string, unknown> = { 'during.json': during };
   if (before !== undefined) files['before.json'] = before;
   const { suspects } = await answerOf(files, {
     paths: ['during.json'],
     ...(before !== undefined && { baseline_paths: ['before.json'] }),
   });
-  return (suspects ?? []).filter(({ score }) => score >= 0.1).map(({ service }) => service);
+  return suspects ?? [];
+}
+
+async function suspectsOf(during: unknown, before?: unknown): Promise<string[]> {
+  return (await rank(during, before)).filter(({ score }) => score >= 0.1).map(({ service }) => service);
 }
 
 describe('suspects against a baseline', () => {
@@ -227,17 +233,76 @@ describe('suspects against a baseline', () => {
     ).toEqual([]);
   });
 
+  it('are weak, and say so, if the samples are too small', async () => {
+    const slow = shop(4, () => ({ stock: { ms: 80 } }));
+    const [first] = await rank(slow, shop(4));
+    expect(first?.service).toBe('stock');
+    expect(first?.why).toMatch(/4 of 4 .* against 0 of 4 in the baseline \(not significant\)$/);
+    expect(first?.score).toBeLessThan(0.3);
+  });
+
+  it('include a service that is no longer called', async () => {
+    const skipping = shop(30, () => ({ cart: { calls: [] } }));
+    expect((await rank(skipping, shop(30)))[0]?.why).toContain('lack their call of cart call stock');
+  });
+
+  it('leave out errors that the baseline has as often', async () => {
+    const failing = shop(30, (i) => (i % 3 === 0 ? { stock: { error: 'no such row' } } : {}));
+    expect(await suspectsOf(failing, failing)).toEqual([]);
+  });
+
   it('are empty if nothing differs', async () => {
     expect(await suspectsOf(shop(30), shop(30))).toEqual([]);
   });
 });
 
 describe('suspects without a baseline', () => {
-  it('are found by comparing slow and failed traces with the rest', async () => {
-    expect((await suspectsOf(shop(60, (i) => (i % 6 === 0 ? { stock: { ms: 90 } } : {}))))[0]).toBe('stock');
+  it('say since when and against what', async () => {
+    const [first] = await rank(shop(80, (i) => (i >= 60 ? { stock: { error: 'no such row' } } : {})));
+    expect(first?.why).toBe(
+      'since 22:14:20, 20 of 20 stock do stock requests fail ("no such row"), against 0 of 60 before',
+    );
+    expect(first?.score).toBeGreaterThan(0.7);
+  });
+
+  it('are empty if some requests were always slow', async () => {
+    expect(await rank(shop(60, (i) => (i % 6 === 0 ? { stock: { ms: 90 } } : {})))).toEqual([]);
+  });
+
+  it('rank a cold start and what ended long ago below what goes on', async () => {
+    const slow = { ms: 900 };
+    const suspects = await rank(
+      shop(900, (i) => ({
+        ...(i < 20 && { cart: slow }),
+        ...(i > 100 && i < 130 && { bank: slow }),
+        ...(i > 880 && { stock: slow }),
+      })),
+    );
+    expect(suspects.filter(({ score }) => score > 0.3).map(({ service }) => service)).toEqual(['stock']);
+    expect(suspects.find(({ service }) => service === 'bank')?.why).toMatch(/^from 22:15:01 to 22:15:29, /);
+  });
+
+  it('include errors that fill the input, or are in one of a few traces', async () => {
+    const [always] = await rank(shop(40, () => ({ stock: { error: 'no such row' } })));
+    expect(always?.service).toBe('stock');
+    expect(always?.score).toBeGreaterThan(0.8);
+    const [once] = await rank(shop(4, (i) => (i === 1 ? { stock: { error: 'no such row' } } : {})));
+    expect(once?.why).toBe('1 of 4 stock do stock requests fail ("no such row") (not significant)');
     expect((await suspectsOf(shop(60, (i) => (i % 6 === 0 ? { bank: { silent: true } } : {}))))[0]).toBe(
       'bank',
     );
+  });
+
+  it('include a callee that was always far slower to reach than the others', async () => {
+    expect((await suspectsOf(shop(30, () => ({ bank: { gapMs: 2000 } }))))[0]).toBe('bank');
+    expect(await rank(shop(30, () => ({ bank: { gapMs: 30 } })))).toEqual([]);
+  });
+
+  it('mask a secret that the end of a quote would cut', async () => {
+    const error = `${'no '.repeat(33)}postgres://app:hunter2hunter2@db/shop`;
+    const [first] = await rank(shop(40, () => ({ stock: { error } })));
+    expect(first?.why).toContain('postgres://');
+    expect(first?.why).not.toContain('hunt');
   });
 
   it('are found by comparing periods if most traces are slow', async () => {
@@ -248,4 +313,32 @@ describe('suspects without a baseline', () => {
     expect(await suspectsOf(shop(60))).toEqual([]);
     expect(await suspectsOf(shop(1))).toEqual([]);
   });
+});
+
+describe('suspects in generated telemetry', () => {
+  async function rankScenario(name: ScenarioName) {
+    const { files, truth } = generate(name, { seed: 3 });
+    const { suspects = [] } = await answerOf(files, { paths: ['traces.jsonl', 'logs.jsonl'] });
+    return { suspects, truth };
+  }
+
+  it.each(['two-attributes', 'slow-segment', 'dead-service', 'caller-timeout'] as const)(
+    'name the origin and the affected requests of %s',
+    async (name) => {
+      const { suspects, truth } = await rankScenario(name);
+      expect(suspects[0]?.service).toBe(truth.service);
+      expect(suspects[0]?.why).toMatch(/^since 14:/);
+      for (const [key, [value]] of Object.entries(truth.where ?? {}))
+        expect(suspects[0]?.why).toContain(`${key}=${value}`);
+    },
+    60_000,
+  );
+
+  it.each(['healthy', 'healthy-novelties', 'healthy-swell'] as const)(
+    'have no high score in %s',
+    async (name) => {
+      expect((await rankScenario(name)).suspects.filter(({ score }) => score > 0.3)).toEqual([]);
+    },
+    60_000,
+  );
 });
