@@ -1,6 +1,6 @@
 /** Simulates one hour of a parcel shipping API. Times are in milliseconds from the start unless named otherwise. */
 
-import { Arrivals } from '../../diagnosis/normal/arrivals.ts';
+import { Arrivals } from '../../common/statistics/arrivals.ts';
 
 export const MINUTE = 60_000;
 export const HOUR = 60 * MINUTE;
