@@ -78,8 +78,9 @@ function againstBaseline({ requests, byOperation }: Observations, usual: Usual):
   return series.flatMap(({ all, test }): Fault | [] => {
     const excess = findRise(all, (one) => test.originOf(one) !== undefined, series.length);
     if (!excess) return [];
-    // Any two runs differ in their rare events.
-    const weight = weightOf(excess) * (excess.period ? 1 : Math.sqrt(shareOf(excess.during)));
+    // Any two runs differ significantly in some of their rare events.
+    const isOverall = !excess.period && excess.margin >= 1;
+    const weight = weightOf(excess) * (isOverall ? Math.sqrt(shareOf(excess.during)) : 1);
     return { problem: test.problem, excess, counted: all, weight };
   });
 }

@@ -119,14 +119,8 @@ describe('suspects against a baseline', () => {
         )
       )[0],
     ).toBe('stock');
-    expect(
-      (
-        await suspectsOf(
-          shop(30, (i) => (i % 4 === 0 ? { cart: { ms: 300 } } : {})),
-          shop(30),
-        )
-      )[0],
-    ).toBe('cart');
+    const sometimes = shop(30, (i) => (i % 4 === 0 ? { cart: { ms: 300 } } : {}));
+    expect((await rank(sometimes, shop(30)))[0]?.service).toBe('cart');
   });
 
   it('begin with the callee whose transit time grew', async () => {
