@@ -57,7 +57,12 @@ interface Tally {
   all: number;
 }
 
-type Choice = Omit<Selector, 'inside' | 'outside'> & Share & { readonly score: number };
+type Choice = Omit<Selector, 'inside' | 'outside'> &
+  Share & {
+    /** The log-likelihood ratio, and what is left of it after allowing for the choice of the values. */
+    readonly fit: number;
+    readonly score: number;
+  };
 
 const MAX_DEPTH = 3;
 const MAX_VALUES = 12;
@@ -155,9 +160,9 @@ function bestChoice(rows: readonly Row[], passed: ReadonlySet<string>): Choice |
   const choices = [...byName]
     .flatMap(([name, { role, tallies }]) => choiceOf(name, role, [...tallies.values()], whole) ?? [])
     .filter(({ score }) => score >= limit);
-  const best = maxBy(choices, ({ score }) => score)?.score ?? 0;
+  const best = maxBy(choices, ({ score }) => score)?.fit ?? 0;
   return maxBy(
-    choices.filter(({ score }) => score >= best * NEARLY_EQUAL),
+    choices.filter(({ fit }) => fit >= best * NEARLY_EQUAL),
     // That an attribute is present at all says less than which value it has.
     ({ role, values, among }) =>
       -PREFERENCE.indexOf(role) - PREFERENCE.length * Number(values.length === among),
@@ -184,7 +189,9 @@ function choiceOf(
   const worstFirst = tallies
     .toSorted((a, b) => b.bad / (b.all + 1) - a.bad / (a.all + 1))
     .slice(0, MAX_VALUES);
-  let best: { order: readonly Tally[]; length: number; score: number; inside: Share } | undefined;
+  let best:
+    | { order: readonly Tally[]; length: number; fit: number; score: number; inside: Share }
+    | undefined;
   for (const order of [worstFirst, rising, rising.toReversed()]) {
     let [bad, all, cost] = [0, 0, 0];
     for (const [i, tally] of order.entries()) {
@@ -193,8 +200,9 @@ function choiceOf(
       // The logarithm of the number of ways to choose as many values, or a limit.
       cost = order === worstFirst ? cost + Math.log((among - i) / (i + 1)) : Math.log(2 * among);
       if (bad < every.bad * MIN_COVERED || all === whole.all || bad / all <= shareOf(whole)) continue;
-      const score = logLikelihoodRatio(bad, all, whole.bad - bad, whole.all - all) - cost;
-      if (score > (best?.score ?? 0)) best = { order, length: i + 1, score, inside: { bad, all } };
+      const fit = logLikelihoodRatio(bad, all, whole.bad - bad, whole.all - all);
+      const score = fit - cost;
+      if (score > (best?.score ?? 0)) best = { order, length: i + 1, fit, score, inside: { bad, all } };
     }
   }
   if (best === undefined) return undefined;
@@ -207,6 +215,7 @@ function choiceOf(
     values,
     among,
     range: best.order === worstFirst ? undefined : range,
+    fit: best.fit,
     score: best.score,
     ...best.inside,
   };

@@ -4,9 +4,11 @@ import { groupBy } from '../common/collections.ts';
 import { median } from '../common/statistics/quantile.ts';
 import type { Watch } from '../common/statistics/usual-rate.ts';
 import { type BadRequests, findBadRequests } from './bad-requests.ts';
-import { inOrder, type Operation, type Request, type Trace } from './request.ts';
+import { valueInContext } from './context.ts';
+import { inOrder, isServed, type Operation, type Request, type Trace } from './request.ts';
 import { findRollouts, type Rollout } from './rollouts.ts';
-import { kindOf, type Usual, usualDurations } from './series.ts';
+import { FACTORS, kindOf, slowFrom, type Usual, usualDurations } from './series.ts';
+import { type Selector, splitByAttributes } from './split.ts';
 import { findTrafficShifts, type TrafficShift } from './traffic.ts';
 
 export interface RequestSurvey {
@@ -21,10 +23,18 @@ export interface RequestSurvey {
   readonly rollouts: readonly Rollout[];
   /** The failures that are part of no fault, by service and text, each list in order. */
   readonly otherErrors: readonly (readonly Request[])[];
+  readonly laggards: readonly Laggards[];
+}
+
+/** The instances of a service that are slow all the time, unlike their peers. */
+export interface Laggards {
+  readonly slow: readonly Request[];
+  readonly selector: Selector;
 }
 
 /** A request this many times further from the middle than most has a wrong time. */
 const STRAY_FACTOR = 20;
+const MIN_LAGGING = 20;
 
 /** @param hasTime whether to begin another family of tests */
 export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean = () => true): RequestSurvey {
@@ -48,7 +58,31 @@ export function surveyRequests(traces: readonly Trace[], hasTime: () => boolean 
     traffic: hasTime() ? findTrafficShifts(byOperation, span) : [],
     rollouts: findRollouts(requests),
     otherErrors: [...kinds.values()],
+    laggards: findLaggards(
+      requests.filter((one) => !told.has(one) && !one.trace.isBaseline),
+      usual,
+    ),
   };
+}
+
+function findLaggards(requests: readonly Request[], usual: Usual): Laggards[] {
+  const isSlow = ({ ownMs, operation }: Request): boolean =>
+    ownMs > slowFrom(usual(operation).ownMs, FACTORS[1]);
+  const served = requests.filter((one) => isServed(one) && one.outcome !== 'failed');
+  return [...groupBy(served, ({ operation }) => operation.service).values()].flatMap((items) => {
+    const { selectors, selects } = splitByAttributes({
+      items: items.filter(isSlow).length >= MIN_LAGGING ? items : [],
+      usual: undefined,
+      isBad: isSlow,
+      attributesOf: ({ resource }) => new Map(resource.map((one) => [one.name, one])),
+      readValue: valueInContext,
+    });
+    const selector = selectors.at(-1);
+    const isLagging = selector && selectors.length === 1 && 2 * selector.inside.bad >= selector.inside.all;
+    return isLagging
+      ? { slow: items.filter((one) => isSlow(one) && selects(one)).sort(inOrder), selector }
+      : [];
+  });
 }
 
 function spanOf(times: readonly number[]): Watch {

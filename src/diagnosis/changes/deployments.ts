@@ -1,5 +1,6 @@
 /** The lines that report a release or a change of settings, however often such lines occur. */
 
+import { asString } from '../../common/json.ts';
 import type { Change, NodeLog } from './change.ts';
 import { watchOf } from './line-behavior.ts';
 import { parseKeptSample } from './record-text.ts';
@@ -20,8 +21,11 @@ export function deploymentLines(nodes: readonly NodeLog[]): Change[] {
   return nodes
     .flatMap((node) =>
       [...node.records].flatMap(([templateId, records]) => {
+        const { message = '', fields } = records[0]?.event ?? {};
         const text =
-          records.length > MAX_RECORDS ? '' : (records[0]?.event.message.slice(0, MAX_CHARS) ?? '');
+          records.length > MAX_RECORDS
+            ? ''
+            : `${asString(fields?.['event.name']) ?? ''} ${message}`.slice(0, MAX_CHARS);
         // Every start reports its settings. A release may be the first thing that a new instance logs.
         const fromMs = RELEASE.test(text)
           ? watchedFromMs

@@ -12,7 +12,7 @@ import { entryOf, type Request } from '../../requests/request.ts';
 import type { Rollout } from '../../requests/rollouts.ts';
 import { FACTORS, kindOf, slowFrom } from '../../requests/series.ts';
 import { evenSample, type Selector, shareOf, splitByAttributes } from '../../requests/split.ts';
-import type { RequestSurvey } from '../../requests/survey.ts';
+import type { Laggards, RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
 import { contains, type Interval, overlap } from '../evidence/time.ts';
 import { makeExcerpt } from '../facts/excerpt.ts';
@@ -42,6 +42,7 @@ export function requestChanges(survey: RequestSurvey, requested: Interval): Chan
   return [
     ...faults.map((fault) => faultChange(fault, survey)),
     ...others.flatMap((errors, rank) => otherErrorChange(errors, rank, survey, requested)),
+    ...survey.laggards.flatMap((laggards) => laggardChange(laggards, survey)),
     ...survey.traffic
       .filter(
         ({ requests, direction }) =>
@@ -65,27 +66,38 @@ function sampleOfRequest(
   return { ...sampleOf(file, event), quote: makeExcerpt(file, line, timeMs, quoted) };
 }
 
-function errorSample(origins: readonly Request[], traits: readonly Attribute[]): RecordSample | undefined {
-  const [example] = maxBy(groupBy(origins, kindOf).values(), ({ length }) => length) ?? [];
-  if (example === undefined) return undefined;
-  const { operation, error = '', outcome, attributes } = example;
+type Origins = BadRequests['origins'];
+
+function slowSample(
+  origins: Origins,
+  { operations, tookMs, usualMs }: RequestGroup,
+  traits: readonly Attribute[],
+  { byOperation }: RequestSurvey,
+): RecordSample {
+  const example =
+    origins.find(({ operation, ownMs }) => operation === operations[0] && ownMs >= tookMs) ?? origins[0];
+  const isNew = byOperation.get(example.operation)?.[0] === origins[0];
+  const usual =
+    usualMs !== undefined ? `usually ${latency(usualMs)}` : isNew ? 'a new call' : 'called more often';
+  return sampleOfRequest(example, `${example.operation.name} is slow (${latency(tookMs)}, ${usual})`, traits);
+}
+
+/** Quotes the most frequent wording. */
+function errorSample(origins: Origins, traits: readonly Attribute[]): RecordSample {
+  const [example = origins[0]] = maxBy(groupBy(origins, kindOf).values(), ({ length }) => length) ?? [];
+  const { operation, error = '', outcome } = example;
   const message = `${operation.name} ${outcome === 'rejected' ? 'was rejected' : 'failed'}${error && ` (${error})`}`;
-  const stack = attributes.filter(({ name }) => name === 'exception.stacktrace');
   const isStated = error !== '' && !error.startsWith('status ') && !/["\\\n]/.test(error);
-  return sampleOfRequest(example, message, distinct(traits, stack), isStated ? error : operation.name);
+  return sampleOfRequest(example, message, traits, isStated ? error : operation.name);
 }
 
 function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
   const { problem, origins, during, usual, selectors, startMs, endMs, isOngoing, hasHistory } = fault;
   const group = groupOf(problem, origins, survey, fault);
   const traits = traitsOf(origins, selectors, survey);
-  const slowest = origins.find(({ ownMs }) => ownMs >= group.tookMs) ?? origins[0];
-  const { usualMs } = group;
-  const isNew = (survey.byOperation.get(slowest.operation)?.[0]?.timeMs ?? 0) >= startMs;
-  const slow = `${slowest.operation.name} is slow (${latency(group.tookMs)}, ${usualMs === undefined ? (isNew ? 'a new call' : 'made more often') : `usually ${latency(usualMs)}`})`;
   return {
     change: usual.bad === 0 && problem !== 'slow' ? 'new' : 'surge',
-    sample: (problem !== 'slow' && errorSample(origins, traits)) || sampleOfRequest(slowest, slow, traits),
+    sample: problem === 'slow' ? slowSample(origins, group, traits, survey) : errorSample(origins, traits),
     startMs,
     endMs,
     isOngoing,
@@ -117,7 +129,9 @@ function otherErrorChange(
   requested: Interval,
 ): Change[] {
   const errors = all.filter(({ trace, timeMs }) => !trace.isBaseline && contains(requested, timeMs));
-  const [startMs = 0, endMs = 0] = [errors[0]?.timeMs, errors.at(-1)?.timeMs];
+  const [first, ...later] = errors;
+  if (first === undefined) return [];
+  const [startMs, endMs] = [first.timeMs, (errors.at(-1) ?? first).timeMs];
   const own = all.filter(({ trace }) => !trace.isBaseline);
   const times = own.map(({ timeMs }) => ({ startMs: timeMs, endMs: timeMs, count: 1 }));
   const tried = distinct(all.map(({ operation }) => operation)).flatMap(
@@ -136,8 +150,7 @@ function otherErrorChange(
     attributesOf: contextOf,
     readValue: valueInContext,
   });
-  const sample = errorSample(errors, traitsOf(errors, selectors, survey));
-  if (sample === undefined) return [];
+  const sample = errorSample([first, ...later], traitsOf(errors, selectors, survey));
   const pauseMs = (endMs - startMs) / errors.length;
   return [
     {
@@ -153,6 +166,27 @@ function otherErrorChange(
       ...(isUsual && { versusBaseline: 'same' }),
       selectors,
       requests: groupOf('failed', errors, survey),
+    },
+  ];
+}
+
+function laggardChange({ slow, selector }: Laggards, survey: RequestSurvey): Change[] {
+  const [first, ...later] = slow;
+  if (first === undefined) return [];
+  const requests = groupOf('slow', slow, survey);
+  return [
+    {
+      change: 'surge',
+      sample: slowSample([first, ...later], requests, [], survey),
+      startMs: first.timeMs,
+      endMs: slow.at(-1)?.timeMs,
+      isOngoing: true,
+      ...common(slow),
+      severity: 'warning',
+      untested: 'steady',
+      share: shareOf(selector.inside),
+      selectors: [selector],
+      requests,
     },
   ];
 }

@@ -9,6 +9,7 @@ import type { ChangeList } from '../changes/find-changes.ts';
 import { ownerOf, quantityOf } from '../changes/metric-changes.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { overlap } from '../evidence/time.ts';
+import { workloadOf } from '../topology/names.ts';
 import type { Circumstances, Episode } from './episode.ts';
 import { originsOf, periodOf } from './request-groups.ts';
 import { type Symptom, textOf } from './symptom.ts';
@@ -65,10 +66,10 @@ export function circumstancesOf(episode: Episode, list: ChangeList, symptom: Sym
   };
 }
 
-/** Whether a text has one of some names as a whole word, or as the start of the name of an instance. */
+/** Whether a change has one of some names as a word, or the name of one of their pods. */
 function mentions(change: Change, names: ReadonlySet<string>): boolean {
-  return (textOf(change).match(/[\w.-]{2,120}/g) ?? []).some(
-    (word) => names.has(word) || names.has(word.replace(/\.$/, '')),
+  return (textOf(change).match(/[\w.-]{2,120}/g) ?? []).some((word) =>
+    [word, workloadOf(word), word.replace(/\.$/, '')].some((name) => names.has(name)),
   );
 }
 
@@ -95,7 +96,7 @@ function deploymentsOf(
   const selected = all.filter(({ value }) => value && versions.includes(value.during));
   const isLine = ({ value }: Change): boolean => value === undefined;
   const chosen = [...selected, before?.findLast(isLine), before?.at(-1), after?.[0], after?.findLast(isLine)];
-  return distinct(chosen.flatMap((one) => (one ? (known.get(placeOf(one.sample)) ?? one) : []))).slice(0, 3);
+  return distinct(chosen.flatMap((one) => (one ? (known.get(placeOf(one.sample)) ?? one) : [])));
 }
 
 function flatMetrics({ metrics }: ChangeList, names: ReadonlySet<string>, symptom: Symptom): Series[] {

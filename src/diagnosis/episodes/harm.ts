@@ -16,7 +16,7 @@ const UNDOUBTED = { errors: 100, nodes: 5 };
 
 /** Whether a steady error is at least half as frequent as the work of its nodes. */
 export function hitsMostWork(change: Change): boolean {
-  return isError(change) && (change.share ?? 0) >= 0.5;
+  return (isError(change) || change.requests !== undefined) && (change.share ?? 0) >= 0.5;
 }
 
 export function steadyHarm(changes: readonly Change[]): Harm {

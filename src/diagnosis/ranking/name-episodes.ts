@@ -92,12 +92,7 @@ export function nameEpisodes(
     (harm !== 'low' || fitsSymptom) && i === 0 ? name : [],
   );
   const likely = roots.filter(
-    (one) =>
-      !one.background &&
-      one.confidence >= LIKELY &&
-      one.impact?.isMeasured &&
-      !homes.has(one) &&
-      !isUnfelt(one, traced),
+    (one) => !one.background && one.confidence >= LIKELY && one.impact?.isMeasured && !homes.has(one),
   );
   return {
     findings: distinct(ofHarmful, likely, [...names.values()].filter(isSerious), [...names.values()], ranked)
