@@ -18,6 +18,7 @@ import { readSymptom } from './episodes/symptom.ts';
 import { writerOf } from './evidence/record-source.ts';
 import { findShortfall } from './explain/partial-result.ts';
 import { type Ranking, rank } from './ranking/rank.ts';
+import { otherFileWarnings } from './reading/other-telemetry.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
 import { rescanWindows } from './reading/rescan.ts';
 import { TimeBudget } from './time-budget.ts';
@@ -171,6 +172,7 @@ function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput
     ...(timezone !== undefined && { timezone }),
     nodesNamed: (name) => nodesNamed(name, directory),
     findings,
+    ...(input.files.length === 0 && { notices: otherFileWarnings(input.found.others) }),
     resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
   };
 }

@@ -53,8 +53,8 @@ interface Hit extends Series {
   readonly score: number;
 }
 
-/** No answer has room for more. */
-const MAX_FOUND = 60;
+/** For each problem. No answer has room for more. */
+const MAX_FOUND = 40;
 /** Three kinds of tests, on operations and on services, as wholes and in segments. They share one chance of a false alarm. */
 const FAMILIES = 12;
 /** This many bad requests were to be expected, and did not come, before a period counts as over. */
@@ -85,11 +85,12 @@ export function findBadRequests(
     for (const hit of hits.sort(
       (a, b) => Number(a.test.isMixed ?? 0) - Number(b.test.isMixed ?? 0) || b.score - a.score,
     )) {
-      if (found.length >= MAX_FOUND || !stillHolds(hit, told, tried)) continue;
+      const alike = found.filter(({ change }) => change.problem === hit.test.problem);
+      if (alike.length >= MAX_FOUND || !stillHolds(hit, told, tried)) continue;
       const untold = focus({ ...hit, test: narrow(hit, told) }, byOperation);
       const change = describe(untold);
       if (!change) continue;
-      const twin = found.find((other) => isSameFault(other.change, change, hit.test));
+      const twin = alike.find((other) => isSameFault(other.change, change, hit.test));
       if (twin) twin.twins.push(untold);
       else found.push({ hit: untold, change, twins: [] });
       for (const origin of change.origins) told.add(origin);
@@ -230,6 +231,7 @@ function describe(hit: Hit): BadRequests | undefined {
     isBad: (request) => bad.has(request),
     attributesOf: contextOf,
     readValue: valueInContext,
+    segment: hit.segment,
   });
   const segment = selectors.length > 0 ? all.filter(selects) : tested;
   const members = trimmed(segment, bad, hit);
@@ -299,18 +301,20 @@ function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [ours, theirs] = [mainOperation(a), mainOperation(b)];
   const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
   const lengths = [a, b].map(({ startMs, endMs }) => endMs - startMs);
-  if (a.problem !== b.problem || ours.service !== theirs.service) return false;
+  if (ours.service !== theirs.service) return false;
   if (a.problem !== 'slow' && !areAlike(a.origins[0], b.origins[0]) && !(test.isMixed && ours === theirs))
     return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))
     return false;
-  if (ours === theirs) return sharedMs >= 0;
-  const [first, second] = [a, b].map(({ selectors }) => selectors.find(({ name }) => name !== 'operation'));
+  if (ours === theirs || a.problem !== 'slow') return sharedMs >= 0;
+  const [first = [], second = []] = [a, b].map(({ selectors }) =>
+    selectors.flatMap(({ name, values }) =>
+      name === 'operation' ? [] : values.map((value) => `${name}=${value}`),
+    ),
+  );
   const isSameSegment =
-    !first ||
-    !second ||
-    (first.name === second.name && first.values.some((value) => second.values.includes(value)));
+    first.length === 0 || second.length === 0 || first.some((pair) => second.includes(pair));
   return (
     isSameSegment && 2 * sharedMs >= Math.min(...lengths) && MIN_FACTOR * sharedMs >= Math.max(...lengths)
   );
@@ -329,6 +333,7 @@ function join(first: Hit, others: readonly Hit[]): Hit {
   return {
     all,
     tested: all,
+    segment: first.segment,
     test: {
       problem: first.test.problem,
       ...(factors.length > 0 && { factor: Math.min(...factors) }),

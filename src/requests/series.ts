@@ -27,6 +27,7 @@ export interface Series {
   readonly all: readonly Request[];
   /** Those of them that are tested: all, or those with one value of an attribute. */
   readonly tested: readonly Request[];
+  readonly segment?: Attribute | undefined;
 }
 
 /** Fewer bad requests cannot pass the test, so such series do not raise its limit. */
@@ -164,7 +165,7 @@ export function segmentSeries(wholes: readonly Series[]): Series[] {
   return [...segmentsAmong(all, wanted)].flatMap(([attribute, tested]) => {
     const key = `${tested.length} ${sumBy(tested, ({ timeMs }) => timeMs % 1_000_000)}`;
     if (tested.length > all.length * MAX_SEGMENT_SHARE || seen.size === seen.add(key).size) return [];
-    return (wanted.get(attribute) ?? []).map((test) => ({ test, all, tested }));
+    return (wanted.get(attribute) ?? []).map((test) => ({ test, all, tested, segment: attribute }));
   });
 }
 

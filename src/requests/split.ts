@@ -41,6 +41,8 @@ export interface SplitInput<Item> {
   readonly items: readonly Item[];
   /** Good items of other times. A value that they have is not merely how a failure is recorded. */
   readonly usual: readonly Item[] | undefined;
+  /** A value in which the fault is known to be. It is the first selector if usual bad items hide every other. */
+  readonly segment?: Attribute | undefined;
   isBad(item: Item): boolean;
   attributesOf(item: Item): AttributeView;
   readValue(item: Item, name: string): string | undefined;
@@ -69,7 +71,7 @@ const MAX_VALUES = 12;
 /** More items make a difference no clearer. */
 const MAX_SAMPLED = 1_500;
 /** "Only where" needs this share of the bad items. */
-const MIN_COVERED = 0.6;
+const MIN_COVERED = 0.5;
 /** Attributes whose scores are this close select the same items. */
 const NEARLY_EQUAL = 0.9;
 /** A value is an effect of the failure if at most this share of the items that have it are good. */
@@ -84,6 +86,7 @@ export function splitByAttributes<Item>({
   isBad,
   attributesOf,
   readValue,
+  segment,
 }: SplitInput<Item>): Split<Item> {
   const bad = items.filter(isBad);
   const good = items.filter((item) => !isBad(item));
@@ -94,7 +97,10 @@ export function splitByAttributes<Item>({
   const selectors: Selector[] = [];
   const passed = new Set<string>();
   while (selectors.length < MAX_DEPTH) {
-    const choice = bestChoice(rows, passed);
+    const isFirst = selectors.length === 0;
+    const choice =
+      bestChoice(rows, passed) ??
+      (isFirst && segment && !passed.has(segment.name) ? only(segment, rows) : undefined);
     if (choice === undefined) break;
     passed.add(choice.name);
     const has = (item: Item): boolean => matches(choice, readValue(item, choice.name));
@@ -120,6 +126,15 @@ export function splitByAttributes<Item>({
   return {
     selectors,
     selects: (item) => selectors.every((selector) => matches(selector, readValue(item, selector.name))),
+  };
+}
+
+function only({ name, role, value }: Attribute, rows: readonly Row[]): Omit<Selector, 'inside' | 'outside'> {
+  return {
+    name,
+    role,
+    values: [value],
+    among: new Set(rows.flatMap(({ view }) => view.get(name)?.value ?? [])).size,
   };
 }
 

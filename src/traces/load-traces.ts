@@ -21,7 +21,7 @@ export interface LoadedTraces {
   root: string;
   files: LogFile[];
   /** The files that held spans. */
-  spanFiles: { file: LogFile; layout: SpanLayout }[];
+  spanFiles: ({ file: LogFile; layout: SpanLayout } & Pick<SpanFileReport, 'isDamaged' | 'hasMetrics'>)[];
   store: SpanStore;
   logs: LogRecords;
   /** Messages found in log records, if requested. */
@@ -153,7 +153,7 @@ async function readSpans(
   reading: Reading,
 ): Promise<SpanFileReport> {
   const report = await readJsonSpans(file, layout, loaded.store, reading);
-  if (report.spans > 0) loaded.spanFiles.push({ file, layout });
+  if (report.spans > 0) loaded.spanFiles.push({ ...report, file, layout });
   for (const [format, spans] of report.formats) increment(loaded.formats, format, spans);
   return report;
 }

@@ -193,7 +193,7 @@ function describeCalm(input: VerdictInput, chars: number): string {
   const moved = changes.filter(({ untested, versusBaseline }) => untested !== 'startup' || versusBaseline);
   const isClear =
     notable.length + usual.length + moved.length === 0 && !hasLead && !shortfall.reason && !referral;
-  const read = describeInput(summary);
+  const read = describeInput(summary, summary.nodes.length);
   const status = describeStatus(input);
   const isTraced = status !== undefined && input.isTraced === true;
   // Beside numbers on the requests, what is new tells more than a stray error.

@@ -43,7 +43,7 @@ export interface LogInput extends Reading {
   baseline: (Run & { root: string }) | undefined;
   signals: SignalReader;
   /** The files that were left out before reading. */
-  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'captures'>;
+  found: Pick<FoundFiles, 'unread' | 'leftOut' | 'isLate' | 'others' | 'captures'>;
   warnings: string[];
   omissions: Omission[];
 }

@@ -1,5 +1,6 @@
 /** Reads the spans and the metrics that are among the inputs of an analysis. */
 
+import { distinct } from '../../common/collections.ts';
 import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
@@ -59,19 +60,30 @@ export class SignalReader {
     const ofKind = (wanted: OtherFile['kind']): LogFile[] =>
       others.flatMap(({ kind, file }) => (kind === wanted ? file : []));
     if (!isBaseline) for (const { file, isMixed } of others) if (!isMixed) this.files.push(file);
-    await this.#readMetrics(ofKind('metrics'), root, context, isBaseline);
-    const [files, store] = [ofKind('spans'), this.#stores[Number(isBaseline)]];
-    if (files.length === 0 || store === undefined) return;
+    const withMetrics = await this.#readSpans(ofKind('spans'), root, context, isBaseline);
+    await this.#readMetrics(distinct(ofKind('metrics'), withMetrics), root, context, isBaseline);
+  }
+
+  /** Returns the files that hold metrics too. */
+  async #readSpans(
+    files: LogFile[],
+    root: string,
+    context: RunContext,
+    isBaseline: boolean,
+  ): Promise<LogFile[]> {
+    const store = this.#stores[Number(isBaseline)];
+    if (files.length === 0 || store === undefined) return [];
     const loaded = await loadTraces({ root, files, warnings: [] }, context, { store, onlySpans: true });
     this.warnings.push(...loaded.warnings);
+    const unread = files.length - loaded.spanFiles.filter(({ isDamaged }) => !isDamaged).length;
     if (loaded.unread.length > 0) {
       const names = listAndCount(loaded.unread, NAMES_SHOWN, ({ name }) => name);
       context.onSkipped?.(`reading the spans of ${names}`);
-    } else if (loaded.spanFiles.length < files.length)
-      this.gaps.push(`no span could be read from ${counted(files.length - loaded.spanFiles.length, 'file')}`);
-    if (isBaseline) return;
-    for (const [format, lines] of loaded.formats)
+    } else if (unread > 0)
+      this.gaps.push(`the spans of ${counted(unread, 'file')} were not read in full (see warnings)`);
+    for (const [format, lines] of isBaseline ? [] : loaded.formats)
       this.formats.push({ format: `${format}-spans`, files: loaded.spanFiles.length, lines });
+    return loaded.spanFiles.flatMap(({ file, hasMetrics }) => (hasMetrics ? file : []));
   }
 
   async #readMetrics(

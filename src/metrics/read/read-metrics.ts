@@ -25,6 +25,8 @@ import { TableSet } from './tables/table-set.ts';
 
 const HEAD_BYTES = 64 * 1024;
 const REASONS_SHOWN = 3;
+/** A collector writes all signals to one file. */
+const OTHER_OTLP = /^\s{0,80}\{\s{0,80}"resource_?(?:logs|spans)"/i;
 
 export interface ReadMetricsOptions {
   /** Names or globs, matched against the id and the metric of each series. */
@@ -167,7 +169,7 @@ async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefi
     throw new UserError(problem);
   }
   head = head.replace(/^\ufeff/, '');
-  const format = metricsFormat(head) ?? new Preview(head).kind;
+  const format = metricsFormat(head) ?? (OTHER_OTLP.test(head) ? 'otlp' : new Preview(head).kind);
   if (format === 'prometheus-text') await readPrometheusText(input);
   else if (format === 'prometheus-json') await readJson(input, new PrometheusAnswer(input));
   else if (format === 'otlp') await readJson(input, new OtlpExport(input));

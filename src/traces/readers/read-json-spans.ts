@@ -11,7 +11,13 @@ import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
 import { PrintedObjects, parsePrinted } from './printed-objects.ts';
 import type { SpanLayout } from './span-layout.ts';
-import { hasSpanOnlyFields, isLogDocument, isSpanDocument, unwrapHits } from './span-layout.ts';
+import {
+  hasSpanOnlyFields,
+  isLogDocument,
+  isMetricsDocument,
+  isSpanDocument,
+  unwrapHits,
+} from './span-layout.ts';
 import { SpanSplitter } from './span-splitter.ts';
 import { isZipkinSpan, readZipkinSpan } from './zipkin.ts';
 
@@ -23,6 +29,9 @@ export interface SpanFileReport {
   hasSpanLists: boolean;
   /** Whether some documents are log records, which this reader leaves to the log reader. */
   hasLogs: boolean;
+  hasMetrics?: boolean;
+  /** Whether some of the file could not be read. */
+  isDamaged?: boolean;
   warnings: string[];
 }
 
@@ -95,6 +104,7 @@ export async function readJsonSpans(
     for (const one of unwrapHits(document)) {
       if (isLogDocument(one)) report.hasLogs = true;
       else if (layout === 'bare' || isSpanDocument(one)) addSpan(one);
+      else if (isMetricsDocument(one)) report.hasMetrics = true;
       else documents += 1;
     }
   };
@@ -160,6 +170,10 @@ export async function readJsonSpans(
     if (documents > 0 && report.spans > 0)
       warn(`${counted(documents, 'JSON document contains', 'JSON documents contain')} no spans`);
   }
+  report.isDamaged =
+    problem !== undefined ||
+    partial !== undefined ||
+    (layout !== 'in-log' && (splitter.truncated || splitter.broken > 0));
   if (unknown > 0)
     warn(
       `${counted(unknown, 'span list entry has', 'span list entries have')} no trace id or span id (skipped)`,

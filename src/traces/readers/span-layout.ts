@@ -83,6 +83,10 @@ function isOtlpExport(value: JsonObject): boolean {
   return hasList(value, OTLP_SPANS) || hasList(value, OTLP_LOGS) || hasList(value, OTLP_METRICS);
 }
 
+export function isMetricsDocument(value: unknown): boolean {
+  return isObject(value) && hasList(value, OTLP_METRICS);
+}
+
 /** Whether a document is a log record or an OTLP export of logs. */
 export function isLogDocument(value: unknown): boolean {
   if (!isObject(value) || hasSpanOnlyFields(value)) return false;
