@@ -146,10 +146,14 @@ export async function explainRanking(
   const analysis = buildAnalysis(input, { ...diagnosis, changes, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;
   const charts = buildChartData(
-    { scan: input.pass.scan, built: input.built, requested: input.interval },
-    timelines,
-    analysis.findings,
-    changes,
+    {
+      scan: input.pass.scan,
+      built: input.built,
+      requested: input.interval,
+      sampling: input.signals.spans.sampling,
+    },
+    { timelines, changeList, changes, episodes },
+    analysis,
   );
   return {
     analysis,

@@ -33,7 +33,22 @@ export interface TimelineChart {
 }
 
 export interface Sparkline extends Period {
-  points: [timeMs: number, value: number][];
+  points: Points;
   /** When the change lasted. */
   during: Period;
+}
+
+/** A null value breaks the line. */
+export type Points = [timeMs: number, value: number | null][];
+
+/** Some requests over time. The rate is per minute, the share of bad ones in percent, and durations in milliseconds. */
+export type RequestSeries = Record<'rate' | 'share' | 'median' | 'p95', Points>;
+
+export interface RequestChart extends Period {
+  /** What a bad request is: `failed`, `rejected` or `slow`. */
+  problem: string;
+  /** All requests, or those that the attributes select and then the others. */
+  groups: RequestSeries[];
+  during: Period;
+  deploymentsMs: number[];
 }

@@ -1,13 +1,30 @@
-/** What a report draws: the state and the rate of each node over time, and the course of what changed. */
+/** What a report draws: the state and the rate of each node over time, the requests of episodes, and what changed. */
 
 import type { PatternId } from '../../catalog/patterns/names.ts';
+import { groupBy, maxBy } from '../../common/collections.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
 import type { Bucket } from '../../common/statistics/usual-rate.ts';
-import type { Lane, NodeState, Period, Rates, Sparkline, TimelineChart } from '../../pages/charts.ts';
+import type { Anomaly } from '../../metrics/detect/anomalies.ts';
+import type {
+  Lane,
+  NodeState,
+  Period,
+  Points,
+  Rates,
+  RequestChart,
+  RequestSeries,
+  Sparkline,
+  TimelineChart,
+} from '../../pages/charts.ts';
+import { valueInContext } from '../../requests/context.ts';
+import type { Request } from '../../requests/request.ts';
+import type { Selector } from '../../requests/split.ts';
+import { vitalsOf } from '../../requests/status.ts';
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import type { Interval } from '../evidence/time.ts';
 import { SAME_MOMENT_MS } from '../evidence/time.ts';
+import { describeSelectors } from '../explain/requests.ts';
 import type { Activity } from '../facts/activity.ts';
 import { spread } from '../facts/omitted.ts';
 import type { TemplateStats } from '../facts/template-stats.ts';
@@ -16,8 +33,8 @@ import type { LogScan } from '../scan/log-scan.ts';
 import { bucketsOf } from '../summary/summary.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
-import type { ChangeRow, Finding } from '../types.ts';
-import { changeRow } from './change-rows.ts';
+import type { Analysis, ChangeRow, Finding } from '../types.ts';
+import type { Diagnosis } from './build-analysis.ts';
 
 const RATE_BINS = 120;
 const MIN_BIN_MS = 500;
@@ -27,6 +44,11 @@ const TREND_POINTS = 60;
 /** An incident gets its own view if it would fill less than this share of the logs. */
 const MAX_INCIDENT_SHARE = 0.4;
 const MIN_MARGIN_MS = 15_000;
+const MAX_FIGURES = { all: 12, perEpisode: 3 };
+/** A point stands for about this many requests, so that its share and its percentiles mean something. */
+const REQUEST_POINTS = { requests: 12, least: 12 };
+/** Requests are drawn for this many lengths of their change on both sides of it. */
+const REQUEST_MARGIN = { lengths: 12, leastMs: 300_000 };
 
 export interface ChartData {
   /** Empty if no record has a time. */
@@ -34,16 +56,31 @@ export interface ChartData {
   lanes: Lane[];
   /** The most important surges, stops and moved values. */
   trends: { row: ChangeRow; sparkline: Sparkline | undefined }[];
+  figures: RequestFigure[];
+}
+
+/** The rate per minute, the bad share from 0 to 1, and durations in milliseconds. Null without requests or durations. */
+type Measures = { rate: number } & Record<'share' | 'median' | 'p95', number | null>;
+
+/** The requests that one change of an episode is about. */
+export interface RequestFigure {
+  row: ChangeRow;
+  chart: RequestChart;
+  /** For each group of the chart. */
+  phases: (Measures & { phase: string })[][];
+  /** Each condition narrows the one before it. */
+  split: (Pick<Selector, 'inside' | 'outside'> & { condition: string })[];
 }
 
 type State = Lane['states'][number];
 
 export function buildChartData(
-  run: { scan: LogScan; built: BuiltEvidence; requested: Interval },
-  timelines: readonly ClusterTimeline[],
-  findings: readonly Finding[],
-  changes: readonly Change[],
+  run: { scan: LogScan; built: BuiltEvidence; requested: Interval; sampling: number },
+  diagnosis: Pick<Diagnosis, 'timelines' | 'changeList' | 'changes' | 'episodes'>,
+  analysis: Analysis,
 ): ChartData {
+  const { timelines, changeList, changes, episodes } = diagnosis;
+  const { findings } = analysis;
   const { input, collectors } = run.built;
   // The scan includes context on both sides of the requested time.
   const startMs = Math.max(input.startMs, run.requested.startMs);
@@ -69,11 +106,33 @@ export function buildChartData(
       };
     }),
   );
-  const trends = changes
-    .filter(({ value, untested, count }) => value !== undefined && untested === undefined && count > 0)
+  // The entries of an analysis are in the order of its changes.
+  const listed = analysis.changes.flatMap(({ row }, i) => (changes[i] ? { row, change: changes[i] } : []));
+  const drawn = episodes
+    .filter(({ harm }, i) => i === 0 || harm !== 'low')
+    .flatMap(({ changes: own, circumstances: { deployments } }) =>
+      listed
+        .filter(
+          ({ row, change }) =>
+            row.episode && (change.requests?.fault ?? change.traffic) && own.includes(change),
+        )
+        .slice(0, MAX_FIGURES.perEpisode)
+        .map((one) => ({ ...one, deployments })),
+    )
+    .slice(0, MAX_FIGURES.all);
+  const figures = drawn.map(({ row, change, deployments }) => ({
+    row,
+    ...figureOf(change, changeList.requests?.span ?? all, deployments, run.sampling),
+  }));
+  const trends = listed
+    .filter(({ change: { value, metric, untested, count } }) => (value ?? metric) && !untested && count > 0)
+    .filter(({ row }) => !figures.some((figure) => figure.row === row))
     .slice(0, MAX_TRENDS)
-    .map((change) => ({ row: changeRow(change), sparkline: sparklineOf(change, run, views) }));
-  return { views, lanes, trends };
+    .map(({ row, change }) => ({
+      row,
+      sparkline: change.metric ? metricSparkline(change.metric.anomaly) : logSparkline(change, run, views),
+    }));
+  return { views, lanes, trends, figures };
 }
 
 /** Whether a finding is about something that failed. */
@@ -197,8 +256,98 @@ function leaderStates(
   });
 }
 
-/** Undefined for a value that is not a number, and for a share of requests, which spans templates. */
-function sparklineOf(
+/** @param sampling one in this many requests was kept */
+function figureOf(
+  change: Change,
+  traced: Period,
+  deployments: readonly Change[],
+  sampling: number,
+): Omit<RequestFigure, 'row'> {
+  const { requests, traffic, selectors = [], startMs = 0, endMs = traffic?.endMs ?? startMs } = change;
+  const fault = requests?.fault;
+  const deploymentsMs = deployments.flatMap((one) => one.startMs ?? []);
+  const marginMs = Math.max(REQUEST_MARGIN.leastMs, REQUEST_MARGIN.lengths * (endMs - startMs));
+  const view = {
+    startMs: Math.max(traced.startMs, Math.min(startMs, ...deploymentsMs) - marginMs),
+    endMs: Math.min(traced.endMs, endMs + marginMs),
+  };
+  const during = { startMs, endMs: change.isOngoing ? view.endMs : endMs };
+  const within = (some: readonly Request[], period: Period): Request[] =>
+    some.filter((one) => !one.trace.isBaseline && one.timeMs >= period.startMs && one.timeMs < period.endMs);
+  const measure = (own: readonly Request[], lengthMs: number): Measures => {
+    const { failed, p50Ms, p95Ms } = vitalsOf(own);
+    const bad = fault ? own.filter((one) => fault.bad.has(one)).length : failed;
+    const known = (value: number): number | null => (value >= 0 ? Number(value.toPrecision(4)) : null);
+    return {
+      rate: known((own.length * sampling * 60_000) / Math.max(SAME_MOMENT_MS, lengthMs)) ?? 0,
+      share: known(bad / own.length),
+      median: known(p50Ms),
+      p95: known(p95Ms),
+    };
+  };
+  const sides = groupBy(
+    within(fault?.all ?? traffic?.requests ?? [], { ...view, endMs: view.endMs + 1 }),
+    (request) => selectors.every((selector) => isSelected(request, selector)),
+  );
+  const groups = [sides.get(true) ?? [], ...(selectors.length > 0 ? [sides.get(false) ?? []] : [])];
+  const wanted = Math.round((groups[0]?.length ?? 0) / REQUEST_POINTS.requests);
+  const stepMs = (view.endMs - view.startMs) / Math.min(TREND_POINTS, Math.max(REQUEST_POINTS.least, wanted));
+  const phases = [
+    { phase: 'before', startMs: view.startMs, endMs: startMs },
+    { phase: 'during', startMs, endMs: during.endMs + 1 },
+    { phase: 'after', startMs: during.endMs + 1, endMs: view.endMs },
+  ].filter((one) => one.phase === 'during' || 2 * (one.endMs - one.startMs) >= Math.max(1, stepMs));
+  // No point mixes two phases, so a rise is not drawn before its onset.
+  const seriesOf = (some: readonly Request[]): RequestSeries => {
+    const series: RequestSeries = { rate: [], share: [], median: [], p95: [] };
+    for (const { startMs: fromMs, endMs: toMs } of phases) {
+      const length = Math.max(1, Math.round((toMs - fromMs) / Math.max(1, stepMs)));
+      const binMs = (toMs - fromMs) / length;
+      const bins = groupBy(some, ({ timeMs }) => Math.floor((timeMs - fromMs) / binMs));
+      for (let bin = 0; bin < length; bin++) {
+        const measures = measure(bins.get(bin) ?? [], binMs);
+        const values = { ...measures, share: measures.share && 100 * measures.share };
+        for (const key of ['rate', 'share', 'median', 'p95'] as const)
+          series[key].push([Math.round(fromMs + (bin + 0.5) * binMs), values[key]]);
+      }
+    }
+    return series;
+  };
+  const conditions = describeSelectors({ selectors }).map((text) => text.slice(0, text.lastIndexOf(': ')));
+  return {
+    chart: {
+      ...view,
+      problem: fault?.problem ?? 'failed',
+      groups: groups.map(seriesOf),
+      during,
+      deploymentsMs: deploymentsMs.filter((timeMs) => timeMs >= view.startMs && timeMs <= view.endMs),
+    },
+    phases: groups.map((some) =>
+      phases.map((one) => ({ phase: one.phase, ...measure(within(some, one), one.endMs - one.startMs) })),
+    ),
+    split: selectors.map(({ inside, outside }, i) => ({ condition: conditions[i] ?? '', inside, outside })),
+  };
+}
+
+function isSelected(request: Request, { name, values, range }: Selector): boolean {
+  const value = valueInContext(request, name);
+  if (value === undefined) return false;
+  return range ? Number(value) >= range.from && Number(value) <= range.to : values.includes(value);
+}
+
+/** Of neighboring points, the one furthest from the usual level is kept, so that a spike shows. */
+function metricSparkline({ signal: { times, values }, start, end, before }: Anomaly): Sparkline {
+  const all = Array.from(times, (time, i): [number, number] => [time, values[i] ?? before]);
+  const size = Math.ceil(all.length / (2 * TREND_POINTS));
+  const points: Points = [];
+  for (let i = 0; i < all.length; i += size)
+    points.push(maxBy(all.slice(i, i + size), ([, value]) => Math.abs(value - before)) ?? [start, null]);
+  const endMs = Math.max(times.at(-1) ?? start, end ?? start);
+  return { startMs: times[0] ?? start, endMs, points, during: { startMs: start, endMs: end ?? endMs } };
+}
+
+/** Undefined for a value that is not a number, and for a change that spans templates. */
+function logSparkline(
   change: Change,
   { scan, built }: { scan: LogScan; built: BuiltEvidence },
   views: ChartData['views'],
@@ -233,13 +382,13 @@ function sparklineOf(
   };
 }
 
-function valuePoints(templates: readonly TemplateStats[], field: string | undefined): Sparkline['points'] {
+function valuePoints(templates: readonly TemplateStats[], field: string | undefined): Points {
   const columns = templates.flatMap((stats) => stats.columns?.columns ?? []);
   const bins = columns.find(({ label, series }) => label === field && series)?.series?.bins() ?? [];
   return bins.map(({ firstMs, middle }) => [firstMs, middle]);
 }
 
-function ratePoints(buckets: readonly Bucket[], { startMs, endMs }: Period): Sparkline['points'] {
+function ratePoints(buckets: readonly Bucket[], { startMs, endMs }: Period): Points {
   if (buckets.length === 0) return [];
   const stepMs = SAME_MOMENT_MS * Math.ceil((endMs - startMs) / TREND_POINTS / SAME_MOMENT_MS);
   const counts = new Array<number>(Math.floor((endMs - startMs) / stepMs)).fill(0);

@@ -47,7 +47,7 @@ export function appendix(answer: AnalysisAnswer, style: ReportStyle): Block[] {
     },
     { summary: 'Comparison with the baseline', folded: baseline ? baselineBlocks(baseline, style) : [] },
     {
-      summary: 'Logs that were read',
+      summary: 'What was read',
       folded: [
         {
           paragraph: [

@@ -3,6 +3,7 @@
 import { groupBy } from '../../common/collections.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { sanitize, sanitizeLine } from '../../common/safety/safe-output.ts';
+import type { LogFile } from '../../logs/event.ts';
 import { readAround } from '../../logs/query/read-around.ts';
 import type { RecordRow } from '../../logs/query/record-row.ts';
 import type { Block, Detail, Inline, Line } from '../../pages/document.ts';
@@ -42,9 +43,16 @@ function wholeWords(text: string, words: string): string | undefined {
 export class ContextLines {
   readonly #places = new Map<string, Quote & { id: string }>();
   readonly #pending: { quote: Quote; lines: Line[] }[] = [];
+  readonly #files: ReadonlyMap<string, LogFile>;
 
-  /** The id of the detail that shows a line in context. Undefined once there are too many. */
+  /** @param logs the files whose lines have context, which those of spans and metrics do not */
+  constructor(logs: readonly LogFile[]) {
+    this.#files = new Map(logs.map((file) => [sanitize({ file: file.name }).file, file]));
+  }
+
+  /** The id of the detail that shows a line in context. Undefined if it has none, and once there are too many. */
   idOf(quote: Quote): string | undefined {
+    if (!this.#files.has(quote.file)) return undefined;
     const key = `${quote.file}:${quote.line}`;
     const known = this.#places.get(key);
     if (known !== undefined || this.#places.size >= MAX_PLACES) return known?.id;
@@ -61,6 +69,8 @@ export class ContextLines {
 
   /** A line in context, for another detail. */
   block(quote: Quote): Block {
+    if (!this.#files.has(quote.file))
+      return { lines: [{ source: '', text: markedText(quote), isFocus: true }] };
     const lines: Line[] = [];
     this.#pending.push({ quote, lines });
     return { lines };
@@ -74,9 +84,8 @@ export class ContextLines {
       blocks: [this.block(quote)],
     }));
     const source = sourceFromAnalysis(analysis);
-    const files = new Map(source.files.map((file) => [sanitize({ file: file.name }).file, file]));
     for (const [name, wanted] of groupBy(this.#pending, ({ quote }) => quote.file)) {
-      const file = files.get(name);
+      const file = this.#files.get(name);
       const windows = wanted.map(({ quote }) => ({ first: quote.line - AROUND, last: quote.line + AROUND }));
       const isInTime = performance.now() < (context.deadlineMs ?? Infinity);
       const found =

@@ -13,12 +13,13 @@ import {
   type Text,
 } from '../../pages/document.ts';
 import { type ChartData, isIncident } from '../answer/chart-data.ts';
-import { describeNodes, describeRole } from '../explain/fragments.ts';
+import { describeInput, describeNodes, describeRole } from '../explain/fragments.ts';
 import { isSerious } from '../ranking/conclusions.ts';
 import type { AnalysisAnswer, ChangeRow, Evidence, Finding, NextStep } from '../types.ts';
 import { appendix, changeLine, type ReportStyle } from './appendix.ts';
 import { type ContextLines, markedText } from './context-lines.ts';
 import { peerMatrix } from './peer-matrix.ts';
+import { episodeFacts, figureBlocks, serviceTables } from './requests.ts';
 import { timelineCharts } from './timeline-chart.ts';
 
 const OPEN_EVIDENCE = 6;
@@ -40,40 +41,48 @@ export interface ReportInput {
 
 export function buildPostmortem(input: ReportInput, lines: ContextLines): PageDocument {
   const { answer, charts } = input;
-  const { findings, summary } = answer;
+  const { findings, summary, services = [] } = answer;
   const day = summary.start?.slice(0, 10);
   const isOneDay = day !== undefined && summary.end?.startsWith(day) === true;
   const clock = (time = ''): string =>
     isOneDay && time.startsWith(day) ? time.slice(11, -1) : time.replace('T', ' ').replace('Z', '');
   const style = { clock, lines };
   const first = findings.filter(isIncident).find(isSerious);
-  const subject = first?.confirmed ? first.title : listNames((answer.episodes?.[0] ?? first)?.nodes ?? []);
+  const nodes = (answer.episodes?.[0] ?? first)?.nodes ?? [];
+  const named = nodes.filter((node) => services.some(({ service }) => service === node));
+  const subject = first?.confirmed ? first.title : listNames(named.length > 0 ? named : nodes);
   // Evidence is linked first, so that it gets its context even in a very large report.
   const details = findings.map((finding) => findingDetail(finding, style));
   const span = summary.start
     ? `, from ${isOneDay ? `${day} ` : ''}${clock(summary.start)} to ${clock(summary.end)} UTC`
     : '';
-  const read = `${counted(summary.events, 'record')} in ${counted(summary.files, 'file')}${span}`;
+  const read = `${describeInput(summary)} in ${counted(summary.files, 'file')}${span}`;
+  const lanes = hasLogs(answer) ? timelineCharts(answer, charts, lines) : [];
+  // With spans, the requests say more than the nodes, and come first.
+  const [lanesFirst, lanesLater] = services.length > 0 ? [[], lanes] : [lanes, []];
   return {
-    title: first ? `Incident report: ${truncateText(subject, MAX_TITLE_CHARS)}` : 'Log report',
+    title: first
+      ? `Incident report: ${truncateText(subject, MAX_TITLE_CHARS)}`
+      : `${hasLogs(answer) ? 'Log' : 'Telemetry'} report`,
     details,
     blocks: [
       ...section('Summary', 2, [
         { paragraph: inPlainTerms(answer.verdict), lead: first?.severity ?? 'info' },
-        ...timelineCharts(answer, charts, lines),
+        ...lanesFirst,
         {
           paragraph: {
-            faint: `A draft by dsdebug from ${read}. Check it, and read it for secrets before you share it.`,
+            faint: `A draft by dsdebug, based on ${read}. Check it, and read it for secrets before you share it.`,
           },
         },
       ]),
       ...section('Impact', 2, impact(answer, style)),
       ...section('Episodes', 2, episodes(input, style)),
+      ...section('Services', 2, serviceTables(services)),
       ...section('Steady errors', 2, [{ list: (answer.steady ?? []).map((code) => ({ code })) }]),
-      ...section('Timeline', 2, events(answer, style)),
+      ...section('Timeline', 2, [...lanesLater, ...events(answer, style)]),
       ...findingsByRole(answer, style),
-      ...section('Evidence', 2, orElse(evidence(input, style), 'No line stands out.')),
-      ...section('Actions', 2, orElse(actions(input), 'The logs suggest none.')),
+      ...section('Evidence', 2, orElse(evidence(input, style), 'Nothing stands out.')),
+      ...section('Actions', 2, orElse(actions(input), 'The input suggests none.')),
       ...section('Open questions', 2, openQuestions(answer)),
       ...appendix(answer, style),
     ],
@@ -84,7 +93,13 @@ function orElse(blocks: Block[], text: string): Block[] {
   return blocks.length > 0 ? blocks : [{ paragraph: text }];
 }
 
-function impact({ findings, summary }: AnalysisAnswer, style: ReportStyle): Block[] {
+/** False for spans or metrics alone. */
+function hasLogs({ summary: { events, spans, series } }: AnalysisAnswer): boolean {
+  return events > 0 || !(spans || series);
+}
+
+function impact(answer: AnalysisAnswer, style: ReportStyle): Block[] {
+  const { findings, summary } = answer;
   const shown = findings.filter(isIncident);
   const rows = shown.map((finding): Text[] => [
     [{ link: finding.id, opens: finding.id }, ` ${finding.title}`],
@@ -94,20 +109,22 @@ function impact({ findings, summary }: AnalysisAnswer, style: ReportStyle): Bloc
     listNames(finding.nodes),
   ]);
   const sum = (key: 'errors' | 'warnings'): number => sumBy(summary.nodes, (node) => node[key]);
-  const totals = `${counted(summary.nodes.length, 'node')} logged ${counted(sum('errors'), 'error')} and ${counted(sum('warnings'), 'warning')}.`;
+  const totals = `${counted(summary.nodes.length, 'node')} logged ${counted(sum('errors'), 'error')} and ${counted(sum('warnings'), 'warning')}. `;
   return [
     { head: ['Finding', 'Role', 'Severity', 'When', 'Affected nodes'], table: rows },
     {
-      paragraph: `${rows.length > 0 ? '' : 'No impact was found. '}${totals} Add the effect on users, which was not assessed.`,
+      paragraph: `${rows.length > 0 || answer.episodes?.length ? '' : 'No impact was found. '}${hasLogs(answer) ? totals : ''}Add the effect on users, which was not assessed.`,
     },
   ];
 }
 
-/** Each episode with its most important changes in time order. The others are folded. */
-function episodes({ answer, ranked }: ReportInput, style: ReportStyle): Block[] {
+/** Each episode with its requests, its metrics, and its most important changes in time order. The others are folded. */
+function episodes({ answer, charts, ranked }: ReportInput, style: ReportStyle): Block[] {
   const { changes = [], findings } = answer;
   return (answer.episodes ?? []).flatMap((episode) => {
-    const own = ranked.filter((row) => row.episode === episode.id);
+    const metrics = charts.trends.filter(({ row }) => isMetricOf(row, episode.id));
+    const drawn = new Set(metrics.map(({ row }) => row.text + row.nodes[0]));
+    const own = ranked.filter((row) => row.episode === episode.id && !drawn.has(row.text + row.nodes[0]));
     const [open = [], more = []] = [own.slice(0, OPEN_CHANGES), own.slice(OPEN_CHANGES)].map((rows) =>
       changes.filter((row) => rows.includes(row)).map((row) => changeLine(row, style)),
     );
@@ -115,6 +132,9 @@ function episodes({ answer, ranked }: ReportInput, style: ReportStyle): Block[] 
     return section(`${episode.id} ${describePeriod(episode, style)}`.trim(), 3, [
       { paragraph: [`On ${listNames(episode.nodes)}: `, { code: episode.summary }] },
       ...named.map((finding) => ({ paragraph: findingLink(finding, findings) })),
+      ...charts.figures.filter(({ row }) => row.episode === episode.id).flatMap(figureBlocks),
+      trendTable(metrics, style),
+      ...episodeFacts(episode),
       { lines: open },
       { summary: counted(more.length, 'more change'), folded: [{ lines: more }] },
     ]);
@@ -126,14 +146,16 @@ function findingLink(finding: Finding, all: readonly Finding[]): Inline[] {
   return [{ link: id, opens: id }, ' ', { strong: title }, ` (${describeRole(finding, all)}).`];
 }
 
-function events({ timeline = [] }: AnalysisAnswer, { clock, lines }: ReportStyle): Block[] {
+function events(answer: AnalysisAnswer, { clock, lines }: ReportStyle): Block[] {
+  const { timeline = [] } = answer;
   const rows = timeline.map(({ time, node, event, finding, file, line }): Text[] => [
     clock(time),
     node,
     finding ? { strong: event } : event,
     finding ? { link: finding, opens: finding } : file && line ? lines.link({ file, line }) : '',
   ]);
-  if (rows.length === 0) return [{ paragraph: 'No start, exit or change of leader was logged.' }];
+  if (rows.length === 0)
+    return hasLogs(answer) ? [{ paragraph: 'No start, exit or change of leader was logged.' }] : [];
   const head = ['Time (UTC)', 'Node', 'Event', 'Source'];
   // A long list opens with the events around the first finding.
   const onset = timeline.findIndex(({ finding }) => finding !== undefined);
@@ -216,22 +238,31 @@ function evidence({ answer, charts }: ReportInput, style: ReportStyle): Block[] 
       },
     ]);
   });
-  const trends = charts.trends.map(({ row, sparkline }): Text[] => {
-    const values = [row.before, row.during, row.after].filter((value) => value !== undefined).join(' → ');
-    return [
-      sparkline ? { chart: 'sparkline', label: `${row.field}: ${values}`, data: sparkline } : '',
-      [{ faint: `${row.field} ` }, { strong: values }],
-      `${describeNodes(row)}${row.time ? `, from ${style.clock(row.time)}` : ''}`,
-      [style.lines.link({ ...row, words: row.field }), ' ', { code: row.text }],
-    ];
-  });
+  const trends = charts.trends.filter(({ row }) => !answer.episodes?.some(({ id }) => isMetricOf(row, id)));
   return [
     ...quoted,
     ...section('Who could not reach whom', 3, peerMatrix(peers, style)),
-    ...section('Rates and values that moved', 3, [
-      { head: ['Over time', 'Change', 'Where', 'Line'], table: trends, chartColumn: 0 },
-    ]),
+    ...section('Rates and values that moved', 3, [trendTable(trends, style)]),
   ];
+}
+
+/** Of the trends, only those of metrics have no field. */
+function isMetricOf(trend: ChangeRow, episode: string): boolean {
+  return trend.field === undefined && trend.episode === episode;
+}
+
+function trendTable(trends: ChartData['trends'], { clock, lines }: ReportStyle): Block {
+  const table = trends.map(({ row, sparkline }): Text[] => {
+    const { field, text } = row;
+    const values = [row.before, row.during, row.after].filter((value) => value !== undefined).join(' → ');
+    return [
+      sparkline ? { chart: 'sparkline', label: field ? `${field}: ${values}` : text, data: sparkline } : '',
+      field ? [{ faint: `${field} ` }, { strong: values }] : { code: text },
+      `${describeNodes(row)}${row.time ? `, from ${clock(row.time)}` : ''}`,
+      field ? [lines.link({ ...row, words: field }), ' ', { code: text }] : row.file,
+    ];
+  });
+  return { head: ['Over time', 'Change', 'Where', 'Source'], table, chartColumn: 0 };
 }
 
 function evidenceSource(line: Evidence, { clock, lines }: ReportStyle): Inline[] {
@@ -293,7 +324,7 @@ function openQuestions({
   const unresolved = findings
     .filter(isIncident)
     .filter((finding) => isSerious(finding) && (finding.end === null || finding.end_unconfirmed))
-    .map(({ id, title }) => `Is ${id} over (${title})? The logs show no recovery.`);
+    .map(({ id, title }) => `Is ${id} over (${title})? The input shows no recovery.`);
   const unread = [
     ...warnings,
     ...omissions.map(({ what, count }) => `Left out: ${what}${count ? ` (${count})` : ''}`),
@@ -312,7 +343,7 @@ function describePeriod(
   { clock }: ReportStyle,
 ): string {
   if (start === undefined) return '';
-  if (end === null) return `from ${clock(start)}, ongoing at the end of the logs`;
+  if (end === null) return `from ${clock(start)}, ongoing at the end of the input`;
   const unconfirmed = isUnconfirmed ? ', no recovery logged' : '';
   if (end === undefined || end === start) return `at ${clock(start)}${unconfirmed}`;
   const seconds = (Date.parse(end) - Date.parse(start)) / 1000;

@@ -24,7 +24,7 @@ export async function writeReport(path: string, kept: KeptAnalysis, context: Run
   const { analysis, call } = kept;
   const fitted = fitSize(analysis, { detail: 'full', maxBytes: REPORT_BYTES, call });
   const safe = sanitize({ answer: withMatchedWords(fitted, analysis.findings), charts: kept.charts });
-  const lines = new ContextLines();
+  const lines = new ContextLines(kept.files);
   // The answer has the leading entries, in time order.
   const { changes = [] } = safe.answer;
   const entries = analysis.changes.slice(0, changes.length);

@@ -5,7 +5,7 @@ import type { Interval, SeriesChart, Trace } from '../metrics-charts.ts';
 import { formatNumber } from './metrics-numbers.ts';
 import { element, legend } from './page.ts';
 
-const COLORS = {
+export const COLORS = {
   series: 'var(--blue)',
   baseline: 'var(--green)',
   band: 'color-mix(in srgb, var(--green) 20%, transparent)',
@@ -65,16 +65,16 @@ export function drawSeries(target: HTMLElement, chart: SeriesChart, width: numbe
 }
 
 /** The axis starts at zero, unless that would flatten the series. */
-function domainOf(values: readonly number[]): Interval {
+export function domainOf(values: readonly number[]): Interval {
   const [low, high] = [Math.min(...values), Math.max(...values)];
   if (values.every((value) => value === 0)) return [0, 1];
   if (low === high) return [Math.min(0, 2 * low), Math.max(0, 2 * low)];
   return [low > 0 && low < 0.85 * high ? 0 : low, high];
 }
 
-function drawTrace(
+export function drawTrace(
   { clock, range, points }: Trace,
-  { unit, level, band, peerLevel, thresholds }: SeriesChart,
+  { unit, level, band, peerLevel, thresholds = [] }: Partial<SeriesChart>,
   domain: Interval,
   width: number,
   color: string,
@@ -139,7 +139,11 @@ function drawTrace(
 }
 
 /** The anomalous intervals, at least a few pixels wide, and the ends of the time in question. */
-function eventMarks({ anomalies, bounds }: SeriesChart, { range }: Trace, perPixel: number): Markish[] {
+export function eventMarks(
+  { anomalies, bounds }: Pick<SeriesChart, 'anomalies' | 'bounds'>,
+  { range }: Pick<Trace, 'range'>,
+  perPixel: number,
+): Markish[] {
   const [first, last] = range;
   const inside = bounds.filter(({ time }) => time >= first && time <= last);
   return [

@@ -14,6 +14,7 @@ import { temporaryFolder } from '../../input/files/temporary-folder.ts';
 import { writeFleet } from '../../report-logs.ts';
 import { every, service } from '../../synthetic/write-log.ts';
 import { sampleAnalysis, sampleFinding } from '../sample-analysis.ts';
+import { chartsOf } from './charts-of.ts';
 
 const session = (name: string) => fileURLToPath(new URL(`../../../sessions/${name}/logs`, import.meta.url));
 const markdown = new MarkdownIt({ html: true, linkify: true });
@@ -23,11 +24,6 @@ async function report(ending: string, args: object) {
   await analyzeLogs({ ...args, report_path });
   return readFileSync(report_path, 'utf8');
 }
-
-const chartsOf = (html: string, name: string) =>
-  [...html.matchAll(new RegExp(`data-chart="${name}"[^>]*><script[^>]*>([^<]*)`, 'g'))].map(([, json]) =>
-    JSON.parse(json),
-  );
 
 /** The states of each lane in their order, with their times in seconds from the start of the logs. */
 async function statesOf(args: object) {
@@ -138,8 +134,13 @@ describe('a report of errors that no pattern explains', () => {
 it('shows a risk, but not as an incident', () => {
   const findings = [sampleFinding('F1', 1, { role: 'risk', confirmed: undefined })];
   const answer = fitSize(sampleAnalysis(0, { findings }), { detail: 'full', maxBytes: 40_000, call: {} });
-  const input = { answer, charts: { views: [], lanes: [], trends: [] }, ranked: [], commandOf: undefined };
-  expect(renderMarkdownPage(buildPostmortem(input, new ContextLines()))).toMatch(
+  const input = {
+    answer,
+    charts: { views: [], lanes: [], trends: [], figures: [] },
+    ranked: [],
+    commandOf: undefined,
+  };
+  expect(renderMarkdownPage(buildPostmortem(input, new ContextLines([])))).toMatch(
     /# Log report.*No impact was found.*### Risks\n\n- F1/s,
   );
 });

@@ -1,5 +1,6 @@
 import { startPage } from '../page.ts';
+import { drawRequests, drawShares } from '../requests.ts';
 import { drawSparkline } from '../sparkline.ts';
 import { drawTimeline } from '../timeline.ts';
 
-startPage({ timeline: drawTimeline, sparkline: drawSparkline });
+startPage({ timeline: drawTimeline, sparkline: drawSparkline, requests: drawRequests, shares: drawShares });
