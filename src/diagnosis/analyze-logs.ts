@@ -176,7 +176,7 @@ function toStored({ analysis_id: id, root, findings }: Analysis, input: LogInput
     ...(timezone !== undefined && { timezone }),
     nodesNamed: (name) => nodesNamed(name, directory),
     findings,
-    ...(input.files.length === 0 && { notices: otherFileWarnings(input.found.others) }),
+    ...(input.files.length === 0 && { warnings: otherFileWarnings(input.found.others) }),
     resolveNode: (file, event) => writerOf(directory, file, event)?.name ?? event.node,
   };
 }

@@ -2,7 +2,13 @@
 
 import { distinct, groupBy, maxBy, tally } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
-import { findShareRises, HICCUP_MS, limitFor, MIN_FACTOR } from '../common/statistics/change-test.ts';
+import {
+  findShareRises,
+  HICCUP_MS,
+  likelihoodRatio,
+  limitFor,
+  MIN_FACTOR,
+} from '../common/statistics/change-test.ts';
 import { logLikelihoodRatio } from '../common/statistics/significance.ts';
 import { contextOf, valueInContext } from './context.ts';
 import { inOrder, type Operation, type Request } from './request.ts';
@@ -147,8 +153,11 @@ function narrow(hit: Hit, told: ReadonlySet<Request>): Test {
     for (const own of groupBy(failed, kindOf).values()) {
       const counted = own.filter((request) => members.has(request));
       const inside = counted.filter((request) => isIn(hit, request)).length;
+      const outside = counted.length - inside;
       const hasRisen =
-        inside > 0 && inside * (1 - exposure) >= MIN_FACTOR * (counted.length - inside) * exposure;
+        inside > 0 &&
+        inside * (1 - exposure) >= MIN_FACTOR * outside * exposure &&
+        (outside === 0 || likelihoodRatio(inside, outside, exposure) >= limitFor(FAMILIES));
       const belongs = hasRisen && (test.isMixed ? own.some(test.originOf) : areAlike(own[0], example));
       for (const request of own) {
         if (belongs) origins.set(request, request);
@@ -296,13 +305,22 @@ export function mainOperation({ origins }: Pick<BadRequests, 'origins'>): Operat
   return most;
 }
 
+/** The first of some failed requests that has their most frequent wording. */
+export function mainError(origins: BadRequests['origins']): Request {
+  return maxBy(groupBy(origins, kindOf).values(), ({ length }) => length)?.[0] ?? origins[0];
+}
+
 /** One fault can show in several operations of a service, at several limits of duration, or in several wordings. */
 function isSameFault(a: BadRequests, b: BadRequests, test: Test): boolean {
   const [ours, theirs] = [mainOperation(a), mainOperation(b)];
   const sharedMs = Math.min(a.endMs, b.endMs) - Math.max(a.startMs, b.startMs);
   const lengths = [a, b].map(({ startMs, endMs }) => endMs - startMs);
   if (ours.service !== theirs.service) return false;
-  if (a.problem !== 'slow' && !areAlike(a.origins[0], b.origins[0]) && !(test.isMixed && ours === theirs))
+  if (
+    a.problem !== 'slow' &&
+    !areAlike(mainError(a.origins), mainError(b.origins)) &&
+    !(test.isMixed && ours === theirs)
+  )
     return false;
   // The requests that an operation serves and those that wait for it cannot be counted together.
   if ((a.all[0]?.operation.service === ours.service) !== (b.all[0]?.operation.service === ours.service))

@@ -152,7 +152,11 @@ export function evenSample<Item>(items: readonly Item[], limit: number): readonl
   return share >= 1 ? items : items.filter((_, i) => (i * 0.618_033_988_75) % 1 < share);
 }
 
-function matches({ values, range }: Pick<Selector, 'values' | 'range'>, value: string | undefined): boolean {
+/** Whether a value is among those that a selector takes. */
+export function matches(
+  { values, range }: Pick<Selector, 'values' | 'range'>,
+  value: string | undefined,
+): boolean {
   if (value === undefined) return false;
   return range ? Number(value) >= range.from && Number(value) <= range.to : values.includes(value);
 }
@@ -214,13 +218,13 @@ function choiceOf(
       all += tally.all;
       // The logarithm of the number of ways to choose as many values, or a limit.
       cost = order === worstFirst ? cost + Math.log((among - i) / (i + 1)) : Math.log(2 * among);
-      if (bad < every.bad * MIN_COVERED || all === whole.all || bad / all <= shareOf(whole)) continue;
+      if (all === whole.all || bad / all <= shareOf(whole)) continue;
       const fit = logLikelihoodRatio(bad, all, whole.bad - bad, whole.all - all);
       const score = fit - cost;
       if (score > (best?.score ?? 0)) best = { order, length: i + 1, fit, score, inside: { bad, all } };
     }
   }
-  if (best === undefined) return undefined;
+  if (best === undefined || best.inside.bad < every.bad * MIN_COVERED) return undefined;
   const values = best.order.slice(0, best.length).map(({ value }) => value);
   const edge = Number(values.at(-1));
   const range = best.order === rising ? { from: -Infinity, to: edge } : { from: edge, to: Infinity };

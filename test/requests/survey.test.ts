@@ -128,7 +128,7 @@ describe('a fault', () => {
       if (one.timeMs < ONSET) return;
       if (chance(0.1))
         one.error = chance(0.5) ? 'connection to ledger timed out' : 'timed out waiting for ledger';
-      else if (chance(0.1)) one.error = 'template is missing';
+      else if (chance(0.11)) one.error = 'template is missing';
     });
     expect(faults.map(({ origins }) => new Set(origins.map(({ error }) => error)).size).sort()).toEqual([
       1, 2,

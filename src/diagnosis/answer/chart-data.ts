@@ -18,7 +18,7 @@ import type {
 } from '../../pages/charts.ts';
 import { valueInContext } from '../../requests/context.ts';
 import type { Request } from '../../requests/request.ts';
-import type { Selector } from '../../requests/split.ts';
+import { matches, type Selector } from '../../requests/split.ts';
 import { vitalsOf } from '../../requests/status.ts';
 import type { Change } from '../changes/change.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
@@ -287,7 +287,7 @@ function figureOf(
   };
   const sides = groupBy(
     within(fault?.all ?? traffic?.requests ?? [], { ...view, endMs: view.endMs + 1 }),
-    (request) => selectors.every((selector) => isSelected(request, selector)),
+    (request) => selectors.every((selector) => matches(selector, valueInContext(request, selector.name))),
   );
   const groups = [sides.get(true) ?? [], ...(selectors.length > 0 ? [sides.get(false) ?? []] : [])];
   const wanted = Math.round((groups[0]?.length ?? 0) / REQUEST_POINTS.requests);
@@ -327,12 +327,6 @@ function figureOf(
     ),
     split: selectors.map(({ inside, outside }, i) => ({ condition: conditions[i] ?? '', inside, outside })),
   };
-}
-
-function isSelected(request: Request, { name, values, range }: Selector): boolean {
-  const value = valueInContext(request, name);
-  if (value === undefined) return false;
-  return range ? Number(value) >= range.from && Number(value) <= range.to : values.includes(value);
 }
 
 /** Of neighboring points, the one furthest from the usual level is kept, so that a spike shows. */

@@ -2,7 +2,7 @@
 
 import { distinct, groupBy } from '../../common/collections.ts';
 import { createEvent } from '../../logs/formats/format.ts';
-import { describeAnomaly, toAnomalyRow } from '../../metrics/describe.ts';
+import { describeAnomaly, quantityOf as labeledQuantity, toAnomalyRow } from '../../metrics/describe.ts';
 import type { Anomaly } from '../../metrics/detect/anomalies.ts';
 import type { Series } from '../../metrics/series.ts';
 import { makeExcerpt } from '../facts/excerpt.ts';
@@ -40,11 +40,10 @@ export function metricChanges({ anomalies, series: all }: MetricSurvey): Change[
   const alike = groupBy(
     anomalies.filter((one) => !isReplaced(one)),
     ({ signal: { series }, before, during = before }) => {
-      const labels = Object.values(series.labels).filter((value) => value !== series.node);
       return JSON.stringify([
         ownerOf(series),
         quantityOf(series),
-        series.derived ? [] : labels,
+        series.derived ? '' : labeledQuantity(series),
         during >= before,
       ]);
     },

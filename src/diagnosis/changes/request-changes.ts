@@ -1,16 +1,16 @@
 /** The results of the tests on requests, as changes. */
 
-import { distinct, groupBy, maxBy, tally } from '../../common/collections.ts';
+import { distinct, groupBy, tally } from '../../common/collections.ts';
 import { highestFirst } from '../../common/counting.ts';
 import { median } from '../../common/statistics/quantile.ts';
 import { behaviorOf } from '../../common/statistics/usual-rate.ts';
 import { createEvent } from '../../logs/formats/format.ts';
 import type { Attribute } from '../../requests/attributes.ts';
-import type { BadRequests } from '../../requests/bad-requests.ts';
+import { type BadRequests, mainError } from '../../requests/bad-requests.ts';
 import { contextOf, instanceOf, valueInContext } from '../../requests/context.ts';
 import { entryOf, type Request } from '../../requests/request.ts';
 import type { Rollout } from '../../requests/rollouts.ts';
-import { FACTORS, kindOf, slowFrom } from '../../requests/series.ts';
+import { FACTORS, slowFrom } from '../../requests/series.ts';
 import { evenSample, type Selector, shareOf, splitByAttributes } from '../../requests/split.ts';
 import type { Laggards, RequestSurvey } from '../../requests/survey.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
@@ -82,9 +82,8 @@ function slowSample(
   return sampleOfRequest(example, `${example.operation.name} is slow (${latency(tookMs)}, ${usual})`, traits);
 }
 
-/** Quotes the most frequent wording. */
 function errorSample(origins: Origins, traits: readonly Attribute[]): RecordSample {
-  const [example = origins[0]] = maxBy(groupBy(origins, kindOf).values(), ({ length }) => length) ?? [];
+  const example = mainError(origins);
   const { operation, error = '', outcome } = example;
   const message = `${operation.name} ${outcome === 'rejected' ? 'was rejected' : 'failed'}${error && ` (${error})`}`;
   const isStated = error !== '' && !error.startsWith('status ') && !/["\\\n]/.test(error);

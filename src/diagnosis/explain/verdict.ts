@@ -127,7 +127,7 @@ function describeLogs(input: VerdictInput, chars: number): string {
     inTimeOrder,
   );
   const isRepeating = episode.changes.some(
-    (one) => one.isOngoing && (one.traffic || (isComplaint(one) && one.count > 2)),
+    (one) => one.isOngoing && (one.traffic || one.metric || (isComplaint(one) && one.count > 2)),
   );
   const isLikely =
     input.namesFirst &&

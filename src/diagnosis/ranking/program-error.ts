@@ -68,7 +68,7 @@ export function programError(
     interval: { startMs, endMs: isOngoing ? undefined : (episode.endMs ?? startMs) },
     evidence,
     support: first.requests ? first.count : countRecords(changes.filter(isError)),
-    caveats: { endUnconfirmed: true },
+    caveats: { endUnconfirmed: !first.requests?.fault },
   };
   const lead = { ...scoreCandidate(candidate, { id: 'unexplained' }, timeline), alternatives: [] };
   const unknown = { cause: undefined, background: undefined, impact: undefined, features: undefined };

@@ -97,7 +97,7 @@ export class SignalReader {
     try {
       const read = await readMetricsFiles(
         { root, files: [...files], warnings: [] },
-        { timezone: this.#timezone },
+        { timezone: this.#timezone, mayBeMixed: true },
         context,
       );
       const known = this.#metrics[Number(isBaseline)];

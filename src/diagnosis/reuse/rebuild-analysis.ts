@@ -49,6 +49,7 @@ async function runAgain(id: string, saved: SavedCall, context: RunContext): Prom
   const isChanged =
     version !== saved.version || (baselineVersion ?? saved.baselineVersion) !== saved.baselineVersion;
   const warnings = [
+    ...(run.stored.warnings ?? []),
     ...(run.isOutOfTime ? [PARTIAL] : []),
     ...(isChanged ? [CHANGED] : []),
     ...(baseline_paths !== undefined && baselineVersion === undefined ? [NO_BASELINE] : []),

@@ -14,6 +14,7 @@ const MAX_EXAMPLE_CHARS = 40;
 
 /** What the files of one call share. */
 export interface Run {
+  readonly mayBeMixed?: boolean | undefined;
   readonly store: SeriesStore;
   readonly timezone: string;
   readonly signal: AbortSignal | undefined;

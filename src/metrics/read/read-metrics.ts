@@ -36,6 +36,8 @@ export interface ReadMetricsOptions {
   /** IANA zone of times that carry none; default UTC. */
   timezone?: string | undefined;
   limits?: Limits | undefined;
+  /** Look for metrics in OTLP files that begin with logs or spans. */
+  mayBeMixed?: boolean;
 }
 
 export interface MetricsContext extends FindOptions {
@@ -67,7 +69,7 @@ export async function readMetrics(
 /** Like `readMetrics`, for files that were found already. */
 export async function readMetricsFiles(
   found: Pick<FoundFiles, 'root' | 'files' | 'warnings'> & Partial<Pick<FoundFiles, 'isLate' | 'unread'>>,
-  { select, keep, timezone = 'UTC', limits = DEFAULT_LIMITS }: ReadMetricsOptions,
+  { select, keep, timezone = 'UTC', limits = DEFAULT_LIMITS, mayBeMixed }: ReadMetricsOptions,
   context: MetricsContext,
 ): Promise<Metrics> {
   const problems = new GroupedWarnings();
@@ -77,6 +79,7 @@ export async function readMetricsFiles(
   const run: Run = {
     store,
     timezone,
+    mayBeMixed,
     signal: context.signal,
     deadlineMs: context.deadlineMs ?? Infinity,
     onBytes: (bytes) => {
@@ -169,7 +172,8 @@ async function readUnlessTable(input: MetricsFile): Promise<TableLayout | undefi
     throw new UserError(problem);
   }
   head = head.replace(/^\ufeff/, '');
-  const format = metricsFormat(head) ?? (OTHER_OTLP.test(head) ? 'otlp' : new Preview(head).kind);
+  const format =
+    metricsFormat(head) ?? (input.run.mayBeMixed && OTHER_OTLP.test(head) ? 'otlp' : new Preview(head).kind);
   if (format === 'prometheus-text') await readPrometheusText(input);
   else if (format === 'prometheus-json') await readJson(input, new PrometheusAnswer(input));
   else if (format === 'otlp') await readJson(input, new OtlpExport(input));

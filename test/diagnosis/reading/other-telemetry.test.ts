@@ -1,4 +1,3 @@
-import { join } from 'node:path';
 import { gzipSync } from 'node:zlib';
 import { describe, expect, it } from 'vitest';
 import { analyzeLogs } from '../../../src/diagnosis/analyze-logs.ts';
@@ -105,25 +104,21 @@ describe('a file', () => {
 describe('an analysis of logs', () => {
   const analyze = (baseFolder, paths = ['.']) => analyzeLogs({ ...REQUEST, paths }, { baseFolder });
 
-  it('names metrics among the logs and suggests the call that reads them', async () => {
-    const folder = temporaryFolder({ 'api.log': LOG, 'm.csv': TABLE });
-    const { analysis } = await analyze(folder);
-    expect(analysis.summary.files).toBe(1);
-    expect(analysis.warnings).toContainEqual(expect.stringMatching(/^m\.csv: metrics.*analyze_metrics/));
-    expect(analysis.next_steps).toContainEqual(
-      expect.objectContaining({ tool: 'analyze_metrics', arguments: { paths: [join(folder, 'm.csv')] } }),
-    );
+  it('reads metrics beside the logs, and not as a log', async () => {
+    const { analysis } = await analyze(temporaryFolder({ 'api.log': LOG, 'm.csv': TABLE }));
+    expect(analysis.summary).toMatchObject({ files: 2, events: 5, series: 1 });
+    expect(analysis.warnings).toBeUndefined();
   });
 
-  it('points to the other tool if there are only metrics', async () => {
-    const folder = temporaryFolder({ 'm.csv': TABLE });
-    await expect(analyze(folder, ['m.csv'])).rejects.toThrow(
-      `Use analyze_metrics with: ${join(folder, 'm.csv')}`,
-    );
+  it('suggests the other tool for what changed in metrics', async () => {
+    const { analysis } = await analyze(temporaryFolder({ 'm.csv': TABLE }), ['m.csv']);
+    expect(analysis.verdict).toContain('latency_ms grew');
+    expect(analysis.next_steps).toMatchObject([{ tool: 'analyze_metrics', arguments: { paths: ['m.csv'] } }]);
   });
 
   it('knows the output of a tool that is named like a log', async () => {
-    await expect(analyze(temporaryFolder({ 'top.log': lines(3, pods) }))).rejects.toThrow('holds metrics');
+    const { analysis } = await analyze(temporaryFolder({ 'top.log': lines(3, pods) }));
+    expect(analysis.summary).toMatchObject({ events: 0, formats: [{ format: 'metrics' }] });
   });
 
   it('does not mention the tool without metrics', async () => {
@@ -131,13 +126,11 @@ describe('an analysis of logs', () => {
     expect(JSON.stringify(analysis)).not.toContain('analyze_metrics');
   });
 
-  it('gives no all-clear for spans that it did not read', async () => {
-    const cwd = temporaryFolder({ 'api.log': LOG, 'spans.log': OTLP });
-    const answer = JSON.parse((await runCommand(['analyze', '.', '--json'], { cwd })).stdout);
-    expect(answer.verdict).toMatch(/^No incident stands out in 5 records.*The spans were not analyzed/);
-    expect(answer.warnings).toContainEqual(expect.stringMatching(/^spans\.log: spans, not read/));
-    expect(answer).not.toHaveProperty('notAnalyzed');
-    await expect(analyze(cwd, ['spans.log'])).rejects.toThrow('holds spans. Use reconstruct_trace');
+  it('tells a query that it read no log', async () => {
+    const cwd = temporaryFolder({ 'm.csv': TABLE });
+    const { analysis_id } = JSON.parse((await runCommand(['analyze', '.', '--json'], { cwd })).stdout);
+    const { stdout } = await runCommand(['query', '--analysis-id', analysis_id], { cwd });
+    expect(stdout).toContain('m.csv: metrics, not read as a log. Use dsdebug metrics');
   });
 });
 

@@ -39,9 +39,13 @@ describe.each(['Python', 'Go', 'Node.js'])('the spans that %s prints on several 
   });
 
   it('are no log records', async () => {
-    expect((await analyze(spans.join(''))).stderr).toContain('holds spans');
-    const { verdict } = JSON.parse((await analyze(LINE + spans.join(''))).stdout);
-    expect(verdict).toMatch(/^No incident stands out in 1 record.*The spans were not analyzed/);
+    for (const [text, events] of [
+      ['', 0],
+      [LINE, 1],
+    ]) {
+      const { summary } = JSON.parse((await analyze(text + spans.join(''))).stdout);
+      expect(summary).toMatchObject({ events, spans: spans.length });
+    }
   });
 });
 
