@@ -32,6 +32,8 @@ export function labelOf(event: LogEvent): RecordLabel {
 export interface RecordSource {
   firstLine(start: number, end: number): string;
   parse(start: number, end: number, line: number): LogEvent;
+  /** Announces that records are read in order from this byte on, so that they need not be read one by one. */
+  seek(start: number): void;
   /** A string or number in a line of JSON, read without parsing. Null if the line must be parsed. */
   member(start: number, end: number, key: string, sub?: string, last?: string): unknown;
 }

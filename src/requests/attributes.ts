@@ -58,6 +58,10 @@ export class AttributeTable {
   }
 }
 
+export function isVersionName(name: string): boolean {
+  return VERSION.test(name);
+}
+
 function roleOf(name: string, isResource: boolean): AttributeRole {
   if (VERSION.test(name)) return 'version';
   if (INSTANCE.test(name)) return 'instance';

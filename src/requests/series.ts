@@ -61,9 +61,9 @@ export function slowFrom(usualMs: number, factor: number): number {
   return Math.max(usualMs, MIN_DELAY_MS) * factor;
 }
 
-/** Equal for errors that differ only in numbers and ids. */
+/** Equal for errors that differ only in numbers and ids. A bare status is a kind by itself. */
 export function kindOf({ error = '' }: Request): number {
-  return shapeOf(error);
+  return (error.startsWith('status ') && Number(error.slice('status '.length))) || shapeOf(error);
 }
 
 /** One test for each text with which requests fail, and one for all errors of each operation and of all of them. */

@@ -92,10 +92,10 @@ export function accessLogChanges({ name, facts, endMs: lastMs = Infinity }: Node
   return facts.flatMap((fact): Change[] => {
     const [line] = fact.excerpts;
     if (line === undefined || fact.kind !== 'bad-requests') return [];
-    const { startMs, endMs, count, among, problem, usualShare } = fact;
+    const { startMs, endMs, count, among, problem } = fact;
     const value = {
       field: problem === 'slow' ? 'slow requests' : 'failed requests',
-      before: usualShare === undefined ? 'unknown' : percent(usualShare),
+      before: 'unknown',
       during: percent(count / among),
     };
     return [

@@ -26,6 +26,8 @@ import {
 } from './node-identity.ts';
 import { MAX_OBSERVATIONS } from './observation-budget.ts';
 import type { NodeExcerpts } from './observe.ts';
+import { requestFacts } from './requests/request-facts.ts';
+import { type LineSurvey, surveyLines } from './requests/survey-lines.ts';
 import { serviceExcerpts, serviceLogs } from './service-logs.ts';
 import { splitSystems } from './systems.ts';
 
@@ -41,10 +43,11 @@ export interface BuiltEvidence {
   /** The structural facts in all logs of each node. */
   collectors: ReadonlyMap<Node, FactCollector>;
   tailed: TailedLogs | undefined;
+  requests: LineSurvey;
 }
 
 /** The evidence of one set of nodes. */
-type Collected = Omit<BuiltEvidence, 'systems' | 'tailed'>;
+type Collected = Omit<BuiltEvidence, 'systems' | 'tailed' | 'requests'>;
 
 /** The smallest budget of a system. A system may have observations that it lacked among all nodes. */
 const MIN_BUDGET = 100;
@@ -68,7 +71,8 @@ export function buildEvidence(
   const streams = [...scan.streams.values()];
   const tailed = tailedLogs(scan);
   const logs = groupByNode(scanned, identifyNodes(scanned, streams), streams);
-  const all = collectEvidence(logs, tailed, MAX_OBSERVATIONS);
+  const requests = surveyLines(scan.requests.logs(), (key) => logs.directory.ofStream(key));
+  const all = collectEvidence(logs, { tailed, requests }, MAX_OBSERVATIONS);
   const sites = sitesOf(streams);
   const observed = once(() => tally(all.input.observations.map(({ observer }) => observer)));
 
@@ -86,7 +90,7 @@ export function buildEvidence(
         : identifyNodes(scanned, own);
     for (const node of directory.nodes)
       directory.rename(node, all.directory.ofStream(node.streams[0] ?? '')?.name ?? node.name);
-    return collectEvidence(groupByNode(scanned, directory, own), tailed, budgetOf(own));
+    return collectEvidence(groupByNode(scanned, directory, own), { tailed, requests }, budgetOf(own));
   };
   const systemsOf = ({ input, streamsOf }: Collected): ClusterEvidence[] => {
     const observations = input.observations.filter(
@@ -97,7 +101,7 @@ export function buildEvidence(
     return groups.map((nodes) => collectSubset(nodes.flatMap((node) => streamsOf.get(node) ?? [])).input);
   };
   const systems = sites.length > 0 ? sites.flatMap((own) => systemsOf(collectSubset(own))) : systemsOf(all);
-  return { ...all, systems, tailed };
+  return { ...all, systems, tailed, requests };
 }
 
 function groupByNode(
@@ -117,7 +121,11 @@ function groupByNode(
   return { ...scanned, directory, streamsOf, collectors };
 }
 
-function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget: number): Collected {
+function collectEvidence(
+  logs: NodeLogs,
+  { tailed, requests }: Pick<BuiltEvidence, 'tailed' | 'requests'>,
+  budget: number,
+): Collected {
   const { catalog, streamsOf, collectors } = logs;
   const activities = [...collectors.values()].map(({ activity }) => activity);
   const startMs =
@@ -145,7 +153,10 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
       activityOf(node, own, { startMs, endMs }, streamsOf.get(node) ?? [], tailed),
     ),
   );
-  const facts = nodeFacts(written, startMs, endMs);
+  const lines = new Map(
+    [...service].map(([node, own]) => [node, own.flatMap(({ key }) => requests.byStream.get(key) ?? [])]),
+  );
+  const facts = [...nodeFacts(written, startMs, endMs), ...requestFacts(requests, lines)];
   const { directory, observations } = settleIdentity(
     logs,
     { startMs, templates, ...serviceRecords(logs, service, { startMs, endMs, activity }) },
@@ -163,8 +174,8 @@ function collectEvidence(logs: NodeLogs, tailed: TailedLogs | undefined, budget:
     observations,
     wrongClocks: [],
     facts,
-    serving: new Set([...written].flatMap(([node, { requests }]) => (requests.serves ? node : []))),
-    callGraph: callGraph(written),
+    serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
+    callGraph: callGraph(lines),
     tasks: taskLedger([...collectors.values()]),
     coordination: coordinationOf([...written.values()], catalog.coordination),
     activity,

@@ -5,10 +5,10 @@ import { crossStreamFacts } from '../facts/cross-stream/compare-streams.ts';
 import { dropPerClientIds, isSharedCounter } from '../facts/cross-stream/counters.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { FactCollector } from '../facts/fact-collector.ts';
-import type { RequestLog } from '../facts/requests/request-log.ts';
 import { baseName, instancesCalled } from '../topology/names.ts';
 import type { Node } from '../topology/node.ts';
 import type { NodeFact } from './evidence.ts';
+import type { RequestLine } from './requests/request-line.ts';
 
 /** Facts that rest on the absence of a record. A reduced log shows them only in the windows that it has in full. */
 export const ABSENCE_FACTS: ReadonlySet<Fact['kind']> = new Set([
@@ -52,15 +52,13 @@ function compareStreams(all: readonly FactCollector[]): Fact[] {
 }
 
 /** The callees of each node according to request logs: all instances of the services that it names as a client or proxy. */
-export function callGraph(written: ReadonlyMap<Node, { requests: RequestLog }>): Map<Node, Node[]> {
+export function callGraph(written: ReadonlyMap<Node, readonly RequestLine[]>): Map<Node, Node[]> {
   const nodes = [...written.keys()];
   const services = [...groupBy(nodes, ({ name }) => baseName(name)).values()];
-  const logsOf = (service: readonly Node[]): RequestLog[] =>
-    service.flatMap((node) => written.get(node)?.requests ?? []);
-  const instancesOf = memoize((name: string) => instancesCalled(name, nodes));
+  const instancesOf = memoize((name: string | undefined) => instancesCalled(name, nodes));
   return new Map(
     services.flatMap((service) => {
-      const names = new Set(logsOf(service).flatMap((log) => log.services()));
+      const names = new Set(service.flatMap((node) => written.get(node) ?? []).map(({ callee }) => callee));
       const callees = new Set([...names].flatMap(instancesOf));
       for (const node of service) callees.delete(node);
       const shared = [...callees];

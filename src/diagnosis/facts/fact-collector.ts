@@ -3,7 +3,7 @@ import type { Level, LogEvent } from '../../logs/event.ts';
 import { startupEndMs } from '../normal/startup.ts';
 import { Activity } from './activity.ts';
 import type { DuplicateFact, Fact } from './fact.ts';
-import { ColumnSet, VERY_LONG_STRIDE } from './fields/column-set.ts';
+import { ColumnSet } from './fields/column-set.ts';
 import { findDuplicates } from './fields/duplicates.ts';
 import { findGrowth } from './fields/growth.ts';
 import { findNoProgress } from './fields/no-progress.ts';
@@ -15,7 +15,6 @@ import { findVersionFields, VersionLog } from './fields/version-log.ts';
 import { FileClock, findClockSteps } from './file-clock.ts';
 import type { Omitted } from './omitted.ts';
 import { RepeatedErrors } from './repeated-errors.ts';
-import { RequestLog } from './requests/request-log.ts';
 import { findSilences } from './silence.ts';
 import { type RecordFollower, TemplateStats } from './template-stats.ts';
 
@@ -33,8 +32,6 @@ const PROBED_LONG = 2;
 /** In a long log, this many records of a template are searched for repeated errors, and then a sample. */
 const ALL_ERRORS = 64;
 const ERROR_STRIDE = 7;
-/** Requests are sampled this many times more densely than numbers. */
-const REQUEST_DENSITY = 4;
 
 /** The omitted records of one template. */
 export interface OmittedTemplate extends Omitted {
@@ -51,7 +48,6 @@ export class FactCollector {
   /** Sequences by field name, shared by all templates. */
   readonly sequences = new Map<string, Sequence>();
   readonly versions = new VersionLog();
-  readonly requests: RequestLog;
   /** The periods from which a reduced log has only some records. */
   readonly thinned: Omitted[] = [];
   readonly #errors = new RepeatedErrors();
@@ -67,7 +63,6 @@ export class FactCollector {
   constructor(stream: string, file: string, stride = 1) {
     this.stream = stream;
     this.#stride = stride;
-    this.requests = new RequestLog(stride < VERY_LONG_STRIDE ? 1 : stride / REQUEST_DENSITY);
     this.#current = new FileClock(file);
     this.#clocks = [this.#current];
   }
@@ -152,7 +147,6 @@ export class FactCollector {
   merge(other: FactCollector): void {
     this.activity.merge(other.activity);
     this.versions.merge(other.versions);
-    this.requests.merge(other.requests);
     this.#errors.merge(other.#errors);
     for (const period of other.thinned) this.thinned.push(period);
     for (const clock of other.#clocks) this.#clocks.push(clock);
@@ -178,7 +172,6 @@ export class FactCollector {
     const facts: Fact[] = [
       ...clock.facts,
       ...this.#errors.facts(stream),
-      ...this.requests.facts(stream),
       ...findSilences(stream, this.#clocks, clock.forward, activity, {
         startMs: startedMs,
         endMs: activity.isCut ? (activity.lastMs ?? 0) : span.endMs,

@@ -218,7 +218,7 @@ export interface HandedBackFact extends FactBase {
 
 export type QueueFact = FactBase & Queue;
 export type BadRequestsFact = FactBase & BadRequests;
-export type BadRouteFact = FactBase & BadRoute;
+type BadRouteFact = FactBase & BadRoute;
 
 /** A structural fact. It is derived from timing, rates, numbers and ids, without interpreting the message text. */
 export type Fact =
@@ -293,7 +293,7 @@ interface BadRequests {
   kind: 'bad-requests';
   /** Why they got no response, or else `error` (5xx), `slow` or `rejected` (4xx). */
   problem: Failure | 'error' | 'slow' | 'rejected';
-  /** The majority status, if there is one. */
+  /** Their most common status. */
   status: number;
   /** The stream's names for the service, its affected servers, and its servers that were in use and unaffected. */
   service: string | undefined;
@@ -303,9 +303,7 @@ interface BadRequests {
   count: number;
   among: number;
   retried: number;
-  /** The share of bad requests outside the interval. Undefined if there are too few requests to judge. */
-  usualShare: number | undefined;
-  /** The median duration of the service's requests, and the geometric mean duration of the bad ones. */
+  /** The usual duration of their routes, and the geometric mean duration of the bad ones. */
   usualMs: number | undefined;
   tookMs: number;
 }

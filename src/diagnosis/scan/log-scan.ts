@@ -26,6 +26,7 @@ import { endsProcess, matchExcerpt, structuralExcerpt } from './excerpts.ts';
 import type { ProgramRoles, RolesByStream } from './programs.ts';
 import type { RecordSample } from './record-sample.ts';
 import type { ShapeInfo } from './record-template.ts';
+import type { RequestSample } from './request-sample.ts';
 import { addRequested, addRequestedShare } from './requested-counts.ts';
 import { inferPreviousEnd, RestartTracker } from './restarts.ts';
 import type { ScanVocabulary, ShapeCatalog } from './shape-catalog.ts';
@@ -72,6 +73,8 @@ export class LogScan {
   /** The lines and records of each file, regardless of the requested time range. */
   readonly lengths = new Map<string, Pick<FileReport, 'lines' | 'events' | 'endsMidLine'>>();
   readonly vocabulary: ScanVocabulary;
+  /** Shared by all scans with the same shapes. */
+  readonly requests: RequestSample;
   readonly #catalog: ShapeCatalog;
   readonly #stride: number;
   /** Undefined for a long log, most of whose records are never parsed. */
@@ -101,6 +104,7 @@ export class LogScan {
     this.#catalog = catalog;
     this.vocabulary = catalog.vocabulary;
     this.miner = catalog.miner;
+    this.requests = catalog.requests;
     this.#stride = strideFor(bytes);
     this.#follower = this.#stride === 1 ? new CoordinationFollower() : undefined;
     this.#streams = new StreamTable(this.#stride, catalog.excerpts);
@@ -271,7 +275,7 @@ export class LogScan {
     stream.facts.add(event, known.template.id, this.#follower, this.#isSample);
     // A sample favors rare records, so its share of failed requests is too high.
     if (known.readRequest !== undefined && !this.#isSample)
-      stream.facts.requests.offer(known.readRequest, event, file);
+      this.requests.offer(stream, file, event, known.readRequest);
     this.#watchForRestart(stream, event, info);
     if (hasRest(event) ? known.isCrashReport : endsProcess(event))
       stream.excerpts.add(this.#structuralExcerpt('crash-report', stream, event, info));
@@ -307,7 +311,10 @@ export class LogScan {
   /** Takes its records out of the shared counts and budgets, when another scan replaces it. */
   discard(): void {
     for (const [id, { records }] of this.#samplings) this.miner.count({ id }, -records);
-    for (const { excerpts } of this.streams.values()) excerpts.replace([]);
+    for (const stream of this.streams.values()) {
+      stream.excerpts.replace([]);
+      this.requests.discard(stream);
+    }
   }
 
   #infoFor(stream: StreamScan, event: LogEvent): ShapeInfo {

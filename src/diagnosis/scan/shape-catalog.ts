@@ -13,6 +13,7 @@ import { endsProcess, signalsExit } from './excerpts.ts';
 import { NameSearch, newShapeNames } from './name-search.ts';
 import { RecordStore } from './record-sample.ts';
 import { type KnownShape, templateInput } from './record-template.ts';
+import { RequestSample } from './request-sample.ts';
 import { Variants } from './variants.ts';
 
 const MAX_SHAPES = 100_000;
@@ -44,6 +45,7 @@ export class ShapeCatalog {
   /** The allowances that all logs share. */
   readonly names = new NameSearch();
   readonly excerpts = new ExcerptBudget();
+  readonly requests = new RequestSample();
   #shapes = new ShapeTable<KnownShape>();
 
   constructor(vocabulary: ScanVocabulary) {

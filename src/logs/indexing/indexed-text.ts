@@ -74,6 +74,11 @@ export class IndexedText implements RecordSource {
     if (loaded.owner === this) loaded = NOTHING;
   }
 
+  seek(start: number): void {
+    const contains = ({ offset, bytes }: Block): boolean => start >= offset && start < offset + bytes;
+    if (this.#block === undefined || !contains(this.#block)) this.enter(this.#index.blocks.find(contains));
+  }
+
   /** The block that contains a row. It is the same object for all its rows. */
   blockAround(start: number, end: number): BlockBytes {
     return this.#load(start, end);

@@ -5,7 +5,7 @@ const STATUS = String.raw`(?<status>[1-5]\d\d)`;
 /** A duration with its unit; Go writes a long one in parts (`1m2.5s`). */
 const TOOK = String.raw`(?<took>(?:\d{1,3}m)?\d{1,9}(?:\.\d{1,9})? ?(?:[mnuµμ]?s|msecs))\b`;
 
-/** Served requests as web frameworks log them. Groups: `status`, and optionally `took` or `ms`. */
+/** Served requests as web frameworks log them. Groups: `status`, a duration (`took` or `ms`), or both. */
 const FRAMEWORK_LINES = [
   // morgan's `tiny` and `short`; its `dev`, Koa, Hono, Next.js; the same without a duration.
   String.raw`(?:^| )${METHOD} /\S{0,500} (?:HTTP/1\.[01] )?${STATUS} (?:[\d-]{1,12} - |in )?${TOOK}`,
@@ -29,6 +29,8 @@ const FRAMEWORK_LINES = [
   // tower-http and Ktor.
   String.raw`\bfinished processing request latency=${TOOK} status=${STATUS}`,
   String.raw`(?:^| )${STATUS} [A-Z][A-Za-z ]{1,30}: ${METHOD} - /\S{0,500}(?: in ${TOOK})?`,
+  // A request line with only its duration.
+  String.raw`(?:^| )${METHOD} /\S{0,500} (?:took|(?:completed|finished|handled|served) in) ${TOOK}$`,
 ];
 
 /** Requests that an application served itself, without an upstream server. */
@@ -36,9 +38,9 @@ export const FRAMEWORK_LAYOUTS: readonly Layout[] = FRAMEWORK_LINES.map((source)
   const line = new RegExp(source);
   return (text) => {
     const { status, took, ms } = line.exec(text)?.groups ?? {};
-    if (status === undefined) return undefined;
+    if (status === undefined && took === undefined) return undefined;
     return {
-      status: Number(status),
+      status: status === undefined ? undefined : Number(status),
       service: undefined,
       upstream: undefined,
       failure: undefined,

@@ -8,8 +8,8 @@ export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | '
 
 /** A request that the writer of a record served, proxied or made. */
 export interface ServedRequest {
-  /** The status that the client received; 0 if none. */
-  status: number;
+  /** The status that the client received; 0 if none. Undefined if the record has only a duration. */
+  status: number | undefined;
   /** Method and path, without the query: `GET /books/32`. */
   target?: string | undefined;
   /** The group of servers addressed: a backend, a cluster, a router, or the host that a client called. */

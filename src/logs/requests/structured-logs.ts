@@ -120,7 +120,8 @@ function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): Re
   const fieldFor = (of: keyof typeof NAMES): FieldPath | undefined => findField(paths, of);
   const [status, method, path] = (['status', 'method', 'path'] as const).map(fieldFor);
   // Fastify logs the method and path in an earlier record.
-  if (status === undefined || !(method || path || paths.has('responsetime'))) return undefined;
+  const isRequest = status ? method || path || paths.has('responsetime') : method && path && readDurationMs;
+  if (!isRequest) return undefined;
   // An error record describes a request that is also logged separately, or a failed outgoing call.
   if (readDurationMs === undefined && paths.has('stack')) return undefined;
   const [upstream, service, upstreamStatus, flags] = (
@@ -130,15 +131,16 @@ function createHttpReader(paths: FieldPaths, readDurationMs: DurationReader): Re
   const isApplication = !(upstream || service) && FRAMEWORK_FIELDS.some((name) => paths.has(name));
   return (event) => {
     const code = Number(fieldText(event, status) ?? Number.NaN);
-    if (!(code < 600 && (code >= 100 || (code === 0 && flags)))) return undefined;
+    const target = path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`);
+    if (status ? !(code < 600 && (code >= 100 || (code === 0 && flags))) : !target) return undefined;
     const tried = fieldText(event, upstream) ?? '';
     const server = firstServer(tried);
     const group = firstServer(fieldText(event, service) ?? '');
     const durationMs = readDurationMs?.(event);
     const first = tried.includes(',') ? Number.parseInt(fieldText(event, upstreamStatus) ?? '502', 10) : code;
     return {
-      status: code,
-      target: path && parseTarget(`${fieldText(event, method) ?? ''} ${fieldText(event, path)}`),
+      status: status && code,
+      target,
       service: group,
       upstream: server,
       failure: flags

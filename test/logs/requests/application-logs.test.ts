@@ -121,6 +121,19 @@ describe("an application's record of a request that it served", () => {
   );
 });
 
+describe('a request with only a duration', () => {
+  it.each([`${TIME} INFO GET /a/1 took 18ms`, json({ ...ASKED, duration_ms: 18 })])('is read: %s', (line) =>
+    expect(requestIn(line)).toMatchObject({ status: undefined, target: 'GET /a/1', durationMs: 18 }),
+  );
+  it.each([
+    `${TIME} INFO retrying GET /a/1 in 18ms after an error`,
+    `${TIME} WARN will retry GET /a/1 in 18ms`,
+    json({ method: 'compact', path: '/var/lib/db', duration_ms: 18 }),
+    json({ path: '/a/1', duration_ms: 18 }),
+    json(ASKED),
+  ])('is not: %s', (line) => expect(requestIn(line)).toBeUndefined());
+});
+
 describe('a 502', () => {
   it('is an error of an application', () =>
     expect(

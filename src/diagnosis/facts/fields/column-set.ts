@@ -30,8 +30,8 @@ const LONG_LOG_BYTES = 32 * 1024 * 1024;
 /** The stride of a long log doubles with its size, so that about this many bytes of records are parsed for numbers. */
 const SAMPLED_BYTES = 16 * 1024 * 1024;
 const MAX_LONG_STRIDE = 256;
-/** From this stride on, requests and ids in fields are sampled too. Sequences and updates are always read in full. */
-export const VERY_LONG_STRIDE = 16;
+/** From this stride on, ids in fields are sampled too. Sequences and updates are always read in full. */
+const VERY_LONG_STRIDE = 16;
 /**
  * Numbers are read from every record up to this count, then from every second, every third, and finally every
  * eighth.

@@ -1,0 +1,41 @@
+import { memoize } from '../../../common/collections.ts';
+import type { LogEvent } from '../../../logs/event.ts';
+import { eventAttributes, flattenFields } from '../../../logs/fields/attributes.ts';
+import { type Attribute, AttributeTable, isVersionName } from '../../../requests/attributes.ts';
+import type { Request } from '../../../requests/request.ts';
+
+const MAX_ATTRIBUTES = 32;
+
+/** Reads the attributes of log records, as the split by attribute needs them. */
+export class RecordAttributes {
+  readonly #table = new AttributeTable();
+  readonly #isVersion = memoize((name: string) => isVersionName(name.replace(/^resource\./, '')));
+  readonly #resources = memoize((node: string) =>
+    memoize((version: Attribute | undefined): Attribute[] => [
+      ...(version ? [version] : []),
+      { name: 'instance', value: node, role: 'instance' },
+    ]),
+  );
+  readonly #upstreams = memoize(
+    (value: string): Attribute => ({ name: 'upstream', value, role: 'instance' }),
+  );
+
+  /**
+   * The scalar fields of a record, and the instance and release that wrote it.
+   * @param upstream the server that it was sent to. It replaces the field that names it.
+   */
+  read(event: LogEvent, node: string, upstream?: string): Pick<Request, 'attributes' | 'resource'> {
+    const attributes = upstream === undefined ? [] : [this.#upstreams(upstream)];
+    for (const { name, value } of eventAttributes(event)) {
+      const attribute = value === upstream ? undefined : this.#table.intern(name, value);
+      if (attribute && attribute.role !== 'version' && attributes.push(attribute) >= MAX_ATTRIBUTES) break;
+    }
+    return { attributes, resource: this.#resources(node)(this.#versionOf(event)) };
+  }
+
+  #versionOf({ fields, envelope }: LogEvent): Attribute | undefined {
+    const isVersion = ({ name }: { name: string }): boolean => this.#isVersion(name);
+    const field = flattenFields(envelope).find(isVersion) ?? flattenFields(fields).find(isVersion);
+    return field && this.#table.intern('version', field.value, true);
+  }
+}

@@ -1,0 +1,104 @@
+import type { LogEvent } from '../../../logs/event.ts';
+import { findTraceIds } from '../../../logs/fields/trace-ids.ts';
+import { parseAt } from '../../../logs/lazy-event.ts';
+import type { Failure, ServedRequest } from '../../../logs/requests/served-request.ts';
+import type { Attribute } from '../../../requests/attributes.ts';
+import type { Operation, Request, Trace } from '../../../requests/request.ts';
+import type { SampledLine } from '../../scan/request-sample.ts';
+
+/** nginx's status for a request whose client disconnected. */
+const CLIENT_CLOSED = 499;
+/** The texts share no word, so the tests take them for different errors. */
+const FAILURE_TEXTS: Readonly<Record<Failure, string>> = {
+  refused: 'connection refused',
+  unreachable: 'unreachable',
+  timeout: 'timed out',
+  'none-healthy': 'no healthy server',
+  overflow: 'queue overflow',
+};
+
+/** What is known about a line besides its request. */
+export interface LineContext extends Pick<Request, 'operation' | 'attributes' | 'resource'> {
+  /** The key of the stream that wrote it, and the name of its node. */
+  readonly stream: string;
+  readonly node: string;
+}
+
+/** A request that a line of a log reports. It is a trace by itself. */
+export class RequestLine implements Request, Trace {
+  readonly operation: Operation;
+  readonly timeMs: number;
+  readonly durationMs: number;
+  readonly outcome: Request['outcome'];
+  readonly error: string | undefined;
+  readonly attributes: readonly Attribute[];
+  readonly resource: readonly Attribute[];
+  readonly parent = undefined;
+  readonly isBaseline = false;
+  readonly stream: string;
+  readonly node: string;
+  readonly status: number;
+  readonly failure: Failure | undefined;
+  /** The writer's names for the service that it called and for the server that it tried. */
+  readonly callee: string | undefined;
+  readonly upstream: string | undefined;
+  readonly file: string;
+  readonly #record: SampledLine['record'];
+
+  constructor({ file, record }: SampledLine, served: ServedRequest, context: LineContext) {
+    const { status = 0, failure, durationMs, isLoggedAtEnd } = served;
+    const isRejected = status >= 400 && status !== CLIENT_CLOSED;
+    this.operation = context.operation;
+    this.timeMs = (record.timeMs ?? 0) - (isLoggedAtEnd ? durationMs || 0 : 0);
+    this.durationMs = durationMs ?? Number.NaN;
+    this.outcome = failure || status >= 500 ? 'failed' : isRejected ? 'rejected' : 'ok';
+    this.error = failure ? FAILURE_TEXTS[failure] : this.outcome === 'ok' ? undefined : `status ${status}`;
+    this.attributes = context.attributes;
+    this.resource = context.resource;
+    this.stream = context.stream;
+    this.node = context.node;
+    this.status = status;
+    this.failure = failure;
+    this.callee = served.service;
+    this.upstream = served.upstream;
+    this.file = file;
+    this.#record = record;
+  }
+
+  get line(): number {
+    return this.#record.line;
+  }
+
+  /** The time of its record, which may be the end of the request. */
+  get loggedMs(): number {
+    return this.#record.timeMs ?? this.timeMs;
+  }
+
+  get ownMs(): number {
+    return this.durationMs;
+  }
+
+  get isUnanswered(): boolean {
+    return this.failure !== undefined;
+  }
+
+  get trace(): Trace {
+    return this;
+  }
+
+  get requests(): readonly Request[] {
+    return [this];
+  }
+
+  get id(): string | undefined {
+    return findTraceIds(this.parse())?.traceId;
+  }
+
+  parse(): LogEvent {
+    return 'source' in this.#record ? parseAt(this.#record) : this.#record;
+  }
+}
+
+export function isRequestLine(request: Request): request is RequestLine {
+  return request instanceof RequestLine;
+}
