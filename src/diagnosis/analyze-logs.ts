@@ -9,6 +9,7 @@ import { readExitErrors } from './answer/exit-errors.ts';
 import { nodesNamed } from './answer/select-nodes.ts';
 import type { ChangeList, Surveys } from './changes/find-changes.ts';
 import { findChanges } from './changes/find-changes.ts';
+import { selectLines } from './changes/line-selectors.ts';
 import { buildTimelines, detectCandidates, detectInBaseline } from './diagnose-in-time.ts';
 import { byImportance } from './episodes/choose-lines.ts';
 import type { Episode } from './episodes/episode.ts';
@@ -20,6 +21,7 @@ import { findShortfall } from './explain/partial-result.ts';
 import { type Ranking, rank } from './ranking/rank.ts';
 import { otherFileWarnings } from './reading/other-telemetry.ts';
 import { type LogInput, readLogs } from './reading/read-logs.ts';
+import { periodReader } from './reading/read-periods.ts';
 import { rescanWindows } from './reading/rescan.ts';
 import { TimeBudget } from './time-budget.ts';
 import type { ClusterTimeline } from './timeline/timeline.ts';
@@ -134,6 +136,8 @@ export async function explainRanking(
   const { timelines, changeList, episodes, symptom, ranking } = diagnosis;
   const changes = byImportance(changeList, episodes, symptom);
   const run = budget.contextOf('diagnosis');
+  const logs = { scan: input.pass.scan, built: input.built };
+  if (budget.allowsStep()) await selectLines(changes, changeList.kinds, logs, periodReader(input, run));
   const exitErrors = await readExitErrors(ranking.findings, {
     built: input.built,
     changes,
@@ -146,12 +150,7 @@ export async function explainRanking(
   const analysis = buildAnalysis(input, { ...diagnosis, changes, exitErrors, shortfall });
   const { isOutOfTime } = shortfall;
   const charts = buildChartData(
-    {
-      scan: input.pass.scan,
-      built: input.built,
-      requested: input.interval,
-      sampling: input.signals.spans.sampling,
-    },
+    { ...logs, requested: input.interval, sampling: input.signals.spans.sampling },
     { timelines, changeList, changes, episodes },
     analysis,
   );

@@ -25,6 +25,7 @@ const VERSION =
   /^(?:service\.version|(?:app[._]?)?version|release|build(?:[._]id)?|git[._](?:sha|commit)|container\.image\.tags?)$/i;
 const INSTANCE = /^(?:k8s\.pod\.name|service\.instance\.id|pod|instance|hostname)$/i;
 const STATUS = /(?:^|[._])(?:status(?:[._]?code)?|outcome|success|response[._]code)$|^otel\.status/i;
+const RESPONSE = /^bytes$|bytes[._]?(?:sent|out|written)$|(?:^|[._])res(?:ponse)?[._]/i;
 
 export class AttributeTable {
   readonly #names = new Map<string, { role: AttributeRole; values: Map<string, Attribute> } | undefined>();
@@ -66,7 +67,10 @@ function roleOf(name: string, isResource: boolean): AttributeRole {
   if (VERSION.test(name)) return 'version';
   if (INSTANCE.test(name)) return 'instance';
   if (isResource) return 'platform';
-  return isErrorName(name) || STATUS.test(name) || roleOfField(name).kind === 'duration'
+  return isErrorName(name) ||
+    STATUS.test(name) ||
+    RESPONSE.test(name) ||
+    roleOfField(name).kind === 'duration'
     ? 'outcome'
     : 'request';
 }

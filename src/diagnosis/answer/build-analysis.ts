@@ -126,7 +126,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   );
   const referral = snapshots?.isAllInput ? SNAPSHOTS : undefined;
   const asked = { symptom, nodes: request.nodes ?? [], episode: episodes[0] };
-  const services = serviceRows(changeList, asked, input.signals.spans.sampling);
+  const services = serviceRows(changeList, asked, input.signals.spans.sampling, built);
   const lead = {
     finding: outside ?? findings[0],
     isExcluded: outside !== undefined,

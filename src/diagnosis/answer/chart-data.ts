@@ -114,7 +114,9 @@ export function buildChartData(
       listed
         .filter(
           ({ row, change }) =>
-            row.episode && (change.requests?.fault ?? change.traffic) && own.includes(change),
+            row.episode &&
+            ((change.requests ?? change.requestLines)?.fault ?? change.traffic) &&
+            own.includes(change),
         )
         .slice(0, MAX_FIGURES.perEpisode)
         .map((one) => ({ ...one, deployments })),
@@ -122,7 +124,12 @@ export function buildChartData(
     .slice(0, MAX_FIGURES.all);
   const figures = drawn.map(({ row, change, deployments }) => ({
     row,
-    ...figureOf(change, changeList.requests?.span ?? all, deployments, run.sampling),
+    ...figureOf(
+      change,
+      change.requestLines?.span ?? changeList.requests?.span ?? all,
+      deployments,
+      change.requestLines?.weight ?? run.sampling,
+    ),
   }));
   const trends = listed
     .filter(({ change: { value, metric, untested, count } }) => (value ?? metric) && !untested && count > 0)
@@ -264,7 +271,7 @@ function figureOf(
   sampling: number,
 ): Omit<RequestFigure, 'row'> {
   const { requests, traffic, selectors = [], startMs = 0, endMs = traffic?.endMs ?? startMs } = change;
-  const fault = requests?.fault;
+  const fault = (requests ?? change.requestLines)?.fault;
   const deploymentsMs = deployments.flatMap((one) => one.startMs ?? []);
   const marginMs = Math.max(REQUEST_MARGIN.leastMs, REQUEST_MARGIN.lengths * (endMs - startMs));
   const view = {

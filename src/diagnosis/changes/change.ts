@@ -37,7 +37,7 @@ export interface NodeLog {
 /** The logs in which changes are sought. It contains no diagnosis. */
 export interface ChangeInput {
   nodes: readonly NodeLog[];
-  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore' | 'recordOf'>;
+  scan: Pick<LogScan, 'summary' | 'sampleFrom' | 'sampleBefore' | 'recordOf' | 'variantOf'>;
   /** The time of all logs. */
   span: Watch;
   /** The quiet time that separates two incidents. */
@@ -138,6 +138,8 @@ export interface Change {
   requests?: RequestGroup;
   traffic?: TrafficShift;
   metric?: { anomaly: Anomaly; values: readonly number[] };
+  /** For request lines: the fault that they show, their time, and how many requests each stands for. */
+  requestLines?: { fault: BadRequests | undefined; span: Watch; weight: number };
   /** It is a release, or a change of settings. */
   isDeployment?: boolean;
   /** It is listed because it was logged in the traces of an episode. */

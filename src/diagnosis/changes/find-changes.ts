@@ -9,6 +9,7 @@ import type { RequestSurvey } from '../../requests/survey.ts';
 import type { Run } from '../baseline/compare-runs.ts';
 import { compareRuns } from '../baseline/compare-runs.ts';
 import { placeOf, placesOf } from '../evidence/evidence.ts';
+import type { RequestLine } from '../evidence/requests/request-line.ts';
 import type { Interval } from '../evidence/time.ts';
 import { contains, LONG_TIMEOUT_MS, overlap, QUIET_GAP_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
@@ -22,8 +23,9 @@ import { lineChanges } from './line-changes.ts';
 import type { LineKind } from './line-kinds.ts';
 import { lineKinds, wholeKind } from './line-kinds.ts';
 import { type MetricSurvey, metricChanges, ownerOf } from './metric-changes.ts';
-import { accessLogChanges, isUnrefuted, nodeEvents } from './node-changes.ts';
+import { isUnrefuted, nodeEvents } from './node-changes.ts';
 import { requestChanges } from './request-changes.ts';
+import { isRetold, requestLineChanges } from './request-line-changes.ts';
 import { type TracedLines, tracedLines } from './traced-lines.ts';
 import { valueChanges } from './values.ts';
 
@@ -67,14 +69,20 @@ export function findChanges(
   const ours = judgeRun(run, input, requested);
   const kinds = [...ours.lines.keys()];
   const baseline = healthy && compareRuns(run, healthy, healthy.root, requested);
-  const lines =
+  const services = new Map(input.nodes.map(({ name, service }) => [name, service]));
+  const spanned = new Set([...(surveys.requests?.byOperation.keys() ?? [])].map(({ service }) => service));
+  // The spans of a callee do not show the calls that never reached it.
+  const isTraced = ({ node, operation, isUnanswered }: RequestLine): boolean =>
+    spanned.has(services.get(node) ?? '') || (spanned.has(operation.service) && !isUnanswered);
+  const served = requestLineChanges(run.built.requests, input, requested, isTraced);
+  const judged =
     healthy && baseline
       ? againstBaseline(ours, judgeRun(healthy, inputOf(healthy, []), ALL_TIME), baseline.comparison)
       : [...ours.lines.values()].flat();
+  const lines = judged.filter((one) => !isRetold(one, served));
   const quoted = placesOf(lines.filter(isComplaint).map(({ sample }) => sample));
   const others = [
     ...timelines.flatMap(nodeEvents).filter(isUnrefuted(surveys.requests)),
-    ...input.nodes.flatMap(accessLogChanges),
     ...valueChanges(input)
       .filter(
         ({ sample, severity, startMs = Infinity }) =>
@@ -91,9 +99,9 @@ export function findChanges(
     endMs: Math.min(whole.endMs, requested.endMs ?? Infinity),
   };
   const gapMs = input.span.endMs > 0 ? input.gapMs : gapFor(whole.endMs - whole.startMs);
-  const services = new Map(input.nodes.map(({ name, service }) => [name, service]));
   const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
   const measured = [
+    ...served.map(withService),
     ...(surveys.requests ? requestChanges(surveys.requests, requested) : []),
     ...(surveys.metrics ? metricChanges(surveys.metrics) : []),
   ];

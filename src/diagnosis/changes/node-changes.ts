@@ -1,15 +1,15 @@
-/** Changes of a whole node: it stopped logging, or its requests began to fail. */
+/** Changes of a whole node: it stopped logging, exited or restarted. */
 
 import { groupBy } from '../../common/collections.ts';
 import { once } from '../../common/once.ts';
 import { instanceOf } from '../../requests/context.ts';
 import type { RequestSurvey } from '../../requests/survey.ts';
 import type { Interval } from '../evidence/time.ts';
-import { REACTION_MS, SUSTAINED_MS, TIMEOUT_MS } from '../evidence/time.ts';
+import { SUSTAINED_MS, TIMEOUT_MS } from '../evidence/time.ts';
 import type { Excerpt } from '../facts/excerpt.ts';
 import type { ClusterTimeline } from '../timeline/timeline.ts';
 import type { Node } from '../topology/node.ts';
-import type { Change, NodeEvent, NodeLog } from './change.ts';
+import type { Change, NodeEvent } from './change.ts';
 import { parseSample } from './record-text.ts';
 
 const MIN_TASKS = 4;
@@ -85,38 +85,4 @@ function eventOf(
       detail: '',
     },
   ];
-}
-
-/** The periods in which a node's requests failed or were slow. */
-export function accessLogChanges({ name, facts, endMs: lastMs = Infinity }: NodeLog): Change[] {
-  return facts.flatMap((fact): Change[] => {
-    const [line] = fact.excerpts;
-    if (line === undefined || fact.kind !== 'bad-requests') return [];
-    const { startMs, endMs, count, among, problem } = fact;
-    const value = {
-      field: problem === 'slow' ? 'slow requests' : 'failed requests',
-      before: 'unknown',
-      during: percent(count / among),
-    };
-    return [
-      {
-        change: 'surge',
-        sample: parseSample(line),
-        startMs,
-        endMs,
-        isOngoing: lastMs - endMs <= REACTION_MS,
-        nodes: [name],
-        count,
-
-        severity: problem === 'slow' || problem === 'rejected' ? 'warning' : 'error',
-        templateId: undefined,
-        detail: '',
-        value,
-      },
-    ];
-  });
-}
-
-function percent(share: number): string {
-  return `${Math.round(share * 100)}%`;
 }

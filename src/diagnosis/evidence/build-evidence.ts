@@ -71,7 +71,10 @@ export function buildEvidence(
   const streams = [...scan.streams.values()];
   const tailed = tailedLogs(scan);
   const logs = groupByNode(scanned, identifyNodes(scanned, streams), streams);
-  const requests = surveyLines(scan.requests.logs(), (key) => logs.directory.ofStream(key));
+  const requests = surveyLines(scan.requests.logs(), (key) => ({
+    node: logs.directory.ofStream(key),
+    service: scan.streams.get(key)?.resources[0]?.service,
+  }));
   const all = collectEvidence(logs, { tailed, requests }, MAX_OBSERVATIONS);
   const sites = sitesOf(streams);
   const observed = once(() => tally(all.input.observations.map(({ observer }) => observer)));

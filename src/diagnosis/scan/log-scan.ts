@@ -18,6 +18,7 @@ import {
   type StoredRecord,
   type Summary,
   UNTIMED,
+  type Variant,
 } from '../summary/summary.ts';
 import { ALL_TIME, addEvenly, type Bounds } from '../summary/time-counts.ts';
 import type { SignalExcerpt } from './excerpt-log.ts';
@@ -125,6 +126,12 @@ export class LogScan {
   sampleBefore(series: Series, toMs: number): RecordSample {
     const record = [...series.samples.records, series.last].findLast(({ atMs }) => atMs <= toMs);
     return record ? this.#catalog.records.sample(record) : this.sampleFrom(series);
+  }
+
+  /** The variant of a record that is read again. */
+  variantOf(event: LogEvent): Variant | undefined {
+    const shape = event instanceof LazyEvent ? event.shape : shapeOfRecord(event, this.vocabulary.kept);
+    return this.#catalog.variants.of(event, this.#catalog.describe(shape, retain(event)));
   }
 
   recordOf(record: StoredRecord): LogEvent {

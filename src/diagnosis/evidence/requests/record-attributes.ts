@@ -9,6 +9,8 @@ const MAX_ATTRIBUTES = 32;
 /** Reads the attributes of log records, as the split by attribute needs them. */
 export class RecordAttributes {
   readonly #table = new AttributeTable();
+  /** An outcome selects nothing, and a version belongs to the writer. */
+  readonly #skipped = new Set<string>();
   readonly #isVersion = memoize((name: string) => isVersionName(name.replace(/^resource\./, '')));
   readonly #resources = memoize((node: string) =>
     memoize((version: Attribute | undefined): Attribute[] => [
@@ -27,8 +29,10 @@ export class RecordAttributes {
   read(event: LogEvent, node: string, upstream?: string): Pick<Request, 'attributes' | 'resource'> {
     const attributes = upstream === undefined ? [] : [this.#upstreams(upstream)];
     for (const { name, value } of eventAttributes(event)) {
-      const attribute = value === upstream ? undefined : this.#table.intern(name, value);
-      if (attribute && attribute.role !== 'version' && attributes.push(attribute) >= MAX_ATTRIBUTES) break;
+      const attribute =
+        value === upstream || this.#skipped.has(name) ? undefined : this.#table.intern(name, value);
+      if (attribute?.role === 'outcome' || attribute?.role === 'version') this.#skipped.add(name);
+      else if (attribute && attributes.push(attribute) >= MAX_ATTRIBUTES) break;
     }
     return { attributes, resource: this.#resources(node)(this.#versionOf(event)) };
   }

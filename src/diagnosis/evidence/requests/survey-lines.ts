@@ -22,6 +22,9 @@ export interface LineSurvey {
 /** The operation of requests without a known route. */
 export const NO_ROUTE = 'requests';
 
+/** The node of a stream, and the service that its records name. */
+type WriterOf = (stream: string) => { node: Node | undefined; service: string | undefined };
+
 interface Placed {
   readonly line: SampledLine;
   readonly stream: string;
@@ -32,11 +35,8 @@ interface Placed {
 }
 
 /** The instances of a service are pooled. Calls to another service are tested apart from the requests that it logs itself. */
-export function surveyLines(
-  logs: readonly SampledLog[],
-  nodeOf: (stream: string) => Node | undefined,
-): LineSurvey {
-  const placed = placeLines(logs, nodeOf);
+export function surveyLines(logs: readonly SampledLog[], writerOf: WriterOf): LineSurvey {
+  const placed = placeLines(logs, writerOf);
   const writers = new Set(placed.map(({ writer }) => writer));
   const operations = new OperationTable();
   const reader = new RecordAttributes();
@@ -69,12 +69,10 @@ export function surveyLines(
 }
 
 /** The lines to read, in the order of their files. */
-function placeLines(logs: readonly SampledLog[], nodeOf: (stream: string) => Node | undefined): Placed[] {
+function placeLines(logs: readonly SampledLog[], writerOf: WriterOf): Placed[] {
   const named = logs.flatMap((log) => {
-    const node = nodeOf(log.stream);
-    return node
-      ? { ...log, node: node.name, writer: node.service ?? (baseName(node.name) || node.name) }
-      : [];
+    const { node, service = node?.service } = writerOf(log.stream);
+    return node ? { ...log, node: node.name, writer: service ?? (baseName(node.name) || node.name) } : [];
   });
   const placed = [...groupBy(named, ({ writer }) => writer).values()].flatMap((own) => {
     const rate = Math.min(...own.map((log) => log.rate));

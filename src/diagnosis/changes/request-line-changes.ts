@@ -1,0 +1,96 @@
+/** The results of the tests on request lines, as changes that quote the lines. */
+
+import { distinct, tally } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
+import type { RequestSurvey } from '../../requests/survey.ts';
+import type { TrafficShift } from '../../requests/traffic.ts';
+import { isRequestLine, type RequestLine } from '../evidence/requests/request-line.ts';
+import { type LineSurvey, NO_ROUTE } from '../evidence/requests/survey-lines.ts';
+import { type Interval, overlap } from '../evidence/time.ts';
+import { sampleOf } from '../scan/record-sample.ts';
+import { type Change, type ChangeInput, isComplaint } from './change.ts';
+import { requestChanges } from './request-changes.ts';
+import { latency } from './units.ts';
+
+interface LineChange extends Change {
+  /** The kind of the line that it quotes. */
+  lineKind?: Pick<Change, 'templateId' | 'detail'> | undefined;
+}
+
+/**
+ * A line shows that a request suffered but, unlike a trace, not where that arose. So these changes have no `requests`,
+ * and join episodes as other lines do. Total rates, and errors that neither rose nor have a segment, are left to
+ * the tests on templates, which count exactly.
+ * @param isTraced whether a line reports a request that spans report too
+ */
+export function requestLineChanges(
+  { survey, weightOf }: LineSurvey,
+  { scan, finalId }: ChangeInput,
+  requested: Interval,
+  isTraced: (line: RequestLine) => boolean,
+): LineChange[] {
+  const traffic = survey.traffic.flatMap((shift): TrafficShift | [] => {
+    const weight = weightOf(shift.operations[0]?.service ?? '');
+    return isOfPart(shift, survey)
+      ? { ...shift, count: shift.count * weight, expected: shift.expected * weight }
+      : [];
+  });
+  const lines = survey.requests.filter(isRequestLine);
+  const totals = tally(lines.map(({ operation }) => operation.service));
+  return requestChanges({ ...survey, traffic }, requested).flatMap(
+    ({ requests, ...change }): LineChange | [] => {
+      const { sample, value, untested, count } = change;
+      const isOther = requests !== undefined && requests.fault === undefined;
+      if (isOther && (untested !== 'steady' || !change.selectors?.length)) return [];
+      const line = lines.find(
+        (one) => one.timeMs === sample.timeMs && one.line === sample.line && one.file === sample.file,
+      );
+      if (line === undefined || isTraced(line)) return [];
+      const event = line.parse();
+      const record = sampleOf(line.file, event);
+      const weight = weightOf(line.operation.service);
+      const common = {
+        nodes: distinct([line.node], requests?.instances ?? []),
+        count: Math.round(change.traffic ? count : count * weight),
+        requestLines: { fault: requests?.fault, span: survey.span, weight },
+      };
+      if (requests === undefined) return { ...change, ...common, sample: { ...sample, quote: record.quote } };
+      const { problem, tookMs, usualMs } = requests;
+      const variant = scan.variantOf(event);
+      const took = problem === 'slow' && usualMs ? ` (${latency(tookMs)}, usually ${latency(usualMs)})` : '';
+      return {
+        ...change,
+        ...common,
+        change: isOther ? change.change : 'surge',
+        sample: record,
+        // As for other steady lines, it is their share of all the work.
+        ...(isOther && { share: count / (totals.get(line.operation.service) ?? count) }),
+        lineKind: variant && { templateId: finalId(variant.templateId), detail: variant.detail },
+        ...(value && { value: { ...value, field: value.field + took } }),
+      };
+    },
+  );
+}
+
+/** Whether a shift concerns only a segment or a few routes, and not most of the lines of its service. */
+function isOfPart({ segment, operations }: TrafficShift, { byOperation }: RequestSurvey): boolean {
+  const own = [...byOperation].filter(([{ service }]) => service === operations[0]?.service);
+  const balance = sumBy(own, ([operation, { length }]) =>
+    operations.includes(operation) ? -length : length,
+  );
+  return segment !== undefined || (balance > 0 && operations[0]?.name !== NO_ROUTE);
+}
+
+/** A request line at error level is also a change of its template. The change of the requests tells more. */
+export function isRetold(change: Change, requests: readonly LineChange[]): boolean {
+  const periodOf = ({ startMs = 0, endMs }: Change): Interval => ({ startMs, endMs });
+  const same = requests.filter(
+    (one) =>
+      one.lineKind?.templateId === change.templateId &&
+      one.lineKind?.detail === change.detail &&
+      one.sample.level === change.sample.level &&
+      (one.untested !== 'steady' || change.untested === 'steady') &&
+      overlap(periodOf(one), periodOf(change)),
+  );
+  return isComplaint(change) && 2 * sumBy(same, ({ count }) => count) > change.count;
+}
