@@ -22,6 +22,8 @@ import { latency, percent, perMinute } from './units.ts';
 
 /** An attribute is typical of some requests if this share of them has it. */
 const TYPICAL_SHARE = 0.8;
+/** Slowness that is over within this share of the time is a cold start, even if the first requests were fast. */
+const WARM_UP_SHARE = 1 / 30;
 const MAX_TRAITS = 4;
 const MAX_TRAIT_CHARS = 120;
 const MAX_SAMPLED = 200;
@@ -94,6 +96,8 @@ function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
   const { problem, origins, during, usual, selectors, startMs, endMs, isOngoing, hasHistory } = fault;
   const group = groupOf(problem, origins, survey, fault);
   const traits = traitsOf(origins, selectors, survey);
+  const { span } = survey;
+  const isWarmUp = problem === 'slow' && endMs - span.startMs < (span.endMs - span.startMs) * WARM_UP_SHARE;
   return {
     change: usual.bad === 0 && problem !== 'slow' ? 'new' : 'surge',
     sample: problem === 'slow' ? slowSample(origins, group, traits, survey) : errorSample(origins, traits),
@@ -102,7 +106,7 @@ function faultChange(fault: BadRequests, survey: RequestSurvey): Change {
     isOngoing,
     ...common(origins),
     severity: problem === 'failed' ? 'error' : 'warning',
-    untested: hasHistory || isOngoing ? undefined : 'startup',
+    untested: (hasHistory && !isWarmUp) || isOngoing ? undefined : 'startup',
     value: {
       field: `${problem} requests`,
       before: percent(shareOf(usual)),

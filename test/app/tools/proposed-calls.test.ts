@@ -1,3 +1,6 @@
+import { cpSync, mkdtempSync, realpathSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { z } from 'zod';
@@ -13,13 +16,20 @@ const answerSchema = z.object({
   templates: z.object({ rare: z.array(z.object({ template: z.string() })).default([]) }),
 });
 
+const CASE = 'rabbitmq-network-partition';
+const folder = realpathSync(mkdtempSync(join(tmpdir(), 'dsdebug-calls-')));
 let server: RunningServer;
 
 beforeAll(async () => {
-  server = await openServer(GOLDEN);
+  // A proposed call may write a report.
+  cpSync(join(GOLDEN, CASE), join(folder, CASE), { recursive: true });
+  server = await openServer(folder);
 });
 
-afterAll(() => server.close());
+afterAll(async () => {
+  await server.close();
+  rmSync(folder, { recursive: true });
+});
 
 async function analyze(args: Record<string, unknown>) {
   const result = await server.call('analyze_logs', { paths: ['rabbitmq-network-partition/logs'], ...args });
