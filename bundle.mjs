@@ -12,6 +12,7 @@ await build({
     index: 'src/index.ts',
     'chunks/service-worker': 'src/app/service/worker.ts',
     'chunks/index-worker': 'src/logs/indexing/index-worker.ts',
+    'chunks/sql-process': 'src/sql/run/sql-process.ts',
   },
   platform: 'node',
   external: (id, importer, isResolved) => importer !== undefined && !isResolved && !id.startsWith('.'),

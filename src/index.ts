@@ -7,6 +7,7 @@ export {
   matchFailurePattern,
   openMemory,
   queryLogs,
+  querySql,
   reconstructTrace,
 } from './app/library/api.ts';
 export type * from './app/library/types.ts';

@@ -11,6 +11,7 @@ const LAYERS = {
   '.': [
     ['cli.ts', 'index.ts'],
     ['app'],
+    ['sql'],
     ['diagnosis', 'memory'],
     ['catalog', 'traces', 'metrics', 'state', 'histories'],
     ['requests'],
@@ -39,15 +40,17 @@ const LAYERS = {
     ['facts', 'topology'],
     ['normal'],
   ],
+  sql: [['query-sql.ts'], ['render.ts'], ['answer.ts'], ['load'], ['run'], ['arguments.ts', 'tables.ts']],
   catalog: [['matching'], ['signals'], ['patterns']],
   input: [['sources'], ['captures'], ['files', 'json']],
 };
-/** The entry points: the command line, the library, worker threads, and the build step that compiles the catalog. */
+/** The entry points: the command line, the library, worker threads, the SQL process, and the build step that compiles the catalog. */
 const ENTRY_POINTS = [
   'logs/indexing/index-worker.ts',
   'cli.ts',
   'index.ts',
   'app/service/worker.ts',
+  'sql/run/sql-process.ts',
   'catalog/patterns/compile-catalog.ts',
 ];
 /** Restricted imports: the module, the files that may import it, and the reason. */
@@ -65,7 +68,7 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
     /^(catalog\/patterns\/read-yaml|state\/read\/yaml)\.ts$/,
     'only catalog sources and snapshots are YAML',
   ],
-  [/^better-sqlite3$/, /^memory\/store\//, 'only the store uses SQL'],
+  [/^better-sqlite3$/, /^memory\/store\//, 'the drivers are behind one interface'],
   [
     /^env-paths$/,
     /^(memory\/store|common\/cache)\//,
@@ -78,7 +81,11 @@ const RESTRICTED: readonly [RegExp, RegExp, string][] = [
   ],
   [/^@secretlint\//, /^common\/safety\/secrets\/secretlint-rules\.ts$/, 'its rules are loaded on demand'],
   [/^node:readline/, /^$/, 'too slow for logs: src/input/files reads lines'],
-  [/^node:child_process$/, /^input\/sources\/kinds\/kubernetes\/kubectl\.ts$/, 'only kubectl is started'],
+  [
+    /^node:child_process$/,
+    /^(input\/sources\/kinds\/kubernetes\/kubectl|sql\/run\/processes)\.ts$/,
+    'only kubectl and the SQL process are started',
+  ],
   [/^undici$/, /^input\/sources\/http\.ts$/, 'all requests go through one client'],
   [/^node:(https?|dgram|tls)$/, /^$/, 'all requests go through one client'],
   [/^node:net$/, /^diagnosis\/topology\/address\.ts$/, 'used only to parse addresses'],

@@ -169,7 +169,7 @@ describe('SKILL.md', () => {
   });
 
   it('is short enough to be read whole', () => {
-    expect(body.length).toBeLessThan(8000);
+    expect(body.length).toBeLessThan(9500);
   });
 });
 

@@ -9,6 +9,10 @@ const SESSIONS = fileURLToPath(new URL('../../sessions', import.meta.url));
 const CALLS = {
   analyze_logs: { paths: ['etcd-leader-cut-off/logs'] },
   query_logs: { paths: ['etcd-leader-cut-off/logs'], text: '/became leader/' },
+  query_sql: {
+    paths: ['etcd-leader-cut-off/logs'],
+    sql: "SELECT node FROM logs WHERE message REGEXP 'became leader'",
+  },
   match_failure_pattern: { symptoms: 'cluster has no leader' },
   reconstruct_trace: { paths: ['orders-payment-killed/traces'], visualize: 'sequence' },
   analyze_metrics: { paths: ['memory-growth-in-agents/metrics.csv'] },

@@ -6,6 +6,7 @@ import type { CommandSpec, Terminal } from './define-command.ts';
 const COMMANDS: Readonly<Record<string, () => Promise<{ command: CommandSpec }>>> = {
   analyze: () => import('./analyze.ts'),
   query: () => import('./query.ts'),
+  sql: () => import('./sql.ts'),
   match: () => import('./match.ts'),
   trace: () => import('./trace.ts'),
   metrics: () => import('./metrics.ts'),

@@ -21,6 +21,7 @@ import {
   memoryUpdateTool,
 } from '../tools/memory.ts';
 import { queryLogsTool } from '../tools/query-logs.ts';
+import { querySqlTool } from '../tools/query-sql.ts';
 import { reconstructTraceTool } from '../tools/reconstruct-trace.ts';
 import type {
   AnalyzeLogsAnswer,
@@ -41,6 +42,8 @@ import type {
   OpenMemoryOptions,
   QueryLogsAnswer,
   QueryLogsArguments,
+  QuerySqlAnswer,
+  QuerySqlArguments,
   ReconstructTraceAnswer,
   ReconstructTraceArguments,
 } from './types.ts';
@@ -53,6 +56,11 @@ export function analyzeLogs(args: AnalyzeLogsArguments, options?: CallOptions): 
 /** Filters, counts or pages through the records of an analysis or of log files. */
 export function queryLogs(args: QueryLogsArguments, options?: CallOptions): Promise<QueryLogsAnswer> {
   return invoke(queryLogsTool, args, options);
+}
+
+/** Runs one read-only SQL query over the tables `logs`, `spans` and `metrics`, or describes them. */
+export function querySql(args: QuerySqlArguments, options?: CallOptions): Promise<QuerySqlAnswer> {
+  return invoke(querySqlTool, args, options);
 }
 
 /** Reconstructs one trace, or ranks many traces and the services most likely at fault. */

@@ -10,6 +10,7 @@ import type { fetchTelemetryInput } from '../../input/sources/arguments.ts';
 import type { queryLogsInput } from '../../logs/query/arguments.ts';
 import type * as parameters from '../../memory/arguments.ts';
 import type { analyzeMetricsInput } from '../../metrics/arguments.ts';
+import type { querySqlInput } from '../../sql/arguments.ts';
 import type { compareStateInput } from '../../state/arguments.ts';
 import type { reconstructTraceInput } from '../../traces/arguments.ts';
 import type { analyzeLogsOutput } from '../tools/analyze-logs.ts';
@@ -20,6 +21,7 @@ import type { fetchTelemetryOutput } from '../tools/fetch-telemetry.ts';
 import type { matchFailurePatternOutput } from '../tools/match-failure-pattern.ts';
 import type * as answers from '../tools/memory.ts';
 import type { queryLogsOutput } from '../tools/query-logs.ts';
+import type { querySqlOutput } from '../tools/query-sql.ts';
 import type { reconstructTraceOutput } from '../tools/reconstruct-trace.ts';
 
 /** Options of one call. */
@@ -42,6 +44,9 @@ export type Change = NonNullable<AnalyzeLogsAnswer['changes']>[number];
 
 export type QueryLogsArguments = z.input<typeof queryLogsInput>;
 export type QueryLogsAnswer = z.output<typeof queryLogsOutput>;
+
+export type QuerySqlArguments = z.input<typeof querySqlInput>;
+export type QuerySqlAnswer = z.output<typeof querySqlOutput>;
 
 export type ReconstructTraceArguments = z.input<typeof reconstructTraceInput>;
 export type ReconstructTraceAnswer = z.output<typeof reconstructTraceOutput>;

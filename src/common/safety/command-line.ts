@@ -27,6 +27,7 @@ export type Flags = Readonly<Record<string, Flag>>;
 export const COMMAND_OF_TOOL: ReadonlyMap<string, string> = new Map([
   ['analyze_logs', 'analyze'],
   ['query_logs', 'query'],
+  ['query_sql', 'sql'],
   ['match_failure_pattern', 'match'],
   ['reconstruct_trace', 'trace'],
   ['analyze_metrics', 'metrics'],

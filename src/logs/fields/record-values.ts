@@ -88,6 +88,8 @@ const SOURCES: readonly ((record: RecordValues) => JsonObject | undefined)[] = [
   }),
   ({ event }) => numbersInProse(event),
 ];
+/** The last sources: the header and the prose. */
+const DERIVED_SOURCES = 2;
 const MAX_DEPTH = 8;
 
 /** Looks up the values of a record by name, in its envelope and header too. Each source is read on first use. */
@@ -126,6 +128,19 @@ export class RecordValues {
         if (!isListed && (i < SOURCES.length - 1 || typeof value === 'string')) names.add(name);
       }
     return names;
+  }
+
+  /** The values that the record itself names, without those of its header and the numbers in its prose. Not masked. */
+  written(): Map<string, unknown> {
+    const values = new Map<string, unknown>();
+    for (let i = 0; i < SOURCES.length - DERIVED_SOURCES; i++) {
+      const source = this.#source(i);
+      for (const { name, key, value } of flattenFields(source)) {
+        if (values.has(name) || (source === this.event.envelope && values.has(key))) continue;
+        values.set(name, typeof value === 'number' ? exactNumber(this.event, name, value) : value);
+      }
+    }
+    return values;
   }
 
   #source(index: number): JsonObject {

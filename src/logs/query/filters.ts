@@ -123,7 +123,7 @@ function parseLevels(names: readonly string[]): Level[] {
 const MAX_KNOWN_NAMES = 10_000;
 
 /** A test for one of some names, ignoring case. */
-function matchName(names: readonly string[]): (name: string | undefined) => boolean {
+export function matchName(names: readonly string[]): (name: string | undefined) => boolean {
   const wanted = new Set(names.map((name) => name.toLowerCase()));
   const known = new Map<string, boolean>();
   return (name) => {

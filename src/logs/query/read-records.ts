@@ -1,5 +1,5 @@
 import type { RunContext } from '../../common/run-context.ts';
-import type { LogEvent, LogFile } from '../event.ts';
+import type { FileReport, LogEvent, LogFile } from '../event.ts';
 import { type FileWarnings, groupWarnings } from '../group-warnings.ts';
 import { readRecords, type Window } from '../indexing/read-records.ts';
 import { LazyEvent, type RecordLabel } from '../lazy-event.ts';
@@ -37,11 +37,14 @@ export interface Scan {
   hasSkipped: boolean;
   /** The files that cannot be read to their end. */
   incomplete: string[];
+  /** By file name, the other kinds of telemetry that were met among the records. */
+  skipped: ReadonlyMap<string, FileReport['skipped']>;
   /** Where the time budget ended the reading. */
   stopped?: Mark | undefined;
 }
 
 interface FileScan extends FileWarnings, Pick<Scan, 'hasSkipped' | 'stopped'> {
+  skipped: FileReport['skipped'];
   isIncomplete: boolean;
 }
 
@@ -88,6 +91,7 @@ export async function scanRecords(
     warnings: groupWarnings(scans),
     hasSkipped: scans.some(({ hasSkipped }) => hasSkipped),
     incomplete: scans.filter(({ isIncomplete }) => isIncomplete).map(({ name }) => name),
+    skipped: new Map(scans.map(({ name, skipped }) => [name, skipped])),
     stopped,
   };
 }
@@ -156,7 +160,13 @@ async function scanFile(
     ...report.warnings,
     ...(timeOrder ? timeWarnings(name, timeOrder, options.isSorted) : []),
   ];
-  const scan = { name, warnings, hasSkipped: windows !== undefined, isIncomplete: false };
+  const scan = {
+    name,
+    warnings,
+    skipped: report.skipped,
+    hasSkipped: windows !== undefined,
+    isIncomplete: false,
+  };
   if (isLate && isContinued && count === 0) {
     warnings.unshift(
       `${name}: the time budget is too short to read past line ${from.line}, so the rest was skipped. Split or decompress the file, or raise DSDEBUG_BUDGET_MS.`,

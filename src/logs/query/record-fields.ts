@@ -48,6 +48,11 @@ export class QueryRecord {
     return this.#read().names();
   }
 
+  /** See `RecordValues.written`. */
+  writtenFields(): Map<string, unknown> {
+    return this.#read().written();
+  }
+
   /**
    * A value as an answer may show it. Out of context a secret looks like any other word, so the value is also
    * masked if its field name marks a secret, or if masking its line removes it (`Cookie: sid=...`).

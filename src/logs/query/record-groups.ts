@@ -1,6 +1,6 @@
 import { formatTime } from '../../common/iso.ts';
 import { unknownValue } from '../../common/nearest-name.ts';
-import { parseDurationMs, type Quantity } from '../../common/quantity.ts';
+import type { Quantity } from '../../common/quantity.ts';
 import { isSecretField, isSecretName } from '../../common/safety/mask-secrets.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { REDACTED } from '../../common/safety/secrets/redaction.ts';
@@ -8,7 +8,8 @@ import { UserError } from '../../common/user-error.ts';
 import type { LogEvent } from '../event.ts';
 import { shapeOf } from '../templates/shape.ts';
 import { type Template, TemplateMiner } from '../templates/template-miner.ts';
-import { DAY_MS, MINUTE_MS } from '../times/calendar.ts';
+import { MINUTE_MS } from '../times/calendar.ts';
+import { parseBucket } from './bucket.ts';
 import type { FieldCatalog } from './empty-result.ts';
 import { toQuantity, unitFromName } from './field-conditions.ts';
 import { Distribution, type StatsRow, type ValueBudget } from './field-stats.ts';
@@ -39,15 +40,6 @@ export function parseGrouping(groupBy: string | undefined, bucket: string | unde
   const name = groupBy.startsWith(FIELD_PREFIX) ? groupBy.slice(FIELD_PREFIX.length).trim() : '';
   if (name !== '') return { by: 'field', name };
   throw new UserError(unknownValue('"group_by"', groupBy, GROUPINGS));
-}
-
-function parseBucket(bucket: string): number {
-  const text = bucket.trim().replace(/min$/, 'm');
-  const ms = /^\d{1,4}d$/.test(text) ? Number.parseInt(text, 10) * DAY_MS : parseDurationMs(text);
-  if (ms !== undefined && ms >= 1 && Number.isFinite(ms)) return Math.round(ms);
-  throw new UserError(
-    `"bucket" must be a duration of at least 1ms with a unit, such as 500ms, 5s, 10m, 1h or 1d, but got "${bucket.slice(0, 60)}"`,
-  );
 }
 
 /** Records that have something in common. */

@@ -27,7 +27,7 @@ function wrapConnection(db: Sqlite.Database): Connection {
   return {
     exec: (sql) => void db.exec(sql),
     prepare(sql) {
-      const statement = db.prepare(sql);
+      const statement = db.prepare<unknown[], unknown[]>(sql);
       return {
         run(parameters) {
           const { changes, lastInsertRowid } = statement.run(...parameters);
@@ -38,8 +38,14 @@ function wrapConnection(db: Sqlite.Database): Connection {
           statement.run(...parameters);
           return [];
         },
+        stream: () => ({
+          columns: statement.columns().map(({ name }) => name),
+          rows: statement.raw().safeIntegers().iterate(),
+        }),
       };
     },
+    defineFunction: (name, compute) => void db.function(name, { deterministic: true }, compute),
+    defineAggregate: (name, aggregate) => void db.aggregate(name, aggregate),
     isInTransaction: () => db.inTransaction,
     close: () => void db.close(),
   };

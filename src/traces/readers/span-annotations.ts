@@ -81,7 +81,7 @@ function eventTime(event: JsonObject): number {
 type Pair = [key: string, value: string];
 
 /** Flattens a list of keys and values, or a plain object. Nested keys are joined with dots, so each is masked by name. */
-function flatten(list: unknown, prefix = '', depth = 0): Pair[] {
+export function flatten(list: unknown, prefix = '', depth = 0): Pair[] {
   const entries = isObject(list)
     ? Object.entries(list)
     : objectsIn(list).map(({ key, value }) => [asString(key) ?? '', value] as const);
@@ -126,7 +126,7 @@ function withStackSummary(pair: Pair, _: number, all: readonly Pair[]): Pair[] {
 }
 
 /** A value is masked as a field, and as a line after its name, which is how headers such as cookies are recognized. */
-function mask([key, value]: Pair): Attribute {
+export function mask([key, value]: Pair): Attribute {
   const shownKey = quoteLine(key, MAX_KEY_CHARS);
   const name = shownKey.slice(shownKey.lastIndexOf('.') + 1);
   if (isSecretField(shownKey, value) || isSecretField(name, value)) return [shownKey, REDACTED];

@@ -126,6 +126,7 @@ const SPECIAL_WORDS = {
 const REQUIRED_WORDS = {
   analyze: ['a.log'],
   query: ['a.log'],
+  sql: ['a.log'],
   trace: ['a.log'],
   metrics: ['a.log'],
   'compare-state': ['a.log'],

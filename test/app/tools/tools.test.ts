@@ -95,6 +95,7 @@ describe('the tools', () => {
     expect(TOOLS.map((tool) => tool.name)).toEqual([
       'analyze_logs',
       'query_logs',
+      'query_sql',
       'reconstruct_trace',
       'analyze_metrics',
       'compare_state',
@@ -134,8 +135,8 @@ describe('the tools', () => {
     },
   );
 
-  it('take at most 12,000 tokens', () => {
-    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(12_000);
+  it('take at most 13,500 tokens', () => {
+    expect(bytes(LISTED) / 4).toBeLessThanOrEqual(13_500);
   });
 
   it('come with instructions of at most 2 KB that name each of them', () => {

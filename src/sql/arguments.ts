@@ -1,0 +1,24 @@
+import { z } from 'zod';
+import { maxBytesParam } from '../common/arguments.ts';
+import { flag } from '../common/flags.ts';
+import { queryLogsInput } from '../logs/query/arguments.ts';
+
+const { analysis_id, paths, since, until, nodes, timezone } = queryLogsInput.shape;
+
+export const querySqlInput = z.strictObject({
+  analysis_id,
+  paths,
+  sql: z
+    .string()
+    .max(20_000)
+    .describe('One SELECT statement; omit it to describe the tables')
+    .optional()
+    .register(flag, { value: 'QUERY' }),
+  since,
+  until,
+  nodes,
+  timezone,
+  max_bytes: maxBytesParam.unwrap().default(8000).describe('Answer size, up to 40000'),
+});
+
+export type SqlArguments = z.output<typeof querySqlInput>;

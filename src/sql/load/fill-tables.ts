@@ -1,0 +1,119 @@
+import { distinct } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { takeTurns } from '../../common/take-turns.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { LogFile } from '../../logs/event.ts';
+import type { OtherFile, OtherKind } from '../../logs/find-files.ts';
+import type { LogSource } from '../../logs/query/log-source.ts';
+import { queryIndexes } from '../../logs/query/query-indexes.ts';
+import { scanRecords } from '../../logs/query/read-records.ts';
+import { readMetricsFiles } from '../../metrics/read/read-metrics.ts';
+import { loadTraces } from '../../traces/load-traces.ts';
+import { LogRows } from './log-rows.ts';
+import { SpanRows } from './span-rows.ts';
+import { NARROW, type TableWriter } from './table-writer.ts';
+import { ValueMasker } from './value-masker.ts';
+
+/** The files of a query. */
+export interface Inputs {
+  logs: LogSource;
+  others: readonly OtherFile[];
+}
+
+/** What the reader of metrics may hold before the scope applies. Beyond that it would thin the series. */
+const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
+
+/**
+ * Reads all inputs into the tables. Returns the warnings, and whether a damaged file left some input unread.
+ * @throws UserError if the input is too large for the limits or the time budget
+ */
+export async function fillTables(
+  writer: TableWriter,
+  { logs, others }: Inputs,
+  context: RunContext,
+): Promise<{ warnings: string[]; isPartial: boolean }> {
+  const { root, timezone } = logs;
+  const { sinceMs = -Infinity, untilMs = Infinity, nodes } = writer.scope;
+  const checkProgress = (): void => {
+    writer.checkRoom();
+    if (performance.now() > (context.deadlineMs ?? Infinity))
+      throw new UserError(`The input could not be loaded within the time budget. ${NARROW}`);
+  };
+  const masker = new ValueMasker();
+  const logRows = new LogRows(writer, masker);
+  const hasRange = sinceMs > -Infinity || untilMs < Infinity;
+  // An index pays only if it lets the scan skip records.
+  const indexed = hasRange || nodes !== undefined ? logs.files.filter((file) => !file.newestFirst) : [];
+  const { byName } = await queryIndexes(indexed, logs, context);
+  const totalBytes = logs.files.reduce((sum, { bytes }) => sum + bytes, 0);
+  let doneBytes = 0;
+  const onRead = ({ bytes }: LogFile, share: number): void => {
+    doneBytes += bytes * share;
+    context.onProgress?.(Math.round(doneBytes), totalBytes);
+  };
+  const window = hasRange ? { fromMs: sinceMs, toMs: untilMs } : undefined;
+  const options = {
+    indexes: { byName, onRead },
+    window,
+    readsFields: true,
+    warnAboutZone: hasRange && !logs.isAnalyzed,
+  };
+  const scan = await scanRecords(logs, options, context, (record) => logRows.add(record));
+  if (scan.stopped !== undefined)
+    throw new UserError(`The logs could not be loaded within the time budget. ${NARROW}`);
+  checkProgress();
+  const filesOf = (wanted: OtherKind): LogFile[] => [
+    ...others.flatMap(({ kind, file }) => (kind === wanted ? file : [])),
+    ...logs.files.filter(({ name }) => scan.skipped.get(name)?.has(wanted)),
+  ];
+
+  const store = new SpanRows(writer, masker);
+  const traces = await loadTraces({ root, files: filesOf('spans'), warnings: [] }, context, {
+    store,
+    onlySpans: true,
+  });
+  store.finish();
+  checkProgress();
+  const warnings = [...logs.warnings, ...scan.warnings, ...traces.warnings];
+  if (store.copies > 0) warnings.push(`${counted(store.copies, 'copy', 'copies')} of spans left out.`);
+
+  const files = distinct(
+    filesOf('metrics'),
+    traces.spanFiles.flatMap(({ file, hasMetrics }) => (hasMetrics ? file : [])),
+  );
+  const read =
+    files.length === 0
+      ? undefined
+      : await readMetricsFiles(
+          { root, files, warnings: [] },
+          { timezone, mayBeMixed: true, limits: METRIC_LIMITS },
+          context,
+        ).catch((error: unknown) => {
+          if (!(error instanceof UserError)) throw error;
+          return { series: [], warnings: [error.message], isPartial: true };
+        });
+  checkProgress();
+  for (const { metric, group, node, labels, unit, times, values, clock, thinned } of read?.series ?? []) {
+    if (thinned !== undefined)
+      throw new UserError(
+        `The metrics have more than ${counted(METRIC_LIMITS.points, 'point')}. Pass fewer files.`,
+      );
+    if (!writer.hasNode(node, group)) continue;
+    const names = [metric, group ?? node, node].map((name) => masker.text(name));
+    const attrs = `{${masker.members([labels, unit && { unit }])}}`;
+    for (const [i, value] of values.entries())
+      if (!Number.isNaN(value) && (clock !== 'epoch' || writer.hasTime(times[i])))
+        writer.add('metrics', times[i], [...names, value, attrs], clock === 'epoch');
+    await takeTurns();
+    context.signal?.throwIfAborted();
+  }
+  writer.finish(logRows.templates());
+  return {
+    warnings: distinct(warnings, read?.warnings ?? []),
+    isPartial:
+      scan.incomplete.length > 0 ||
+      traces.spanFiles.some(({ isDamaged }) => isDamaged) ||
+      read?.isPartial === true,
+  };
+}

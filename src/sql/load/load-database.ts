@@ -1,0 +1,71 @@
+import { randomUUID } from 'node:crypto';
+import { rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { distinct } from '../../common/collections.ts';
+import { errorCode, errorReason } from '../../common/problems.ts';
+import type { RunContext } from '../../common/run-context.ts';
+import { announceTemporaryFile } from '../../common/safety/output-file.ts';
+import { UserError } from '../../common/user-error.ts';
+import { storeFault } from '../../memory/store/driver.ts';
+import { loadDriver } from '../../memory/store/load-driver.ts';
+import { guardFile } from '../run/processes.ts';
+import type { Table } from '../tables.ts';
+import { fillTables, type Inputs } from './fill-tables.ts';
+import { PARTIAL } from './open-inputs.ts';
+import { type LoadLimits, type Scope, TableWriter } from './table-writer.ts';
+
+/** A private temporary file with the tables. */
+export interface Database {
+  path: string;
+  root: string;
+  counts: Record<Table, number>;
+  notices: string[];
+  warnings: string[];
+  remove(): void;
+}
+
+/**
+ * Loads inputs into a new file. It is removed at the latest when this process or thread ends.
+ * @throws UserError if the input is too large, or the file cannot be written
+ */
+export async function loadDatabase(
+  inputs: Inputs,
+  scope: Scope,
+  limits: LoadLimits,
+  context: RunContext,
+): Promise<Database> {
+  const driver = await loadDriver();
+  const path = join(tmpdir(), `dsdebug-${randomUUID()}.sqlite`);
+  const stopGuard = guardFile(path);
+  const remove = (): void => {
+    process.off('exit', remove);
+    try {
+      rmSync(path, { force: true });
+      announceTemporaryFile(path, false);
+      stopGuard();
+    } catch {
+      // The file is still open on Windows. Its guard removes it later.
+    }
+  };
+  process.once('exit', remove);
+  announceTemporaryFile(path, true);
+  try {
+    writeFileSync(path, '', { flag: 'wx', mode: 0o600 });
+    const connection = driver.open(path, { mustExist: true });
+    try {
+      const writer = new TableWriter(connection, scope, limits);
+      const { warnings, isPartial } = await fillTables(writer, inputs, context);
+      const notices = distinct(inputs.logs.notices, isPartial ? [PARTIAL] : []);
+      return { path, root: inputs.logs.root, counts: writer.counts, notices, warnings, remove };
+    } finally {
+      connection.close();
+    }
+  } catch (error) {
+    remove();
+    if (storeFault(error) === undefined && errorCode(error) !== 'ENOENT') throw error;
+    throw new UserError(
+      `The temporary folder ${tmpdir()} cannot store the tables (${errorReason(error)}). Free some space or set TMPDIR to another folder.`,
+    );
+  }
+}

@@ -1,0 +1,41 @@
+import type { RunContext } from '../../common/run-context.ts';
+import { ignoreUserError } from '../../common/user-error.ts';
+import type { StoredAnalysis } from '../../diagnosis/analysis-store.ts';
+import { nodeByFile, sourceFromAnalysis } from '../../diagnosis/open-log-source.ts';
+import { findTelemetry } from '../../diagnosis/reading/other-telemetry.ts';
+import { sampleInstances } from '../../diagnosis/reading/sample-instances.ts';
+import { withCurrentFiles } from '../../diagnosis/reuse/current-files.ts';
+import { inferDateOrders } from '../../logs/date-orders.ts';
+import { inferTimeZones } from '../../logs/time-zones.ts';
+import { inferYears } from '../../logs/years.ts';
+import type { Inputs } from './fill-tables.ts';
+
+export const PARTIAL = 'Partial: some input was not read (see "warnings").';
+
+/**
+ * The logs, spans and metrics of an earlier analysis, or those under some paths.
+ * @throws UserError if a path cannot be used
+ */
+export async function openInputs(
+  from: StoredAnalysis | { paths: readonly string[] },
+  context: RunContext,
+): Promise<Inputs> {
+  if (!('paths' in from)) {
+    const found = from.inputs && (await findTelemetry(from.inputs.paths, context).catch(ignoreUserError));
+    const others = found?.others ?? [];
+    const logs = sourceFromAnalysis(await withCurrentFiles(from, context));
+    const otherPaths = new Set(others.map(({ path }) => path));
+    return { logs: { ...logs, files: logs.files.filter(({ path }) => !otherPaths.has(path)) }, others };
+  }
+  const { root, others, warnings, unread, isLate, ...found } = await findTelemetry(from.paths, context);
+  const files = inferTimeZones(inferYears(await inferDateOrders(found.files, undefined, context)));
+  const resolveNode = nodeByFile(files, await sampleInstances(files, context));
+  const notices = unread > 0 || isLate ? [PARTIAL] : [];
+  return {
+    logs: {
+      ...sourceFromAnalysis({ id: '', root, files, resolveNode, warnings, notices }),
+      isAnalyzed: false,
+    },
+    others,
+  };
+}

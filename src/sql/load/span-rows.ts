@@ -1,0 +1,99 @@
+import { membersOf, objectsIn } from '../../common/json.ts';
+import { type ServiceName, type Span, type SpanRecord, UNKNOWN_SERVICE } from '../../traces/span.ts';
+import { SpanStore } from '../../traces/span-store.ts';
+import type { TableWriter } from './table-writer.ts';
+import type { ValueMasker } from './value-masker.ts';
+
+/** Takes the place of a span store, which samples and drops attributes, and turns spans into rows of `spans`. */
+export class SpanRows extends SpanStore {
+  /** The number of spans that were exported more than once. */
+  copies = 0;
+  readonly #writer: TableWriter;
+  readonly #masker: ValueMasker;
+  readonly #seen = new Set<string>();
+  /** The spans whose service is named by an enclosing object that has not ended yet. */
+  readonly #waiting: { span: Span; members: string }[] = [];
+
+  constructor(writer: TableWriter, masker: ValueMasker) {
+    super();
+    this.#writer = writer;
+    this.#masker = masker;
+  }
+
+  override add(span: Span, record?: SpanRecord): void {
+    if (!this.#writer.hasTime(span.startUs / 1000)) return;
+    const { attributes, tags, tag, binaryAnnotations, events, resource, process } = record?.value ?? {};
+    const exceptions = objectsIn(events).flatMap((event) =>
+      event.name === 'exception' ? [event.attributes] : [],
+    );
+    const resources = [membersOf(resource).attributes, membersOf(process).tags];
+    const members = this.#masker.members([
+      attributes,
+      tags,
+      tag,
+      binaryAnnotations,
+      ...exceptions,
+      ...resources,
+    ]);
+    if (span.service === '') this.#writer.checkRoom(this.#waiting.push({ span, members }));
+    else this.#write(span, span, members);
+  }
+
+  override open(): number {
+    return this.#waiting.length;
+  }
+
+  override close(
+    mark: number,
+    resolveService: (processKey: string | undefined) => ServiceName | undefined,
+  ): void {
+    const resources = new Map<unknown, string>();
+    for (const waiting of this.#waiting.splice(mark)) {
+      const owner = resolveService(waiting.span.processKey);
+      if (owner === undefined) this.#waiting.push(waiting);
+      else {
+        const resource = resources.get(owner.attributes) ?? this.#masker.members([owner.attributes]);
+        resources.set(owner.attributes, resource);
+        this.#write(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
+      }
+    }
+  }
+
+  /** Writes the spans whose service was never named. */
+  finish(): void {
+    this.close(0, () => ({ service: UNKNOWN_SERVICE, host: undefined }));
+  }
+
+  #write(span: Span, owner: ServiceName, members: string): void {
+    const node = owner.host ?? span.host ?? owner.service;
+    if (!this.#writer.hasNode(owner.service, node)) return;
+    const identity = [
+      span.traceId,
+      span.spanId,
+      span.startUs,
+      span.durationUs,
+      span.kind,
+      owner.service,
+    ].join();
+    if (!span.isPartial && this.#seen.size === this.#seen.add(identity).size) {
+      this.copies++;
+      return;
+    }
+    const text = (value: string | undefined): string | undefined => this.#masker.text(value);
+    const id = (value: string | undefined): string | undefined =>
+      /^[\da-f]*$/.test(value ?? '') ? value : text(value);
+    this.#writer.add('spans', span.startUs / 1000, [
+      span.durationUs / 1000,
+      text(owner.service),
+      text(node),
+      text(span.operation),
+      span.kind,
+      Number(span.error),
+      text(span.message),
+      id(span.traceId),
+      id(span.spanId),
+      id(span.parentId),
+      `{${members}}`,
+    ]);
+  }
+}

@@ -1,0 +1,117 @@
+import { formatTime } from '../../common/iso.ts';
+import { UserError } from '../../common/user-error.ts';
+import type { TimeRange } from '../../logs/parse-time.ts';
+import { matchName } from '../../logs/query/filters.ts';
+import type { Connection, SqlValue, Statement } from '../../memory/store/driver.ts';
+import { TABLE_NAMES, TABLES, type Table } from '../tables.ts';
+
+/** Which rows are loaded. */
+export interface Scope extends TimeRange {
+  nodes: readonly string[] | undefined;
+}
+
+export interface LoadLimits {
+  /** Of all tables together. */
+  maxRows: number;
+  maxChars: number;
+}
+
+export const NARROW =
+  'Load a part with "since", "until" or "nodes", or pass fewer files. Nothing is sampled.';
+
+/** The types of the columns that are not text. `template` holds an id until the view replaces it. */
+const TYPES: Readonly<Record<string, string>> = {
+  ms: 'NUMERIC',
+  duration_ms: 'REAL',
+  value: 'REAL',
+  error: 'INTEGER',
+  line: 'INTEGER',
+  template: 'INTEGER',
+};
+
+/** Creates the tables and fills them in one transaction. */
+export class TableWriter {
+  readonly counts: Record<Table, number> = { logs: 0, spans: 0, metrics: 0 };
+  readonly scope: Scope;
+  readonly #connection: Connection;
+  readonly #limits: LoadLimits;
+  readonly #inserts = new Map<Table, Statement>();
+  readonly #isWanted: ((name: string | undefined) => boolean) | undefined;
+  #chars = 0;
+  #failure: unknown;
+
+  constructor(connection: Connection, scope: Scope, limits: LoadLimits) {
+    this.#connection = connection;
+    this.scope = scope;
+    this.#limits = limits;
+    this.#isWanted = scope.nodes && matchName(scope.nodes);
+    connection.exec(
+      'PRAGMA page_size = 32768; PRAGMA journal_mode = MEMORY; PRAGMA synchronous = OFF; BEGIN',
+    );
+    for (const table of TABLE_NAMES) {
+      const name = table === 'logs' ? 'log_records' : table;
+      connection.exec(
+        `CREATE TABLE ${name} (${TABLES[table].map((column) => `${column} ${TYPES[column] ?? 'TEXT'}`)})`,
+      );
+      this.#inserts.set(
+        table,
+        connection.prepare(`INSERT INTO ${name} VALUES (${TABLES[table].map(() => '?')})`),
+      );
+    }
+  }
+
+  /** Whether a time is in the scope. A missing one is only if there is no range. */
+  hasTime(timeMs: number = Number.NaN): boolean {
+    const { sinceMs, untilMs } = this.scope;
+    return (sinceMs === undefined || timeMs >= sinceMs) && (untilMs === undefined || timeMs <= untilMs);
+  }
+
+  /** Whether one of the names of a row's writer is in the scope. */
+  hasNode(...names: (string | undefined)[]): boolean {
+    return this.#isWanted === undefined || names.some(this.#isWanted);
+  }
+
+  /**
+   * Adds a row of masked values. Undefined, NaN and empty text become NULL.
+   * @param values those of the columns after `time` and `ms`
+   * @throws UserError beyond the limits
+   */
+  add(table: Table, timeMs: number | undefined, values: (SqlValue | undefined)[], isDated = true): void {
+    const row: SqlValue[] = [(isDated && formatTime(timeMs)) || null, timeMs ?? null];
+    for (const value of values) {
+      if (typeof value === 'string') this.#chars += value.length;
+      row.push(value === '' ? null : (value ?? null));
+    }
+    this.counts[table]++;
+    this.checkRoom();
+    try {
+      this.#inserts.get(table)?.run(row);
+    } catch (error) {
+      this.#failure = error;
+      throw error;
+    }
+  }
+
+  /** Throws once a limit is exceeded or a write has failed, even if a reader has turned that error into a warning. */
+  checkRoom(waitingRows = 0): void {
+    const { logs, spans, metrics } = this.counts;
+    const { maxRows, maxChars } = this.#limits;
+    if (logs + spans + metrics + waitingRows > maxRows || this.#chars > maxChars)
+      this.#failure ??= new UserError(
+        `The input is too large for SQL: the tables hold up to ${maxRows.toLocaleString('en-US')} rows and ${maxChars / 1e6} MB of text. ${NARROW}`,
+      );
+    if (this.#failure !== undefined) throw this.#failure;
+  }
+
+  /** Commits the rows. The text of a template is final only after the last record, so `logs` is a view that adds it. */
+  finish(templates: Iterable<[id: number, text: string]>): void {
+    this.checkRoom();
+    this.#connection.exec('CREATE TABLE log_templates (id INTEGER PRIMARY KEY, text TEXT)');
+    const insert = this.#connection.prepare('INSERT INTO log_templates VALUES (?, ?)');
+    for (const template of templates) insert.run(template);
+    const columns = TABLES.logs.map((column) =>
+      column === 'template' ? '(SELECT text FROM log_templates WHERE id = template) AS template' : column,
+    );
+    this.#connection.exec(`CREATE VIEW logs AS SELECT ${columns} FROM log_records; COMMIT`);
+  }
+}

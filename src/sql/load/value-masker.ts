@@ -1,0 +1,61 @@
+import { cleanText } from '../../common/safety/clean-text.ts';
+import { maskSecrets } from '../../common/safety/mask-secrets.ts';
+import { sanitizeLines } from '../../common/safety/safe-output.ts';
+import { REDACTED } from '../../common/safety/secrets/redaction.ts';
+import { flatten, mask } from '../../traces/readers/span-annotations.ts';
+
+const MAX_KNOWN = 50_000;
+const MAX_KNOWN_CHARS = 500;
+
+/** Masks values before they are stored, because `substr` would get a secret past the masking of results. */
+export class ValueMasker {
+  /** Most values recur, and masking is the slowest step of a load. */
+  readonly #known = new Map<string, string>();
+
+  text(text: string): string;
+  text(text: string | undefined): string | undefined;
+  text(text: string | undefined): string | undefined {
+    return text && this.#remember(text, () => sanitizeLines(maskSecrets(cleanText(text))));
+  }
+
+  /** The value of an attribute, masked by its name and by its content. */
+  attribute(key: string, value: string): string {
+    return this.#remember(`${key}\0${value}`, () => {
+      const [, masked] = mask([key, value]);
+      // `mask` also shortens and folds a value. That is undone unless its name showed a secret.
+      const isShortened = masked !== value && !masked.includes(REDACTED);
+      return isShortened ? this.text(value) : masked;
+    });
+  }
+
+  /** Lists of attributes in any span format, or plain objects, as the members of a JSON object without its braces. */
+  members(lists: readonly unknown[]): string {
+    const members: Record<string, unknown> = Object.create(null);
+    for (const list of lists) {
+      const own: Record<string, unknown> = Object.create(null);
+      for (const [given, text] of flatten(list)) {
+        const [key, value] = [this.text(given), typed(this.attribute(given, text))];
+        own[key] = key in own ? [own[key], value].flat() : value;
+      }
+      for (const key in own) members[key] ??= own[key];
+    }
+    return JSON.stringify(members).slice(1, -1);
+  }
+
+  #remember(key: string, compute: () => string): string {
+    let masked = this.#known.get(key);
+    if (masked !== undefined) return masked;
+    masked = compute();
+    if (this.#known.size >= MAX_KNOWN) this.#known.clear();
+    if (key.length <= MAX_KNOWN_CHARS) this.#known.set(key, masked);
+    return masked;
+  }
+}
+
+/** Text that spells a number or a boolean becomes one, so that `status=500` and `"status":500` compare alike. */
+export function typed(text: string): string | number | boolean {
+  if (text === 'true' || text === 'false') return text === 'true';
+  const isNumber =
+    /^-?(?:0|[1-9]\d{0,15})(?:\.\d{1,20})?$/.test(text) && Math.abs(Number(text)) <= Number.MAX_SAFE_INTEGER;
+  return isNumber ? Number(text) : text;
+}

@@ -1,0 +1,52 @@
+import { errorMessage } from '../../common/problems.ts';
+import { keepStart } from '../../common/shorten.ts';
+import type { Connection } from '../../memory/store/driver.ts';
+import { loadDriver } from '../../memory/store/load-driver.ts';
+import { TABLE_NAMES } from '../tables.ts';
+import { defineFunctions } from './functions.ts';
+import type { Cell, Job, Reply, Rows } from './messages.ts';
+import { profileTable } from './profile.ts';
+
+/** Enough context to mask the part of a value that an answer shows. */
+const MAX_CELL_CHARS = 1200;
+/** More than the largest answer holds, even after its values are shortened. */
+const MAX_KEPT_CHARS = 200_000;
+const MAX_COUNTED_ROWS = 50_000;
+
+/** Runs a job on its file, which is opened read-only. Blocks its thread until the query ends. */
+export async function execute({ path, sql }: Job): Promise<Reply> {
+  try {
+    const connection = (await loadDriver()).open(path, { readOnly: true, mustExist: true });
+    // Sorting in memory keeps a query within the memory limit instead of filling the disk.
+    connection.exec('PRAGMA query_only = ON; PRAGMA temp_store = MEMORY');
+    if (sql !== undefined) return readRows(connection, sql);
+    return { kind: 'description', profiles: TABLE_NAMES.flatMap((table) => profileTable(connection, table)) };
+  } catch (error) {
+    return { kind: 'error', message: errorMessage(error) };
+  }
+}
+
+function readRows(connection: Connection, sql: string): Rows {
+  const isFound = defineFunctions(connection);
+  const { columns, rows } = connection.prepare(sql).stream();
+  const result: Rows = { kind: 'rows', columns, rows: [], total: 0, hasMore: false, missingKeys: [] };
+  let chars = 0;
+  for (const row of rows) {
+    result.hasMore = result.total === MAX_COUNTED_ROWS;
+    if (result.hasMore) break;
+    result.total++;
+    if (chars > MAX_KEPT_CHARS) continue;
+    const cells = row.map(toCell);
+    chars += JSON.stringify(cells).length;
+    result.rows.push(cells);
+  }
+  return { ...result, missingKeys: [...isFound.keys()].filter((key) => !isFound.get(key)) };
+}
+
+/** Numbers that JSON cannot hold exactly become text, and a blob becomes an SQL literal. */
+function toCell(value: unknown): Cell {
+  if (value === null || (typeof value === 'number' && Number.isFinite(value))) return value;
+  if (typeof value === 'bigint' && Number.isSafeInteger(Number(value))) return Number(value);
+  const blob = value instanceof Uint8Array && Buffer.from(value.subarray(0, MAX_CELL_CHARS));
+  return keepStart(blob ? `x'${blob.toString('hex')}'` : String(value), MAX_CELL_CHARS);
+}

@@ -1,0 +1,73 @@
+import { createRequire } from 'node:module';
+import type { RE2JS } from 're2js';
+import { memoize } from '../../common/collections.ts';
+import { formatTime } from '../../common/iso.ts';
+import { type JsonObject, membersOf, parseJson } from '../../common/json.ts';
+import { errorMessage } from '../../common/problems.ts';
+import { parseQuantity } from '../../common/quantity.ts';
+import { quantile } from '../../common/statistics/quantile.ts';
+import { parseBucket } from '../../logs/query/bucket.ts';
+import type { Connection, SqlValue } from '../../memory/store/driver.ts';
+
+/** Adds the functions of `FUNCTIONS`. Returns a live map of the keys that `attr` was given, and whether it found each. */
+export function defineFunctions(connection: Connection): ReadonlyMap<string, boolean> {
+  const isFound = new Map<string, boolean>();
+  let last: { text: unknown; members: JsonObject } = { text: null, members: {} };
+  connection.defineFunction('attr', (text, given) => {
+    const key = String(given);
+    // A query often reads several attributes of one row.
+    if (text !== last.text) last = { text, members: membersOf(parseJson(String(text))) };
+    const value = Object.hasOwn(last.members, key) ? last.members[key] : null;
+    if (isFound.get(key) !== true) isFound.set(key, value !== null);
+    return toSqlValue(value);
+  });
+
+  const regexOf = memoize(compileRegex);
+  connection.defineFunction('regexp', (pattern, text) =>
+    text === null || pattern === null ? null : BigInt(regexOf(String(pattern)).test(String(text))),
+  );
+  connection.defineFunction('regexp_extract', (text, pattern) => {
+    if (text === null || pattern === null) return null;
+    const matcher = regexOf(String(pattern)).matcher(String(text));
+    return matcher.find() ? matcher.group(Math.min(1, matcher.groupCount())) : null;
+  });
+
+  const widthOf = memoize(parseBucket);
+  const startOf = memoize(formatTime);
+  connection.defineFunction('bucket', (time, width) => {
+    const widthMs = widthOf(String(width));
+    const ms = typeof time === 'number' ? time : Date.parse(String(time));
+    return startOf(Math.floor(ms / widthMs) * widthMs) ?? null;
+  });
+
+  connection.defineAggregate<{ values: number[]; share: number }>('percentile', {
+    start: () => ({ values: [], share: 0 }),
+    step(state, given, percent) {
+      if (typeof percent !== 'number' || percent < 0 || percent > 100)
+        throw new Error('the second argument of percentile must be a number from 0 to 100');
+      const value = typeof given === 'string' ? parseQuantity(given)?.value : given;
+      if (typeof value === 'number') state.values.push(value);
+      state.share = percent / 100;
+      return state;
+    },
+    result: ({ values, share }) => (values.length === 0 ? null : quantile(values, share)),
+  });
+  return isFound;
+}
+
+/** Converts a JSON value as `json_extract` does. */
+function toSqlValue(value: unknown): SqlValue | bigint {
+  if (typeof value === 'boolean') return BigInt(value);
+  if (typeof value === 'number') return Number.isSafeInteger(value) ? BigInt(value) : value;
+  return value === null || typeof value === 'string' ? value : JSON.stringify(value);
+}
+
+/** The engine is loaded on first use, which most queries are spared. */
+function compileRegex(pattern: string): RE2JS {
+  const engine: { RE2JS: typeof RE2JS } = createRequire(import.meta.url)('re2js');
+  try {
+    return engine.RE2JS.compile(pattern);
+  } catch (error) {
+    throw new Error(`${errorMessage(error)}. Patterns have RE2 syntax, without lookaround or backreferences`);
+  }
+}

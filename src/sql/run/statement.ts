@@ -1,0 +1,70 @@
+/** Checks a statement before it runs, and explains why one failed. */
+
+import { nearestName } from '../../common/nearest-name.ts';
+import { truncateText } from '../../common/shorten.ts';
+import { UserError } from '../../common/user-error.ts';
+import { FUNCTIONS, TABLE_NAMES, TABLES, type Table, tableSignature } from '../tables.ts';
+
+/** The end of each kind of comment, string and quoted name, by its start. */
+const CLOSERS: Readonly<Record<string, string>> = {
+  '--': '\n',
+  '/*': '*/',
+  "'": "'",
+  '"': '"',
+  '`': '`',
+  '[': ']',
+};
+const READ_ONLY = '"sql" must be one SELECT statement, which may begin with WITH. The tables are read-only';
+
+/**
+ * A query without its final semicolon. SQLite counts `ATTACH` and `PRAGMA` as read-only, so the first word decides. A
+ * write after `WITH` fails because the file is opened read-only.
+ * @throws UserError for any other statement, and for several
+ */
+export function checkQuery(sql: string): string {
+  let code = '';
+  while (code.length < sql.length) {
+    const at = code.length;
+    const opener = [sql.slice(at, at + 2), sql.charAt(at)].find((start) => start in CLOSERS);
+    const closer = CLOSERS[opener ?? ''];
+    if (opener === undefined || closer === undefined) code += sql.charAt(at);
+    else {
+      const end = sql.indexOf(closer, at + opener.length);
+      code = code.padEnd(end < 0 ? sql.length : end + closer.length, opener.length === 2 ? ' ' : '?');
+    }
+  }
+  const [first = '', ...others] = code.split(';');
+  if (others.some((other) => other.trim() !== ''))
+    throw new UserError(`${READ_ONLY}. Make one call for each statement.`);
+  if (!/^(?:select|with|values)\b/i.test(first.trimStart()))
+    throw new UserError(`${READ_ONLY}. Omit "sql" to see their columns and attributes.`);
+  return sql.slice(0, first.trimEnd().length);
+}
+
+/** The tables whose names occur in a query. */
+export function tablesIn(sql: string): Table[] {
+  const words = new Set(sql.toLowerCase().split(/\W/));
+  return TABLE_NAMES.filter((table) => words.has(table));
+}
+
+/** An error of SQLite, with the names that exist. */
+export function explainSqlError(message: string, sql: string): UserError {
+  const start = `SQL error: ${truncateText(message, 500).replace(/[.?]$/, '')}.`;
+  if (/readonly|cannot modify|returns? data/.test(message)) return new UserError(`${READ_ONLY}.`);
+  if (message.includes(' function'))
+    return new UserError(`${start} Besides SQLite's functions there are: ${FUNCTIONS}.`);
+  if (!/no such|syntax error|ambiguous|incomplete|unrecognized/.test(message)) return new UserError(start);
+  const named = message.startsWith('no such table') ? [] : tablesIn(sql);
+  const tables = named.length > 0 ? named : TABLE_NAMES;
+  const column = /^no such column: "?([\w.]{1,80})/.exec(message)?.[1];
+  const near =
+    column &&
+    nearestName(
+      column.slice(column.indexOf('.') + 1),
+      tables.flatMap((table) => TABLES[table]),
+    );
+  return new UserError(
+    `${start}${near ? ` Did you mean ${near}?` : ''} Columns: ${tables.map(tableSignature).join('; ')}. ` +
+      `Read an attribute with attr(attrs, '${column ?? 'key'}'); omit "sql" to list the keys.`,
+  );
+}
