@@ -6,6 +6,15 @@ export const METHOD = '(?:GET|POST|PUT|PATCH|DELETE|HEAD|OPTIONS)';
 /** Why a proxy got no response that it could forward. */
 export type Failure = 'refused' | 'unreachable' | 'timeout' | 'none-healthy' | 'overflow';
 
+/** These share no word, so that the tests for changes take them for different errors. */
+export const FAILURE_TEXTS: Readonly<Record<Failure, string>> = {
+  refused: 'connection refused',
+  unreachable: 'unreachable',
+  timeout: 'timed out',
+  'none-healthy': 'no healthy server',
+  overflow: 'queue overflow',
+};
+
 /** A request that the writer of a record served, proxied or made. */
 export interface ServedRequest {
   /** The status that the client received; 0 if none. Undefined if the record has only a duration. */

@@ -2,20 +2,13 @@ import type { LogEvent } from '../../../logs/event.ts';
 import { findTraceIds } from '../../../logs/fields/trace-ids.ts';
 import { parseAt } from '../../../logs/lazy-event.ts';
 import type { Failure, ServedRequest } from '../../../logs/requests/served-request.ts';
+import { FAILURE_TEXTS } from '../../../logs/requests/served-request.ts';
 import type { Attribute } from '../../../requests/attributes.ts';
 import type { Operation, Request, Trace } from '../../../requests/request.ts';
 import type { SampledLine } from '../../scan/request-sample.ts';
 
 /** nginx's status for a request whose client disconnected. */
 const CLIENT_CLOSED = 499;
-/** The texts share no word, so the tests take them for different errors. */
-const FAILURE_TEXTS: Readonly<Record<Failure, string>> = {
-  refused: 'connection refused',
-  unreachable: 'unreachable',
-  timeout: 'timed out',
-  'none-healthy': 'no healthy server',
-  overflow: 'queue overflow',
-};
 
 /** What is known about a line besides its request. */
 export interface LineContext extends Pick<Request, 'operation' | 'attributes' | 'resource'> {

@@ -250,12 +250,19 @@ it('quotes different errors that share a line', async () => {
   ]);
 });
 
-it('reads the logs of a file that has spans too, and gives no all-clear for those', async () => {
-  const text = jsonLines([otlp(RECORDS.slice(0, 30).map(inPod)), { resourceSpans: [{ scopeSpans: [] }] }]);
-  const { summary, verdict, warnings } = await run('analyze', { 'a.json': text });
+it('reads the logs and the spans of a file that has both', async () => {
+  const span = {
+    traceId: 'ab'.repeat(16),
+    spanId: 'cd'.repeat(8),
+    name: 'GET /cart',
+    startTimeUnixNano: '1772359200000000000',
+    endTimeUnixNano: '1772359200050000000',
+  };
+  const spans = { resourceSpans: [{ scopeSpans: [{ spans: [span] }] }] };
+  const text = jsonLines([otlp(RECORDS.slice(0, 30).map(inPod)), spans]);
+  const { summary } = await run('analyze', { 'a.json': text });
   expect(summary.events).toBe(30);
-  expect(verdict).not.toMatch(/^No failure/);
-  expect(warnings.join()).toContain('a.json: spans');
+  expect(summary.formats).toContainEqual({ format: 'otlp-spans', files: 1, lines: 1 });
 });
 
 describe('Kubernetes events from a client library', () => {
