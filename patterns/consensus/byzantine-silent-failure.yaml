@@ -49,6 +49,10 @@ findings:
       - <during>, <node> kept logging but mentioned no task, while <affected> completed <count:count:task>.
       - It held <task>, so it probably hung, unless that task is much larger than usual.
       - <!holdsTask?>It may have hung, stopped polling for work, or been assigned none.
+  absent-member:
+    score: { base: 0.6, many: 0.2 }
+    title: <actor> stopped taking part
+    summary: <during>, its peers handled <count:count:id> without it (<ids>). Before, it took part in nearly all.
 verify:
   - the member acknowledges writes at the same rate as its peers; a passing health check is not enough
   - the member voting before it has fully caught up; a hung thread that the restart only hid

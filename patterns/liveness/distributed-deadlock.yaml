@@ -58,6 +58,12 @@ findings:
       - The lock holders that these lines name form a cycle, each waiting for the next.
     against:
       singleLock: all waits are for the same lock, which its holders take in turn
+  mutual-wait:
+    score: { base: 0.6, many: 0.2 }
+    title: <actors> wait for each other
+    summary:
+      - The last line of each names the next, and <ids> never finished.
+      - <others:count:more id> stopped too.
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

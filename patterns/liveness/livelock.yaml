@@ -60,6 +60,12 @@ findings:
     against:
       retried: the work failed and was retried, not handed back
       duringDowntime: a process exited at the time, which also causes work to be repeated
+  id-loop:
+    score: { base: 0.62, many: 0.2, retried: -0.55 }
+    title: <actors> pass <ids> back and forth
+    summary: <during>, <first> changed hands <times:count:time> and never finished. Similar ids finish.
+    against:
+      retried: the work failed and was retried, not handed back
   processing-timeout:
     score: { base: 0.75, repeats: 0.1, sustained: 0.05, severalObservers: 0.03, errorLevel: 0.05, infoOnly: -0.05, duringMaintenance: -0.3 }
     title: messages on <node> exceed the processing timeout and are redelivered

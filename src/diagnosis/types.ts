@@ -198,6 +198,8 @@ export interface ChangeRow {
   after?: string;
   /** The attribute values that select the bad requests, each row narrowing the one before it. */
   only_where?: string[];
+  /** For ids that deviate from their usual steps: the lines of one of them. */
+  story?: string[];
   /** For a metric: some values that show its shape. */
   values?: number[];
   /** What it was compared with, or what happened to its node. */

@@ -76,6 +76,7 @@ const changes = rows({
   only_where: strings,
   ...secondary({
     values: z.array(number).optional(),
+    story: strings,
     node_count: optionalNumber,
     exception: optionalString,
     frame: optionalString,

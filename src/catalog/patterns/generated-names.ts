@@ -60,6 +60,7 @@ export interface WeightedFeatures {
   'asymmetric-partition/link': 'closed' | 'connectTimeouts' | 'keywords' | 'logging' | 'lostSeveral'
     | 'minor' | 'noRoute' | 'oneCaller' | 'onlyReadTimeouts' | 'pairOnly' | 'refused' | 'refusedWhileRunning'
     | 'rejoins' | 'reportsLoss' | 'silent' | 'stillHeard' | 'sustained';
+  'byzantine-silent-failure/absent-member': 'many';
   'byzantine-silent-failure/idle-worker': 'holdsTask';
   'cascading-failure/errors': 'errors' | 'propagates' | 'stopped' | 'sustained' | 'timeouts';
   'cascading-failure/route': never;
@@ -96,6 +97,7 @@ export interface WeightedFeatures {
     | 'severalObservers' | 'sustained';
   'disk-full/no-space': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'
     | 'sustained';
+  'distributed-deadlock/mutual-wait': 'many';
   'distributed-deadlock/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'distributed-deadlock/wait-cycle': 'repeats' | 'singleLock';
@@ -130,6 +132,7 @@ export interface WeightedFeatures {
     | 'severalObservers' | 'sustained';
   'limit-reached/rejected-requests': never;
   'livelock/handoff-loop': 'duringDowntime' | 'many' | 'retried' | 'severalItems';
+  'livelock/id-loop': 'many' | 'retried';
   'livelock/processing-timeout': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats'
     | 'severalObservers' | 'sustained';
   'livelock/reported': 'duringMaintenance' | 'errorLevel' | 'infoOnly' | 'repeats' | 'severalObservers'

@@ -6,6 +6,7 @@ import { listAndCount } from '../../common/shorten.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
+import { isBrokenWork } from '../changes/id-changes.ts';
 import { wholeKind } from '../changes/line-kinds.ts';
 import { maskedValue, quoteRecord, quoteWithLogger, shorten } from '../changes/record-text.ts';
 import { isDuring, isEcho, isStray, surroundingsOf, unlike } from '../episodes/choose-lines.ts';
@@ -13,6 +14,7 @@ import type { Episode } from '../episodes/episode.ts';
 import { placeOf } from '../evidence/evidence.ts';
 import { contains, SETTLE_MS } from '../evidence/time.ts';
 import { clock } from '../explain/format.ts';
+import { tellStory } from '../explain/ids.ts';
 import { describeChangeNote } from '../explain/notes.ts';
 import { describeOrder, describeReach, describeSelectors, describeUnchanged } from '../explain/requests.ts';
 import { summarizeEpisode } from '../explain/verdict.ts';
@@ -54,6 +56,7 @@ export function changeEntries(
       .reverse(),
   );
   const different = new Set(unlike(shown, MAX_COMPARED));
+  const told = shown.find(({ ids }) => ids);
   let strays = 0;
   return shown.map((change, i) => {
     const at =
@@ -65,6 +68,7 @@ export function changeEntries(
       row: {
         ...changeRow(change),
         ...(episode && isOrdered && { note: describeOrder(change, episode) }),
+        ...(change.ids && change === told && { story: tellStory(change.ids) }),
         ...(at >= 0 && { episode: episodeId(at) }),
       },
       brief: quoteWithLogger(
@@ -73,7 +77,8 @@ export function changeEntries(
       ),
       places: [placeOf(change.sample), placeOf(change.sample.quote)],
       order: order.get(change) ?? 0,
-      isMeasured: change.requests !== undefined || Boolean(change.selectors?.length),
+      isMeasured:
+        change.requests !== undefined || change.ids !== undefined || Boolean(change.selectors?.length),
       // The summary of a later episode of requests is enough, unless that is what was reported.
       isRedundant:
         (at < 0 && isStray(change, list) && (episodes.length > 0 || strays++ >= MAX_STRAYS)) ||
@@ -88,6 +93,7 @@ export function changeEntries(
           !(episode.fitsSymptom && change === episode.first)),
       isMinor:
         !isError(change) &&
+        !isBrokenWork(change) &&
         !change.requests?.fault?.isOngoing &&
         (at !== 0 || (episodes[0]?.harm === 'low' && !isComplaint(change))),
     };

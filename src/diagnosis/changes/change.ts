@@ -6,6 +6,7 @@ import type { Operation } from '../../requests/request.ts';
 import type { Problem } from '../../requests/series.ts';
 import type { Selector } from '../../requests/split.ts';
 import type { TrafficShift } from '../../requests/traffic.ts';
+import type { Deviation } from '../evidence/ids/deviations.ts';
 import type { Fact } from '../facts/fact.ts';
 import type { KeptRecord } from '../facts/fields/values.ts';
 import type { LogScan } from '../scan/log-scan.ts';
@@ -138,6 +139,8 @@ export interface Change {
   requests?: RequestGroup;
   traffic?: TrafficShift;
   metric?: { anomaly: Anomaly; values: readonly number[] };
+  /** Set if it is about ids that deviate from their usual steps. */
+  ids?: Deviation;
   /** For request lines: the fault that they show, their time, and how many requests each stands for. */
   requestLines?: { fault: BadRequests | undefined; span: Watch; weight: number };
   /** It is a release, or a change of settings. */

@@ -19,6 +19,7 @@ import { againstBaseline } from './against-baseline.ts';
 import type { Change, ChangeInput, NodeLog } from './change.ts';
 import { inTimeOrder, isComplaint } from './change.ts';
 import { deploymentLines } from './deployments.ts';
+import { idChanges } from './id-changes.ts';
 import { lineChanges } from './line-changes.ts';
 import type { LineKind } from './line-kinds.ts';
 import { lineKinds, wholeKind } from './line-kinds.ts';
@@ -102,6 +103,9 @@ export function findChanges(
   const withService = (one: Change): Change => ({ ...one, service: services.get(one.nodes[0] ?? '') });
   const measured = [
     ...served.map(withService),
+    ...idChanges(run.built.input.coordination().deviations)
+      .filter(({ startMs = 0, endMs }) => overlap(requested, { startMs, endMs }))
+      .map(withService),
     ...(surveys.requests ? requestChanges(surveys.requests, requested) : []),
     ...(surveys.metrics ? metricChanges(surveys.metrics) : []),
   ];

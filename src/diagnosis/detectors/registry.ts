@@ -22,6 +22,7 @@ import { upstreams } from './requests/upstreams.ts';
 import { sharedState } from './shared-state.ts';
 import { storage } from './storage.ts';
 import { supervisor } from './supervisor.ts';
+import { actors } from './tasks/actors.ts';
 import { tasks } from './tasks/tasks.ts';
 
 /** All detectors, those for the most common and gravest faults first: the last are skipped if time runs out. */
@@ -55,4 +56,5 @@ export const DETECTORS: readonly Detector[] = [
   backlog,
   contention,
   tasks,
+  actors,
 ];

@@ -56,7 +56,7 @@ function wordsOf(change: Change): Set<string> {
 /** From 0 to 1. Errors with the same innermost cause say the same, whatever wraps them. */
 function likeness(a: Change, b: Change): number {
   // What was measured has its own place and numbers, whatever its words.
-  if ([a, b].some((one) => (one.requests && !one.untested) || one.metric || one.traffic)) return 0;
+  if ([a, b].some((one) => (one.requests && !one.untested) || one.metric || one.traffic || one.ids)) return 0;
   if (a.sample.trace && b.sample.trace && a.detail !== '' && a.detail === b.detail) return 1;
   if (
     a.sample.file === b.sample.file &&

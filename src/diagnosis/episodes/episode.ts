@@ -3,6 +3,7 @@ import type { Series } from '../../metrics/series.ts';
 import type { Dependency } from '../../requests/status.ts';
 import type { Change, NodeEvent, RecordSeverity, Untested } from '../changes/change.ts';
 import { isComplaint, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
+import { isBrokenWork } from '../changes/id-changes.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { FAILURE_WORDS } from '../changes/record-text.ts';
 import { AFTERMATH_MS, REACTION_MS, SAME_MOMENT_MS } from '../evidence/time.ts';
@@ -76,7 +77,7 @@ function statesFailure({ sample, value, detail, hasFailureSignal }: Change): boo
 /** How much a change says by itself: its severity, and up to one point for how often it occurs. */
 export function weightOf(change: Change): number {
   if (change.event) return EVENT_POINTS[change.event];
-  if (change.traffic && change.change !== 'new') return EVENT_POINTS.silent;
+  if (isBrokenWork(change) || (change.traffic && change.change !== 'new')) return EVENT_POINTS.silent;
   const volume =
     isComplaint(change) || (change.change === 'new' && !change.untested)
       ? Math.min(1, Math.log10(Math.max(1, change.count)) / 2)
@@ -225,6 +226,7 @@ export function standsOut({ harm, background, changes, suspect }: Episode): bool
       (errors > 2 || one.isOngoing === true || one.sample.trace !== undefined)) ||
     (isComplaint(one) && one.untested === undefined) ||
     one.metric !== undefined ||
+    one.ids !== undefined ||
     one.traffic !== undefined;
   return (
     harm !== 'low' ||

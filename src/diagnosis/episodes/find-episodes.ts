@@ -6,6 +6,7 @@ import type { Watch } from '../../common/statistics/usual-rate.ts';
 import type { Change } from '../changes/change.ts';
 import { inTimeOrder, isComplaint, isError, isErrorBurst } from '../changes/change.ts';
 import type { ChangeList } from '../changes/find-changes.ts';
+import { isBrokenWork } from '../changes/id-changes.ts';
 import { MAX_BACKOFF_MS, REACTION_MS, unionOf } from '../evidence/time.ts';
 import { circumstancesOf, NO_CIRCUMSTANCES } from './circumstances.ts';
 import type { Episode } from './episode.ts';
@@ -41,12 +42,15 @@ const MAX_COMPLETED = 12;
 /** The episodes of some logs, the most relevant first. */
 export function findEpisodes(list: ChangeList, symptom: Symptom): Episode[] {
   const { changes, steady, span, gapMs, traced } = list;
-  const all = changes.filter(
-    ({ severity, change, versusBaseline, traffic }) =>
+  const all = changes.filter((one) => {
+    const { severity, change, versusBaseline, traffic, ids } = one;
+    if (ids) return isBrokenWork(one);
+    return (
       severity !== 'plain' ||
       (change === 'stopped' && versusBaseline !== 'gone') ||
-      (traffic && change === 'surge'),
-  );
+      (traffic && change === 'surge')
+    );
+  });
   const ofRequests = groupByTraces(all, list);
   const taken = new Set(ofRequests.flat());
   const signs = all.filter((one) => !taken.has(one));
@@ -210,7 +214,7 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
   // A line or two at the very end, or without a time, does not show that anything goes on.
   const isBlip =
     startMs === undefined ||
-    (harm === 'low' && !first.traffic && complaints.every(({ count }) => count <= 2));
+    (harm === 'low' && !first.traffic && !first.ids && complaints.every(({ count }) => count <= 2));
   // A line that merely coincides with a fault of requests does not make it the one that was reported.
   const telling = first.requests && !background ? changes.filter(({ requests }) => requests) : changes;
   const fit = telling.reduce((best, one) => Math.max(best, symptom.fit(one)), 0);
@@ -222,7 +226,9 @@ function relevanceOf(episode: Episode, span: Watch, symptom: Symptom): number {
       : POINTS.harm[harm] + POINTS.breadth * Math.min(1, Math.log10(changes.length))) +
     POINTS.words * fit +
     POINTS.time * Number(isNamed) +
-    (isOngoing && (complaints.length > 0 || first.traffic) ? POINTS.ongoing / (isBlip ? 3 : 1) : 0) +
+    (isOngoing && (complaints.length > 0 || first.traffic || first.ids)
+      ? POINTS.ongoing / (isBlip ? 3 : 1)
+      : 0) +
     POINTS.victims *
       Number(
         !background &&

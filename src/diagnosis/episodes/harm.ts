@@ -5,6 +5,7 @@ import { MIN_FACTOR } from '../../common/statistics/change-test.ts';
 import type { Problem } from '../../requests/series.ts';
 import type { Change } from '../changes/change.ts';
 import { isAtLeast, isError, isErrorBurst, OUTAGE_ERRORS } from '../changes/change.ts';
+import { isBrokenWork } from '../changes/id-changes.ts';
 import { countRecords } from '../changes/line-kinds.ts';
 import { AFTERMATH_MS, contains, SAME_MOMENT_MS, SETTLE_MS, TIMEOUT_MS } from '../evidence/time.ts';
 
@@ -56,7 +57,7 @@ export function harmOf(changes: readonly Change[], suspect: Change | undefined, 
   if (countRecords(bursts.filter((one) => isLasting(one) && !liesInRestarts(one, changes))) >= OUTAGE_ERRORS)
     return 'high';
   if (hasDied) return isOngoing && changes.some(isError) ? 'high' : 'medium';
-  const hasCeased = changes.some(({ traffic }) => traffic?.count === 0);
+  const hasCeased = changes.some((one) => one.traffic?.count === 0 || (isBrokenWork(one) && one.isOngoing));
   return bursts.length > 0 || hasCeased || suspect !== undefined || changes.some(isFinal) ? 'medium' : 'low';
 }
 

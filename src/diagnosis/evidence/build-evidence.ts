@@ -180,7 +180,7 @@ function collectEvidence(
     serving: new Set([...lines].flatMap(([node, own]) => (own.some(({ callee }) => !callee) ? node : []))),
     callGraph: callGraph(lines),
     tasks: taskLedger([...collectors.values()]),
-    coordination: coordinationOf([...written.values()], catalog.coordination),
+    coordination: coordinationOf([...written.values()], catalog.coordination, logs.templateText),
     activity,
     templateText: logs.templateText,
   };

@@ -19,6 +19,7 @@ export function describeChange(row: ChangeRow): string {
     exception && `wrapped in ${exception}`,
     frame && `at ${frame}`,
     note,
+    row.story && `story: ${row.story.join(' | ')}`,
     finding && `quoted by ${finding}`,
   ].filter(Boolean);
   return details.length === 0 ? text : `${text} [${details.join('; ')}]`;

@@ -1,6 +1,7 @@
 import type { Change, NodeEvent } from '../changes/change.ts';
 import type { Pair } from '../detectors/detector.ts';
 import type { LineRole, Note, PairKind } from '../facts/note.ts';
+import { describeDeviation } from './ids.ts';
 
 const ROLES: Readonly<Record<LineRole, string>> = {
   'last-line': 'last line',
@@ -67,7 +68,9 @@ export function describeChangeNote({
   event,
   versusBaseline,
   isInTraces,
+  ids,
 }: Change): string | undefined {
+  if (ids) return describeDeviation(ids);
   if (isInTraces) return 'logged in the same traces';
   if (event) return EVENTS[event];
   if (isOutlier) return 'at the start of its log, but not on its peers';

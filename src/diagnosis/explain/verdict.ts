@@ -14,6 +14,7 @@ import type { Analysis, Finding, ServiceRow } from '../types.ts';
 import { CONFIDENT } from './findings.ts';
 import { clock, duration } from './format.ts';
 import { describeInput, describeTimeSpan } from './fragments.ts';
+import { describeIdChange } from './ids.ts';
 import type { Shortfall } from './partial-result.ts';
 import {
   describeOrder,
@@ -121,13 +122,17 @@ function describeLogs(input: VerdictInput, chars: number): string {
   // A node that the first error already names adds less than what happened before.
   const isTold = suspect === undefined || suspect.nodes[0] === first.nodes[0];
   const [before] = isTold
-    ? prelude.filter((one) => one.severity === 'plain' || one.untested === undefined)
+    ? prelude.filter((one) =>
+        main.ids
+          ? one.untested === 'rare' && one.count === 1
+          : one.severity === 'plain' || one.untested === undefined,
+      )
     : [suspect];
   const told = unlike([first, main, ...(before ? [before] : []), ...keyLinesOf(episode)], 3).sort(
     inTimeOrder,
   );
   const isRepeating = episode.changes.some(
-    (one) => one.isOngoing && (one.traffic || one.metric || (isComplaint(one) && one.count > 2)),
+    (one) => one.isOngoing && (one.traffic || one.metric || one.ids || (isComplaint(one) && one.count > 2)),
   );
   const isLikely =
     input.namesFirst &&
@@ -135,7 +140,7 @@ function describeLogs(input: VerdictInput, chars: number): string {
     finding.pattern !== 'program-error' &&
     finding.confidence >= LIKELY;
   return sentences(
-    episode.harm === 'low' && describeStatus(input),
+    episode.harm === 'low' && !main.ids && describeStatus(input),
     ...told.map((change) => `${describeObserved(change, chars, summary.end)}.`),
     describeMetric(episode.circumstances.metrics[0], summary.end),
     endMs !== undefined &&
@@ -227,7 +232,7 @@ function describeObserved(change: Change, chars: number, end: string | undefined
   if (untested === 'steady') return `Throughout, ${what}`;
   if (untested === 'startup') return `At the start of its log, ${what}`;
   if (startMs === undefined || endMs === undefined) return what;
-  if (change.metric || change.traffic) return `From ${timeOf(startMs, end)} ${what}`;
+  if (change.metric || change.traffic || change.ids) return `From ${timeOf(startMs, end)} ${what}`;
   return `${event || clock(endMs) === clock(startMs) ? 'At' : 'From'} ${timeOf(startMs, end)} ${what}`;
 }
 
@@ -243,6 +248,7 @@ function describeEvent(one: Change, chars: number): string {
   if (one.requests) return `${who} "${quoteBriefly(sample, chars)}" (${describeShare(one)})`;
   if (one.metric) return `${one.service ?? who}: ${shorten(sample.message, Math.max(chars, METRIC_CHARS))}`;
   const quote = `"${quoteBriefly(sample, chars)}"`;
+  if (one.ids) return describeIdChange(one.ids, quote);
   if (value && (one.traffic || one.isDeployment))
     return `${who} ${quote}${one.traffic ? ` (${value.before} -> ${value.during} ${value.field})` : ''}`;
   if (event === 'paused' && endMs !== undefined && count === 1)
@@ -252,7 +258,7 @@ function describeEvent(one: Change, chars: number): string {
   if (value === undefined) return `${who} logged ${quote}${count > 1 ? ` (${count} times)` : ''}`;
   if (change === 'stopped' && value.during === '0') return `${who} stopped logging ${quote}`;
   const [before, during] = [value.before, value.during].map((one) => maskedValue(value.field, one));
-  return `${who} logged ${quote} (${shorten(value.field, NAME_CHARS)} ${before} -> ${during})`;
+  return `${who} logged ${quote} (${`${shorten(value.field, NAME_CHARS)} ${before}`.trim()} -> ${during})`;
 }
 
 /** One line on an episode that quotes one of its changes. */

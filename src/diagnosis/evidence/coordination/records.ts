@@ -40,7 +40,7 @@ export class Records {
   readonly vocabulary: Vocabulary;
   readonly #templates: readonly { sources: readonly Source[]; probes: readonly Entry[] }[];
   readonly #read = new Map<Source, Selection>();
-  #left = MAX_ENTRIES;
+  #count = 0;
 
   constructor(sources: readonly Source[], vocabulary: Vocabulary) {
     this.vocabulary = vocabulary;
@@ -55,13 +55,21 @@ export class Records {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
-  /** The records of the templates in which a probe passes a test. */
-  select(test: (probe: Entry) => boolean): Selection {
+  /** A few records of each template. */
+  get probes(): Entry[] {
+    return this.#templates.flatMap(({ probes }) => probes);
+  }
+
+  /**
+   * The records of the templates in which a probe passes a test.
+   * @param limit how many records may have been read in all, for any purpose
+   */
+  select(test: (probe: Entry) => boolean, limit = MAX_ENTRIES): Selection {
     const sources = this.#templates.flatMap(({ sources: own, probes }) => (probes.some(test) ? own : []));
     const unread = sources.filter((source) => !this.#read.has(source));
     const wanted = unread.reduce((sum, { stats }) => sum + stats.kept.length + stats.followed.length, 0);
     // The same share of each template covers about the same time.
-    const share = Math.min(1, this.#left / Math.max(1, wanted));
+    const share = Math.min(1, Math.max(0, limit - this.#count) / Math.max(1, wanted));
     const parts = sources.map((source) => this.#read.get(source) ?? this.#readShare(source, share));
     return {
       entries: parts.flatMap(({ entries }) => entries).sort(compareEntries),
@@ -75,7 +83,7 @@ export class Records {
     const count = Math.ceil(all.length * share);
     const entries = all.slice(0, count).map((record) => this.#entry(source, record));
     const part = { entries, untilMs: Math.min(missingFromMs, all[count]?.event.timeMs ?? Infinity) - 1 };
-    this.#left = Math.max(0, this.#left - count);
+    this.#count += count;
     this.#read.set(source, part);
     return part;
   }

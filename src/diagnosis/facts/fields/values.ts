@@ -6,7 +6,7 @@ import { quotablePart, type RecordRef } from '../excerpt.ts';
 export type Value = number | string | undefined;
 
 /** The parts of a record that fields are read from. */
-export type RecordData = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 'fields'> &
+export type RecordData = Pick<LogEvent, 'line' | 'timeMs' | 'raw' | 'message' | 'fields' | 'component'> &
   Pick<RecordRef, 'content'>;
 
 /**
@@ -20,9 +20,9 @@ export interface KeptRecord {
 
 /** Copies a record for storage. If its first line is only a header, the second line is used. */
 export function copyRecord(event: RecordData & RecordRef, file: string): KeptRecord {
-  const { timeMs, message, fields } = event;
+  const { timeMs, message, fields, component } = event;
   const { line, raw, content } = quotablePart(event);
-  return { event: { line, timeMs, raw, message, fields, content }, file };
+  return { event: { line, timeMs, raw, message, fields, component, content }, file };
 }
 
 /**

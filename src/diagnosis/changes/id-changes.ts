@@ -1,0 +1,45 @@
+/** The ids that deviate from the usual steps, as changes. */
+
+import { distinct } from '../../common/collections.ts';
+import type { Deviation } from '../evidence/ids/deviations.ts';
+import type { Change } from './change.ts';
+import { parseKeptSample } from './record-text.ts';
+
+const KINDS: Readonly<Record<Deviation['type'], Change['change']>> = {
+  stopped: 'stopped',
+  absent: 'stopped',
+  twice: 'new',
+  repeating: 'surge',
+  growing: 'surge',
+};
+
+/** One change for each deviation. Its line is the step at which the first id deviates. */
+export function idChanges(deviations: readonly Deviation[]): Change[] {
+  const changes = deviations.map((ids): Change => {
+    const { cases, type, isOngoing } = ids;
+    const { entry } = type === 'absent' ? ids.lastSeen : cases[0].step;
+    return {
+      change: KINDS[type],
+      sample: parseKeptSample(entry.record),
+      startMs: entry.timeMs,
+      endMs: cases.reduce((last, { story }) => Math.max(last, story.last.entry.timeMs), entry.timeMs),
+      nodes: distinct([entry.stream], type === 'absent' ? [] : cases.map(({ step }) => step.entry.stream)),
+      count: cases.length,
+      severity: 'plain',
+      templateId: undefined,
+      detail: '',
+      isOngoing,
+      ids,
+    };
+  });
+  // A record may have several ids for the same work.
+  const keyOf = ({ ids, sample }: Change): string => `${ids?.type} ${sample.file} ${sample.line}`;
+  return [...new Map(changes.map((change) => [keyOf(change), change])).values()];
+}
+
+/** Whether a change shows ids whose work went wrong. A few ids with another step or actor may be a rare branch. */
+export function isBrokenWork({ ids }: Change): boolean {
+  if (ids === undefined) return false;
+  if (ids.type === 'twice') return ids.isLast;
+  return ids.hasOnset || ids.type === 'repeating' || ids.type === 'stopped';
+}

@@ -1,0 +1,262 @@
+/** Learns the usual steps of similar ids, and finds the ids that deviate from them. */
+
+import { append, distinct, groupBy, maxBy, memoize, tally } from '../../../common/collections.ts';
+import { sumBy } from '../../../common/counting.ts';
+import { findShareRises, MIN_FACTOR } from '../../../common/statistics/change-test.ts';
+import { median, quantile } from '../../../common/statistics/quantile.ts';
+import type { Watch } from '../../../common/statistics/usual-rate.ts';
+import { SAME_MOMENT_MS } from '../time.ts';
+import { type Cohort, isSetback, MIN_IDS, type Step, type Story } from './stories.ts';
+
+/** An id that deviates, and the step at which it does. */
+export interface Case {
+  readonly story: Story;
+  readonly step: Step;
+}
+
+/** What is unusual about some ids. */
+export type Deviant =
+  /** They lack the usual last step, and have no ending of their own. */
+  | { readonly type: 'stopped'; readonly missing: Step }
+  /** They have a step twice that the others have once. */
+  | { readonly type: 'twice'; readonly isLast: boolean }
+  /** They keep repeating a step, and do not end. */
+  | { readonly type: 'repeating'; readonly times: number; readonly usual: number }
+  /** They lack an actor that the others have. `lastSeen` is its last step before. */
+  | {
+      readonly type: 'absent';
+      readonly lastSeen: Step;
+      readonly isMember: boolean;
+      readonly endsOtherwise: boolean;
+    }
+  /** They have more records than the first ids. */
+  | { readonly type: 'growing'; readonly lines: number; readonly usual: number };
+
+/** Some ids that deviate in the same way. */
+export type Deviation = Deviant & {
+  /** In the order in which they began. */
+  readonly cases: readonly [Case, ...Case[]];
+  readonly cohort: Cohort;
+  /** Whether they crowd in one period, and whether that lasts to the last id. */
+  readonly hasOnset: boolean;
+  readonly isOngoing: boolean;
+};
+
+/** A step is usual if this share of the first ids has it, and an ending if it is the last of this share of its ids. */
+const USUAL = 0.8;
+/** A step is obligatory, or taken once, if this share of the ids agrees. */
+const ALWAYS = 0.95;
+/** Scattered deviations of more ids than this are a usual branch. */
+const MAX_SCATTERED = 0.2;
+/** An id has stopped once it has waited this many times the longest usual wait at its step. */
+const PATIENCE = 2;
+/** An actor belongs to the routine if it took part in this many of the first ids. */
+const MIN_TAKEN_PART = 3;
+/** Ordinary retries give up before this. */
+const MIN_REPEATS = 10;
+
+/** What the ids of a cohort usually do. */
+interface Routine {
+  readonly cohort: Cohort;
+  /** The usual last step. */
+  readonly closing: Step;
+  /** The ids that have it. */
+  readonly complete: readonly Story[];
+  /** Those, and the ids with an ending of their own, such as a rejection. */
+  readonly ended: ReadonlySet<Story>;
+  /** The time in which the logs would show the closing step. */
+  readonly watch: Watch;
+  countsOf(story: Story): ReadonlyMap<string, number>;
+}
+
+/** @param periodOf the time that the log of a node covers */
+export function deviationsOf(cohort: Cohort, periodOf: (stream: string) => Watch): Deviation[] {
+  const routine = routineOf(cohort, periodOf);
+  if (routine === undefined) return [];
+  const loops = repeating(routine);
+  const looping = new Set(loops.flatMap(({ cases }) => cases.map(({ story }) => story)));
+  return [...loops, ...stopped(routine, looping), ...twice(routine), ...absent(routine), ...growing(routine)];
+}
+
+/** A fault may hit all later ids, so the first ones show what is usual. */
+function earliest(stories: readonly Story[]): readonly Story[] {
+  return stories.slice(0, Math.max(MIN_IDS / 2, stories.length / 4));
+}
+
+function routineOf(cohort: Cohort, periodOf: (stream: string) => Watch): Routine | undefined {
+  const { stories, untilMs } = cohort;
+  const countsOf = memoize(({ steps }: Story) => tally(steps.map(({ kind }) => kind)));
+  const having = tally(stories.flatMap((story) => [...countsOf(story).keys()]));
+  const openings = new Set(stories.map(({ first }) => first.kind));
+  const endings = new Set(
+    [...tally(stories.map(({ last }) => last.kind))].flatMap(([kind, count]) =>
+      count >= (having.get(kind) ?? 0) * USUAL && !openings.has(kind) ? kind : [],
+    ),
+  );
+  const first = earliest(stories);
+  const lastSteps = first.flatMap(({ last }) => (endings.has(last.kind) ? last : []));
+  const closing =
+    lastSteps.length >= first.length * USUAL
+      ? maxBy(groupBy(lastSteps, ({ kind }) => kind).values(), ({ length }) => length)?.[0]
+      : latestUsualStep(first);
+  if (closing === undefined || openings.has(closing.kind)) return undefined;
+  const complete = stories.filter((story) => countsOf(story).has(closing.kind));
+  // What is updated again and again is an object, not work with an end.
+  const updated = first.filter((story) => (countsOf(story).get(closing.kind) ?? 0) > 1);
+  if (updated.length > first.length * (1 - USUAL)) return undefined;
+  const writers = complete.flatMap(({ steps }) => steps.filter(({ kind }) => kind === closing.kind));
+  const periods = distinct(writers.map(({ entry }) => entry.stream)).map(periodOf);
+  const watch = {
+    startMs: Math.min(...periods.map(({ startMs }) => startMs)),
+    endMs: Math.min(untilMs, Math.max(...periods.map(({ endMs }) => endMs))),
+  };
+  const ended = new Set([
+    ...complete,
+    ...stories.filter(({ last }) => endings.has(last.kind) || isSetback(last)),
+  ]);
+  return { cohort, closing, complete, ended, watch, countsOf };
+}
+
+/** For ids whose last steps come in any order. */
+function latestUsualStep(stories: readonly Story[]): Step | undefined {
+  const lastOfKind = stories.flatMap(({ steps }) => [
+    ...new Map(steps.map((step, i) => [step.kind, { step, left: steps.length - i }])).values(),
+  ]);
+  const usual = [...groupBy(lastOfKind, ({ step }) => step.kind).values()].filter(
+    ({ length }) => length >= stories.length * USUAL,
+  );
+  return maxBy(usual, (own) => -sumBy(own, ({ left }) => left) / own.length)?.[0]?.step;
+}
+
+/** Accepts the cases that crowd in one period, or else all if they are few. */
+function tested(
+  deviant: Deviant,
+  cases: readonly Case[],
+  among: readonly Story[],
+  cohort: Cohort,
+  maxShare: number,
+): Deviation[] {
+  const byStory = new Map(cases.map((one) => [one.story, one]));
+  const places = among.flatMap((story, i) => (byStory.has(story) ? i : []));
+  const crowded = findShareRises(places, among.length, 1).flatMap(({ events }) => events);
+  const isFew = among.length >= MIN_IDS && cases.length <= among.length * maxShare;
+  const hasOnset = crowded.length * 2 > places.length;
+  const chosen = new Set((isFew ? places : hasOnset ? crowded : []).map((i) => among[i]));
+  const [first, ...later] = cases.filter(({ story }) => chosen.has(story));
+  const isOngoing = hasOnset && crowded.at(-1) === among.length - 1;
+  return first ? [{ ...deviant, cases: [first, ...later], cohort, hasOnset, isOngoing }] : [];
+}
+
+function stopped(routine: Routine, looping: ReadonlySet<Story>): Deviation[] {
+  const { cohort, closing, complete, ended, watch } = routine;
+  const waits = new Map<string, number[]>();
+  for (const { steps } of complete)
+    for (const [i, { kind, entry }] of steps.entries())
+      append(waits, kind, (steps[i + 1]?.entry.timeMs ?? entry.timeMs) - entry.timeMs);
+  const longest = new Map([...waits].map(([kind, own]) => [kind, quantile(own, ALWAYS)]));
+  const anyWait = maxBy(longest.values(), (ms) => ms) ?? 0;
+  // The others were cut off by the start or the end of the logs.
+  const settled = cohort.stories.filter(
+    (story) =>
+      ended.has(story) ||
+      (!looping.has(story) &&
+        story.first.entry.timeMs >= watch.startMs &&
+        watch.endMs - story.last.entry.timeMs >
+          PATIENCE * Math.max(SAME_MOMENT_MS, longest.get(story.last.kind) ?? anyWait)),
+  );
+  const cases = settled.flatMap((story) => (ended.has(story) ? [] : { story, step: story.last }));
+  return tested({ type: 'stopped', missing: closing }, cases, settled, cohort, MAX_SCATTERED);
+}
+
+function twice({ cohort, closing, complete, countsOf }: Routine): Deviation[] {
+  const kinds = tally(complete.flatMap((story) => [...countsOf(story).keys()]));
+  const found = [...kinds].flatMap(([kind, having]) => {
+    if (having < complete.length * ALWAYS) return [];
+    const isLast = kind === closing.kind;
+    const again = complete.filter((story) => (countsOf(story).get(kind) ?? 0) > 1);
+    if (!isLast && again.length > complete.length * (1 - ALWAYS)) return [];
+    const cases = again.flatMap((story): Case | [] => {
+      const step = story.steps.filter((one) => one.kind === kind)[1];
+      // An id that begins again was sent again or reused. A retry repeats steps, but ends once.
+      const isExplained =
+        (countsOf(story).get(story.first.kind) ?? 0) > 1 || (!isLast && story.steps.some(isSetback));
+      return step && !isExplained ? { story, step } : [];
+    });
+    return tested({ type: 'twice', isLast }, cases, complete, cohort, 1 - ALWAYS);
+  });
+  // Work that is done again repeats all its steps.
+  const last = found.filter((one) => one.type === 'twice' && one.isLast);
+  return last.length > 0 ? last : found.slice(0, 1);
+}
+
+function repeating({ cohort, complete, ended, countsOf, watch }: Routine): Deviation[] {
+  const usualOf = memoize((kind: string) =>
+    quantile(
+      complete.map((story) => countsOf(story).get(kind) ?? 0),
+      ALWAYS,
+    ),
+  );
+  const closed = new Set(complete);
+  const loops = cohort.stories.flatMap((story) => {
+    const [kind = '', times = 0] = maxBy(countsOf(story), ([, count]) => count) ?? [];
+    if (closed.has(story) || times < MIN_REPEATS || times < MIN_FACTOR * usualOf(kind)) return [];
+    // A job that gives up has ended, however often it was tried.
+    if (ended.has(story) && countsOf(story).get(story.last.kind) === 1) return [];
+    const own = story.steps.filter((step) => step.kind === kind);
+    const roundMs = (story.last.entry.timeMs - story.first.entry.timeMs) / times;
+    const isOngoing = watch.endMs - story.last.entry.timeMs <= MIN_FACTOR * Math.max(SAME_MOMENT_MS, roundMs);
+    return { story, step: own[1] ?? story.last, times, isOngoing };
+  });
+  const [first, ...later] = loops;
+  if (first === undefined) return [];
+  const { times, step } = first;
+  const isOngoing = loops.some((one) => one.isOngoing);
+  const usual = Math.round(usualOf(step.kind));
+  return [{ type: 'repeating', times, usual, cases: [first, ...later], cohort, hasOnset: false, isOngoing }];
+}
+
+function absent({ cohort, closing, ended, countsOf }: Routine): Deviation[] {
+  const among = cohort.stories.filter((story) => ended.has(story));
+  const first = among.slice(0, MIN_TAKEN_PART);
+  const usualKind = (steps: readonly Step[]): string | undefined =>
+    maxBy(tally(steps.map(({ kind }) => kind)), ([, times]) => times)?.[0];
+  return distinct(first[0]?.steps.map(({ actor }) => actor) ?? []).flatMap((actor) => {
+    const isWith = ({ steps }: Story): boolean => steps.some((step) => step.actor === actor);
+    if (!first.every(isWith)) return [];
+    const own = among.flatMap(({ steps }) => steps.filter((step) => step.actor === actor));
+    const kinds = new Set(own.map(({ kind }) => kind));
+    const byPeer = ({ steps }: Story): Step | undefined =>
+      steps.find((step) => kinds.has(step.kind) && step.actor !== actor);
+    // The members of a group take the same steps for the same id. Otherwise a peer has taken the work over.
+    const having = among.filter(isWith);
+    const isMember = having.filter(byPeer).length >= having.length * USUAL;
+    const cases = among.flatMap((story): Case | [] => {
+      const peer = byPeer(story);
+      const isSkipped = isMember ? peer : !peer && countsOf(story).has(closing.kind);
+      return isSkipped && !isWith(story) ? { story, step: peer ?? story.last } : [];
+    });
+    const sinceMs = cases[0]?.story.last.entry.timeMs ?? 0;
+    const lastSeen = own.findLast(({ entry }) => entry.timeMs <= sinceMs);
+    const endsOtherwise =
+      usualKind(cases.map(({ story }) => story.last)) !== usualKind(having.map(({ last }) => last));
+    const deviant = lastSeen && ({ type: 'absent', lastSeen, isMember, endsOtherwise } as const);
+    return deviant ? tested(deviant, cases, among, cohort, 1 - ALWAYS) : [];
+  });
+}
+
+function growing({ cohort, ended, countsOf }: Routine): Deviation[] {
+  const complete = cohort.stories.filter((story) => ended.has(story));
+  const first = earliest(complete);
+  const usual = median(first.map(({ steps }) => steps.length));
+  const long = complete.filter(({ steps }) => steps.length >= MIN_FACTOR * usual);
+  const latest = long.at(-1);
+  if (latest === undefined) return [];
+  const gain = ([kind, count]: [string, number]): number =>
+    count - median(first.map((story) => countsOf(story).get(kind) ?? 0));
+  const [kind] = maxBy(countsOf(latest), gain) ?? [];
+  const cases = long.map((story) => ({
+    story,
+    step: story.steps.find((one) => one.kind === kind) ?? story.last,
+  }));
+  return tested({ type: 'growing', lines: latest.steps.length, usual }, cases, complete, cohort, 0);
+}
