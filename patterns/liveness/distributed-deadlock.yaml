@@ -64,6 +64,9 @@ findings:
     summary:
       - The last line of each names the next, and <ids> never finished.
       - <others:count:more id> stopped too.
+    advice:
+      lasting: cancel one of the waits, then give each wait a timeout or let <actors> answer while they wait
+      over: give each wait a timeout, or let <actors> answer while they wait
 verify:
   - no deadlock under the same load for as long as it took to appear before
   - 'aborted or slower transactions from lock timeouts or a new lock order'

@@ -189,7 +189,7 @@ function collectWarnings(
     // New instances begin late.
     ...(hasRollouts ? [] : truncatedLogWarnings(built)),
     ...missingLogWarnings(findings, built),
-    ...unfollowedWarnings(pass.scan),
+    ...unfollowedWarnings(pass.scan, built.input.coordination().idsUntilMs),
     ...emptyLogWarnings(emptyLogs(files)),
     ...colocatedProgramWarnings(built),
     ...outOfRangeWarnings(interval, ranking.outside, findings),

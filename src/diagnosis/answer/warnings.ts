@@ -147,11 +147,14 @@ export function outOfRangeWarnings(
 }
 
 /** Warns if a log has more records about tasks and shared state than are followed. */
-export function unfollowedWarnings({ streams }: LogScan): string[] {
+export function unfollowedWarnings({ streams }: LogScan, idsUntilMs: number): string[] {
   const fromMs = unfollowedFromMs([...streams.values()].map(({ facts }) => facts));
-  if (fromMs === undefined) return [];
+  if (fromMs === undefined)
+    return Number.isFinite(idsUntilMs)
+      ? [`Ids were followed only until ${iso(idsUntilMs)}. Use query_sql for later ones.`]
+      : [];
   const after = fromMs > 0 ? `from ${iso(fromMs)} on` : 'in the later records';
   return [
-    `The logs are too long to follow every task, version and progress value, so double claims, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 40,000 records.`,
+    `The logs are too long to follow every task, version and progress value, so stuck ids, double claims, divergence and regressions ${after} can be missed. To check for them, pass an extract of under 40,000 records.`,
   ];
 }

@@ -91,6 +91,10 @@ export function stepsWithoutFinding(
   );
   if (change?.metric)
     return [{ tool: 'analyze_metrics', arguments: { paths }, why: 'all that changed in the metrics' }];
+  if (change?.ids) {
+    const filter = { analysis_id: analysisId, text: change.ids.cases[0].story.id, format: 'lines' };
+    return [{ tool: 'query_logs', arguments: filter, why: 'all lines of the first deviating id' }];
+  }
   if (change?.requests?.example !== undefined) return [showTrace(change.requests.example, paths)];
   const first = change?.sample;
   const why = 'context of the most important change: start here if users saw a failure';

@@ -17,6 +17,8 @@ export interface Coordination {
   readonly divergences: readonly Divergence[];
   readonly regressions: readonly Regression[];
   readonly deviations: readonly Deviation[];
+  /** The time up to which all ids were followed. */
+  readonly idsUntilMs: number;
 }
 
 /** Returns a function that reads the records which the scan kept, once. It adds no work to the scan itself. */
@@ -35,11 +37,16 @@ export function coordinationOf(
   });
   return once(() => {
     const records = new Records(sources, new Vocabulary(words));
-    return {
+    const stated = {
       divergences: divergences(records),
       regressions: regressions(records),
       pools: statedPools(records),
-      deviations: cohortsOf(records, templateText).flatMap((cohort) => deviationsOf(cohort, periodOf)),
+    };
+    const cohorts = cohortsOf(records, templateText);
+    return {
+      ...stated,
+      deviations: cohorts.flatMap((cohort) => deviationsOf(cohort, periodOf)),
+      idsUntilMs: Math.min(...cohorts.map(({ untilMs }) => untilMs)),
     };
   });
 }

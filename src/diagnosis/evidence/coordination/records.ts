@@ -55,6 +55,11 @@ export class Records {
     return this.#templates.some(({ probes }) => probes.length === 0);
   }
 
+  /** How many records were read so far. */
+  get count(): number {
+    return this.#count;
+  }
+
   /** A few records of each template. */
   get probes(): Entry[] {
     return this.#templates.flatMap(({ probes }) => probes);

@@ -101,9 +101,11 @@ function routineOf(cohort: Cohort, periodOf: (stream: string) => Watch): Routine
       : latestUsualStep(first);
   if (closing === undefined || openings.has(closing.kind)) return undefined;
   const complete = stories.filter((story) => countsOf(story).has(closing.kind));
-  // What is updated again and again is an object, not work with an end.
-  const updated = first.filter((story) => (countsOf(story).get(closing.kind) ?? 0) > 1);
-  if (updated.length > first.length * (1 - USUAL)) return undefined;
+  // What begins or ends again and again is a thread or an object, not work.
+  const reused = first.filter((story) =>
+    [story.first, closing].some(({ kind }) => (countsOf(story).get(kind) ?? 0) > 1),
+  );
+  if (reused.length > first.length * (1 - USUAL)) return undefined;
   const writers = complete.flatMap(({ steps }) => steps.filter(({ kind }) => kind === closing.kind));
   const periods = distinct(writers.map(({ entry }) => entry.stream)).map(periodOf);
   const watch = {

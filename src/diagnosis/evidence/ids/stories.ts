@@ -38,7 +38,7 @@ const MAX_STEPS = 20_000;
 const MAX_ID_CHARS = 64;
 const RANDOM_ID = /^[\da-f][\da-f-]{6,62}[\da-f]$|^[\dA-Z]{20,32}$/i;
 /** `TKT-7`, `job_17`, `req-9f3c1a`. */
-const PREFIXED_ID = /^([a-z]{1,24}(?:[-_:][a-z]{1,24}){0,3}[-_:]|[a-z]{1,24}(?=\d{1,20}$))[\da-z_-]{1,48}$/i;
+const PREFIXED_ID = /^([a-z]{1,24}(?:[-_:][a-z]{1,24}){0,3}[-_]|[a-z]{1,24}(?=\d{1,20}$))[\da-z_-]{1,48}$/i;
 
 /** What the ids of one sort have in common: a prefix, a length, or for plain numbers their name. */
 function formOf(name: string, value: string, vocabulary: Vocabulary): string | undefined {
@@ -68,9 +68,10 @@ export function cohortsOf(records: Records, templateText: (id: number) => string
     const varies = [...kinds.values()].some((some) => new Set(some.map(({ id }) => id)).size > 2);
     return (kinds.size > 1 && varies) || new Set(own.map(({ id }) => id)).size > 4 ? form : [];
   });
+  const limit = records.count + MAX_STEPS;
   return forms.flatMap((form) => {
     const has = (entry: Entry): boolean => idsOf(entry).some((one) => one.form === form);
-    const { entries, untilMs } = records.select(has, MAX_STEPS);
+    const { entries, untilMs } = records.select(has, limit);
     const timed = entries.filter((entry) => entry.timeMs > 0 && entry.timeMs <= untilMs && has(entry));
     const actorOf = actorsOf(timed, vocabulary);
     const steps = new Map<string, Step[]>();

@@ -1,0 +1,246 @@
+import { describe, expect, it } from 'vitest';
+import { answerFor } from './answer-for.ts';
+
+const START_MS = Date.UTC(2026, 2, 1, 10);
+const COUNT = 60;
+
+/** Seconds after the id began, the writer, the message, and a level. */
+type Line = [number, string, string, string?];
+
+function parcel(id: string, n: number): Line[] {
+  const sorter = `sorter${n % 2 === 0 ? 'East' : 'West'}`;
+  return [
+    [0, 'intake', `Parcel ${id} came in at dock ${n % 4}`],
+    [0.2, sorter, `Weighing ${id}`],
+    ...['scale', 'scanner', 'camera'].map(
+      (name, i): Line => [0.4 + i / 20, name, `My opinion of ${id} is good`],
+    ),
+    [0.8, 'exit', `Parcel ${id} left the building`],
+  ];
+}
+
+const LAYOUTS = {
+  'loggers in one file': (time, writer, message, level) => [
+    'depot.log',
+    `${time} - depot.${writer} - ${level} - ${message}`,
+  ],
+  'an agent field': (time, agent, msg, level) => ['depot.log', JSON.stringify({ time, level, agent, msg })],
+  'a file each': (time, writer, message, level) => [`${writer}.log`, `${time} ${level} ${message}`],
+};
+
+interface Options {
+  layout?: keyof typeof LAYOUTS;
+  idOf?: (n: number) => string;
+  count?: number;
+  endS?: number;
+}
+
+/** One id begins each second. `change` rewrites the lines of an id. */
+async function run(change: (lines: Line[], n: number, id: string) => Line[], options: Options = {}) {
+  const {
+    layout = 'loggers in one file',
+    idOf = (n) => `PX-${700 + n}`,
+    count = COUNT,
+    endS = count,
+  } = options;
+  const lines = Array.from({ length: count }, (_, n) =>
+    change(parcel(idOf(n), n), n, idOf(n)).map(([s, ...rest]): Line => [n + s, ...rest]),
+  ).flat();
+  const files: Record<string, string> = {};
+  for (const [s, writer, message, level = 'INFO'] of lines.sort((a, b) => a[0] - b[0])) {
+    const [file, text] = LAYOUTS[layout](new Date(START_MS + s * 1000).toISOString(), writer, message, level);
+    if (s <= endS) files[file] = `${files[file] ?? ''}${text}\n`;
+  }
+  const answer = await answerFor(files, { detail: 'full', maxBytes: 40_000 });
+  const rows = (answer.changes ?? []).filter(({ note }) => note?.includes('similar ids'));
+  return {
+    ...answer,
+    rows,
+    notes: rows.map(({ note }) => note),
+    patterns: (answer.findings ?? []).map(({ pattern }) => pattern),
+  };
+}
+
+const only =
+  (places: number[], change: (lines: Line[], id: string) => Line[]) =>
+  (lines: Line[], n: number, id: string) =>
+    places.includes(n) ? change(lines, id) : lines;
+const from = (first: number) => Array.from({ length: COUNT - first }, (_, i) => first + i);
+const begun = (lines: Line[]) => lines.slice(0, 2);
+
+describe('ids that stop early', () => {
+  it.each(Object.keys(LAYOUTS))('are named, with one story, in %s', async (layout) => {
+    const { rows, verdict } = await run(only([20, 41], begun), { layout });
+    expect(rows).toMatchObject([{ change: 'stopped', count: 2 }]);
+    expect(verdict).toContain('2 of 60 similar ids (PX-720, PX-741) never reached');
+    expect(verdict).not.toMatch(/root cause/i);
+    expect(rows[0].story).toEqual([
+      expect.stringMatching(/^10:00:20 \S*intake: Parcel PX-720 came in/),
+      expect.stringMatching(/^10:00:20 \S*sorterEast: Weighing PX-720/),
+    ]);
+  });
+
+  it.each([
+    ['random', (n) => ((n + 7) * 2654435761).toString(16).padStart(12, 'a')],
+    ['a named number', (n) => `id=${5000 + n}`],
+  ])('are found if the id is %s', async (_, idOf) => {
+    expect((await run(only([20], begun), { idOf })).rows).toMatchObject([{ change: 'stopped', count: 1 }]);
+  });
+
+  it('are found if one in seven stops', async () => {
+    const { rows } = await run((lines, n) => (n % 7 === 5 && n < 55 ? begun(lines) : lines));
+    expect(rows).toMatchObject([{ count: 8 }]);
+  });
+
+  it.each([
+    ['all finish', (lines) => lines, {}],
+    ['the log ends before they could', (lines) => lines.map(([s, ...rest]) => [s * 10, ...rest]), {}],
+    ['the log begins after they did', only([0, 1], (lines) => lines.slice(2)), {}],
+    [
+      'they have an ending of their own',
+      only([20, 41], (lines, id) => [...begun(lines), [0.3, 'exit', `${id} goes by air instead`]]),
+      {},
+    ],
+    ['every other id ends there', (lines, n) => (n % 2 ? begun(lines) : lines), {}],
+    ['there are too few to compare', only([8], begun), { count: 15 }],
+  ])('are not reported if %s', async (_, change, options) => {
+    expect((await run(change, options)).notes).toEqual([]);
+  });
+});
+
+describe('a step that is taken twice', () => {
+  it('is reported if the work ends twice', async () => {
+    const { rows } = await run(only([30], (lines) => [...lines, [1.5, ...lines.at(-1).slice(1)]]));
+    expect(rows).toMatchObject([
+      { count: 1, note: expect.stringContaining('(PX-730) took a step twice'), episode: 'E1' },
+    ]);
+  });
+
+  it.each([
+    [
+      'it is retried after a failure',
+      (lines, id) => [
+        ...lines,
+        [0.25, 'sorterEast', `Scale jammed on ${id}`, 'WARN'],
+        [0.3, 'sorterEast', `Weighing ${id}`],
+      ],
+    ],
+    ['the id came in again', (lines) => [...lines, ...lines.map(([s, ...rest]) => [s + 5, ...rest])]],
+    ['a line was collected twice', (lines) => [...lines, lines.at(-1)]],
+  ])('is not reported if %s', async (_, change) => {
+    expect((await run(only([30], change))).notes).toEqual([]);
+  });
+});
+
+describe('an id that repeats', () => {
+  const rounds =
+    (times: number, lineOf: (i: number, id: string) => [string, string, string?]) => (lines, id) => [
+      ...begun(lines),
+      ...Array.from({ length: times }, (_, i): Line => [1 + i, ...lineOf(i, id)]),
+    ];
+  const passed = (i, id) => [i % 2 ? 'sorterEast' : 'sorterWest', `Weighing ${id}`];
+
+  it('between two actors is a handoff loop', async () => {
+    const { findings, notes } = await run(only([25], rounds(40, passed)));
+    expect(notes).toEqual([expect.stringContaining('(PX-725) repeated a step without finishing')]);
+    expect(findings[0]).toMatchObject({
+      pattern: 'livelock',
+      title: expect.stringMatching(/sorter.*sorter.* pass PX-725/),
+    });
+  });
+
+  it('at one actor is a change without that name', async () => {
+    const { patterns, notes } = await run(
+      only(
+        [25],
+        rounds(40, (_, id) => ['sorterWest', `Weighing ${id}`]),
+      ),
+    );
+    expect(notes).toHaveLength(1);
+    expect(patterns).not.toContain('livelock');
+  });
+
+  it('is not reported if it then finishes', async () => {
+    const { notes } = await run(
+      only([25], (lines, id) => [...rounds(12, passed)(lines, id), [14, ...lines.at(-1).slice(1)]]),
+    );
+    expect(notes.join()).not.toContain('without finishing');
+  });
+});
+
+describe('actors whose ids stop', () => {
+  const asking =
+    (eastAsks: string) =>
+    (lines: Line[], n: number, id: string): Line[] => {
+      if (n < 40) return lines;
+      if (n > 41) return lines.slice(0, 1);
+      const [self, other] = n === 40 ? ['sorterEast', eastAsks] : ['sorterWest', 'sorterEast'];
+      return [...begun(lines), [0.3, self, `Asking ${other} about ${id}`]];
+    };
+
+  it('wait for each other if the last line of each names the other', async () => {
+    const [first] = (await run(asking('sorterWest'))).findings;
+    expect(first.pattern).toBe('distributed-deadlock');
+    expect(first.evidence.map(({ text }) => text.slice(-6)).sort()).toEqual(['PX-740', 'PX-741']);
+  });
+
+  it('do not if one waits for a third', async () => {
+    const { patterns, rows } = await run(asking('customs'));
+    expect(rows).toMatchObject([{ change: 'stopped' }]);
+    expect(patterns).not.toContain('distributed-deadlock');
+  });
+});
+
+describe('a member that stops taking part', () => {
+  const without = (lines: Line[]) => lines.filter(([, writer]) => writer !== 'scanner');
+
+  it('is a finding if the work then ends otherwise', async () => {
+    const held = (lines, id) => [...without(lines).slice(0, -1), [0.8, 'exit', `${id} stays on the shelf`]];
+    const { findings, verdict } = await run(only(from(35), held));
+    expect(findings[0]).toMatchObject({
+      pattern: 'byzantine-silent-failure',
+      title: 'unconfirmed: depot.scanner stopped taking part',
+    });
+    expect(verdict).toContain('depot.scanner took no part in 25 of 60');
+  });
+
+  it('is only a change if the work ends as before', async () => {
+    const { patterns, notes } = await run(only(from(35), without));
+    expect(notes).toEqual([expect.stringContaining('depot.scanner took no part')]);
+    expect(patterns).toEqual([]);
+  });
+
+  it('is not a worker whose peer takes all the work', async () => {
+    const east = (lines: Line[]) =>
+      lines.map(([s, writer, ...rest]) => [s, writer.replace('West', 'East'), ...rest]);
+    expect((await run((lines, n) => (n < 30 ? east(lines) : lines))).notes).toEqual([]);
+  });
+});
+
+describe('ids with more lines', () => {
+  const chatty = (lines: Line[], id: string): Line[] => [
+    ...lines,
+    ...Array.from(
+      { length: 30 },
+      (_, i): Line => [0.6 + i / 200, 'camera', `Comparing picture ${i} of ${id}`],
+    ),
+  ];
+
+  it('are reported from the time they grew, with the step that did', async () => {
+    const { rows } = await run(only(from(40), chatty));
+    expect(rows).toMatchObject([
+      { change: 'surge', count: 20, text: expect.stringContaining('Comparing picture') },
+    ]);
+  });
+
+  it('are not reported if some were always long', async () => {
+    expect((await run((lines, n, id) => (n % 6 === 0 ? chatty(lines, id) : lines))).notes).toEqual([]);
+  });
+});
+
+it('says until when ids were followed in a long log', async () => {
+  expect(String((await run((lines) => lines, { count: 2_500 })).warnings)).toContain(
+    'Ids were followed only until',
+  );
+  expect(String((await run((lines) => lines)).warnings)).not.toContain('Ids were followed');
+});
