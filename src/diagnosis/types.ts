@@ -2,6 +2,7 @@ import { type Category, SEVERITIES, type Severity } from '../catalog/patterns/ca
 import type { Omission } from '../common/omission.ts';
 import type { Level } from '../logs/event.ts';
 import type { TimeRange } from '../logs/parse-time.ts';
+import type { AgentProblem, AgentRow } from '../traces/agents/survey-agents.ts';
 import type { AnalyzeArguments } from './arguments.ts';
 
 /** Severities, highest first. */
@@ -311,6 +312,8 @@ export interface Analysis {
   peers?: PeerReport[];
   /** The service that was asked about first. */
   services?: ServiceRow[];
+  agents?: AgentRow[];
+  agent_problems?: AgentProblem[];
   /** If no finding is serious: the call to make if users still saw a failure. */
   next_steps?: NextStep[];
   ruled_out?: RuledOut[];

@@ -34,6 +34,10 @@ export interface FindOptions {
   setApart?: (file: TextFile) => Promise<OtherKind | undefined>;
 }
 
+/** Claude Code keeps long tool results, which may be other systems' logs, and notes on subagents beside a session. */
+const SESSION_ATTACHMENT =
+  /-[\da-f]{12}[\\/](?:tool-results[\\/]|subagents[\\/]workflows[\\/][\w-]{1,80}[\\/]journal\.jsonl$)|[\\/]agent-[\w-]{1,80}\.meta\.json$/;
+
 export type OtherKind = 'spans' | 'metrics';
 
 /** A file of telemetry that is not a log. */
@@ -88,12 +92,16 @@ export async function findFiles(paths: readonly string[], options: FindOptions):
 
   const inputs = dropCaptureMetadata(opener.texts, problems);
   const others = new Map<TextFile, OtherKind>();
+  const attached = new Set(inputs.filter(({ named, path }) => !named && SESSION_ATTACHMENT.test(path)));
+  for (const { path } of attached)
+    problems.addSkipped("attached to an agent's transcript, skipped unless passed explicitly", path);
   for (const file of inputs) {
     signal?.throwIfAborted();
+    if (attached.has(file)) continue;
     const kind = await options.setApart?.(file);
     if (kind !== undefined) others.set(file, kind);
   }
-  const rest = inputs.filter((file) => !others.has(file));
+  const rest = inputs.filter((file) => !others.has(file) && !attached.has(file));
   const texts =
     purpose === 'metrics'
       ? rest

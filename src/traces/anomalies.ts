@@ -253,7 +253,8 @@ function repeatedCalls(tree: TraceTree): Anomaly[] {
 function classifyRepeats(tree: TraceTree, parent: number, group: readonly number[]): Anomaly | undefined {
   const above = tree.spans[parent];
   const first = tree.spans[group[0] ?? 0];
-  if (group.length < 2 || above === undefined || first === undefined) return undefined;
+  // An agent calls a model and the same tools many times. Its repeats are judged by their input and result.
+  if (group.length < 2 || above === undefined || first === undefined || first.step) return undefined;
   let serial = 0;
   let retried = 0;
   for (let i = 1; i < group.length; i++) {

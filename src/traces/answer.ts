@@ -1,4 +1,5 @@
 import type { Omission } from '../common/omission.ts';
+import type { AgentProblem, AgentRow } from './agents/survey-agents.ts';
 import type { Anomaly } from './anomalies.ts';
 import type { CausalityAnswer } from './causality/answer.ts';
 import type { SkewRow } from './clock-skew.ts';
@@ -103,6 +104,8 @@ export interface TraceAnswer {
   root: string;
   summary: { files: number; traces: number; spans: number; formats: { format: string; spans: number }[] };
   suspects?: Suspect[];
+  agents?: AgentRow[];
+  agent_problems?: AgentProblem[];
   traces?: TraceRow[];
   trace: TraceDetail | null;
   clock_skew?: SkewRow[];

@@ -145,6 +145,8 @@ function selectLists(answer: TraceAnswer, select: Select): TraceAnswer {
   const fitted = { ...answer };
   if (traces) fitted.traces = pick('traces', traces, 12);
   if (suspects) fitted.suspects = pick('suspects', suspects, 3);
+  if (answer.agents) fitted.agents = pick('agents', answer.agents, 11);
+  if (answer.agent_problems) fitted.agent_problems = pick('problems of agents', answer.agent_problems, 11);
   if (clock_skew) fitted.clock_skew = pick('pairs of services and their clock skew', clock_skew, 1.5);
   if (warnings)
     fitted.warnings = select({

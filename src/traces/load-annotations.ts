@@ -4,7 +4,7 @@ import type { JsonObject } from '../common/json.ts';
 import { counted } from '../common/plural.ts';
 import type { RunContext } from '../common/run-context.ts';
 import type { TraceRecord } from './readers/log-records.ts';
-import { readJsonSpans, type SpanInspector } from './readers/read-json-spans.ts';
+import { readJsonSpans, readSpan, type SpanInspector } from './readers/read-json-spans.ts';
 import { type Annotations, readAnnotations, readResourceAttributes } from './readers/span-annotations.ts';
 import type { Reconstruction } from './reconstruct-traces.ts';
 import { normalizeId, type Span, type SpanSink } from './span.ts';
@@ -35,7 +35,12 @@ export async function loadAnnotations(
     doneBytes += bytes;
     context.onProgress?.(readBefore + doneBytes, readBefore + totalBytes);
   };
+  for (const record of loaded.assembled) {
+    const found = readSpan(record);
+    if (found && collector.wants(found.span)) collector.add(found.span, record.value, found.format);
+  }
   for (const { file, layout } of loaded.spanFiles) {
+    if (layout === 'transcript' || layout === 'mcp-log') continue;
     context.signal?.throwIfAborted();
     if (shouldStop()) break;
     await readJsonSpans(file, layout, DISCARD, {

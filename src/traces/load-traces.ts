@@ -7,13 +7,14 @@ import type { FoundFiles } from '../logs/find-files.ts';
 import { hasPrintedSpan } from '../logs/formats/records/printed-span.ts';
 import { readEvents } from '../logs/read-events.ts';
 import type { TemplateMiner } from '../logs/templates/template-miner.ts';
+import { Conversations } from './agents/read-conversations.ts';
 import { JsonClocks } from './causality/json-clocks.ts';
 import { LogMessages } from './readers/log-messages.ts';
 import { LogRecords } from './readers/log-records.ts';
 import { buildLogSpans } from './readers/log-spans.ts';
-import { readJsonSpans, type SpanFileReport } from './readers/read-json-spans.ts';
+import { readJsonSpans, readSpan, type SpanFileReport } from './readers/read-json-spans.ts';
 import { detectSpanLayout, isSpanLine, type SpanLayout } from './readers/span-layout.ts';
-import { normalizeId, type Span } from './span.ts';
+import { normalizeId, type Span, type SpanRecord } from './span.ts';
 import { SpanStore } from './span-store.ts';
 
 /** The spans of the input files, and the log records with trace ids. */
@@ -22,6 +23,8 @@ export interface LoadedTraces {
   files: LogFile[];
   /** The files that held spans. */
   spanFiles: ({ file: LogFile; layout: SpanLayout } & Pick<SpanFileReport, 'isDamaged' | 'hasMetrics'>)[];
+  /** The spans built from transcripts and MCP logs. No single place in a file has their attributes. */
+  assembled: SpanRecord[];
   store: SpanStore;
   logs: LogRecords;
   /** Messages found in log records, if requested. */
@@ -66,6 +69,7 @@ export async function loadTraces(
     root,
     files,
     spanFiles: [],
+    assembled: [],
     store,
     logs: new LogRecords(options.miner),
     messages: options.followMessages === true ? new LogMessages() : undefined,
@@ -92,6 +96,7 @@ export async function loadTraces(
     },
     shouldStop,
     deadlineMs,
+    conversations: new Conversations(),
     ...(options.timezone !== undefined && { timezone: options.timezone }),
   };
   for (const [index, file] of files.entries()) {
@@ -103,11 +108,22 @@ export async function loadTraces(
       break;
     }
   }
+  const { records, warnings } = reading.conversations.finish();
+  loaded.assembled = records;
+  loaded.warnings.push(...warnings);
+  for (const record of records) {
+    const found = readSpan(record);
+    if (found !== undefined) store.add(found.span, record);
+  }
   addLogSpans(loaded);
   return loaded;
 }
 
+/** How the spans among the lines of a log may be written. */
+const INNER_LAYOUTS = ['printed', 'in-log', 'mcp-log'] as const;
+
 interface Reading {
+  conversations: Conversations;
   signal?: AbortSignal;
   onBytes: (bytes: number) => void;
   shouldStop: () => boolean;
@@ -129,7 +145,7 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
     }
   }
   const log = await readLog(file, loaded, layout === undefined ? reading : rereading, false);
-  for (const inner of log.hasSpans ? (['printed', 'in-log'] as const) : []) {
+  for (const inner of log.hasSpans ? INNER_LAYOUTS : []) {
     const { spans, warnings } = await readSpans(file, inner, loaded, rereading);
     loaded.warnings.push(...warnings);
     if (spans > 0) return;
@@ -139,7 +155,7 @@ async function readOne(file: LogFile, loaded: LoadedTraces, reading: Reading): P
 
 async function readOnlySpans(file: LogFile, loaded: LoadedTraces, reading: Reading): Promise<void> {
   const layout = await detectSpanLayout(file, reading.signal);
-  for (const tried of layout === undefined ? (['printed', 'in-log'] as const) : [layout]) {
+  for (const tried of layout === undefined ? INNER_LAYOUTS : [layout]) {
     const { spans, warnings } = await readSpans(file, tried, loaded, reading);
     loaded.warnings.push(...warnings);
     if (spans > 0) return;
@@ -152,8 +168,11 @@ async function readSpans(
   loaded: LoadedTraces,
   reading: Reading,
 ): Promise<SpanFileReport> {
-  const report = await readJsonSpans(file, layout, loaded.store, reading);
-  if (report.spans > 0) loaded.spanFiles.push({ ...report, file, layout });
+  const report =
+    layout === 'transcript' || layout === 'mcp-log'
+      ? await reading.conversations.read(file, layout, reading)
+      : await readJsonSpans(file, layout, loaded.store, reading);
+  if (report.spans > 0 || report.isRead) loaded.spanFiles.push({ ...report, file, layout });
   for (const [format, spans] of report.formats) increment(loaded.formats, format, spans);
   return report;
 }

@@ -119,6 +119,8 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
       count: input.spans - MAX_TESTED_SPANS,
     });
   if (suspects.length > 0) answer.suspects = suspects;
+  if (survey.agents) answer.agents = survey.agents.agents;
+  if (survey.agents?.problems.length) answer.agent_problems = survey.agents.problems;
   const ranked = rank(survey.summaries);
   const describeListed = (index: number): DescribedTrace | undefined => {
     const listed = ranked[index];
@@ -286,7 +288,7 @@ function noSpansError(loaded: LoadedTraces): UserError {
   const reasons = loaded.warnings.slice(0, MAX_REASONS).map((reason) => reason.slice(0, 200));
   return new UserError(
     `No spans and no records with trace ids in ${counted(loaded.files.length, 'file')}. ` +
-      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, OpenTelemetry console spans, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
+      'Supported inputs are OTLP, Jaeger, Zipkin v2 and Tempo JSON, OpenTelemetry console spans, agent transcripts and exports, log lines with trace ids (fields: trace_id, traceId, traceparent, ...), and logs with vector clocks (set "parser" for a custom format). ' +
       `For other logs use analyze_logs. ${reasons.join(' ')}`,
   );
 }

@@ -50,7 +50,8 @@ export function keySpans({ tree, path, detail }: DescribedTrace): number[] {
 }
 
 /** Attributes that the row of a span already expresses, or that describe the instrumentation. */
-const REDUNDANT = /^(?:span\.kind$|service\.name$|internal\.span\.|otel\.|telemetry\.|sampler\.|thread\.id$)/;
+const REDUNDANT =
+  /^(?:span\.kind$|service\.name$|internal\.span\.|otel\.|telemetry\.|sampler\.|thread\.id$|tool\.call\.digest$)/;
 const OUTCOME = /error|exception|status/i;
 /** The attributes that identify a process, best first. */
 const IDENTITY = ['service.version', 'service.instance.id', 'k8s.pod.name', 'host.name', 'hostname'];

@@ -58,7 +58,8 @@ function calleeOf(peer: string | undefined, attributes: readonly Attribute[]): s
   );
 }
 
-function errorOf({ message }: Span, attributes: readonly Attribute[], status: number): string {
+function errorOf({ message, step }: Span, attributes: readonly Attribute[], status: number): string {
   const type = attributes.find(({ name }) => ERROR_TYPE.test(name))?.value;
-  return message || type || (status >= 400 ? `status ${status}` : '');
+  // What a tool returns to an agent is content.
+  return (step?.role !== 'tool' && message) || type || (status >= 400 ? `status ${status}` : '');
 }

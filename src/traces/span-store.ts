@@ -1,7 +1,10 @@
 import { membersOf, objectsIn } from '../common/json.ts';
 import type { Attribute, AttributeTable } from '../requests/attributes.ts';
+import { assignAgents } from './agents/assign-agents.ts';
+import { isContentName } from './agents/step.ts';
 import { internAttributes } from './readers/span-fields.ts';
 import {
+  type AgentStep,
   createSpan,
   normalizeId,
   type ServiceName,
@@ -38,6 +41,8 @@ export class SpanStore implements SpanSink {
   sampling = 1;
   /** Spans of the requested trace dropped because of the limit. */
   requestedDropped = 0;
+  /** Whether any span is part of a run of agents. */
+  hasSteps = false;
   readonly #requested: Span[] = [];
   readonly #requestedId: string | undefined;
   readonly #maxSpans: number;
@@ -48,6 +53,7 @@ export class SpanStore implements SpanSink {
   #spanIds: string[] = [];
   #parentIds: (string | undefined)[] = [];
   #details: (SpanDetails | undefined)[] = [];
+  #steps: (AgentStep | undefined)[] = [];
   readonly #attributes: AttributeTable | undefined;
   #traces = new Interner();
   /** Trace ids as first written, by trace number. */
@@ -74,6 +80,7 @@ export class SpanStore implements SpanSink {
 
   add(span: Span, record?: SpanRecord): void {
     this.added += 1;
+    this.hasSteps ||= span.step !== undefined;
     const trace = this.#normalize(span.traceId);
     if (trace === this.#requestedId) {
       if (this.#requested.length < this.#maxSpans) this.#requested.push(span);
@@ -83,7 +90,7 @@ export class SpanStore implements SpanSink {
     if (this.sampling > 1 && !isSampled(trace, this.sampling)) return;
     if (this.#rows >= this.#maxSpans) this.#halve();
     if (this.sampling > 1 && !isSampled(trace, this.sampling)) return;
-    this.#details[this.#rows] = this.#attributes && record && detailsOf(record, this.#attributes);
+    this.#details[this.#rows] = this.#attributes && record && detailsOf(span, record, this.#attributes);
     this.#push(span, trace);
   }
 
@@ -122,6 +129,7 @@ export class SpanStore implements SpanSink {
     columns.durationUs[row] = span.durationUs;
     this.#spanIds[row] = span.spanId;
     this.#parentIds[row] = span.parentId;
+    this.#steps[row] = span.step;
     this.#rows = row + 1;
     this.#byTrace = undefined;
   }
@@ -180,8 +188,8 @@ export class SpanStore implements SpanSink {
 
   /** The spans of the requested trace, which has no trace number. */
   requestedSpans(): Span[] {
-    return this.#requested.map((span) =>
-      span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span,
+    return assignAgents(
+      this.#requested.map((span) => (span.service === '' ? { ...span, service: UNKNOWN_SERVICE } : span)),
     );
   }
 
@@ -222,7 +230,7 @@ export class SpanStore implements SpanSink {
     const spans: Span[] = [];
     for (let at = starts[trace] ?? 0; at < (starts[trace + 1] ?? 0); at++)
       spans.push(this.#span(rows[at] ?? 0));
-    return spans;
+    return assignAgents(spans);
   }
 
   #span(row: number): Span {
@@ -244,6 +252,7 @@ export class SpanStore implements SpanSink {
       isPartial: (flags & PARTIAL) !== 0,
       fromLog: (flags & FROM_LOG) !== 0,
       details: this.#details[row],
+      step: this.#steps[row],
       startUs: columns.startUs[row] ?? Number.NaN,
       durationUs: columns.durationUs[row] ?? Number.NaN,
     });
@@ -302,6 +311,7 @@ export class SpanStore implements SpanSink {
       this.#spanIds[to] = this.#spanIds[row] ?? '';
       this.#parentIds[to] = this.#parentIds[row];
       this.#details[to] = this.#details[row];
+      this.#steps[to] = this.#steps[row];
       to += 1;
     }
     for (; mark < this.#marks.length; mark++)
@@ -310,21 +320,23 @@ export class SpanStore implements SpanSink {
     this.#spanIds.length = to;
     this.#parentIds.length = to;
     this.#details.length = to;
+    this.#steps.length = to;
     this.#traces = traces;
     this.#traceNames = names;
     this.#byTrace = undefined;
   }
 }
 
-function detailsOf({ file, line, value }: SpanRecord, table: AttributeTable): SpanDetails {
+function detailsOf({ step }: Span, { file, line, value }: SpanRecord, table: AttributeTable): SpanDetails {
   const exceptions = objectsIn(value.events).flatMap(({ name, attributes }) =>
     name === 'exception' ? [attributes] : [],
   );
   const resources = [membersOf(value.resource).attributes, membersOf(value.process).tags];
+  const attributes = internAttributes(table, [value.attributes, value.tags, value.tag, ...exceptions], false);
   return {
     file,
     line,
-    attributes: internAttributes(table, [value.attributes, value.tags, value.tag, ...exceptions], false),
+    attributes: step ? attributes.filter(({ name }) => !isContentName(name)) : attributes,
     resource: internAttributes(table, resources, true),
   };
 }

@@ -40,6 +40,27 @@ export interface Span {
   fromLog: boolean;
   /** Set if it comes from a store that keeps attributes. */
   details?: SpanDetails | undefined;
+  /** Set if it is part of a run of agents. */
+  step?: AgentStep | undefined;
+}
+
+export interface AgentStep {
+  role: 'agent' | 'model' | 'tool' | 'handoff' | 'other';
+  /** Set if the span itself names its agent. */
+  agent: string | undefined;
+  /** The tool, or else the operation. */
+  name: string;
+  /** A hash of a tool's input and result, if both are recorded. */
+  digest: string | undefined;
+  /** For a call without a result: whether one may still come. */
+  state: 'pending' | 'unanswered' | undefined;
+  inputTokens: number;
+  outputTokens: number;
+  cachedTokens: number;
+  /** Whether it comes from a transcript or an MCP log, whose steps are not the requests of a service. */
+  isConversation: boolean;
+  file: string;
+  line: number;
 }
 
 export type SpanDetails = Pick<Request, 'file' | 'line' | 'attributes' | 'resource'>;
@@ -73,6 +94,7 @@ export function createSpan(traceId: string, spanId: string, parts: Partial<Span>
     isPartial: parts.isPartial ?? false,
     fromLog: parts.fromLog ?? false,
     details: parts.details,
+    step: parts.step,
   };
 }
 

@@ -2,6 +2,7 @@ import { append } from '../common/collections.ts';
 import { sumBy } from '../common/counting.ts';
 import { median } from '../common/statistics/quantile.ts';
 import type { TimeRange } from '../logs/parse-time.ts';
+import { type AgentReport, AgentSurvey } from './agents/survey-agents.ts';
 import { SkewMeter, type SkewRow } from './clock-skew.ts';
 import { FlowCounter, type Flows } from './flows.ts';
 import type { LoadedTraces } from './load-traces.ts';
@@ -33,6 +34,8 @@ export interface Survey {
   all: Profile;
   skew: SkewRow[];
   flows: Flows | undefined;
+  /** Of the requested trace, if there is one. */
+  agents: AgentReport | undefined;
 }
 
 /** Aggregates all traces in the time range in one pass. The `requested` trace is included regardless of its time. */
@@ -44,6 +47,7 @@ export function surveyTraces(
 ): Survey {
   const { store } = loaded;
   const all = new Profile();
+  const agents = new AgentSurvey();
   const skew = new SkewMeter();
   const flows = counters.flows ? new FlowCounter() : undefined;
   const summaries: TraceSummary[] = [];
@@ -63,6 +67,7 @@ export function surveyTraces(
     }
     all.add(tree);
     skew.add(tree);
+    if (requested === undefined || tree === requested) agents.add(tree);
     flows?.add(tree);
     counters.graph?.add(tree);
     summaries.push(summary);
@@ -81,6 +86,7 @@ export function surveyTraces(
     all,
     skew: skew.rows(),
     flows: flows?.flows(),
+    agents: agents.report(),
   };
 }
 

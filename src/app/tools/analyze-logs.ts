@@ -10,6 +10,7 @@ import { type AnalyzeArguments, analyzeLogsInput } from '../../diagnosis/argumen
 import type { Finding } from '../../diagnosis/types.ts';
 import type { RecalledMemory } from '../../memory/search.ts';
 import {
+  agentFields,
   call,
   number,
   omissions,
@@ -179,6 +180,7 @@ export const analyzeLogsOutput = z.object({
       p99_ms: optionalNumber,
     }),
   }),
+  ...agentFields,
   findings,
   changes,
   steady: strings,

@@ -43,6 +43,35 @@ export const omissions = rows({
   ...secondary({ see: z.object(call).optional() }),
 });
 
+/** The agents of a run, and what went wrong with their calls. */
+export const agentFields = {
+  agents: rows({
+    agent: string,
+    ...secondary({
+      parent: optionalString,
+      depth: number,
+      runs: number,
+      model_calls: number,
+      tool_calls: number,
+      input_tokens: number,
+      output_tokens: number,
+      cached_tokens: optionalNumber,
+    }),
+  }),
+  agent_problems: rows({
+    summary: string,
+    ...secondary({
+      type: z.enum(['failed', 'repeated', 'no-result', 'failing-tool', 'pending']),
+      agent: string,
+      count: number,
+      trace_id: string,
+      span_id: string,
+      ...place,
+      result: optionalString,
+    }),
+  }),
+};
+
 /** Memories that an analysis or a pattern match brings up. */
 export const recalledMemories = rows({
   id: string,

@@ -45,7 +45,7 @@ export const INSTRUCTIONS = [
   '- fetch_telemetry: if the data is in Kubernetes, Loki, OpenSearch, ClickHouse, Jaeger or Prometheus.',
   '- query_logs: drill down by analysis_id. Filter by node, time, text or field; count.',
   '- query_sql: any other question, in SQL.',
-  '- reconstruct_trace: spans (OTLP, Jaeger, Zipkin), logs with trace ids, vector clocks. One trace, or suspects.',
+  '- reconstruct_trace: spans, agent transcripts, logs with trace ids, vector clocks. One trace, or suspects.',
   '- analyze_metrics: CSV, Prometheus or OTLP metrics. What moved first, thresholds, growth with size.',
   '- compare_state: do the snapshots of replicas or agents agree? Lag, conflict or broken merge.',
   '- check_history: are recorded client operations (Jepsen) consistent?',

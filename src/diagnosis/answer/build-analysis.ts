@@ -10,6 +10,7 @@ import type { Symptom } from '../episodes/symptom.ts';
 import type { BuiltEvidence } from '../evidence/build-evidence.ts';
 import { emptyLogs } from '../evidence/log-coverage.ts';
 import { LONG_TIMEOUT_MS } from '../evidence/time.ts';
+import { agentSteps, describeAgents } from '../explain/agents.ts';
 import { alternativesOf } from '../explain/alternatives.ts';
 import { listEvents } from '../explain/event-list.ts';
 import { buildFindings, type FindingContext, hasConfidentCause } from '../explain/findings.ts';
@@ -97,8 +98,13 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
   const prelude = episodes[0] ? preludeOf(episodes[0], changeList, symptom) : [];
   const steady = steadyByImportance(changeList.steady, symptom);
   const snapshots = findSnapshots(pass, request.paths);
+  const agents = input.signals.agents(input.range);
+  const toAgents = agentSteps(agents, request.paths);
   const steps = [
-    ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], context)),
+    ...toAgents,
+    ...(selected.some(isSerious) ? [] : stepsWithoutFinding([...changes, ...steady], context)).filter(
+      ({ tool }) => tool !== toAgents[0]?.tool,
+    ),
     ...(snapshots ? [snapshots.step] : []),
   ];
   const peers = peerReports(built.input, input.interval, episodes[0]);
@@ -150,6 +156,7 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
       services,
       shortfall,
       referral,
+      agents: agents && describeAgents(agents),
     }),
     analysis_id: id,
     root: input.root,
@@ -167,6 +174,10 @@ export function buildAnalysis(input: LogInput, diagnosis: Diagnosis): Analysis {
     ...(shortfall.reason !== undefined && { unread: shortfall.reason }),
     ...(peers.length > 0 && { peers }),
     ...(services.length > 0 && { services }),
+    ...(agents && { agents: agents.agents }),
+    ...(agents?.problems.length && {
+      agent_problems: agents.problems.map(({ result, ...problem }) => problem),
+    }),
     ...(alternatives.length > 0 && { ruled_out: alternatives }),
     ...(events.length > 0 && { timeline: events }),
     templates: templateReport(changeList, changes, pass.scan.miner, !hasConfidentCause(findings)),

@@ -59,9 +59,12 @@ export function summarize(
 /** Adds the spans and the metrics to the totals of the logs. `span` is the time of all inputs. */
 export function withSignals(
   logs: Analysis['summary'],
-  { files, formats, spans, metrics }: SignalReader,
-  span: Watch,
+  signals: SignalReader,
+  tested: Watch,
 ): Analysis['summary'] {
+  const { files, formats, spans, metrics } = signals;
+  // The spans of conversations are not tested.
+  const span = (tested.endMs > 0 ? undefined : signals.periods()[0]) ?? tested;
   if (formats.length === 0) return logs;
   return {
     ...logs,

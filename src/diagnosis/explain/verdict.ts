@@ -46,6 +46,8 @@ export interface VerdictInput {
   readonly shortfall: Pick<Shortfall, 'reason' | 'reduction'>;
   /** A sentence about input that needs another tool. It rules out an all-clear. */
   readonly referral: string | undefined;
+  /** A sentence about the agents in the input. A fault of theirs rules out an all-clear. */
+  readonly agents?: { text: string; hasFault: boolean } | undefined;
 }
 
 const VERDICT_CHARS = 440;
@@ -76,6 +78,7 @@ export function writeVerdict(input: VerdictInput): string {
     shortfall.reason && `Partial result: ${shortfall.reason}.`,
     texts.find(({ length }) => length <= VERDICT_CHARS) ?? texts.at(-1),
     !isNamed && referral,
+    !isNamed && input.episodes.length > 0 && input.agents?.hasFault && input.agents.text,
     shortfall.reduction && `The source ${shortfall.reduction}.`,
   );
   // A quoted line may have those words too.
@@ -189,7 +192,7 @@ function describeStatus({ services: [service] = [] }: VerdictInput): string | un
 
 /** The verdict without an episode. An all-clear requires that all input was read and that nothing changed or keeps failing. */
 function describeCalm(input: VerdictInput, chars: number): string {
-  const { changes, steady, summary, finding, shortfall, referral } = input;
+  const { changes, steady, summary, finding, shortfall, referral, agents } = input;
   const notable = changes.filter((one) =>
     one.untested === 'startup' ? isError(one) : isComplaint(one) || (one.event ?? 'shutdown') !== 'shutdown',
   );
@@ -208,11 +211,12 @@ function describeCalm(input: VerdictInput, chars: number): string {
   const lead =
     hasLead && `${finding.id}, ${finding.role === 'risk' ? 'a risk: ' : ''}${shorten(finding.title, chars)}.`;
   return sentences(
-    hasLead && finding.role !== 'risk'
+    agents?.hasFault || (hasLead && finding.role !== 'risk')
       ? lead
       : sentences(`${isClear ? 'No failure found' : 'No incident stands out'} in ${read}.`, lead),
+    agents?.text,
     status,
-    isTraced && !shortfall.reason && 'No share of failed or slow requests rose.',
+    isTraced && !agents?.hasFault && !shortfall.reason && 'No share of failed or slow requests rose.',
     ...unlike([...news, ...(isTraced ? [] : [...notable, ...usual, ...moved])], hasLead ? 1 : 2).map(
       (change) => `${describeObserved(change, chars, summary.end)}.`,
     ),

@@ -13,6 +13,7 @@ import {
 } from '../../logs/find-files.ts';
 import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { isMetricsFile } from '../../metrics/read/probe.ts';
+import { isTranscriptHead } from '../../traces/agents/transcript-head.ts';
 import { classifyExport } from '../../traces/readers/export-kind.ts';
 import type { Pass } from './scan-files.ts';
 
@@ -26,11 +27,15 @@ const READERS: Readonly<Record<OtherKind, string>> = {
   metrics: 'analyze_metrics',
 };
 
-/** Like `findFiles`, but sets files of the given kinds apart, even if the caller names them. */
+/**
+ * Like `findFiles`, but sets files of the given kinds apart, even if the caller names them.
+ * @param transcripts what the transcripts of agents are read as
+ */
 export function findTelemetry(
   paths: readonly string[],
   options: FindOptions,
   kinds: readonly OtherKind[] = ['spans', 'metrics'],
+  transcripts: 'spans' | 'logs' = 'spans',
 ): Promise<FoundFiles> {
   let examinedLogs = 0;
   return findFiles(paths, {
@@ -42,6 +47,7 @@ export function findTelemetry(
         (file.named || !file.path.endsWith('.log') || examinedLogs++ < MAX_EXAMINED_LOGS) &&
         isMetricsFile(file, head);
       const kind =
+        (isTranscriptHead(head) ? transcripts : undefined) ??
         (await classifyExport({ ...file, name: file.path }, head, options)) ??
         (isMetrics() ? 'metrics' : 'logs');
       return kinds.find((each) => each === kind);
@@ -58,7 +64,7 @@ export async function findLogs(
   options: FindOptions,
   kinds?: readonly OtherKind[],
 ): Promise<FoundFiles> {
-  const found = await findTelemetry(paths, options, kinds);
+  const found = await findTelemetry(paths, options, kinds, 'logs');
   if (found.files.some(({ bytes }) => bytes > 0)) return found;
   const referrals = byKind(found.others).map(
     ([kind, files]) =>

@@ -99,7 +99,8 @@ export async function readLogs(
   notes.warnings.push(...signals.warnings);
   const hasSignals =
     signals.periods().some((period) => overlap(period, input.interval)) ||
-    signals.metrics?.series.some(({ clock }) => clock !== 'epoch');
+    signals.metrics?.series.some(({ clock }) => clock !== 'epoch') ||
+    signals.agents(range) !== undefined;
   if (!hasSignals && [...pass.scan.streams.values()].every(({ requested }) => requested.records === 0))
     throw new UserError(await explainNoRecords(input, context));
   return input;

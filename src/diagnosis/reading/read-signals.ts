@@ -9,10 +9,13 @@ import type { Watch } from '../../common/statistics/usual-rate.ts';
 import { UserError } from '../../common/user-error.ts';
 import type { LogFile } from '../../logs/event.ts';
 import type { OtherFile } from '../../logs/find-files.ts';
+import type { TimeRange } from '../../logs/parse-time.ts';
 import type { Metrics } from '../../metrics/read/read-metrics.ts';
 import { AttributeTable } from '../../requests/attributes.ts';
 import { OperationTable, type Trace } from '../../requests/request.ts';
+import { type AgentReport, AgentSurvey } from '../../traces/agents/survey-agents.ts';
 import { loadTraces } from '../../traces/load-traces.ts';
+import type { Span } from '../../traces/span.ts';
 import { traceOf } from '../../traces/span-requests.ts';
 import { SpanStore } from '../../traces/span-store.ts';
 import { buildTree } from '../../traces/tree.ts';
@@ -122,10 +125,26 @@ export class SignalReader {
     const operations = new OperationTable();
     return this.#stores.flatMap((store, i) =>
       store.traceNumbers().flatMap((number) => {
-        const trace = traceOf(buildTree(store.getSpans(number)), operations, i > 0);
+        const spans = store.getSpans(number);
+        if (spans[0]?.step?.isConversation) return [];
+        const trace = traceOf(buildTree(spans), operations, i > 0);
         return (trace.requests[0]?.timeMs ?? Number.NaN) <= (i > 0 ? Infinity : untilMs) ? trace : [];
       }),
     );
+  }
+
+  /** The agents of the traces that overlap a range or have no times. */
+  agents({ sinceMs = -Infinity, untilMs = Infinity }: TimeRange): AgentReport | undefined {
+    const [store] = this.#stores;
+    if (!store?.hasSteps) return undefined;
+    const survey = new AgentSurvey();
+    for (const number of store.traceNumbers()) {
+      const spans = store.getSpans(number);
+      const isInRange = ({ startUs, durationUs }: Span): boolean =>
+        !(startUs / 1000 > untilMs || (startUs + (durationUs || 0)) / 1000 < sinceMs);
+      if (spans.some(isInRange)) survey.add(buildTree(spans));
+    }
+    return survey.report();
   }
 
   /** The times that the spans and each dated series cover. */

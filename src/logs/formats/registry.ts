@@ -34,6 +34,7 @@ import { kubernetesEventsFormat } from './kubernetes-events.ts';
 import { librdkafkaFormat } from './librdkafka.ts';
 import { logcliFormat } from './logcli.ts';
 import { logfmtFormat } from './logfmt.ts';
+import { mcpFormat } from './mcp.ts';
 import { minioFormat } from './minio.ts';
 import { mysqlSlowFormat } from './mysql-slow.ts';
 import { postgresCsvFormat, postgresFormat } from './postgres.ts';
@@ -83,6 +84,7 @@ export const FORMATS: readonly LogFormat[] = [
   postgresCsvFormat,
   tidbFormat,
   githubActionsFormat,
+  mcpFormat,
   // Angle brackets, from the most specific to the least.
   log4jXmlFormat,
   xmlFormat,

@@ -1,6 +1,7 @@
 import { membersOf, objectsIn } from '../../common/json.ts';
 import { type ServiceName, type Span, type SpanRecord, UNKNOWN_SERVICE } from '../../traces/span.ts';
 import { SpanStore } from '../../traces/span-store.ts';
+import { StepRows } from './step-rows.ts';
 import type { TableWriter } from './table-writer.ts';
 import type { ValueMasker } from './value-masker.ts';
 
@@ -10,6 +11,8 @@ export class SpanRows extends SpanStore {
   copies = 0;
   readonly #writer: TableWriter;
   readonly #masker: ValueMasker;
+  #heldRows = 0;
+  readonly #steps = new StepRows();
   readonly #seen = new Set<string>();
   /** The spans whose service is named by an enclosing object that has not ended yet. */
   readonly #waiting: { span: Span; members: string }[] = [];
@@ -21,7 +24,8 @@ export class SpanRows extends SpanStore {
   }
 
   override add(span: Span, record?: SpanRecord): void {
-    if (!this.#writer.hasTime(span.startUs / 1000)) return;
+    // A step outside the time range may name the agent of one inside it.
+    if (span.step === undefined && !this.#writer.hasTime(span.startUs / 1000)) return;
     const { attributes, tags, tag, binaryAnnotations, events, resource, process } = record?.value ?? {};
     const exceptions = objectsIn(events).flatMap((event) =>
       event.name === 'exception' ? [event.attributes] : [],
@@ -36,7 +40,7 @@ export class SpanRows extends SpanStore {
       ...resources,
     ]);
     if (span.service === '') this.#writer.checkRoom(this.#waiting.push({ span, members }));
-    else this.#write(span, span, members);
+    else this.#accept(span, span, members);
   }
 
   override open(): number {
@@ -54,14 +58,25 @@ export class SpanRows extends SpanStore {
       else {
         const resource = resources.get(owner.attributes) ?? this.#masker.members([owner.attributes]);
         resources.set(owner.attributes, resource);
-        this.#write(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
+        this.#accept(waiting.span, owner, [resource, waiting.members].filter(Boolean).join(','));
       }
     }
   }
 
-  /** Writes the spans whose service was never named. */
+  /** Writes the spans whose service was never named, and the steps of agents. */
   finish(): void {
     this.close(0, () => ({ service: UNKNOWN_SERVICE, host: undefined }));
+    for (const { span, members } of this.#steps.finish())
+      if (this.#writer.hasTime(span.startUs / 1000)) this.#write(span, span, members);
+  }
+
+  #accept(span: Span, owner: ServiceName, members: string): void {
+    const owned = span.step ? { ...span, service: owner.service, host: owner.host ?? span.host } : span;
+    const isInRange = this.#writer.hasTime(span.startUs / 1000);
+    if (!this.#steps.add({ span: owned, members: isInRange ? members : '' }))
+      this.#write(span, owner, members);
+    else if (isInRange && this.#writer.hasNode(owner.service, owned.host))
+      this.#writer.checkRoom(++this.#heldRows);
   }
 
   #write(span: Span, owner: ServiceName, members: string): void {

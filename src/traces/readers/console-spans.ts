@@ -1,6 +1,7 @@
-/** Spans as the console exporters of OpenTelemetry's SDKs for Python, Go and Node.js print them. */
+/** Spans as the console exporters of OpenTelemetry's SDKs for Python, Go and Node.js print them, and others that are read as OTLP. */
 
 import { asNumber, asString, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
+import { agentConverterOf } from '../agents/exports.ts';
 
 export function isConsoleSpan(value: JsonObject): boolean {
   return converterOf(value) !== undefined;
@@ -12,17 +13,25 @@ export function consoleSpanToOtlp(value: JsonObject): JsonObject | undefined {
 }
 
 function converterOf(value: JsonObject): ((span: JsonObject) => JsonObject) | undefined {
-  if (typeof value.start_time === 'string' && 'parent_id' in value && 'span_id' in membersOf(value.context))
+  if (
+    'start_time' in value &&
+    ('parent_id' in value || 'parent' in value) &&
+    'span_id' in membersOf(value.context)
+  )
     return fromPython;
   if ('StartTime' in value && 'SpanID' in membersOf(value.SpanContext)) return fromGo;
   const hasIds = 'id' in value && 'traceId' in value;
   return hasIds && 'duration' in value && isObject(value.status) && typeof value.kind === 'number'
     ? fromNode
-    : undefined;
+    : agentConverterOf(value);
 }
 
+/** Libraries that serialize the SDK's objects themselves give ids and times as integers. Parsing rounds those. */
 function fromPython(span: JsonObject): JsonObject {
-  const id = (value: unknown): string | undefined => asString(value)?.replace(/^0x/, '');
+  const id = (value: unknown): string | undefined =>
+    typeof value === 'number' && Number.isInteger(value)
+      ? BigInt(value).toString(16)
+      : asString(value)?.replace(/^0x/, '');
   const ids = ({ context }: JsonObject): JsonObject => ({
     traceId: id(membersOf(context).trace_id),
     spanId: id(membersOf(context).span_id),
@@ -30,7 +39,7 @@ function fromPython(span: JsonObject): JsonObject {
   const status = membersOf(span.status);
   return {
     ...ids(span),
-    parentSpanId: id(span.parent_id),
+    parentSpanId: id(span.parent_id ?? membersOf(span.parent).span_id),
     name: span.name,
     kind: asString(span.kind)?.replace('SpanKind.', ''),
     startTimeUnixNano: isoToNanos(span.start_time),
@@ -100,6 +109,7 @@ function fromNode(span: JsonObject): JsonObject {
 
 /** `Date.parse` drops the digits after the milliseconds. */
 function isoToNanos(value: unknown): string | undefined {
+  if (typeof value === 'number') return microsToNanos(value / 1000);
   const text = asString(value) ?? '';
   const micros = /\.\d{3}(\d{1,3})/.exec(text)?.[1] ?? '';
   return microsToNanos(Date.parse(text) * 1_000 + Number(micros.padEnd(3, '0')));

@@ -25,7 +25,8 @@ export async function classifyExport(
   // Nearly all logs end the test here.
   if (isLogLine(head.split('\n', 1)[0] ?? '')) return undefined;
   const layout = await detectSpanLayout(file, signal);
-  if (layout === undefined || layout === 'unknown') return undefined;
+  if (layout === 'unknown' && head.includes('"parentObservationId"')) return 'spans';
+  if (layout === undefined || layout === 'unknown' || layout === 'transcript') return undefined;
   const kinds = new Set<string>();
   const inspect = (text: string): false | undefined => {
     const lists = [...text.matchAll(OTLP_LIST)];

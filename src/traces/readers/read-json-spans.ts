@@ -1,11 +1,13 @@
-import { asString, isObject, type JsonObject } from '../../common/json.ts';
+import { asString, isObject, type JsonObject, membersOf } from '../../common/json.ts';
 import { counted } from '../../common/plural.ts';
 import { quoteLine } from '../../common/safety/quote-line.ts';
 import { LineSplitter } from '../../input/files/line-splitter.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogFile } from '../../logs/event.ts';
 import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
-import type { ServiceName, Span, SpanSink } from '../span.ts';
+import { isTraceHeader, langfuseTraceName } from '../agents/exports.ts';
+import { readStep } from '../agents/step.ts';
+import type { ServiceName, Span, SpanRecord, SpanSink } from '../span.ts';
 import { consoleSpanToOtlp } from './console-spans.ts';
 import { isJaegerSpan, readJaegerSpan, readProcesses } from './jaeger.ts';
 import { isOtlpSpan, readOtlpSpan, readResource } from './otlp.ts';
@@ -23,13 +25,15 @@ import { isZipkinSpan, readZipkinSpan } from './zipkin.ts';
 
 export interface SpanFileReport {
   spans: number;
-  /** Span counts by format: `otlp`, `jaeger` or `zipkin`. */
+  /** Span counts by format, such as `otlp`, `jaeger` or `zipkin`. */
   formats: Map<string, number>;
   /** Whether there was a list named `spans`, even an empty one. */
   hasSpanLists: boolean;
   /** Whether some documents are log records, which this reader leaves to the log reader. */
   hasLogs: boolean;
   hasMetrics?: boolean;
+  /** Whether it was understood even if it adds no span, as a copy of another file does not. */
+  isRead?: boolean;
   /** Whether some of the file could not be read. */
   isDamaged?: boolean;
   warnings: string[];
@@ -43,7 +47,7 @@ export interface SpanInspector {
   close(envelope: JsonObject, isDocument: boolean): void;
 }
 
-interface ReadOptions {
+export interface ReadOptions {
   inspector?: SpanInspector;
   signal?: AbortSignal;
   onBytes?: (bytes: number) => void;
@@ -78,20 +82,25 @@ export async function readJsonSpans(
   let printedLine = 0;
   let partial: string | undefined;
 
+  /** A download from Langfuse lists each observation twice. */
+  const observations = new Set<string>();
   const { inspector } = options;
 
   const addSpan = (given: unknown): void => {
-    const value = (isObject(given) && consoleSpanToOtlp(given)) || given;
-    const found = isObject(value) ? readSpan(value, onUnit) : undefined;
-    if (found?.span === undefined || !isObject(value)) {
+    if (isTraceHeader(given)) return;
+    const value = consoleSpanToOtlp(membersOf(given)) ?? membersOf(given);
+    const record = { file: file.name, line: layout === 'printed' ? printedLine : splitter.line, value };
+    const found = readSpan(record, onUnit);
+    if (found === undefined) {
       unknown += 1;
       return;
     }
-    sink.add(found.span, {
-      file: file.name,
-      line: layout === 'printed' ? printedLine : splitter.line,
-      value,
-    });
+    if (found.format === 'langfuse') {
+      const id = `${found.span.traceId} ${found.span.spanId}`;
+      if (observations.has(id)) return;
+      observations.add(id);
+    }
+    sink.add(found.span, record);
     if (inspector?.wants(found.span)) inspector.add(found.span, value, found.format);
     report.spans += 1;
     report.formats.set(found.format, (report.formats.get(found.format) ?? 0) + 1);
@@ -105,7 +114,7 @@ export async function readJsonSpans(
       if (isLogDocument(one)) report.hasLogs = true;
       else if (layout === 'bare' || isSpanDocument(one)) addSpan(one);
       else if (isMetricsDocument(one)) report.hasMetrics = true;
-      else documents += 1;
+      else if (!isTraceHeader(one)) documents += 1;
     }
   };
   const endDocument = (document: JsonObject, hadSpans: boolean): void => {
@@ -190,7 +199,18 @@ function isPartialTrace({ trace, status }: JsonObject): boolean {
   return isObject(trace) && /^(?:partial|1)$/i.test(asString(status)?.trim() ?? '');
 }
 
-function readSpan(
+/** Reads a span of any format. Undefined if it is none, or has no ids. */
+export function readSpan(
+  record: SpanRecord,
+  onUnit: (unit: string) => void = () => {},
+): { span: Span; format: string } | undefined {
+  const { span, format = '' } = readByFormat(record.value, onUnit) ?? {};
+  if (span === undefined) return undefined;
+  span.step = readStep(span, record);
+  return { span, format: (span.step && asString(record.value.format)) ?? format };
+}
+
+function readByFormat(
   value: JsonObject,
   onUnit: (unit: string) => void,
 ): { span: Span | undefined; format: string } | undefined {
@@ -203,6 +223,7 @@ function readSpan(
 /** Resolves services from the object that encloses the spans. */
 function serviceResolver(envelope: JsonObject): (key: string | undefined) => ServiceName | undefined {
   const processes = readProcesses(envelope.processes);
-  const resource = readResource(envelope.resource);
+  const service = langfuseTraceName(envelope);
+  const resource = service === undefined ? readResource(envelope.resource) : { service, host: undefined };
   return (key) => (key === undefined ? resource : processes.get(key));
 }

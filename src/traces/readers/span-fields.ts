@@ -121,7 +121,7 @@ export function readAttributes(list: unknown, known: KnownAttributes = noAttribu
   return known;
 }
 
-function forEachAttribute(list: unknown, visit: (key: string, value: unknown) => void): void {
+export function forEachAttribute(list: unknown, visit: (key: string, value: unknown) => void): void {
   if (isObject(list)) for (const key in list) visit(key, list[key]);
   else if (Array.isArray(list))
     for (const entry of list)

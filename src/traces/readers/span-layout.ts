@@ -1,8 +1,10 @@
-import { asNumber, isObject, type JsonObject } from '../../common/json.ts';
+import { asNumber, isObject, type JsonObject, membersOf, objectsIn } from '../../common/json.ts';
 import { readText } from '../../input/files/read-bytes.ts';
 import type { LogEvent, LogFile } from '../../logs/event.ts';
+import { fileHead } from '../../logs/formats/probe/file-ends.ts';
 import { hasPrintedSpan } from '../../logs/formats/records/printed-span.ts';
 import { stripEscapes } from '../../logs/formats/text/escapes.ts';
+import { isTranscriptHead } from '../agents/transcript-head.ts';
 import { isConsoleSpan } from './console-spans.ts';
 import { isJaegerSpan } from './jaeger.ts';
 import { SpanSplitter } from './span-splitter.ts';
@@ -11,9 +13,10 @@ import { isZipkinSpan } from './zipkin.ts';
 /**
  * Where the spans of a file are: `nested` in lists named `spans`, `bare` as documents or elements of the outermost
  * lists, `in-log` on some lines of a log, or `printed` by a console exporter on several lines each.
- * `unknown` is a document that did not end within the probe.
+ * `unknown` is a document that did not end within the probe. A `transcript` and an `mcp-log` have messages, from
+ * which spans are built.
  */
-export type SpanLayout = 'nested' | 'bare' | 'in-log' | 'printed' | 'unknown';
+export type SpanLayout = 'nested' | 'bare' | 'in-log' | 'printed' | 'unknown' | 'transcript' | 'mcp-log';
 
 /** A file is a log if the documents in this many bytes are something other than spans. */
 const HEAD_BYTES = 64 * 1024;
@@ -29,6 +32,7 @@ const JSON_START = /^(?:[{[#]|\/\/|```)/;
  * and metrics count as `nested`, because a collector writes all signals to one file.
  */
 export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Promise<SpanLayout | undefined> {
+  if (isTranscriptHead(fileHead(file))) return 'transcript';
   let layout: SpanLayout | undefined;
   let documents = 0;
   let depth = 0;
@@ -44,7 +48,8 @@ export async function detectSpanLayout(file: LogFile, signal?: AbortSignal): Pro
         documents += 1;
         if (isOtlpExport(envelope)) layout = 'nested';
         else if (isSpanDocument(envelope)) layout ??= 'bare';
-        else if (unwrapHits(envelope).some(isSpanDocument)) layout ??= 'hits' in envelope ? 'nested' : 'bare';
+        else if (unwrapHits(envelope).some(isSpanDocument))
+          layout ??= 'hits' in envelope || 'data' in envelope ? 'nested' : 'bare';
       },
     },
     false,
@@ -123,8 +128,10 @@ export function hasSpanOnlyFields(value: JsonObject): boolean {
   return 'startTimeUnixNano' in value || 'start_time_unix_nano' in value || isConsoleSpan(value);
 }
 
-/** Unwraps the documents of an Elasticsearch dump or search response. Any other value is returned as it is. */
+/** Unwraps the documents of an Elasticsearch dump or search response, or a page of spans. Any other value is returned as it is. */
 export function unwrapHits(value: unknown): unknown[] {
+  const page = objectsIn(membersOf(value).data);
+  if (page.some(isConsoleSpan)) return page;
   const hits = isObject(value) && isObject(value.hits) ? value.hits.hits : undefined;
   return (Array.isArray(hits) ? hits : [value]).map((hit: unknown) =>
     isObject(hit) && isObject(hit._source) ? hit._source : hit,

@@ -38,7 +38,7 @@ const MAX_ENVELOPE_CHARS = 64 * 1024 * 1024;
 
 /**
  * Extracts spans from JSON while holding only one span and the envelope around the spans. Spans are the elements of
- * arrays named `spans`; with `bare`, they are the top-level documents and array elements.
+ * arrays named `spans` or `observations`; with `bare`, they are the top-level documents and array elements.
  */
 export class SpanSplitter implements JsonVisitor<Part> {
   /** Lines, documents and spans that could not be read. */
@@ -73,7 +73,7 @@ export class SpanSplitter implements JsonVisitor<Part> {
 
   enter(parent: Part, key: string, isArray: boolean): Part | undefined {
     if (parent.isSpanList && !isArray) return undefined;
-    const isSpanList = isArray && (parent.isSpanList || key === 'spans');
+    const isSpanList = isArray && (parent.isSpanList || key === 'spans' || key === 'observations');
     const part = this.#createPart(parent, key, isArray ? [] : {}, isSpanList);
     this.#grow(key.length + 2);
     return part;

@@ -2,6 +2,7 @@ import { omissionLines } from '../../common/omission.ts';
 import { counted } from '../../common/plural.ts';
 import type { MarkdownStyle } from '../../common/safety/markup.ts';
 import { codeBlock, listSection, section } from '../../common/safety/markup.ts';
+import { describeAgent, describeProblem } from '../agents/survey-agents.ts';
 import type { LogRow, SpanDetails, SpanRow, TraceAnswer, TraceDetail, TraceRow } from '../answer.ts';
 import type { CausalityAnswer, ExecutionAnswer } from '../causality/answer.ts';
 import type { SkewRow } from '../clock-skew.ts';
@@ -24,6 +25,15 @@ export function renderTraceMarkdown(answer: TraceAnswer, style: MarkdownStyle): 
         answer.suspects.map(({ service, score, why }) => `- ${service} (${score}): ${why}`),
       ),
     );
+  if (answer.agents?.length)
+    parts.push(
+      section(
+        'Agents',
+        answer.agents.map((row) => `${'  '.repeat(row.depth)}- ${describeAgent(row)}`),
+      ),
+    );
+  if (answer.agent_problems?.length)
+    parts.push(listSection('Problems of agents', answer.agent_problems.map(describeProblem)));
   if (answer.trace) parts.push(...renderDetail(answer.trace, answer.traces?.[0]));
   else if (answer.traces && answer.traces.length > 0) parts.push(renderOverview(answer.traces));
   if (answer.clock_skew?.length) parts.push(section('Clock skew', answer.clock_skew.map(skewLine)));

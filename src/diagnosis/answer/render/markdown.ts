@@ -6,6 +6,7 @@ import {
   type MarkdownStyle,
   PLAIN_STYLE,
 } from '../../../common/safety/markup.ts';
+import { describeAgent, describeProblem } from '../../../traces/agents/survey-agents.ts';
 import {
   describeChange,
   describeEnding,
@@ -48,6 +49,8 @@ export function renderMarkdown(answer: AnalysisAnswer, style: MarkdownStyle = PL
   for (const finding of answer.findings)
     parts.push(renderFinding(finding, describeRole(finding, answer.findings), day, style));
   list('Services', answer.services, describeService);
+  list('Agents', answer.agents, describeAgent);
+  list('Problems of agents', answer.agent_problems, describeProblem);
   list('Steady errors', answer.steady, style.quote);
   list('All other lines, one of each template', answer.other_lines, style.quote);
   list('Connection problems', answer.peers, (row) => renderPeer(row, day));

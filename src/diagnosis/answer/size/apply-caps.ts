@@ -82,6 +82,9 @@ export function applyCaps(analysis: Analysis, caps: SizeCaps, omitted: OmissionL
     }));
   }
   if (analysis.services) answer.services = omitted.head('services', analysis.services, caps.services);
+  if (analysis.agents) answer.agents = omitted.head('agents', analysis.agents, 3 * caps.services);
+  if (analysis.agent_problems)
+    answer.agent_problems = omitted.head('problems of agents', analysis.agent_problems, 2 * caps.services);
   if (analysis.peers) answer.peers = omitted.head('peers', analysis.peers, caps.peers).sort(byTime);
   if (analysis.ruled_out)
     answer.ruled_out = omitted.head('alternatives', analysis.ruled_out, caps.ruledOut).map((row) => ({
@@ -332,6 +335,8 @@ function dropEmpty(answer: AnalysisAnswer): AnalysisAnswer {
     'next_steps',
     'peers',
     'services',
+    'agents',
+    'agent_problems',
   ] as const)
     if (answer[key]?.length === 0) delete answer[key];
   for (const key of ['rare', 'surging', 'new_since_baseline'] as const) {

@@ -1,0 +1,237 @@
+/** The tree of agents in some traces, with their tokens, and what went wrong with their calls. */
+
+import { append } from '../../common/collections.ts';
+import { counted } from '../../common/plural.ts';
+import { quoteLine } from '../../common/safety/quote-line.ts';
+import { hasFailedChild } from '../profile.ts';
+import type { AgentStep, Span } from '../span.ts';
+import { children, type TraceTree } from '../tree.ts';
+
+/** All runs of one agent under one parent. The counts leave out its subagents. */
+export interface AgentRow {
+  agent: string;
+  parent?: string;
+  depth: number;
+  runs: number;
+  model_calls: number;
+  tool_calls: number;
+  /** Includes `cached_tokens`. */
+  input_tokens: number;
+  output_tokens: number;
+  cached_tokens?: number;
+}
+
+/** The gravest first. `pending` is no fault if the run is still going on. */
+const TYPES = ['failed', 'repeated', 'no-result', 'failing-tool', 'pending'] as const;
+
+export interface AgentProblem {
+  type: (typeof TYPES)[number];
+  agent: string;
+  count: number;
+  /** It quotes nothing that the agent read or wrote. */
+  summary: string;
+  /** These four locate the first occurrence. */
+  trace_id: string;
+  span_id: string;
+  file: string;
+  line: number;
+  /** What the tool returned. It is content, not evidence. */
+  result?: string;
+}
+
+export interface AgentReport {
+  /** In preorder. */
+  agents: AgentRow[];
+  problems: AgentProblem[];
+}
+
+const MIN_REPEATS = 3;
+const MAX_DEPTH = 20;
+const NAME_CHARS = 80;
+const MESSAGE_CHARS = 160;
+
+type Step = Span & { step: AgentStep };
+
+interface AgentNode {
+  row: AgentRow;
+  children: Map<string, AgentNode>;
+}
+
+const isStep = (span: Span | undefined): span is Step => span?.step !== undefined;
+const toolKey = ({ service, step }: Step): string => `${service}\n${step.name}`;
+
+export class AgentSurvey {
+  readonly #roots = new Map<string, AgentNode>();
+  readonly #found = new Map<string, { type: AgentProblem['type']; first: Step; count: number }>();
+  readonly #calls = new Map<string, number>();
+
+  add(tree: TraceTree): void {
+    if (!tree.spans.some(isStep)) return;
+    const nodes: (AgentNode | undefined)[] = [];
+    /** The span of the run that each span belongs to. */
+    const runs: number[] = [];
+    const calls: { span: Step; run: number }[] = [];
+    for (const at of tree.order) {
+      const [span, above] = [tree.spans[at], tree.parent[at] ?? -1];
+      const outer = nodes[above];
+      nodes[at] = outer;
+      runs[at] = runs[above] ?? -1;
+      if (!isStep(span)) continue;
+      const { role, inputTokens, outputTokens, cachedTokens } = span.step;
+      const isRun = role === 'agent' || outer?.row.agent !== span.service;
+      const node = outer?.row.agent === span.service ? outer : this.#nodeOf(span.service, outer);
+      nodes[at] = node;
+      if (isRun) runs[at] = at;
+      const { row } = node;
+      row.runs += Number(role === 'agent');
+      row.model_calls += Number(role === 'model');
+      row.tool_calls += Number(role === 'tool');
+      row.input_tokens += inputTokens;
+      row.output_tokens += outputTokens;
+      if (cachedTokens > 0) row.cached_tokens = (row.cached_tokens ?? 0) + cachedTokens;
+      if (role === 'tool' || role === 'handoff') calls.push({ span, run: runs[above] ?? -1 });
+      if (role === 'tool') this.#addCall(span, tree.spans[above]);
+      else if (span.error && !isPropagated(tree, at)) this.#note('failed', span);
+    }
+    this.#findRepeats(calls.sort((a, b) => a.span.startUs - b.span.startUs || 0));
+  }
+
+  #nodeOf(agent: string, outer: AgentNode | undefined): AgentNode {
+    if (outer !== undefined && outer.row.depth >= MAX_DEPTH) return outer;
+    const siblings = outer?.children ?? this.#roots;
+    const place = outer ? { parent: outer.row.agent, depth: outer.row.depth + 1 } : { depth: 0 };
+    const node = siblings.get(agent) ?? {
+      row: { agent, ...place, runs: 0, model_calls: 0, tool_calls: 0, input_tokens: 0, output_tokens: 0 },
+      children: new Map(),
+    };
+    siblings.set(agent, node);
+    return node;
+  }
+
+  #addCall(span: Step, parent: Span | undefined): void {
+    this.#calls.set(toolKey(span), (this.#calls.get(toolKey(span)) ?? 0) + 1);
+    const isOpen = !span.step.isConversation && !span.error && Number.isNaN(span.durationUs);
+    const state =
+      span.step.state ?? (isOpen && (Number.isFinite(parent?.durationUs) ? 'unanswered' : 'pending'));
+    if (state) this.#note(state === 'pending' ? 'pending' : 'no-result', span);
+    else if (span.error) this.#note('failing-tool', span);
+  }
+
+  /** A call with a new input or result is progress, for its run and for the handoffs of the trace. */
+  #findRepeats(calls: readonly { span: Step; run: number }[]): void {
+    const HANDOFFS = -2;
+    const seen = new Set<string>();
+    const streaks = new Map<number, Map<string, Step[]>>();
+    const endStreak = (run: number): void => {
+      for (const alike of streaks.get(run)?.values() ?? [])
+        if (alike[0] && alike.length >= MIN_REPEATS) this.#note('repeated', alike[0], alike.length);
+      streaks.delete(run);
+    };
+    for (const { span, run } of calls) {
+      const { role, digest, state } = span.step;
+      const owner = role === 'handoff' ? HANDOFFS : run;
+      const key = `${owner}\n${toolKey(span)}\n${digest}`;
+      const isComparable = role === 'handoff' || (digest !== undefined && state === undefined);
+      if (role === 'tool' && !(isComparable && seen.has(key)))
+        for (const one of [run, HANDOFFS]) endStreak(one);
+      if (!isComparable) continue;
+      seen.add(key);
+      const streak = streaks.get(owner) ?? new Map<string, Step[]>();
+      streaks.set(owner, streak);
+      append(streak, key, span);
+    }
+    for (const run of [...streaks.keys()]) endStreak(run);
+  }
+
+  /** Repeats give their longest streak, and other problems their total. */
+  #note(type: AgentProblem['type'], first: Step, count = 1): void {
+    const key = `${type}\n${toolKey(first)}`;
+    const known = this.#found.get(key);
+    if (known && type !== 'repeated') known.count += count;
+    else if (count > (known?.count ?? 0)) this.#found.set(key, { type, first, count });
+  }
+
+  /** Undefined if no trace had a step. */
+  report(): AgentReport | undefined {
+    if (this.#roots.size === 0) return undefined;
+    const flatten = ({ row, children }: AgentNode): AgentRow[] => [
+      {
+        ...row,
+        agent: quoteLine(row.agent, NAME_CHARS),
+        ...(row.parent && { parent: quoteLine(row.parent, NAME_CHARS) }),
+      },
+      ...[...children.values()].flatMap(flatten),
+    ];
+    const problems = [...this.#found.values()]
+      .sort((a, b) => TYPES.indexOf(a.type) - TYPES.indexOf(b.type) || b.count - a.count)
+      .map(({ type, first, count }) => ({
+        type,
+        agent: quoteLine(first.service, NAME_CHARS),
+        count,
+        summary: summarize(type, first, count, this.#calls.get(toolKey(first)) ?? count),
+        trace_id: first.traceId,
+        span_id: first.spanId,
+        file: first.step.file,
+        line: first.step.line,
+        ...(first.step.role === 'tool' &&
+          !first.step.state &&
+          first.message && { result: quoteLine(first.message, MESSAGE_CHARS) }),
+      }));
+    return { agents: [...this.#roots.values()].flatMap(flatten), problems };
+  }
+}
+
+/** A run may fail for a reason of its own after a tool did, so in a conversation only a failed model call explains it. */
+function isPropagated(tree: TraceTree, at: number): boolean {
+  const span = tree.spans[at];
+  if (!span?.step?.isConversation) return hasFailedChild(tree, at);
+  return children(tree, at).some((child) => tree.spans[child]?.message === span.message);
+}
+
+function summarize(type: AgentProblem['type'], span: Step, count: number, calls: number): string {
+  const [agent, name] = [span.service, span.step.name].map((text) => quoteLine(text, NAME_CHARS));
+  const what = `${counted(count, 'call')} of ${name}`;
+  switch (type) {
+    case 'failed': {
+      const times = count > 1 ? ` ${count} times` : '';
+      const reason = span.message ? ` ("${quoteLine(span.message, MESSAGE_CHARS)}")` : '';
+      return `${agent}: ${span.step.role === 'agent' ? 'the run' : name} failed${times}${reason}`;
+    }
+    case 'repeated':
+      return span.step.role === 'handoff'
+        ? `${agent}: ${name} ${count} times in one run, with no new tool result in between`
+        : `${agent}: ${what} with the same input and result, and nothing new in between`;
+    case 'no-result':
+      return `${agent}: ${what} got no result${span.step.state && span.message ? ` (${quoteLine(span.message, MESSAGE_CHARS)})` : ''}`;
+    case 'failing-tool':
+      return `${agent}: ${count} of ${counted(calls, 'call')} of ${name} failed`;
+    case 'pending':
+      return `${agent}: ${what} had no result yet where the record ends (still running, or stopped there)`;
+  }
+}
+
+/** One line of Markdown or text for an agent. */
+export function describeAgent(row: AgentRow): string {
+  const number = (count: number): string => count.toLocaleString('en-US');
+  const cached = row.cached_tokens ? ` (${number(row.cached_tokens)} cached)` : '';
+  const tokens = `${number(row.input_tokens)} input${cached} and ${number(row.output_tokens)} output tokens`;
+  const parts = [
+    row.runs > 0 && counted(row.runs, 'run'),
+    counted(row.model_calls, 'model call'),
+    counted(row.tool_calls, 'tool call'),
+    row.input_tokens + row.output_tokens > 0 ? tokens : 'no tokens recorded',
+  ];
+  return `${row.agent}${row.parent ? ` (under ${row.parent})` : ''}: ${parts.filter(Boolean).join(', ')}`;
+}
+
+export function describeProblem({
+  type,
+  summary,
+  result,
+  trace_id,
+  span_id,
+  file,
+  line,
+}: AgentProblem): string {
+  return `${type}, ${summary}${result ? `; first: "${result}"` : ''} (${file}:${line}, trace ${trace_id}, span ${span_id})`;
+}
