@@ -82,7 +82,7 @@ export function fitRows(result: Rows, database: Database, { sql, call, maxBytes 
   });
 }
 
-/** One row for each column and attribute that has values. The rarest attributes give way. */
+/** One row for each column and attribute that has values. If there is no room, the rarest attributes are only named. */
 export function fitDescription(
   profiles: readonly Profile[],
   database: Database,
@@ -95,18 +95,25 @@ export function fitDescription(
       (profile) => profile.table === table && profile.isAttribute === isAttribute && profile.count > 0,
     );
   return fitToSize(maxBytes, {
-    caps: { values: 5, attributes: 500, columns: 20, warnings: MAX_WARNINGS, hasCall: true },
+    caps: { values: 5, attributes: 500, keys: 150, columns: 20, warnings: MAX_WARNINGS, hasCall: true },
     reductions: [
       { values: 3, warnings: 2 },
       { values: 2 },
       { shrink: 'attributes', to: 5 },
+      { shrink: 'keys', to: 0 },
       { values: 1, warnings: 0, hasCall: false },
       { shrink: 'columns', to: 0 },
       { shrink: 'attributes', to: 0 },
     ],
     build(caps, omitted): SqlAnswer {
+      const sentences = [hint];
       const rows = filled.flatMap((table) => {
         const attributes = of(table, true);
+        const named = attributes.slice(caps.attributes).slice(0, caps.keys);
+        if (named.length > 0)
+          sentences.push(
+            `More attributes of ${table}: ${named.map(({ name }) => truncateText(name, MAX_NAME_CHARS)).join(', ')}.`,
+          );
         const keys = `SELECT key, count(*) FROM ${table}, json_each(attrs) GROUP BY 1 ORDER BY 2 DESC, 1`;
         omitted.add({
           what: `attributes of ${table}`,
@@ -126,7 +133,13 @@ export function fitDescription(
         ]);
       });
       const columns = ['table', 'column', 'rows', 'distinct', 'common values (rows) or range'];
-      return { ...frame(database, caps.warnings, omitted), root: database.root, columns, rows, hint };
+      return {
+        ...frame(database, caps.warnings, omitted),
+        root: database.root,
+        columns,
+        rows,
+        hint: sentences.join(' '),
+      };
     },
   });
 }

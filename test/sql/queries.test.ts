@@ -140,6 +140,7 @@ describe('an answer', () => {
     );
     const answer = (await call('query_sql', { paths: ['.'], max_bytes })).structuredContent;
     expect(jsonBytes(answer)).toBeLessThanOrEqual(max_bytes);
+    if (max_bytes === 8000) expect(answer.hint).toMatch(/More attributes of logs: .*attribute_140/);
     expect(answer.omissions).toContainEqual(expect.objectContaining({ what: 'attributes of logs' }));
   });
 });

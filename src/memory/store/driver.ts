@@ -44,7 +44,7 @@ export interface Connection {
 }
 
 /** An SQL aggregate with as many arguments as `step` declares after the state. */
-export interface Aggregate<State> {
+interface Aggregate<State> {
   start(): State;
   step(state: State, ...values: unknown[]): State;
   result(state: State): SqlValue;

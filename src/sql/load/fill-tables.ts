@@ -1,4 +1,5 @@
 import { distinct } from '../../common/collections.ts';
+import { sumBy } from '../../common/counting.ts';
 import { counted } from '../../common/plural.ts';
 import type { RunContext } from '../../common/run-context.ts';
 import { takeTurns } from '../../common/take-turns.ts';
@@ -21,6 +22,8 @@ export interface Inputs {
   others: readonly OtherFile[];
 }
 
+/** After this share of the time budget, a load of everything is given up if it would take twice the budget. */
+const TRIAL_SHARE = 0.2;
 /** What the reader of metrics may hold before the scope applies. Beyond that it would thin the series. */
 const METRIC_LIMITS = { series: 200_000, points: 10_000_000 };
 
@@ -35,22 +38,27 @@ export async function fillTables(
 ): Promise<{ warnings: string[]; isPartial: boolean }> {
   const { root, timezone } = logs;
   const { sinceMs = -Infinity, untilMs = Infinity, nodes } = writer.scope;
+  const late = new UserError(`The input cannot be loaded within the time budget. ${NARROW}`);
   const checkProgress = (): void => {
     writer.checkRoom();
-    if (performance.now() > (context.deadlineMs ?? Infinity))
-      throw new UserError(`The input could not be loaded within the time budget. ${NARROW}`);
+    if (performance.now() > (context.deadlineMs ?? Infinity)) throw late;
   };
   const masker = new ValueMasker();
   const logRows = new LogRows(writer, masker);
   const hasRange = sinceMs > -Infinity || untilMs < Infinity;
   // An index pays only if it lets the scan skip records.
-  const indexed = hasRange || nodes !== undefined ? logs.files.filter((file) => !file.newestFirst) : [];
+  const isScoped = hasRange || nodes !== undefined;
+  const indexed = isScoped ? logs.files.filter((file) => !file.newestFirst) : [];
   const { byName } = await queryIndexes(indexed, logs, context);
-  const totalBytes = logs.files.reduce((sum, { bytes }) => sum + bytes, 0);
+  const totalBytes = sumBy(logs.files, ({ bytes }) => bytes);
+  const startMs = performance.now();
+  const budgetMs = (context.deadlineMs ?? Infinity) - startMs;
   let doneBytes = 0;
   const onRead = ({ bytes }: LogFile, share: number): void => {
     doneBytes += bytes * share;
     context.onProgress?.(Math.round(doneBytes), totalBytes);
+    const spent = (performance.now() - startMs) / budgetMs;
+    if (!isScoped && spent > TRIAL_SHARE && doneBytes / totalBytes < spent / 2) writer.fail(late);
   };
   const window = hasRange ? { fromMs: sinceMs, toMs: untilMs } : undefined;
   const options = {
@@ -60,8 +68,7 @@ export async function fillTables(
     warnAboutZone: hasRange && !logs.isAnalyzed,
   };
   const scan = await scanRecords(logs, options, context, (record) => logRows.add(record));
-  if (scan.stopped !== undefined)
-    throw new UserError(`The logs could not be loaded within the time budget. ${NARROW}`);
+  if (scan.stopped !== undefined) throw late;
   checkProgress();
   const filesOf = (wanted: OtherKind): LogFile[] => [
     ...others.flatMap(({ kind, file }) => (kind === wanted ? file : [])),
@@ -109,6 +116,10 @@ export async function fillTables(
     context.signal?.throwIfAborted();
   }
   writer.finish(logRows.templates());
+  const unknown = nodes?.filter(
+    (name) => !writer.foundNodes.has(name.toLowerCase()) && !logs.nodesNamed?.(name).length,
+  );
+  if (unknown?.length) warnings.unshift(`"nodes": no row is from ${unknown.join(', ')}.`);
   return {
     warnings: distinct(warnings, read?.warnings ?? []),
     isPartial:

@@ -1,5 +1,5 @@
 import type { RunContext } from '../../common/run-context.ts';
-import { ignoreUserError } from '../../common/user-error.ts';
+import { ignoreUserError, UserError } from '../../common/user-error.ts';
 import type { StoredAnalysis } from '../../diagnosis/analysis-store.ts';
 import { nodeByFile, sourceFromAnalysis } from '../../diagnosis/open-log-source.ts';
 import { findTelemetry } from '../../diagnosis/reading/other-telemetry.ts';
@@ -28,9 +28,13 @@ export async function openInputs(
     return { logs: { ...logs, files: logs.files.filter(({ path }) => !otherPaths.has(path)) }, others };
   }
   const { root, others, warnings, unread, isLate, ...found } = await findTelemetry(from.paths, context);
+  if (isLate)
+    throw new UserError(
+      'The files cannot be opened within the time budget. Unpack archives, or pass fewer files.',
+    );
   const files = inferTimeZones(inferYears(await inferDateOrders(found.files, undefined, context)));
   const resolveNode = nodeByFile(files, await sampleInstances(files, context));
-  const notices = unread > 0 || isLate ? [PARTIAL] : [];
+  const notices = unread > 0 ? [PARTIAL] : [];
   return {
     logs: {
       ...sourceFromAnalysis({ id: '', root, files, resolveNode, warnings, notices }),

@@ -33,6 +33,8 @@ const TYPES: Readonly<Record<string, string>> = {
 export class TableWriter {
   readonly counts: Record<Table, number> = { logs: 0, spans: 0, metrics: 0 };
   readonly scope: Scope;
+  /** The names in `scope.nodes` that some row had, in lower case. */
+  readonly foundNodes = new Set<string | undefined>();
   readonly #connection: Connection;
   readonly #limits: LoadLimits;
   readonly #inserts = new Map<Table, Statement>();
@@ -68,7 +70,10 @@ export class TableWriter {
 
   /** Whether one of the names of a row's writer is in the scope. */
   hasNode(...names: (string | undefined)[]): boolean {
-    return this.#isWanted === undefined || names.some(this.#isWanted);
+    if (this.#isWanted === undefined) return true;
+    const wanted = names.filter(this.#isWanted);
+    for (const name of wanted) this.foundNodes.add(name?.toLowerCase());
+    return wanted.length > 0;
   }
 
   /**
@@ -90,6 +95,11 @@ export class TableWriter {
       this.#failure = error;
       throw error;
     }
+  }
+
+  /** Ends the load at the next row. */
+  fail(error: UserError): void {
+    this.#failure ??= error;
   }
 
   /** Throws once a limit is exceeded or a write has failed, even if a reader has turned that error into a warning. */

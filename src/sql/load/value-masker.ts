@@ -15,7 +15,11 @@ export class ValueMasker {
   text(text: string): string;
   text(text: string | undefined): string | undefined;
   text(text: string | undefined): string | undefined {
-    return text && this.#remember(text, () => sanitizeLines(maskSecrets(cleanText(text))));
+    // A secret may span lines, as a private key does.
+    return (
+      text &&
+      this.#remember(text, () => sanitizeLines(text.includes('\n') ? maskSecrets(cleanText(text)) : text))
+    );
   }
 
   /** The value of an attribute, masked by its name and by its content. */

@@ -27,7 +27,7 @@ export async function execute({ path, sql }: Job): Promise<Reply> {
 }
 
 function readRows(connection: Connection, sql: string): Rows {
-  const isFound = defineFunctions(connection);
+  const usage = defineFunctions(connection);
   const { columns, rows } = connection.prepare(sql).stream();
   const result: Rows = { kind: 'rows', columns, rows: [], total: 0, hasMore: false, missingKeys: [] };
   let chars = 0;
@@ -40,6 +40,8 @@ function readRows(connection: Connection, sql: string): Rows {
     chars += JSON.stringify(cells).length;
     result.rows.push(cells);
   }
+  const { isFound, problem } = usage;
+  if (problem !== undefined) throw new Error(problem);
   return { ...result, missingKeys: [...isFound.keys()].filter((key) => !isFound.get(key)) };
 }
 

@@ -9,9 +9,18 @@ import { quantile } from '../../common/statistics/quantile.ts';
 import { parseBucket } from '../../logs/query/bucket.ts';
 import type { Connection, SqlValue } from '../../memory/store/driver.ts';
 
-/** Adds the functions of `FUNCTIONS`. Returns a live map of the keys that `attr` was given, and whether it found each. */
-export function defineFunctions(connection: Connection): ReadonlyMap<string, boolean> {
+/** What the functions have met so far. */
+interface Usage {
+  /** The keys that `attr` was given, and whether it found each. */
+  isFound: Map<string, boolean>;
+  /** An invalid argument of an aggregate. Node 22 loses the error that one throws. */
+  problem?: string;
+}
+
+/** Adds the functions of `FUNCTIONS`. The result changes while a query runs. */
+export function defineFunctions(connection: Connection): Usage {
   const isFound = new Map<string, boolean>();
+  const usage: Usage = { isFound };
   let last: { text: unknown; members: JsonObject } = { text: null, members: {} };
   connection.defineFunction('attr', (text, given) => {
     const key = String(given);
@@ -44,15 +53,15 @@ export function defineFunctions(connection: Connection): ReadonlyMap<string, boo
     start: () => ({ values: [], share: 0 }),
     step(state, given, percent) {
       if (typeof percent !== 'number' || percent < 0 || percent > 100)
-        throw new Error('the second argument of percentile must be a number from 0 to 100');
+        usage.problem = 'the second argument of percentile must be a number from 0 to 100';
       const value = typeof given === 'string' ? parseQuantity(given)?.value : given;
       if (typeof value === 'number') state.values.push(value);
-      state.share = percent / 100;
+      state.share = Number(percent) / 100;
       return state;
     },
     result: ({ values, share }) => (values.length === 0 ? null : quantile(values, share)),
   });
-  return isFound;
+  return usage;
 }
 
 /** Converts a JSON value as `json_extract` does. */
