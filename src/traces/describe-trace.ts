@@ -61,6 +61,8 @@ export function traceRow(tree: TraceTree, anomalyScore: number): TraceRow {
 
 /** The full analysis of a trace, before it is truncated to fit the answer. */
 export interface DescribedTrace {
+  /** The ids of the spans that the problems of its agents point to. */
+  problemIds?: readonly string[];
   detail: TraceDetail;
   tree: TraceTree;
   path: PathSection[];

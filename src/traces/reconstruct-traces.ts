@@ -110,8 +110,9 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
     },
     trace: null,
   };
-  const numbers = survey.summaries.map(({ number }) => number);
-  const input = { loaded, numbers, spans: sumBy(survey.summaries, (one) => one.spans), requested };
+  const tested = survey.summaries.filter(({ isConversation }) => !isConversation);
+  const numbers = tested.map(({ number }) => number);
+  const input = { loaded, numbers, spans: sumBy(tested, (one) => one.spans), requested };
   const suspects = findSuspects(input, survey, baseline);
   if (input.spans > MAX_TESTED_SPANS && numbers.length >= MIN_TRACES)
     omissions.push({
@@ -133,6 +134,7 @@ export async function reconstructTraces(request: TraceRequest, context: RunConte
   const treeWarnings: string[] = [];
   if (requested !== undefined) {
     described = describeTrace(requested, survey.all, request.adjust_clock_skew);
+    described.problemIds = answer.agent_problems?.map(({ span_id }) => span_id) ?? [];
     answer.trace = described.detail;
     answer.traces = [traceRow(requested, requestedScore(described, survey))];
   } else {

@@ -19,10 +19,11 @@ const MIN_SLOW_SHARE = 0.1;
 const MAX_VALUE_CHARS = 200;
 
 /**
- * The spans that explain a trace, most important first: the deepest failures, those that spent the time, the root,
- * those with anomalies, and other failures. Of spans that do the same with the same result, one is taken.
+ * The spans that explain a trace, most important first: the problems of agents, the deepest failures,
+ * those that spent the time, the root, those with anomalies, and other failures. Of spans that do the same with the
+ * same result, one is taken.
  */
-export function keySpans({ tree, path, detail }: DescribedTrace): number[] {
+export function keySpans({ tree, path, detail, problemIds = [] }: DescribedTrace): number[] {
   const distinct = (list: readonly number[]): number[] => {
     const alike = groupBy(list, (at) => {
       const span = tree.spans[at];
@@ -41,6 +42,7 @@ export function keySpans({ tree, path, detail }: DescribedTrace): number[] {
   );
   const unusual = new Set(detail.anomalies.map(({ span_ids }) => span_ids[0]));
   const first = new Set([
+    ...problemIds.slice(0, MAX_ORIGINS).map((id) => tree.spans.findIndex(({ spanId }) => spanId === id)),
     ...distinct(failed.filter((at) => !children(tree, at).some(hasFailed))).slice(0, MAX_ORIGINS),
     ...distinct(slow).slice(0, MAX_SLOW_SPANS),
     ...tree.roots.slice(0, 1),

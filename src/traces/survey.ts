@@ -20,6 +20,8 @@ export interface TraceSummary {
   durationUs: number;
   spans: number;
   errors: number;
+  /** Whether it is a transcript or an MCP log, whose steps are not requests to compare. */
+  isConversation: boolean;
   /** Its duration divided by the median for its root operation. */
   slowdown: number;
 }
@@ -113,6 +115,7 @@ function summarizeTrace(number: number, tree: TraceTree): TraceSummary {
     durationUs: (tree.endUs[root] ?? 0) - (tree.startUs[root] ?? 0),
     spans: tree.spans.length,
     errors: sumBy(tree.spans, (one) => (one.error ? 1 : 0)),
+    isConversation: span?.step?.isConversation === true,
     slowdown: 1,
   };
 }

@@ -35,7 +35,10 @@ export function readMcpLine(text: string): McpLine | undefined {
 function readMessage(text: string, pos: number, context: FormatContext): ReadResult {
   if (!text.slice(pos, pos + 140).includes('] Message from ')) return undefined;
   const line = readMcpLine(text);
-  if (line?.sender === undefined || !/^(?:\{"(?:jsonrpc|method|result|id)"|method="|id=)/.test(line.payload))
+  if (
+    line?.sender === undefined ||
+    !/^(?:\{"(?:jsonrpc|method|params|result|error|id)"|method="|id=)/.test(line.payload)
+  )
     return undefined;
   skip('spans', context);
   const event = createEvent('mcp', `Message from ${line.sender}: ${line.method ?? 'response'}`, {

@@ -122,6 +122,21 @@ describe('calls', () => {
     expect((await ask('analyze_logs', { 's.jsonl': `${cut}\n` })).verdict).toMatch(/^Partial/);
   });
 
+  it('show the input of a repeated call in the trace, however short it was', async () => {
+    const session = thrice(poll).add('assistant', { content: [] }, { timestamp: at(900) });
+    const { trace } = await ask('reconstruct_trace', { 's.jsonl': session.text }, { trace_id: SESSION });
+    expect(JSON.stringify(trace.span_details)).toContain('status');
+  });
+
+  it('make no agent a suspect', async () => {
+    const sessions = [0, 1, 2, 3, 4, 5].map((n) => {
+      const session = start();
+      for (let i = 0; i < 20; i++) session.call('Bash', { i }, 'exit 1', true);
+      return [`${n}.jsonl`, session.text.replaceAll(SESSION, `session-${n}`)];
+    });
+    expect((await ask('reconstruct_trace', Object.fromEntries(sessions))).suspects).toBeUndefined();
+  });
+
   it('show their input and error in the trace, without secrets', async () => {
     const session = start().call('Bash', { command: 'login password=hunter2abc' }, 'denied', true);
     const { text } = await ask('reconstruct_trace', { 's.jsonl': session.text }, { trace_id: SESSION });
