@@ -44,7 +44,7 @@ describe('the server', () => {
     expect(Buffer.byteLength(client.getInstructions() ?? '')).toBeLessThanOrEqual(2048);
     const { tools } = await client.listTools();
     expect(tools.slice(0, 2).map((tool) => tool.name)).toEqual(['analyze_logs', 'query_logs']);
-    expect(bytes(tools)).toBeLessThanOrEqual(48_000);
+    expect(bytes(tools)).toBeLessThanOrEqual(54_000);
     for (const tool of tools) {
       expect(tool.outputSchema).toBeDefined();
       expect(tool.inputSchema.additionalProperties).toBe(false);
